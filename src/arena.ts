@@ -154,13 +154,18 @@ export function createShared(spec: ForCount, count: i32): Words;
 /** Allocate and initialize a condition variable or a one-time initialization, ready to be posted to workers. */
 export function createShared(spec: ForNothing): Words;
 export function createShared(spec: Shareable, ...sizes: i32[]): Words {
+  return createWithSpare(spec, sizes, 0);
+}
+
+/** As `createShared`, and leaves `spareWords` free behind the structure, from the next 128-byte boundary on. */
+export function createWithSpare(spec: Shareable, sizes: readonly i32[], spareWords: i32): Words {
   const checks = CHECKS[spec.kind];
   for (const [nth, check] of checks.entries()) check(sizes[nth]);
   const { sizeWords, init } = spec as {
     sizeWords(...sizes: i32[]): i32;
     init?(words: Words, ...sizes: i32[]): void;
   };
-  const words = allocateWords(sizeWords(...sizes));
+  const words = allocateWords(sizeWords(...sizes), spareWords);
   init?.(words, ...sizes);
   return withTunables(spec, words);
 }

@@ -34,6 +34,12 @@ export function allocateWords(sizeWords: number, spareWords = 0): Words {
   return words;
 }
 
+/** A view of the spare words behind `words`, from the next 128-byte boundary on. */
+export function wordsAfter(words: Words, sizeWords: number): Words {
+  const start = Math.ceil((words.byteOffset + words.byteLength) / LINE_BYTES) * LINE_BYTES;
+  return new Int32Array(words.buffer, start, sizeWords);
+}
+
 /**
  * Growable buffers, like those of memories, are page-aligned and lazily backed, although these never grow. Others start
  * 16 bytes into a page or inside the heap.

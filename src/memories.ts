@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import type { Words } from './contract.ts';
 import { uniqueId } from './unique-id.ts';
+import { WeakValues } from './weak-values.ts';
 
 declare global {
   namespace WebAssembly {
@@ -55,18 +56,14 @@ export function memoryOf({ buffer }: Words): SharedMemory | undefined {
 }
 
 /** By id. */
-const known = new Map<number, WeakRef<SharedMemory>>();
-const forgotten = new FinalizationRegistry<number>((id) => {
-  if (!known.get(id)?.deref()) known.delete(id);
-});
+const known = new WeakValues<number, SharedMemory>();
 
 /** The object by which this thread knows a memory: of several that have arrived, the first one. */
 export function knownMemory(arrived: SharedMemory): SharedMemory {
   const { id } = arrived;
-  const first = known.get(id)?.deref();
+  const first = known.get(id);
   if (first) return first;
-  known.set(id, new WeakRef(arrived));
-  forgotten.register(arrived, id);
+  known.set(id, arrived);
   return arrived;
 }
 

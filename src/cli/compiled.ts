@@ -1,15 +1,19 @@
 /** src/compiled.ts: the kernels of all algorithms of the kinds that handles use. */
-import { relative, sep } from 'node:path';
-import type { Kind } from '../contract.ts';
+import { join, relative, sep } from 'node:path';
+import type { Kind, LockSpec } from '../contract.ts';
 import { buildKernels } from '../kernel/build.ts';
+import type { KernelRequest } from '../kernel/sources.ts';
 import { type FoundSubject, PROJECT } from '../registry.ts';
 
-/** The functions that handles call often. */
+/** Kinds whose algorithms are compiled together with the checks around each call. */
+const WRAPPERS: Readonly<Partial<Record<Kind, string>>> = {
+  ring: 'src/handles/ring-kernel.ts',
+  lock: 'src/handles/mutex-kernel.ts',
+};
+
+/** Of the other kinds, the functions that handles call often. */
 const CALLED: Readonly<Partial<Record<Kind, readonly string[]>>> = {
-  ring: ['tryPush', 'tryPop', 'pushMany', 'popMany'],
   'record-ring': ['claim', 'commit', 'peek', 'release'],
-  lock: ['tryLock', 'unlock'],
-  rwlock: ['tryReadLock', 'readUnlock', 'tryWriteLock', 'writeUnlock'],
   counter: ['add'],
   semaphore: ['tryAcquire', 'release'],
 };
@@ -23,12 +27,8 @@ const HEAD = `/**
 `;
 
 export async function renderCompiled(subjects: readonly FoundSubject[]): Promise<string> {
-  const compiled = subjects.filter(
-    ({ path, spec }) => relative(PROJECT, path).startsWith(`src${sep}`) && spec.kind in CALLED,
-  );
-  const kernels = await buildKernels(
-    compiled.map(({ path, spec }) => ({ entry: path, functions: CALLED[spec.kind]! })),
-  );
+  const compiled = subjects.filter(isCompiled);
+  const kernels = await buildKernels(compiled.map(requestOf));
   const names = compiled.map(({ spec }) => spec.name);
   const constants = names.map((name, at) => {
     const [left, right] = [`export const ${identifier(name)} =`, `'${Buffer.from(kernels[at]).toString('base64')}';`];
@@ -36,6 +36,17 @@ export async function renderCompiled(subjects: readonly FoundSubject[]): Promise
   });
   const byName = names.map((name) => `  ${name.includes('-') ? `'${name}': ${identifier(name)}` : name},\n`);
   return `${HEAD}${constants.join('')}\nexport default {\n${byName.join('')}};\n`;
+}
+
+/** A lock without `tryLock` is acquired in JavaScript, and so is released there too. */
+function isCompiled({ path, spec }: FoundSubject): boolean {
+  if (!relative(PROJECT, path).startsWith(`src${sep}`)) return false;
+  return spec.kind === 'lock' ? (spec as LockSpec).tryLock !== undefined : spec.kind in CALLED || spec.kind in WRAPPERS;
+}
+
+function requestOf({ path, spec }: FoundSubject): KernelRequest {
+  const wrapper = WRAPPERS[spec.kind];
+  return wrapper ? { entry: join(PROJECT, wrapper), subject: path } : { entry: path, functions: CALLED[spec.kind]! };
 }
 
 /** `spsc-cached`: `spscCached`. */

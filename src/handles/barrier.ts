@@ -1,14 +1,34 @@
 /** A point that threads pass only together. */
-import { createShared } from '../arena.ts';
-import raw from '../atomics/barriers/parking.ts';
-import type { i32 } from '../contract.ts';
+import { threadId } from 'node:worker_threads';
+import type { i32, Words } from '../contract.ts';
+import { requireWhole } from '../whole-number.ts';
+import { OWN, READY } from './control.ts';
+import { signalShared } from './event.ts';
+import { nowMs } from './host.ts';
+import { type AwaitOptions, CHECKS_ALL, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from './limits.ts';
+import { onAbort } from './on-abort.ts';
 import { publish } from './publish.ts';
-import { newState, Shared, type SharedData } from './shared.ts';
-import { FIRST } from './state.ts';
-import { block, CHECKS_ALL, PATIENCE_MS, waitAsync, wake } from './waiting.ts';
+import { type Departure, holdsOf, seatedThreads } from './seats.ts';
+import { createData, MEMBERS, Shared, type SharedData } from './shared.ts';
+import { markPeerLost, Waiters } from './waiters.ts';
 
-/** The eventcount of those who cannot wait as the algorithm does. */
-const PASSED = FIRST;
+/** The role of the threads that wait. */
+const PARTIES = 1;
+/** The word of a party's seat that is 1 + the round in which it waits, or 0. Plain accesses: its own, until it has ended. */
+const WAITS_IN = 0;
+
+/**
+ * In the control block: the round, and in the low bits how many threads have arrived in it. They share a word so that a
+ * thread can withdraw exactly until the last one has arrived. No round ends without every party, so its wrap is harmless.
+ */
+const ARRIVALS = OWN;
+const COUNT_BITS = 17;
+const COUNT_MASK = 2 ** COUNT_BITS - 1;
+/** 1 once a thread that had the barrier has crashed, until all parties are present again. */
+const CRASHED = OWN + 1;
+
+/** How long the others wait for a new thread to take the seat of one that has crashed. */
+const REPLACEMENT_TIMEOUT_MS = 3000;
 
 interface BarrierData extends SharedData {
   readonly threads: number;
@@ -26,13 +46,20 @@ interface BarrierData extends SharedData {
  * }
  */
 export function barrier(threads: number): Barrier {
-  return new Barrier({ ...newState('barrier', raw.name, createShared(raw, threads), threads), threads });
+  requireWhole('threads', threads, 1, 2 ** 16, 'pass the number of threads that will use it');
+  return new Barrier({ ...createData('barrier', 'parking', { roles: [threads], ownWords: 2 }), threads });
 }
 
 export class Barrier extends Shared {
   readonly threads: number;
-  #self: i32 = -1;
-  #waits = false;
+  readonly #waiters = new Waiters(this.control, READY, {
+    check: () => this.#requireParties(),
+    isSelfServed: () => false,
+  });
+  /** The words of this thread's seat, if it has one. */
+  #seat: Words | undefined;
+  /** Since when this call knows that a crashed thread is missing. */
+  #missingSince: number | undefined;
 
   constructor(data: BarrierData) {
     super(data);
@@ -40,60 +67,119 @@ export class Barrier extends Shared {
   }
 
   /**
-   * Block this thread until all have called `wait` or `waitAsync`. There is no time-out, as the others rely on this one.
+   * Block this thread until all have called `wait` or `waitAsync`. `false`: not within `timeoutMs`. A call that times out or
+   * throws withdraws its arrival, and the others go on waiting.
    *
-   * @throws Error on the main thread, if after 10 s some thread has not opened the barrier yet, or has failed.
+   * @throws Error if a thread has crashed and no other has taken its place within 3 s; on the main thread also if after 10 s
+   *   some thread has not opened the barrier yet, or has ended.
    */
-  wait(): void {
-    this.#enter();
-    if (PATIENCE_MS === Number.POSITIVE_INFINITY) {
-      publish();
-      raw.arriveAndWait(this.words, this.#self);
-      wake(this.state, PASSED);
-    } else {
-      const isOver = this.#arrive();
-      while (!block(this.state, PASSED, isOver, PATIENCE_MS, 'wait()')) this.#expectOthers();
+  wait(timeoutMs?: number): boolean {
+    requireTimeout(timeoutMs);
+    const seat = this.#arrive();
+    const tryPass = (): true | undefined => this.#tryPass(seat);
+    try {
+      while (!tryPass() && !this.#waiters.block(tryPass, timeoutMs ?? DEFAULT_TIMEOUT_MS, 'wait()')) {
+        if (timeoutMs !== undefined) break;
+        this.#requireMembers();
+      }
+    } catch (error) {
+      if (this.#withdraw(seat)) throw error;
     }
-    this.#waits = false;
+    return !this.#withdraw(seat);
   }
 
-  /** As `wait`, but the event loop goes on meanwhile. */
-  async waitAsync(): Promise<void> {
-    this.#enter();
-    await waitAsync(this.state, PASSED, this.#arrive());
-    this.#waits = false;
+  /** As `wait`, but the event loop goes on meanwhile. It is fulfilled if the last thread arrives before an abort. */
+  async waitAsync(options?: AwaitOptions): Promise<void> {
+    const signal = signalOf(options);
+    const seat = this.#arrive();
+    let isWithdrawn = false;
+    const withdraw = (): boolean => (isWithdrawn ||= this.#withdraw(seat));
+    const unsubscribe = onAbort(signal, withdraw); // at once, so that no later arrival counts this one
+    try {
+      await this.#waiters.wait(() => this.#tryPass(seat), { signal });
+    } catch (error) {
+      if (signal?.aborted ? isWithdrawn : withdraw()) throw error;
+    } finally {
+      unsubscribe();
+    }
   }
 
-  override leave(thread?: number): void {
-    super.leave(thread);
-    this.#self = -1;
+  /** Give up this thread's place, unless it is waiting, so that another thread can take it. */
+  override leave(thread: number = threadId): void {
+    if (thread !== threadId || !this.#seat?.[WAITS_IN]) super.leave(thread);
   }
 
-  /** Returns what is true once all have arrived. */
-  #arrive(): () => true | undefined {
+  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
+    if (departure !== 'left') markPeerLost(this.control);
+    if (departure === 'crashed') Atomics.store(this.control, CRASHED, 1); // [relaxed] pairs with requireParties' load
+    if (role === MEMBERS) return;
+    this.#withdraw(holdsOf(this.seats[role], seat));
+    if (isOwn) this.#seat = undefined;
+  }
+
+  /** Returns the words of this thread's seat. */
+  #arrive(): Words {
+    const { control, threads } = this;
+    const full = (taken: readonly number[]): string =>
+      `The barrier is for ${threads} threads, and ${taken.join(', ')} use it: make it for more.`;
+    this.#seat ??= holdsOf(this.seats[PARTIES], this.seat(PARTIES, full));
+    const seat = this.#seat;
+    if (seat[WAITS_IN] !== 0) throw new Error('This thread waits at the barrier already: await its last call first.');
+    this.#missingSince = undefined;
     publish();
-    const episode = raw.arrive(this.words, this.#self);
-    wake(this.state, PASSED);
-    return () => raw.isOver(this.words, episode) || undefined;
+    // [seq-cst] publishes this thread's writes, through later additions, to tryPass's load
+    const before = Atomics.add(control, ARRIVALS, 1);
+    seat[WAITS_IN] = (before >>> COUNT_BITS) + 1;
+    if ((before & COUNT_MASK) + 1 === threads) {
+      Atomics.store(control, CRASHED, 0); // [relaxed] pairs with requireParties' load
+      // [seq-cst] the next round, without arrivals; before the signal; pairs with tryPass's load
+      Atomics.add(control, ARRIVALS, 2 ** COUNT_BITS - threads);
+      signalShared(control, READY);
+    }
+    return seat;
   }
 
-  /** A step may take longer than `PATIENCE_MS`, but all threads must be there. */
-  #expectOthers(): void {
-    const { users, threads } = this;
-    if (users < threads || CHECKS_ALL)
+  #tryPass(seat: Words): true | undefined {
+    // [seq-cst] sees what all parties wrote before they arrived; pairs with the additions in arrive
+    if ((Atomics.load(this.control, ARRIVALS) >>> COUNT_BITS) + 1 === seat[WAITS_IN]) return undefined;
+    seat[WAITS_IN] = 0;
+    return true;
+  }
+
+  /** Takes back a seat's arrival. `false`: there is none, or the last thread has arrived. */
+  #withdraw(seat: Words): boolean {
+    // Ends with a success or a complete round; a failed exchange means that another thread has arrived or withdrawn.
+    while (seat[WAITS_IN] !== 0) {
+      const arrivals = Atomics.load(this.control, ARRIVALS); // [acquire] as in tryPass
+      if ((arrivals >>> COUNT_BITS) + 1 !== seat[WAITS_IN]) break;
+      // The last thread is between its two additions: this one must not arrive again before the second.
+      if ((arrivals & COUNT_MASK) === this.threads) continue;
+      // [relaxed] success: the round was not complete; pairs with the additions in arrive
+      if (Atomics.compareExchange(this.control, ARRIVALS, arrivals, arrivals - 1) !== arrivals) continue;
+      seat[WAITS_IN] = 0;
+      return true;
+    }
+    seat[WAITS_IN] = 0;
+    return false;
+  }
+
+  #requireParties(): void {
+    // [relaxed] checked again at the next tick; pairs with the stores in vacate and arrive
+    const hasCrashed = Atomics.load(this.control, CRASHED) !== 0;
+    const isMissing = hasCrashed && seatedThreads(this.seats[PARTIES]).length < this.threads;
+    this.#missingSince = isMissing ? (this.#missingSince ?? nowMs()) : undefined;
+    if (this.#missingSince !== undefined && nowMs() - this.#missingSince >= REPLACEMENT_TIMEOUT_MS)
       throw new Error(
-        `wait() has waited for ${PATIENCE_MS / 1000} s, and ${users} of ${threads} threads have the barrier: find out why the others do not arrive.`,
+        `A thread that uses the barrier has crashed or was terminated, and no other has taken its place within ${REPLACEMENT_TIMEOUT_MS / 1000} s: start one, and wait again.`,
       );
   }
 
-  #enter(): void {
-    if (this.#waits) throw new Error('This thread waits at the barrier already: await its last call first.');
-    if (this.#self < 0)
-      this.#self = this.seat(
-        0,
-        this.threads,
-        (taken) => `The barrier is for ${this.threads} threads, and ${taken.join(', ')} use it: make it for more.`,
+  /** A step may take longer than the default timeout, but all threads must be there. */
+  #requireMembers(): void {
+    const members = seatedThreads(this.seats[MEMBERS]).length;
+    if (members < this.threads || CHECKS_ALL)
+      throw new Error(
+        `wait() has waited for ${DEFAULT_TIMEOUT_MS / 1000} s, and ${members} of ${this.threads} threads have the barrier: find out why the others do not arrive.`,
       );
-    this.#waits = true;
   }
 }

@@ -1,28 +1,32 @@
 /** Strings, JSON values and bytes between threads. */
-import { threadId } from 'node:worker_threads';
 import { createRing } from '../arena.ts';
-import { LINE_WORDS } from '../atomics/layout.ts';
-import { allocateWords } from '../blocks.ts';
 import { mpscBytes as mpscKernel, spscBytes as spscKernel } from '../compiled.ts';
-import type { i32, RecordRingSpec, Words } from '../contract.ts';
+import type { i32, RecordRingSpec } from '../contract.ts';
 import { NO_ROOM, TOO_LONG } from '../ringbuf/_record.ts';
 import mpscBytes from '../ringbuf/mpsc-bytes.ts';
 import spscBytes from '../ringbuf/spsc-bytes.ts';
 import { requireWhole } from '../whole-number.ts';
-import { type Algorithm, callsOf } from './algorithm.ts';
-import { Closed } from './closed.ts';
-import { drain } from './drain.ts';
-import { insist } from './insist.ts';
+import { type Algorithm, callsOf, compiled } from './algorithm.ts';
+import { isReserved, READY, ROOM } from './control.ts';
+import { drain, END, type End } from './drain.ts';
+import { CONSUMERS, Endpoints, endpointLayout, PRODUCERS } from './endpoints.ts';
+import { signalShared } from './event.ts';
+import { beginPush, clearMark, lineOf } from './in-flight.ts';
+import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { type Encoded, encode, encodedBytes, read, write } from './messages.ts';
 import { requireOptions } from './options.ts';
-import { Rest } from './rest.ts';
-import { newState, Shared, type SharedData } from './shared.ts';
-import { FIRST, SECOND } from './state.ts';
-import { Turns } from './turns.ts';
-import { type AwaitOptions, block, blockInTurn, isAsked, wake } from './waiting.ts';
+import { publish } from './publish.ts';
+import type { Departure } from './seats.ts';
+import { createData, MEMBERS, type SharedData } from './shared.ts';
+import { MAX_BYPASSES } from './ticket.ts';
+import { markPeerLost, Waiters } from './waiters.ts';
 
-/** The eventcounts: the consumer waits for messages, producers for room. */
-const [MESSAGES, ROOM] = [FIRST, SECOND];
+/**
+ * In a thread's line of the control block, for the case that it is terminated: the record that a producer is writing, BUSY
+ * during a step that no other thread can complete, or 0.
+ */
+const RECORD = 1;
+const BUSY = -1;
 
 export interface ChannelOptions {
   /** Bytes of the buffer, rounded up to a power of two; 1 MiB if absent. The longest message is an eighth of it. */
@@ -33,8 +37,6 @@ export interface ChannelOptions {
 
 interface ChannelData extends SharedData {
   readonly producers: number;
-  /** One line for each producer: the record that it is writing, or 0. */
-  readonly claims: Words;
 }
 
 /**
@@ -55,25 +57,35 @@ export function channel<T = unknown>(options: ChannelOptions = {}): Channel<T> {
   requireWhole('producers', producers, 1, 2 ** 16);
   requireWhole('capacity', capacity, 1, 2 ** 30);
   const { spec } = algorithmFor(producers);
-  const words = createRing(spec, Math.max(64, 2 ** Math.ceil(Math.log2(capacity))));
-  const claims = allocateWords(producers * LINE_WORDS);
-  return new Channel<T>({ ...newState('channel', spec.name, words, producers + 1), producers, claims });
+  const data = createData('channel', spec.name, {
+    ...endpointLayout(producers, 1),
+    create: (spare) => createRing(spec, Math.max(64, 2 ** Math.ceil(Math.log2(capacity))), 1, spare),
+  });
+  return new Channel<T>({ ...data, producers });
 }
 
 function algorithmFor(producers: number): Algorithm<RecordRingSpec> {
   return producers === 1 ? { spec: spscBytes, kernel: spscKernel } : { spec: mpscBytes, kernel: mpscKernel };
 }
 
-export class Channel<T = unknown> extends Shared<RecordRingSpec> implements Iterable<T>, AsyncIterable<T> {
+/**
+ * Every message that a send has accepted is delivered exactly once, in the order of its producer; a rejected one never is.
+ * No waiting sender starves, even if its message is longer than those of the others.
+ */
+export class Channel<T = unknown> extends Endpoints<RecordRingSpec> implements Iterable<T>, AsyncIterable<T> {
   readonly producers: number;
-  readonly claims: Words;
   readonly #ring = this.chosen.spec;
   readonly #calls = callsOf(this.chosen, this, 'claim', 'commit', 'peek', 'release');
+  /** In JavaScript, a thread can be terminated at the calls that follow a claim's compare-and-swap. */
+  readonly #duringClaim = compiled(this.chosen, this.memory) ? 0 : BUSY;
   readonly #at = this.words.byteOffset;
   readonly #bytes = Buffer.from(this.words.buffer, this.words.byteOffset, this.words.byteLength);
-  readonly #sends = new Turns();
-  readonly #receives = new Turns();
-  readonly #rest = new Rest();
+  // Neither has exclusive waiters: senders need different amounts of room, and only one thread receives.
+  readonly #sends = new Waiters(this.control, ROOM, {
+    maxBypasses: MAX_BYPASSES,
+    isSelfServed: () => this.#consumer >= 0,
+  });
+  readonly #receives = new Waiters(this.control, READY, { isSelfServed: () => this.#producer >= 0 });
   /** This thread's numbers in both roles; -1: none yet. */
   #producer: i32 = -1;
   #consumer: i32 = -1;
@@ -81,7 +93,6 @@ export class Channel<T = unknown> extends Shared<RecordRingSpec> implements Iter
   constructor(data: ChannelData) {
     super(data, algorithmFor(data.producers));
     this.producers = data.producers;
-    this.claims = data.claims;
   }
 
   /** Bytes in use, 0 if no message is left; approximate while other threads send or receive. */
@@ -96,49 +107,56 @@ export class Channel<T = unknown> extends Shared<RecordRingSpec> implements Iter
 
   /** Receive the oldest message. `undefined`: there is none. Never waits. */
   tryReceive(): T | undefined {
-    if (this.#consumer < 0) this.#consumer = this.#enter('receive', this.producers, 1);
-    const { words } = this;
+    if (this.#consumer < 0) this.#consumer = this.#enter(CONSUMERS, 'receive', 1);
+    const { control } = this;
+    const record = lineOf(this.producers) + RECORD;
+    control[record] = BUSY; // plain: this thread's own, until it has ended
     const payload = this.#calls.peek(this.#at, 0);
-    if (payload < 0) return undefined;
-    const message = read(this.#bytes, payload * 4, this.#ring.lengthBytes(words, payload));
-    this.#calls.release(this.#at, 0);
-    wake(this.state, ROOM); // all, as the first may need more room than this
-    return message as T;
+    let message: unknown;
+    if (payload >= 0) {
+      message = read(this.#bytes, payload * 4, this.#ring.lengthBytes(this.words, payload));
+      this.#calls.release(this.#at, 0);
+    }
+    control[record] = 0; // plain: as above
+    signalShared(control, ROOM); // also without a message, as peek frees padding and aborted records
+    return message as T | undefined;
   }
 
   /**
    * Send a message, and block this thread while there is no room. `false`: still none after `timeoutMs`.
    *
-   * @throws RangeError if the message is too long, TypeError if JSON cannot hold it, Closed if the channel is closed: if
-   *   another thread closes it during the call, the message may still arrive.
+   * @throws RangeError if the message is too long, TypeError if JSON cannot hold it, Closed if the channel is closed.
    */
   send(message: T, timeoutMs?: number): boolean {
+    requireTimeout(timeoutMs);
     const encoded = encode(message);
-    return (!isAsked(this.state) && this.#put(encoded)) || this.#waitToPut(encoded, timeoutMs);
+    return (!isReserved(this.control) && this.#put(encoded)) || this.#blockToPut(encoded, timeoutMs);
   }
 
   /** Receive the oldest message; block this thread while there is none. `undefined`: closed and empty, or timed out. */
   receive(timeoutMs?: number): T | undefined {
-    const message = this.tryReceive();
-    if (message !== undefined) return message;
-    return block(this.state, MESSAGES, () => this.#next(), timeoutMs, 'receive()')?.message;
+    requireTimeout(timeoutMs);
+    const first = this.tryReceive();
+    if (first !== undefined) return first;
+    const message = this.#receives.block(this.#receiveOrEnd, timeoutMs, 'receive()');
+    return message === END ? undefined : message;
   }
 
   /** As `send`, but the event loop goes on meanwhile: leave bytes unchanged until then. Calls of one thread send in their order. */
   async sendAsync(message: T, options?: AwaitOptions): Promise<void> {
     const encoded = encode(message);
-    const attempt = insist(this.state, () => this.#put(encoded) || undefined); // short messages could leave no room for a long one
-    await this.#sends.wait(this.state, ROOM, attempt, options);
+    await this.#sends.wait(() => this.#put(encoded) || undefined, { signal: signalOf(options) });
   }
 
   /** As `receive`, but the event loop goes on meanwhile. Calls of one thread receive in their order. */
   async receiveAsync(options?: AwaitOptions): Promise<T | undefined> {
-    return (await this.#receives.wait(this.state, MESSAGES, () => this.#next(), options)).message;
+    const message = await this.#receives.wait(this.#receiveOrEnd, { signal: signalOf(options) });
+    return message === END ? undefined : message;
   }
 
-  /** No thread sends any more; messages that are left can be received. */
-  close(): void {
-    this.end();
+  /** As `for await (const message of …)`, with a signal that ends the loop by throwing its reason. */
+  values(options?: AwaitOptions): AsyncGenerator<T, undefined, void> {
+    return drain(this.#receives, () => this.#receiveOrEnd, options);
   }
 
   /** Receives until the channel is closed and empty; blocks this thread while there is nothing. */
@@ -148,69 +166,85 @@ export class Channel<T = unknown> extends Shared<RecordRingSpec> implements Iter
 
   /** Receives until the channel is closed and empty. The event loop goes on while there is nothing, and every half millisecond. */
   [Symbol.asyncIterator](): AsyncIterator<T, undefined> {
-    return drain(
-      () => this.tryReceive(),
-      () => this.receiveAsync(),
-    );
+    return this.values();
   }
 
-  override leave(thread: number = threadId): void {
-    this.#abort(this.seatOf(thread, 0, this.producers));
-    super.leave(thread);
-    this.#producer = this.#consumer = -1;
+  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
+    if (departure !== 'left') markPeerLost(this.control);
+    if (role === MEMBERS) return;
+    const isProducer = role === PRODUCERS;
+    const line = lineOf(isProducer ? seat : this.producers);
+    const record = this.control[line + RECORD]; // plain: the owner is this thread or has ended
+    if (record > 0)
+      this.#ring.abort(this.words, seat, record); // all later messages would wait for it
+    // A claim without a header, or a record that is half released.
+    else if (
+      record === BUSY &&
+      this.producers > 1 &&
+      this.size > 0 &&
+      (isProducer || this.#calls.peek(this.#at, 0) < 0)
+    )
+      this.break();
+    this.control[line + RECORD] = 0; // plain: as above
+    clearMark(this.control, line);
+    if (isOwn && isProducer) this.#producer = -1;
+    if (isOwn && !isProducer) this.#consumer = -1;
   }
 
-  #enter(call: string, from: i32, seats: i32): i32 {
+  #enter(role: number, call: string, seats: i32): i32 {
     return this.seat(
-      from,
-      seats,
+      role,
       (taken) =>
-        `Only ${seats} may ${call}, and thread ${taken.join(', ')} does: ${call === 'send' ? `make the channel with channel({ producers: ${seats + 1} }), or ` : ''}call leave() there first.`,
+        `Only ${seats} may ${call}, and thread ${taken.join(', ')} does: ${role === PRODUCERS ? `make the channel with channel({ producers: ${seats + 1} }), or ` : ''}call leave() there first.`,
     );
   }
 
-  #waitToPut(encoded: Encoded, timeoutMs?: number): boolean {
-    return blockInTurn(this.state, ROOM, () => this.#put(encoded) || undefined, timeoutMs, 'send()') ?? false;
-  }
+  readonly #receiveOrEnd = (): T | End | undefined => this.takeOrEnd(this.#tryReceive);
+  readonly #tryReceive = (): T | undefined => this.tryReceive();
 
-  /** For a consumer that waits: a message, or none if none will come. */
-  #next(): { readonly message: T | undefined } | undefined {
-    const isClosed = this.closed && this.#rest.isOver(this.size); // before the last look, as messages may come until then
-    const message = this.tryReceive();
-    return message !== undefined || isClosed ? { message } : undefined;
+  #blockToPut(encoded: Encoded, timeoutMs?: number): boolean {
+    return this.#sends.block(() => this.#put(encoded) || undefined, timeoutMs, 'send()') ?? false;
   }
 
   #put(encoded: Encoded): boolean {
-    if (this.closed) throw new Closed();
-    if (this.#producer < 0) this.#producer = this.#enter('send', 0, this.producers);
-    const lengthBytes = encodedBytes(encoded);
-    const payload = this.#calls.claim(this.#at, this.#producer, lengthBytes);
-    if (payload === TOO_LONG) throw this.#tooLong(lengthBytes);
-    if (payload === NO_ROOM) return false;
-    // plain: this thread's own, until it has ended. V8 terminates a thread only where a call or a round of a loop begins.
-    const claim = this.#producer * LINE_WORDS;
-    this.claims[claim] = payload;
-    try {
-      write(encoded, this.#bytes, payload * 4);
-    } catch (error) {
-      this.#abort(this.#producer); // bytes whose buffer was transferred, for example
-      throw error;
+    const { control } = this;
+    if (this.#producer < 0) {
+      if (this.closed) throw this.rejection(); // rather than complain that the seat is taken
+      this.#producer = this.#enter(PRODUCERS, 'send', this.producers);
     }
-    this.#calls.commit(this.#at, this.#producer, payload);
-    this.claims[claim] = 0;
-    wake(this.state, MESSAGES);
-    if (this.closed) throw new Closed(); // the consumer may have looked before, for the last time
-    return true;
+    publish();
+    const mark = lineOf(this.#producer);
+    let isFull = false;
+    try {
+      if (!beginPush(control, mark)) throw this.rejection();
+      isFull = !this.#write(encoded, mark + RECORD);
+      return !isFull;
+    } finally {
+      clearMark(control, mark);
+      // In a closed channel, the consumer may be waiting for the mark that even a failed send sets.
+      if (!isFull || this.closed) signalShared(control, READY);
+    }
   }
 
-  /** Gives up the record that a producer was writing, if any: all later ones would wait for it. */
-  #abort(producer: i32): void {
-    const claim = producer * LINE_WORDS;
-    const payload = this.claims[claim]; // plain: as in #put; undefined if the thread was no producer
-    if (!payload) return;
-    this.#ring.abort(this.words, producer, payload);
-    this.claims[claim] = 0;
-    wake(this.state, MESSAGES);
+  /** `false`: no room. */
+  #write(encoded: Encoded, record: i32): boolean {
+    const { control } = this;
+    const lengthBytes = encodedBytes(encoded);
+    control[record] = this.#duringClaim; // plain, as all here: this thread's own, until it has ended
+    const payload = this.#calls.claim(this.#at, this.#producer, lengthBytes);
+    control[record] = payload > 0 ? payload : 0;
+    if (payload === TOO_LONG) throw this.#tooLong(lengthBytes);
+    if (payload === NO_ROOM) return false;
+    try {
+      write(encoded, this.#bytes, payload * 4);
+      this.#calls.commit(this.#at, this.#producer, payload);
+    } catch (error) {
+      this.#ring.abort(this.words, this.#producer, payload); // bytes whose buffer was transferred, for example
+      throw error;
+    } finally {
+      control[record] = 0;
+    }
+    return true;
   }
 
   #tooLong(lengthBytes: number): RangeError {

@@ -1,15 +1,19 @@
 /** Lets threads wait until data that a mutex protects is as they need it. */
-import { createShared } from '../arena.ts';
-import raw from '../atomics/synchronizers/condition.ts';
+import type { i32 } from '../contract.ts';
+import { OWN, READY } from './control.ts';
+import { signalShared } from './event.ts';
+import { nowMs } from './host.ts';
+import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { Mutex } from './mutex.ts';
 import { publish } from './publish.ts';
-import { handleOf, newState, Shared, type SharedData } from './shared.ts';
-import { FIRST } from './state.ts';
+import type { Departure } from './seats.ts';
+import { createData, handleOf, isHandle, recovered, Shared, type SharedData } from './shared.ts';
 import { isThenable } from './thenable.ts';
-import { type AwaitOptions, block, requireTimeout, waitAsync, wake } from './waiting.ts';
+import type { Attempt } from './wait.ts';
+import { markPeerLost, Waiters } from './waiters.ts';
 
-/** The eventcount of all who wait for a change. */
-const CHANGED = FIRST;
+/** In the control block: the number of notifications, which wraps. */
+const SEQUENCE = OWN;
 
 interface ConditionData extends SharedData {
   readonly mutex: Mutex;
@@ -30,61 +34,76 @@ interface ConditionData extends SharedData {
  * filled.notifyAll();
  */
 export function condition(mutex: Mutex): Condition {
-  if (!(mutex instanceof Mutex)) throw new TypeError('Expected a mutex: pass what mutex() or open() returned.');
-  return new Condition({ ...newState('condition', raw.name, createShared(raw), 0), mutex });
+  if (!(isHandle(mutex) && mutex.kind === 'mutex'))
+    throw new TypeError('Expected a mutex: pass what mutex() or open() returned.');
+  return new Condition({ ...createData('condition', 'condition', { ownWords: 1 }), mutex });
 }
 
 export class Condition extends Shared {
   readonly mutex: Mutex;
+  readonly #waiters = new Waiters(this.control, READY, { isSelfServed: () => this.#hasNotified });
+  #hasNotified = false;
 
   constructor(data: ConditionData) {
     super(data);
-    this.mutex = (handleOf(data.mutex.id) as Mutex | undefined) ?? new Mutex(data.mutex);
+    this.mutex = (handleOf(data.mutex.id) as Mutex | undefined) ?? recovered(new Mutex(data.mutex));
   }
 
   /**
    * Block this thread until `isTrue` returns true. Call it with the mutex held: the mutex is released during the wait, and
-   * held again while `isTrue` runs and after `wait` returns. `false`: still not true after `timeoutMs`.
+   * held again while `isTrue` runs and after `wait` returns. `false`: still not true after `timeoutMs`; reacquiring the mutex
+   * can take longer.
    */
   wait(isTrue: () => boolean, timeoutMs?: number): boolean {
     requireTimeout(timeoutMs);
-    const end = performance.now() + (timeoutMs ?? 0);
+    const deadline = nowMs() + (timeoutMs ?? 0);
+    // With a timeout, the main thread's default one must not apply to the mutex either.
+    const lockTimeoutMs = timeoutMs === undefined ? undefined : Number.POSITIVE_INFINITY;
     let leftMs = timeoutMs;
     while (!this.#check(isTrue)) {
       const isNotified = this.#prepare();
       let notified: true | undefined;
       this.mutex.unlock();
       try {
-        notified = block(this.state, CHANGED, isNotified, leftMs, 'wait()');
+        notified = this.#waiters.block(isNotified, leftMs, 'wait()');
       } finally {
-        this.mutex.lock();
+        this.mutex.lock(lockTimeoutMs);
       }
-      if (!notified) return isTrue();
-      if (timeoutMs !== undefined) leftMs = Math.max(0, end - performance.now());
+      if (timeoutMs !== undefined) leftMs = Math.max(0, deadline - nowMs());
+      if (!notified || leftMs === 0) return this.#check(isTrue);
     }
     return true;
   }
 
-  /** As `wait`, but the event loop goes on meanwhile: for `mutex.runAsync`. */
+  /** As `wait`, but the event loop goes on meanwhile: for `mutex.runAsync`. After an abort it also reacquires the mutex. */
   async waitAsync(isTrue: () => boolean, options?: AwaitOptions): Promise<void> {
+    const signal = signalOf(options);
+    const { suspend } = this.mutex.constructor as typeof Mutex; // it may come from another copy of the package
     while (!this.#check(isTrue)) {
       const isNotified = this.#prepare();
-      await Mutex.suspend(this.mutex, () => waitAsync(this.state, CHANGED, isNotified, options));
+      await suspend(this.mutex, () => this.#waiters.wait(isNotified, { signal }));
+      signal?.throwIfAborted();
     }
   }
 
   /** Let all waiting threads check again. Call it after each change that one may wait for, with or without the mutex. */
   notifyAll(): void {
     publish();
-    raw.notifyAll(this.words, 0);
-    wake(this.state, CHANGED);
+    this.#hasNotified = true;
+    Atomics.add(this.control, SEQUENCE, 1); // [seq-cst] before the signal; pairs with the loads in prepare
+    signalShared(this.control, READY);
   }
 
-  /** As `notifyAll`, for one thread: enough if any waiting thread can use the change, and only one. */
+  /**
+   * Let at least one waiting thread check again. It wakes all, as the one that it chose might time out, be aborted or have
+   * another predicate.
+   */
   notifyOne(): void {
-    publish();
-    raw.notifyOne(this.words, 0);
-    wake(this.state, CHANGED, 1);
+    this.notifyAll();
+  }
+
+  protected vacate(_role: number, _seat: i32, departure: Departure): void {
+    if (departure === 'crashed') markPeerLost(this.control);
   }
 
   #check(isTrue: () => boolean): boolean {
@@ -98,9 +117,10 @@ export class Condition extends Shared {
     return Boolean(answer);
   }
 
-  /** Returns what is true after the next notification. */
-  #prepare(): () => true | undefined {
-    const seen = raw.prepareWait(this.words, 0);
-    return () => raw.prepareWait(this.words, 0) !== seen || undefined;
+  /** Returns what is true after the next notification. The mutex is held, so the change that it announces comes later. */
+  #prepare(): Attempt<true> {
+    const sequence = (): i32 => Atomics.load(this.control, SEQUENCE); // [seq-cst] pairs with notifyAll's add
+    const seen = sequence();
+    return () => sequence() !== seen || undefined;
   }
 }

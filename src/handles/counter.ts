@@ -1,12 +1,16 @@
 /** A number to which all threads add. */
-import { createShared } from '../arena.ts';
+import { createWithSpare } from '../arena.ts';
 import perThread from '../atomics/counters/per-thread.ts';
 import { perThread as perThreadKernel } from '../compiled.ts';
-import type { CounterSpec, i32 } from '../contract.ts';
+import type { CounterSpec, i32, Words } from '../contract.ts';
 import { quoted } from '../quoted.ts';
 import { type Algorithm, algorithmOf, callsOf } from './algorithm.ts';
 import { requireOptions } from './options.ts';
-import { newState, Shared, type SharedData } from './shared.ts';
+import type { Departure } from './seats.ts';
+import { createData, Shared, type SharedData } from './shared.ts';
+
+/** The role of the threads that add. */
+const ADDERS = 1;
 
 export interface CounterOptions {
   /** How many threads may add; 64 if absent. */
@@ -33,7 +37,8 @@ export function counter(options: CounterOptions = {}): Counter {
   requireOptions('counter', options, 'threads', 'algorithm');
   const { threads = 64, algorithm = 'per-thread' } = options;
   const { spec } = counterOf(algorithm);
-  return new Counter({ ...newState('counter', spec.name, createShared(spec, threads), threads), threads }, algorithm);
+  const create = (spare: number): Words => createWithSpare(spec, [threads], spare);
+  return new Counter({ ...createData('counter', spec.name, { roles: [threads], create }), threads }, algorithm);
 }
 
 function counterOf(asked: string | CounterSpec): Algorithm<CounterSpec> {
@@ -66,15 +71,13 @@ export class Counter extends Shared<CounterSpec> {
     this.#calls.add(this.#at, this.#self, amount);
   }
 
-  override leave(thread?: number): void {
-    super.leave(thread);
-    this.#self = -1;
+  protected vacate(_role: number, _seat: i32, _departure: Departure, isOwn: boolean): void {
+    if (isOwn) this.#self = -1;
   }
 
   #enter(): void {
     this.#self = this.seat(
-      0,
-      this.threads,
+      ADDERS,
       () =>
         `${this.threads} threads add already, as many as the counter is for: make it with counter({ threads: more }).`,
     );

@@ -1,42 +1,76 @@
-import { setImmediate as turn } from 'node:timers/promises';
+/** Async iteration over a queue. */
+import { type AwaitOptions, signalOf } from './limits.ts';
+import { isTurnDue } from './turns.ts';
+import type { Attempt } from './wait.ts';
+import type { Waiters } from './waiters.ts';
 
-/** How long a thread may go on taking what is there without returning to its event loop. */
-const TURN_MS = 0.5;
-let since = performance.now();
+/** What a consumer's attempt returns once the queue is closed and empty. */
+export const END = Symbol('end');
+export type End = typeof END;
 
-/** Reading the clock takes as long as the rest of a call: where calls follow each other closely, only each eighth does. */
-const READ_EVERY = 8;
-let unread = 0;
-let readAt = 0;
+const DONE = { done: true, value: undefined } as const;
 
-/** Whether the event loop has waited for `TURN_MS`. */
-export function isTurnDue(): boolean {
-  if (--unread > 0) return false;
-  const now = performance.now();
-  const due = now - since >= TURN_MS;
-  unread = due || now - readAt > TURN_MS / (4 * READ_EVERY) ? 0 : READ_EVERY;
-  readAt = now;
-  return due;
-}
+/** The prototype of all async iterators: it has `Symbol.asyncIterator`, and `Symbol.asyncDispose` where Node.js does. */
+const ASYNC_ITERATOR = Object.getPrototypeOf(Object.getPrototypeOf(async function* () {}.prototype));
 
-/** A program that awaits one item after the other would never let its event loop go on if all are there already. */
-export async function takeTurn(): Promise<void> {
-  await turn();
-  since = performance.now();
-}
-
-/** Takes until there will be nothing more. The event loop goes on while there is nothing, and every half millisecond. */
+/**
+ * Takes until the queue is closed and empty. The event loop goes on while there is nothing, and every half millisecond.
+ *
+ * It is no generator, whose `return` would wait for a pending `next`, which would swallow an item. A generator also takes
+ * three times as long.
+ *
+ * @param prepare - called by the first `next`, so that wrong arguments reject it. Returns the attempt to take a value.
+ */
 export function drain<T>(
-  tryTake: () => T | undefined,
-  takeAsync: () => Promise<T | undefined>,
-): AsyncIterator<T, undefined> {
+  waiters: Waiters,
+  prepare: () => Attempt<T | End>,
+  options: AwaitOptions | undefined,
+): AsyncGenerator<T, undefined, void> {
+  const stop = new AbortController();
+  let isDone = false;
+  let signal: AbortSignal | undefined;
+  let take: Attempt<T | End> | undefined;
+
+  const resultOf = (value: T | End): IteratorResult<T, undefined> => (value === END ? DONE : { done: false, value });
   const wait = async (): Promise<IteratorResult<T, undefined>> => {
-    const value = await takeAsync();
-    return value === undefined ? { done: true, value: undefined } : { done: false, value };
+    if (isDone) return DONE;
+    try {
+      signal = signalOf(options);
+      take ??= prepare();
+      const attempt = take;
+      return await waiters.wait(
+        () => {
+          const value = attempt();
+          return value === undefined ? undefined : resultOf(value);
+        },
+        { signal, stop: stop.signal },
+      );
+    } catch (error) {
+      if (isDone && error === stop.signal.reason) return DONE;
+      throw error;
+    }
   };
-  const next = (): Promise<IteratorResult<T, undefined>> => {
-    const value = isTurnDue() ? undefined : tryTake();
-    return value === undefined ? wait() : Promise.resolve({ done: false, value });
+  const finish = (): void => {
+    isDone = true;
+    stop.abort();
   };
-  return { next }; // a generator takes three times as long
+  return Object.assign(Object.create(ASYNC_ITERATOR), {
+    next(): Promise<IteratorResult<T, undefined>> {
+      if (!take || isDone || signal?.aborted || !waiters.isIdle || isTurnDue()) return wait();
+      try {
+        const value = take();
+        return value === undefined ? wait() : Promise.resolve(resultOf(value));
+      } catch (error) {
+        return Promise.reject(error);
+      }
+    },
+    async return(value: unknown): Promise<IteratorResult<T, unknown>> {
+      finish();
+      return { done: true, value };
+    },
+    async throw(error: unknown): Promise<never> {
+      finish();
+      throw error;
+    },
+  });
 }

@@ -1,14 +1,18 @@
 /** A number of tasks, and threads that wait until all are done. */
-import { createShared } from '../arena.ts';
+import { createWithSpare } from '../arena.ts';
 import raw from '../atomics/synchronizers/latch.ts';
+import type { i32, Words } from '../contract.ts';
 import { requireWhole } from '../whole-number.ts';
+import { READY } from './control.ts';
+import { signalShared } from './event.ts';
+import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { publish } from './publish.ts';
-import { newState, Shared, type SharedData } from './shared.ts';
-import { FIRST } from './state.ts';
-import { type AwaitOptions, block, requireTimeout, waitAsync, wake } from './waiting.ts';
+import { type Departure, holdsOf } from './seats.ts';
+import { createData, Shared, type SharedData } from './shared.ts';
+import { markPeerLost, Waiters } from './waiters.ts';
 
-/** The eventcount of all who wait for the latch. */
-const OPENED = FIRST;
+/** The word of a member's seat that is 1 once it has counted down. Plain accesses: its own, until it has ended. */
+const HAS_COUNTED = 0;
 
 interface LatchData extends SharedData {
   readonly count: number;
@@ -23,11 +27,13 @@ interface LatchData extends SharedData {
  * await done.waitAsync(); // and in a worker, after each file: open(workerData).countDown()
  */
 export function latch(count: number): Latch {
-  return new Latch({ ...newState('latch', raw.name, createShared(raw, count), 0), count });
+  const create = (spare: number): Words => createWithSpare(raw, [count], spare);
+  return new Latch({ ...createData('latch', raw.name, { create }), count });
 }
 
 export class Latch extends Shared {
   readonly count: number;
+  readonly #waiters = new Waiters(this.control, READY, { isSelfServed: () => this.holds[HAS_COUNTED] !== 0 });
 
   constructor(data: LatchData) {
     super(data);
@@ -38,25 +44,43 @@ export class Latch extends Shared {
     return raw.isOpen(this.words);
   }
 
-  /** Report tasks as done. Threads that wait see what this one wrote before. */
+  /** Report tasks as done. Threads that wait see what this one wrote before. More than are left is an error, and counts none. */
   countDown(tasks = 1): void {
     requireWhole('tasks', tasks, 1, 2 ** 31 - 1);
     publish();
-    for (let i = 0; i < tasks; i++) {
-      if (this.isOpen) throw new Error(`The latch is open, as ${this.count} tasks were done: make it for more.`);
-      raw.countDown(this.words, 0);
-      if (this.isOpen) wake(this.state, OPENED);
+    const { words } = this;
+    let left = Atomics.load(words, raw.layout.COUNT); // [relaxed] a guess, validated by the exchange
+    // Ends with a success or an error; a failed exchange means that another thread has counted down.
+    for (let expected = -1; expected !== left; ) {
+      if (tasks > left) throw this.#tooMany(left);
+      expected = left;
+      // [seq-cst] publishes the caller's writes, and precedes the signal; pairs with isOpen's load
+      left = Atomics.compareExchange(words, raw.layout.COUNT, expected, expected - tasks);
     }
+    this.holds[HAS_COUNTED] = 1;
+    if (left === tasks) signalShared(this.control, READY);
   }
 
   /** Block this thread until the latch is open. `false`: not within `timeoutMs`. */
   wait(timeoutMs?: number): boolean {
     requireTimeout(timeoutMs);
-    return this.isOpen || (block(this.state, OPENED, () => this.isOpen || undefined, timeoutMs, 'wait()') ?? false);
+    return this.isOpen || (this.#waiters.block(this.#tryPass, timeoutMs, 'wait()') ?? false);
   }
 
   /** As `wait`, but the event loop goes on meanwhile. */
   async waitAsync(options?: AwaitOptions): Promise<void> {
-    await waitAsync(this.state, OPENED, () => this.isOpen || undefined, options);
+    await this.#waiters.wait(this.#tryPass, { signal: signalOf(options) });
+  }
+
+  protected vacate(role: number, seat: i32, departure: Departure): void {
+    const hasCounted = holdsOf(this.seats[role], seat)[HAS_COUNTED] !== 0; // plain: its owner is this thread or has ended
+    if (departure === 'crashed' || !hasCounted) markPeerLost(this.control);
+  }
+
+  readonly #tryPass = (): true | undefined => this.isOpen || undefined;
+
+  #tooMany(left: number): Error {
+    const state = left === 0 ? `is open, as ${this.count} tasks were done` : `waits for only ${left} more of its tasks`;
+    return new Error(`The latch ${state}: make it for more.`);
   }
 }

@@ -7,8 +7,8 @@
 import { types } from 'node:util';
 import type { i32 } from '../contract.ts';
 import { typeName } from '../quoted.ts';
-import { Shared } from './shared.ts';
-import { CHECKS_ALL } from './waiting.ts';
+import { CHECKS_ALL } from './limits.ts';
+import { isHandle } from './shared.ts';
 
 const BYTES: i32 = 0;
 /** Of text; the flags may be added. */
@@ -88,7 +88,7 @@ function refuseLoss(this: object, key: string, value: unknown): unknown {
 function lossOf(value: unknown): string | undefined {
   if (value === null || (typeof value === 'number' && Number.isFinite(value))) return undefined;
   if (typeof value === 'number' || value === undefined) return String(value);
-  if (value instanceof Shared) return value.kind; // its toJSON() is for logs, as that of a Buffer
+  if (isHandle(value)) return value.kind; // its toJSON() is for logs, as that of a Buffer
   if (HELD.has(Object.prototype.toString.call(value))) return undefined;
   const hasToJson = typeof (value as { toJSON?: unknown }).toJSON === 'function';
   return hasToJson && !types.isUint8Array(value) ? undefined : typeName(value);

@@ -1,29 +1,30 @@
 /** Mutual exclusion between threads, and between the async calls of each. */
 import { threadId } from 'node:worker_threads';
-import { createShared } from '../arena.ts';
+import { createWithSpare } from '../arena.ts';
 import { futex as futexKernel } from '../compiled.ts';
-import type { i32, LockSpec } from '../contract.ts';
+import type { i32, LockSpec, Words } from '../contract.ts';
 import futex from '../locks/futex.ts';
-import { type Algorithm, algorithmOf, callsOf } from './algorithm.ts';
-import { insist } from './insist.ts';
+import { type Algorithm, algorithmOf, type Calls, compiled } from './algorithm.ts';
+import { BROKEN, isReserved, READY } from './control.ts';
+import { signal } from './event.ts';
+import { type AwaitOptions, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from './limits.ts';
 import { requireOptions } from './options.ts';
-import { publish } from './publish.ts';
-import { during, duringAsync, type Section, tooLate } from './section.ts';
-import { newState, Shared, type SharedData } from './shared.ts';
-import { FIRST } from './state.ts';
-import { Turns } from './turns.ts';
-import { type AwaitOptions, block, isAsked, PATIENCE_MS, requireTimeout, wake } from './waiting.ts';
+import { type Departure, findSeat, holdsOf } from './seats.ts';
+import { during, duringAsync, Guard, type OptionalGuard, type Section, tooLate } from './section.ts';
+import { createData, recover, Shared, type SharedData } from './shared.ts';
+import type { Exit } from './threads.ts';
+import { MAX_BYPASSES } from './ticket.ts';
+import { Waiters } from './waiters.ts';
 
-/** The eventcount of those who await the lock; threads that block wait as the algorithm does. */
-const FREE = FIRST;
+/** The role of the threads that lock. The first word of a seat is 1 while its thread holds the mutex. */
+const LOCKERS = 1;
 
 export interface MutexOptions {
   /** How many threads may use it; 64 if absent. */
   readonly threads?: number | undefined;
   /**
    * A name from the catalogue, or an imported algorithm, which runs in JavaScript; `futex` if absent. With
-   * `recoverable`, others can go on after a thread has ended while it held the mutex: see `repair`. Each thread then keeps
-   * the mutex in memory until it calls `leave`.
+   * `recoverable`, others can go on after a thread has ended while it held the mutex: see `repair`.
    */
   readonly algorithm?: string | LockSpec | undefined;
 }
@@ -43,15 +44,33 @@ export function mutex(options: MutexOptions = {}): Mutex {
   requireOptions('mutex', options, 'threads', 'algorithm');
   const { threads = 64, algorithm = 'futex' } = options;
   const { spec } = lockOf(algorithm);
-  return new Mutex({ ...newState('mutex', spec.name, createShared(spec, threads), threads), threads }, algorithm);
+  const create = (spare: number): Words => createWithSpare(spec, [threads], spare);
+  return new Mutex({ ...createData('mutex', spec.name, { roles: [threads], create }), threads }, algorithm);
 }
 
 function lockOf(asked: string | LockSpec): Algorithm<LockSpec> {
   return algorithmOf<LockSpec>('lock', ['locks'], asked, { spec: futex, kernel: futexKernel });
 }
 
-const LOOK_AGAIN_US = 100_000;
+/** The functions of mutex-kernel.ts. */
+function lockCalls(
+  algorithm: Algorithm<LockSpec>,
+  { words, control, memory }: SharedData,
+): Calls<'acquire' | 'release'> {
+  const lock = algorithm.spec;
+  return (
+    compiled(algorithm, memory) ?? {
+      acquire: (_, __, self) => Number(!isReserved(control) && lock.tryLock?.(words, self) === true),
+      release(_, __, self) {
+        lock.unlock(words, self);
+        return 1; // a call to find out would come before the caller's record: see seats.ts
+      },
+    }
+  );
+}
 
+const LEFT_HOLDING =
+  "A thread left while it held a mutex, which no thread can acquire now: use run(), or mutex({ algorithm: 'recoverable' }).";
 const NOT_AWAITED = 'A section has ended before its waitAsync(): await that, inside runAsync().';
 
 /** A section of `runAsync`, or of `run`, which is over before anything that it awaits. */
@@ -60,31 +79,32 @@ interface Held {
 }
 const BLOCKING: Held = { isOver: true };
 
-/** What this thread holds. These handles must not be collected: they report a thread that ends without unlocking. */
-const held: Mutex[] = []; // a Set takes 50 ns more
-/** Nor these, up to their `leave`: a thread that has started others may have to release what they held. */
-const recoverable = new Set<Mutex>();
-
+/** No waiting call starves: see ticket.ts. `tryLock` and a timeout of 0 take a free mutex even if calls wait. */
 export class Mutex extends Shared<LockSpec> {
   readonly threads: number;
   readonly #lock = this.chosen.spec;
-  readonly #calls = callsOf(this.chosen, this, 'tryLock', 'unlock');
+  readonly #calls = lockCalls(this.chosen, this);
   readonly #at = this.words.byteOffset;
-  readonly #turns = new Turns();
-  #self: i32 = -1;
-  #holds = false;
+  readonly #controlAt = this.control.byteOffset;
+  readonly #waiters = new Waiters(this.control, READY, {
+    mayOthersProceed: () => !this.isHeld,
+    maxBypasses: MAX_BYPASSES,
+  });
+  /** This thread's seat; -1: none yet. A handle that was collected may have left one, and hold the mutex. */
+  #self: i32 = findSeat(this.seats[LOCKERS]);
+  /** Plain accesses: only this thread uses the words of its seat, until it has ended. */
+  #held: Words = this.#self < 0 ? new Int32Array(1) : holdsOf(this.seats[LOCKERS], this.#self);
   /** The section of `run` or `runAsync` that holds the mutex. */
   #section: Held | undefined;
 
   constructor(data: MutexData, algorithm: string | LockSpec = data.algorithm) {
     super(data, lockOf(algorithm));
     this.threads = data.threads;
-    if (this.#lock.abandon) recoverable.add(this);
   }
 
   /** Whether this thread holds the mutex. */
   get isHeld(): boolean {
-    return this.#holds;
+    return this.#held[0] !== 0; // plain: see #held
   }
 
   /** Acquire, and block this thread until it can. `false`: not within `timeoutMs`. */
@@ -96,25 +116,40 @@ export class Mutex extends Shared<LockSpec> {
 
   /** Acquire if no thread holds it. Never waits. */
   tryLock(): boolean {
-    if (this.#holds) return false;
+    if (this.isHeld) return false;
     if (this.#self < 0) this.#enter();
-    if (!this.#try()) return false;
-    this.#keep();
+    if (!(this.#tryFairly() || this.#barge() || (recover() && this.#barge()))) return false;
     this.#checkOwner();
     return true;
   }
 
-  /** As `lock`, but the event loop goes on meanwhile. Calls of one thread acquire in their order. */
-  async lockAsync(options?: AwaitOptions): Promise<void> {
-    const attempt = insist(this.state, () => this.tryLock() || undefined);
-    await this.#turns.wait(this.state, FREE, attempt, options);
+  /**
+   * As `lock`, but the event loop goes on meanwhile. Calls of one thread acquire in their order. Call `unlock`, or release the
+   * guard.
+   *
+   * @example using guard = await lock.lockAsync();
+   */
+  async lockAsync(options?: AwaitOptions): Promise<OptionalGuard> {
+    await this.#lockAsync(signalOf(options));
+    return new Guard(() => this.unlock()) as OptionalGuard;
+  }
+
+  /**
+   * As `lock`, for `using`.
+   *
+   * @throws Error named TimeoutError if another thread still holds the mutex after `timeoutMs`.
+   * @example using guard = lock.guard();
+   */
+  guard(timeoutMs?: number): Guard {
+    if (!this.lock(timeoutMs)) throw tooLate('guard()', timeoutMs);
+    return new Guard(() => this.unlock());
   }
 
   unlock(): void {
-    if (!this.#holds) throw new Error('This thread does not hold the mutex: call lock() before unlock().');
-    this.#release();
-    this.#calls.unlock(this.#at, this.#self);
-    wake(this.state, FREE, 1);
+    if (!this.isHeld) throw new Error('This thread does not hold the mutex: call lock() before unlock().');
+    const maySleep = this.#calls.release(this.#at, this.#controlAt, this.#self) !== 0;
+    this.#held[0] = 0; // plain: see #held
+    if (maySleep) signal(this.control, READY);
   }
 
   /**
@@ -133,7 +168,7 @@ export class Mutex extends Shared<LockSpec> {
    * that awaits the same mutex again waits forever.
    */
   async runAsync<T>(section: () => T | PromiseLike<T>, options?: AwaitOptions): Promise<T> {
-    await this.lockAsync(options);
+    await this.#lockAsync(signalOf(options));
     const held = { isOver: false };
     this.#section = held;
     return duringAsync(section, () => {
@@ -150,7 +185,7 @@ export class Mutex extends Shared<LockSpec> {
     mutex.#section = undefined;
     mutex.unlock();
     await wait().finally(async () => {
-      await mutex.lockAsync();
+      await mutex.#lockAsync(undefined);
       mutex.#section = section;
       if (!section?.isOver) return;
       mutex.#section = undefined;
@@ -175,22 +210,28 @@ export class Mutex extends Shared<LockSpec> {
   }
 
   /**
-   * Give up this thread's place, so that another can use the mutex. A thread that ends does so by itself; with the algorithm
+   * Give up this thread's slot, so that another can use the mutex. A thread that ends does so by itself; with the algorithm
    * `recoverable`, that also releases the mutex.
    */
   override leave(thread: number = threadId): void {
-    const seat = this.seatOf(thread, 0, this.threads);
-    if (seat >= 0 && this.#lock.abandon?.(this.words, seat)) wake(this.state, FREE);
-    else if (thread === threadId && this.#holds)
-      throw new Error(
-        "A thread left while it held a mutex, which no thread can acquire now: use run(), or mutex({ algorithm: 'recoverable' }).",
-      );
-    if (thread === threadId) {
-      this.#self = -1;
-      recoverable.delete(this);
-      if (this.#holds) this.#release();
-    }
+    if (thread === threadId && this.isHeld && !this.#lock.abandon) throw new Error(LEFT_HOLDING);
     super.leave(thread);
+  }
+
+  protected override exit(exit: Exit): void {
+    const isLost = this.isHeld && !this.#lock.abandon;
+    super.exit(exit);
+    if (isLost) throw new Error(LEFT_HOLDING);
+  }
+
+  protected vacate(role: number, seat: i32, _: Departure, isOwn: boolean): void {
+    if (role !== LOCKERS) return;
+    if (this.#lock.abandon) this.#lock.abandon(this.words, seat);
+    // plain: the owner is this thread or has ended. [seq-cst] before the wake-ups; pairs with the load in requireIntact
+    else if (holdsOf(this.seats[LOCKERS], seat)[0] !== 0) Atomics.store(this.control, BROKEN, 1);
+    if (!isOwn) return;
+    this.#self = -1;
+    this.#held = new Int32Array(1);
   }
 
   readonly #end = (): void => {
@@ -200,35 +241,47 @@ export class Mutex extends Shared<LockSpec> {
 
   #acquire(timeoutMs: number | undefined, call: string): boolean {
     requireTimeout(timeoutMs);
-    if (this.#holds) throw new Error('This thread holds the mutex already: call unlock() first, or use lockAsync().');
+    if (this.isHeld) throw new Error('This thread holds the mutex already: call unlock() first, or use lockAsync().');
     if (this.#self < 0) this.#enter();
-    const isFree = (!isAsked(this.state) || timeoutMs === 0) && this.#tryOnce();
-    if (!isFree && !this.#wait(timeoutMs, call)) return false;
-    this.#keep();
+    return this.#tryFairly() || this.#block(timeoutMs, call);
+  }
+
+  #block(timeoutMs: number | undefined, call: string): boolean {
+    const { tryLock, fairness } = this.#lock;
+    const isUnbounded = (timeoutMs ?? Number.POSITIVE_INFINITY) === Number.POSITIVE_INFINITY;
+    const canQueue = (timeoutMs ?? DEFAULT_TIMEOUT_MS) === Number.POSITIVE_INFINITY && fairness !== 'none';
+    if (!(tryLock ? canQueue : isUnbounded)) {
+      // A call with a timeout reports a dead holder as it reports a live one.
+      const attempt = (): true | undefined => this.#barge() || (isUnbounded ? this.#requireIntact() : undefined);
+      return this.#waiters.block(attempt, timeoutMs, call) ?? false;
+    }
+    // A queue lock keeps its own order, which a call joins once no older one has reserved the mutex.
+    this.#waiters.block(() => this.#requireIntact() ?? true, Number.POSITIVE_INFINITY, call);
+    this.#lock.lock(this.words, this.#self);
+    this.#held[0] = 1; // plain: see #held
     return true;
   }
 
-  #keep(): void {
-    this.#holds = true;
-    held.push(this);
+  #lockAsync(abort: AbortSignal | undefined): Promise<true> {
+    return this.#waiters.wait(() => this.tryLock() || this.#requireIntact(), { signal: abort });
   }
 
-  #release(): void {
-    this.#holds = false;
-    if (held.at(-1) === this) held.pop();
-    else held.splice(held.indexOf(this), 1);
-  }
-
-  #wait(timeoutMs: number | undefined, call: string): boolean {
-    const polls = PATIENCE_MS !== Number.POSITIVE_INFINITY || isAsked(this.state);
-    if (timeoutMs !== undefined || (polls && this.#lock.tryLock))
-      return block(this.state, FREE, insist(this.state, this.#try), timeoutMs, call) ?? false;
-    publish();
-    const { lockFor, fairness } = this.#lock;
-    // The thread that unlock wakes may have ended: look again, unless that loses the place in a queue.
-    if (lockFor && fairness === 'none') while (!lockFor(this.words, this.#self, LOOK_AGAIN_US));
-    else this.#lock.lock(this.words, this.#self);
+  #tryFairly(): boolean {
+    if (this.#calls.acquire(this.#at, this.#controlAt, this.#self) === 0) return false;
+    this.#held[0] = 1; // plain: see #held
     return true;
+  }
+
+  /** Ignores a reservation: a waiter has checked that with its ticket. */
+  #barge(): boolean {
+    if (!this.#lock.tryLock) throw new Error(`${this.algorithm} can only block: use the default algorithm, or lock().`);
+    if (!this.#lock.tryLock(this.words, this.#self)) return false;
+    this.#held[0] = 1; // plain: see #held
+    return true;
+  }
+
+  #requireIntact(): undefined {
+    if (Atomics.load(this.control, BROKEN) !== 0) throw new Error(LEFT_HOLDING); // [seq-cst] pairs with vacate's store
   }
 
   #checkOwner(): void {
@@ -237,20 +290,11 @@ export class Mutex extends Shared<LockSpec> {
     throw new Error('A thread ended while it held the mutex: call repair() to make the data consistent.');
   }
 
-  #tryOnce(): boolean {
-    return this.#lock.tryLock !== undefined && this.#calls.tryLock(this.#at, this.#self) !== 0;
-  }
-
-  readonly #try = (): true | undefined => {
-    if (!this.#lock.tryLock) throw new Error(`${this.algorithm} can only block: use the default algorithm, or lock().`);
-    return this.#tryOnce() || undefined;
-  };
-
   #enter(): void {
     this.#self = this.seat(
-      0,
-      this.threads,
+      LOCKERS,
       () => `${this.threads} threads use the mutex, as many as it is for: make it with mutex({ threads: more }).`,
     );
+    this.#held = holdsOf(this.seats[LOCKERS], this.#self);
   }
 }

@@ -1,14 +1,15 @@
 /** Something that one thread does while all who need it wait. */
-import { threadId } from 'node:worker_threads';
-import { createShared } from '../arena.ts';
-import raw from '../atomics/synchronizers/once.ts';
+import { OWN, READY } from './control.ts';
+import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
+import { findSeat, takeSeat } from './seats.ts';
 import { during, type Section, tooLate } from './section.ts';
-import { newState, Shared, type SharedData } from './shared.ts';
-import { FIRST } from './state.ts';
-import { type AwaitOptions, block, waitAsync, wake } from './waiting.ts';
+import { createData, Shared, type SharedData } from './shared.ts';
+import { Waiters } from './waiters.ts';
 
-/** The eventcount of all who wait until it is done, or given up. */
-const ENDED = FIRST;
+/** The role of the thread that runs the initialization. Its one seat is the lock, which a thread that ends thus releases. */
+const RUNNER = 1;
+/** In the control block: 1 once an initialization has returned. */
+const DONE = OWN;
 
 /**
  * Make a one-time initialization. Post it to workers, where `open` gives them a handle of their own.
@@ -18,10 +19,13 @@ const ENDED = FIRST;
  * filled.run(() => fill(table)); // in each thread: one fills the table, the others wait for it
  */
 export function once(): Once {
-  return new Once(newState('once', raw.name, createShared(raw), 1));
+  return new Once(createData('once', 'once', { roles: [1], ownWords: 1 }));
 }
 
 export class Once extends Shared {
+  /** Vacating the seat wakes them. */
+  readonly #waiters = new Waiters(this.control, READY);
+
   constructor(data: SharedData) {
     super(data);
   }
@@ -33,7 +37,8 @@ export class Once extends Shared {
    * @throws Error named TimeoutError if the other thread has not finished after `timeoutMs`.
    */
   run(initialize: Section<void>, timeoutMs?: number): boolean {
-    const isMine = this.#begin() ?? this.#wait(timeoutMs);
+    requireTimeout(timeoutMs);
+    const isMine = this.#begin() ?? this.#block(timeoutMs);
     if (isMine === undefined) throw tooLate('run()', timeoutMs);
     if (!isMine) return false;
     let isDone = false;
@@ -48,7 +53,8 @@ export class Once extends Shared {
 
   /** As `run`, for an initialization that awaits something, but not this call again; the event loop goes on meanwhile. */
   async runAsync(initialize: () => void | PromiseLike<void>, options?: AwaitOptions): Promise<boolean> {
-    if (!(this.#begin() ?? (await waitAsync(this.state, ENDED, this.#begin, options)))) return false;
+    const signal = signalOf(options);
+    if (!(this.#begin() ?? (await this.#waiters.wait(this.#begin, { signal })))) return false;
     let isDone = false;
     try {
       await initialize();
@@ -59,35 +65,33 @@ export class Once extends Shared {
     return true;
   }
 
-  /** Gives up what a thread that ends has begun, so that another one can run it. */
-  override leave(thread: number = threadId): void {
-    const isRun = this.#isRunBy(thread);
-    super.leave(thread);
-    if (isRun) this.#end(false);
-  }
+  protected vacate(): void {}
 
-  #wait(timeoutMs: number | undefined): boolean | undefined {
-    if (this.#isRunBy(threadId))
+  #block(timeoutMs: number | undefined): boolean | undefined {
+    if (this.#isRunning())
       throw new Error('This thread runs the initialization already: wait for it with await runAsync().');
-    return block(this.state, ENDED, this.#begin, timeoutMs, 'run()');
+    return this.#waiters.block(this.#begin, timeoutMs, 'run()');
   }
 
-  /** The thread that runs it has the only seat. */
-  #isRunBy(thread: number): boolean {
-    return this.seatOf(thread, 0, 1) === 0;
+  #isRunning(): boolean {
+    return findSeat(this.seats[RUNNER]) >= 0;
   }
 
-  /** Whether this thread must run it; undefined while another one does. */
+  #isDone(): boolean {
+    return Atomics.load(this.control, DONE) !== 0; // [acquire] sees the initialized data; pairs with end's store
+  }
+
+  /** Whether this call must run it; undefined while another one does. */
   readonly #begin = (): boolean | undefined => {
-    const answer = raw.tryBegin(this.words, 0);
-    if (answer > 0) this.seat(0, 1, String);
-    return answer < 0 ? undefined : answer > 0;
+    if (this.#isDone()) return false;
+    if (this.#isRunning() || takeSeat(this.seats[RUNNER]) < 0) return undefined;
+    if (!this.#isDone()) return true;
+    this.leave(); // the last runner finished after the first check
+    return false;
   };
 
   #end(isDone: boolean): void {
-    super.leave(); // first, as the next thread takes the seat
-    if (isDone) raw.complete(this.words, 0);
-    else raw.giveUp(this.words, 0);
-    wake(this.state, ENDED);
+    if (isDone) Atomics.store(this.control, DONE, 1); // [release] pairs with isDone's load
+    this.leave();
   }
 }

@@ -1,8 +1,10 @@
 /** Turns what arrived from another thread into a handle of this one. */
+import { types } from 'node:util';
 import type { SubjectSpec } from '../contract.ts';
 import { Barrier } from './barrier.ts';
 import { Channel } from './channel.ts';
 import { Condition } from './condition.ts';
+import { LAYOUT_VERSION } from './control.ts';
 import { Counter } from './counter.ts';
 import { Latch } from './latch.ts';
 import { Mutex } from './mutex.ts';
@@ -11,7 +13,7 @@ import { loading } from './pool-messages.ts';
 import { Ring } from './ring.ts';
 import { RwLock } from './rwlock.ts';
 import { Semaphore } from './semaphore.ts';
-import { handleOf, type Shared, type SharedData } from './shared.ts';
+import { handleOf, recovered, type Shared, type SharedData } from './shared.ts';
 
 type Handle = new (data: never, algorithm?: never) => Shared;
 
@@ -57,15 +59,21 @@ export function open<T extends object>(data: T, algorithm?: SubjectSpec): T {
 }
 
 function openOne(data: unknown, algorithm?: SubjectSpec): Shared | undefined {
-  const { id, kind, state }: Partial<SharedData> = data ?? {};
+  const { id, kind, layout, words }: Partial<SharedData> = data ?? {};
   if (id === undefined || typeof kind !== 'string' || !Object.hasOwn(HANDLES, kind)) return undefined;
-  if (!(state?.buffer instanceof SharedArrayBuffer))
+  if (!types.isSharedArrayBuffer(words?.buffer))
     throw new TypeError(`Expected a ${kind} with its memory, found a copy: post it to a worker, not as JSON.`);
-  return handleOf(id) ?? new HANDLES[kind](data as never, algorithm as never);
+  if (layout !== LAYOUT_VERSION)
+    throw new TypeError(
+      `This ${kind} was made by a version of crosscore with another memory layout: use one version in all threads (npm ls crosscore).`,
+    );
+  return handleOf(id) ?? recovered(new HANDLES[kind](data as never, algorithm as never));
 }
 
+/** Of any realm: under jest, what a worker posts has another `Object.prototype`. */
 function isPlain(data: unknown): data is object {
-  return typeof data === 'object' && data !== null && Object.getPrototypeOf(data) === Object.prototype;
+  const prototype: object | null = typeof data === 'object' && data !== null ? Object.getPrototypeOf(data) : null;
+  return prototype !== null && Object.getPrototypeOf(prototype) === null;
 }
 
 function found(data: unknown): string {

@@ -2,11 +2,11 @@
 import { availableParallelism } from 'node:os';
 import { quoted } from '../quoted.ts';
 import { requireWhole } from '../whole-number.ts';
+import { signalOf } from './limits.ts';
 import { requireOptions } from './options.ts';
 import { Job, type MapOptions } from './pool-job.ts';
 import { loading } from './pool-messages.ts';
 import { Scheduler } from './pool-scheduler.ts';
-import { signalOf } from './waiting.ts';
 
 export type { MapOptions };
 

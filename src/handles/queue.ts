@@ -28,6 +28,10 @@ export class Queue<T> {
     return next === this.#sentinel ? undefined : next;
   }
 
+  *[Symbol.iterator](): Iterator<T> {
+    for (let link = this.#sentinel.next; link !== this.#sentinel; link = link.next) yield link.value;
+  }
+
   push(value: T): Entry<T> {
     const link = new Link(value);
     this.moveToBack(link);

@@ -1,11 +1,19 @@
 /** How a ring's handle finds its algorithm and calls it. */
 import { LINE_WORDS } from '../atomics/layout.ts';
+import { wordsAfter } from '../blocks.ts';
 import { mpmcVyukov as mpmcKernel, spscCached as spscKernel } from '../compiled.ts';
 import type { i32, RingSpec, Words } from '../contract.ts';
 import mpmcVyukov from '../ringbuf/mpmc-vyukov.ts';
 import spscCached from '../ringbuf/spsc-cached.ts';
 import { type Algorithm, algorithmOf, type Calls, compiled } from './algorithm.ts';
+import { beginPush, endPop, endPush, REJECTED } from './in-flight.ts';
 import type { SharedData } from './shared.ts';
+
+export interface RingData extends SharedData {
+  readonly capacity: number;
+  readonly producers: number;
+  readonly consumers: number;
+}
 
 /** The default algorithms: for one thread at each end, and for several. */
 const SPSC: Algorithm<RingSpec> = { spec: spscCached, kernel: spscKernel };
@@ -26,27 +34,27 @@ export function stageWords(capacity: i32): i32 {
   return Math.max(LINE_WORDS, Math.min(capacity, MOST_STAGED));
 }
 
-export function stageOf(ring: Words, capacity: i32, thread: i32): Words {
+/** The stages follow the control block. */
+export function stageOf(control: Words, capacity: i32, thread: i32): Words {
   const size = stageWords(capacity);
-  const end = Math.ceil((ring.byteOffset + ring.byteLength) / 4 / LINE_WORDS) * LINE_WORDS;
-  return new Int32Array(ring.buffer, 4 * (end + thread * size), size);
+  return wordsAfter(control, (thread + 1) * size).subarray(thread * size);
 }
 
-export type RingCalls = Calls<'tryPush' | 'tryPop' | 'pushMany' | 'popMany'>;
+/** The functions of ring-kernel.ts. */
+export type RingCalls = Calls<'push' | 'pushBatch' | 'pop' | 'popBatch'>;
 
-export function ringCalls(
-  algorithm: Algorithm<RingSpec>,
-  { words, memory }: Pick<SharedData, 'words' | 'memory'>,
-): RingCalls {
-  return compiled(algorithm, memory) ?? inJavaScript(algorithm.spec, words);
+export function ringCalls(algorithm: Algorithm<RingSpec>, data: SharedData): RingCalls {
+  return compiled(algorithm, data.memory) ?? inJavaScript(algorithm.spec, data);
 }
 
-function inJavaScript(ring: RingSpec, words: Words): RingCalls {
+function inJavaScript(ring: RingSpec, { words, control }: SharedData): RingCalls {
   const all = new Int32Array(words.buffer, 0, words.buffer.byteLength / 4);
   return {
-    tryPush: (_, self, item) => Number(ring.tryPush(words, self, item)),
-    tryPop: (_, self, into, at) => Number(ring.tryPop(words, self, all, into / 4 + at)),
-    pushMany: (_, self, from, at, count) => ring.pushMany(words, self, all, from / 4 + at, count),
-    popMany: (_, self, into, at, count) => ring.popMany(words, self, all, into / 4 + at, count),
+    push: (_, __, self, mark, item) =>
+      endPush(control, mark, beginPush(control, mark) ? Number(ring.tryPush(words, self, item)) : REJECTED),
+    pushBatch: (_, __, self, mark, from, count) =>
+      endPush(control, mark, beginPush(control, mark) ? ring.pushMany(words, self, all, from / 4, count) : REJECTED),
+    pop: (_, __, self, into) => endPop(control, Number(ring.tryPop(words, self, all, into / 4))),
+    popBatch: (_, __, self, into, count) => endPop(control, ring.popMany(words, self, all, into / 4, count)),
   };
 }

@@ -1,17 +1,33 @@
 /** Lets threads read data together, and change it alone. */
-import { createShared } from '../arena.ts';
-import { rwTicket as kernel } from '../compiled.ts';
-import raw from '../locks/rw-ticket.ts';
-import { callsOf } from './algorithm.ts';
-import { insist } from './insist.ts';
-import { during, duringAsync, type Section, tooLate } from './section.ts';
-import { newState, Shared, type SharedData } from './shared.ts';
-import { FIRST } from './state.ts';
-import { Turns } from './turns.ts';
-import { type AwaitOptions, blockInTurn, wake } from './waiting.ts';
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { i32 } from '../contract.ts';
+import { BROKEN, isReserved, OWN, READY } from './control.ts';
+import { signalShared } from './event.ts';
+import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
+import { holdsOf } from './seats.ts';
+import { during, duringAsync, Guard, type Section, tooLate } from './section.ts';
+import { createData, Shared, type SharedData } from './shared.ts';
+import { MAX_BYPASSES } from './ticket.ts';
+import { Waiters } from './waiters.ts';
 
-/** The eventcount of all who wait for the lock. */
-const FREE = FIRST;
+/** In the control block: the number of threads that read, or WRITING. The order of calls is up to their tickets. */
+const STATE = OWN;
+const WRITING = -1;
+
+/**
+ * The words of a member's seat: how many of its calls read, and 1 if one writes. All calls of a thread share one read lock.
+ * Plain accesses: only this thread uses them, until it has ended.
+ */
+const [READERS, WRITERS] = [0, 1];
+
+/** A section of `readAsync` that is not nested in another one of the same lock. */
+interface OuterRead {
+  readonly lock: RwLock;
+  isOver: boolean;
+}
+
+/** The sections in which the current async call runs. */
+const outerReads = new AsyncLocalStorage<readonly OuterRead[]>();
 
 /**
  * Make a reader-writer lock. Post it to workers, where `open` gives them a handle of their own.
@@ -24,17 +40,17 @@ const FREE = FIRST;
  * const sum = lock.read(() => prices.reduce((a, b) => a + b));
  */
 export function rwlock(): RwLock {
-  return new RwLock(newState('rwlock', raw.name, createShared(raw, 1), 0));
+  return new RwLock(createData('rwlock', 'reader-count', { ownWords: 1 }));
 }
 
+/**
+ * Neither writers nor readers starve: see ticket.ts. A waiting writer holds back all later readers, except those that are
+ * nested in a read, which would wait for themselves.
+ */
 export class RwLock extends Shared {
-  readonly #calls = callsOf({ spec: raw, kernel }, this, 'tryReadLock', 'tryWriteLock', 'readUnlock', 'writeUnlock');
-  readonly #at = this.words.byteOffset;
-  /** Sections in which this thread is: several if they are async. */
-  #readers = 0;
-  #writers = 0;
-  readonly #reads = new Turns();
-  readonly #writes = new Turns();
+  readonly #reads = new Waiters(this.control, READY, { maxBypasses: MAX_BYPASSES });
+  /** Readers that overlap never free the lock, so a writer does not wait to be bypassed. */
+  readonly #writes = new Waiters(this.control, READY, { maxBypasses: 0 });
 
   constructor(data: SharedData) {
     super(data);
@@ -46,9 +62,7 @@ export class RwLock extends Shared {
    * @throws Error named TimeoutError if threads still write after `timeoutMs`.
    */
   read<T>(section: Section<T>, timeoutMs?: number): T {
-    if (this.#writers > 0) throw new Error('This thread writes, and waits for itself if it reads: end write() first.');
-    // A writer waits for this thread's own sections, which cannot end while it blocks.
-    if (this.#readers === 0 || !this.#tryRead()) this.#acquire(this.#tryRead, timeoutMs, 'read()');
+    this.#lockToRead(timeoutMs);
     return during(section, this.#endRead, 'readAsync()');
   }
 
@@ -58,18 +72,22 @@ export class RwLock extends Shared {
    * @throws Error named TimeoutError if the lock is still not free after `timeoutMs`.
    */
   write<T>(section: Section<T>, timeoutMs?: number): T {
-    if (this.#readers + this.#writers > 0)
-      throw new Error(
-        'This thread reads or writes already, and waits for itself if it writes: end that section first.',
-      );
-    this.#acquire(this.#tryWrite, timeoutMs, 'write()');
+    this.#lockToWrite(timeoutMs);
     return during(section, this.#endWrite, 'writeAsync()');
   }
 
   /** As `read`, for a section that awaits something; the event loop goes on while this call waits. */
   async readAsync<T>(section: () => T | PromiseLike<T>, options?: AwaitOptions): Promise<T> {
-    await this.#reads.wait(this.state, FREE, insist(this.state, this.#tryRead), options);
-    return duringAsync(section, this.#endRead);
+    if (await this.#lockToReadAsync(options)) return duringAsync(section, this.#endRead);
+    const read = { lock: this, isOver: false };
+    const outer = (outerReads.getStore() ?? []).filter(({ isOver }) => !isOver);
+    return duringAsync(
+      () => outerReads.run([...outer, read], section),
+      () => {
+        read.isOver = true;
+        this.#endRead();
+      },
+    );
   }
 
   /**
@@ -77,35 +95,113 @@ export class RwLock extends Shared {
    * the same lock, it waits forever.
    */
   async writeAsync<T>(section: () => T | PromiseLike<T>, options?: AwaitOptions): Promise<T> {
-    await this.#writes.wait(this.state, FREE, insist(this.state, this.#tryWrite), options);
+    await this.#writes.wait(this.#tryWrite, { signal: signalOf(options) });
     return duringAsync(section, this.#endWrite);
   }
 
-  #acquire(attempt: () => true | undefined, timeoutMs: number | undefined, call: string): void {
-    if (!blockInTurn(this.state, FREE, attempt, timeoutMs, call)) throw tooLate(call, timeoutMs);
+  /** As `read`, for `using guard = lock.readGuard()`. */
+  readGuard(timeoutMs?: number): Guard {
+    this.#lockToRead(timeoutMs);
+    return new Guard(this.#endRead);
+  }
+
+  /** As `write`, for `using guard = lock.writeGuard()`. */
+  writeGuard(timeoutMs?: number): Guard {
+    this.#lockToWrite(timeoutMs);
+    return new Guard(this.#endWrite);
+  }
+
+  /** As `readAsync`, for `using`. Await no further read while you hold the guard: it would queue behind a waiting writer. */
+  async readGuardAsync(options?: AwaitOptions): Promise<Guard> {
+    await this.#lockToReadAsync(options);
+    return new Guard(this.#endRead);
+  }
+
+  /** As `writeAsync`, for `using guard = await lock.writeGuardAsync()`. */
+  async writeGuardAsync(options?: AwaitOptions): Promise<Guard> {
+    await this.#writes.wait(this.#tryWrite, { signal: signalOf(options) });
+    return new Guard(this.#endWrite);
+  }
+
+  protected vacate(role: number, seat: i32): void {
+    const holds = holdsOf(this.seats[role], seat);
+    // plain, as all here: the owner is this thread or has ended
+    if (holds[READERS] !== 0) Atomics.sub(this.control, STATE, 1); // [seq-cst] as in endRead
+    holds[READERS] = 0;
+    // The data may be half changed, so the lock stays held. [seq-cst] before the wake-ups; pairs with requireIntact's load
+    if (holds[WRITERS] !== 0) Atomics.store(this.control, BROKEN, 1);
+  }
+
+  #lockToRead(timeoutMs: number | undefined): void {
+    requireTimeout(timeoutMs);
+    const { holds } = this;
+    if (holds[WRITERS] !== 0)
+      throw new Error('This thread writes, and waits for itself if it reads: end write() first.');
+    // A writer waits for this thread's own sections, which cannot end while it blocks.
+    if ((holds[READERS] !== 0 || !isReserved(this.control)) && this.#tryRead()) return;
+    if (!this.#reads.block(this.#tryRead, timeoutMs, 'read()')) throw tooLate('read()', timeoutMs);
+  }
+
+  #lockToWrite(timeoutMs: number | undefined): void {
+    requireTimeout(timeoutMs);
+    if (this.holds[READERS] + this.holds[WRITERS] !== 0)
+      throw new Error(
+        'This thread reads or writes already, and waits for itself if it writes: end that section first.',
+      );
+    if (!isReserved(this.control) && this.#tryWrite()) return;
+    if (!this.#writes.block(this.#tryWrite, timeoutMs, 'write()')) throw tooLate('write()', timeoutMs);
+  }
+
+  /** Resolves to whether the call is nested in a read that is still running. */
+  async #lockToReadAsync(options: AwaitOptions | undefined): Promise<boolean> {
+    const signal = signalOf(options);
+    if (outerReads.getStore()?.some(({ lock, isOver }) => lock === this && !isOver) && this.#tryRead()) return true;
+    await this.#reads.wait(this.#tryRead, { signal });
+    return false;
   }
 
   readonly #tryRead = (): true | undefined => {
-    if (this.#calls.tryReadLock(this.#at, 0) === 0) return undefined;
-    this.#readers++;
+    const { holds, control } = this;
+    // Ends with the lock or a writer; a failed exchange means that another thread has come or gone.
+    for (let state = 0; holds[READERS] === 0; ) {
+      // [acquire] sees the last writer's writes; pairs with endWrite's store
+      const found = Atomics.compareExchange(control, STATE, state, state + 1);
+      if (found === state) break;
+      if (found === WRITING) return this.#requireIntact();
+      state = found;
+    }
+    holds[READERS]++;
     return true;
   };
 
   readonly #tryWrite = (): true | undefined => {
-    if (this.#calls.tryWriteLock(this.#at, 0) === 0) return undefined;
-    this.#writers++;
+    const { holds, control } = this;
+    // [acquire] follows all earlier sections; pairs with endRead's sub and endWrite's store
+    if (Atomics.compareExchange(control, STATE, 0, WRITING) !== 0) return this.#requireIntact();
+    holds[WRITERS] = 1;
     return true;
   };
 
   readonly #endRead = (): void => {
-    this.#readers--;
-    this.#calls.readUnlock(this.#at, 0);
-    wake(this.state, FREE);
+    const { holds, control } = this;
+    if (holds[READERS] === 0 || --holds[READERS] > 0) return; // 0: released when the thread began to exit
+    // [seq-cst] ends the section, and precedes the signal; pairs with tryWrite's exchange
+    if (Atomics.sub(control, STATE, 1) === 1) signalShared(control, READY);
   };
 
   readonly #endWrite = (): void => {
-    this.#writers--;
-    this.#calls.writeUnlock(this.#at, 0);
-    wake(this.state, FREE);
+    const { holds, control } = this;
+    // [seq-cst] publishes the writes, and precedes the signal; pairs with the exchanges of tryRead and tryWrite
+    Atomics.store(control, STATE, 0);
+    holds[WRITERS] = 0;
+    signalShared(control, READY);
   };
+
+  #requireIntact(): undefined {
+    // [seq-cst] pairs with vacate's store
+    if (Atomics.load(this.control, BROKEN) !== 0)
+      throw new Error(
+        "A thread ended while it held the write lock, so the data may be half changed: make a new rwlock, or use mutex({ algorithm: 'recoverable' }).",
+      );
+  }
 }

@@ -39,6 +39,30 @@ export function tooLate(call: string, timeoutMs: number | undefined): Error {
   return error;
 }
 
+/** Holds a lock or a permit until it is released, at the latest at the end of its `using` block. */
+export class Guard {
+  #release: (() => void) | undefined;
+
+  constructor(release: () => void) {
+    this.#release = release;
+  }
+
+  /** Only the first call has an effect. */
+  release(): void {
+    const release = this.#release;
+    this.#release = undefined;
+    release?.();
+  }
+
+  [Symbol.dispose](): void {
+    this.release();
+  }
+}
+
+/** What `lockAsync` and `acquireAsync` resolve to. `void` keeps their promises assignable to `Promise<void>`. */
+// biome-ignore lint/suspicious/noConfusingVoidType: as above
+export type OptionalGuard = Guard & void;
+
 /** As `during`, and waits for what `section` awaits. */
 export async function duringAsync<T>(section: () => T | PromiseLike<T>, release: () => void): Promise<T> {
   let result: T;

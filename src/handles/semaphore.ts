@@ -1,18 +1,29 @@
 /** Permits that threads take and return: at most so many do something at once. */
-import { createShared } from '../arena.ts';
+import { createWithSpare } from '../arena.ts';
 import raw from '../atomics/synchronizers/semaphore.ts';
 import { semaphore as kernel } from '../compiled.ts';
+import type { i32, Words } from '../contract.ts';
 import { callsOf } from './algorithm.ts';
-import { insist } from './insist.ts';
+import { isReserved, OWN, READY } from './control.ts';
+import { signal } from './event.ts';
+import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { publish } from './publish.ts';
-import { during, duringAsync, type Section, tooLate } from './section.ts';
-import { newState, Shared, type SharedData } from './shared.ts';
-import { FIRST } from './state.ts';
-import { Turns } from './turns.ts';
-import { type AwaitOptions, block, blockInTurn, isAsked, requireTimeout, wake } from './waiting.ts';
+import { type Departure, holdsOf } from './seats.ts';
+import { during, duringAsync, Guard, type OptionalGuard, type Section, tooLate } from './section.ts';
+import { createData, recover, Shared, type SharedData } from './shared.ts';
+import { MAX_BYPASSES } from './ticket.ts';
+import { markPeerLost, Waiters } from './waiters.ts';
 
-/** The eventcount of all who wait for a permit. */
-const FREED = FIRST;
+/**
+ * The words of a member's seat: the permits that it holds for a section or a guard, and those that it has acquired and that
+ * any thread may release. Plain accesses: only this thread uses them, until it has ended.
+ */
+const [SCOPED, UNSCOPED] = [0, 1];
+
+/** In the control block. 1 once a thread has released a permit that it had not acquired: unscoped ones then have no owner. */
+const HANDED_OVER = OWN;
+/** Permits of dead threads that were returned, and that the program has not yet released on their behalf. */
+const RECLAIMED = OWN + 1;
 
 interface SemaphoreData extends SharedData {
   readonly permits: number;
@@ -27,14 +38,22 @@ interface SemaphoreData extends SharedData {
  * await downloads.runAsync(() => fetch(url)); // at most three at once, in all threads together
  */
 export function semaphore(permits: number): Semaphore {
-  return new Semaphore({ ...newState('semaphore', raw.name, createShared(raw, permits), 0), permits });
+  const create = (spare: number): Words => createWithSpare(raw, [permits], spare);
+  return new Semaphore({ ...createData('semaphore', raw.name, { ownWords: 2, create }), permits });
 }
 
+/** No waiting call starves: see ticket.ts. `tryAcquire` and a timeout of 0 take a free permit even if calls wait. */
 export class Semaphore extends Shared {
   readonly permits: number;
   readonly #calls = callsOf({ spec: raw, kernel }, this, 'tryAcquire', 'release');
   readonly #at = this.words.byteOffset;
-  readonly #turns = new Turns();
+  readonly #waiters = new Waiters(this.control, READY, {
+    mayOthersProceed: () => this.available > 0,
+    maxBypasses: MAX_BYPASSES,
+    // A semaphore whose permits have owners gets those of a dead thread back.
+    isSelfServed: () => this.#hasReleased || this.holds[SCOPED] > 0 || this.#hasOwners(),
+  });
+  #hasReleased = false;
 
   constructor(data: SemaphoreData) {
     super(data);
@@ -43,37 +62,47 @@ export class Semaphore extends Shared {
 
   /** Permits that can be acquired now. */
   get available(): number {
-    return Atomics.load(this.words, raw.layout.PERMITS); // [relaxed] a number that other threads may change at once
+    return Atomics.load(this.words, raw.layout.PERMITS); // [seq-cst] pairs with the updates in acquire and release
   }
 
   /** Take a permit, and block this thread until there is one. `false`: none within `timeoutMs`. */
   acquire(timeoutMs?: number): boolean {
-    if (isAsked(this.state)) return blockInTurn(this.state, FREED, this.#try, timeoutMs, 'acquire()') ?? false;
-    requireTimeout(timeoutMs);
-    // Among threads that block, each release wakes the one that has waited longest, which need not ask.
-    return this.tryAcquire() || (block(this.state, FREED, this.#try, timeoutMs, 'acquire()') ?? false);
+    return this.#acquire(UNSCOPED, timeoutMs);
   }
 
   /** Take a permit if there is one. Never waits. */
   tryAcquire(): boolean {
-    return this.#calls.tryAcquire(this.#at, 0) !== 0;
+    return this.#try(UNSCOPED) ?? (recover() && this.#try(UNSCOPED) === true);
   }
 
-  /** As `acquire`, but the event loop goes on meanwhile. Calls of one thread acquire in their order. */
-  async acquireAsync(options?: AwaitOptions): Promise<void> {
-    await this.#turns.wait(this.state, FREED, insist(this.state, this.#try), options);
+  /**
+   * As `acquire`, but the event loop goes on meanwhile. Calls of one thread acquire in their order. Call `release`, or release
+   * the guard.
+   *
+   * @example using permit = await downloads.acquireAsync();
+   */
+  async acquireAsync(options?: AwaitOptions): Promise<OptionalGuard> {
+    await this.#waiters.wait(() => this.#try(UNSCOPED), { signal: signalOf(options) });
+    return new Guard(() => this.release()) as OptionalGuard;
+  }
+
+  /**
+   * As `acquire`, for `using permit = downloads.guard()`.
+   *
+   * @throws Error named TimeoutError if there is still no permit after `timeoutMs`.
+   */
+  guard(timeoutMs?: number): Guard {
+    if (!this.#acquire(SCOPED, timeoutMs)) throw tooLate('guard()', timeoutMs);
+    return new Guard(this.#endScope);
   }
 
   /** Return one permit. Any thread may do so, once for each `acquire`. */
   release(permits: 1 = 1): void {
     if (permits !== 1) throw new TypeError(`release() returns one permit, not ${permits}: call it once for each.`);
-    if (this.permits > 0 && this.available >= this.permits)
-      throw new Error(
-        `No permit of ${this.permits} is in use: call release() once after each acquire(), or begin with semaphore(0).`,
-      );
-    publish();
-    this.#calls.release(this.#at, 0);
-    wake(this.state, FREED, 1);
+    const isOwn = this.holds[UNSCOPED] > 0;
+    if (!isOwn && this.#takeReclaimed()) return;
+    this.#release(isOwn ? UNSCOPED : undefined);
+    this.#hasReleased = true;
   }
 
   /**
@@ -82,15 +111,78 @@ export class Semaphore extends Shared {
    * @throws Error named TimeoutError if there is still no permit after `timeoutMs`.
    */
   run<T>(section: Section<T>, timeoutMs?: number): T {
-    if (!this.acquire(timeoutMs)) throw tooLate('run()', timeoutMs);
-    return during(section, () => this.release(), 'runAsync()');
+    if (!this.#acquire(SCOPED, timeoutMs)) throw tooLate('run()', timeoutMs);
+    return during(section, this.#endScope, 'runAsync()');
   }
 
   /** As `run`, for a section that awaits something; the event loop goes on while this call waits for a permit. */
   async runAsync<T>(section: () => T | PromiseLike<T>, options?: AwaitOptions): Promise<T> {
-    await this.acquireAsync(options);
-    return duringAsync(section, () => this.release());
+    await this.#waiters.wait(() => this.#try(SCOPED), { signal: signalOf(options) });
+    return duringAsync(section, this.#endScope);
   }
 
-  readonly #try = (): true | undefined => this.tryAcquire() || undefined;
+  /** A thread that finishes with unscoped permits may have left them to another one; one that crashes has not. */
+  protected vacate(role: number, seat: i32, departure: Departure): void {
+    if (departure === 'crashed') markPeerLost(this.control);
+    const holds = holdsOf(this.seats[role], seat);
+    const hasOwners = this.#hasOwners();
+    // plain: the owner is this thread or has ended
+    for (const kind of hasOwners && departure === 'crashed' ? [SCOPED, UNSCOPED] : [SCOPED])
+      for (; holds[kind] > 0 && !this.#isFull(); holds[kind]--) {
+        this.#calls.release(this.#at, 0);
+        if (hasOwners) Atomics.add(this.control, RECLAIMED, 1); // [relaxed] pairs with takeReclaimed's exchange
+      }
+  }
+
+  #acquire(kind: number, timeoutMs: number | undefined): boolean {
+    requireTimeout(timeoutMs);
+    if (!isReserved(this.control) && this.#try(kind)) return true;
+    return this.#waiters.block(() => this.#try(kind), timeoutMs, 'acquire()') ?? false;
+  }
+
+  #try(kind: number): true | undefined {
+    const { holds } = this;
+    if (this.#calls.tryAcquire(this.#at, 0) === 0) return undefined;
+    holds[kind]++;
+    return true;
+  }
+
+  readonly #endScope = (): void => {
+    if (this.holds[SCOPED] > 0) this.#release(SCOPED); // otherwise it was returned when the thread began to exit
+  };
+
+  /** @param kind - of this thread's permit. Undefined: it has none. */
+  #release(kind: number | undefined): void {
+    if (this.#isFull())
+      throw new Error(
+        `No permit of ${this.permits} is in use: call release() once after each acquire(), or begin with semaphore(0).`,
+      );
+    publish();
+    const { holds } = this;
+    if (kind === undefined) Atomics.store(this.control, HANDED_OVER, 1); // [relaxed] pairs with hasOwners' load
+    this.#calls.release(this.#at, 0);
+    if (kind !== undefined) holds[kind]--;
+    signal(this.control, READY);
+  }
+
+  #isFull(): boolean {
+    return this.permits > 0 && this.available >= this.permits;
+  }
+
+  /** Whether every permit is released by the thread that acquired it, as far as that is known. */
+  #hasOwners(): boolean {
+    return this.permits > 0 && Atomics.load(this.control, HANDED_OVER) === 0; // [relaxed] pairs with release's store
+  }
+
+  /** A program may release a dead worker's permit itself: that must not return it twice. */
+  #takeReclaimed(): boolean {
+    recover();
+    // [relaxed] pairs with vacate's add. Ends with one or without any; a failed exchange returns the new number.
+    for (let left = Atomics.load(this.control, RECLAIMED); left > 0; ) {
+      const found = Atomics.compareExchange(this.control, RECLAIMED, left, left - 1); // [relaxed] as above
+      if (found === left) return true;
+      left = found;
+    }
+    return false;
+  }
 }

@@ -2,15 +2,21 @@
  * What all handles have in common. A handle is an object of one thread; what it refers to is shared. Sent to another
  * thread it arrives as plain data, which `open` turns into a handle of that thread.
  */
+import { availableParallelism } from 'node:os';
 import { isMainThread, threadId } from 'node:worker_threads';
-import { allocateWords } from '../blocks.ts';
+import { allocateWords, wordsAfter } from '../blocks.ts';
 import type { i32, SubjectSpec, Words } from '../contract.ts';
 import { knownMemory, memoryOf, type SharedMemory } from '../memories.ts';
 import { uniqueId } from '../unique-id.ts';
+import { WeakValues } from '../weak-values.ts';
 import type { Algorithm } from './algorithm.ts';
-import { stopAsking } from './insist.ts';
+import { LAYOUT_VERSION, OWN, READY, RESERVED, ROOM } from './control.ts';
+import { EXCLUSIVE, SHARED, wakeAll } from './event.ts';
+import { perThread } from './host.ts';
+import { isClosed } from './in-flight.ts';
 import { publish } from './publish.ts';
-import { CLOSED, SEATS, USERS, wakeAll } from './state.ts';
+import { createSeats, type Departure, holdsOf, seatedThreads, takeSeat, vacateSeats } from './seats.ts';
+import { type Exit, exitCount, exitOf, onWorkersChange } from './threads.ts';
 
 /** What a handle consists of when it arrives in another thread. */
 export interface SharedData {
@@ -18,53 +24,56 @@ export interface SharedData {
   readonly kind: string;
   /** The algorithm's name. */
   readonly algorithm: string;
+  /** LAYOUT_VERSION of the copy of the package that made it. */
+  readonly layout: number;
   readonly id: number;
-  readonly state: Words;
   readonly words: Words;
+  /** See control.ts. */
+  readonly control: Words;
+  /** A table for each role, MEMBERS first: see seats.ts. */
+  readonly seats: readonly Words[];
   /** Of `words`, for compiled functions. */
   readonly memory: SharedMemory | undefined;
 }
 
-/** What this thread knows of a structure while it has a handle of it. */
-interface Use {
-  readonly id: number;
-  readonly state: Words;
-  readonly handle: WeakRef<Shared>;
-}
+/** The role of every thread that has a handle. The roles of a kind of object follow. */
+export const MEMBERS = 0;
 
-/** By id: one handle for each structure, so that it can know what the thread does with it. */
-const uses = new Map<number, Use>();
-const dropped = new FinalizationRegistry<Use>((use) => {
-  if (uses.get(use.id) !== use) return; // opened again
-  uses.delete(use.id);
-  leaveSeats(use.state, threadId);
-  Atomics.sub(use.state, USERS, 1); // [relaxed] pairs with isUsedElsewhere's load
-});
+/** Besides those with a role. Further threads can use an object too, but what they hold is not released if they die. */
+let maxMembers: number | undefined;
+
+/** By id: one handle for each object, so that it knows all that the thread does with it. */
+const handles = perThread('handles', () => new WeakValues<number, Shared>());
 
 export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements SharedData {
   readonly kind: string;
   readonly algorithm: string;
+  readonly layout: number;
   readonly id: number;
-  readonly state: Words;
   readonly words: Words;
+  readonly control: Words;
+  readonly seats: readonly Words[];
   readonly memory: SharedMemory | undefined;
   readonly #chosen: Algorithm<Spec> | undefined;
+  #holds: Words;
 
   /** @param chosen - the algorithm, if a handle of its kind can have several. */
-  protected constructor({ kind, algorithm, id, state, words, memory }: SharedData, chosen?: Algorithm<Spec>) {
+  protected constructor(data: SharedData, chosen?: Algorithm<Spec>) {
+    const { kind, algorithm, seats, memory } = data;
     if (chosen && chosen.spec.name !== algorithm)
       throw new TypeError(`The ${kind} is made for ${algorithm}, not ${chosen.spec.name}: open it with that.`);
     this.#chosen = chosen;
     this.kind = kind;
     this.algorithm = algorithm;
-    this.id = id;
-    this.state = state;
-    this.words = words;
+    this.layout = data.layout;
+    this.id = data.id;
+    this.words = data.words;
+    this.control = data.control;
+    this.seats = seats;
     this.memory = memory && knownMemory(memory);
-    if (!uses.has(id)) Atomics.add(state, USERS, 1); // [relaxed] pairs with isUsedElsewhere's load
-    const use = { id, state, handle: new WeakRef(this) };
-    uses.set(id, use);
-    dropped.register(this, use);
+    const seat = takeSeat(seats[MEMBERS]);
+    this.#holds = seat < 0 ? new Int32Array(2) : holdsOf(seats[MEMBERS], seat);
+    handles.set(this.id, this, leaveIdleSeats.bind(undefined, seats));
     leaveAtExit();
   }
 
@@ -76,120 +85,154 @@ export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements 
     return this.#chosen!;
   }
 
+  /** What this thread holds: the two words of its seat among MEMBERS. */
+  protected get holds(): Words {
+    return this.#holds;
+  }
+
   /** Whether `close` was called, in any thread. */
   get closed(): boolean {
-    return Atomics.load(this.state, CLOSED) !== 0; // [acquire] pairs with close's store
-  }
-
-  /** How many threads have a handle; those that were terminated may still count. */
-  protected get users(): number {
-    return Atomics.load(this.state, USERS); // [relaxed] pairs with the additions of threads that open it, or end
-  }
-
-  /** Ends it for all threads; who waits is woken. */
-  protected end(): void {
-    publish();
-    Atomics.store(this.state, CLOSED, 1); // [seq-cst] Dekker: before signalSome's load of the waiters; pairs with closed
-    wakeAll(this.state);
+    return isClosed(this.control);
   }
 
   /**
-   * This thread's number among `seats` threads that share a role.
+   * Give up this thread's slots, such as that of a producer, so that another thread can take them. The handle stays usable.
+   * A thread that ends gives up everything by itself.
    *
-   * @param from - the role's first seat.
-   * @param full - the error if all are taken, by the threads of which it gets the ids.
-   */
-  protected seat(from: i32, seats: i32, full: (taken: readonly number[]) => string): i32 {
-    const first = SEATS + from;
-    const own = threadId + 1;
-    const mine = this.seatOf(threadId, from, seats);
-    if (mine >= 0) return mine;
-    for (let seat = 0; seat < seats; seat++) {
-      // [acquire] what the seat's last thread did comes first; pairs with leave's store
-      if (Atomics.compareExchange(this.state, first + seat, 0, own) === 0) return seat;
-    }
-    throw new Error(full(Array.from(this.state.subarray(first, first + seats), (id) => id - 1))); // plain: for a text
-  }
-
-  /** The number that a thread has already, or -1. */
-  protected seatOf(thread: number, from: i32, seats: i32): i32 {
-    // plain: a thread's id is written by itself, and removed when it has ended
-    return this.state.subarray(SEATS + from, SEATS + from + seats).indexOf(thread + 1);
-  }
-
-  /**
-   * Gives up the thread's places, so that another thread can have them. A thread that ends leaves everything; if it was
-   * terminated, the thread that started it must have a handle, or call this with its `threadId`.
+   * @param thread - the `threadId` of a terminated worker whose parent has not imported this package.
    */
   leave(thread: number = threadId): void {
-    if (thread === threadId) publish();
-    leaveSeats(this.state, thread);
+    publish();
+    if (thread !== threadId) this.#vacateAll((owner) => (owner === thread ? 'crashed' : undefined));
+    else this.#vacateAll((owner) => (owner === thread ? 'left' : undefined), MEMBERS + 1);
+  }
+
+  /** `leave()`, for `using`. It closes nothing, as other threads may still use the object. */
+  [Symbol.dispose](): void {
+    this.leave();
   }
 
   /** For logs: shared memory cannot be sent as text. */
   toJSON(): object {
     return { kind: this.kind, algorithm: this.algorithm, id: this.id };
   }
-}
 
-function leaveSeats(state: Words, thread: number): void {
-  stopAsking(state, thread);
-  for (let at = SEATS; at < state.length; at++)
-    // plain: no other thread takes a seat with this id. [release] pairs with seat's exchange
-    if (state[at] === thread + 1) Atomics.store(state, at, 0);
-  // The thread may have been woken without using what it waited for: others can.
-  wakeAll(state);
-}
-
-/** Whether another thread has a handle of the structure. One that was terminated counts as if it had, while others run. */
-export function isUsedElsewhere(state: Words): boolean {
-  return workers > 0 && Atomics.load(state, USERS) > 1; // [relaxed] a thread that comes or goes is noticed next time
-}
-
-function leaveAll(thread: number): void {
-  const errors: unknown[] = [];
-  for (const { state, handle } of uses.values()) {
-    try {
-      const used = handle.deref();
-      if (used) used.leave(thread);
-      else leaveSeats(state, thread);
-    } catch (error) {
-      errors.push(error); // after the others, which it does not concern
-    }
+  /**
+   * This thread's number among those that share a role.
+   *
+   * @param full - the error if all seats are taken, by the threads of which it gets the ids.
+   */
+  protected seat(role: number, full: (taken: readonly number[]) => string, keepsPosition = false): i32 {
+    recover();
+    const seat = takeSeat(this.seats[role], keepsPosition);
+    if (seat < 0) throw new Error(full(seatedThreads(this.seats[role])));
+    return seat;
   }
-  if (errors.length > 0) throw errors[0];
+
+  /** Releases what the owner of a seat holds, before the seat becomes vacant. `isOwn`: the owner is this thread. */
+  protected abstract vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void;
+
+  /** This thread is ending. */
+  protected exit(exit: Exit): void {
+    this.#vacateAll((owner) => (owner === threadId ? exit : undefined));
+    this.#holds = new Int32Array(2); // later `exit` listeners may still use the handle
+  }
+
+  /** Releases what dead threads held. */
+  protected reap(): void {
+    this.#vacateAll(exitOf);
+  }
+
+  #vacateAll(departureOf: (thread: number) => Departure | undefined, firstRole = MEMBERS): void {
+    let hasFreed = false;
+    for (let role = this.seats.length - 1; role >= firstRole; role--)
+      if (vacateSeats(this.seats[role], departureOf, (...seat) => this.vacate(role, ...seat))) hasFreed = true;
+    if (!hasFreed) return;
+    // A dead thread may have had the reservation, owed a signal or used one up. Every waiter starts afresh.
+    Atomics.store(this.control, RESERVED, 0); // [seq-cst] before the wake-ups; pairs with the loads of Ticket
+    for (const event of [READY, ROOM]) for (const kind of [EXCLUSIVE, SHARED]) wakeAll(this.control, event + kind);
+  }
 }
 
-/** Workers that this thread has started, and that have not ended. */
-let workers = 0;
-process.on('worker', (worker) => {
-  const { threadId: id } = worker;
-  workers++;
-  worker.once('exit', () => {
-    workers--;
-    leaveAll(id); // it could not do so itself if it was terminated
-  });
-});
+/** The protected methods that this module calls. */
+const internals = (handle: Shared) => handle as unknown as { exit(exit: Exit): void; reap(): void };
+
+/** The handle was collected. A seat with holds is kept: the thread may open the object again, or die. */
+function leaveIdleSeats(seats: readonly Words[]): void {
+  for (const role of seats) {
+    // plain: this thread's own words
+    const isIdle = (seat: number): boolean => holdsOf(role, seat).every((word) => word === 0);
+    vacateSeats(
+      role,
+      (owner, seat) => (owner === threadId && isIdle(seat) ? 'left' : undefined),
+      () => {},
+    );
+  }
+}
+
+let exitsSeen = 0;
+
+/** Releases what threads held that have died since the last call, in all objects of this thread. Returns whether any has. */
+export function recover(): boolean {
+  const exits = exitCount();
+  if (exits === exitsSeen) return false;
+  exitsSeen = exits;
+  for (const handle of handles.values()) internals(handle).reap();
+  return true;
+}
+onWorkersChange(recover);
+
+/** For a handle of an object that existed before: threads may have died while no other thread had it. */
+export function recovered<T extends Shared>(handle: T): T {
+  internals(handle).reap();
+  return handle;
+}
 
 /** The main thread takes all others with it. */
 let leaves = isMainThread;
 function leaveAtExit(): void {
   if (leaves) return;
   leaves = true;
-  process.on('exit', () => {
+  process.on('exit', (code) => {
     publish();
-    for (const { state } of uses.values()) Atomics.sub(state, USERS, 1); // [relaxed] pairs with isUsedElsewhere's load
-    leaveAll(threadId);
+    const errors: unknown[] = [];
+    for (const handle of handles.values()) {
+      try {
+        internals(handle).exit(code === 0 ? 'finished' : 'crashed');
+      } catch (error) {
+        errors.push(error); // after the others, which it does not concern
+      }
+    }
+    if (errors.length > 0) throw errors[0];
   });
 }
 
-/** The shared part of a new structure. */
-export function newState(kind: string, algorithm: string, words: Words, seats: number): SharedData {
-  const state = allocateWords(SEATS + seats);
-  return { kind, algorithm, id: uniqueId(), state, words, memory: memoryOf(words) };
+export interface Layout {
+  /** The number of seats of each role after MEMBERS. */
+  readonly roles?: readonly number[];
+  /** Words of the control block after OWN. */
+  readonly ownWords?: number;
+  /** Allocates the algorithm's words, with room for the control block behind them. */
+  readonly create?: (spareWords: number) => Words;
 }
 
-/** The handle that this thread has of a structure, if it has one. */
+/** The shared part of a new object. */
+export function createData(kind: string, algorithm: string, layout: Layout): SharedData {
+  const { roles = [], ownWords = 0, create = (spareWords) => allocateWords(0, spareWords) } = layout;
+  const words = create(OWN + ownWords);
+  const control = wordsAfter(words, OWN + ownWords);
+  maxMembers ??= Math.max(128, 4 * availableParallelism());
+  const seats = createSeats([maxMembers + roles.reduce((sum, seats) => sum + seats, 0), ...roles]);
+  return { kind, algorithm, layout: LAYOUT_VERSION, id: uniqueId(), words, control, seats, memory: memoryOf(words) };
+}
+
+/** The handle that this thread has of an object, if it has one. */
 export function handleOf(id: number): Shared | undefined {
-  return uses.get(id)?.handle.deref();
+  return handles.get(id);
+}
+
+/** Unlike `instanceof`, it is also true of a handle from another copy of the package. */
+export function isHandle(value: unknown): value is Shared {
+  const { id, layout } = (value ?? {}) as Partial<SharedData>;
+  return layout === LAYOUT_VERSION && handleOf(id as number) === value;
 }

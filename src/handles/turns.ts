@@ -1,48 +1,86 @@
-import type { i32, Words } from '../contract.ts';
-import { isTurnDue, takeTurn } from './drain.ts';
-import type { Attempt } from './insist.ts';
+/** Fairness within a thread: among its async calls, and between them and its event loop. */
+import { scheduler } from 'node:timers/promises';
+import { nowMs } from './host.ts';
 import { onAbort } from './on-abort.ts';
 import { Queue } from './queue.ts';
-import { type AwaitOptions, signalOf, waitAsync } from './waiting.ts';
 
-/** Lets the async calls of one thread go one after the other, in the order in which they came. */
+interface Queued {
+  readonly hasSignal: boolean;
+  start(): void;
+  reject(error: unknown): void;
+}
+
+/** Lets async calls go one after the other, in the order in which they came. */
 export class Turns {
-  readonly #waiting = new Queue<() => void>();
-  #taken = false;
+  readonly #queued = new Queue<Queued>();
+  #isTaken = false;
 
-  /** Waits as `waitAsync` does, once all earlier calls have done so. */
-  async wait<T>(words: Words, at: i32, attempt: Attempt<T>, options?: AwaitOptions): Promise<T> {
-    const abort = signalOf(options);
-    if (this.#taken) await this.#queue(abort);
-    this.#taken = true;
-    try {
-      if (isTurnDue()) await takeTurn();
-      return attempt() ?? (await waitAsync(words, at, attempt, options));
-    } finally {
-      this.#give();
-    }
+  get isIdle(): boolean {
+    return !this.#isTaken;
   }
 
-  #queue(abort?: AbortSignal): Promise<void> {
+  /** Returns a promise if earlier calls are pending. Call `leave` afterwards, unless it rejects. */
+  enter(signal: AbortSignal | undefined, stop: AbortSignal | undefined): Promise<void> | undefined {
+    if (this.#isTaken) return this.#queue(signal, stop);
+    this.#isTaken = true;
+    return undefined;
+  }
+
+  leave(): void {
+    const next = this.#queued.first?.value;
+    if (next) next.start();
+    else this.#isTaken = false;
+  }
+
+  /** The first call has waited in vain: so would the others, one after the other. */
+  rejectUnsignalled(error: unknown): void {
+    for (const queued of [...this.#queued]) if (!queued.hasSignal) queued.reject(error);
+  }
+
+  #queue(signal: AbortSignal | undefined, stop: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
-      const leave = (): void => {
-        this.#waiting.remove(entry);
-        unsubscribe();
+      const dequeue = (): void => {
+        this.#queued.remove(entry);
+        for (const unsubscribe of subscriptions) unsubscribe();
       };
-      const entry = this.#waiting.push(() => {
-        leave();
-        resolve();
-      });
-      const unsubscribe = onAbort(abort, () => {
-        leave();
-        reject(abort?.reason);
-      });
+      const queued: Queued = {
+        hasSignal: signal !== undefined,
+        start() {
+          dequeue();
+          resolve();
+        },
+        reject(error) {
+          dequeue();
+          reject(error);
+        },
+      };
+      const entry = this.#queued.push(queued);
+      const subscriptions = [signal, stop].map((each) => onAbort(each, () => queued.reject(each?.reason)));
     });
   }
+}
 
-  #give(): void {
-    const go = this.#waiting.first?.value;
-    if (go) go();
-    else this.#taken = false;
-  }
+/** How long a thread may go on taking what is there without returning to its event loop. */
+const TURN_MS = 0.5;
+let since = nowMs();
+
+/** Reading the clock takes as long as the rest of a call: where calls follow each other closely, only each eighth does. */
+const READ_EVERY = 8;
+let unread = 0;
+let readAt = 0;
+
+/** Whether the event loop has waited for `TURN_MS`. */
+export function isTurnDue(): boolean {
+  if (--unread > 0) return false;
+  const now = nowMs();
+  const due = now - since >= TURN_MS;
+  unread = due || now - readAt > TURN_MS / (4 * READ_EVERY) ? 0 : READ_EVERY;
+  readAt = now;
+  return due;
+}
+
+/** A program that awaits one item after the other would never let its event loop go on if all are there already. */
+export async function takeTurn(): Promise<void> {
+  await scheduler.yield(); // fake timers replace setImmediate, but not this
+  since = nowMs();
 }

@@ -49,12 +49,16 @@ test('an algorithm runs in JavaScript in one thread, as an own one does, and as 
   for (const { algorithm, value } of shared.counters) expect([algorithm, value]).toEqual([algorithm, 300]);
 });
 
-test('every kernel belongs to an algorithm and exports only its functions', () => {
+test('every kernel belongs to an algorithm and exports only what handles call', () => {
   for (const algorithm of Object.keys(kernels)) {
     const { spec } = registry.subjects.find(({ spec }) => spec.name === algorithm)!;
     const calls = Object.keys(compiled({ spec, kernel: kernels[algorithm as 'futex'] }, ring().memory)!);
     expect(calls.length).toBeGreaterThan(0);
-    for (const name of calls) expect(spec).toHaveProperty(name);
+    const wrapped = { ring: ['pop', 'popBatch', 'push', 'pushBatch'], lock: ['acquire', 'release'] }[
+      spec.kind as string
+    ];
+    if (wrapped) expect(calls.sort()).toEqual(wrapped);
+    else for (const name of calls) expect(spec).toHaveProperty(name);
   }
 });
 

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
-import { isTurnDue, takeTurn } from '../../src/handles/drain.ts';
+import { isTurnDue, takeTurn } from '../../src/handles/turns.ts';
 
 test('the event loop has its turn after half a millisecond, however long an item takes', async () => {
-  let now = performance.now();
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
+  let now = process.uptime() * 1000;
+  const clock = vi.spyOn(process, 'uptime').mockImplementation(() => now / 1000);
   for (const itemMs of [0.0001, 0.02, 0.1, 0.2, 0.4]) {
     await takeTurn();
     const since = now;

@@ -160,13 +160,14 @@ test('after close, items that are left can be popped, pushes fail, and threads t
   expect([empty.pop(), await empty.popAsync(), empty.popMany(new Int32Array(4))]).toEqual([undefined, undefined, 0]);
 });
 
-test('a push that another thread overtakes with close is told so', () => {
+test('a push after another thread has closed the ring adds nothing', () => {
   const jobs = ring();
   jobs.push(1);
   open(strange(jobs)).close();
   expect(() => jobs.push(2)).toThrow(Closed);
   expect(() => jobs.push(3)).toThrow(Closed);
-  expect([...jobs]).toEqual([1, 2]);
+  expect(() => jobs.pushMany(Int32Array.of(4))).toThrow(Closed);
+  expect([...jobs]).toEqual([1]);
 });
 
 test('time-outs', () => {

@@ -1,0 +1,106 @@
+/**
+ * Watches the async calls that sleep in this thread: ticks for them, keeps the process alive, and rejects those that no
+ * thread can end any more. It uses no timer of Node.js, so fake timers do not affect it.
+ */
+import { isMainThread, MessageChannel, type MessagePort } from 'node:worker_threads';
+import { CHECKS_ALL, DEFAULT_TIMEOUT_MS } from './limits.ts';
+import { hasWorkers, onWorkersChange } from './threads.ts';
+
+/** How often a sleeping call checks for dead or unresponsive threads. A tick is never needed to deliver a wake-up. */
+export const TICK_MS = 100;
+
+/**
+ * How long a call on the main thread goes on waiting once no worker is left: with an empty event loop, and in a program that
+ * has other work, which may still start a worker.
+ */
+const IDLE_GRACE_MS = 3000;
+const BUSY_GRACE_MS = 5000;
+
+export interface Sleeper {
+  /** The caller has a way to end the wait, so it may last for any time. */
+  readonly hasSignal: boolean;
+  /** Whether a thread has ended that the call may be waiting for, and this thread is not known to do that work itself. */
+  isOrphaned(): boolean;
+  tick(): void;
+  /** This thread is about to block, so the call cannot use a reservation. */
+  suspend(): void;
+  fail(error: unknown): void;
+}
+
+/** With the milliseconds that each has slept, in all and without a worker. */
+const sleepers = new Map<Sleeper, { totalMs: number; aloneMs: number }>();
+let withSignal = 0;
+
+/** A pending `Atomics.waitAsync` does not keep the event loop alive, but a referenced port does. */
+let port: MessagePort | undefined;
+/** Nothing wakes this word: a timed wait on it is the tick. */
+let timer: Int32Array | undefined;
+let isTicking = false;
+/** The event loop of the main thread has run empty. */
+let isIdle = false;
+
+export function hasSleepers(): boolean {
+  return sleepers.size > 0;
+}
+
+export function suspendSleepers(): void {
+  for (const sleeper of sleepers.keys()) sleeper.suspend();
+}
+
+export function watch(sleeper: Sleeper): void {
+  if (!port) setUp();
+  sleepers.set(sleeper, { totalMs: 0, aloneMs: 0 });
+  if (sleeper.hasSignal) withSignal++;
+  keepAlive();
+  scheduleTick();
+}
+
+export function unwatch(sleeper: Sleeper): void {
+  sleepers.delete(sleeper);
+  if (sleeper.hasSignal) withSignal--;
+  isIdle = false;
+  if (sleepers.size === 0) keepAlive();
+}
+
+function setUp(): void {
+  port = new MessageChannel().port1;
+  timer = new Int32Array(new SharedArrayBuffer(4));
+  // After the last worker the port stays referenced until the next tick, by which its last wake-up has arrived.
+  onWorkersChange(() => hasWorkers() && keepAlive());
+  if (!isMainThread) return;
+  process.on('beforeExit', () => {
+    isIdle = sleepers.size > 0;
+    keepAlive();
+  });
+}
+
+/** Without workers, the main thread lets its event loop run empty: only that shows that no event can end a wait. */
+function keepAlive(): void {
+  if (sleepers.size > 0 && (!isMainThread || withSignal > 0 || hasWorkers() || isIdle)) port?.ref();
+  else port?.unref();
+}
+
+function scheduleTick(): void {
+  if (isTicking) return;
+  isTicking = true;
+  void (Atomics.waitAsync(timer!, 0, 0, TICK_MS).value as Promise<string>).then(tick); // has no partner: it times out
+}
+
+function tick(): void {
+  isTicking = false;
+  const isAlone = isMainThread && !hasWorkers();
+  for (const [sleeper, slept] of sleepers) {
+    sleeper.tick();
+    if (sleeper.hasSignal) continue;
+    slept.totalMs += TICK_MS;
+    slept.aloneMs = isAlone && (isIdle || sleeper.isOrphaned()) ? slept.aloneMs + TICK_MS : 0;
+    if (slept.aloneMs >= (isIdle ? IDLE_GRACE_MS : BUSY_GRACE_MS)) sleeper.fail(new Error(ALONE));
+    else if (CHECKS_ALL && slept.totalMs >= DEFAULT_TIMEOUT_MS) sleeper.fail(new Error(TOO_LONG));
+  }
+  keepAlive();
+  if (sleepers.size > 0) scheduleTick();
+}
+
+const ALONE =
+  'No other thread is left that could end this wait: find out which one has ended too early, say without close(), or whether this one holds what it waits for. To wait for a worker that starts later, pass a signal.';
+const TOO_LONG = `A thread has awaited another one for ${DEFAULT_TIMEOUT_MS / 1000} s: find out which one should have ended the wait, or pass a signal.`;

@@ -1,0 +1,61 @@
+/** A map that does not keep its values alive, even in a thread that never returns to its event loop. */
+import { type Context, createContext, Script } from 'node:vm';
+
+/** Programs with fewer values need none of the measures for such a thread. */
+const MIN_SWEEP_SIZE = 8;
+
+interface Entry<V extends object> {
+  readonly ref: WeakRef<V>;
+  readonly onCollected: (() => void) | undefined;
+}
+
+export class WeakValues<K, V extends object> {
+  readonly #entries = new Map<K, Entry<V>>();
+  readonly #finalizer = new FinalizationRegistry<K>((key) => this.#dropIfCollected(key));
+  #sweepSize = MIN_SWEEP_SIZE;
+
+  get(key: K): V | undefined {
+    return this.#entries.get(key)?.ref.deref();
+  }
+
+  /** @param onCollected - must not refer to `value`. It is not called if the key gets another value first. */
+  set(key: K, value: V, onCollected?: () => void): void {
+    const replaced = this.#entries.get(key);
+    if (replaced) this.#finalizer.unregister(replaced);
+    const entry = { ref: new WeakRef(value), onCollected };
+    this.#entries.set(key, entry);
+    this.#finalizer.register(value, key, entry);
+    if (this.#entries.size >= this.#sweepSize) this.#sweep();
+    if (this.#entries.size >= MIN_SWEEP_SIZE) clearKeptObjects();
+  }
+
+  values(): V[] {
+    return [...this.#entries.values()].flatMap(({ ref }) => ref.deref() ?? []);
+  }
+
+  /** A FinalizationRegistry calls back only from the event loop. */
+  #sweep(): void {
+    for (const key of this.#entries.keys()) this.#dropIfCollected(key);
+    this.#sweepSize = Math.max(MIN_SWEEP_SIZE, 2 * this.#entries.size);
+  }
+
+  #dropIfCollected(key: K): void {
+    const entry = this.#entries.get(key);
+    if (!entry || entry.ref.deref()) return;
+    this.#entries.delete(key);
+    this.#finalizer.unregister(entry);
+    entry.onCollected?.();
+  }
+}
+
+let checkpoint: { readonly script: Script; readonly context: Context } | undefined;
+
+/**
+ * A WeakRef keeps its target alive until the next microtask checkpoint (ECMA-262, ClearKeptObjects). A worker of Piscina
+ * reaches none while tasks keep arriving, nor does one that blocks in a loop. An empty script in a context with a microtask
+ * queue of its own ends with a checkpoint, and runs none of the program's microtasks. It takes about 3 µs.
+ */
+function clearKeptObjects(): void {
+  checkpoint ??= { script: new Script(''), context: createContext({}, { microtaskMode: 'afterEvaluate' }) };
+  checkpoint.script.runInContext(checkpoint.context);
+}
