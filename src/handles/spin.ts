@@ -6,7 +6,7 @@ const FIRST_PAUSES = 4;
 const MOST_PAUSES = 64;
 
 /** Pauses before a thread sleeps: about 10 µs, what sleeping and waking cost together (labs/waiting). */
-const SPIN = 320;
+const SPIN = 320; // [explored as 1] affects timing only
 
 /**
  * Polling is wasted while the other thread needs this CPU. Once it has failed, the next wait sleeps at once, then the next

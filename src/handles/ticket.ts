@@ -22,7 +22,7 @@ import { nowMs } from './host.ts';
 import { TICK_MS } from './watchdog.ts';
 
 /** How often a waiter is woken in vain before it reserves. A reservation idles the object until the waiter has woken. */
-export const MAX_BYPASSES = 4;
+export const MAX_BYPASSES = 4; // [explored as 1]
 
 const FIRST_LEASE_MS = 2 * TICK_MS;
 
