@@ -6,21 +6,25 @@ import { TIMEOUT_MS } from './test/timeout.ts';
 /** Tests that compute, or wait for programs that do. They may share the CPUs, and modules. */
 const COMPUTING = [
   'test/{architecture,bench,browser,cli,dispatch,docs,kernel,labs,machine,package}/**/*.test.ts',
-  'test/{course,home,net,play,predict,registers,registry,release,report,ringbuf,scripts,seeded-bugs,stats,structures}/**/*.test.ts',
+  'test/{course,io,memory,net,registers,release,report,results,ringbuf,scripts,seeded-bugs,stats,structures}/**/*.test.ts',
   'test/*.test.ts',
   'test/check/*.test.ts',
+  'test/check/play/*.test.ts',
   'test/check/stress/{command,judge*}.test.ts',
   'test/compare/*.test.ts',
+  'test/compare/index-page/*.test.ts',
   'test/handles/patience.test.ts',
   'test/conformance/{delegation-scenarios,one-thread}.test.ts',
   'test/faults/{command-lines,failed-analysis,hostile-texts,one-cpu,out-of-memory,result-files,signals}.test.ts',
-  'test/lab/{budget,calibration,calibration-store,code-hash,conclude,merge-runs,sites,tour}.test.ts',
+  'test/lab/{budget,code-hash,conclude,merge-runs,sites,tour}.test.ts',
+  'test/lab/calibration/*.test.ts',
 ];
 /** Of these, the ones that need modules of their own: they mock one, or draw from the generator in test/report/thread-cells.ts. */
 const ISOLATED = [
   'test/conformance/walk-trials.test.ts',
   'test/registers/epoch.test.ts',
-  'test/report/{thread-time,views-*}.test.ts',
+  'test/report/views/*.test.ts',
+  'test/results/thread-time.test.ts',
 ];
 
 /** Tests in a browser take half a minute. A quick run leaves them to CI, unless the command line names them. */

@@ -2,9 +2,9 @@
  * `npm run bench:handles`: a ring's handle beside its functions and the package ringbuf.js, and an event loop that takes
  * items from a worker.
  */
-import { seedOf } from '../src/cli/arguments.ts';
-import { command } from '../src/cli/command.ts';
-import { EXIT } from '../src/cli/failure.ts';
+import { seedOf } from '../src/cli/terminal/arguments.ts';
+import { command } from '../src/cli/terminal/command.ts';
+import { EXIT } from '../src/cli/terminal/failure.ts';
 import { median } from '../src/stats/median.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { whileItemsArrive } from './handles/event-loop.ts';

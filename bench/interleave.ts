@@ -1,5 +1,5 @@
 /** How the benchmarks of this folder compare programs: in rounds, each in a new random order, and as paired ratios. */
-import { range, times } from '../src/report/quantity.ts';
+import { range, times } from '../src/io/quantity.ts';
 import { median } from '../src/stats/median.ts';
 import type { Random } from '../src/stats/random.ts';
 import { pairedRatio } from '../src/stats/ratio.ts';

@@ -1,7 +1,7 @@
 /** `npm run bench:libraries`: the same small programs with crosscore, other libraries and postMessage. */
-import { nameList, seedOf } from '../src/cli/arguments.ts';
-import { command } from '../src/cli/command.ts';
-import { EXIT, UsageError } from '../src/cli/failure.ts';
+import { nameList, seedOf } from '../src/cli/terminal/arguments.ts';
+import { command } from '../src/cli/terminal/command.ts';
+import { EXIT, UsageError } from '../src/cli/terminal/failure.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { interleave, SEED_FLAG } from './interleave.ts';
 import { Runner } from './libraries/runner.ts';

@@ -2,9 +2,9 @@
 import { once } from 'node:events';
 import { MessageChannel, Worker } from 'node:worker_threads';
 import { Arena } from '../src/arena.ts';
-import { seedOf, usage } from '../src/cli/arguments.ts';
-import { readCommandLine } from '../src/cli/command-line.ts';
-import { EXIT, runCommand } from '../src/cli/failure.ts';
+import { seedOf, usage } from '../src/cli/terminal/arguments.ts';
+import { readCommandLine } from '../src/cli/terminal/command-line.ts';
+import { EXIT, runCommand } from '../src/cli/terminal/failure.ts';
 import { usualPin } from '../src/machine/pin.ts';
 import { place } from '../src/machine/placement.ts';
 import { readTopology } from '../src/machine/topology.ts';

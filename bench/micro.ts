@@ -1,9 +1,9 @@
 /** `npm run bench`: the uncontended cost of each operation in a single thread, in both backends. */
-import { command } from '../src/cli/command.ts';
-import { EXIT, UsageError } from '../src/cli/failure.ts';
-import { Output } from '../src/cli/output.ts';
+import { command } from '../src/cli/terminal/command.ts';
+import { EXIT, UsageError } from '../src/cli/terminal/failure.ts';
+import { Output } from '../src/cli/terminal/output.ts';
 import { buildKernels } from '../src/kernel/build.ts';
-import { discover } from '../src/registry.ts';
+import { discover } from '../src/kernel/registry.ts';
 import { type MicroSettings, measureRow } from './micro/measure.ts';
 import { type MicroRow, microRows } from './micro/rows.ts';
 import { type MeasuredRow, microTable } from './micro/table.ts';

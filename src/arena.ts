@@ -1,4 +1,3 @@
-import { allocateWords, allocationError } from './blocks.ts';
 import type {
   BarrierSpec,
   ConditionSpec,
@@ -21,8 +20,9 @@ import type {
   SubjectSpec,
   Words,
 } from './contract.ts';
-import { type Memory, WASM_PAGE_BYTES } from './memories.ts';
-import { requireWhole } from './whole-number.ts';
+import { allocateWords, allocationError } from './memory/blocks.ts';
+import { type Memory, WASM_PAGE_BYTES } from './memory/memories.ts';
+import { requireWhole } from './memory/whole-number.ts';
 
 /** Two cache lines. Regions start and end on this boundary, so that neighbours share no line. */
 const LINE_BYTES = 128;

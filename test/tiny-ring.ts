@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { PROJECT } from '../src/registry.ts';
+import { PROJECT } from '../src/kernel/registry.ts';
 
 /** What a test may change in the tiny ring, to break it. */
 export interface TinyRing {

@@ -13,7 +13,7 @@ import { arriveAndWait } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, Words } from '../../src/contract.ts';
-import { ERRORS, GUARDED, ITEMS, LATE_NS, PARAM, SCRATCH, STOP } from '../../src/crew/protocol.ts';
+import { ERRORS, GUARDED, ITEMS, LATE_NS, PARAM, SCRATCH, STOP } from '../../src/lab/harness/protocol.ts';
 
 export const THREADS: i32 = PARAM;
 

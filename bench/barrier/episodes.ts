@@ -2,7 +2,7 @@
 
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import type { BarrierSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
-import { OPS, PARAM } from '../../src/crew/protocol.ts';
+import { OPS, PARAM } from '../../src/lab/harness/protocol.ts';
 import { passUntilStop, THREADS } from './_phases.ts';
 
 const WORK_NS: i32 = PARAM + 1;

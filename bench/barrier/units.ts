@@ -1,7 +1,7 @@
 /** All threads do `batch` units of work each, meet at the barrier, and go on with the next phase. */
 
 import type { BarrierSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
-import { OPS, PARAM } from '../../src/crew/protocol.ts';
+import { OPS, PARAM } from '../../src/lab/harness/protocol.ts';
 import { passUntilStop, THREADS } from './_phases.ts';
 
 const BATCH: i32 = PARAM + 1;

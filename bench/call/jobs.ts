@@ -6,7 +6,7 @@ import { request } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import type { CallSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
-import { ERRORS, ITEMS, LATE_NS, OPS, PARAM, STOP } from '../../src/crew/protocol.ts';
+import { ERRORS, ITEMS, LATE_NS, OPS, PARAM, STOP } from '../../src/lab/harness/protocol.ts';
 
 const UNITS: i32 = PARAM;
 const UNIT_NS: i32 = PARAM + 1;

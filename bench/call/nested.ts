@@ -5,7 +5,7 @@
 import { callNested } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import type { CallSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
-import { ERRORS, ITEMS, OPS, SAMPLES, SAMPLES_CAPACITY, SAMPLES_TAKEN, STOP } from '../../src/crew/protocol.ts';
+import { ERRORS, ITEMS, OPS, SAMPLES, SAMPLES_CAPACITY, SAMPLES_TAKEN, STOP } from '../../src/lab/harness/protocol.ts';
 
 /** Deep enough that the loop around it costs little, and shallow enough that a core predicts all returns. */
 const NESTED: i32 = 16;

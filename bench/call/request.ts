@@ -5,7 +5,7 @@
 import { request, settled } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import type { CallSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
-import { ERRORS, ITEMS, OPS, SAMPLES, SAMPLES_CAPACITY, SAMPLES_TAKEN, STOP } from '../../src/crew/protocol.ts';
+import { ERRORS, ITEMS, OPS, SAMPLES, SAMPLES_CAPACITY, SAMPLES_TAKEN, STOP } from '../../src/lab/harness/protocol.ts';
 
 export async function ask(words: Words, control: Words, mine: Words, self: i32): Promise<void> {
   let asked: i32 = 0;

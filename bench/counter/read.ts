@@ -6,8 +6,8 @@
 import { add, read } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import type { CounterSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
-import { begin, isGathered, leave } from '../../src/crew/gather.ts';
-import { ERRORS, FAILED_TRIES, ITEMS, LOOK_MASK, OPS, PARAM, STOP } from '../../src/crew/protocol.ts';
+import { begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
+import { ERRORS, FAILED_TRIES, ITEMS, LOOK_MASK, OPS, PARAM, STOP } from '../../src/lab/harness/protocol.ts';
 
 const THREADS: i32 = PARAM;
 

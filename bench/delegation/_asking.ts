@@ -11,7 +11,8 @@ import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, Words } from '../../src/contract.ts';
-import { awaitOthers, begin, isGathered, leave } from '../../src/crew/gather.ts';
+import { ADD, NOTHING, WORK } from '../../src/delegation/_object.ts';
+import { awaitOthers, begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
 import {
   ERRORS,
   ITEMS,
@@ -23,8 +24,7 @@ import {
   SCRATCH,
   STOP,
   SUM,
-} from '../../src/crew/protocol.ts';
-import { ADD, NOTHING, WORK } from '../../src/delegation/_object.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 export const THREADS: i32 = PARAM;
 export const OPERATION: i32 = PARAM + 1;

@@ -8,9 +8,9 @@
 import { execute } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import type { i32, Words } from '../../src/contract.ts';
-import { awaitOthers, begin, isGathered, leave } from '../../src/crew/gather.ts';
-import { FAILED_TRIES, ITEMS, OPS, PARAM, STOP, SUM } from '../../src/crew/protocol.ts';
 import { DEQUEUE, ENQUEUE, POP, PUSH } from '../../src/delegation/_object.ts';
+import { awaitOthers, begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
+import { FAILED_TRIES, ITEMS, OPS, PARAM, STOP, SUM } from '../../src/lab/harness/protocol.ts';
 
 export const THREADS: i32 = PARAM;
 /** 1: the stack; 0: the queue. */

@@ -5,7 +5,7 @@
 import { serve } from '#subject';
 import { relax, STAY_CLOSE } from '../../src/atomics/backoff.ts';
 import type { i32, Words } from '../../src/contract.ts';
-import { GUARDED, ITEMS, NAP, TRIAL } from '../../src/crew/protocol.ts';
+import { GUARDED, ITEMS, NAP, TRIAL } from '../../src/lab/harness/protocol.ts';
 
 /** Number of the trial in which the server is no longer needed. */
 const DISMISSED: i32 = GUARDED;

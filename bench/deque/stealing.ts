@@ -9,8 +9,8 @@ import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { DequeSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
-import { begin, isGathered, leave } from '../../src/crew/gather.ts';
-import { FAILED_TRIES, ITEMS, LOOK_MASK, OPS, PARAM, SCRATCH, STOP, SUM } from '../../src/crew/protocol.ts';
+import { begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
+import { FAILED_TRIES, ITEMS, LOOK_MASK, OPS, PARAM, SCRATCH, STOP, SUM } from '../../src/lab/harness/protocol.ts';
 
 const THREADS: i32 = PARAM;
 const BATCH: i32 = PARAM + 1;

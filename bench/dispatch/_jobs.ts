@@ -19,7 +19,7 @@ import { cancelWait, commitWait, prepareWait, signal } from '../../src/atomics/e
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import { pause } from '../../src/atomics/pause.ts';
 import type { i32, Words } from '../../src/contract.ts';
-import { ERRORS, EVENT, ITEMS, LATE_NS, OPS, PARAM, SCRATCH, STOP, SUM } from '../../src/crew/protocol.ts';
+import { ERRORS, EVENT, ITEMS, LATE_NS, OPS, PARAM, SCRATCH, STOP, SUM } from '../../src/lab/harness/protocol.ts';
 
 export const MOST_THREADS: i32 = 64;
 /** Parameters of every scenario here. */

@@ -8,7 +8,7 @@
  */
 import { nowNs } from '../../src/atomics/clock.ts';
 import type { DispatchSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
-import { SCRATCH } from '../../src/crew/protocol.ts';
+import { SCRATCH } from '../../src/lab/harness/protocol.ts';
 import { JOB, MOST_THREADS, THREADS, UNITS } from './_jobs.ts';
 import { addPhase, endUnit, GIVEN, nextPhase, nextUnit, OWN, prepare, sumOf, writtenBy } from './_phases.ts';
 

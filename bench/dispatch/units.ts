@@ -12,7 +12,7 @@ import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { DispatchSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
-import { PARAM } from '../../src/crew/protocol.ts';
+import { PARAM } from '../../src/lab/harness/protocol.ts';
 import {
   ALL_WORDS,
   COPIES,

@@ -22,7 +22,7 @@ import {
   SAMPLES_TAKEN,
   SCRATCH,
   STOP,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 export const GAP_US: i32 = PARAM;
 export const WAITERS: i32 = PARAM + 1;

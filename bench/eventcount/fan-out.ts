@@ -24,7 +24,7 @@ import {
   SCRATCH,
   STOP,
   SUM,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 /** How many times as long as others slow replies take. */
 const SLOW = 10;

@@ -7,7 +7,7 @@ import { advance } from '#subject';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { EventcountSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
-import { ITEMS, LOOK_MASK, OPS, STOP, SUM } from '../../src/crew/protocol.ts';
+import { ITEMS, LOOK_MASK, OPS, STOP, SUM } from '../../src/lab/harness/protocol.ts';
 
 /** Work between two checks of STOP. */
 const WORK_NS: i32 = 10000;

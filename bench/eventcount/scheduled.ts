@@ -20,7 +20,7 @@ import {
   SAMPLES_TAKEN,
   SCRATCH,
   STOP,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 const WAITS: i32 = PARAM;
 const FROM_SCHEDULE: i32 = PARAM + 1;

@@ -1,6 +1,6 @@
 /** The results of one task as a Markdown table. */
 import { readFileSync } from 'node:fs';
-import { markdownTable } from '../../src/cli/markdown-table.ts';
+import { markdownTable } from '../../src/io/markdown-table.ts';
 import { rateText, ratioText } from '../interleave.ts';
 import type { Task } from './tasks.ts';
 import { fileOf } from './trial.ts';

@@ -30,7 +30,7 @@ import {
   SCRATCH,
   STOP,
   SUM,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 const THREADS: i32 = PARAM;
 const FORM: i32 = PARAM + 1;

@@ -3,8 +3,8 @@
  * acquisitions.
  */
 import type { i32, Words } from '../../src/contract.ts';
-import { awaitOthers, leave } from '../../src/crew/gather.ts';
-import { GUARDED, SCRATCH, SUM } from '../../src/crew/protocol.ts';
+import { awaitOthers, leave } from '../../src/lab/harness/gather.ts';
+import { GUARDED, SCRATCH, SUM } from '../../src/lab/harness/protocol.ts';
 
 /** Acquisitions by all threads, over all trials. Plain: accessed only by the holder. */
 const TIMES_INSIDE: i32 = GUARDED;

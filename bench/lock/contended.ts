@@ -11,7 +11,7 @@ import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, LockSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { begin, isGathered } from '../../src/crew/gather.ts';
+import { begin, isGathered } from '../../src/lab/harness/gather.ts';
 import {
   ERRORS,
   FAILED_TRIES,
@@ -23,7 +23,7 @@ import {
   SAMPLES_TAKEN,
   SCRATCH,
   STOP,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 import { countInside, finish, LOOK_MASK, timesInside } from './_exclusion.ts';
 
 const INSIDE_NS: i32 = PARAM;

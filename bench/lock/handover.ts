@@ -10,7 +10,7 @@ import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, LockSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { begin } from '../../src/crew/gather.ts';
+import { begin } from '../../src/lab/harness/gather.ts';
 import {
   ERRORS,
   FAILED_TRIES,
@@ -24,7 +24,7 @@ import {
   SCRATCH,
   STOP,
   TRIAL,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 import { countInside, finish, LOOK_MASK, timesInside } from './_exclusion.ts';
 
 const INSIDE_NS: i32 = PARAM;

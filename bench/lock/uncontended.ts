@@ -2,7 +2,7 @@
 
 import { lock, unlock } from '#subject';
 import type { i32, LockSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { ERRORS, FAILED_TRIES, LOOK_MASK, OPS, STOP } from '../../src/crew/protocol.ts';
+import { ERRORS, FAILED_TRIES, LOOK_MASK, OPS, STOP } from '../../src/lab/harness/protocol.ts';
 
 export function takeAndLeave(words: Words, control: Words, mine: Words, self: i32): void {
   let times: i32 = 0;

@@ -7,8 +7,8 @@ import { lock, unlock } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, LockSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { begin, isGathered } from '../../src/crew/gather.ts';
-import { ERRORS, FAILED_TRIES, ITEMS, OPS, PARAM, SCRATCH, STOP } from '../../src/crew/protocol.ts';
+import { begin, isGathered } from '../../src/lab/harness/gather.ts';
+import { ERRORS, FAILED_TRIES, ITEMS, OPS, PARAM, SCRATCH, STOP } from '../../src/lab/harness/protocol.ts';
 import { countInside, finish, LOOK_MASK, timesInside } from './_exclusion.ts';
 
 const THREADS: i32 = PARAM;

@@ -8,7 +8,7 @@
 import { get, put, remove } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import type { i32, MapSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { awaitOthers, begin, isGathered, leave } from '../../src/crew/gather.ts';
+import { awaitOthers, begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
 import {
   ERRORS,
   ITEMS,
@@ -21,7 +21,7 @@ import {
   SCRATCH,
   STOP,
   SUM,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 import { fillZipf, MOST_KEYS, zipfRank } from './_zipf.ts';
 
 const THREADS: i32 = PARAM;

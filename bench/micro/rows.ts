@@ -1,8 +1,8 @@
 /** The rows of the micro-benchmark, one per operation. */
 import { join } from 'node:path';
 import type { AnySubject, Backend, Kind, Words } from '../../src/contract.ts';
-import type { FoundSubject } from '../../src/registry.ts';
-import { footprint, type Sizes, setUp } from '../../src/set-up.ts';
+import type { FoundSubject } from '../../src/kernel/registry.ts';
+import { footprint, type Sizes, setUp } from '../../src/kernel/set-up.ts';
 import { ATOMICS_WORDS } from './atomics.ts';
 import { VALUE_WORDS, WALK_LINES } from './own-words.ts';
 

@@ -1,6 +1,6 @@
 import type { Backend } from '../../src/contract.ts';
-import { percent, significant } from '../../src/report/quantity.ts';
-import { padWidth } from '../../src/report/text-width.ts';
+import { percent, significant } from '../../src/io/quantity.ts';
+import { padWidth } from '../../src/io/text-width.ts';
 import type { MicroCost } from './measure.ts';
 import type { MicroRow } from './rows.ts';
 

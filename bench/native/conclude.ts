@@ -1,5 +1,5 @@
 /** From visits to figures: the machine's phases, the best peer of each row, and how our subjects compare with it. */
-import type { Phase, Ratio, RowResult } from '../../src/report/native-result.ts';
+import type { Phase, Ratio, RowResult } from '../../src/results/format/native-result.ts';
 import { bimodal } from '../../src/stats/bimodal.ts';
 import { median } from '../../src/stats/median.ts';
 import { pairedRatio } from '../../src/stats/ratio.ts';

@@ -1,10 +1,10 @@
 /** The entries of each row: our subjects in both backends, and the native peers. */
 import type { Backend, Params } from '../../src/contract.ts';
-import { OpenCell } from '../../src/crew/cell.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
+import type { FoundScenario, FoundSubject, Registry } from '../../src/kernel/registry.ts';
+import { OpenCell } from '../../src/lab/harness/cell.ts';
 import { measured } from '../../src/lab/measured.ts';
 import { FEWEST_WARMUP_TRIALS } from '../../src/lab/settings.ts';
-import type { FoundScenario, FoundSubject, Registry } from '../../src/registry.ts';
 import type { Peers } from './peers.ts';
 import type { NativeRow } from './rows.ts';
 

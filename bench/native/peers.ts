@@ -5,10 +5,10 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'no
 import { cpus } from 'node:os';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
-import { UsageError } from '../../src/cli/failure.ts';
+import { UsageError } from '../../src/cli/terminal/failure.ts';
 import type { Params } from '../../src/contract.ts';
-import { PROJECT } from '../../src/registry.ts';
-import type { NativeResult } from '../../src/report/native-result.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import type { NativeResult } from '../../src/results/format/native-result.ts';
 
 const CACHE = join(PROJECT, 'node_modules/.cache/crosscore/native');
 /** A trial ignores interrupts, so that Ctrl-C is left to the caller. */

@@ -1,6 +1,10 @@
 /** The result file's object, from what a run measured. */
-import { identity } from '../../src/cli/identity.ts';
-import { NATIVE_SCHEMA_NAME, NATIVE_SCHEMA_VERSION, type NativeResult } from '../../src/report/native-result.ts';
+import { identity } from '../../src/cli/lab/identity.ts';
+import {
+  NATIVE_SCHEMA_NAME,
+  NATIVE_SCHEMA_VERSION,
+  type NativeResult,
+} from '../../src/results/format/native-result.ts';
 import type { Peers } from './peers.ts';
 import type { Measured } from './rounds.ts';
 

@@ -1,7 +1,7 @@
-import type { Phase, RowResult } from '../../src/report/native-result.ts';
-import { costTexts } from '../../src/report/native-text.ts';
-import { percent, significant } from '../../src/report/quantity.ts';
-import { padWidth, wrapWidth } from '../../src/report/text-width.ts';
+import { percent, significant } from '../../src/io/quantity.ts';
+import { padWidth, wrapWidth } from '../../src/io/text-width.ts';
+import { costTexts } from '../../src/report/terminal/native-text.ts';
+import type { Phase, RowResult } from '../../src/results/format/native-result.ts';
 
 const COLUMNS = 80;
 /** The subject's name, then its cost and ratio in JavaScript and in WebAssembly. `WebAssembly` needs more room. */

@@ -1,4 +1,4 @@
-// One trial: pinned threads run a loop until the time is up, like a cell of src/crew. A process runs one trial.
+// One trial: pinned threads run a loop until the time is up, like a cell of src/lab/harness. A process runs one trial.
 #pragma once
 
 #include <atomic>

@@ -13,7 +13,7 @@
  */
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import type { i32, Words } from '../../src/contract.ts';
-import { PARAM, SCRATCH } from '../../src/crew/protocol.ts';
+import { PARAM, SCRATCH } from '../../src/lab/harness/protocol.ts';
 
 export const LINES: i32 = PARAM;
 export const LINES_PER_PAGE: i32 = 4;

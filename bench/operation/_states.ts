@@ -23,7 +23,7 @@
  * other writes THEIRS. The operated word may even be incremented with plain accesses. Only the line is transferred.
  */
 import type { i32, Words } from '../../src/contract.ts';
-import { ERRORS, PARAM } from '../../src/crew/protocol.ts';
+import { ERRORS, PARAM } from '../../src/lab/harness/protocol.ts';
 import { LINES, LINES_PER_PAGE, PAGE_WORDS, PLACES_END, placeOf } from './_places.ts';
 
 export const STATE: i32 = PARAM + 2;

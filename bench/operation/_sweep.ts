@@ -8,7 +8,7 @@
  */
 import { apply } from '#subject';
 import type { i32, Words } from '../../src/contract.ts';
-import { ERRORS, NAP, PARAM, SCRATCH, SUM } from '../../src/crew/protocol.ts';
+import { ERRORS, NAP, PARAM, SCRATCH, SUM } from '../../src/lab/harness/protocol.ts';
 import { LINES, placeOf, visited } from './_places.ts';
 
 export const CHAINED: i32 = PARAM + 1;

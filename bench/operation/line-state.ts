@@ -18,7 +18,7 @@ import { relax, STAY_CLOSE } from '../../src/atomics/backoff.ts';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import type { i32, OperationSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { ITEMS, NAP, OPS, SAMPLES, SAMPLES_CAPACITY, SAMPLES_TAKEN, STOP } from '../../src/crew/protocol.ts';
+import { ITEMS, NAP, OPS, SAMPLES, SAMPLES_CAPACITY, SAMPLES_TAKEN, STOP } from '../../src/lab/harness/protocol.ts';
 import { LINES, LINES_PER_PAGE, PAGE_WORDS, shuffle, TURNS } from './_places.ts';
 import {
   checkTheirs,

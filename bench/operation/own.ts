@@ -7,7 +7,7 @@
  */
 import { nowNs } from '../../src/atomics/clock.ts';
 import type { i32, OperationSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { ITEMS, OPS, SAMPLES, SAMPLES_CAPACITY, SAMPLES_TAKEN, STOP } from '../../src/crew/protocol.ts';
+import { ITEMS, OPS, SAMPLES, SAMPLES_CAPACITY, SAMPLES_TAKEN, STOP } from '../../src/lab/harness/protocol.ts';
 import { LINES, LINES_PER_PAGE, PAGE_WORDS, shuffle } from './_places.ts';
 import { beginPass, CHAINED, checkLines, checkSum, sweep } from './_sweep.ts';
 

@@ -7,7 +7,17 @@ import { claim, commit, lengthBytes, peek, release } from '#subject';
 import { relax, STAY_AWAY } from '../../src/atomics/backoff.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, RecordRingSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { ERRORS, FAILED_TRIES, ITEMS, NAP, OPS, PARAM, PRODUCING, SCRATCH, STOP } from '../../src/crew/protocol.ts';
+import {
+  ERRORS,
+  FAILED_TRIES,
+  ITEMS,
+  NAP,
+  OPS,
+  PARAM,
+  PRODUCING,
+  SCRATCH,
+  STOP,
+} from '../../src/lab/harness/protocol.ts';
 
 const BATCH: i32 = PARAM;
 const UNIT_STEPS: i32 = PARAM + 1;

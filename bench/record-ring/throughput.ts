@@ -17,7 +17,7 @@ import {
   PRODUCING,
   SCRATCH,
   STOP,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 const MESSAGE_BYTES: i32 = PARAM;
 const MOST_PRODUCERS: i32 = 16;

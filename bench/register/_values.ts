@@ -3,7 +3,7 @@
  * factors are odd, so two writes differ in every word; the initial zeros of a register are write 0.
  */
 import type { i32, Words } from '../../src/contract.ts';
-import { SCRATCH } from '../../src/crew/protocol.ts';
+import { SCRATCH } from '../../src/lab/harness/protocol.ts';
 
 export const MOST_VALUE_WORDS: i32 = 1024;
 

@@ -7,7 +7,7 @@
 import { readInto, writeFrom } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import type { i32, RegisterSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { begin, isGathered, leave } from '../../src/crew/gather.ts';
+import { begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
 import {
   ERRORS,
   FAILED_TRIES,
@@ -18,7 +18,7 @@ import {
   SAMPLES_CAPACITY,
   SAMPLES_TAKEN,
   STOP,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 import { FROM, fill, INTO, isWhole, KEPT, MOST_VALUE_WORDS } from './_values.ts';
 
 const THREADS: i32 = PARAM;

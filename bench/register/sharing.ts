@@ -9,7 +9,7 @@ import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, RegisterSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { begin, isGathered, leave } from '../../src/crew/gather.ts';
+import { begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
 import {
   ERRORS,
   FAILED_TRIES,
@@ -20,7 +20,7 @@ import {
   SAMPLES_CAPACITY,
   SAMPLES_TAKEN,
   STOP,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 import { FROM, fill, INTO, isWhole, KEPT, MOST_VALUE_WORDS } from './_values.ts';
 
 const THREADS: i32 = PARAM;

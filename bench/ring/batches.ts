@@ -19,7 +19,7 @@ import {
   SCRATCH,
   SCRATCH_WORDS,
   STOP,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 const BATCH: i32 = PARAM;
 /** Pauses after a failed attempt. */

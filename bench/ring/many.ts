@@ -18,7 +18,7 @@ import {
   SCRATCH,
   STOP,
   SUM,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 /**
  * 1: this consumer gets every item, so sequence numbers must be consecutive; 0: other consumers get some, so they must

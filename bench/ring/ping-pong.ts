@@ -18,7 +18,7 @@ import {
   SAMPLES_TAKEN,
   SCRATCH,
   STOP,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 const SAMPLE_MASK: i32 = 31;
 const END: i32 = -1;

@@ -21,7 +21,7 @@ import {
   SCRATCH,
   STOP,
   SUM,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 /** Pauses after a failed attempt. */
 const PAUSES: i32 = PARAM;

@@ -19,7 +19,7 @@ import {
   SCRATCH,
   STOP,
   SUM,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 const GAP_US: i32 = PARAM;
 /** Spin iterations before the consumer parks; -1: never park. */

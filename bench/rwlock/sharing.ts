@@ -13,7 +13,7 @@ import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, RwLockSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { awaitOthers, begin, isGathered, leave } from '../../src/crew/gather.ts';
+import { awaitOthers, begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
 import {
   ERRORS,
   FAILED_TRIES,
@@ -27,7 +27,7 @@ import {
   SCRATCH,
   STOP,
   SUM,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 const INSIDE_NS: i32 = PARAM;
 const OUTSIDE_NS: i32 = PARAM + 1;

@@ -15,7 +15,7 @@
 import { passTurn } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import type { i32, ScenarioSpec, SignalSpec, Words } from '../../src/contract.ts';
-import { ERRORS, GUARDED, ITEMS, LATE_NS, LOOK_MASK, OPS, SCRATCH, STOP } from '../../src/crew/protocol.ts';
+import { ERRORS, GUARDED, ITEMS, LATE_NS, LOOK_MASK, OPS, SCRATCH, STOP } from '../../src/lab/harness/protocol.ts';
 
 /** Own word: turns that this thread has passed so far. */
 const PASSED: i32 = SCRATCH;

@@ -12,7 +12,7 @@ import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, ScenarioSpec, StackSpec, Words } from '../../src/contract.ts';
-import { awaitOthers, begin, isGathered, leave } from '../../src/crew/gather.ts';
+import { awaitOthers, begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
 import {
   ERRORS,
   FAILED_TRIES,
@@ -26,7 +26,7 @@ import {
   SCRATCH,
   STOP,
   SUM,
-} from '../../src/crew/protocol.ts';
+} from '../../src/lab/harness/protocol.ts';
 
 const THINK_NS: i32 = PARAM;
 const BURST: i32 = PARAM + 1;

@@ -6,8 +6,8 @@
 import { walk } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
 import type { i32, ScenarioSpec, WalkSpec, Words } from '../../src/contract.ts';
-import { begin, isGathered, leave } from '../../src/crew/gather.ts';
-import { ERRORS, ITEMS, OPS, PARAM, SCRATCH, STOP } from '../../src/crew/protocol.ts';
+import { begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
+import { ERRORS, ITEMS, OPS, PARAM, SCRATCH, STOP } from '../../src/lab/harness/protocol.ts';
 
 const THREADS: i32 = PARAM;
 const LINES_EACH: i32 = PARAM + 1;

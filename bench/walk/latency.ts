@@ -6,7 +6,7 @@
 
 import { walk } from '#subject';
 import type { i32, ScenarioSpec, WalkSpec, Words } from '../../src/contract.ts';
-import { ERRORS, OPS, PARAM, SCRATCH, STOP } from '../../src/crew/protocol.ts';
+import { ERRORS, OPS, PARAM, SCRATCH, STOP } from '../../src/lab/harness/protocol.ts';
 
 const LINES: i32 = PARAM;
 /** The line with which the next trial starts, in own words, which persist across trials. */

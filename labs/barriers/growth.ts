@@ -3,7 +3,7 @@ import type { Backend, BarrierSpec } from '../../src/contract.ts';
 import type { Bounds } from '../../src/lab/claims.ts';
 import type { Findings } from '../../src/lab/findings.ts';
 import { COST } from '../../src/lab/quantities.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
 import { type Growth, whereLawsDiffer } from './laws.ts';
 
 const BACKENDS: readonly Backend[] = ['wasm', 'js'];

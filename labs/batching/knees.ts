@@ -1,8 +1,8 @@
 /** How many units should share a step: figures from the fits that the chart shows. */
 import type { Findings } from '../../src/lab/findings.ts';
-import { type BatchCost, batchLines, hasKnee } from '../../src/report/batch-costs.ts';
-import type { Figure } from '../../src/report/schema.ts';
-import { costBounds } from '../../src/report/series.ts';
+import { type BatchCost, batchLines, hasKnee } from '../../src/results/batch-costs.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
+import { costBounds } from '../../src/results/series.ts';
 import type { Interval } from '../../src/stats/interval.ts';
 import { median } from '../../src/stats/median.ts';
 

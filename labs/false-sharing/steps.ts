@@ -1,8 +1,8 @@
 /** Where the cost falls as words move apart: one curve for each way of writing, backend and number of threads. */
 import type { Backend } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/findings.ts';
-import type { Figure } from '../../src/report/schema.ts';
-import type { SummaryRow } from '../../src/report/summary.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
+import type { SummaryRow } from '../../src/results/summary.ts';
 import { knee } from '../../src/stats/knee.ts';
 
 const SECTIONS = { 'plain-stores': 'plain stores', 'atomic-adds': 'atomic adds' } as const;

@@ -2,8 +2,8 @@
 import type { CallSpec } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/findings.ts';
 import { COST } from '../../src/lab/quantities.ts';
-import { LAN } from '../../src/report/network-latencies.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
+import { LAN } from '../../src/results/network-latencies.ts';
 
 export const isFunction = ({ callee }: CallSpec): boolean => callee === 'same-thread';
 

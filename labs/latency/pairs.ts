@@ -1,9 +1,9 @@
 /** The matrix of a latency run: what a handoff costs between the CPUs of each pair, and at each distance. */
 import type { Findings } from '../../src/lab/findings.ts';
-import { DISTANCE_NAMES } from '../../src/report/cpu-distance.ts';
-import { classesOf, type DistanceClass, type Pair, pairsOf, strangersOf } from '../../src/report/pair-matrix.ts';
-import type { Figure } from '../../src/report/schema.ts';
-import type { SummaryRow } from '../../src/report/summary.ts';
+import { DISTANCE_NAMES } from '../../src/results/cpu-distance.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
+import { classesOf, type DistanceClass, type Pair, pairsOf, strangersOf } from '../../src/results/pair-matrix.ts';
+import type { SummaryRow } from '../../src/results/summary.ts';
 import { bimodal } from '../../src/stats/bimodal.ts';
 import { quantile } from '../../src/stats/quantile.ts';
 

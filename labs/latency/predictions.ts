@@ -1,7 +1,7 @@
 import type { Findings } from '../../src/lab/findings.ts';
 import { eachOf, named, type Predictions } from '../../src/lab/predictions.ts';
 import { COST } from '../../src/lab/quantities.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
 import { lacksDistances, severalDistances } from './pairs.ts';
 
 const HANDOFF = { section: 'methods', backend: 'wasm' } as const;

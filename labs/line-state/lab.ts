@@ -4,7 +4,7 @@ import { distanceSites } from '../../src/lab/distance-sites.ts';
 import { COST } from '../../src/lab/quantities.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, Site, SweepContext } from '../../src/lab/spec.ts';
-import { DISTANCE_NAMES, DISTANCES } from '../../src/report/cpu-distance.ts';
+import { DISTANCE_NAMES, DISTANCES } from '../../src/results/cpu-distance.ts';
 import { lacksPool, lacksSecondCore } from './pool.ts';
 import { isPooled, numberOf, STATES, type State } from './states.ts';
 

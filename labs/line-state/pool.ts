@@ -1,7 +1,7 @@
 /** What a run needs for its lines to be in the state that a claim is about. */
 import type { Findings } from '../../src/lab/findings.ts';
-import { DISTANCE_NAMES, distanceOf } from '../../src/report/cpu-distance.ts';
-import { placesByCpu } from '../../src/report/cpu-order.ts';
+import { DISTANCE_NAMES, distanceOf } from '../../src/results/cpu-distance.ts';
+import { placesByCpu } from '../../src/results/cpu-order.ts';
 
 /** Half of the pool's lines are used (bench/operation/_states.ts), and twice the cache must pass through it until what was there is gone. */
 const LEAST_POOL = 4;

@@ -2,7 +2,7 @@ import type { LitmusSpec } from '../../src/contract.ts';
 import { fewerCpusThan } from '../../src/lab/claims.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { FORMS, type LitmusForm } from '../../src/report/outcomes.ts';
+import { FORMS, type LitmusForm } from '../../src/results/outcomes.ts';
 import { MORE_OUTCOMES, noneForbidden, reorderedShare, someReordered } from './figures.ts';
 
 /** The shapes that locks and queues rest on. */

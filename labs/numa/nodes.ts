@@ -3,11 +3,11 @@ import type { Backend, LockSpec, WalkSpec } from '../../src/contract.ts';
 import type { Bounds } from '../../src/lab/claims.ts';
 import type { Findings } from '../../src/lab/findings.ts';
 import { COST } from '../../src/lab/quantities.ts';
-import { DISTANCE_NAMES, distanceOf } from '../../src/report/cpu-distance.ts';
-import { placesByCpu } from '../../src/report/cpu-order.ts';
-import { isMisplaced, memoryDoubt } from '../../src/report/placement-doubts.ts';
-import type { Figure } from '../../src/report/schema.ts';
-import type { SummaryRow } from '../../src/report/summary.ts';
+import { DISTANCE_NAMES, distanceOf } from '../../src/results/cpu-distance.ts';
+import { placesByCpu } from '../../src/results/cpu-order.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
+import { isMisplaced, memoryDoubt } from '../../src/results/placement-doubts.ts';
+import type { SummaryRow } from '../../src/results/summary.ts';
 
 const LINES_PER_MB = 2 ** 14;
 /** A walk through less than so many times a cache finds much of it there, whichever lines the cache keeps. */

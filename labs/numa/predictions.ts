@@ -1,7 +1,7 @@
 import type { Findings } from '../../src/lab/findings.ts';
 import { named, type Predictions } from '../../src/lab/predictions.ts';
 import { COST } from '../../src/lab/quantities.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
 import { numaLockOverQueue, remoteOverLocal } from './nodes.ts';
 import { lacksNodes } from './sections.ts';
 

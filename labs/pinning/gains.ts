@@ -2,7 +2,7 @@
 import type { AnySubject } from '../../src/contract.ts';
 import type { Bounds } from '../../src/lab/claims.ts';
 import type { Findings } from '../../src/lab/findings.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
 import { coefficientOfVariation } from '../../src/stats/coefficient-of-variation.ts';
 import type { Interval } from '../../src/stats/interval.ts';
 import { median } from '../../src/stats/median.ts';

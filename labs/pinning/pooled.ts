@@ -1,7 +1,7 @@
 /** Several comparisons of the same kind taken together: one figure with one interval, where each alone is too noisy to decide. */
-import { FEWEST_BLOCKS } from '../../src/report/doubts.ts';
-import type { Cell } from '../../src/report/schema.ts';
-import { isEmpty, nsPerOp, valuesByBlock } from '../../src/report/value.ts';
+import { FEWEST_BLOCKS } from '../../src/results/doubts.ts';
+import type { Cell } from '../../src/results/format/schema.ts';
+import { isEmpty, nsPerOp, valuesByBlock } from '../../src/results/value.ts';
 import type { BootstrapOptions } from '../../src/stats/bootstrap.ts';
 import { type Interval, percentileInterval } from '../../src/stats/interval.ts';
 import { createRandom, type Random } from '../../src/stats/random.ts';

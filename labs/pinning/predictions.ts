@@ -2,7 +2,7 @@ import type { AnySubject } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/findings.ts';
 import { type Measured, named, type Predictions } from '../../src/lab/predictions.ts';
 import { COST, type Quantity, SPEED } from '../../src/lab/quantities.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
 import { farthest, pairsAt } from './places.ts';
 
 const SECTIONS = ['own-work', 'ring', 'round-trip', 'lock'];

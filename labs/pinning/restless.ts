@@ -1,7 +1,7 @@
 /** What unpinned threads did: how often they changed their CPU, and what that cost. */
-import { movesOf as cellMoves, countedMoves } from '../../src/report/moves.ts';
-import type { SummaryRow } from '../../src/report/summary.ts';
-import { isEmpty, nsPerOp, trialValue } from '../../src/report/value.ts';
+import { movesOf as cellMoves, countedMoves } from '../../src/results/moves.ts';
+import type { SummaryRow } from '../../src/results/summary.ts';
+import { isEmpty, nsPerOp, trialValue } from '../../src/results/value.ts';
 import type { BootstrapOptions } from '../../src/stats/bootstrap.ts';
 import type { Interval } from '../../src/stats/interval.ts';
 import { median } from '../../src/stats/median.ts';

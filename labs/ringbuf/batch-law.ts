@@ -2,9 +2,9 @@
 import type { Backend, RingSpec } from '../../src/contract.ts';
 import type { ClaimSpec } from '../../src/lab/claims.ts';
 import type { Findings } from '../../src/lab/findings.ts';
-import { fitLine } from '../../src/report/inverse-law.ts';
-import type { Figure } from '../../src/report/schema.ts';
-import { costBounds } from '../../src/report/series.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
+import { fitLine } from '../../src/results/inverse-law.ts';
+import { costBounds } from '../../src/results/series.ts';
 
 /** Fewer points than this always lie near some curve. */
 const FEWEST_POINTS = 4;

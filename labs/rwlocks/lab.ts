@@ -5,7 +5,7 @@ import { COST, countOf, FAIRNESS, medianOf, type Quantity, SPEED, TAIL } from '.
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { atThreads, mostOversubscribed, mostPerCpu, onePerCpu } from '../../src/lab/thread-counts.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
 
 /** To be used: a read returns what one write wrote. */
 const isWhole = (register: RegisterSpec) => register.values === 'whole' && register.control === undefined;

@@ -1,8 +1,8 @@
 /** The unit length at which dividing work begins to pay. */
 import type { Backend, DispatchSpec } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/findings.ts';
-import type { Figure } from '../../src/report/schema.ts';
-import type { SummaryRow } from '../../src/report/summary.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
+import type { SummaryRow } from '../../src/results/summary.ts';
 
 const BACKENDS: readonly Backend[] = ['wasm', 'js'];
 

@@ -5,7 +5,7 @@ import type { Findings, Rows } from '../../src/lab/findings.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
 import { outermost } from '../../src/lab/thread-counts.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
 
 const isUnitByUnit = (dispatch: DispatchSpec) => dispatch.assigns === 'on-demand' && dispatch.takes === 'unit';
 /** Every thread does the whole job, with words of its own to write: no thread waits for another's units. */

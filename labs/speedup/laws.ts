@@ -3,8 +3,8 @@ import type { Backend, DispatchSpec } from '../../src/contract.ts';
 import type { AnswerSpec, ClaimSpec } from '../../src/lab/claims.ts';
 import type { Findings } from '../../src/lab/findings.ts';
 import type { SweepContext } from '../../src/lab/spec.ts';
-import { scalingLaws } from '../../src/report/scaling-laws.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
+import { scalingLaws } from '../../src/results/scaling-laws.ts';
 import type { Interval } from '../../src/stats/interval.ts';
 import { FEWEST_COUNTS, type ScalingFit } from '../../src/stats/scaling-fit.ts';
 

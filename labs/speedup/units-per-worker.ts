@@ -1,7 +1,7 @@
 /** Jobs of 10 to 100 units per worker, compared with the fastest division of the same work. */
 import type { Backend, DispatchSpec } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/findings.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
 
 const BACKENDS: readonly Backend[] = ['wasm', 'js'];
 const FEWEST = 10;

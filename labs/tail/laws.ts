@@ -2,9 +2,9 @@
 import type { EventcountSpec } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/findings.ts';
 import { medianOf, type Quantity, TAIL } from '../../src/lab/quantities.ts';
-import type { Cell, Figure } from '../../src/report/schema.ts';
-import { type SlowRequests, slowRequests } from '../../src/report/slow-requests.ts';
-import type { Ratio } from '../../src/report/summary.ts';
+import type { Cell, Figure } from '../../src/results/format/schema.ts';
+import { type SlowRequests, slowRequests } from '../../src/results/slow-requests.ts';
+import type { Ratio } from '../../src/results/summary.ts';
 import { wilsonInterval } from '../../src/stats/wilson.ts';
 
 /** Within this factor the law holds: of 300 slow requests the interval is 11 % wide each way. */

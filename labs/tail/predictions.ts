@@ -2,7 +2,7 @@ import type { Params } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/findings.ts';
 import type { Measured, Prediction, Predictions } from '../../src/lab/predictions.ts';
 import { type Quantity, TAIL } from '../../src/lab/quantities.ts';
-import type { Figure } from '../../src/report/schema.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
 import { EXTRA_LOAD, MEAN_OF_P99S, SLOW_SHARE } from './laws.ts';
 
 const HEDGED = { backups: 1, copyAfterUs: 1460 };

@@ -2,9 +2,9 @@
 import type { EventcountSpec } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/findings.ts';
 import type { Quantity } from '../../src/lab/quantities.ts';
-import { FEWEST_BLOCKS } from '../../src/report/doubts.ts';
-import type { Figure, Trial } from '../../src/report/schema.ts';
-import type { SummaryRow } from '../../src/report/summary.ts';
+import { FEWEST_BLOCKS } from '../../src/results/doubts.ts';
+import type { Figure, Trial } from '../../src/results/format/schema.ts';
+import type { SummaryRow } from '../../src/results/summary.ts';
 import { median } from '../../src/stats/median.ts';
 import { pairedRatio } from '../../src/stats/ratio.ts';
 

@@ -4,7 +4,7 @@ import { globSync, readFileSync, rmSync } from 'node:fs';
 import { pinThisThread } from '../../src/machine/affinity.ts';
 import { allocate, type PlacedMemory } from '../../src/machine/memory.ts';
 import { readTopology } from '../../src/machine/topology.ts';
-import { readResult } from '../../src/report/read-result.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
 
 const REGION_BYTES = 2 ** 20;
 const PAGE_BYTES = 4096;

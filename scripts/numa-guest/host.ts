@@ -2,7 +2,7 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { UsageError } from '../../src/cli/failure.ts';
+import { UsageError } from '../../src/cli/terminal/failure.ts';
 
 /** Debian keeps mke2fs in /usr/sbin, which is only on root's PATH. */
 const PATH = [process.env.PATH, '/usr/sbin'].join(delimiter);

@@ -1,7 +1,7 @@
 /** The guest's file systems: an initramfs with the job and npm, a disk with the checkout, and read-only folders of the host. */
 import { chmodSync, copyFileSync, cpSync, existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { run } from './host.ts';
 import type { Kernel } from './kernel.ts';
 

@@ -2,12 +2,12 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Flags, knownName } from '../../src/cli/arguments.ts';
-import { fromCaller, toCaller } from '../../src/cli/caller-folder.ts';
-import { command } from '../../src/cli/command.ts';
-import { EXIT } from '../../src/cli/failure.ts';
-import { writableFolder } from '../../src/cli/writable-folder.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { type Flags, knownName } from '../../src/cli/terminal/arguments.ts';
+import { fromCaller, toCaller } from '../../src/cli/terminal/caller-folder.ts';
+import { command } from '../../src/cli/terminal/command.ts';
+import { EXIT } from '../../src/cli/terminal/failure.ts';
+import { writableFolder } from '../../src/cli/terminal/writable-folder.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { requirePrograms, run } from './host.ts';
 import { hostFolders, type Job, writeDisk, writeInitramfs } from './images.ts';
 import { fetchKernel } from './kernel.ts';
@@ -69,7 +69,7 @@ async function runInGuest(job: Job, shape: string, folder: string, signal: Abort
   const kernel = await fetchKernel(signal);
   process.stderr.write('Compiling the WebAssembly kernels and copying the checkout.\n');
   // The compiler would take many times as long under emulation.
-  const compile = ['--import', './src/cli/preload.mjs', '--no-warnings', 'src/cli/kernels.ts'];
+  const compile = ['--import', './src/cli/preload.mjs', '--no-warnings', 'src/cli/lab/kernels.ts'];
   await run(process.execPath, compile, { cwd: PROJECT, signal });
   const share = join(folder, 'share');
   mkdirSync(share);

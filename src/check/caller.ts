@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { AnySubject, Words } from '../contract.ts';
-import type { Sizes } from '../set-up.ts';
+import type { Sizes } from '../kernel/set-up.ts';
 import type { Random } from '../stats/random.ts';
 
 /** Extra words for items that are pushed or popped. */

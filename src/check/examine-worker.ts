@@ -1,6 +1,6 @@
 /** A worker that explores programs. Reports the number of each job that it begins. */
 import { parentPort } from 'node:worker_threads';
-import { subjectAt } from '../registry.ts';
+import { subjectAt } from '../kernel/registry.ts';
 import { examine } from './examine.ts';
 import type { Answer, ExamineJob } from './examine-all.ts';
 import { Library } from './explore/compile/library.ts';

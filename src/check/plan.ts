@@ -1,6 +1,6 @@
 /** The programs with which a subject is explored, and the required results. One file per kind in src/check/programs. */
 import type { AnySubject } from '../contract.ts';
-import type { FoundSubject } from '../registry.ts';
+import type { FoundSubject } from '../kernel/registry.ts';
 import type { FailureKind } from './explore/exploration.ts';
 import type { Program } from './program.ts';
 

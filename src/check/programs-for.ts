@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { FoundSubject } from '../registry.ts';
+import type { FoundSubject } from '../kernel/registry.ts';
 import type { Draft, Planned, PlanPrograms } from './plan.ts';
 import { driver } from './programs/_drivers.ts';
 

@@ -14,7 +14,7 @@ const OLDEST = [22, 15];
 
 const PACKAGE = new URL('../../', import.meta.url);
 /** The laboratory: a checkout itself, or what a package has unpacked. */
-const LAB = existsSync(new URL('src/cli/lab.ts', PACKAGE)) ? PACKAGE : new URL('dist/lab/', PACKAGE);
+const LAB = existsSync(new URL('src/cli/lab/lab.ts', PACKAGE)) ? PACKAGE : new URL('dist/lab/', PACKAGE);
 if (!existsSync(LAB)) unpack();
 
 const { scripts, optionalDependencies } = JSON.parse(readFileSync(new URL('package.json', LAB), 'utf8'));

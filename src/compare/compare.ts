@@ -1,8 +1,8 @@
 /** Compares the runs of several sides: on one machine their costs, between machines only ratios and shapes. */
 import { basename } from 'node:path';
-import { counted } from '../report/counted.ts';
-import { machineKey } from '../report/machine-key.ts';
-import { ASSUMED_FLOOR } from '../report/noise-floor.ts';
+import { counted } from '../io/counted.ts';
+import { machineKey } from '../results/machine-key.ts';
+import { ASSUMED_FLOOR } from '../results/noise-floor.ts';
 import { compareRuns, type RunsCompared } from '../stats/compare-runs.ts';
 import { type Judged, judgeRuns } from '../stats/judge-runs.ts';
 import { differingConclusions } from './conclusions.ts';

@@ -1,7 +1,7 @@
 /** What the labs concluded on one side and not on the other. */
-import type { Cell, LabResult } from '../report/schema.ts';
-import { BACKEND_NAMES } from '../report/series-style.ts';
-import { VERDICT_WORDS, verdictWord } from '../report/words.ts';
+import type { Cell, LabResult } from '../results/format/schema.ts';
+import { BACKEND_NAMES } from '../results/series-style.ts';
+import { VERDICT_WORDS, verdictWord } from '../results/words.ts';
 import type { Side } from './read-sides.ts';
 import type { Conclusion } from './schema.ts';
 

@@ -1,7 +1,7 @@
 /** The runs of all sides as tables for pandas and R. */
-import { CELL_HEADER, cellLine, csvLine, paramsText } from '../report/csv.ts';
-import { placementMarks } from '../report/placement-doubts.ts';
-import { trialValue } from '../report/value.ts';
+import { CELL_HEADER, cellLine, csvLine, paramsText } from '../results/csv.ts';
+import { placementMarks } from '../results/placement-doubts.ts';
+import { trialValue } from '../results/value.ts';
 import { figuresOf } from './collect/figures.ts';
 import type { LoadedRun } from './read-sides.ts';
 

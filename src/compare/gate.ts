@@ -2,16 +2,16 @@
  * The regression gate. It passes only if every case of the baseline was compared with every other side, and none is or
  * may be much slower. It starts from the baseline's files, not from the tables, so that nothing left out of those escapes.
  */
-import { counted } from '../report/counted.ts';
-import { percent } from '../report/quantity.ts';
-import type { Cell } from '../report/schema.ts';
-import { cpusOf } from '../report/usable-cpus.ts';
-import { failureOf } from '../report/value.ts';
+import { counted } from '../io/counted.ts';
+import { percent } from '../io/quantity.ts';
+import type { Cell } from '../results/format/schema.ts';
+import { whyNoScore } from '../results/trial-score.ts';
+import { cpusOf } from '../results/usable-cpus.ts';
+import { failureOf } from '../results/value.ts';
 import { FINDINGS, type FindingKind } from './gate-words.ts';
 import { type CellsOfSide, matchCells, type Occurrence } from './match-cells.ts';
 import type { Side } from './read-sides.ts';
 import type { Against, Gate, Row, Table } from './schema.ts';
-import { whyNoScore } from './trial-score.ts';
 import { ratioText } from './words.ts';
 
 interface NamedSide extends Side {

@@ -1,4 +1,4 @@
-import { type Html, html } from '../report/html.ts';
+import { type Html, html } from '../io/html/html.ts';
 import type { FigureWithin } from './schema.ts';
 
 const WIDTH = 140;

@@ -1,7 +1,7 @@
 /** The facts of machines and software that may explain a difference. */
-import { duration, significant } from '../report/quantity.ts';
-import type { LabResult } from '../report/schema.ts';
-import { usableCpus } from '../report/usable-cpus.ts';
+import { duration, significant } from '../io/quantity.ts';
+import type { LabResult } from '../results/format/schema.ts';
+import { usableCpus } from '../results/usable-cpus.ts';
 import { median } from '../stats/median.ts';
 import type { Side } from './read-sides.ts';
 import type { LabComparison } from './schema.ts';

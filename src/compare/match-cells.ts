@@ -1,5 +1,5 @@
 /** Which cells of several files measure the same. */
-import type { Cell, LabResult } from '../report/schema.ts';
+import type { Cell, LabResult } from '../results/format/schema.ts';
 import type { LoadedRun } from './read-sides.ts';
 
 /** A cell in one run. */

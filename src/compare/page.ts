@@ -1,10 +1,10 @@
 /** A comparison as one HTML file that needs no network and no script. */
-import { renderDocument } from '../report/document.ts';
-import { type Content, type Html, html } from '../report/html.ts';
-import { moment } from '../report/moment.ts';
-import { anchor, folded, scrolling } from '../report/page-section.ts';
-import { percent, range, scaleFor, significant } from '../report/quantity.ts';
-import { BACKEND_NAMES } from '../report/series-style.ts';
+import { renderDocument } from '../io/html/document.ts';
+import { type Content, type Html, html } from '../io/html/html.ts';
+import { moment } from '../io/moment.ts';
+import { percent, range, scaleFor, significant } from '../io/quantity.ts';
+import { anchor, folded, scrolling } from '../report/page/section.ts';
+import { BACKEND_NAMES } from '../results/series-style.ts';
 import { GATE_HEADLINES } from './gate-words.ts';
 import { intervalSvg, type Mark, spanOf } from './interval-svg.ts';
 import type { Against, Gate, LabComparison, Row, Table } from './schema.ts';
@@ -132,7 +132,7 @@ function figureText(side: Row['sides'][number], isCost: boolean): Content {
     return side?.failure === undefined ? '–' : html`<span class="bad" title="${side.failure}">failed</span>`;
   const { estimate, low, high } = side.figure;
   if (!isCost) return ratioText(side.figure);
-  const { unit, divisor } = scaleFor({ name: '', unit: 'ns', better: 'lower' }, estimate);
+  const { unit, divisor } = scaleFor({ unit: 'ns' }, estimate);
   const interval = range(low, high, divisor);
   return `${significant(estimate / divisor)} ${unit}${interval && ` (${interval})`}`;
 }

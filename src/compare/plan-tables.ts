@@ -1,9 +1,9 @@
 /** Which cells stand in which table, and what is computed from them. */
-import { sweptLabel } from '../report/cell-name.ts';
-import { labelMarks } from '../report/placement-doubts.ts';
-import { rowLabels, sweepValue, withBackend, withDetails } from '../report/row-label.ts';
-import type { Cell, LabResult, Section } from '../report/schema.ts';
-import { usableCpus } from '../report/usable-cpus.ts';
+import { sweptLabel } from '../results/cell-name.ts';
+import type { Cell, LabResult, Section } from '../results/format/schema.ts';
+import { labelMarks } from '../results/placement-doubts.ts';
+import { rowLabels, sweepValue, withBackend, withDetails } from '../results/row-label.ts';
+import { usableCpus } from '../results/usable-cpus.ts';
 import { type CellsOfSide, keyOf, matchCells, type Occurrence } from './match-cells.ts';
 import type { Side } from './read-sides.ts';
 import { costsOf, type Sample, speedupsOf } from './samples.ts';

@@ -1,8 +1,9 @@
 /** Sections in which one subject is the fastest on one side, and another one on another side. */
-import { paramText } from '../report/param-text.ts';
-import { range, times } from '../report/quantity.ts';
-import { partsOf } from '../report/row-label.ts';
-import { BACKEND_NAMES } from '../report/series-style.ts';
+
+import { range, times } from '../io/quantity.ts';
+import { paramText } from '../results/param-text.ts';
+import { partsOf } from '../results/row-label.ts';
+import { BACKEND_NAMES } from '../results/series-style.ts';
 import type { Candidate, Place } from './plan-tables.ts';
 import { costsOf, figureOf, speedupsOf } from './samples.ts';
 import type { Conclusion, FigureWithin } from './schema.ts';

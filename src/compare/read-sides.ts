@@ -1,12 +1,12 @@
 /** Reads what `compare` is given: result files, folders and zip files of them. */
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { machineKey } from '../report/machine-key.ts';
-import { NATIVE_SCHEMA_NAME } from '../report/native-result.ts';
-import { readResult } from '../report/read-result.ts';
-import { InvalidResult, readResultFile } from '../report/result-file.ts';
-import type { LabResult } from '../report/schema.ts';
-import { decodeText } from '../user-file.ts';
+import { decodeText } from '../io/user-file.ts';
+import { NATIVE_SCHEMA_NAME } from '../results/format/native-result.ts';
+import { readResult } from '../results/format/read-result.ts';
+import { InvalidResult, readResultFile } from '../results/format/result-file.ts';
+import type { LabResult } from '../results/format/schema.ts';
+import { machineKey } from '../results/machine-key.ts';
 import { handedIn } from './collect/handed-in.ts';
 import { readRun } from './collect/read-run.ts';
 

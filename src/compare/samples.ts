@@ -1,14 +1,14 @@
 /** From the cells of a side to what the statistics take: for each run, its blocks. */
-import type { Cell } from '../report/schema.ts';
-import { nsPerOp } from '../report/value.ts';
+import type { Cell } from '../results/format/schema.ts';
+import { roundTripsOf } from '../results/phases.ts';
+import { scoreOf, whyNoScore } from '../results/trial-score.ts';
+import { nsPerOp } from '../results/value.ts';
 import type { Block, Run } from '../stats/compare-runs.ts';
 import { median } from '../stats/median.ts';
 import { orderInterval } from '../stats/order-interval.ts';
 import { geometricMean } from '../stats/welch.ts';
 import { cellLike, type Occurrence } from './match-cells.ts';
-import { roundTripsOf } from './phases.ts';
 import type { FigureWithin } from './schema.ts';
-import { scoreOf, whyNoScore } from './trial-score.ts';
 
 /** What one side has for a row. */
 export interface Sample {

@@ -3,7 +3,7 @@
  * from its inputs alone: the same files give the same document.
  */
 import { z } from 'zod';
-import type { Plain } from '../report/schema.ts';
+import type { Plain } from '../results/format/schema.ts';
 
 export const COMPARISON_SCHEMA = 'lab-comparison';
 export const COMPARISON_VERSION = '1.0';

@@ -1,7 +1,7 @@
 /** What a comparison says, in sentences: for the terminal and the page. */
-import { counted } from '../report/counted.ts';
-import { day } from '../report/moment.ts';
-import { percent, range, times } from '../report/quantity.ts';
+import { counted } from '../io/counted.ts';
+import { day } from '../io/moment.ts';
+import { percent, range, times } from '../io/quantity.ts';
 import { FEWEST_RUNS, type Obstacle } from '../stats/judge-runs.ts';
 import type { Against, ComparedSide, FigureWithin, LabComparison, Row, Table } from './schema.ts';
 

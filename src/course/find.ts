@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ContractError, PROJECT } from '../registry.ts';
+import { ContractError, PROJECT } from '../kernel/registry.ts';
 import type { Exercise } from './exercise.ts';
 
 export interface FoundExercise {

@@ -1,8 +1,9 @@
 /** A measured curve beside the law that predicts it and that of the solution. */
-import { linearAxis, logAxis } from '../report/axis.ts';
-import { chartOptions } from '../report/chart-options.ts';
-import { significant } from '../report/quantity.ts';
-import type { ViewResult } from '../report/view.ts';
+
+import { significant } from '../io/quantity.ts';
+import { linearAxis, logAxis } from '../report/charts/axis.ts';
+import { chartOptions } from '../report/charts/options.ts';
+import type { ViewResult } from '../report/charts/view.ts';
 import type { Axis } from './exercise.ts';
 
 /** What a `LawChart` has measured, as plain data. */

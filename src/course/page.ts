@@ -1,11 +1,12 @@
 /** An attempt at an exercise as one HTML page that needs no network. Renders from plain data alone. */
 import { DIAGRAM_SHEET, executionDiagram } from '../check/explore/space-time.ts';
+import { renderDocument } from '../io/html/document.ts';
+import { type Content, type Html, html } from '../io/html/html.ts';
+import { scriptOf } from '../io/html/page-assets.ts';
 import { shivizLog } from '../net/shiviz.ts';
 import { MOST_EVENTS, spaceTime } from '../net/space-time.ts';
-import { renderDocument } from '../report/document.ts';
-import { type Content, type Html, html } from '../report/html.ts';
-import { pageScripts, scriptOf } from '../report/page-assets.ts';
-import { chartData, drawView, folded, renderTwin, renderView } from '../report/page-section.ts';
+import { pageScripts } from '../report/page/chart-scripts.ts';
+import { chartData, drawView, folded, renderTwin, renderView } from '../report/page/section.ts';
 import type { RungResult } from './climb.ts';
 import { COST_HEAD, costRows } from './cost-rows.ts';
 import type { Exercise, Rung, Story } from './exercise.ts';

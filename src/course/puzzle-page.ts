@@ -1,7 +1,7 @@
 /** The page on which learners schedule an exercise's puzzles in a browser. */
 import { join } from 'node:path';
-import { type PlanToPlay, playData, type Start } from '../play/write/play-data.ts';
-import { pageWith } from '../play/write/play-page.ts';
+import { type PlanToPlay, playData, type Start } from '../check/play/write/play-data.ts';
+import { pageWith } from '../check/play/write/play-page.ts';
 import type { FoundPuzzle } from './puzzle.ts';
 
 /** @param shown - their programs, by their place in `puzzles`. */

@@ -4,10 +4,10 @@ import { STATUS } from '../check/explore/layout.ts';
 import { prepared } from '../check/explore/prepared.ts';
 import { stepText } from '../check/explore/step-text.ts';
 import { SLOT } from '../check/explore/thread-code.ts';
-import { valueText } from '../legend.ts';
-import { Session } from '../play/session.ts';
-import { counted } from '../report/counted.ts';
-import { fitWidth, padWidth, wrapWidth } from '../report/text-width.ts';
+import { Session } from '../check/play/session.ts';
+import { counted } from '../io/counted.ts';
+import { fitWidth, padWidth, wrapWidth } from '../io/text-width.ts';
+import { valueText } from '../kernel/legend.ts';
 import { type FoundPuzzle, programOf } from './puzzle.ts';
 import { HOLDS, judgeSchedule, scoreText } from './schedule-rung.ts';
 

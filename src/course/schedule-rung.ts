@@ -1,8 +1,8 @@
 /** Judges a schedule: it must break a puzzle's program. */
 import { explore } from '../check/explore/explore.ts';
 import { prepared } from '../check/explore/prepared.ts';
-import { Session } from '../play/session.ts';
-import { counted } from '../report/counted.ts';
+import { Session } from '../check/play/session.ts';
+import { counted } from '../io/counted.ts';
 import type { Failed, Outcome, Rung } from './exercise.ts';
 import { type FoundPuzzle, programOf } from './puzzle.ts';
 

@@ -2,12 +2,12 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { AnySubject, Params, ScenarioSpec } from '../contract.ts';
-import { OpenCell } from '../crew/cell.ts';
-import { KINDS } from '../kinds.ts';
+import { KINDS } from '../kernel/kinds.ts';
+import { PROJECT } from '../kernel/registry.ts';
+import { OpenCell } from '../lab/harness/cell.ts';
 import { measured } from '../lab/measured.ts';
 import { place } from '../machine/placement.ts';
 import { readTopology } from '../machine/topology.ts';
-import { PROJECT } from '../registry.ts';
 import type { Submission } from './exercise.ts';
 
 /** V8 compiles a function by its calls, so the warm-up is many short trials. */

@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { writeWhole } from '../report/write.ts';
-import { decodeText, readUserFile } from '../user-file.ts';
+import { decodeText, readUserFile } from '../io/user-file.ts';
+import { writeWhole } from '../io/write.ts';
 import type { FoundExercise } from './find.ts';
 import { stubOf } from './stub.ts';
 

@@ -7,11 +7,11 @@
 import { createRequire } from 'node:module';
 import { nowNs } from '../atomics/clock.ts';
 import type { AnySubject, i32, SubjectSpec, Words } from '../contract.ts';
-import type { SharedMemory } from '../memories.ts';
+import type { SharedMemory } from '../memory/memories.ts';
 
 export interface Algorithm<S extends SubjectSpec> {
   readonly spec: S;
-  /** From src/compiled.ts. Absent: it runs in JavaScript. */
+  /** From src/handles/compiled.ts. Absent: it runs in JavaScript. */
   readonly kernel?: string;
 }
 
@@ -51,7 +51,7 @@ function load<S extends AnySubject>(folders: readonly string[], name: string): A
       const { url } = import.meta; // undefined in a CommonJS bundle
       const from = (path: string) => createRequire(url)(`../${path}${url.slice(url.lastIndexOf('.'))}`).default;
       const spec = from(`${folder}/${name}`);
-      if (spec) return { spec, kernel: from('compiled')[name] };
+      if (spec) return { spec, kernel: from('handles/compiled')[name] };
     } catch (error) {
       cause = error;
     }

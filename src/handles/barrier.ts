@@ -1,7 +1,7 @@
 /** A point that threads pass only together. */
 import { threadId } from 'node:worker_threads';
 import type { i32, Words } from '../contract.ts';
-import { requireWhole } from '../whole-number.ts';
+import { requireWhole } from '../memory/whole-number.ts';
 import { OWN, READY } from './control.ts';
 import { signalShared } from './event.ts';
 import { nowMs } from './host.ts';

@@ -1,12 +1,12 @@
 /** Strings, JSON values and bytes between threads. */
 import { createRing } from '../arena.ts';
-import { mpscBytes as mpscKernel, spscBytes as spscKernel } from '../compiled.ts';
 import type { i32, RecordRingSpec } from '../contract.ts';
+import { requireWhole } from '../memory/whole-number.ts';
 import { NO_ROOM, TOO_LONG } from '../ringbuf/_record.ts';
 import mpscBytes from '../ringbuf/mpsc-bytes.ts';
 import spscBytes from '../ringbuf/spsc-bytes.ts';
-import { requireWhole } from '../whole-number.ts';
 import { type Algorithm, callsOf, compiled } from './algorithm.ts';
+import { mpscBytes as mpscKernel, spscBytes as spscKernel } from './compiled.ts';
 import { isReserved, READY, ROOM } from './control.ts';
 import { drain, END, type End } from './drain.ts';
 import { CONSUMERS, Endpoints, endpointLayout, PRODUCERS } from './endpoints.ts';

@@ -1,10 +1,10 @@
 /** A number to which all threads add. */
 import { createWithSpare } from '../arena.ts';
 import perThread from '../atomics/counters/per-thread.ts';
-import { perThread as perThreadKernel } from '../compiled.ts';
 import type { CounterSpec, i32, Words } from '../contract.ts';
-import { quoted } from '../quoted.ts';
+import { quoted } from '../memory/quoted.ts';
 import { type Algorithm, algorithmOf, callsOf } from './algorithm.ts';
+import { perThread as perThreadKernel } from './compiled.ts';
 import { requireOptions } from './options.ts';
 import type { Departure } from './seats.ts';
 import { createData, Shared, type SharedData } from './shared.ts';

@@ -2,7 +2,7 @@
 import { createWithSpare } from '../arena.ts';
 import raw from '../atomics/synchronizers/latch.ts';
 import type { i32, Words } from '../contract.ts';
-import { requireWhole } from '../whole-number.ts';
+import { requireWhole } from '../memory/whole-number.ts';
 import { READY } from './control.ts';
 import { signalShared } from './event.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';

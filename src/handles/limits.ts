@@ -1,6 +1,6 @@
 /** What ends a wait early: timeouts and signals. */
 import { isMainThread } from 'node:worker_threads';
-import { quoted, typeName } from '../quoted.ts';
+import { quoted, typeName } from '../memory/quoted.ts';
 import { strayOption } from './options.ts';
 
 /** With CROSSCORE_CHECK=1 every misuse that can be noticed is an error, whatever noticing it costs. */

@@ -6,7 +6,7 @@
  */
 import { types } from 'node:util';
 import type { i32 } from '../contract.ts';
-import { typeName } from '../quoted.ts';
+import { typeName } from '../memory/quoted.ts';
 import { CHECKS_ALL } from './limits.ts';
 import { isHandle } from './shared.ts';
 

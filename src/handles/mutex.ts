@@ -1,10 +1,10 @@
 /** Mutual exclusion between threads, and between the async calls of each. */
 import { threadId } from 'node:worker_threads';
 import { createWithSpare } from '../arena.ts';
-import { futex as futexKernel } from '../compiled.ts';
 import type { i32, LockSpec, Words } from '../contract.ts';
 import futex from '../locks/futex.ts';
 import { type Algorithm, algorithmOf, type Calls, compiled } from './algorithm.ts';
+import { futex as futexKernel } from './compiled.ts';
 import { BROKEN, isReserved, READY } from './control.ts';
 import { signal } from './event.ts';
 import { type AwaitOptions, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from './limits.ts';

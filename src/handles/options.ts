@@ -1,4 +1,4 @@
-import { typeName } from '../quoted.ts';
+import { typeName } from '../memory/quoted.ts';
 
 /**
  * A misspelled option would change nothing, and no one would notice.

@@ -1,7 +1,7 @@
 /** One `map` of a pool: which items are still to be sent, and the results so far. */
 import { AsyncResource } from 'node:async_hooks';
-import { allocateWords } from '../blocks.ts';
 import type { Words } from '../contract.ts';
+import { allocateWords } from '../memory/blocks.ts';
 import { onAbort } from './on-abort.ts';
 import { describe, unpack } from './pool-errors.ts';
 import type { Reply, Results } from './pool-messages.ts';

@@ -1,6 +1,6 @@
 /** One thread as its pool sees it: the pool's side of the protocol in pool-messages.ts. */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { allocateWords } from '../blocks.ts';
+import { allocateWords } from '../memory/blocks.ts';
 import { describe, uncloneableItem } from './pool-errors.ts';
 import type { Range } from './pool-job.ts';
 import { type Chunk, claim, nextTicket, type Reply, type Seat, unreadable } from './pool-messages.ts';

@@ -1,7 +1,7 @@
 /** Threads that call a function with each item of a list. */
 import { availableParallelism } from 'node:os';
-import { quoted } from '../quoted.ts';
-import { requireWhole } from '../whole-number.ts';
+import { quoted } from '../memory/quoted.ts';
+import { requireWhole } from '../memory/whole-number.ts';
 import { signalOf } from './limits.ts';
 import { requireOptions } from './options.ts';
 import { Job, type MapOptions } from './pool-job.ts';

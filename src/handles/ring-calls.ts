@@ -1,11 +1,11 @@
 /** How a ring's handle finds its algorithm and calls it. */
 import { LINE_WORDS } from '../atomics/layout.ts';
-import { wordsAfter } from '../blocks.ts';
-import { mpmcVyukov as mpmcKernel, spscCached as spscKernel } from '../compiled.ts';
 import type { i32, RingSpec, Words } from '../contract.ts';
+import { wordsAfter } from '../memory/blocks.ts';
 import mpmcVyukov from '../ringbuf/mpmc-vyukov.ts';
 import spscCached from '../ringbuf/spsc-cached.ts';
 import { type Algorithm, algorithmOf, type Calls, compiled } from './algorithm.ts';
+import { mpmcVyukov as mpmcKernel, spscCached as spscKernel } from './compiled.ts';
 import { beginPush, endPop, endPush, REJECTED } from './in-flight.ts';
 import type { SharedData } from './shared.ts';
 

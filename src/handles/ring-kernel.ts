@@ -1,6 +1,6 @@
 /**
  * A ring algorithm together with the checks around each call: in WebAssembly an atomic load is one instruction. Compiled
- * for each algorithm into src/compiled.ts; ring-calls.ts composes the same functions in JavaScript.
+ * for each algorithm into src/handles/compiled.ts; ring-calls.ts composes the same functions in JavaScript.
  */
 import { popMany, pushMany, tryPop, tryPush } from '#subject';
 import type { i32, Words } from '../contract.ts';

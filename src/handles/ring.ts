@@ -1,8 +1,8 @@
 /** A queue of 32-bit integers between threads. */
 import { createRing } from '../arena.ts';
 import type { i32, RingSpec, Words } from '../contract.ts';
-import { quoted, typeName } from '../quoted.ts';
-import { requireWhole } from '../whole-number.ts';
+import { quoted, typeName } from '../memory/quoted.ts';
+import { requireWhole } from '../memory/whole-number.ts';
 import { READY, ROOM } from './control.ts';
 import { drain, END, type End } from './drain.ts';
 import { CONSUMERS, Endpoints, endpointLayout, PRODUCERS } from './endpoints.ts';

@@ -1,9 +1,9 @@
 /** Permits that threads take and return: at most so many do something at once. */
 import { createWithSpare } from '../arena.ts';
 import raw from '../atomics/synchronizers/semaphore.ts';
-import { semaphore as kernel } from '../compiled.ts';
 import type { i32, Words } from '../contract.ts';
 import { callsOf } from './algorithm.ts';
+import { semaphore as kernel } from './compiled.ts';
 import { isReserved, OWN, READY } from './control.ts';
 import { signal } from './event.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';

@@ -4,11 +4,11 @@
  */
 import { availableParallelism } from 'node:os';
 import { isMainThread, threadId } from 'node:worker_threads';
-import { allocateWords, wordsAfter } from '../blocks.ts';
 import type { i32, SubjectSpec, Words } from '../contract.ts';
-import { knownMemory, memoryOf, type SharedMemory } from '../memories.ts';
-import { uniqueId } from '../unique-id.ts';
-import { WeakValues } from '../weak-values.ts';
+import { allocateWords, wordsAfter } from '../memory/blocks.ts';
+import { knownMemory, memoryOf, type SharedMemory } from '../memory/memories.ts';
+import { uniqueId } from '../memory/unique-id.ts';
+import { WeakValues } from '../memory/weak-values.ts';
 import type { Algorithm } from './algorithm.ts';
 import { LAYOUT_VERSION, OWN, READY, RESERVED, ROOM } from './control.ts';
 import { EXCLUSIVE, SHARED, wakeAll } from './event.ts';

@@ -1,6 +1,6 @@
 import type { Kind } from '../contract.ts';
-import { KINDS } from '../kinds.ts';
 import { type BoundFunction, instantiate } from './instantiate.ts';
+import { KINDS } from './kinds.ts';
 
 /** Binds a compiled subject's functions, as `bindSubject` does, in a thread that has the kernel and needs no compiler. */
 export function bindKernel(

@@ -1,10 +1,10 @@
 /** Binds a subject's functions to `Int32Array` words, in either backend. */
 import { pathToFileURL } from 'node:url';
 import type { Backend } from '../contract.ts';
-import type { FoundSubject } from '../registry.ts';
 import { bindKernel } from './bind-kernel.ts';
 import { buildKernels } from './build.ts';
 import type { BoundFunction } from './instantiate.ts';
+import type { FoundSubject } from './registry.ts';
 
 /** Binds a subject without a scenario, for tests and micro-benchmarks. */
 export async function bindSubject(

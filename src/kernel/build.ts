@@ -7,9 +7,9 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
-import { PROJECT } from '../registry.ts';
 import { Compiler } from './compiler.ts';
 import { ASSEMBLYSCRIPT, COMPILER_OPTIONS } from './compiler-options.ts';
+import { PROJECT } from './registry.ts';
 import { collectSources, type KernelRequest, type KernelSources } from './sources.ts';
 
 /** An installed package brings its kernels. */

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
-import { PROJECT } from '../registry.ts';
 import { checkDialect, formatDialectErrors, kernelPart } from './dialect.ts';
+import { PROJECT } from './registry.ts';
 
 const PRELUDE = join(import.meta.dirname, 'words.wasm.ts');
 const PRELUDE_NAMES = '{ Words, Atomics, Math }';

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { type Node, parse } from 'acorn';
 import type { ScenarioSpec, SubjectSpec } from '../contract.ts';
-import { threadSources } from '../crew/sources.ts';
+import { threadSources } from '../kernel/loader/sources.ts';
 
 /** What descriptors hold for readers, at any depth of the default export. */
 const DESCRIPTIONS = [

@@ -1,10 +1,10 @@
 /** From a finished record to what it says: the one place that decides what labs declare. */
 import type { AnySubject, Backend } from '../contract.ts';
-import { figureName, isInside, isOutside } from '../report/figure-text.ts';
-import type { Advice, Answer, Claim, Figure, LabResult } from '../report/schema.ts';
-import type { SummaryRow } from '../report/summary.ts';
-import { isEmpty } from '../report/value.ts';
-import { answerSentence, type Cells, cellsOf, claimSentence, headlineOf } from '../report/words.ts';
+import { figureName, isInside, isOutside } from '../results/figure-text.ts';
+import type { Advice, Answer, Claim, Figure, LabResult } from '../results/format/schema.ts';
+import type { SummaryRow } from '../results/summary.ts';
+import { isEmpty } from '../results/value.ts';
+import { answerSentence, type Cells, cellsOf, claimSentence, headlineOf } from '../results/words.ts';
 import {
   type AdviceSpec,
   type Bound,

@@ -1,7 +1,7 @@
 /** Adds the conclusions to a record. Whatever goes wrong there, the measurements are kept and the record stays readable. */
 import type { AnySubject } from '../contract.ts';
-import { validResult } from '../report/result-file.ts';
-import { conclusion, type LabResult } from '../report/schema.ts';
+import { validResult } from '../results/format/result-file.ts';
+import { conclusion, type LabResult } from '../results/format/schema.ts';
 import { type Conclusion, conclude } from './conclude.ts';
 import type { LabSpec } from './spec.ts';
 

@@ -1,6 +1,6 @@
 /** Hashes of what was measured, and how long. */
 import { createHash } from 'node:crypto';
-import type { Cell } from '../report/schema.ts';
+import type { Cell } from '../results/format/schema.ts';
 import type { Plan } from './plan.ts';
 import type { Settings } from './settings.ts';
 

@@ -2,7 +2,7 @@
  * Did the machine move during the run? Two figures that no subject touches, taken on the main thread before and after:
  * dependent integer arithmetic (the clock) and an atomic add on a line that no other thread uses. Each trial has a third one.
  */
-import type { LabResult } from '../report/schema.ts';
+import type { LabResult } from '../results/format/schema.ts';
 import { median } from '../stats/median.ts';
 import type { Plan } from './plan.ts';
 import type { CellRun } from './run.ts';

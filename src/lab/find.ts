@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ContractError, PROJECT } from '../registry.ts';
+import { ContractError, PROJECT } from '../kernel/registry.ts';
 import type { LabSpec } from './spec.ts';
 
 /** Every lab of the project, by name. The folder is the list; one without `lab.ts` holds only exercises. */

@@ -1,11 +1,18 @@
 /** A finished record, asked by what its subjects say about themselves: what advice, answers and claims are made from. */
 import type { AnySubject, Backend, Params } from '../contract.ts';
-import { FEWEST_BLOCKS } from '../report/doubts.ts';
-import { resamplingOf } from '../report/resampling.ts';
-import type { Figure, LabResult } from '../report/schema.ts';
-import { noiseFloor, type Ratio, ratioTo, type SectionSummary, type SummaryRow, summarize } from '../report/summary.ts';
-import { cpusOf, usableCpus } from '../report/usable-cpus.ts';
-import { isEmpty, valuesByBlock } from '../report/value.ts';
+import { FEWEST_BLOCKS } from '../results/doubts.ts';
+import type { Figure, LabResult } from '../results/format/schema.ts';
+import { resamplingOf } from '../results/resampling.ts';
+import {
+  noiseFloor,
+  type Ratio,
+  ratioTo,
+  type SectionSummary,
+  type SummaryRow,
+  summarize,
+} from '../results/summary.ts';
+import { cpusOf, usableCpus } from '../results/usable-cpus.ts';
+import { isEmpty, valuesByBlock } from '../results/value.ts';
 import type { BootstrapOptions } from '../stats/bootstrap.ts';
 import { ratioOfRatios } from '../stats/ratio-of-ratios.ts';
 import { COST, type Quantity, SPEED } from './quantities.ts';

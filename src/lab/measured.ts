@@ -1,5 +1,5 @@
 /** What the threads of one trial did, put together. */
-import type { ThreadTrial } from '../crew/cell.ts';
+import type { ThreadTrial } from './harness/cell.ts';
 
 /** A trial as measured, in its place. */
 export interface MeasuredTrial {

@@ -3,8 +3,8 @@
  * then draws processes, and trials within each, so that its intervals hold for any run and not only within one.
  */
 import * as hdr from 'hdr-histogram-js';
-import { isMisplaced } from '../report/placement-doubts.ts';
-import type { Cell, LabResult } from '../report/schema.ts';
+import type { Cell, LabResult } from '../results/format/schema.ts';
+import { isMisplaced } from '../results/placement-doubts.ts';
 
 /** @param runs - at least one. Cells that an interrupted run has not reached are merged from the others. */
 export function mergeRuns(runs: readonly LabResult[]): LabResult {

@@ -1,7 +1,7 @@
 /** Which cells a run should measure on: those of comparisons that are open, and that more trials could decide. */
-import { isInside, isOutside } from '../report/figure-text.ts';
-import type { LabResult } from '../report/schema.ts';
-import { summarize } from '../report/summary.ts';
+import { isInside, isOutside } from '../results/figure-text.ts';
+import type { LabResult } from '../results/format/schema.ts';
+import { summarize } from '../results/summary.ts';
 import { hasFailedAnalysis } from './concluded.ts';
 
 /** Ids of cells, each with those that it is compared with. None if the analysis failed. */

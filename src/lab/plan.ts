@@ -1,9 +1,9 @@
 /** From a lab's sections to the cells of one run: which subject, backend and parameters, and what cannot be measured here. */
 import type { AnySubject, Backend, Params } from '../contract.ts';
+import type { FoundScenario, FoundSubject, Registry } from '../kernel/registry.ts';
 import { isSelection, restrict, usualPin } from '../machine/pin.ts';
 import { place } from '../machine/placement.ts';
 import type { Topology } from '../machine/types.ts';
-import type { FoundScenario, FoundSubject, Registry } from '../registry.ts';
 import { type PlannedControl, planControl } from './round-trip.ts';
 import { EFFORTS, type Effort, type LabSpec, type MeasuredFrom, type SectionSpec, type SweepContext } from './spec.ts';
 import { type Spot, spotsOf } from './spots.ts';

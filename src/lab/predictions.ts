@@ -3,7 +3,7 @@
  * about the same rows that the lab's own claims compare, so a run decides it in the same way.
  */
 import type { AnySubject } from '../contract.ts';
-import type { Figure } from '../report/schema.ts';
+import type { Figure } from '../results/format/schema.ts';
 import type { Bound, Comparison, Simulable } from './claims.ts';
 import type { Findings, Rows } from './findings.ts';
 import { COST } from './quantities.ts';

@@ -1,8 +1,8 @@
 /** What can be compared: each is a figure of one row, or of one row in terms of another. */
-import { FEWEST_BLOCKS } from '../report/doubts.ts';
-import { readLatency } from '../report/latency.ts';
-import type { Cell, LabResult, Trial } from '../report/schema.ts';
-import type { Ratio, SummaryRow } from '../report/summary.ts';
+import { FEWEST_BLOCKS } from '../results/doubts.ts';
+import type { Cell, LabResult, Trial } from '../results/format/schema.ts';
+import { readLatency } from '../results/latency.ts';
+import type { Ratio, SummaryRow } from '../results/summary.ts';
 import { type BootstrapOptions, bootstrapMedian } from '../stats/bootstrap.ts';
 import { jainIndex } from '../stats/jain.ts';
 import { median } from '../stats/median.ts';

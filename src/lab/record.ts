@@ -2,10 +2,10 @@
 import { createHash } from 'node:crypto';
 import * as hdr from 'hdr-histogram-js';
 import type { AnySubject } from '../contract.ts';
-import { threadSources } from '../crew/sources.ts';
-import { KINDS } from '../kinds.ts';
+import { KINDS } from '../kernel/kinds.ts';
+import { threadSources } from '../kernel/loader/sources.ts';
 import { isOnNode } from '../machine/pages.ts';
-import type { Cell, LabResult, Section, Subject, Trial } from '../report/schema.ts';
+import type { Cell, LabResult, Section, Subject, Trial } from '../results/format/schema.ts';
 import { median } from '../stats/median.ts';
 import { codeHash } from './code-hash.ts';
 import type { MeasuredTrial } from './measured.ts';

@@ -4,10 +4,10 @@
  * contended cells cost several times over. Nothing else in a record shows it.
  */
 import type { SignalSpec } from '../contract.ts';
-import { OpenCell } from '../crew/cell.ts';
+import type { FoundScenario, FoundSubject, Registry } from '../kernel/registry.ts';
 import { place } from '../machine/placement.ts';
 import type { Topology } from '../machine/types.ts';
-import type { FoundScenario, FoundSubject, Registry } from '../registry.ts';
+import { OpenCell } from './harness/cell.ts';
 import { measured } from './measured.ts';
 
 export interface PlannedControl {

@@ -1,5 +1,7 @@
 /** The measuring of a plan: shuffled blocks, one visit a cell and block, each visit a fresh crew. */
 import { Bench } from 'tinybench';
+import { isOnNode } from '../machine/pages.ts';
+import { createRandom, type Random } from '../stats/random.ts';
 import {
   CannotMeasure,
   CellFailed,
@@ -8,10 +10,8 @@ import {
   type MeasuredCell,
   OpenCell,
   type ThreadTrial,
-} from '../crew/cell.ts';
-import type { ThreadReport } from '../crew/task.ts';
-import { isOnNode } from '../machine/pages.ts';
-import { createRandom, type Random } from '../stats/random.ts';
+} from './harness/cell.ts';
+import type { ThreadReport } from './harness/task.ts';
 import { type MeasuredTrial, measured } from './measured.ts';
 import { countOutcomes, forbiddenSeen } from './outcomes.ts';
 import type { Plan, PlannedCell } from './plan.ts';

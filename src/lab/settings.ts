@@ -1,5 +1,5 @@
 import type { Backend } from '../contract.ts';
-import { mostMoves } from '../crew/page-slots.ts';
+import { mostMoves } from './harness/page-slots.ts';
 import type { Effort } from './spec.ts';
 
 /** How a run spends its time. */

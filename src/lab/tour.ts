@@ -1,8 +1,9 @@
 /** Cells that visit pairs of CPUs: where they go, and what each pair cost. */
-import { CellFailed, type MeasuredCell, type ThreadTrial } from '../crew/cell.ts';
-import type { Times } from '../crew/task.ts';
+
 import { median } from '../stats/median.ts';
 import type { Random } from '../stats/random.ts';
+import { CellFailed, type MeasuredCell, type ThreadTrial } from './harness/cell.ts';
+import type { Times } from './harness/task.ts';
 import type { MeasuredTrial } from './measured.ts';
 import { pairsVisited, type Settings, STOP_MS, tourRounds } from './settings.ts';
 

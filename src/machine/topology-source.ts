@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { basename, join, resolve, sep } from 'node:path';
-import { decodeText, readUserFile, UnreadableFile } from '../user-file.ts';
+import { decodeText, readUserFile, UnreadableFile } from '../io/user-file.ts';
 import { readCpuSets } from './cpu-sets.ts';
 import { liveRead, type Read, readFrom } from './read.ts';
 import { SourceRefused } from './source-refused.ts';

@@ -2,7 +2,7 @@
  * A run as text: a column for each node, a row for each event, time running down. Where a row begins tells whose it is, so
  * it may go on below the names of others.
  */
-import { fitWidth, padWidth, printable, wrapWidth } from '../report/text-width.ts';
+import { fitWidth, padWidth, printable, wrapWidth } from '../io/text-width.ts';
 import { endMsOf, type Fault } from './faults.ts';
 import type { Run } from './trace.ts';
 import { countEvents, endOf, eventsOf, isLostOnLink, repetitions } from './trace-events.ts';

@@ -2,7 +2,7 @@
  * A run as a log for ShiViz, which draws it in any browser (https://bestchai.bitbucket.io/shiviz/). Its own pattern is in
  * use, so the first two lines, for others, are empty: each event takes two lines, `text` and `host {clock}`.
  */
-import { printable } from '../report/text-width.ts';
+import { printable } from '../io/text-width.ts';
 import { eventText } from './diagram-steps.ts';
 import { happensBefore } from './happens-before.ts';
 import type { Trace } from './trace.ts';

@@ -1,6 +1,6 @@
 /** A run as a space-time diagram: a lane for each node, time running down, an arrow for each message. */
-import { type Content, type Html, html } from '../report/html.ts';
-import { fitWidth, printable, wrapWidth } from '../report/text-width.ts';
+import { type Content, type Html, html } from '../io/html/html.ts';
+import { fitWidth, printable, wrapWidth } from '../io/text-width.ts';
 import { LINE_PX, type Mark, setHeights } from './diagram-heights.ts';
 import { type Line, type Step, stepsOf } from './diagram-steps.ts';
 import { endMsOf, type Fault } from './faults.ts';

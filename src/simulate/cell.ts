@@ -1,4 +1,4 @@
-/** A cell of a plan on a simulated machine: crew/cell.ts with virtual time. */
+/** A cell of a plan on a simulated machine: lab/harness/cell.ts with virtual time. */
 import type { Words } from '../contract.ts';
 import {
   CannotMeasure,
@@ -7,11 +7,11 @@ import {
   type LineWaits,
   type MeasuredCell,
   type ThreadTrial,
-} from '../crew/cell.ts';
-import { outcomeOf } from '../crew/outcome.ts';
-import * as at from '../crew/protocol.ts';
-import { setUpInstance, setUpOwn } from '../crew/set-up.ts';
-import type { ThreadReport } from '../crew/task.ts';
+} from '../lab/harness/cell.ts';
+import { outcomeOf } from '../lab/harness/outcome.ts';
+import * as at from '../lab/harness/protocol.ts';
+import { setUpInstance, setUpOwn } from '../lab/harness/set-up.ts';
+import type { ThreadReport } from '../lab/harness/task.ts';
 import { createRandom, type Random } from '../stats/random.ts';
 import { simulatedCpus } from './cores.ts';
 import type { SimulatedMachine } from './machine.ts';

@@ -1,6 +1,7 @@
 /** Finds and reads the machine that `--machine` names. */
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { decodeText, readUserFile, UnreadableFile } from '../io/user-file.ts';
 import { DISTANCES } from '../machine/distance.ts';
 import { nearestName } from '../machine/nearest-name.ts';
 import { formatList, parseList } from '../machine/parse-list.ts';
@@ -9,7 +10,6 @@ import { SourceRefused } from '../machine/source-refused.ts';
 import { type SyntheticExtras, syntheticFiles, withImpliedLevels } from '../machine/synthetic.ts';
 import { readTopology } from '../machine/topology.ts';
 import type { Topology } from '../machine/types.ts';
-import { decodeText, readUserFile, UnreadableFile } from '../user-file.ts';
 import { type MachineProfile, machineProfile, type Transfer } from './profile.ts';
 import { ringsAround } from './rings.ts';
 

@@ -1,7 +1,7 @@
 /** The profile of a machine, from what the labs `latency` and `line-state` have measured on it. */
 import { distanceOf, type Located } from '../machine/distance.ts';
-import type { Cell, LabResult } from '../report/schema.ts';
-import { cellValues, nsPerOp } from '../report/value.ts';
+import type { Cell, LabResult } from '../results/format/schema.ts';
+import { cellValues, nsPerOp } from '../results/value.ts';
 import { median } from '../stats/median.ts';
 import type { MachineProfile } from './profile.ts';
 

@@ -1,6 +1,6 @@
 /** What the threads of a cell run on a simulated machine, and where everything is in its state. */
-import type { CellSetup } from '../crew/cell.ts';
-import { CONTROL_WORDS, OWN_WORDS } from '../crew/protocol.ts';
+import type { CellSetup } from '../lab/harness/cell.ts';
+import { CONTROL_WORDS, OWN_WORDS } from '../lab/harness/protocol.ts';
 import { compileRole, type RoleCode } from './role-code.ts';
 
 export interface Region {

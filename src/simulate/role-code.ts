@@ -23,7 +23,7 @@ import { readWord, stepAlone } from '../check/explore/compile/memory.ts';
 import { layOut } from '../check/explore/compile/slots.ts';
 import { constant, operation, type Tree } from '../check/explore/compile/tree.ts';
 import type { Placed, Site } from '../check/explore/thread-code.ts';
-import { PROJECT } from '../registry.ts';
+import { PROJECT } from '../kernel/registry.ts';
 
 /** Steps that only simulated machines have, besides those of thread-code.ts. */
 export const SIM_OP = {

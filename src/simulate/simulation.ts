@@ -10,7 +10,7 @@ import { setImmediate as immediate } from 'node:timers/promises';
 import { CHANGED, TIMED_OUT, WOKEN } from '../atomics/wait.ts';
 import { codeFault } from '../check/explore/fault.ts';
 import { OP, SLOT } from '../check/explore/thread-code.ts';
-import { CannotMeasure } from '../crew/cell.ts';
+import { CannotMeasure } from '../lab/harness/cell.ts';
 import { Ahead } from './ahead.ts';
 import { Cores } from './cores.ts';
 import { JITTER, LEG, Lines } from './lines.ts';

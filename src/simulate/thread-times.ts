@@ -1,4 +1,4 @@
-import type { Times } from '../crew/task.ts';
+import type { Times } from '../lab/harness/task.ts';
 import type { Counts } from './run-queues.ts';
 
 /** What a trial took, as the system counts it. */

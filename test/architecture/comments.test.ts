@@ -10,7 +10,7 @@ const FOLDERS = [
   'src/structures',
   'src/delegation',
   'src/dispatch',
-  'src/crew',
+  'src/lab/harness',
   'src/handles',
   'src/net/workers',
   'bench',
@@ -47,7 +47,10 @@ test('an access without a tag would be found', () => {
 });
 
 test(`no source file is longer than ${MOST_LINES} lines`, () => {
-  const lines = sourceFiles('src', 'bench', 'labs').map(({ path, text }) => ({ path, lines: text.split('\n').length }));
+  const lines = sourceFiles('src', 'bench', 'labs', 'scripts').map(({ path, text }) => ({
+    path,
+    lines: text.split('\n').length,
+  }));
   expect(lines.filter((file) => file.lines > MOST_LINES)).toEqual([]);
 });
 

@@ -1,6 +1,47 @@
-/** The direction of imports: labs → bench → crew → registry → subjects → atomics; the command line on top, contract.ts below all. */
+/** The direction of imports: the parts of src/ in their order, then bench/, labs/ and scripts/. */
 import { expect, test } from 'vitest';
 import { type Import, importsOf, type SourceFile, sourceFiles } from './source-files.ts';
+
+/**
+ * The parts of src/. Each imports only itself and parts before it. A file belongs to the longest prefix of its path.
+ * Counters come after locks, because one of them takes a lock.
+ */
+const LIBRARY = [
+  'contracts/',
+  'contract.ts',
+  'atomics/',
+  'locks/',
+  'atomics/counters/',
+  'ringbuf/',
+  'registers/',
+  'structures/',
+  'delegation/',
+  'dispatch/',
+  'memory/',
+  'arena.ts',
+  'handles/',
+];
+const FOUNDATIONS = ['stats/', 'io/', 'machine/', 'kernel/'];
+const RESULTS = ['results/', 'report/charts/', 'report/views/', 'report/page/', 'report/terminal/', 'compare/'];
+const TOOLS = ['lab/', 'check/', 'simulate/', 'net/', 'course/'];
+const COMMANDS = ['cli/terminal/', 'cli/lab/', 'cli/'];
+const PARTS = [...LIBRARY, ...FOUNDATIONS, ...RESULTS, ...TOOLS, ...COMMANDS].map((part) => `src/${part}`);
+
+/** What is compiled to WebAssembly, runs in a page or only computes: no packages, and none of Node's modules. */
+const SELF_CONTAINED = [
+  'src/contract',
+  'src/atomics/',
+  'src/locks/',
+  'src/ringbuf/',
+  'src/registers/',
+  'src/structures/',
+  'src/delegation/',
+  'src/dispatch/',
+  'src/stats/',
+  'src/check/programs/drivers/',
+  'src/check/stress/drivers/',
+  'src/check/play/page/',
+];
 
 /** What a layer may import from the project besides itself and contract.ts; `type` before it: types only. */
 interface Layer {
@@ -9,253 +50,70 @@ interface Layer {
   readonly outside: boolean;
 }
 
-/** By the longest prefix of a file's path. */
+/** Outside src/, by the longest prefix of a file's path. */
 const LAYERS: Readonly<Record<string, Layer>> = {
-  'src/contract.ts': { imports: ['type src/contracts/'], outside: false },
-  'src/contracts/': { imports: [], outside: false },
-  'src/kinds.ts': { imports: [], outside: false },
-  'src/arena.ts': { imports: ['src/blocks.ts', 'src/whole-number.ts', 'src/memories.ts'], outside: false },
-  'src/blocks.ts': { imports: ['src/memories.ts'], outside: false },
-  'src/memories.ts': { imports: ['src/unique-id.ts', 'src/weak-values.ts'], outside: true },
-  'src/unique-id.ts': { imports: [], outside: true },
-  'src/compiled.ts': { imports: [], outside: false },
-  'src/quoted.ts': { imports: [], outside: false },
-  'src/whole-number.ts': { imports: ['src/quoted.ts'], outside: false },
-  'src/atomics/': { imports: [], outside: false },
-  'src/atomics/counters/': { imports: ['src/atomics/', 'src/locks/'], outside: false },
-  'src/locks/': { imports: ['src/atomics/'], outside: false },
-  'src/ringbuf/': { imports: ['src/atomics/', 'src/locks/'], outside: false },
-  'src/atomics/synchronizers/': { imports: ['src/atomics/'], outside: false },
-  'src/registers/': { imports: ['src/atomics/', 'src/locks/'], outside: false },
-  'src/structures/': { imports: ['src/atomics/', 'src/locks/'], outside: false },
-  'src/delegation/': { imports: ['src/atomics/', 'src/locks/'], outside: false },
-  'src/dispatch/': { imports: ['src/atomics/'], outside: false },
-  'src/handles/': {
-    imports: [
-      'src/arena.ts',
-      'src/atomics/',
-      'src/blocks.ts',
-      'src/compiled.ts',
-      'src/locks/',
-      'src/memories.ts',
-      'src/quoted.ts',
-      'src/ringbuf/',
-      'src/structures/',
-      'src/unique-id.ts',
-      'src/weak-values.ts',
-      'src/whole-number.ts',
-      '#subject',
-    ],
-    outside: true,
-  },
-  'src/weak-values.ts': { imports: [], outside: true },
-  'src/user-file.ts': { imports: [], outside: true },
-  'src/set-up.ts': { imports: ['src/kinds.ts'], outside: false },
-  'src/legend.ts': { imports: [], outside: false },
-  'src/registry.ts': { imports: ['src/kinds.ts', 'src/legend.ts'], outside: true },
-  'src/kernel/': { imports: ['src/atomics/', 'src/kinds.ts', 'src/registry.ts'], outside: true },
-  'src/machine/': { imports: ['src/user-file.ts'], outside: true },
-  'src/stats/': { imports: [], outside: false },
-  'src/net/': { imports: ['src/stats/', 'src/report/'], outside: false },
-  'src/net/workers/': {
-    imports: [
-      'src/arena.ts',
-      'src/atomics/',
-      'src/crew/sources.ts',
-      'src/crew/use-sources.mjs',
-      'src/machine/',
-      'src/net/',
-      'src/ringbuf/',
-      'src/stats/',
-    ],
-    outside: true,
-  },
-  'src/net/judges/': { imports: ['src/net/', 'src/stats/'], outside: true },
-  // distance.ts is a question to a machine's description, not to this machine.
-  'src/report/': {
-    imports: ['src/stats/', 'src/machine/distance.ts', 'src/user-file.ts', 'type src/machine/types.ts'],
-    outside: true,
-  },
-  'src/crew/': {
-    imports: ['src/arena.ts', 'src/atomics/', 'src/kernel/', 'src/machine/', 'type src/registry.ts'],
-    outside: true,
-  },
-  'src/lab/': {
-    imports: [
-      'src/crew/',
-      'src/kinds.ts',
-      'src/machine/',
-      'src/registry.ts',
-      'src/report/',
-      'src/stats/',
-      'src/user-file.ts',
-    ],
-    outside: true,
-  },
-  'src/check/': {
-    imports: [
-      'src/delegation/_object.ts',
-      'src/kernel/',
-      'src/kinds.ts',
-      'src/legend.ts',
-      'src/registry.ts',
-      'src/report/',
-      'src/set-up.ts',
-      'src/stats/',
-      'type src/contract.ts',
-    ],
-    outside: true,
-  },
-  'src/check/programs/': {
-    imports: [
-      'src/atomics/layout.ts',
-      'src/check/',
-      'src/delegation/_object.ts',
-      'src/set-up.ts',
-      'src/structures/_mix.ts',
-    ],
-    outside: true,
-  },
-  'src/check/stress/': {
-    imports: [
-      'src/arena.ts',
-      'src/atomics/',
-      'src/check/',
-      'src/delegation/_object.ts',
-      'src/kernel/',
-      'src/machine/',
-      'src/registry.ts',
-      'src/report/counted.ts',
-      'src/set-up.ts',
-      'src/stats/',
-    ],
-    outside: true,
-  },
-  'src/check/stress/drivers/': {
-    imports: ['src/atomics/', 'src/check/stress/', 'src/delegation/_object.ts', '#subject'],
-    outside: false,
-  },
-  'src/check/programs/drivers/': {
-    imports: ['src/atomics/', 'src/delegation/_object.ts', '#subject'],
-    outside: false,
-  },
-  'src/simulate/': {
-    imports: [
-      'src/atomics/wait.ts',
-      'src/atomics/work.ts',
-      'src/check/explore/',
-      'src/crew/',
-      'src/machine/',
-      'src/registry.ts',
-      'src/report/',
-      'src/stats/',
-      'src/user-file.ts',
-    ],
-    outside: true,
-  },
-  'src/simulate/check/': {
-    imports: [
-      'src/atomics/',
-      'src/compare/phases.ts',
-      'src/crew/',
-      'src/lab/measured.ts',
-      'src/registry.ts',
-      'src/report/',
-      'src/set-up.ts',
-      'src/simulate/',
-      'src/stats/',
-      '#subject',
-    ],
-    outside: true,
-  },
-  'src/compare/': { imports: ['src/report/', 'src/stats/', 'src/user-file.ts'], outside: true },
-  'src/play/': { imports: ['src/atomics/layout.ts', 'src/check/', 'src/stats/'], outside: false },
-  'src/play/page/': { imports: ['src/check/', 'src/play/', 'src/report/counted.ts'], outside: false },
-  'src/play/write/': {
-    imports: ['src/check/', 'src/kernel/', 'src/play/', 'src/registry.ts', 'src/report/'],
-    outside: true,
-  },
-  'src/course/': {
-    imports: [
-      'src/check/',
-      'src/crew/',
-      'src/kernel/',
-      'src/kinds.ts',
-      'src/lab/measured.ts',
-      'src/legend.ts',
-      'src/machine/',
-      'src/net/',
-      'src/play/',
-      'src/registry.ts',
-      'src/report/',
-      'src/stats/',
-      'src/user-file.ts',
-    ],
-    outside: true,
-  },
-  'src/predict/': {
-    imports: ['src/lab/', 'src/registry.ts', 'src/report/', 'src/user-file.ts'],
-    outside: true,
-  },
-  'src/student-pack/': { imports: ['src/report/write.ts'], outside: true },
-  'src/home/': { imports: ['src/compare/', 'src/report/'], outside: true },
-  'src/cli/': { imports: ['src/'], outside: true },
   'bench/probes/': { imports: ['src/atomics/'], outside: false },
   'bench/shapes/': { imports: ['src/atomics/'], outside: false },
-  'bench/litmus/': { imports: ['src/atomics/', 'src/crew/protocol.ts', '#subject'], outside: false },
-  'bench/signal/': { imports: ['src/atomics/', 'src/crew/protocol.ts', '#subject'], outside: false },
-  'bench/operation/': { imports: ['src/atomics/', 'src/crew/protocol.ts', '#subject'], outside: false },
+  'bench/litmus/': { imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject'], outside: false },
+  'bench/signal/': { imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject'], outside: false },
+  'bench/operation/': { imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject'], outside: false },
   'bench/walk/': {
-    imports: ['src/atomics/', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/gather.ts', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/controls/': { imports: ['src/atomics/'], outside: false },
   'bench/peers/': { imports: ['src/atomics/'], outside: true },
-  'bench/call/': { imports: ['src/atomics/', 'src/crew/protocol.ts', '#subject'], outside: false },
-  'bench/ring/': { imports: ['src/atomics/', 'src/crew/protocol.ts', '#subject'], outside: false },
-  'bench/record-ring/': { imports: ['src/atomics/', 'src/crew/protocol.ts', '#subject'], outside: false },
+  'bench/call/': { imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject'], outside: false },
+  'bench/ring/': { imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject'], outside: false },
+  'bench/record-ring/': { imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject'], outside: false },
   'bench/lock/': {
-    imports: ['src/atomics/', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/gather.ts', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/counter/': {
-    imports: ['src/atomics/', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/gather.ts', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/barrier/': {
-    imports: ['src/atomics/', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/gather.ts', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/eventcount/': {
-    imports: ['src/atomics/', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/gather.ts', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/rwlock/': {
-    imports: ['src/atomics/', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/gather.ts', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/register/': {
-    imports: ['src/atomics/', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/gather.ts', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/stack/': {
-    imports: ['src/atomics/', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/gather.ts', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/deque/': {
-    imports: ['src/atomics/', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/gather.ts', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/map/': {
-    imports: ['src/atomics/', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/gather.ts', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/delegation/': {
-    imports: ['src/atomics/', 'src/delegation/_object.ts', 'src/crew/gather.ts', 'src/crew/protocol.ts', '#subject'],
+    imports: [
+      'src/atomics/',
+      'src/delegation/_object.ts',
+      'src/lab/harness/gather.ts',
+      'src/lab/harness/protocol.ts',
+      '#subject',
+    ],
     outside: false,
   },
   'bench/dispatch/': {
-    imports: ['src/atomics/', 'src/crew/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
   'bench/micro': { imports: ['src/', '#subject'], outside: true },
@@ -266,7 +124,11 @@ const LAYERS: Readonly<Record<string, Layer>> = {
   'bench/native': { imports: ['src/'], outside: true },
   'exercises/': { imports: ['labs/', 'src/'], outside: true },
   'labs/notes/': { imports: ['labs/', 'src/net/'], outside: false },
-  'labs/': { imports: ['src/lab/', 'src/report/', 'src/stats/', 'type src/machine/types.ts'], outside: false },
+  'labs/': {
+    imports: ['src/io/', 'src/lab/', 'src/results/', 'src/stats/', 'type src/machine/types.ts'],
+    outside: false,
+  },
+  'scripts/': { imports: ['src/'], outside: true },
 };
 
 const SUBJECTS = [
@@ -287,13 +149,13 @@ const SUBJECTS = [
 ];
 /** Made of subjects, as some subjects are. */
 const USERS = [...SUBJECTS, 'src/handles/', 'src/net/workers/link.ts', 'bench/handles/', 'bench/micro/handles.ts'];
-const files = sourceFiles('src', 'bench', 'labs');
+const files = sourceFiles('src', 'bench', 'labs', 'scripts');
 
-test('every file belongs to a layer', () => {
-  expect(files.filter(({ path }) => !layerOf(path)).map(({ path }) => path)).toEqual([]);
+test('every file belongs to a part or a layer', () => {
+  expect(files.filter(({ path }) => partOf(path) < 0 && !layerOf(path)).map(({ path }) => path)).toEqual([]);
 });
 
-test('imports go down: each layer imports only what stands below it', () => {
+test('imports go down: each part imports only what comes before it', () => {
   expect(files.flatMap(forbidden)).toEqual([]);
 });
 
@@ -321,11 +183,22 @@ test('an import against the direction would be found', () => {
   expect(file('src/stats/x.ts', "import {\n  median,\n} from '../lab/run.ts';")).toEqual([
     'src/stats/x.ts → src/lab/run.ts',
   ]);
-  expect(file('src/report/x.ts', "import { a } from '../machine/types.ts';")).toHaveLength(1);
-  expect(file('src/report/x.ts', "import type { A } from '../machine/types.ts';")).toEqual([]);
-  expect(file('bench/ring/x.ts', "export * from '../../src/crew/cell.ts';")).toHaveLength(1);
+  expect(file('src/io/x.ts', "import type { A } from '../results/csv.ts';")).toHaveLength(1);
+  expect(file('src/results/x.ts', "import { a } from '../io/write.ts';")).toEqual([]);
+  expect(file('src/locks/x.ts', "import { a } from '../atomics/counters/plain.ts';")).toHaveLength(1);
+  expect(file('src/cli/x.ts', "import { a } from '../../scripts/sync/main.ts';")).toHaveLength(1);
+  expect(file('src/cli/x.ts', "import { a } from '../../test/quick.ts';")).toHaveLength(1);
+  expect(file('labs/x.ts', "import { a } from '../src/machine/types.ts';")).toHaveLength(1);
+  expect(file('labs/x.ts', "import type { A } from '../src/machine/types.ts';")).toEqual([]);
+  expect(file('bench/ring/x.ts', "export * from '../../src/lab/harness/cell.ts';")).toHaveLength(1);
   expect(file('src/atomics/x.ts', "const zod = await import('zod');")).toEqual(['src/atomics/x.ts → zod']);
 });
+
+/** Its index in PARTS, or -1. */
+function partOf(path: string): number {
+  const [longest] = PARTS.filter((part) => path.startsWith(part)).sort((a, b) => b.length - a.length);
+  return PARTS.indexOf(longest);
+}
 
 function layerOf(path: string): [prefix: string, Layer] | undefined {
   const place = path.replace(/^labs\/[^/]+\/exercises\//, 'exercises/'); // wherever they are, they are one layer
@@ -336,16 +209,26 @@ function layerOf(path: string): [prefix: string, Layer] | undefined {
 
 function forbidden(file: SourceFile): string[] {
   const layer = layerOf(file.path);
-  if (!layer) return [];
   return importsOf(file)
-    .filter((one) => !isAllowed(layer, one))
+    .filter((one) => !(layer ? isAllowed(layer, one) : keepsOrder(file.path, one)))
     .map(({ target }) => `${file.path} → ${target}`);
+}
+
+function keepsOrder(path: string, { target, typeOnly }: Import): boolean {
+  if (target === '#subject') return true;
+  if (!isInProject(target)) return typeOnly || !SELF_CONTAINED.some((prefix) => path.startsWith(prefix));
+  if (target === 'src/contract.ts') return typeOnly;
+  const part = partOf(target);
+  return part >= 0 && part <= partOf(path);
+}
+
+function isInProject(target: string): boolean {
+  return /^(?:src|bench|labs|scripts|test)\/|^#/.test(target);
 }
 
 function isAllowed([prefix, layer]: [string, Layer], { target, typeOnly }: Import): boolean {
   if (target === 'src/contract.ts') return typeOnly;
-  const isInside = /^(?:src|bench|labs)\/|^#/.test(target);
-  if (!isInside) return layer.outside || typeOnly;
+  if (!isInProject(target)) return layer.outside || typeOnly;
   return [prefix, ...layer.imports].some((allowed) =>
     allowed.startsWith('type ') ? typeOnly && target.startsWith(allowed.slice(5)) : target.startsWith(allowed),
   );

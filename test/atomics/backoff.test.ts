@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PAUSE_LIMIT, STAY_AWAY, STAY_CLOSE } from '../../src/atomics/backoff.ts';
 import type { BoundFunction } from '../../src/kernel/instantiate.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { compiled } from './compiled.ts';
 
 const PATH = join(PROJECT, 'src/atomics/backoff.ts');

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { buildKernels } from '../../src/kernel/build.ts';
 import { type BoundFunction, instantiate } from '../../src/kernel/instantiate.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 
 /** What the tests of this folder call in WebAssembly. */
 const NAMES = ['backoff', 'steps-for', 'timed-park', 'work'] as const;

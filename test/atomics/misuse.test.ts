@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { createRing, createShared } from '../../src/arena.ts';
 import type { Words } from '../../src/contract.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 
 const THREADS = 3;
 /** What a program in JavaScript passes by mistake. */

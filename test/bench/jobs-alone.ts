@@ -3,8 +3,8 @@ import { registerHooks } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 import { Arena } from '../../src/arena.ts';
 import type { DispatchSpec, Params, ScenarioSpec } from '../../src/contract.ts';
-import { CONTROL_WORDS, ERRORS, ITEMS, OWN_WORDS, STOP } from '../../src/crew/protocol.ts';
 import { instantiate } from '../../src/kernel/instantiate.ts';
+import { CONTROL_WORDS, ERRORS, ITEMS, OWN_WORDS, STOP } from '../../src/lab/harness/protocol.ts';
 
 export interface Alone {
   readonly subjectUrl: string;

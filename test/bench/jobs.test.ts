@@ -7,7 +7,7 @@ import { Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
 import type { Backend } from '../../src/contract.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { IS_QUICK } from '../quick.ts';
 import type { Alone, Done } from './jobs-alone.ts';
 

@@ -4,7 +4,7 @@ import { interleave, ratioText } from '../../bench/interleave.ts';
 import { taskTable } from '../../bench/libraries/table.ts';
 import { TASKS } from '../../bench/libraries/tasks.ts';
 import { fileOf, MIN_STEPS, trial } from '../../bench/libraries/trial.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { commandOf } from '../cli/lab-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';

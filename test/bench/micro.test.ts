@@ -5,7 +5,7 @@ import { type MicroRow, microRows, needsServer } from '../../bench/micro/rows.ts
 import { type MeasuredRow, microTable } from '../../bench/micro/table.ts';
 import type { RingSpec, Words } from '../../src/contract.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { IS_QUICK, inCi } from '../quick.ts';
 
 const { subjects } = await discover();

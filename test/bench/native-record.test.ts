@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { nativeTable } from '../../bench/native/table.ts';
-import { renderNative } from '../../src/cli/native-section.ts';
-import { PROJECT } from '../../src/registry.ts';
-import { readNativeResult } from '../../src/report/native-result.ts';
-import { readResultFile } from '../../src/report/result-file.ts';
-import { writeWhole } from '../../src/report/write.ts';
+import { renderNative } from '../../scripts/sync/native-section.ts';
+import { writeWhole } from '../../src/io/write.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { readNativeResult } from '../../src/results/format/native-result.ts';
+import { readResultFile } from '../../src/results/format/result-file.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { sampleNative } from './native-sample.ts';
 

@@ -4,8 +4,8 @@ import type { Entry } from '../../bench/native/entries.ts';
 import { recordRun } from '../../bench/native/record.ts';
 import type { Visit } from '../../bench/native/rounds.ts';
 import { type NativeRow, ROWS } from '../../bench/native/rows.ts';
-import type { NativeResult } from '../../src/report/native-result.ts';
-import { sampleRecord } from '../report/sample.ts';
+import type { NativeResult } from '../../src/results/format/native-result.ts';
+import { sampleRecord } from '../results/sample.ts';
 
 export const [row] = ROWS;
 

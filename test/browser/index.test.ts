@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
-import { writeIndex } from '../../src/home/write-index.ts';
-import type { LabResult } from '../../src/report/schema.ts';
-import { writeWhole } from '../../src/report/write.ts';
+import { writeIndex } from '../../src/compare/index-page/write-index.ts';
+import { writeWhole } from '../../src/io/write.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { hostileSides, seriesRun } from '../compare/series.ts';
 import { describeInBrowser, violationsOf } from './pages.ts';
 

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Chart as ChartClass } from 'chart.js';
 import { expect, test } from 'vitest';
-import { labPaths } from '../../src/cli/gallery.ts';
-import { PROJECT } from '../../src/registry.ts';
-import { renderPage } from '../../src/report/page.ts';
-import { readResult } from '../../src/report/read-result.ts';
+import { labPaths } from '../../src/cli/lab/gallery.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { renderPage } from '../../src/report/page/page.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
 import { IS_QUICK } from '../quick.ts';
 import { describeInBrowser } from './pages.ts';
 

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
-import { renderPage } from '../../src/report/page.ts';
+import { renderPage } from '../../src/report/page/page.ts';
 import { outcomeCell } from '../report/outcome-cells.ts';
 import { recordOf } from '../report/thread-cells.ts';
 import { describeInBrowser, violationsOf } from './pages.ts';

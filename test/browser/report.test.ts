@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
-import { writeIndex } from '../../src/home/write-index.ts';
-import { writeWhole } from '../../src/report/write.ts';
-import { writeReport } from '../../src/report/write-report.ts';
-import { sampleRecord } from '../report/sample.ts';
+import { writeIndex } from '../../src/compare/index-page/write-index.ts';
+import { writeWhole } from '../../src/io/write.ts';
+import { writeReport } from '../../src/report/page/write-report.ts';
+import { sampleRecord } from '../results/sample.ts';
 import { describeInBrowser, violationsOf } from './pages.ts';
 
 describeInBrowser('the report in a browser', ({ folder, visit }) => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { copyWords } from '../../src/atomics/copy.ts';
 import { OP } from '../../src/check/explore/thread-code.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { resultsOf, stopsOf } from './compile-alone.ts';
 import { OWN_WORDS, randomSource, WORDS } from './compile-random-source.ts';

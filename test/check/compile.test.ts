@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { CompileError, compileProgram } from '../../src/check/explore/compile/compile.ts';
 import { FAULT, OP } from '../../src/check/explore/thread-code.ts';
 import type { Call } from '../../src/check/program.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { programOf, resultsOf, type Scene, type Stop, stopsOf } from './compile-alone.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { generateMutants } from '../../src/check/mutants/generate.ts';
 import { OPERATORS } from '../../src/check/mutants/operators.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 
 /** Nobody writes it: imports are resolved from here. */
 const PATH = join(PROJECT, 'src/locks/_example.ts');

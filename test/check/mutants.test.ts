@@ -12,7 +12,7 @@ import { tryAll } from '../../src/check/mutants/try-all.ts';
 import { differsAlone } from '../../src/check/mutants/unit.ts';
 import type { LockSpec } from '../../src/contract.ts';
 import { checkDialect } from '../../src/kernel/dialect.ts';
-import { discover, PROJECT } from '../../src/registry.ts';
+import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { IS_QUICK, inCi } from '../quick.ts';
 
 const { subjects } = await discover();

@@ -8,8 +8,8 @@ import { structure } from '../../src/check/programs/_settings.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
 import type { AnySubject } from '../../src/contract.ts';
 import { checkDialect, formatDialectErrors } from '../../src/kernel/dialect.ts';
-import { KINDS } from '../../src/kinds.ts';
-import { discover, PROJECT } from '../../src/registry.ts';
+import { KINDS } from '../../src/kernel/kinds.ts';
+import { discover, PROJECT } from '../../src/kernel/registry.ts';
 
 const DRIVERS = join(PROJECT, 'src/check/programs/drivers');
 const WRAPS: readonly [note: string, start: number][] = [

@@ -9,7 +9,7 @@ import { examine } from '../../src/check/examine.ts';
 import type { Planned } from '../../src/check/plan.ts';
 import type { Sources } from '../../src/check/program.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
-import { PROJECT, subjectAt } from '../../src/registry.ts';
+import { PROJECT, subjectAt } from '../../src/kernel/registry.ts';
 import { IS_QUICK } from '../quick.ts';
 
 const FOLDER = join(import.meta.dirname, 'published');

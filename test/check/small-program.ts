@@ -1,7 +1,7 @@
 /** A program whose driver is a text in the test. */
 import { join } from 'node:path';
 import type { Program, Sources } from '../../src/check/program.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 
 const PATH = join(PROJECT, 'src/check/small-program.ts'); // need not exist: the text stands in its place
 

@@ -6,7 +6,7 @@ import type { Planned } from '../../src/check/plan.ts';
 import { settingsOf } from '../../src/check/programs/_settings.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
 import type { AnySubject } from '../../src/contract.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { IS_QUICK } from '../quick.ts';
 
 const SEED = 1;

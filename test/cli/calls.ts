@@ -1,16 +1,17 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { callOf } from '../release/commands.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import type { Ended } from './lab-process.ts';
 
-/** A command by its file in src/cli, and its arguments. */
+/** A command by its `npm run` name, and its arguments. */
 export type Call = readonly [command: string, ...args: string[]];
 
 /** Makes all calls in one process, one after another. For commands that answer at once: starting one takes half a second. */
 export function callAll(calls: readonly Call[]): Ended[] {
   const { NO_COLOR, FORCE_COLOR, CI, VITEST, ...env } = process.env;
-  const files = calls.map(([command, ...args]) => [join(PROJECT, 'src/cli', `${command}.ts`), ...args]);
+  const files = calls.map(([command, ...args]) => [join(PROJECT, callOf(command)[0]), ...args]);
   const { stdout, stderr } = spawnSync(
     process.execPath,
     ['--disable-warning=ExperimentalWarning', join(import.meta.dirname, 'calls-process.ts')],

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { IS_QUICK, inCi } from '../quick.ts';
 import { npmScripts } from '../release/commands.ts';
 import { temporaryFolder } from '../temporary-folder.ts';

@@ -1,6 +1,6 @@
 /** Runs of several machines, made from the sample without its long sections. */
-import type { LabResult } from '../../src/report/schema.ts';
-import { sampleRecord } from '../report/sample.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { sampleRecord } from '../results/sample.ts';
 
 /** One section with its baseline and two rivals, as `name` would have measured it. */
 export function runOf(name: string, changes: Partial<LabResult> = {}): LabResult {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { compareSides } from '../../src/compare/compare.ts';
 import { labComparison } from '../../src/compare/schema.ts';
 import { hasFailed, summary } from '../../src/compare/words.ts';
-import type { Claim } from '../../src/report/schema.ts';
+import type { Claim } from '../../src/results/format/schema.ts';
 import { series } from './series.ts';
 
 const OPTIONS = { reference: null, isSameMachine: false };

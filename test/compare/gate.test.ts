@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { compareSides, gateOf } from '../../src/compare/compare.ts';
 import { FINDINGS, type FindingKind } from '../../src/compare/gate-words.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
-import type { Cell, LabResult } from '../../src/report/schema.ts';
+import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { type SeriesPlan, series } from './series.ts';
 
 const isCached = ({ subject }: Cell) => subject === 'spsc-cached';

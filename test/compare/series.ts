@@ -1,9 +1,9 @@
 /** Series of runs made from the sample record: no clock, no machine. */
 import type { Side } from '../../src/compare/read-sides.ts';
-import type { Cell, LabResult } from '../../src/report/schema.ts';
-import { failureOf } from '../../src/report/value.ts';
+import type { Cell, LabResult } from '../../src/results/format/schema.ts';
+import { failureOf } from '../../src/results/value.ts';
 import { createRandom } from '../../src/stats/random.ts';
-import { sampleRecord } from '../report/sample.ts';
+import { sampleRecord } from '../results/sample.ts';
 
 export interface SeriesPlan {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Units of work that share a publish, a flush, an acquisition or a barrier: the scenarios work, with their checks. */
 import { expect, test } from 'vitest';
 import type { Backend, Kind, Params } from '../../src/contract.ts';
-import { discover, type FoundSubject } from '../../src/registry.ts';
+import { discover, type FoundSubject } from '../../src/kernel/registry.ts';
 import { IS_QUICK } from '../quick.ts';
 import { trialsOf } from './scenario-trials.ts';
 

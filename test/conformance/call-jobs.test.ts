@@ -1,6 +1,6 @@
 /** Jobs whose units are tasks of a thread pool: the replies are right with several threads and many tasks at a time. */
 import { expect, test } from 'vitest';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { trialsOf } from './scenario-trials.ts';
 
 const registry = await discover();

@@ -1,8 +1,8 @@
 /** Every call, near and far: replies belong to their requests, and nothing is left when the caller's thread has gone. */
 import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { OpenCell } from '../../src/crew/cell.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
+import { OpenCell } from '../../src/lab/harness/cell.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import type { Asked } from './call-roles.ts';
 import { subjectsUnderTest } from './subjects.ts';

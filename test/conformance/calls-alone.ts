@@ -4,8 +4,8 @@ import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import { callerOf, drawSizes, ITEMS_WORDS } from '../../src/check/caller.ts';
 import type { Backend, Words } from '../../src/contract.ts';
 import type { BoundFunction } from '../../src/kernel/instantiate.ts';
-import type { FoundSubject } from '../../src/registry.ts';
-import { footprint, type Sizes, setUp } from '../../src/set-up.ts';
+import type { FoundSubject } from '../../src/kernel/registry.ts';
+import { footprint, type Sizes, setUp } from '../../src/kernel/set-up.ts';
 import type { Random } from '../../src/stats/random.ts';
 import { bindCompiled } from './kernels.ts';
 

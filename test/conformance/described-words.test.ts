@@ -1,9 +1,9 @@
 /** What descriptors say of single words: `init` writes the tunables' defaults, and every named word and record is one of the structure's. */
 import { expect, test } from 'vitest';
 import { callerOf } from '../../src/check/caller.ts';
-import { wordText } from '../../src/legend.ts';
-import { discover } from '../../src/registry.ts';
-import { footprint, setUp } from '../../src/set-up.ts';
+import { wordText } from '../../src/kernel/legend.ts';
+import { discover } from '../../src/kernel/registry.ts';
+import { footprint, setUp } from '../../src/kernel/set-up.ts';
 
 const { subjects } = await discover();
 

@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Backend, Params } from '../../src/contract.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
-import { discover, type FoundSubject } from '../../src/registry.ts';
+import { discover, type FoundSubject } from '../../src/kernel/registry.ts';
 import { IS_QUICK } from '../quick.ts';
 import { bugsOf, plant } from '../seeded-bugs/planted.ts';
 import { trialsOf } from './scenario-trials.ts';

@@ -4,7 +4,7 @@ import type { Backend } from '../../src/contract.ts';
 import { bindKernel } from '../../src/kernel/bind-kernel.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
 import type { BoundFunction } from '../../src/kernel/instantiate.ts';
-import type { FoundSubject } from '../../src/registry.ts';
+import type { FoundSubject } from '../../src/kernel/registry.ts';
 
 const kernels = new Map<string, WebAssembly.Module>();
 

@@ -1,7 +1,7 @@
 /** What the explorer cannot see of a lock: in which order it admits threads, and how long `lockFor` waits. */
 import type { LockSpec, RwLockSpec } from '../../src/contract.ts';
-import type { FoundSubject } from '../../src/registry.ts';
-import { footprint, setUp } from '../../src/set-up.ts';
+import type { FoundSubject } from '../../src/kernel/registry.ts';
+import { footprint, setUp } from '../../src/kernel/set-up.ts';
 import { ORDER, type Staged } from './lock-order-roles.ts';
 import { runTogether } from './threads.ts';
 

@@ -1,7 +1,7 @@
 /** Every subject in one thread does what the model of its kind does, and the same in both backends. */
 import { beforeAll, test } from 'vitest';
 import { STARTS } from '../../src/check/caller.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { IS_QUICK } from '../quick.ts';
 import { callAlone } from './calls-alone.ts';

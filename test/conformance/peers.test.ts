@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { End, RingSpec } from '../../src/contract.ts';
-import { discover, type FoundSubject } from '../../src/registry.ts';
+import { discover, type FoundSubject } from '../../src/kernel/registry.ts';
 import type { PeerThread } from './peers-roles.ts';
 import { trialsOf } from './scenario-trials.ts';
 import { subjectsUnderTest } from './subjects.ts';

@@ -1,8 +1,8 @@
 /** The requests of the lab `tail`: what the servers do, whatever the time that it takes. */
 import { expect, onTestFinished, test } from 'vitest';
 import type { Params, ThreadOutcome } from '../../src/contract.ts';
-import { OpenCell } from '../../src/crew/cell.ts';
-import { discover, type FoundSubject } from '../../src/registry.ts';
+import { discover, type FoundSubject } from '../../src/kernel/registry.ts';
+import { OpenCell } from '../../src/lab/harness/cell.ts';
 
 const HANG_MS = 20_000;
 const registry = await discover();

@@ -6,7 +6,7 @@ import { playRound } from '../../src/check/stress/play-round.ts';
 import type { StressedKind } from '../../src/check/stress/round.ts';
 import { refusal } from '../../src/check/stress/stress.ts';
 import { ThreadPool } from '../../src/check/stress/thread-pool.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { requestOf } from '../check/stress/request.ts';
 import { IS_QUICK } from '../quick.ts';
 

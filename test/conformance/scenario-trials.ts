@@ -1,8 +1,8 @@
 /** Some trials of a scenario with one subject, without a lab around them. */
 import type { Backend, Params } from '../../src/contract.ts';
-import { OpenCell } from '../../src/crew/cell.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
-import type { FoundScenario, FoundSubject } from '../../src/registry.ts';
+import type { FoundScenario, FoundSubject } from '../../src/kernel/registry.ts';
+import { OpenCell } from '../../src/lab/harness/cell.ts';
 
 const HANG_MS = 20_000;
 const TRIAL_MS = 10;

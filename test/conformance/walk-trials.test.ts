@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { walkOwnPart } from '../../bench/walk/bandwidth.ts';
 import { follow } from '../../bench/walk/latency.ts';
-import { CONTROL_WORDS, OWN_WORDS, PARAM, STOP } from '../../src/crew/protocol.ts';
+import { CONTROL_WORDS, OWN_WORDS, PARAM, STOP } from '../../src/lab/harness/protocol.ts';
 
 const walk = vi.hoisted(() =>
   vi.fn((_words: unknown, lines: number, at: number, count: number) => (at + count) % lines),

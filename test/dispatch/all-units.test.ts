@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { setUp } from '../../src/set-up.ts';
+import { setUp } from '../../src/kernel/set-up.ts';
 import { subjectsUnderTest } from '../conformance/subjects.ts';
 
 const THREADS = 4;

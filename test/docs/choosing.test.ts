@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readGallery } from '../../src/cli/gallery.ts';
-import { PROJECT } from '../../src/registry.ts';
-import { cellsOf } from '../../src/report/words.ts';
+import { readGallery } from '../../src/cli/lab/gallery.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { cellsOf } from '../../src/results/words.ts';
 
 const rows = readFileSync(join(PROJECT, 'docs/choosing.md'), 'utf8')
   .split('\n')

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { FLAGS } from '../../src/cli/lab-request.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { FLAGS } from '../../src/cli/lab/request.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { documents } from './documents.ts';
 
 const { scripts } = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8')) as {

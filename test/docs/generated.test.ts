@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { renderCatalogue } from '../../src/cli/catalogue.ts';
-import { readGallery, readSimulated } from '../../src/cli/gallery.ts';
-import { generateFiles, replaceBlock, withLabScripts } from '../../src/cli/generated.ts';
-import { renderFigures, renderResults } from '../../src/cli/results-page.ts';
-import { discover } from '../../src/registry.ts';
+import { renderCatalogue } from '../../scripts/sync/catalogue.ts';
+import { generateFiles, replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
+import { renderFigures, renderResults } from '../../scripts/sync/results-page.ts';
+import { readGallery, readSimulated } from '../../src/cli/lab/gallery.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { sampleNative } from '../bench/native-sample.ts';
 
 const { subjects } = await discover();

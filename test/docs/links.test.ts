@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { expect, test } from 'vitest';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { anchor, documents } from './documents.ts';
 
 test.each(documents())(

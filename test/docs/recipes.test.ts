@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 
 const PAGE = readFileSync(join(PROJECT, 'docs/recipes.md'), 'utf8');
 

@@ -1,6 +1,7 @@
 /** Command lines that nobody meant: what reads them throws its own error, one sentence, or nothing. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { FLAGS } from '../../src/cli/lab/request.ts';
 import {
   type Flags,
   HELP_ONLY,
@@ -9,9 +10,8 @@ import {
   readArguments,
   seedOf,
   wholeNumber,
-} from '../../src/cli/arguments.ts';
-import { UsageError } from '../../src/cli/failure.ts';
-import { FLAGS } from '../../src/cli/lab-request.ts';
+} from '../../src/cli/terminal/arguments.ts';
+import { UsageError } from '../../src/cli/terminal/failure.ts';
 import { IS_QUICK } from '../quick.ts';
 
 const SEED_FLAGS = { seed: { type: 'string', what: 'seed' } } as const satisfies Flags;

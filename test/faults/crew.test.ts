@@ -1,10 +1,10 @@
-/** What goes wrong in a cell beside what its threads do on purpose (test/crew/cell.test.ts). */
+/** What goes wrong in a cell beside what its threads do on purpose (test/lab/harness/cell.test.ts). */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { CellFailed, OpenCell } from '../../src/crew/cell.ts';
+import { CellFailed, OpenCell } from '../../src/lab/harness/cell.ts';
 import { IS_QUICK, inCi } from '../quick.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { slipCell } from './fixtures/slip-cell.ts';

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { PROJECT } from '../../src/registry.ts';
-import { readResult } from '../../src/report/read-result.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
 import { commandOf } from '../cli/lab-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 

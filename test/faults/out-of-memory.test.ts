@@ -7,7 +7,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Arena, createRing, createShared } from '../../src/arena.ts';
 import central from '../../src/atomics/barriers/central.ts';
 import futex from '../../src/locks/futex.ts';
-import { readResult } from '../../src/report/read-result.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
 import broadcast from '../../src/ringbuf/broadcast.ts';
 import vyukov from '../../src/ringbuf/mpmc-vyukov.ts';
 import bytes from '../../src/ringbuf/spsc-bytes.ts';

@@ -8,7 +8,7 @@ import { Worker } from 'node:worker_threads';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { Backend } from '../../src/contract.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
-import type { FoundSubject } from '../../src/registry.ts';
+import type { FoundSubject } from '../../src/kernel/registry.ts';
 import { subjectsUnderTest } from '../conformance/subjects.ts';
 import { IS_QUICK } from '../quick.ts';
 import {

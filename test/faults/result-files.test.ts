@@ -1,17 +1,17 @@
-/** Result files that are cut off, forged, of the wrong kind, or no files. (Versions, ids and sections: test/report/schema.test.ts.) */
+/** Result files that are cut off, forged, of the wrong kind, or no files. (Versions, ids and sections: test/results/format/schema.test.ts.) */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { lstatSync, mkdirSync, readdirSync, readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { writeIndex } from '../../src/home/write-index.ts';
-import { PROJECT } from '../../src/registry.ts';
-import { renderPage } from '../../src/report/page.ts';
-import { readResult } from '../../src/report/read-result.ts';
-import { InvalidResult } from '../../src/report/result-file.ts';
-import type { LabResult } from '../../src/report/schema.ts';
-import { writeWhole } from '../../src/report/write.ts';
-import { writeReport } from '../../src/report/write-report.ts';
+import { writeIndex } from '../../src/compare/index-page/write-index.ts';
+import { writeWhole } from '../../src/io/write.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { renderPage } from '../../src/report/page/page.ts';
+import { writeReport } from '../../src/report/page/write-report.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import { InvalidResult } from '../../src/results/format/result-file.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { callAll } from '../cli/calls.ts';
 import { IS_QUICK, inCi } from '../quick.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
@@ -253,7 +253,7 @@ describe.skipIf(!isPosix)('a path', () => {
 });
 
 describe.skipIf(!isPosix)('npm run report', () => {
-  const REPORT = `'${process.execPath}' --disable-warning=ExperimentalWarning src/cli/report.ts`;
+  const REPORT = `'${process.execPath}' --disable-warning=ExperimentalWarning src/cli/results/report.ts`;
   const run = (command: string, env: Record<string, string> = {}) =>
     spawnSync('sh', ['-c', command], {
       cwd: PROJECT,

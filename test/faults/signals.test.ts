@@ -1,12 +1,12 @@
-/** Signals to a run of a lab (Ctrl-C and a reader that goes away: test/cli/run.test.ts). */
+/** Signals to a run of a lab (Ctrl-C and a reader that goes away: test/cli/lab/run.test.ts). */
 import type { ChildProcess } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { findDoubts } from '../../src/report/doubts.ts';
-import { readResult } from '../../src/report/read-result.ts';
-import type { LabResult } from '../../src/report/schema.ts';
+import { findDoubts } from '../../src/results/doubts.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { ended, startLab } from '../cli/lab-process.ts';
 import { IS_QUICK, inCi } from '../quick.ts';
 import { temporaryFolder } from '../temporary-folder.ts';

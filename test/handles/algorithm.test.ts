@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import kernels from '../../src/compiled.ts';
 import type { CounterSpec, LockSpec, RingSpec, Words } from '../../src/contract.ts';
 import { compiled } from '../../src/handles/algorithm.ts';
+import kernels from '../../src/handles/compiled.ts';
 import { counter, mutex, ring } from '../../src/handles/index.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import spscLamport from '../../src/ringbuf/spsc-lamport.ts';
 import { inWorker } from './in-worker.ts';
 

@@ -2,7 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { LockSpec } from '../../src/contract.ts';
 import { type Mutex, mutex } from '../../src/handles/index.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { inWorker } from './in-worker.ts';
 
 const locks = (await discover())

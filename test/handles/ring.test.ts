@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { RingSpec } from '../../src/contract.ts';
 import { Closed, open, type Ring, ring } from '../../src/handles/index.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import spscLamport from '../../src/ringbuf/spsc-lamport.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { inWorker } from './in-worker.ts';

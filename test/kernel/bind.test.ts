@@ -4,7 +4,7 @@ import { Arena } from '../../src/arena.ts';
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import type { RingSpec } from '../../src/contract.ts';
 import { bindSubject } from '../../src/kernel/bind.ts';
-import { type FoundSubject, PROJECT } from '../../src/registry.ts';
+import { type FoundSubject, PROJECT } from '../../src/kernel/registry.ts';
 import cached from '../../src/ringbuf/spsc-cached.ts';
 
 const CAPACITY_SLOTS = 64;

@@ -5,8 +5,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { buildKernels } from '../../src/kernel/build.ts';
 import { Compiler } from '../../src/kernel/compiler.ts';
 import { ASSEMBLYSCRIPT } from '../../src/kernel/compiler-options.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { collectSources, KernelError, type KernelRequest } from '../../src/kernel/sources.ts';
-import { PROJECT } from '../../src/registry.ts';
 import { IS_QUICK, inCi } from '../quick.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 

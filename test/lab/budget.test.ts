@@ -1,9 +1,9 @@
 /** Runs must end in the time that their effort promises, on small machines and on large ones. */
 import { expect, test } from 'vitest';
+import { discover } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { planRun } from '../../src/lab/plan.ts';
 import { BUDGET_S, expectedS, SETTINGS, settingsFor } from '../../src/lab/settings.ts';
-import { discover } from '../../src/registry.ts';
 import { type SyntheticMachine, syntheticTopology } from '../machine/synthetic-machine.ts';
 
 const MACHINES: Readonly<Record<string, SyntheticMachine>> = {

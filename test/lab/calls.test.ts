@@ -1,11 +1,11 @@
 /** Calls that fail are errors of their cells: the run goes on, and keeps what the others measured. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { discover, type FoundSubject } from '../../src/kernel/registry.ts';
 import type { PlannedCell } from '../../src/lab/plan.ts';
 import { recordCells } from '../../src/lab/record.ts';
 import { runPlan } from '../../src/lab/run.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
-import { discover, type FoundSubject } from '../../src/registry.ts';
 
 const SETTINGS = { blocks: 2, trialsPerVisit: 1, trialMs: 5, warmupTrialMs: 2, mostWarmupTrials: 3 };
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { codeHash } from '../../src/lab/code-hash.ts';
 import { cellHash } from '../../src/lab/config-hash.ts';
-import { sampleRecord } from '../report/sample.ts';
+import { sampleRecord } from '../results/sample.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 const SUBJECT = `/** A lock. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { mergeRuns } from '../../src/lab/merge-runs.ts';
-import type { LabResult } from '../../src/report/schema.ts';
-import { summarize } from '../../src/report/summary.ts';
-import { sampleRecord } from '../report/sample.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { summarize } from '../../src/results/summary.ts';
+import { sampleRecord } from '../results/sample.ts';
 
 const sample = sampleRecord();
 /** One section is enough: every cell costs a bootstrap. Its cells have latencies. */

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
-import { compilePlan } from '../../src/cli/plan-kernels.ts';
+import { compilePlan } from '../../src/cli/lab/plan-kernels.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { planControl, RoundTrip } from '../../src/lab/round-trip.ts';
 import { liveRead } from '../../src/machine/read.ts';
 import { readTopology } from '../../src/machine/topology.ts';
-import { discover } from '../../src/registry.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 

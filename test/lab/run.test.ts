@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { CannotMeasure, type ThreadTrial } from '../../src/crew/cell.ts';
-import { TIMES, type Times } from '../../src/crew/task.ts';
+import { CannotMeasure, type ThreadTrial } from '../../src/lab/harness/cell.ts';
+import { TIMES, type Times } from '../../src/lab/harness/task.ts';
 import { measured } from '../../src/lab/measured.ts';
 import type { Plan, PlannedCell } from '../../src/lab/plan.ts';
 import { recordCells } from '../../src/lab/record.ts';
 import { blockOrder, type CellRun, runPlan } from '../../src/lab/run.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
 import { createRandom } from '../../src/stats/random.ts';
-import { faultyCell } from '../crew/fixtures/cells.ts';
-import type { FAULTS } from '../crew/fixtures/faults.ts';
+import { faultyCell } from './harness/fixtures/cells.ts';
+import type { FAULTS } from './harness/fixtures/faults.ts';
 
 const SETTINGS = { blocks: 2, trialsPerVisit: 1, trialMs: 5, warmupTrialMs: 2, mostWarmupTrials: 3, pairsPerTrial: 8 };
 

@@ -1,13 +1,13 @@
 /** Where the cells of a section run: on sites, on tours, and what a machine refuses. */
 import { expect, test } from 'vitest';
 import type { SignalSpec } from '../../src/contract.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { distanceSites } from '../../src/lab/distance-sites.ts';
 import { type Choice, type Plan, planRun } from '../../src/lab/plan.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SectionSpec, Site } from '../../src/lab/spec.ts';
 import { spotsOf } from '../../src/lab/spots.ts';
 import type { Topology } from '../../src/machine/types.ts';
-import { discover } from '../../src/registry.ts';
 import { type SyntheticMachine, syntheticTopology } from '../machine/synthetic-machine.ts';
 
 /** CPUs 0-7 are the first threads of eight cores, 8-15 the second ones; L3 caches of 0-3 and 4-7, each in a node of its own. */

@@ -1,8 +1,8 @@
 /** Where touring cells go, what a pass keeps, and how much time tours may take. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CellFailed, type OpenCell, type ThreadTrial } from '../../src/crew/cell.ts';
-import { TIMES, type Times } from '../../src/crew/task.ts';
+import { CellFailed, type OpenCell, type ThreadTrial } from '../../src/lab/harness/cell.ts';
+import { TIMES, type Times } from '../../src/lab/harness/task.ts';
 import { measured } from '../../src/lab/measured.ts';
 import {
   expectedS,

@@ -4,8 +4,8 @@ import type { ClaimSpec } from '../../src/lab/claims.ts';
 import { decide } from '../../src/lab/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { Findings } from '../../src/lab/findings.ts';
-import type { Claim, Figure, LabResult } from '../../src/report/schema.ts';
-import { cellsOf } from '../../src/report/words.ts';
+import type { Claim, Figure, LabResult } from '../../src/results/format/schema.ts';
+import { cellsOf } from '../../src/results/words.ts';
 import { IS_QUICK } from '../quick.ts';
 import { cellOf, type Invented, invent, recordOf, subjects } from './invented-runs.ts';
 

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { numberList } from '../../src/cli/arguments.ts';
+import { numberList } from '../../src/cli/terminal/arguments.ts';
+import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { planRun } from '../../src/lab/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { discover, PROJECT } from '../../src/registry.ts';
-import { loadView } from '../../src/report/view-folder.ts';
+import { loadView } from '../../src/report/page/view-folder.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';
 
 const registry = await discover();

@@ -1,4 +1,6 @@
 /** Runs of a lab's own plan on an invented machine, where every operation takes as long as a test says. */
+
+import { discover } from '../../src/kernel/registry.ts';
 import { type MeasuredTrial, measured } from '../../src/lab/measured.ts';
 import { type Plan, type PlannedCell, planRun } from '../../src/lab/plan.ts';
 import { recordCells } from '../../src/lab/record.ts';
@@ -6,11 +8,10 @@ import type { CellRun } from '../../src/lab/run.ts';
 import type { Effort, LabSpec } from '../../src/lab/spec.ts';
 import { Tour } from '../../src/lab/tour.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
-import { discover } from '../../src/registry.ts';
-import type { Cell, LabResult } from '../../src/report/schema.ts';
+import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { type SyntheticMachine, syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';
-import { sampleRecord } from '../report/sample.ts';
+import { sampleRecord } from '../results/sample.ts';
 
 /** Long, so that slow operations are many too. */
 const TRIAL_NS = 100_000_000_000;

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import speedup from '../../labs/speedup/lab.ts';
 import { conclude } from '../../src/lab/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { renderPage } from '../../src/report/page.ts';
-import type { LabResult } from '../../src/report/schema.ts';
+import { renderPage } from '../../src/report/page/page.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { throughputAt } from '../../src/stats/scaling-fit.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 

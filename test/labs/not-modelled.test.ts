@@ -1,18 +1,18 @@
 /** A simulated run neither confirms nor refutes a claim about something that the model lacks. */
 import { describe, expect, test } from 'vitest';
-import { printResult } from '../../src/cli/lab-print.ts';
-import type { Saved } from '../../src/cli/lab-save.ts';
-import type { Output } from '../../src/cli/output.ts';
+import { printResult } from '../../src/cli/lab/print.ts';
+import type { Saved } from '../../src/cli/lab/save.ts';
+import type { Output } from '../../src/cli/terminal/output.ts';
+import { questionsOf } from '../../src/course/predict/find.ts';
+import { formOf } from '../../src/course/predict/form.ts';
 import { conclude } from '../../src/lab/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { Findings } from '../../src/lab/findings.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { questionsOf } from '../../src/predict/find.ts';
-import { formOf } from '../../src/predict/form.ts';
-import { renderClaims } from '../../src/report/page-facts.ts';
-import { readResult } from '../../src/report/read-result.ts';
-import type { LabResult } from '../../src/report/schema.ts';
-import { cellsOf } from '../../src/report/words.ts';
+import { renderClaims } from '../../src/report/page/facts.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { cellsOf } from '../../src/results/words.ts';
 import { IS_QUICK } from '../quick.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 

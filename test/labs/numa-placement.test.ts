@@ -4,11 +4,11 @@ import numa from '../../labs/numa/lab.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { cellTable, trialTable } from '../../src/compare/csv.ts';
-import { whyNoScore } from '../../src/compare/trial-score.ts';
 import { mergeRuns } from '../../src/lab/merge-runs.ts';
-import type { LabResult } from '../../src/report/schema.ts';
-import { summarize } from '../../src/report/summary.ts';
-import { renderTable } from '../../src/report/table.ts';
+import { renderTable } from '../../src/report/terminal/table.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { summarize } from '../../src/results/summary.ts';
+import { whyNoScore } from '../../src/results/trial-score.ts';
 import { type Script, scriptedRun } from './scripted-machine.ts';
 
 const REMOTE = 'CPU 0 with memory of node 1';

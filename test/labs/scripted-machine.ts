@@ -1,15 +1,15 @@
 /** The real planner, runner and analysis on a synthetic machine. No thread starts: a script says what each trial does. */
-import { simulatedHost } from '../../src/cli/lab-host.ts';
-import { type MeasureOptions, measureLab, planLab } from '../../src/cli/lab-measure.ts';
-import type { LabRequest } from '../../src/cli/lab-request.ts';
-import type { Output } from '../../src/cli/output.ts';
-import type { CellSetup, MeasuredCell, ThreadTrial } from '../../src/crew/cell.ts';
-import type { ThreadReport } from '../../src/crew/task.ts';
+import { simulatedHost } from '../../src/cli/lab/host.ts';
+import { type MeasureOptions, measureLab, planLab } from '../../src/cli/lab/measure.ts';
+import type { LabRequest } from '../../src/cli/lab/request.ts';
+import type { Output } from '../../src/cli/terminal/output.ts';
+import type { Registry } from '../../src/kernel/registry.ts';
+import type { CellSetup, MeasuredCell, ThreadTrial } from '../../src/lab/harness/cell.ts';
+import type { ThreadReport } from '../../src/lab/harness/task.ts';
 import { countOutcomes } from '../../src/lab/outcomes.ts';
 import type { Choice } from '../../src/lab/plan.ts';
 import { SETTINGS } from '../../src/lab/settings.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import type { Registry } from '../../src/registry.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { registry as shipped } from './invented-runs.ts';
 

@@ -4,8 +4,8 @@ import { decide } from '../../src/lab/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { Findings } from '../../src/lab/findings.ts';
 import type { PlannedCell } from '../../src/lab/plan.ts';
-import type { Claim, LabResult } from '../../src/report/schema.ts';
-import { cellsOf } from '../../src/report/words.ts';
+import type { Claim, LabResult } from '../../src/results/format/schema.ts';
+import { cellsOf } from '../../src/results/words.ts';
 import { IS_QUICK } from '../quick.ts';
 import { type Doing, type Invented, invent, recordOf, subjects, withFigures } from './invented-runs.ts';
 

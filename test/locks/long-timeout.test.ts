@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { expect, onTestFinished, test } from 'vitest';
 import { createShared } from '../../src/arena.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 
 const timed = (await discover()).ofKind('lock').filter(({ spec }) => spec.lockFor);
 const cases = timed.flatMap(({ spec, path }) =>

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { countUnits } from '../../src/cli/topology-json.ts';
+import { countUnits } from '../../src/cli/machine/topology-json.ts';
 import { readModel } from '../../src/machine/cpu-info.ts';
 import { parseList } from '../../src/machine/parse-list.ts';
 import { place } from '../../src/machine/placement.ts';

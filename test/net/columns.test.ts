@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { textWidth } from '../../src/io/text-width.ts';
 import { runColumns } from '../../src/net/columns.ts';
-import { textWidth } from '../../src/report/text-width.ts';
 import { gridRun, lineRun, paxosRun } from './runs.ts';
 
 test('a column for each node; what a step sends to several nodes shares a row', () => {

@@ -18,9 +18,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join, posix } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
-import { writeLab } from '../../src/cli/lab-archive.ts';
+import { writeLab } from '../../scripts/build/lab-archive.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { IS_QUICK, inCi } from '../quick.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
@@ -209,7 +209,7 @@ test.skipIf(IS_QUICK)(inCi('editors show what each exported function does'), () 
 
 test.skipIf(IS_QUICK)(inCi('an install from a git URL, for which npm runs only `prepare`, builds the package'), () => {
   const folder = temporaryFolder();
-  for (const path of ['package.json', 'tsconfig.json', 'tsconfig.build.json', 'src'])
+  for (const path of ['package.json', 'tsconfig.json', 'tsconfig.build.json', 'src', 'scripts'])
     cpSync(join(PROJECT, path), join(folder, path), { recursive: true });
   symlinkSync(join(PROJECT, 'node_modules'), join(folder, 'node_modules'));
   run(folder, 'npm', 'run', 'prepare');

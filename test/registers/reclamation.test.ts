@@ -8,7 +8,7 @@ import type { Planned } from '../../src/check/plan.ts';
 import type { Call } from '../../src/check/program.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
 import type { RegisterSpec } from '../../src/contract.ts';
-import { discover, type FoundSubject } from '../../src/registry.ts';
+import { discover, type FoundSubject } from '../../src/kernel/registry.ts';
 
 const registers = (await discover()).ofKind('register');
 

@@ -2,7 +2,7 @@
 import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
-import { EXIT } from '../../src/cli/failure.ts';
+import { EXIT } from '../../src/cli/terminal/failure.ts';
 import { cloneProject, PROJECT } from './checkout.ts';
 import { askForHelp, callOf, npmScripts } from './commands.ts';
 import { exportsOf, exportsOfFile, installedCommands, installPackage, modulesOf } from './package.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EXIT } from '../../src/cli/failure.ts';
+import { EXIT } from '../../src/cli/terminal/failure.ts';
 import { askForHelp, callOf, npmScripts } from './commands.ts';
 import { RELEASES, readTable } from './releases.ts';
 

@@ -4,7 +4,7 @@ import { copyFileSync, cpSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { writeLab } from '../../src/cli/lab-archive.ts';
+import { writeLab } from '../../scripts/build/lab-archive.ts';
 import { PROJECT } from './checkout.ts';
 
 /** For each exported name the number of parameters, or the type of what is no function. `default.x`: a member of the default export. */

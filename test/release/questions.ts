@@ -1,4 +1,4 @@
-import { labsWithQuestions, questionsOf } from '../../src/predict/find.ts';
+import { labsWithQuestions, questionsOf } from '../../src/course/predict/find.ts';
 
 /** By lab: the question and part under which a workspace stores each prediction. */
 export async function predictionKeys(): Promise<Record<string, [question: string, part: string][]>> {

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readNativeResult } from '../../src/report/native-result.ts';
-import { readResult } from '../../src/report/read-result.ts';
+import { readNativeResult } from '../../src/results/format/native-result.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
 import { IS_QUICK } from '../quick.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { npmRun, PROJECT } from './checkout.ts';

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { labPaths } from '../../src/cli/gallery.ts';
-import { PROJECT } from '../../src/registry.ts';
-import { figureValue } from '../../src/report/figure-text.ts';
-import { duration, times } from '../../src/report/quantity.ts';
-import { readResult } from '../../src/report/read-result.ts';
-import { resamplingOf } from '../../src/report/resampling.ts';
-import { ratioTo, summarize } from '../../src/report/summary.ts';
-import { adviceSentence, cellsOf } from '../../src/report/words.ts';
+import { labPaths } from '../../src/cli/lab/gallery.ts';
+import { duration, times } from '../../src/io/quantity.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { figureValue } from '../../src/results/figure-text.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import { resamplingOf } from '../../src/results/resampling.ts';
+import { ratioTo, summarize } from '../../src/results/summary.ts';
+import { adviceSentence, cellsOf } from '../../src/results/words.ts';
 import { IS_QUICK } from '../quick.ts';
 
 const files = labPaths();

@@ -1,5 +1,5 @@
 /** Cells that counted outcomes, a million in each trial. */
-import type { Cell } from '../../src/report/schema.ts';
+import type { Cell } from '../../src/results/format/schema.ts';
 import { threadCell } from './thread-cells.ts';
 
 const PLAN = { scenario: 'outcomes', value: 2e6, threads: 2, noise: 0 } as const;

@@ -1,8 +1,8 @@
 /** Cells that toured pairs of CPUs, on machines of a planned shape: made from a seed, in the style of sample.ts. */
-import type { CpuPlace } from '../../src/report/cpu-order.ts';
-import type { Cell, LabResult } from '../../src/report/schema.ts';
+import type { CpuPlace } from '../../src/results/cpu-order.ts';
+import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { createRandom } from '../../src/stats/random.ts';
-import { sampleRecord } from './sample.ts';
+import { sampleRecord } from '../results/sample.ts';
 import { threadCell } from './thread-cells.ts';
 
 export interface MachinePlan {

@@ -1,10 +1,11 @@
 /** Cells of several threads for the views that look at threads: made from a seed, in the style of sample.ts. */
-import type { Cell, LabResult, Trial } from '../../src/report/schema.ts';
-import { type SectionSummary, summarize } from '../../src/report/summary.ts';
-import type { ViewResult } from '../../src/report/view.ts';
-import { loadView } from '../../src/report/view-folder.ts';
+
+import type { ViewResult } from '../../src/report/charts/view.ts';
+import { loadView } from '../../src/report/page/view-folder.ts';
+import type { Cell, LabResult, Trial } from '../../src/results/format/schema.ts';
+import { type SectionSummary, summarize } from '../../src/results/summary.ts';
 import { createRandom, type Random } from '../../src/stats/random.ts';
-import { type CellPlan, sampleCell, sampleRecord } from './sample.ts';
+import { type CellPlan, sampleCell, sampleRecord } from '../results/sample.ts';
 
 type Thread = Trial['perThread'][number];
 

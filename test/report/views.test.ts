@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { LabResult } from '../../src/report/schema.ts';
-import { type SectionSummary, summarize } from '../../src/report/summary.ts';
-import { loadView, viewNames } from '../../src/report/view-folder.ts';
-import { sampleRecord } from './sample.ts';
+import { loadView, viewNames } from '../../src/report/page/view-folder.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { type SectionSummary, summarize } from '../../src/results/summary.ts';
+import { sampleRecord } from '../results/sample.ts';
 
 const record = sampleRecord();
 const summaries = summarize(record);

@@ -1,7 +1,7 @@
 /** What `npm run numa-guest` does before it boots. The guest itself is too slow for `npm test`. */
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { PROJECT } from '../../src/registry.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { commandOf } from '../cli/lab-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll } from 'vitest';
 import { type SeededBug, withBug } from '../../src/check/seeded-bug.ts';
 import type { Kind } from '../../src/contract.ts';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 
 export async function bugsOf(kind: Kind): Promise<readonly SeededBug[]> {
   const { default: bugs } = (await import(`./${kind}.ts`)) as { default: readonly SeededBug[] };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Kind, Params } from '../../src/contract.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { place } from '../../src/machine/placement.ts';
-import { discover } from '../../src/registry.ts';
 import { SimulatedCell } from '../../src/simulate/cell.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 

@@ -1,12 +1,12 @@
 /** Every lab's benchmark cases keep their invariants on a small simulated machine. */
 import { expect, test } from 'vitest';
 import type { Params } from '../../src/contract.ts';
-import type { CellSetup } from '../../src/crew/cell.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
+import type { CellSetup } from '../../src/lab/harness/cell.ts';
 import { type Plan, planRun } from '../../src/lab/plan.ts';
 import { runPlan } from '../../src/lab/run.ts';
 import type { LabSpec, SectionSpec } from '../../src/lab/spec.ts';
-import { discover } from '../../src/registry.ts';
 import { SimulatedCell } from '../../src/simulate/cell.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { createRandom } from '../../src/stats/random.ts';

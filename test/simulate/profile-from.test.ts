@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { calibrateProfile, MEASURED } from '../../src/cli/calibrate-profile.ts';
-import { PROJECT } from '../../src/registry.ts';
-import type { LabResult } from '../../src/report/schema.ts';
+import { calibrateProfile, MEASURED } from '../../src/cli/calibrate/profile.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { machineProfile } from '../../src/simulate/profile.ts';
 import { profileFrom } from '../../src/simulate/profile-from.ts';

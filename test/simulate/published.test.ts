@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { discover } from '../../src/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { agreementOf } from '../../src/simulate/check/agreement.ts';
 import { type ComparedCell, comparePublished } from '../../src/simulate/check/published.ts';
 

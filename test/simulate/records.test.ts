@@ -1,11 +1,11 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { place } from '../../src/machine/placement.ts';
-import { discover, PROJECT } from '../../src/registry.ts';
-import { readResult } from '../../src/report/read-result.ts';
-import { readResultFile } from '../../src/report/result-file.ts';
-import type { LabResult } from '../../src/report/schema.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import { readResultFile } from '../../src/results/format/result-file.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { compareRecord } from '../../src/simulate/check/records.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 

@@ -6,7 +6,7 @@ import { explorePlanned } from '../../src/check/examine.ts';
 import type { Planned } from '../../src/check/plan.ts';
 import type { Program, Sources } from '../../src/check/program.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
-import { PROJECT, subjectAt } from '../../src/registry.ts';
+import { PROJECT, subjectAt } from '../../src/kernel/registry.ts';
 import elimination from '../../src/structures/elimination.ts';
 
 const PATH = join(PROJECT, 'src/structures/elimination.ts');

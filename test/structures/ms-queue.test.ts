@@ -9,7 +9,7 @@ import type { Planned } from '../../src/check/plan.ts';
 import type { Program, Sources } from '../../src/check/program.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
 import type { RingSpec, ScenarioSpec } from '../../src/contract.ts';
-import { discover, PROJECT, subjectAt } from '../../src/registry.ts';
+import { discover, PROJECT, subjectAt } from '../../src/kernel/registry.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { LINK, NONE } from '../../src/structures/_nodes.ts';
 import queue from '../../src/structures/ms-queue.ts';

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { explorePlanned } from '../../src/check/examine.ts';
 import type { Planned } from '../../src/check/plan.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
-import { subjectAt } from '../../src/registry.ts';
+import { subjectAt } from '../../src/kernel/registry.ts';
 
 const PATH = join(import.meta.dirname, 'tagged-treiber.ts');
 const plans = (await programsFor(await subjectAt(PATH))) as readonly Planned[];

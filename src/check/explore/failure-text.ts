@@ -1,7 +1,7 @@
 /**
  * Renders a failing execution as text: a sentence, a table with one column per thread, and each thread's final state.
  */
-import { fitWidth, padWidth, wrapWidth } from '../../report/text-width.ts';
+import { fitWidth, padWidth, wrapWidth } from '../../io/text-width.ts';
 import type { Failure, TraceStep } from './exploration.ts';
 import { callText, stepText } from './step-text.ts';
 

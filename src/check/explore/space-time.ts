@@ -1,6 +1,6 @@
 /** Renders a failing execution as an HTML page: lanes with steps, and arrows for reads-from and wake-ups. */
-import { renderDocument } from '../../report/document.ts';
-import { type Html, html } from '../../report/html.ts';
+import { renderDocument } from '../../io/html/document.ts';
+import { type Html, html } from '../../io/html/html.ts';
 import type { Failure, TraceStep } from './exploration.ts';
 import { failureText } from './failure-text.ts';
 import { callText, stepText } from './step-text.ts';

@@ -1,6 +1,6 @@
 /** Records a failing execution step by step, for output. */
 
-import { valueText, wordText } from '../../legend.ts';
+import { valueText, wordText } from '../../kernel/legend.ts';
 import { type Region, resultText } from '../program.ts';
 import { growingWord } from './endless.ts';
 import type { Failure, TraceStep } from './exploration.ts';

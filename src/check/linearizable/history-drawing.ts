@@ -1,5 +1,5 @@
 /** Draws a history as SVG: one lane per thread, time runs downwards. */
-import { type Html, html } from '../../report/html.ts';
+import { type Html, html } from '../../io/html/html.ts';
 import type { History, Operation } from './history.ts';
 import { endOf } from './intervals.ts';
 

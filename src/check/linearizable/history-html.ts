@@ -4,9 +4,9 @@
  * longest partial order that was found, together with the operations that do not fit. One file without scripts; its
  * content security policy allows only its own style.
  */
-import { type Html, html } from '../../report/html.ts';
-import { headAssets } from '../../report/page-assets.ts';
-import { declarations, NIGHT, PAPER } from '../../report/page-colours.ts';
+import { type Html, html } from '../../io/html/html.ts';
+import { headAssets } from '../../io/html/page-assets.ts';
+import { declarations, NIGHT, PAPER } from '../../io/html/page-colours.ts';
 import { type HistoryVerdict, operationText } from './finding.ts';
 import type { History } from './history.ts';
 import { drawHistory } from './history-drawing.ts';

@@ -1,5 +1,5 @@
 import { relative, sep } from 'node:path';
-import { PROJECT } from '../../registry.ts';
+import { PROJECT } from '../../kernel/registry.ts';
 import type { Mutant } from './mutant.ts';
 
 /**

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import type { AnySubject } from '../../contract.ts';
 import { parseKernel } from '../../kernel/dialect/source.ts';
 import { kernelPart } from '../../kernel/dialect.ts';
-import type { FoundSubject } from '../../registry.ts';
+import type { FoundSubject } from '../../kernel/registry.ts';
 import type { Sources } from '../program.ts';
 
 /** The subject with `sources` instead of its files. Its path stays the same. */

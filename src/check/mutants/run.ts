@@ -1,6 +1,6 @@
 /** Tests the original files first, then their mutants: if an original fails, its mutants are meaningless. */
 import { readFileSync } from 'node:fs';
-import type { FoundSubject } from '../../registry.ts';
+import type { FoundSubject } from '../../kernel/registry.ts';
 import { equivalenceOf } from './equivalents.ts';
 import { fromProject } from './identity.ts';
 import type { Mutant } from './mutant.ts';

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { kernelPart } from '../../kernel/dialect.ts';
-import type { FoundSubject } from '../../registry.ts';
+import type { FoundSubject } from '../../kernel/registry.ts';
 import { generateMutants } from './generate.ts';
 import type { Mutant } from './mutant.ts';
 

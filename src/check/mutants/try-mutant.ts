@@ -1,5 +1,5 @@
 /** Tests whether a subject's programs kill a mutant. */
-import type { FoundSubject } from '../../registry.ts';
+import type { FoundSubject } from '../../kernel/registry.ts';
 import { explorePlanned } from '../examine.ts';
 import { CompileError } from '../explore/compile/compile.ts';
 import type { Exploration, FailureKind } from '../explore/exploration.ts';

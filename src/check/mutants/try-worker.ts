@@ -1,6 +1,6 @@
 /** A worker that tests mutants. Reports when it begins and ends to run one's functions, which may not return. */
 import { parentPort } from 'node:worker_threads';
-import { subjectAt } from '../../registry.ts';
+import { subjectAt } from '../../kernel/registry.ts';
 import type { Running } from './try-all.ts';
 import { type Job, type Tried, tryMutant } from './try-mutant.ts';
 

@@ -3,7 +3,7 @@
  * The caller must handle a mutant that never returns.
  */
 import type { AnySubject, Words } from '../../contract.ts';
-import { footprint, type Sizes, setUp } from '../../set-up.ts';
+import { footprint, type Sizes, setUp } from '../../kernel/set-up.ts';
 import { createRandom, type Random } from '../../stats/random.ts';
 import { type Caller, callerOf, drawSizes, ITEMS_WORDS, oneOf } from '../caller.ts';
 

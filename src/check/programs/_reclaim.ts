@@ -3,7 +3,7 @@
  * crashed reader must not block writers more than the descriptor says. Shared piece.
  */
 import type { RegisterSpec } from '../../contract.ts';
-import { footprint } from '../../set-up.ts';
+import { footprint } from '../../kernel/set-up.ts';
 import { register } from '../linearizable/models/register.ts';
 import type { Draft, Judged, PlanPrograms } from '../plan.ts';
 import type { Call, Program } from '../program.ts';

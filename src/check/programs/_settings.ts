@@ -1,7 +1,7 @@
 /** The initial state of a structure: counters and tunables. Shared piece. */
 import { LINE_WORDS } from '../../atomics/layout.ts';
 import type { AnySubject, Words } from '../../contract.ts';
-import { footprint, type Sizes, setUp } from '../../set-up.ts';
+import { footprint, type Sizes, setUp } from '../../kernel/set-up.ts';
 import type { Draft } from '../plan.ts';
 import type { Call, Region } from '../program.ts';
 

@@ -1,6 +1,6 @@
 /** The random configuration of a round. The same seed gives the same configuration, but not the same schedule. */
 import type { AnySubject, Backend } from '../../contract.ts';
-import { listed } from '../../report/counted.ts';
+import { listed } from '../../io/counted.ts';
 import { createRandom, type Random } from '../../stats/random.ts';
 import { oneOf } from './draws.ts';
 import type { Round, StressedKind } from './round.ts';

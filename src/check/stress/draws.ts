@@ -1,6 +1,6 @@
 /** Random choices shared by several kinds. */
 import type { AnySubject, SubjectSpec, Words } from '../../contract.ts';
-import { footprint, type Sizes, setUp } from '../../set-up.ts';
+import { footprint, type Sizes, setUp } from '../../kernel/set-up.ts';
 import type { Random } from '../../stats/random.ts';
 import { oneOf } from '../caller.ts';
 

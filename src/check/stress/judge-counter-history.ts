@@ -1,5 +1,5 @@
 /** Checks the history of a counter with additions of 1 and reads. */
-import { counted } from '../../report/counted.ts';
+import { counted } from '../../io/counted.ts';
 import type { History } from '../linearizable/history.ts';
 import type { Judgement } from './round.ts';
 

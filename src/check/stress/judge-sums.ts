@@ -1,6 +1,6 @@
 /** Judges what threads have counted in their own words against what the main thread finds afterwards. */
 import type { AnySubject, Words } from '../../contract.ts';
-import { counted } from '../../report/counted.ts';
+import { counted } from '../../io/counted.ts';
 import { ENTRIES } from './drivers/_section.ts';
 import { INSIDE, OPS, SUM } from './protocol.ts';
 import type { FinalState, Judgement } from './round.ts';

@@ -1,7 +1,7 @@
 /** Runs one round of a subject: initializes it, runs the threads and checks the result. */
 import { join } from 'node:path';
-import type { FoundSubject } from '../../registry.ts';
-import { listed } from '../../report/counted.ts';
+import { listed } from '../../io/counted.ts';
+import type { FoundSubject } from '../../kernel/registry.ts';
 import { Cut, callWithin } from './call-within.ts';
 import type { Configuration } from './configuration.ts';
 import { SEED } from './protocol.ts';

@@ -1,6 +1,6 @@
 /** Converts the errors recorded by threads to sentences. */
 import type { Words } from '../../contract.ts';
-import { counted, listed } from '../../report/counted.ts';
+import { counted, listed } from '../../io/counted.ts';
 import * as at from './protocol.ts';
 import type { GivenUp } from './thread-pool.ts';
 

@@ -1,7 +1,7 @@
 /** Runs rounds of all subjects in random order until the time is up or a violation is found. */
 import type { AnySubject } from '../../contract.ts';
 import { buildKernels } from '../../kernel/build.ts';
-import type { FoundSubject } from '../../registry.ts';
+import type { FoundSubject } from '../../kernel/registry.ts';
 import { createRandom } from '../../stats/random.ts';
 import { Cut } from './call-within.ts';
 import { type Choices, type Configuration, drawConfiguration, isPossible, type Mixture } from './configuration.ts';

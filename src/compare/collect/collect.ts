@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { CELL_HEADER } from '../../report/csv.ts';
+import { CELL_HEADER } from '../../results/csv.ts';
 import { Collection } from './collection.ts';
 import { handedIn } from './handed-in.ts';
 import { findOutliers, type Outlier } from './outliers.ts';

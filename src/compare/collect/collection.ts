@@ -1,11 +1,11 @@
 /** Many runs by machine: keeps the figures of each cell, not the records, so that thousands fit in memory. */
 import { createHash } from 'node:crypto';
-import type { Ratio } from '../../report/compare-cells.ts';
-import { cellLine } from '../../report/csv.ts';
-import { machineKey } from '../../report/machine-key.ts';
-import { reorderedOf, type SeenOutcome } from '../../report/outcomes.ts';
-import { labelMarks } from '../../report/placement-doubts.ts';
-import type { Cell, LabResult, Section } from '../../report/schema.ts';
+import type { Ratio } from '../../results/compare-cells.ts';
+import { cellLine } from '../../results/csv.ts';
+import type { Cell, LabResult, Section } from '../../results/format/schema.ts';
+import { machineKey } from '../../results/machine-key.ts';
+import { reorderedOf, type SeenOutcome } from '../../results/outcomes.ts';
+import { labelMarks } from '../../results/placement-doubts.ts';
 import { figuresOf } from './figures.ts';
 import { type Traits, traitsOf } from './traits.ts';
 

@@ -1,6 +1,7 @@
 /** A dot for each machine on a logarithmic line. Positions are percentages, so that the line fits any width. */
-import { logAxis } from '../../report/axis.ts';
-import { type Html, html, trusted } from '../../report/html.ts';
+
+import { type Html, html, trusted } from '../../io/html/html.ts';
+import { logAxis } from '../../report/charts/axis.ts';
 import type { Kind, Machine } from './collection.ts';
 import { outliersOf } from './outliers.ts';
 import type { Line, Table } from './table.ts';

@@ -1,10 +1,10 @@
 /** The figures of a cell for comparisons of many runs: a report resamples for a second, which thousands of runs cannot. */
-import type { Ratio } from '../../report/compare-cells.ts';
-import type { Cell, Trial } from '../../report/schema.ts';
-import type { SummaryRow } from '../../report/summary.ts';
+import type { Ratio } from '../../results/compare-cells.ts';
+import type { Cell, Trial } from '../../results/format/schema.ts';
+import type { SummaryRow } from '../../results/summary.ts';
+import { scoreOf, whyNoScore } from '../../results/trial-score.ts';
 import { median } from '../../stats/median.ts';
 import { orderInterval } from '../../stats/order-interval.ts';
-import { scoreOf, whyNoScore } from '../trial-score.ts';
 
 export type CellFigures = Pick<SummaryRow, 'cell' | 'n' | 'median' | 'low' | 'high' | 'ratio' | 'failure'>;
 

@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { crc32 } from 'node:zlib';
 import * as yauzl from 'yauzl';
-import { MOST_BYTES, readUserFile, UnreadableFile } from '../../user-file.ts';
+import { MOST_BYTES, readUserFile, UnreadableFile } from '../../io/user-file.ts';
 
 /** A file that may hold a run. `content`: its bytes, or why there are none. */
 export interface HandedIn {

@@ -1,9 +1,9 @@
 /** A collection as one HTML file that needs neither network nor scripts. */
-import { counted } from '../../report/counted.ts';
-import { renderDocument } from '../../report/document.ts';
-import { type Html, html } from '../../report/html.ts';
-import { folded, scrolling } from '../../report/page-section.ts';
-import { BACKEND_NAMES } from '../../report/series-style.ts';
+import { counted } from '../../io/counted.ts';
+import { renderDocument } from '../../io/html/document.ts';
+import { type Html, html } from '../../io/html/html.ts';
+import { folded, scrolling } from '../../report/page/section.ts';
+import { BACKEND_NAMES } from '../../results/series-style.ts';
 import { median } from '../../stats/median.ts';
 import { quantile } from '../../stats/quantile.ts';
 import type { Collected } from './collect.ts';

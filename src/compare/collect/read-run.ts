@@ -1,7 +1,7 @@
-import { readResult } from '../../report/read-result.ts';
-import { InvalidResult } from '../../report/result-file.ts';
-import { type LabResult, SCHEMA_NAME } from '../../report/schema.ts';
-import { decodeText, UnreadableFile } from '../../user-file.ts';
+import { decodeText, UnreadableFile } from '../../io/user-file.ts';
+import { readResult } from '../../results/format/read-result.ts';
+import { InvalidResult } from '../../results/format/result-file.ts';
+import { type LabResult, SCHEMA_NAME } from '../../results/format/schema.ts';
 import type { HandedIn } from './handed-in.ts';
 
 /** What a file turned out to be. `page`: a report, which names its run but does not contain it. */

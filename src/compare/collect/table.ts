@@ -1,8 +1,8 @@
 /** What a page and a terminal show of a collection: a line for each cell, with a figure for each machine. */
-import { sweptLabel } from '../../report/cell-name.ts';
-import type { Ratio } from '../../report/compare-cells.ts';
-import { rowLabels, sweepValue, withDetails } from '../../report/row-label.ts';
-import type { Cell } from '../../report/schema.ts';
+import { sweptLabel } from '../../results/cell-name.ts';
+import type { Ratio } from '../../results/compare-cells.ts';
+import type { Cell } from '../../results/format/schema.ts';
+import { rowLabels, sweepValue, withDetails } from '../../results/row-label.ts';
 import { median } from '../../stats/median.ts';
 import type { Collection, Comparison, Machine, Row } from './collection.ts';
 

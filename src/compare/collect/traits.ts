@@ -1,5 +1,5 @@
 /** What may explain why a machine differs from others: its conditions during the run first, then the machine itself. */
-import type { LabResult } from '../../report/schema.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 
 /** Short texts by key. Machines of equal keys have the trait in common; the texts may hold figures. */
 export type Traits = ReadonlyMap<string, string>;

@@ -1,8 +1,8 @@
 /** Sentences about a collection, for page and terminal. */
-import { counted } from '../../report/counted.ts';
-import { exactDuration, paramText } from '../../report/param-text.ts';
-import { duration, scaleFor, significant, times } from '../../report/quantity.ts';
-import { BACKEND_NAMES } from '../../report/series-style.ts';
+import { counted } from '../../io/counted.ts';
+import { duration, scaleFor, significant, times } from '../../io/quantity.ts';
+import { exactDuration, paramText } from '../../results/param-text.ts';
+import { BACKEND_NAMES } from '../../results/series-style.ts';
 import type { Collection, Kind } from './collection.ts';
 import type { Outlier } from './outliers.ts';
 import type { Line, Table } from './table.ts';

@@ -1,6 +1,6 @@
 /** The script that every machine of a fleet runs, by Slurm or by ssh. */
 import { join } from 'node:path';
-import { shellWord } from '../../report/shell-word.ts';
+import { shellWord } from '../../io/shell-word.ts';
 
 /** One lab, to be measured on many machines. All of them see both folders at the same paths. */
 export interface Measurement {

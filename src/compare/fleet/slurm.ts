@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { shellWord } from '../../report/shell-word.ts';
+import { shellWord } from '../../io/shell-word.ts';
 import { endOf, type MachineEnd } from './machine-end.ts';
 import { type Measurement, scriptPath } from './machine-script.ts';
 

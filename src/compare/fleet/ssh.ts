@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
-import { shellWord } from '../../report/shell-word.ts';
-import { decodeText, readUserFile } from '../../user-file.ts';
+import { shellWord } from '../../io/shell-word.ts';
+import { decodeText, readUserFile } from '../../io/user-file.ts';
 import { endOf, type MachineEnd } from './machine-end.ts';
 import { type Measurement, scriptPath } from './machine-script.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { KINDS } from '../../kinds.ts';
+import { KINDS } from '../kinds.ts';
 import { declaredSignature } from './annotation.ts';
 import type { Kind, Signature } from './check.ts';
 import { parseKernel } from './source.ts';

@@ -7,7 +7,7 @@ import { Arena } from '../../arena.ts';
 import { signal } from '../../atomics/eventcount.ts';
 import { wake } from '../../atomics/wait.ts';
 import type { Words } from '../../contract.ts';
-import { threadSources } from '../../crew/sources.ts';
+import { threadSources } from '../../kernel/loader/sources.ts';
 import type { PinOutcome } from '../../machine/affinity.ts';
 import { usualPin } from '../../machine/pin.ts';
 import { place } from '../../machine/placement.ts';

@@ -1,15 +1,16 @@
 /** How much faster the same source is in WebAssembly: a ratio for each subject, paired by block. */
+
+import { percent, range, times } from '../../io/quantity.ts';
+import { cellName } from '../../results/cell-name.ts';
+import { type Comparison, compareCells, type Ratio } from '../../results/compare-cells.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { backendStyles } from '../../results/series-style.ts';
+import type { SectionSummary } from '../../results/summary.ts';
 import { median } from '../../stats/median.ts';
-import { logAxis } from '../axis.ts';
-import { cellName } from '../cell-name.ts';
-import { floorBand, verticalLine } from '../chart-options.ts';
-import { type Comparison, compareCells, type Ratio } from '../compare-cells.ts';
-import { percent, range, times } from '../quantity.ts';
-import { dotRows } from '../row-chart.ts';
-import type { LabResult } from '../schema.ts';
-import { backendStyles } from '../series-style.ts';
-import type { SectionSummary } from '../summary.ts';
-import { type ChartSpec, noChart, type View } from '../view.ts';
+import { logAxis } from '../charts/axis.ts';
+import { floorBand, verticalLine } from '../charts/options.ts';
+import { dotRows } from '../charts/row-chart.ts';
+import { type ChartSpec, noChart, type View } from '../charts/view.ts';
 
 interface Pair {
   readonly name: string;

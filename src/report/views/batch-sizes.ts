@@ -1,10 +1,11 @@
 /** How many units should share a coordination step: all lines of the record that follow a + b/k, with their knees. */
-import { logAxis } from '../axis.ts';
-import { type BatchCost, batchLines, hasKnee, KNEE_SHARE, type NoKnee } from '../batch-costs.ts';
-import { chartOptions } from '../chart-options.ts';
-import { duration, percent, range, significant } from '../quantity.ts';
-import { costBounds, lineStyle, sweptValues } from '../series.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+
+import { duration, percent, range, significant } from '../../io/quantity.ts';
+import { type BatchCost, batchLines, hasKnee, KNEE_SHARE, type NoKnee } from '../../results/batch-costs.ts';
+import { costBounds, lineStyle, sweptValues } from '../../results/series.ts';
+import { logAxis } from '../charts/axis.ts';
+import { chartOptions } from '../charts/options.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 type Json = Record<string, unknown>;
 

@@ -2,14 +2,15 @@
  * Where the time of the threads goes: work, the lock's own code and spinning, waiting for a CPU, sleep. Bars show shares,
  * as costs span decades and parts add up on a linear axis only; the whole stands beside each bar.
  */
-import { cellName, sharedTraits } from '../cell-name.ts';
-import { greatest } from '../extremes.ts';
-import { duration, percent, significant, singular } from '../quantity.ts';
-import type { Cell } from '../schema.ts';
-import { stackedBars } from '../stacked-bars.ts';
-import type { SectionSummary } from '../summary.ts';
-import { perOperation, type ThreadTime, threadTime } from '../thread-time.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+
+import { duration, percent, significant, singular } from '../../io/quantity.ts';
+import { cellName, sharedTraits } from '../../results/cell-name.ts';
+import type { Cell } from '../../results/format/schema.ts';
+import type { SectionSummary } from '../../results/summary.ts';
+import { perOperation, type ThreadTime, threadTime } from '../../results/thread-time.ts';
+import { greatest } from '../charts/extremes.ts';
+import { stackedBars } from '../charts/stacked-bars.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Entry {
   readonly name: string;

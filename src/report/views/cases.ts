@@ -2,16 +2,17 @@
  * Several subjects in several cases: for sections whose cells are called `SUBJECT (CASE)`. A row for each case, a point for each subject,
  * one under the other, so that points do not cover each other.
  */
-import { costAxis, rowAxis } from '../axis.ts';
-import { cellName, sharedTraits } from '../cell-name.ts';
-import { chartOptions, rowBands } from '../chart-options.ts';
-import { greatest, smallest } from '../extremes.ts';
-import { duration, range, singular } from '../quantity.ts';
-import { partsOf } from '../row-label.ts';
-import { costBounds, isPositive } from '../series.ts';
-import { pointShape, seriesColour } from '../series-style.ts';
-import type { SectionSummary, SummaryRow } from '../summary.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+
+import { duration, range, singular } from '../../io/quantity.ts';
+import { cellName, sharedTraits } from '../../results/cell-name.ts';
+import { partsOf } from '../../results/row-label.ts';
+import { costBounds, isPositive } from '../../results/series.ts';
+import { pointShape, seriesColour } from '../../results/series-style.ts';
+import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { costAxis, rowAxis } from '../charts/axis.ts';
+import { greatest, smallest } from '../charts/extremes.ts';
+import { chartOptions, rowBands } from '../charts/options.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Point {
   readonly series: string;

@@ -4,19 +4,20 @@
  * Threads are put in order within each trial before trials are added up: where another thread wins every time, sums by
  * thread would look fair.
  */
+
+import { duration, percent, significant } from '../../io/quantity.ts';
+import { cellName, sharedTraits } from '../../results/cell-name.ts';
+import { readLatency } from '../../results/latency.ts';
+import { seriesColour } from '../../results/series-style.ts';
+import type { SectionSummary } from '../../results/summary.ts';
+import { jainOf } from '../../results/thread-shares.ts';
 import { median } from '../../stats/median.ts';
-import { linearAxis } from '../axis.ts';
-import { cellName, sharedTraits } from '../cell-name.ts';
-import { verticalLine } from '../chart-options.ts';
-import { greatest } from '../extremes.ts';
-import { readLatency } from '../latency.ts';
-import { duration, percent, significant } from '../quantity.ts';
-import { dotRows } from '../row-chart.ts';
-import { seriesColour } from '../series-style.ts';
-import { stackedBars } from '../stacked-bars.ts';
-import type { SectionSummary } from '../summary.ts';
-import { jainOf } from '../thread-shares.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+import { linearAxis } from '../charts/axis.ts';
+import { greatest } from '../charts/extremes.ts';
+import { verticalLine } from '../charts/options.ts';
+import { dotRows } from '../charts/row-chart.ts';
+import { stackedBars } from '../charts/stacked-bars.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Contest {
   readonly name: string;

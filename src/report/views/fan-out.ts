@@ -1,13 +1,14 @@
 /** Requests that met a slow reply, over the number of servers that must reply, beside the law 1 - (1 - p)ⁿ. */
-import { linearAxis, sweptAxis } from '../axis.ts';
-import { chartOptions } from '../chart-options.ts';
-import { greatest } from '../extremes.ts';
-import { paramText } from '../param-text.ts';
-import { percent } from '../quantity.ts';
-import type { Cell } from '../schema.ts';
-import { type SlowRequests, slowRequests, slowShare } from '../slow-requests.ts';
-import type { SectionSummary } from '../summary.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+
+import { percent } from '../../io/quantity.ts';
+import type { Cell } from '../../results/format/schema.ts';
+import { paramText } from '../../results/param-text.ts';
+import { type SlowRequests, slowRequests, slowShare } from '../../results/slow-requests.ts';
+import type { SectionSummary } from '../../results/summary.ts';
+import { linearAxis, sweptAxis } from '../charts/axis.ts';
+import { greatest } from '../charts/extremes.ts';
+import { chartOptions } from '../charts/options.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Point extends SlowRequests {
   readonly servers: number;

@@ -1,15 +1,16 @@
 /** What a line transfer costs between any two CPUs: the matrix of all pairs in the order of the machine. */
+
+import { duration } from '../../io/quantity.ts';
+import { cellName } from '../../results/cell-name.ts';
+import { type CpuOrder, orderCpus } from '../../results/cpu-order.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { classesOf, type Pair, pairsOf, type Stranger, strangersOf, type Tour } from '../../results/pair-matrix.ts';
+import type { SectionSummary } from '../../results/summary.ts';
 import { bimodal } from '../../stats/bimodal.ts';
-import { cellName } from '../cell-name.ts';
-import { type CpuOrder, orderCpus } from '../cpu-order.ts';
-import { greatest, smallest } from '../extremes.ts';
-import { heatChart } from '../heat-chart.ts';
-import { heatTable } from '../heat-table.ts';
-import { classesOf, type Pair, pairsOf, type Stranger, strangersOf, type Tour } from '../pair-matrix.ts';
-import { duration } from '../quantity.ts';
-import type { LabResult } from '../schema.ts';
-import type { SectionSummary } from '../summary.ts';
-import { noChart, type View } from '../view.ts';
+import { greatest, smallest } from '../charts/extremes.ts';
+import { heatChart } from '../charts/heat-chart.ts';
+import { heatTable } from '../charts/heat-table.ts';
+import { noChart, type View } from '../charts/view.ts';
 
 /** One below the diagonal, one above it. */
 const MOST_TOURS = 2;

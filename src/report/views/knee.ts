@@ -1,12 +1,13 @@
 /** Where the cost falls: cost of an operation over a swept number of bytes, with the step marked where there is one. */
+
+import { times } from '../../io/quantity.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { paramText, paramValue } from '../../results/param-text.ts';
+import { type Series, seriesOf, sweptValues } from '../../results/series.ts';
 import { type Knee, knee } from '../../stats/knee.ts';
-import { verticalLine } from '../chart-options.ts';
-import { paramText, paramValue } from '../param-text.ts';
-import { times } from '../quantity.ts';
-import type { LabResult } from '../schema.ts';
-import { type Series, seriesOf, sweptValues } from '../series.ts';
-import { sweptChart, sweptTable } from '../swept-chart.ts';
-import { noChart, type View } from '../view.ts';
+import { verticalLine } from '../charts/options.ts';
+import { sweptChart, sweptTable } from '../charts/swept-chart.ts';
+import { noChart, type View } from '../charts/view.ts';
 
 type Knees = ReadonlyMap<Series, Knee | null>;
 

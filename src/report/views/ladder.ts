@@ -1,11 +1,12 @@
 /** What things cost here, cheapest first: all operations of the record on one scale. */
-import { costAxis } from '../axis.ts';
-import { duration, range, significant, times } from '../quantity.ts';
-import { dotRows } from '../row-chart.ts';
-import { type Ladder, ladderOf, type Rung } from '../rungs.ts';
-import { BACKEND_NAMES, backendStyles, pointShape } from '../series-style.ts';
-import { summarize } from '../summary.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+
+import { duration, range, significant, times } from '../../io/quantity.ts';
+import { BACKEND_NAMES, backendStyles, pointShape } from '../../results/series-style.ts';
+import { summarize } from '../../results/summary.ts';
+import { costAxis } from '../charts/axis.ts';
+import { dotRows } from '../charts/row-chart.ts';
+import { type Ladder, ladderOf, type Rung } from '../charts/rungs.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 export default {
   name: 'ladder',

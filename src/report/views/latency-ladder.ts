@@ -1,15 +1,15 @@
 /** From a function call to a network on one logarithmic axis: each row is a rung, and the margin has its step. */
 
-import { ladderSlide } from '../ladder-slide.ts';
-import { latencyAxis, type MarginMark, marginAxis } from '../latency-axes.ts';
-import { type LatencyRung, latencyRungs } from '../latency-rungs.ts';
-import { duration, significant, times } from '../quantity.ts';
-import { dotRows } from '../row-chart.ts';
-import type { LabResult } from '../schema.ts';
-import { backendStyles } from '../series-style.ts';
-import { hasCanvas } from '../slide.ts';
-import { summarize } from '../summary.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+import { duration, significant, times } from '../../io/quantity.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { backendStyles } from '../../results/series-style.ts';
+import { summarize } from '../../results/summary.ts';
+import { ladderSlide } from '../charts/ladder-slide.ts';
+import { latencyAxis, type MarginMark, marginAxis } from '../charts/latency-axes.ts';
+import { type LatencyRung, latencyRungs } from '../charts/latency-rungs.ts';
+import { dotRows } from '../charts/row-chart.ts';
+import { hasCanvas } from '../charts/slide.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 const ROW_PX = 32;
 const HEADING_PX = 50;

@@ -1,9 +1,10 @@
 /** Which cache lines the threads of a simulated machine wait for, at the last step of a sweep. */
-import { sharedTraits } from '../cell-name.ts';
-import { atLastStep, type LineWaits, lineWaits, waitsSentence } from '../line-waits.ts';
-import { duration, significant, singular } from '../quantity.ts';
-import { stackedBars } from '../stacked-bars.ts';
-import { noChart, type View } from '../view.ts';
+
+import { duration, significant, singular } from '../../io/quantity.ts';
+import { sharedTraits } from '../../results/cell-name.ts';
+import { atLastStep, type LineWaits, lineWaits, waitsSentence } from '../../results/line-waits.ts';
+import { stackedBars } from '../charts/stacked-bars.ts';
+import { noChart, type View } from '../charts/view.ts';
 
 const PARTS = ['longest', 'second', 'third'].map((label, part) => ({ label, colour: `var(--series-${part + 1})` }));
 

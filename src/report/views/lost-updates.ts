@@ -1,14 +1,15 @@
 /** What a counter lost: the share of its additions that never arrived, as a bar from zero with the range of its trials. */
+
+import { significant } from '../../io/quantity.ts';
+import { cellName } from '../../results/cell-name.ts';
+import type { Cell } from '../../results/format/schema.ts';
+import { backendStyles } from '../../results/series-style.ts';
+import type { SectionSummary } from '../../results/summary.ts';
 import { median } from '../../stats/median.ts';
-import { linearAxis } from '../axis.ts';
-import { cellName } from '../cell-name.ts';
-import { greatest } from '../extremes.ts';
-import { significant } from '../quantity.ts';
-import { barRows } from '../row-chart.ts';
-import type { Cell } from '../schema.ts';
-import { backendStyles } from '../series-style.ts';
-import type { SectionSummary } from '../summary.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+import { linearAxis } from '../charts/axis.ts';
+import { greatest } from '../charts/extremes.ts';
+import { barRows } from '../charts/row-chart.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 /** A cell whose trials counted their losses. Medians and extremes are over the trials. */
 interface Loss {

@@ -2,11 +2,9 @@
  * How often the threads saw what only a reordering explains, on a logarithmic scale: from one in a million to most. Cells
  * that never did are in the section's table, with the limit that this sets.
  */
-import type { Interval } from '../../stats/interval.ts';
-import { wilsonInterval } from '../../stats/wilson.ts';
-import { logAxis } from '../axis.ts';
-import { cellName } from '../cell-name.ts';
-import { greatest } from '../extremes.ts';
+
+import { cellName } from '../../results/cell-name.ts';
+import type { Cell } from '../../results/format/schema.ts';
 import {
   countText,
   outcomesOf,
@@ -15,13 +13,16 @@ import {
   type SeenOutcome,
   shareRange,
   shareText,
-} from '../outcomes.ts';
-import { dotRows } from '../row-chart.ts';
-import { withDetails } from '../row-label.ts';
-import type { Cell } from '../schema.ts';
-import { backendStyles, pointShape } from '../series-style.ts';
-import type { SectionSummary, SummaryRow } from '../summary.ts';
-import { type ChartSpec, noChart, type View } from '../view.ts';
+} from '../../results/outcomes.ts';
+import { withDetails } from '../../results/row-label.ts';
+import { backendStyles, pointShape } from '../../results/series-style.ts';
+import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import type { Interval } from '../../stats/interval.ts';
+import { wilsonInterval } from '../../stats/wilson.ts';
+import { logAxis } from '../charts/axis.ts';
+import { greatest } from '../charts/extremes.ts';
+import { dotRows } from '../charts/row-chart.ts';
+import { type ChartSpec, noChart, type View } from '../charts/view.ts';
 
 interface Test {
   readonly name: string;

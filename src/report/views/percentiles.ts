@@ -1,13 +1,14 @@
 /** The whole distribution of latencies, tail stretched out: x = 1/(1-q), so each decade is another nine. */
-import { costAxis, logAxis } from '../axis.ts';
-import { cellName, sharedTraits } from '../cell-name.ts';
-import { chartOptions } from '../chart-options.ts';
-import { greatest, smallest } from '../extremes.ts';
-import { type Latency, readLatency } from '../latency.ts';
-import { duration } from '../quantity.ts';
-import { lineStyle } from '../series.ts';
-import type { SectionSummary, SummaryRow } from '../summary.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+
+import { duration } from '../../io/quantity.ts';
+import { cellName, sharedTraits } from '../../results/cell-name.ts';
+import { type Latency, readLatency } from '../../results/latency.ts';
+import { lineStyle } from '../../results/series.ts';
+import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { costAxis, logAxis } from '../charts/axis.ts';
+import { greatest, smallest } from '../charts/extremes.ts';
+import { chartOptions } from '../charts/options.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Line {
   readonly name: string;

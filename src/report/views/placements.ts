@@ -2,21 +2,22 @@
  * Where threads ran and what came of it: each cell against the same one pinned, on a logarithmic axis, and what the threads did meanwhile:
  * whether they migrated, whether two of them shared a CPU.
  */
+
+import { percent, range, significant, times } from '../../io/quantity.ts';
+import { cellName, sharedTraits } from '../../results/cell-name.ts';
+import { type Ratio, ratioTo } from '../../results/compare-cells.ts';
+import type { Cell, LabResult } from '../../results/format/schema.ts';
+import { delayShare, endedTogether, type Moves, movesOf } from '../../results/moves.ts';
+import { resamplingOf } from '../../results/resampling.ts';
+import { sectionScale } from '../../results/section-scale.ts';
+import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { nsPerOp } from '../../results/value.ts';
 import { coefficientOfVariation } from '../../stats/coefficient-of-variation.ts';
-import { logAxis } from '../axis.ts';
-import { cellName, sharedTraits } from '../cell-name.ts';
-import { verticalLine } from '../chart-options.ts';
-import { type Ratio, ratioTo } from '../compare-cells.ts';
-import { greatest } from '../extremes.ts';
-import { delayShare, endedTogether, type Moves, movesOf } from '../moves.ts';
-import { percent, range, significant, times } from '../quantity.ts';
-import { resamplingOf } from '../resampling.ts';
-import { dotRows } from '../row-chart.ts';
-import type { Cell, LabResult } from '../schema.ts';
-import { sectionScale } from '../section-scale.ts';
-import type { SectionSummary, SummaryRow } from '../summary.ts';
-import { nsPerOp } from '../value.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+import { logAxis } from '../charts/axis.ts';
+import { greatest } from '../charts/extremes.ts';
+import { verticalLine } from '../charts/options.ts';
+import { dotRows } from '../charts/row-chart.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Placed {
   readonly name: string;

@@ -3,22 +3,22 @@
  * themselves allow; where enough was measured, lines have the curve of the Universal Scalability Law.
  */
 
+import { percent, range, type Scale, scaleFor, significant, times } from '../../io/quantity.ts';
+import { sharedTraits } from '../../results/cell-name.ts';
+import { type Ratio, ratioTo } from '../../results/compare-cells.ts';
+import type { Cell, LabResult } from '../../results/format/schema.ts';
+import { paramText } from '../../results/param-text.ts';
+import { resamplingOf } from '../../results/resampling.ts';
+import { withDetails } from '../../results/row-label.ts';
+import { LAW_COLUMNS, lawLines, lawSentence, lawTexts, scalingLaws } from '../../results/scaling-laws.ts';
+import { costBounds, lineStyle, type Series, type SweptRow, seriesOf, sweptValues } from '../../results/series.ts';
+import { usableCpus } from '../../results/usable-cpus.ts';
 import { median } from '../../stats/median.ts';
 import type { ScalingFit } from '../../stats/scaling-fit.ts';
-import { logAxis, sweptAxis } from '../axis.ts';
-import { sharedTraits } from '../cell-name.ts';
-import { chartOptions, verticalLine } from '../chart-options.ts';
-import { type Ratio, ratioTo } from '../compare-cells.ts';
-import { greatest, smallest } from '../extremes.ts';
-import { paramText } from '../param-text.ts';
-import { percent, range, type Scale, scaleFor, significant, times } from '../quantity.ts';
-import { resamplingOf } from '../resampling.ts';
-import { withDetails } from '../row-label.ts';
-import { LAW_COLUMNS, lawLines, lawSentence, lawTexts, scalingLaws } from '../scaling-laws.ts';
-import type { Cell, LabResult } from '../schema.ts';
-import { costBounds, lineStyle, type Series, type SweptRow, seriesOf, sweptValues } from '../series.ts';
-import { usableCpus } from '../usable-cpus.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+import { logAxis, sweptAxis } from '../charts/axis.ts';
+import { greatest, smallest } from '../charts/extremes.ts';
+import { chartOptions, verticalLine } from '../charts/options.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Point {
   readonly threads: number;
@@ -95,10 +95,7 @@ function frameOf(lines: readonly Line[], counts: readonly number[], cpus: number
     cpus,
     full: counts.findLast((count) => count <= cpus) ?? null,
     relative: points.every(({ speedup }) => speedup !== null),
-    scale: scaleFor(
-      { name: 'throughput', unit: 'ops/s', better: 'higher', ops },
-      Math.max(...points.map(({ rate }) => rate)),
-    ),
+    scale: scaleFor({ unit: 'ops/s', ops }, Math.max(...points.map(({ rate }) => rate))),
   };
 }
 

@@ -1,15 +1,16 @@
 /** Which one is best: bars with intervals, both backends side by side, best first. */
-import { labelLines, linearAxis } from '../axis.ts';
-import { cellName, sharedTraits } from '../cell-name.ts';
-import { verticalLine } from '../chart-options.ts';
-import { compareCells } from '../compare-cells.ts';
-import { duration, range, type Scale, scaleFor, significant, times } from '../quantity.ts';
-import { barRows } from '../row-chart.ts';
-import type { LabResult } from '../schema.ts';
-import { sectionScale } from '../section-scale.ts';
-import { backendStyles } from '../series-style.ts';
-import type { SectionSummary, SummaryRow } from '../summary.ts';
-import { type ChartSpec, noChart, type View } from '../view.ts';
+
+import { duration, range, type Scale, scaleFor, significant, times } from '../../io/quantity.ts';
+import { cellName, sharedTraits } from '../../results/cell-name.ts';
+import { compareCells } from '../../results/compare-cells.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { sectionScale } from '../../results/section-scale.ts';
+import { backendStyles } from '../../results/series-style.ts';
+import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { labelLines, linearAxis } from '../charts/axis.ts';
+import { verticalLine } from '../charts/options.ts';
+import { barRows } from '../charts/row-chart.ts';
+import { type ChartSpec, noChart, type View } from '../charts/view.ts';
 
 const MOST_NAMED = 2;
 

@@ -1,16 +1,17 @@
 /** How the cost of one operation depends on the swept parameter, with the law y = a + b/k where the section states it. */
+
+import { duration, percent, range, significant } from '../../io/quantity.ts';
+import { fitLine, statesInverseLaw } from '../../results/inverse-law.ts';
+import { paramText } from '../../results/param-text.ts';
+import { resamplingOf } from '../../results/resampling.ts';
+import { withDetails } from '../../results/row-label.ts';
+import { type Series, seriesOf, sweptValues } from '../../results/series.ts';
+import { seriesColour, seriesDash } from '../../results/series-style.ts';
 import type { BootstrapOptions } from '../../stats/bootstrap.ts';
 import type { InverseFit } from '../../stats/inverse-fit.ts';
-import { greatest, smallest } from '../extremes.ts';
-import { fitLine, statesInverseLaw } from '../inverse-law.ts';
-import { paramText } from '../param-text.ts';
-import { duration, percent, range, significant } from '../quantity.ts';
-import { resamplingOf } from '../resampling.ts';
-import { withDetails } from '../row-label.ts';
-import { type Series, seriesOf, sweptValues } from '../series.ts';
-import { seriesColour, seriesDash } from '../series-style.ts';
-import { sweptChart, sweptTable } from '../swept-chart.ts';
-import { noChart, type View } from '../view.ts';
+import { greatest, smallest } from '../charts/extremes.ts';
+import { sweptChart, sweptTable } from '../charts/swept-chart.ts';
+import { noChart, type View } from '../charts/view.ts';
 
 type Fits = ReadonlyMap<Series, InverseFit>;
 

@@ -1,14 +1,15 @@
 /** What an operation usually takes and what the slowest in a hundred take, for each cell. */
+
+import { duration, singular } from '../../io/quantity.ts';
+import { cellName, sharedTraits } from '../../results/cell-name.ts';
+import { readLatency } from '../../results/latency.ts';
+import { partsOf } from '../../results/row-label.ts';
+import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
 import { median } from '../../stats/median.ts';
-import { costAxis } from '../axis.ts';
-import { cellName, sharedTraits } from '../cell-name.ts';
-import { greatest, smallest } from '../extremes.ts';
-import { readLatency } from '../latency.ts';
-import { duration, singular } from '../quantity.ts';
-import { dotRows } from '../row-chart.ts';
-import { partsOf } from '../row-label.ts';
-import type { SectionSummary, SummaryRow } from '../summary.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+import { costAxis } from '../charts/axis.ts';
+import { greatest, smallest } from '../charts/extremes.ts';
+import { dotRows } from '../charts/row-chart.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Tail {
   readonly name: string;

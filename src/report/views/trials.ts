@@ -1,15 +1,16 @@
 /** Every trial where it happened: drift, noisy minutes and second modes show as patterns that a median hides. */
+
+import { percent, significant, times } from '../../io/quantity.ts';
+import { cellName } from '../../results/cell-name.ts';
+import { sectionScale } from '../../results/section-scale.ts';
+import { backendStyles, pointShape } from '../../results/series-style.ts';
+import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
 import { median } from '../../stats/median.ts';
 import { quantile } from '../../stats/quantile.ts';
-import { linearAxis, logAxis } from '../axis.ts';
-import { cellName } from '../cell-name.ts';
-import { chartOptions, floorBand } from '../chart-options.ts';
-import { greatest } from '../extremes.ts';
-import { percent, significant, times } from '../quantity.ts';
-import { sectionScale } from '../section-scale.ts';
-import { backendStyles, pointShape } from '../series-style.ts';
-import type { SectionSummary, SummaryRow } from '../summary.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+import { linearAxis, logAxis } from '../charts/axis.ts';
+import { greatest } from '../charts/extremes.ts';
+import { chartOptions, floorBand } from '../charts/options.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Dot {
   readonly name: string;

@@ -2,14 +2,15 @@
  * What waiting costs: latency percentiles and the CPU time that the waiting threads use for one operation.
  * Dots rather than bars, as the figures span decades and a bar has no length on a logarithmic axis.
  */
-import { costAxis } from '../axis.ts';
-import { cellName, sharedTraits } from '../cell-name.ts';
-import { smallest } from '../extremes.ts';
-import { type Latency, readLatency } from '../latency.ts';
-import { duration, percent, singular } from '../quantity.ts';
-import { dotRows } from '../row-chart.ts';
-import type { SectionSummary, SummaryRow } from '../summary.ts';
-import { type ChartSpec, noChart, type TextTwin, type View } from '../view.ts';
+
+import { duration, percent, singular } from '../../io/quantity.ts';
+import { cellName, sharedTraits } from '../../results/cell-name.ts';
+import { type Latency, readLatency } from '../../results/latency.ts';
+import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { costAxis } from '../charts/axis.ts';
+import { smallest } from '../charts/extremes.ts';
+import { dotRows } from '../charts/row-chart.ts';
+import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
 interface Strategy {
   readonly name: string;

@@ -2,7 +2,7 @@
 import { lock, unlock } from '#subject';
 import { work } from '../../atomics/work.ts';
 import type { i32, Words } from '../../contract.ts';
-import { OPS, PARAM, STOP } from '../../crew/protocol.ts';
+import { OPS, PARAM, STOP } from '../../lab/harness/protocol.ts';
 
 export const INSIDE_NS: i32 = PARAM;
 export const OUTSIDE_NS: i32 = PARAM + 1;

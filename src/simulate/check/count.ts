@@ -2,7 +2,7 @@
 import { add } from '#subject';
 import { work } from '../../atomics/work.ts';
 import type { i32, Words } from '../../contract.ts';
-import { OPS, STOP } from '../../crew/protocol.ts';
+import { OPS, STOP } from '../../lab/harness/protocol.ts';
 import { INSIDE_NS, OUTSIDE_NS } from './acquire.ts';
 
 export function run(words: Words, control: Words, mine: Words, self: i32): void {

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AnySubject, ScenarioSpec } from '../../contract.ts';
-import type { FoundSubject, Registry } from '../../registry.ts';
-import { footprint, setUp } from '../../set-up.ts';
+import type { FoundSubject, Registry } from '../../kernel/registry.ts';
+import { footprint, setUp } from '../../kernel/set-up.ts';
 import { SimulatedCell } from '../cell.ts';
 import { simulatedMachine } from '../machine.ts';
 import { INSIDE_NS, OUTSIDE_NS } from './acquire.ts';

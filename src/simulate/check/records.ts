@@ -1,11 +1,12 @@
 /** Simulated cells beside those that a lab has measured: how well does a profile describe its machine? */
-import { roundTripsOf } from '../../compare/phases.ts';
+
 import type { Kind, ScenarioSpec } from '../../contract.ts';
-import type { ThreadTrial } from '../../crew/cell.ts';
+import type { Registry } from '../../kernel/registry.ts';
+import type { ThreadTrial } from '../../lab/harness/cell.ts';
 import { measured } from '../../lab/measured.ts';
-import type { Registry } from '../../registry.ts';
-import type { Cell, LabResult, Trial } from '../../report/schema.ts';
-import { failureOf, nsPerOp, trialValue } from '../../report/value.ts';
+import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
+import { roundTripsOf } from '../../results/phases.ts';
+import { failureOf, nsPerOp, trialValue } from '../../results/value.ts';
 import { median } from '../../stats/median.ts';
 import { SimulatedCell } from '../cell.ts';
 import type { SimulatedMachine } from '../machine.ts';

@@ -13,7 +13,7 @@ import type { FinalState, Round, StressedKind } from '../../../src/check/stress/
 import { atMost } from '../../../src/check/stress/rule-of-three.ts';
 import { complaintOf, hangComplaint } from '../../../src/check/stress/sentences.ts';
 import type { AnySubject, CounterSpec, LockSpec, RingSpec } from '../../../src/contract.ts';
-import { discover } from '../../../src/registry.ts';
+import { discover } from '../../../src/kernel/registry.ts';
 import { createRandom } from '../../../src/stats/random.ts';
 import { requestOf } from './request.ts';
 

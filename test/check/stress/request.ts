@@ -1,7 +1,7 @@
 /** What the tests of stress rounds ask for: little, of subjects by name or of files. */
 import { MIXTURES, type Mixture } from '../../../src/check/stress/configuration.ts';
 import { type Stressed, type StressRequest, stress } from '../../../src/check/stress/stress.ts';
-import { discover } from '../../../src/registry.ts';
+import { discover } from '../../../src/kernel/registry.ts';
 import { ALLOWED_CPUS } from '../../allowed-cpus.ts';
 import { IS_QUICK } from '../../quick.ts';
 

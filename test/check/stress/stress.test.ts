@@ -13,7 +13,7 @@ import type { Violation } from '../../../src/check/stress/stress.ts';
 import { ThreadPool } from '../../../src/check/stress/thread-pool.ts';
 import type { Backend } from '../../../src/contract.ts';
 import { buildKernels } from '../../../src/kernel/build.ts';
-import { discover, type FoundSubject } from '../../../src/registry.ts';
+import { discover, type FoundSubject } from '../../../src/kernel/registry.ts';
 import { IS_QUICK, inCi } from '../../quick.ts';
 import { plant } from '../../seeded-bugs/planted.ts';
 import { compile, MIXED, requestOf, run, SEED } from './request.ts';

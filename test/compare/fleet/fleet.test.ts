@@ -4,8 +4,8 @@ import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { readResult } from '../../../src/report/read-result.ts';
-import type { LabResult } from '../../../src/report/schema.ts';
+import { readResult } from '../../../src/results/format/read-result.ts';
+import type { LabResult } from '../../../src/results/format/schema.ts';
 import { ended, start } from '../../cli/lab-process.ts';
 import { IS_QUICK, inCi } from '../../quick.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';

@@ -7,7 +7,7 @@ import type { Exercise, Outcome, Submission } from '../../../../src/course/exerc
 import { opsPerSecond } from '../../../../src/course/speed.ts';
 import { everyOrder, onThreads } from '../../../../src/course/subject-rungs.ts';
 import { withAtomics } from '../../../../src/course/with-atomics.ts';
-import type { FoundSubject } from '../../../../src/registry.ts';
+import type { FoundSubject } from '../../../../src/kernel/registry.ts';
 
 /** One of the two counters: the value of `sharded`. */
 type Which = 0 | 1;

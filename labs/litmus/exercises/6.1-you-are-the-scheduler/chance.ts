@@ -1,6 +1,6 @@
 import { prepared } from '../../../../src/check/explore/prepared.ts';
+import { judgeOf } from '../../../../src/check/play/judge.ts';
 import { type FoundPuzzle, programOf } from '../../../../src/course/puzzle.ts';
-import { judgeOf } from '../../../../src/play/judge.ts';
 import { createRandom } from '../../../../src/stats/random.ts';
 
 const FAILURES = 200;

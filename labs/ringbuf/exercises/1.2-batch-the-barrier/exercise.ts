@@ -9,8 +9,8 @@ import type { Exercise, Outcome, Point, Submission } from '../../../../src/cours
 import { opsPerSecond } from '../../../../src/course/speed.ts';
 import { everyOrder, onThreads } from '../../../../src/course/subject-rungs.ts';
 import { withAtomics } from '../../../../src/course/with-atomics.ts';
-import type { FoundSubject } from '../../../../src/registry.ts';
-import { setUp } from '../../../../src/set-up.ts';
+import type { FoundSubject } from '../../../../src/kernel/registry.ts';
+import { setUp } from '../../../../src/kernel/set-up.ts';
 import { fitInverse } from '../../../../src/stats/inverse-fit.ts';
 
 const failed = (sentence: string): Outcome => ({ verdict: 'fail', sentence });

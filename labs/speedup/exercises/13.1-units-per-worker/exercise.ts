@@ -6,7 +6,7 @@ import { ascendingUnits } from '../../../../src/check/programs/models/ascending-
 import type { DispatchSpec } from '../../../../src/contract.ts';
 import type { Exercise, Outcome, Submission } from '../../../../src/course/exercise.ts';
 import { everyOrder, onThreads } from '../../../../src/course/subject-rungs.ts';
-import type { FoundSubject } from '../../../../src/registry.ts';
+import type { FoundSubject } from '../../../../src/kernel/registry.ts';
 import { createRandom } from '../../../../src/stats/random.ts';
 import { run, TAKE_US, WAYS, type Way } from './job.ts';
 

@@ -12,7 +12,7 @@ import type { Name } from '../../../kernel/dialect/check.ts';
 import { constantValue } from '../../../kernel/dialect/constant.ts';
 import { type KernelSource, parseKernel } from '../../../kernel/dialect/source.ts';
 import { checkDialect, formatDialectErrors } from '../../../kernel/dialect.ts';
-import { PROJECT } from '../../../registry.ts';
+import { PROJECT } from '../../../kernel/registry.ts';
 import type { Program, Sources } from '../../program.ts';
 
 /** A program that the explorer does not support. The message says where and why. */

@@ -1,6 +1,6 @@
 /** Conditions: threads that wait for an item or a free slot are notified, and all items sent are received. */
 import type { ConditionSpec } from '../../../contract.ts';
-import { counted } from '../../../report/counted.ts';
+import { counted } from '../../../io/counted.ts';
 import { drawLinger, drawStructure, oneOf } from '../draws.ts';
 import { total } from '../judge-sums.ts';
 import * as at from '../protocol.ts';

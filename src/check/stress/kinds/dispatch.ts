@@ -1,6 +1,6 @@
 /** Dispatch: every unit of every job is taken once. */
 import type { DispatchSpec } from '../../../contract.ts';
-import { counted } from '../../../report/counted.ts';
+import { counted } from '../../../io/counted.ts';
 import { drawLinger, drawStructure, oneOf } from '../draws.ts';
 import { SHARED_BY_UNIT } from '../drivers/_renewed.ts';
 import { judgeRounds } from '../judge-rounds.ts';

@@ -2,7 +2,7 @@
  * Latches: no thread passes before all have counted down, none stays asleep afterwards, and earlier writes are visible.
  */
 import type { LatchSpec } from '../../../contract.ts';
-import { footprint } from '../../../set-up.ts';
+import { footprint } from '../../../kernel/set-up.ts';
 import { drawLinger, drawStructure } from '../draws.ts';
 import { FRESH_WORDS } from '../drivers/_renewed.ts';
 import { judgeRounds } from '../judge-rounds.ts';

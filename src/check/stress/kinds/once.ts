@@ -1,6 +1,6 @@
 /** Once: one thread runs the task, the others find it done, and none stays asleep after a thread has given up. */
 import type { OnceSpec } from '../../../contract.ts';
-import { footprint } from '../../../set-up.ts';
+import { footprint } from '../../../kernel/set-up.ts';
 import { drawLinger, drawStructure } from '../draws.ts';
 import { FRESH_WORDS, SHARED_BY_ROUND } from '../drivers/_renewed.ts';
 import { judgeRounds } from '../judge-rounds.ts';

@@ -1,6 +1,6 @@
 /** Record rings: every record is received complete, once and in order. */
 import type { RecordRingSpec } from '../../../contract.ts';
-import { counted } from '../../../report/counted.ts';
+import { counted } from '../../../io/counted.ts';
 import { drawLinger, drawStructure } from '../draws.ts';
 import { total } from '../judge-sums.ts';
 import * as at from '../protocol.ts';

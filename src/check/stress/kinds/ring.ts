@@ -1,6 +1,6 @@
 /** Rings: no item is lost, duplicated, reordered or invented. Recorded histories also check "full" and "empty". */
 import type { RingSpec, Words } from '../../../contract.ts';
-import { counted } from '../../../report/counted.ts';
+import { counted } from '../../../io/counted.ts';
 import { checkFifo } from '../../linearizable/fast/fifo.ts';
 import { checkSpscFifo } from '../../linearizable/fast/spsc-fifo.ts';
 import { drawLinger, drawStructure, oneOf } from '../draws.ts';

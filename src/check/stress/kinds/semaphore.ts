@@ -1,6 +1,6 @@
 /** Semaphores: no more holders than permits, no permit is lost, and no thread sleeps while a permit is available. */
 import type { SemaphoreSpec } from '../../../contract.ts';
-import { counted } from '../../../report/counted.ts';
+import { counted } from '../../../io/counted.ts';
 import { checkSemaphore } from '../../linearizable/fast/semaphore.ts';
 import { drawLinger, drawStructure, oneOf } from '../draws.ts';
 import { ENTRIES } from '../drivers/_section.ts';

@@ -3,7 +3,7 @@
  * items, "full" and "empty".
  */
 import type { StackSpec } from '../../../contract.ts';
-import { counted } from '../../../report/counted.ts';
+import { counted } from '../../../io/counted.ts';
 import { checkStack } from '../../linearizable/fast/stack.ts';
 import { drawLinger, drawStructure, oneOf } from '../draws.ts';
 import { judgeItemHistory, withLastCalls } from '../judge-history.ts';

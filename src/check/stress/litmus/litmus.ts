@@ -1,5 +1,5 @@
 /** A round of litmus tests: runs every shape once, each with its own random backends, CPUs and strides. */
-import { counted } from '../../../report/counted.ts';
+import { counted } from '../../../io/counted.ts';
 import { createRandom } from '../../../stats/random.ts';
 import { type Choices, describePlace, drawBackends, drawCpus, type Mixture } from '../configuration.ts';
 import { oneOf } from '../draws.ts';

@@ -1,6 +1,6 @@
 /** The litmus tests of a stress run: each shape of the registry in each of its forms, and a test of waiting. */
 import type { LitmusSpec } from '../../../contract.ts';
-import { discover, type FoundSubject } from '../../../registry.ts';
+import { discover, type FoundSubject } from '../../../kernel/registry.ts';
 import { FORMS, outcomeName } from '../../litmus-outcome.ts';
 
 export interface Shape {

@@ -1,0 +1,73 @@
+/** The files that `npm run sync` generates from other parts of the repository. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { readGallery, readNative, readSimulated } from '../../src/cli/lab/gallery.ts';
+import { UsageError } from '../../src/cli/terminal/failure.ts';
+import { discover, PROJECT } from '../../src/kernel/registry.ts';
+import { findLabs } from '../../src/lab/find.ts';
+import { renderCatalogue } from './catalogue.ts';
+import { renderCompiled } from './compiled.ts';
+import { renderFigures, renderResults } from './results-page.ts';
+
+export interface GeneratedFile {
+  /** Relative to the project. */
+  readonly path: string;
+  /** The expected content. */
+  readonly text: string;
+  /** The current content; empty if the file does not exist. */
+  readonly found: string;
+}
+
+/** All files that are generated or contain a generated block. @throws UsageError if a block's markers are missing. */
+export async function generateFiles(): Promise<GeneratedFile[]> {
+  const { subjects } = await discover();
+  const specs = subjects.map(({ spec }) => spec);
+  const labs = await findLabs();
+  const gallery = readGallery();
+  const titles = new Map([...labs.values()].map(({ name, title }) => [name, title]));
+  const paths = ['docs/catalogue.md', 'docs/results.md', 'README.md', 'package.json', 'src/handles/compiled.ts'];
+  const [catalogue, results, readme, manifest, compiled] = await Promise.all(paths.map(read));
+  return [
+    { path: 'docs/catalogue.md', text: renderCatalogue(subjects), found: catalogue },
+    {
+      path: 'docs/results.md',
+      text: renderResults(gallery, titles, readNative(), readSimulated(), specs),
+      found: results,
+    },
+    {
+      path: 'README.md',
+      text: replaceBlock('README.md', readme, 'figures', renderFigures(gallery, titles)),
+      found: readme,
+    },
+    { path: 'package.json', text: withLabScripts(manifest, [...labs.keys()]), found: manifest },
+    { path: 'src/handles/compiled.ts', text: await renderCompiled(subjects), found: compiled },
+  ];
+}
+
+/** Replaces the text between `<!-- name -->` and `<!-- /name -->`. */
+export function replaceBlock(path: string, text: string, name: string, content: string): string {
+  const [begin, end] = [`<!-- ${name} -->`, `<!-- /${name} -->`];
+  const from = text.indexOf(begin);
+  const to = text.indexOf(end);
+  if (from < 0 || to < from)
+    throw new UsageError(`${path}: expected a block from ${begin} to ${end}, found none: restore these two lines.`);
+  return `${text.slice(0, from + begin.length)}\n${content}\n${text.slice(to)}`;
+}
+
+/** package.json with one script `lab:<name>` per existing lab, after `lab`. */
+export function withLabScripts(manifest: string, labs: readonly string[]): string {
+  const parsed = JSON.parse(manifest) as { scripts: Record<string, string> };
+  const scripts = Object.entries(parsed.scripts)
+    .filter(([name]) => !name.startsWith('lab:'))
+    .flatMap(([name, command]) =>
+      name === 'lab' ? [[name, command], ...labs.map((lab) => [`lab:${lab}`, `${command} ${lab}`])] : [[name, command]],
+    );
+  return `${JSON.stringify({ ...parsed, scripts: Object.fromEntries(scripts) }, null, 2)}\n`;
+}
+
+async function read(path: string): Promise<string> {
+  return readFile(join(PROJECT, path), 'utf8').catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return '';
+    throw error;
+  });
+}

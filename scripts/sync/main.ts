@@ -1,0 +1,35 @@
+/** `npm run sync`: updates the generated files. With `--check`: fails if any of them is stale. */
+import { join } from 'node:path';
+import type { Flags } from '../../src/cli/terminal/arguments.ts';
+import { command } from '../../src/cli/terminal/command.ts';
+import { EXIT, UsageError } from '../../src/cli/terminal/failure.ts';
+import { writeWhole } from '../../src/io/write.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { generateFiles } from './generated.ts';
+import { repeatSimulated } from './repeat-simulated.ts';
+
+const FLAGS = {
+  check: { type: 'boolean', what: 'write nothing, and fail if a file is stale' },
+  simulate: { type: 'boolean', what: 'first repeat the simulated runs in reports/gallery (5 minutes)' },
+  help: { type: 'boolean', what: 'show this help' },
+} as const satisfies Flags;
+
+await command('npm run sync -- [flags]: update the generated files.', FLAGS, async (args) => {
+  if (args.words.length > 0)
+    throw new UsageError(
+      `Expected flags only, found '${args.words[0]}': write npm run sync, or npm run sync -- --check.`,
+    );
+  if (args.has('check') && args.has('simulate'))
+    throw new UsageError('Expected one of --check and --simulate, found both: drop one.');
+  if (args.has('simulate')) for (const path of repeatSimulated()) process.stdout.write(`${path} written\n`);
+  const stale = (await generateFiles()).filter(({ text, found }) => text !== found);
+  if (args.has('check') && stale.length > 0) {
+    const paths = stale.map(({ path }) => path).join(', ');
+    throw new UsageError(`Generated files are stale: ${paths}. Run npm run sync.`);
+  }
+  for (const { path, text } of stale) {
+    writeWhole(join(PROJECT, path), text);
+    process.stdout.write(`${path} written\n`);
+  }
+  return EXIT.done;
+});

@@ -1,0 +1,41 @@
+/** The section of docs/results.md about `npm run bench:native`. */
+
+import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
+import { markdownRow } from '../../src/io/markdown-table.ts';
+import { percent, significant } from '../../src/io/quantity.ts';
+import { builtWith, costTexts } from '../../src/report/terminal/native-text.ts';
+import type { NativeResult, Phase, RowResult } from '../../src/results/format/native-result.ts';
+import { recordOrigin } from './record-origin.ts';
+
+const MEANING = `Both sides run on the same two CPUs. Times are medians in ns per operation; a ratio is our time over that of the best C++ peer: below 1, ours is faster.
+A ratio without a 95 % confidence interval rests on fewer than six rounds, and one disturbed trial can decide it.
+"The same ring in C++" is \`spsc-cached\`, translated. With the stores of JavaScript, its ratio is the price of the backend; with release stores, that of the backend
+and of JavaScript's memory order.`;
+
+export function renderNative(one: GalleryRecord<NativeResult>): string {
+  const { phases } = one.record;
+  const rows = new Set(phases.flatMap((phase) => phase.rows.map(({ title }) => title)));
+  // A short phase measured few rows, and those in few rounds.
+  const whole = phases.filter((phase) => phase.rows.length >= rows.size / 2);
+  return ['## Against C++', recordOrigin(one, builtWith(one.record)), MEANING, ...whole.map(renderPhase)].join('\n\n');
+}
+
+function renderPhase({ roundTripNs, share, rows }: Phase): string {
+  const part = share < 1 ? ` (${percent(share)} of the run)` : '';
+  return [
+    `While a native round trip took ${significant(roundTripNs)} ns${part}:`,
+    '',
+    '| | subject | JavaScript, ns | ratio | WebAssembly, ns | ratio | best C++ peer, ns | what differs |',
+    '| --- | --- | ---: | ---: | ---: | ---: | --- | --- |',
+    ...rows.flatMap(renderRow),
+  ].join('\n');
+}
+
+/** The title, the peer and the notes stand in the first line only. */
+function renderRow({ title, subjects, peers: [best], notes = [] }: RowResult): string[] {
+  const peer = best ? `${best.name} ${significant(best.ns)}` : '–';
+  return subjects.map(({ name, costs }, i) => {
+    const [first, ...last] = [title, peer, notes.join(' ')].map((text) => (i === 0 ? text : ''));
+    return markdownRow([first, name, ...costTexts(costs.js), ...costTexts(costs.wasm), ...last]);
+  });
+}

@@ -1,0 +1,63 @@
+/** The section of docs/results.md about simulated machines: claims that two CPUs cannot decide, and the cache lines behind them. */
+
+import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
+import { counted } from '../../src/io/counted.ts';
+import { markdownTable } from '../../src/io/markdown-table.ts';
+import { duration, singular } from '../../src/io/quantity.ts';
+import { type SectionSummary, type SummaryRow, summarize } from '../../src/results/summary.ts';
+import { cellsOf, claimSentence, VERDICT_WORDS } from '../../src/results/words.ts';
+
+const MEANING = `Claims that the runs above leave undecided, tested on *simulated* machines, where a [model](guide/simulated.md) runs the same algorithms. Compare simulated
+figures only with each other. Latencies between CPUs are inputs of the model, not results.`;
+
+/** @param measured - runs on real machines: claims that they decide are left out. @param titles - of the labs, by name. */
+export function renderSimulated(
+  simulated: readonly GalleryRecord[],
+  measured: readonly GalleryRecord[],
+  titles: ReadonlyMap<string, string>,
+): string {
+  const decided = new Set(measured.flatMap(({ record }) => record.claims.filter(isDecided).map(({ id }) => id)));
+  const runs = simulated.map((one) => renderRun(one, titles.get(one.record.lab.name) ?? one.record.lab.name, decided));
+  return ['## Simulated machines', MEANING, ...runs].join('\n\n');
+}
+
+const isDecided = ({ verdict }: { verdict: string }) => verdict !== 'undecided';
+
+function renderRun({ path, record }: GalleryRecord, title: string, decided: ReadonlySet<string>): string {
+  const cells = cellsOf(record);
+  const claims = record.claims
+    .filter((claim) => isDecided(claim) && !decided.has(claim.id))
+    .map((claim) => [claim.title, VERDICT_WORDS[claim.verdict], claimSentence(claim, cells)]);
+  const sweep = summarize(record).find(({ section }) => section.x === 'threads');
+  return [
+    `### ${title}, simulated`,
+    `\`${record.command}\`. ${record.machine.cpu.model}. [Record](../${path}).`,
+    ...(sweep ? [renderSweep(sweep)] : []),
+    ...(claims.length > 0 ? [markdownTable(['claim', 'simulated', 'evidence'], claims)] : []),
+  ].join('\n\n');
+}
+
+/** Time per operation by number of threads, and the cache line that the most threads wait for longest. */
+function renderSweep({ rows }: SectionSummary): string {
+  const counts = [...new Set(rows.map(({ cell }) => cell.threads))].sort((a, b) => a - b);
+  const subjects = Map.groupBy(rows, ({ cell }) => cell.subject);
+  const head = [
+    `simulated, per ${singular(rows[0].cell.metric.ops)}`,
+    ...counts.map((count) => counted(count, 'thread')),
+    `${counts.at(-1)} threads together wait longest for`,
+  ];
+  const body = [...subjects].map(([subject, own]) => {
+    const at = (count: number) => own.find(({ cell }) => cell.threads === count);
+    return [subject, ...counts.map((count) => timeOf(at(count))), longestWait(at(Math.max(...counts)))];
+  });
+  return markdownTable(head, body);
+}
+
+function timeOf(row: SummaryRow | undefined): string {
+  return row?.perOpNs ? duration(row.perOpNs) : '–';
+}
+
+function longestWait(row: SummaryRow | undefined): string {
+  const [longest] = row?.cell.lines ?? [];
+  return longest ? `${longest.name}, ${duration(longest.ns)}` : '–';
+}

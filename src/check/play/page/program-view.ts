@@ -1,0 +1,54 @@
+/** One program on the page: its session, and the views of it. */
+import type { Site } from '../../explore/thread-code.ts';
+import { type Game, Session } from '../session.ts';
+import { usedWords } from '../trial-runs.ts';
+import type { PlayData } from './data.ts';
+import { element } from './element.ts';
+import { MemoryView } from './memory-view.ts';
+import { SourceView } from './source-view.ts';
+import { StepsView } from './steps-view.ts';
+import { type ThreadActions, ThreadsView } from './threads-view.ts';
+
+export interface ProgramActions extends ThreadActions {
+  goTo(step: number): void;
+}
+
+export class ProgramView {
+  readonly session: Session;
+  readonly threads: ThreadsView;
+  readonly panels: HTMLElement;
+  readonly #source: SourceView;
+  readonly #memory: MemoryView;
+  readonly #steps: StepsView;
+  #frame = 0;
+
+  constructor(game: Game, { files }: PlayData, actions: ProgramActions) {
+    this.session = new Session(game);
+    const notes = new Map(
+      files.flatMap(({ path, functions }) =>
+        functions.flatMap(({ lines }) => lines.map(({ number, note = '' }) => [`${path}:${number}`, note] as const)),
+      ),
+    );
+    const noteOf = ({ path, line }: Site): string => notes.get(`${path}:${line}`) ?? '';
+    this.threads = new ThreadsView(this.session, actions, noteOf);
+    this.#source = new SourceView(files, game);
+    this.#memory = new MemoryView(this.session, usedWords(game));
+    this.#steps = new StepsView(game.codes.length, actions.goTo);
+    const side = element('div', { class: 'side' }, this.#memory.root, this.#steps.root);
+    this.panels = element('div', { class: 'panels' }, this.#source.root, side);
+  }
+
+  update(): void {
+    const { session } = this;
+    this.threads.update(session);
+    this.#source.update(session, session.steps.at(-1)?.thread);
+    this.#memory.update(session);
+    this.#steps.update(session);
+    cancelAnimationFrame(this.#frame);
+    // Together, so that the browser computes its layout once.
+    this.#frame = requestAnimationFrame(() => {
+      this.#source.arrange();
+      this.#steps.arrange();
+    });
+  }
+}

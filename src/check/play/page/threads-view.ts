@@ -1,0 +1,94 @@
+/** A card for each thread: its next step, which a press makes, and whatever else can happen to it. */
+import { STATUS } from '../../explore/layout.ts';
+import { OP, type Site, SLOT } from '../../explore/thread-code.ts';
+import type { Choice, Session } from '../session.ts';
+import { element, enable, setText } from './element.ts';
+
+export interface ThreadActions {
+  step(choice: number): void;
+  run(thread: number): void;
+}
+
+const EVENTS: Readonly<Record<Exclude<Choice['event'], 'step'>, string>> = {
+  'times-out': 'Time out',
+  'wakes-spuriously': 'Wake spuriously',
+  crashes: 'Crash',
+};
+
+export class ThreadsView {
+  readonly root = element('div', { class: 'threads' });
+  readonly #cards: readonly Card[];
+
+  /** @param noteOf the comment on the line of an access. */
+  constructor(session: Session, actions: ThreadActions, noteOf: (site: Site) => string) {
+    this.#cards = session.game.codes.map((_, thread) => new Card(thread, actions, noteOf));
+    this.root.dataset.count = String(this.#cards.length);
+    this.root.append(...this.#cards.map(({ root }) => root));
+  }
+
+  update(session: Session): void {
+    const choices = Map.groupBy(session.choices, ({ thread }) => thread);
+    for (const [thread, card] of this.#cards.entries()) card.update(session, choices.get(thread) ?? []);
+  }
+}
+
+class Card {
+  readonly root: HTMLElement;
+  readonly #thread: number;
+  readonly #actions: ThreadActions;
+  readonly #noteOf: (site: Site) => string;
+  readonly #where = element('span');
+  readonly #next = element('code');
+  readonly #note = element('span', { class: 'note' });
+  readonly #step: HTMLButtonElement;
+  readonly #run: HTMLButtonElement;
+  readonly #events = element('span');
+
+  constructor(thread: number, actions: ThreadActions, noteOf: (site: Site) => string) {
+    this.#thread = thread;
+    this.#actions = actions;
+    this.#noteOf = noteOf;
+    const number = element('kbd', {}, String(thread));
+    const who = element('span', { class: 'who' }, number, this.#where, element('b', { class: 'go' }, 'Step'));
+    this.#step = element('button', { class: 'step', click: () => actions.step(thread) }, who, this.#next, this.#note);
+    const title = `Run until it waits or ends (Shift+${thread})`;
+    this.#run = element('button', { title, click: () => actions.run(thread) }, 'Run to its next wait');
+    const further = element('div', { class: 'further' }, this.#run, this.#events);
+    this.root = element('section', { 'data-thread': thread, 'aria-label': `Thread ${thread}` }, this.#step, further);
+  }
+
+  update(session: Session, choices: readonly Choice[]): void {
+    const canStep = choices.some(({ event }) => event === 'step');
+    enable(this.#step, canStep);
+    enable(this.#run, canStep);
+    const site = siteOf(session, this.#thread);
+    const standing = session.standings[this.#thread];
+    setText(this.#where, site ? whereText(site) : standing);
+    setText(this.#next, site?.text ?? '');
+    setText(this.#note, canStep || !site ? (site ? this.#noteOf(site) : '') : standing);
+    const events = choices.filter(({ event }) => event !== 'step');
+    const known = events.map(({ choice }) => choice).join();
+    if (this.#events.dataset.choices === known) return;
+    this.#events.dataset.choices = known;
+    this.#events.replaceChildren(
+      ...events.map(({ choice, event }) =>
+        element('button', { click: () => this.#actions.step(choice) }, EVENTS[event as keyof typeof EVENTS]),
+      ),
+    );
+  }
+}
+
+/** The operation, and the function that the thread is in. */
+function whereText({ functions }: Site): string {
+  const between = functions.length > 2 ? ['…'] : [];
+  return [functions[0], ...between, ...functions.slice(1).slice(-1)].join(' › ');
+}
+
+/** The thread's next access, or the one that it sleeps in; null: it has ended, or has none. */
+export function siteOf({ machine, game }: Session, thread: number): Site | null {
+  const { state, layout } = machine;
+  const status = state[layout.status[thread]];
+  const base = layout.threads[thread].at;
+  if ((status !== STATUS.RUNNABLE && status !== STATUS.ASLEEP) || state[base + SLOT.OP] === OP.RETURNED) return null;
+  return game.codes[thread].sites[state[base + SLOT.SITE]] ?? null;
+}

@@ -1,0 +1,48 @@
+/** The functions that threads run through, for display. */
+import { readFileSync } from 'node:fs';
+import { basename, relative } from 'node:path';
+import { getLineInfo } from 'acorn';
+import { parseKernel } from '../../../kernel/dialect/source.ts';
+import { PROJECT } from '../../../kernel/registry.ts';
+import type { Site } from '../../explore/thread-code.ts';
+import type { SourceFile, SourceFunction, SourceLine } from '../page/data.ts';
+import { placeOf } from '../page/place.ts';
+
+/** The program's operations first, then in the order in which threads get there. */
+export function sourceFiles(sites: readonly Site[]): SourceFile[] {
+  const names = new Set(sites.flatMap(({ functions }) => functions));
+  const paths = new Set(sites.flatMap(({ calls, path }) => [...calls.map((call) => placeOf(call).path), path]));
+  return [...paths].map((path) => ({ path: shownPath(path), functions: functionsOf(path, names) }));
+}
+
+/** Relative to the project; of a file elsewhere, the name. */
+export function shownPath(path: string): string {
+  const shown = relative(PROJECT, path);
+  return shown.startsWith('..') ? basename(path) : shown;
+}
+
+function functionsOf(path: string, names: ReadonlySet<string>): SourceFunction[] {
+  const { text, stripped, uncommented, program } = parseKernel(path, readFileSync(path, 'utf8'));
+  const [commented, code] = [text.split('\n'), uncommented.split('\n')];
+  return program.body.flatMap((statement) => {
+    const declaration = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement;
+    if (declaration?.type !== 'FunctionDeclaration' || !names.has(declaration.id.name)) return [];
+    const [first, last] = [statement.start, statement.end].map((at) => getLineInfo(stripped, at).line);
+    return [{ name: declaration.id.name, lines: linesOf(commented, code, first, last) }];
+  });
+}
+
+/** Without comments: each is a note to the next line of code. */
+function linesOf(commented: readonly string[], code: readonly string[], first: number, last: number): SourceLine[] {
+  const lines: SourceLine[] = [];
+  let notes: string[] = [];
+  for (let number = first; number <= last; number++) {
+    const text = code[number - 1].trimEnd();
+    const note = /\/[/*]+ ?(.*?)(?: ?\*\/)?$/.exec(commented[number - 1]);
+    if (note && note[1] !== '' && text.length < commented[number - 1].trimEnd().length) notes.push(note[1]);
+    if (text === '') continue;
+    lines.push({ number, text, ...(notes.length > 0 && { note: notes.join(' ') }) });
+    notes = [];
+  }
+  return lines;
+}

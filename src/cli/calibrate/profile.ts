@@ -1,0 +1,54 @@
+/** `npm run calibrate -- --profile FILE`: measures this machine for `--machine`. */
+import { dirname } from 'node:path';
+import { writeWhole } from '../../io/write.ts';
+import { findLabs } from '../../lab/find.ts';
+import type { LabSpec } from '../../lab/spec.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { simulatedMachine, USUAL } from '../../simulate/machine.ts';
+import { profileFrom } from '../../simulate/profile-from.ts';
+import { measureLab, planLab } from '../lab/measure.ts';
+import { FLAGS, readRequest } from '../lab/request.ts';
+import { saveRun, saveTrials } from '../lab/save.ts';
+import { waitingCosts } from '../lab/waiting-costs.ts';
+import { readArguments } from '../terminal/arguments.ts';
+import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
+import { EXIT, UsageError } from '../terminal/failure.ts';
+import { Output } from '../terminal/output.ts';
+import { writableFolder } from '../terminal/writable-folder.ts';
+
+/** Labs, and those of their subjects that a profile needs. */
+export const MEASURED = { latency: 'cas-one-line,add,swap,compare-exchange', 'line-state': 'load' } as const;
+
+export async function calibrateProfile(file: string): Promise<number> {
+  if (!file.endsWith('.json'))
+    throw new UsageError(`Expected a .json file for --profile, found '${file}': name one, such as mine.json.`);
+  const path = fromCaller(file);
+  writableFolder(dirname(path), 'profile');
+  const stop = new AbortController();
+  const output = new Output(false, stop);
+  const labs = await findLabs();
+  const progress = {
+    visit: (done: number, total: number, { id }: { id: string }) => output.progress.step(done, total, id),
+    trial: () => {},
+  };
+  const records: LabResult[] = [];
+  for (const [name, subjects] of Object.entries(MEASURED)) {
+    const lab = labs.get(name) as LabSpec;
+    const request = await readRequest(lab, readArguments(['--subjects', subjects, '--backend', 'wasm'], FLAGS));
+    const onMeasured = (trials: LabResult): void => saveTrials(request.out, trials);
+    const record = await measureLab(planLab(lab, request), output, progress, stop, { onMeasured });
+    const { result } = await saveRun(request.out, record);
+    if (result) output.line(`Result:  ${toCaller(result)}`);
+    records.push(record);
+    if (stop.signal.aborted) return EXIT.interrupted;
+  }
+  const [latency, lineState] = records;
+  const usual = simulatedMachine(USUAL).profile;
+  const costs = { ...usual.costs, ...(await waitingCosts()) };
+  const profile = profileFrom(latency, lineState, { ...usual, costs });
+  writeWhole(path, `${JSON.stringify(profile, null, 2)}\n`);
+  output.line(`Profile: ${toCaller(path)}`);
+  output.line(`Use it:  npm run lab:locks -- --machine ${file}`);
+  await output.flush();
+  return EXIT.done;
+}

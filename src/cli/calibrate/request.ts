@@ -1,0 +1,65 @@
+/** What the command line of `npm run calibrate` asks for, checked before anything is measured. */
+
+import { discover } from '../../kernel/registry.ts';
+import { type CalibrationPlan, planCalibration } from '../../lab/calibration/plan.ts';
+import { recordCells } from '../../lab/record.ts';
+import { type RunProgress, runPlan } from '../../lab/run.ts';
+import { usualPin } from '../../machine/pin.ts';
+import { POLICIES, place } from '../../machine/placement.ts';
+import { readTopology } from '../../machine/topology.ts';
+import type { Topology } from '../../machine/types.ts';
+import { warmThreadPool } from '../../machine/warm-thread-pool.ts';
+import type { Cell } from '../../results/format/schema.ts';
+import { compilePlan } from '../lab/plan-kernels.ts';
+import { MOST_RUNS } from '../lab/request.ts';
+import { type Arguments, type Flags, inUsualSpelling, seedOf, wholeNumber } from '../terminal/arguments.ts';
+import { UsageError } from '../terminal/failure.ts';
+import type { Output } from '../terminal/output.ts';
+
+export const FLAGS = {
+  quick: { type: 'boolean', what: 'fewer pairs, at most 15 seconds; gives a higher floor' },
+  runs: { type: 'string', what: 'measure in several processes, which also gives the floor between runs (default: 1)' },
+  pin: { type: 'string', what: `${POLICIES.join(', ')}, or CPUs such as 0,1 (default: cores)` },
+  seed: { type: 'string', what: 'seed for the order of cells and for resampling (default: random)' },
+  out: { type: 'string', what: 'folder for the result (default: reports/)' },
+  profile: { type: 'string', what: 'measure this machine for --machine instead, and write its profile to this file' },
+  json: { type: 'boolean', what: 'print events as NDJSON on stdout, everything else on stderr' },
+  help: { type: 'boolean', what: 'show this help' },
+} as const satisfies Flags;
+
+export interface CalibrationRequest {
+  readonly calibration: CalibrationPlan;
+  readonly topology: Topology;
+  readonly pin: string;
+  readonly seed: number;
+  readonly runs: number;
+}
+
+/** @throws UsageError, PlacementRefused */
+export async function readCalibration(args: Arguments): Promise<CalibrationRequest> {
+  const topology = readTopology();
+  const pin = inUsualSpelling(args.text('pin') ?? usualPin(topology), POLICIES);
+  const seed = seedOf(args);
+  const runs = wholeNumber('runs', args.text('runs') ?? '1', 1, MOST_RUNS);
+  // Check flags before loading subjects, so that a broken subject does not hide an invalid flag.
+  place(topology, pin, 2);
+  const effort = args.has('quick') ? 'quick' : 'default';
+  const calibration = planCalibration(await discover(), topology, { effort, pin });
+  if (calibration.plan.cells.length === 0)
+    throw new UsageError(`Expected cells that fit --pin ${pin}, found none: choose another policy.`);
+  return { calibration, topology, pin, seed, runs };
+}
+
+/** The cells as one process measures them. */
+export async function measureCalibration(
+  { calibration: { plan, settings }, seed }: CalibrationRequest,
+  output: Pick<Output, 'progress'>,
+  progress: RunProgress,
+  signal: AbortSignal,
+): Promise<readonly Cell[]> {
+  const kernels = await compilePlan(plan, output.progress);
+  await warmThreadPool();
+  const runs = await runPlan(plan, kernels, settings, seed, progress, signal);
+  output.progress.end();
+  return recordCells(plan, runs).cells;
+}

@@ -1,0 +1,133 @@
+/** `npm run play`: writes a page on which people schedule the threads of a subject, step by step. */
+import { basename, dirname, join } from 'node:path';
+import { CompileError } from '../../check/explore/compile/compile.ts';
+import { readSchedule, ScheduleError } from '../../check/explore/schedule.ts';
+import type { Planned } from '../../check/plan.ts';
+import { firstBroken } from '../../check/play/write/first-broken.ts';
+import { type PlanToPlay, playData, type Start } from '../../check/play/write/play-data.ts';
+import { playPage } from '../../check/play/write/play-page.ts';
+import { programsFor } from '../../check/programs-for.ts';
+import { exerciseFolders, exerciseIn, type FoundExercise } from '../../course/find.ts';
+import { plannedOf } from '../../course/puzzle.ts';
+import { puzzlePage } from '../../course/puzzle-page.ts';
+import { writeWhole } from '../../io/write.ts';
+import { discover, type FoundSubject, PROJECT } from '../../kernel/registry.ts';
+import { nearestName } from '../../machine/nearest-name.ts';
+import { type Arguments, type Flags, knownName, pathList } from '../terminal/arguments.ts';
+import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
+import { command } from '../terminal/command.ts';
+import { EXIT, UsageError } from '../terminal/failure.ts';
+import { openFile } from '../terminal/open-file.ts';
+import { writableFolder } from '../terminal/writable-folder.ts';
+import { seededBugs, withSeeded } from './seeded-subjects.ts';
+
+const FLAGS = {
+  program: { type: 'string', what: 'begin with the program whose name is this or contains it' },
+  replay: { type: 'string', what: 'begin at the end of this schedule, which npm run explore prints with a failure' },
+  also: { type: 'list', what: 'a file or folder with your own subjects' },
+  out: { type: 'string', what: 'file for the page (default: reports/play/SUBJECT.html)' },
+  open: { type: 'boolean', what: 'open the page when it is written' },
+  help: { type: 'boolean', what: 'show this help' },
+} as const satisfies Flags;
+
+const HELP = [
+  'npm run play -- SUBJECT [flags]: write a page on which you are the scheduler. You choose which thread takes the ' +
+    'next step, and try to break the algorithm.',
+  'SUBJECT is an algorithm, such as mcs or chase-lev, or a seeded bug of test/seeded-bugs, such as ' +
+    'tas-locks-in-two-steps, or an exercise on schedules: 6.1.',
+];
+
+await command(HELP, FLAGS, run);
+
+async function run(args: Arguments): Promise<number> {
+  const [typed, ...more] = args.words;
+  if (!typed || more.length > 0)
+    throw new UsageError(`Expected one subject, found ${args.words.length}: write npm run play -- mcs.`);
+  const exercise = exerciseFolders().find((folder) => basename(folder).startsWith(`${typed}-`));
+  if (exercise) return playExercise(await exerciseIn(exercise), args);
+  const { subjects } = await discover(pathList(args.text('also')));
+  const bugs = await seededBugs();
+  const names = [...subjects.map(({ spec }) => spec.name), ...bugs.map(({ name }) => name)];
+  const name = knownName('subject', typed, nearestName(typed, names) ? names : subjects.map(({ spec }) => spec.name));
+  const path = pathFor(name, args);
+  const subject = subjects.find(({ spec }) => spec.name === name);
+  const bug = bugs.find((one) => one.name === name);
+  const write = async (found: FoundSubject): Promise<void> => writeWhole(path, await pageOf(found, args));
+  if (subject) await write(subject);
+  else if (bug) await withSeeded(bug, subjects, write);
+  return written(path, args);
+}
+
+/** An exercise whose programs are scheduled by the learner. */
+async function playExercise({ exercise, name }: FoundExercise, args: Arguments): Promise<number> {
+  const { id, puzzles } = exercise;
+  if (!puzzles)
+    throw new UsageError(`Expected an exercise with programs to schedule, found ${id}: try npm run play -- 6.1.`);
+  const path = pathFor(name, args);
+  writeWhole(
+    path,
+    await pageFor(puzzles.map(plannedOf), args, (shown, start) => puzzlePage(id, puzzles, shown, start)),
+  );
+  return written(path, args);
+}
+
+function pathFor(name: string, args: Arguments): string {
+  const out = args.text('out');
+  const path = out ? fromCaller(out) : join(PROJECT, 'reports/play', `${name}.html`);
+  writableFolder(dirname(path));
+  return path;
+}
+
+function written(path: string, args: Arguments): number {
+  process.stdout.write(`${toCaller(path)}\n`);
+  if (args.has('open')) openFile(path);
+  return EXIT.done;
+}
+
+async function pageOf(subject: FoundSubject, args: Arguments): Promise<string> {
+  const plans = await programsFor(subject).catch((error: Error) => {
+    if (error.name === 'ContractError') throw error;
+    throw new UsageError(`Expected ${subject.spec.name} to initialize its words, but it fails: ${error.message}.`);
+  });
+  if (typeof plans === 'string')
+    throw new UsageError(`Expected a subject with programs, found ${subject.spec.name}. ${plans}`);
+  // A seeded bug, or a learner's file.
+  const mayBeBroken = !subject.path.startsWith(join(PROJECT, 'src'));
+  return pageFor(plans, args, (shown, start) => playPage(subject, playData(subject, shown, start)), mayBeBroken);
+}
+
+async function pageFor(
+  plans: readonly Planned[],
+  args: Arguments,
+  write: (shown: readonly PlanToPlay[], start: Start) => Promise<string>,
+  mayBeBroken = false,
+): Promise<string> {
+  const wanted = args.text('program');
+  // Where a thread must sleep forever, it would look broken.
+  const all = plans
+    .map((planned, index): PlanToPlay => ({ planned, index }))
+    .filter(({ planned }) => !planned.expects.includes('deadlock'));
+  const schedule = args.text('replay') ?? '';
+  try {
+    if (schedule) readSchedule(schedule);
+    const broken = mayBeBroken && wanted === undefined ? firstBroken(all) : undefined;
+    const first = broken ?? programNamed(all, wanted ?? '');
+    const quick = all.filter(({ planned }) => planned.tier === 'quick');
+    const shown = quick.includes(first) ? quick : [first]; // with all others, the page would be too large
+    return await write(shown, { program: first.planned.program.name, schedule });
+  } catch (error) {
+    // These say what is wrong with what the user typed or wrote.
+    if (error instanceof CompileError || error instanceof ScheduleError) throw new UsageError(error.message);
+    throw error;
+  }
+}
+
+function programNamed(plans: readonly PlanToPlay[], wanted: string): PlanToPlay {
+  const nameOf = ({ planned }: PlanToPlay): string => planned.program.name.toLowerCase();
+  const name = wanted.toLowerCase();
+  const found = plans.find((one) => nameOf(one) === name) ?? plans.find((one) => nameOf(one).includes(name));
+  if (found) return found;
+  throw new UsageError(
+    `Expected a program whose name contains '${wanted}', found none: drop --program, and choose one on the page.`,
+  );
+}

@@ -1,0 +1,85 @@
+/** `npm run stress`: runs subjects on real threads in random configurations and checks all results. */
+import { outcomeTotals } from '../../check/stress/litmus/litmus.ts';
+import { type Stressed, stress } from '../../check/stress/stress.ts';
+import { discover } from '../../kernel/registry.ts';
+import { readTopology } from '../../machine/topology.ts';
+import { REPORTS } from '../lab/calibrated-floor.ts';
+import { type Arguments, pathList } from '../terminal/arguments.ts';
+import { fromCaller } from '../terminal/caller-folder.ts';
+import { command } from '../terminal/command.ts';
+import { EXIT } from '../terminal/failure.ts';
+import { Output } from '../terminal/output.ts';
+import { writableFolder } from '../terminal/writable-folder.ts';
+import { printForbidden, printStressed, printViolation, progressText, quietText } from './stress-print.ts';
+import { recordViolation } from './stress-record.ts';
+import { FLAGS, flagsAgain, LITMUS_NAME, readRequest } from './stress-request.ts';
+
+const HELP = [
+  'npm run stress -- [SUBJECT…] [flags]: run subjects on real threads in random configurations and check all results. Default: all subjects.',
+  `The name ${LITMUS_NAME} runs litmus tests, which check the memory model of the JavaScript engine itself.`,
+  'Some rounds terminate a thread while it works. The run stops at the first violation.',
+  'Exit codes: 0 no violation, 2 invalid command line, 4 violation found, 130 interrupted.',
+];
+
+await command(HELP, FLAGS, run);
+
+async function run(args: Arguments): Promise<number> {
+  const { subjects } = await discover(pathList(args.text('also')));
+  const request = readRequest(args, subjects, readTopology());
+  const folder = writableFolder(fromCaller(args.text('out') ?? REPORTS));
+  const stop = new AbortController();
+  const output = new Output(args.has('json'), stop);
+  const { seconds, seed } = request;
+  const total = Math.ceil(seconds);
+  const elapsedOf = (elapsedS: number) => Math.min(Math.floor(elapsedS), total);
+  output.event('start', { subjects: request.subjects.map(({ spec }) => spec.name), seconds, seed });
+  output.line(`Seed ${seed}, CPUs ${request.cpus.join(' ')}, up to ${request.mostThreads} threads.`);
+
+  const stressed = await output.interruptible(
+    () =>
+      stress(
+        request,
+        {
+          compiled: (done, total) => output.progress.step(done, total, 'kernels'),
+          round: (elapsedS, tallies, litmus) =>
+            output.progress.step(elapsedOf(elapsedS), total, progressText(tallies, litmus), 's'),
+          quiet: (elapsedS, ranks) =>
+            output.progress.step(elapsedOf(elapsedS), total, quietText(ranks, request.patienceMs), 's'),
+        },
+        stop.signal,
+      ),
+    'finished rounds',
+  );
+  output.progress.end();
+  output.line();
+
+  const { violation, litmus } = stressed;
+  if (violation) {
+    const { subject, configuration } = violation;
+    const again = `npm run stress -- ${subject} --seed ${configuration.seed}${flagsAgain(args)}`;
+    printViolation(output, violation, again);
+  }
+  if (litmus.wrong !== null)
+    printForbidden(output, litmus.wrong, `npm run stress -- ${LITMUS_NAME} --seed ${seed}${flagsAgain(args)}`);
+  printStressed(output, stressed);
+  output.event('result', resultOf(stressed));
+  if (violation) for (const path of recordViolation(folder, violation)) output.line(`Record: ${path}`);
+  await output.flush();
+  if (violation !== null || litmus.wrong !== null) return EXIT.incorrect;
+  return stop.signal.aborted ? EXIT.interrupted : EXIT.done;
+}
+
+function resultOf({ tallies, litmus, skipped, violation, seconds, cut }: Stressed): Record<string, unknown> {
+  return {
+    seconds,
+    subjects: tallies.map(({ mixtures, ...tally }) => ({ ...tally, backends: Object.fromEntries(mixtures) })),
+    litmus: {
+      rounds: litmus.rounds,
+      wrong: litmus.wrong,
+      outcomes: outcomeTotals(litmus).map(({ shape, total, seen }) => ({ shape: shape.name, total, seen })),
+    },
+    skipped,
+    cut,
+    violation: violation && { subject: violation.subject, sentence: violation.result.wrong },
+  };
+}

@@ -1,0 +1,112 @@
+/** `npm run exercise`: lists the exercises, starts one, and judges what was written. */
+import { basename, join } from 'node:path';
+import { exerciseFolders, exerciseIn, type FoundExercise, findExercises } from '../../course/find.ts';
+import { Workspace } from '../../course/workspace.ts';
+import { PROJECT } from '../../kernel/registry.ts';
+import { type Arguments, type Flags, unknown, usage, wholeNumber } from '../terminal/arguments.ts';
+import { readCommandLine } from '../terminal/command-line.ts';
+import { EXIT, runCommand, UsageError } from '../terminal/failure.ts';
+import { Output } from '../terminal/output.ts';
+import { showHint } from './hint.ts';
+import { judgeExercise } from './judge.ts';
+import { listExercises } from './list.ts';
+import { playExercise } from './play.ts';
+import { predict } from './predict.ts';
+import { selfcheckExercises } from './selfcheck.ts';
+import { showSolution } from './solution.ts';
+import { beginning, startExercise } from './start.ts';
+import { onEachSave } from './watch.ts';
+
+const FLAGS = {
+  play: { type: 'boolean', what: 'choose which thread runs next, in an exercise on schedules' },
+  start: { type: 'boolean', what: 'copy the exercise to workspace/, where you write' },
+  hint: { type: 'boolean', what: 'show the next of three hints' },
+  solution: { type: 'boolean', what: 'show where the solution is, and how your file differs from it' },
+  watch: { type: 'boolean', what: 'judge your file again whenever you save it' },
+  quick: { type: 'boolean', what: 'try fewer seeds, and draw no chart' },
+  thorough: { type: 'boolean', what: 'try more seeds' },
+  seed: {
+    type: 'string',
+    what: 'repeat a failure: try only the seed printed with it; budgets for a mean over seeds are not checked',
+  },
+  help: { type: 'boolean', what: 'show this help' },
+} as const satisfies Flags;
+
+const NOTES = [
+  'Without an exercise, all are listed. npm run exercise -- selfcheck proves them: each stub fails, each solution passes, and each typical mistake gets its diagnosis, also from its Replay command.',
+  'npm run exercise -- predict LAB asks what a lab will measure, and marks your answers after the run.',
+  'Exit codes: 0 passed, 2 invalid command line, 4 failed, 5 not decided, 130 interrupted.',
+];
+
+const SELFCHECK = 'selfcheck';
+const PREDICT = 'predict';
+/** What can be asked for instead of a judgement. */
+const ANSWERS = { play: playExercise, start: startExercise, hint: showHint, solution: showSolution };
+
+await runCommand(async () => {
+  const [first, ...rest] = process.argv.slice(2);
+  if (first === PREDICT) return predict(rest);
+  const args = readCommandLine(process.argv.slice(2), FLAGS);
+  if (args.has('help')) {
+    process.stdout.write(usage('npm run exercise -- [EXERCISE] [flags]: learn by writing.', FLAGS, NOTES));
+    return EXIT.done;
+  }
+  const output = new Output(false, new AbortController());
+  const code = await run(args, output, new Workspace(join(PROJECT, 'workspace')));
+  await output.flush();
+  return code;
+});
+
+async function run(args: Arguments, output: Output, workspace: Workspace): Promise<number> {
+  const [word, ...more] = args.words;
+  if (word === SELFCHECK) return selfcheckExercises(output, more.length > 0 ? more.map(folderOf) : exerciseFolders());
+  if (more.length > 0) throw new UsageError(`Expected one exercise, found ${args.words.length}: name one.`);
+  const flag = Object.keys(FLAGS).find((name) => args.has(name) || args.text(name));
+  if (word === undefined && flag)
+    throw new UsageError(
+      `Expected an exercise with --${flag}, found none: name it first, as in npm run exercise -- 0.1.`,
+    );
+  if (word === undefined) {
+    listExercises(output, await findExercises(), workspace);
+    return EXIT.done;
+  }
+  return about(await exerciseIn(folderOf(word)), args, output, workspace);
+}
+
+/** By id, by name, or by a part that only one name has. */
+function folderOf(word: string): string {
+  const folders = exerciseFolders();
+  const names = folders.map((folder) => basename(folder));
+  const at = names.findIndex((name) => name.startsWith(`${word}-`));
+  if (at >= 0) return folders[at];
+  const having = folders.filter((_, i) => word.length > 2 && names[i].includes(word.toLowerCase()));
+  if (having.length === 1) return having[0];
+  const ids = names.map((name) => name.slice(0, name.indexOf('-')));
+  throw new UsageError(unknown(`exercise, found '${word}'`, word, [...ids, SELFCHECK, PREDICT]));
+}
+
+async function about(found: FoundExercise, args: Arguments, output: Output, workspace: Workspace): Promise<number> {
+  const given = Object.keys(FLAGS).filter((flag) => args.has(flag) || args.text(flag) !== undefined);
+  const answer = given.find((flag) => flag in ANSWERS) as keyof typeof ANSWERS | undefined;
+  if (answer && given.length > 1)
+    throw new UsageError(
+      `Expected --${answer} alone, found ${given.map((flag) => `--${flag}`).join(' ')}: drop the others.`,
+    );
+  if (answer) return (await ANSWERS[answer](output, found, workspace)) ?? EXIT.done;
+  if (args.has('quick') && args.has('thorough'))
+    throw new UsageError('Expected one of --quick and --thorough, found both: drop one.');
+  const path = workspace.fileOf(found);
+  const { id } = found.exercise;
+  if (path === null)
+    throw new UsageError(
+      `Expected your file for ${id} in workspace/, found none: begin with npm run exercise -- ${id} ${beginning(found)}.`,
+    );
+  const seed = args.text('seed');
+  const judged = (signal?: AbortSignal): Promise<number> =>
+    judgeExercise(output, found, workspace, path, {
+      effort: args.has('quick') ? 'quick' : args.has('thorough') ? 'thorough' : 'default',
+      seed: seed === undefined ? undefined : wholeNumber('seed', seed, 1, 2 ** 31 - 1),
+      signal,
+    });
+  return args.has('watch') ? onEachSave(output, path, judged) : judged();
+}

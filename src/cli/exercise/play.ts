@@ -1,0 +1,118 @@
+/** `npm run exercise -- 6.1 --play`: the learner schedules the threads of an exercise's puzzles with single keys. */
+import { on } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { clearScreenDown, cursorTo, emitKeypressEvents } from 'node:readline';
+import { answerIn, withAnswer } from '../../course/answers.ts';
+import type { Outcome } from '../../course/exercise.ts';
+import type { FoundExercise } from '../../course/find.ts';
+import type { FoundPuzzle } from '../../course/puzzle.ts';
+import { PuzzleRound } from '../../course/puzzle-round.ts';
+import { judgeSchedule, scoreText } from '../../course/schedule-rung.ts';
+import type { Workspace } from '../../course/workspace.ts';
+import { wrapWidth } from '../../io/text-width.ts';
+import { writeWhole } from '../../io/write.ts';
+import { toCaller } from '../terminal/caller-folder.ts';
+import { EXIT, UsageError } from '../terminal/failure.ts';
+import type { Output } from '../terminal/output.ts';
+import { paint } from '../terminal/output-text.ts';
+
+const CTRL_C = '\x03';
+const KEYS = '0 1 run a thread · b back · r restart · h it holds · n p next, previous · q quit';
+
+/** @returns the exit code. */
+export async function playExercise(output: Output, found: FoundExercise, workspace: Workspace): Promise<number> {
+  const { id, title, puzzles } = found.exercise;
+  if (!puzzles) throw new UsageError(`Expected an exercise with programs to schedule, found ${id}: drop --play.`);
+  const path = workspace.fileOf(found) ?? workspace.start(found);
+  let at = Math.max(0, outcomesOf(path, puzzles).findIndex(isOpen));
+  let round = new PuzzleRound(puzzles[at]);
+  const draw = (): void => {
+    if (process.stdout.isTTY) {
+      cursorTo(process.stdout, 0, 0);
+      clearScreenDown(process.stdout);
+    }
+    const { columns } = output;
+    const lines = [
+      paint(output, 'bold', `${id} ${title}: ${round.puzzle.title}, ${at + 1} of ${puzzles.length}`),
+      '',
+      ...round.lines(columns, process.stdout.rows),
+      '',
+      ...wrapWidth(round.note, columns).map((line) => paint(output, round.solved === null ? 'reset' : 'green', line)),
+      '',
+      ...wrapWidth(KEYS, columns),
+    ];
+    // Better without blank lines than without the first ones.
+    const isLow = lines.length >= process.stdout.rows;
+    for (const line of lines) if (line.trim() !== '' || !isLow) output.line(line);
+  };
+  let isInterrupted = false;
+  if (process.stdout.isTTY) draw();
+  for await (const key of pressedKeys()) {
+    isInterrupted = key === CTRL_C;
+    if (key === 'q' || isInterrupted) break;
+    if (key === 'n' || key === 'p') {
+      at = (at + (key === 'n' ? 1 : puzzles.length - 1)) % puzzles.length;
+      round = new PuzzleRound(puzzles[at]);
+    } else round.press(key);
+    if (round.solved !== null) keep(path, round.puzzle, round.solved);
+    if (process.stdout.isTTY) draw();
+  }
+  if (!process.stdout.isTTY) draw();
+  const outcomes = outcomesOf(path, puzzles);
+  const solved = outcomes.filter((outcome) => !isOpen(outcome)).length;
+  workspace.record(found, { rungs: solved, ...(solved === puzzles.length && { hasPassed: true }) });
+  output.line();
+  for (const [i, puzzle] of puzzles.entries())
+    output.line(`${puzzle.title.padEnd(36)}${resultText(outcomes[i], puzzle)}`);
+  output.line();
+  output.line(`${solved} of ${puzzles.length}. Your schedules: ${toCaller(path)}`);
+  return isInterrupted ? EXIT.interrupted : EXIT.done;
+}
+
+/** From the terminal one by one; a pipe's until it ends. */
+async function* pressedKeys(): AsyncGenerator<string> {
+  const { stdin } = process;
+  emitKeypressEvents(stdin);
+  if (stdin.isTTY) stdin.setRawMode(true);
+  try {
+    for await (const [, key] of on(stdin, 'keypress', { close: ['end'] })) yield (key as { sequence: string }).sequence;
+  } finally {
+    if (stdin.isTTY) stdin.setRawMode(false);
+    stdin.pause();
+  }
+}
+
+/** Of the answers in the learner's file; null: none yet. */
+function outcomesOf(path: string, puzzles: readonly FoundPuzzle[]): (Outcome | null)[] {
+  const text = readFileSync(path, 'utf8');
+  return puzzles.map((puzzle) => {
+    const answer = answerIn(text, puzzle.name);
+    return answer === null ? null : judgeSchedule(puzzle, answer);
+  });
+}
+
+function isOpen(outcome: Outcome | null): boolean {
+  return outcome?.verdict !== 'pass';
+}
+
+/** Writes a better answer into the learner's file. */
+function keep(path: string, puzzle: FoundPuzzle, answer: string): void {
+  const [before] = outcomesOf(path, [puzzle]);
+  if (before?.verdict === 'pass' && countOf(before) <= countOf(judgeSchedule(puzzle, answer))) return;
+  const next = withAnswer(readFileSync(path, 'utf8'), puzzle.name, answer);
+  if (next === null)
+    throw new UsageError(
+      `Expected a function '${puzzle.name}' in ${toCaller(path)}, found none: move the file to another folder to begin again.`,
+    );
+  writeWhole(path, next);
+}
+
+function countOf(outcome: Outcome): number {
+  return (outcome.verdict === 'pass' && outcome.costs?.preemptions) || 0;
+}
+
+function resultText(outcome: Outcome | null, { fewest }: FoundPuzzle): string {
+  if (outcome?.verdict !== 'pass') return '–';
+  if (fewest === null) return 'holds';
+  return scoreText(countOf(outcome), fewest);
+}

@@ -1,0 +1,59 @@
+import type { Answer } from '../../course/predict/answers.ts';
+import type { Asked } from '../../course/predict/find.ts';
+import { formOf, type Mark } from '../../course/predict/form.ts';
+import { printable, wrapWidth } from '../../io/text-width.ts';
+import type { Findings } from '../../lab/findings.ts';
+import { notModelledSentence } from '../../results/words.ts';
+import type { Output } from '../terminal/output.ts';
+import { paint, type TextOutput } from '../terminal/output-text.ts';
+
+const COLOURS = {
+  right: 'green',
+  wrong: 'red',
+  undecided: 'yellow',
+  'not measured': 'dim',
+  'not modelled': 'dim',
+  skipped: 'dim',
+} as const;
+const WIDTH = Math.max(...Object.keys(COLOURS).map((word) => word.length));
+
+export type MarkOutput = TextOutput & Pick<Output, 'event'>;
+
+/** Prints the mark by the newest of the results that has what the question is about. */
+export function markAnswer(
+  output: MarkOutput,
+  asked: Asked,
+  { answer, answeredAt }: Answer,
+  found: readonly Findings[],
+): keyof typeof COLOURS {
+  const { question, prediction } = asked;
+  const { part = '' } = prediction;
+  const marks = found.flatMap((one) => formOf(prediction).read(answer)?.(one) ?? []);
+  const mark = marks.find(({ verdict }) => verdict !== 'not measured') ?? marks[0];
+  const verdict = answer === '' ? 'skipped' : mark.verdict;
+  const name = `${question.number}${part && ` ${part}`}`;
+  output.line(`${paint(output, COLOURS[verdict], verdict.padEnd(WIDTH))}  ${name}: ${printable(answer) || '–'}`);
+  const indent = ' '.repeat(WIDTH + 2);
+  for (const line of mark ? detailsOf(mark) : [])
+    for (const part of wrapWidth(printable(line), output.columns - indent.length)) output.line(`${indent}${part}`);
+  output.event('mark', {
+    number: question.number,
+    question: question.text,
+    part,
+    answer,
+    answeredAt,
+    ...mark,
+    verdict,
+  });
+  return verdict;
+}
+
+function detailsOf({ verdict, measured, needs, notModelled, command }: Mark): string[] {
+  if (notModelled) return [`${notModelledSentence(notModelled)} Run the lab without --machine.`];
+  if (!measured && !needs && !command) return ['Compare it with the report and the handout.'];
+  return [
+    ...(measured ? [`measured: ${measured}`] : []),
+    ...(needs ? [`It takes ${needs}.`] : []),
+    ...(command ? [`To ${verdict === 'undecided' ? 'decide' : 'measure'} it: ${command}`] : []),
+  ];
+}

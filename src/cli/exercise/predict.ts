@@ -1,0 +1,110 @@
+/** `npm run exercise -- predict LAB`: asks the questions of a lab's handout before the run, and marks the answers after it. */
+import { join } from 'node:path';
+import { Answers } from '../../course/predict/answers.ts';
+import { type LabQuestions, labsWithQuestions, questionsOf } from '../../course/predict/find.ts';
+import { resultsAfter } from '../../course/predict/results.ts';
+import { moment } from '../../io/moment.ts';
+import { UnreadableFile } from '../../io/user-file.ts';
+import { discover, PROJECT } from '../../kernel/registry.ts';
+import { Findings } from '../../lab/findings.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { type Flags, knownName, usage } from '../terminal/arguments.ts';
+import { toCaller } from '../terminal/caller-folder.ts';
+import { readCommandLine } from '../terminal/command-line.ts';
+import { EXIT, UsageError } from '../terminal/failure.ts';
+import { Output } from '../terminal/output.ts';
+import { paragraph } from '../terminal/output-text.ts';
+import { askRound } from './predict-ask.ts';
+import { type MarkOutput, markAnswer } from './predict-mark.ts';
+import { TypedLines } from './typed-lines.ts';
+
+const FLAGS = {
+  again: { type: 'boolean', what: 'ask all questions again; old answers are kept' },
+  json: { type: 'boolean', what: 'write the marks to stdout as NDJSON, and all text to stderr' },
+  help: { type: 'boolean', what: 'show this help' },
+} as const satisfies Flags;
+
+const NOTES = [
+  'It asks the questions of the handout. Run the lab, then this command again: each answer is marked by the newest result in reports/ that began after it. Enter skips a question. A reason may follow an answer: 4x, because …',
+  'Answers are in workspace/predictions.ndjson, each with its time.',
+];
+
+const ANSWERS = join('workspace', 'predictions.ndjson');
+
+/** The newest may be a quick run, which leaves out what an earlier one has measured. */
+const MOST_RESULTS = 3;
+
+/** @param argv - what follows `predict`. @returns the exit code. */
+export async function predict(argv: readonly string[]): Promise<number> {
+  const args = readCommandLine(argv, FLAGS);
+  if (args.has('help')) {
+    process.stdout.write(
+      usage('npm run exercise -- predict LAB [flags]: predict what a lab will measure.', FLAGS, NOTES),
+    );
+    return EXIT.done;
+  }
+  const labs = labsWithQuestions();
+  const [typed, ...more] = args.words;
+  if (typed === undefined || more.length > 0)
+    throw new UsageError(`Expected one lab after predict, found ${args.words.length}: use one of ${labs.join(', ')}.`);
+  const questions = await questionsOf(knownName('lab after predict', typed, labs));
+  const output = new Output(args.has('json'), new AbortController());
+  const lines = new TypedLines(args.has('json') ? process.stderr : process.stdout);
+  try {
+    return await askAndMark(output, lines, questions, { again: args.has('again'), folder: PROJECT });
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error;
+    throw new UsageError(`Expected your answers in ${ANSWERS}, found ${error.message}: move it to another folder.`);
+  } finally {
+    lines.close();
+    await output.flush();
+  }
+}
+
+/** Marks the rounds that a run has followed, and asks the next one. @param folder - has `workspace/` and `reports/`. */
+export async function askAndMark(
+  output: MarkOutput,
+  lines: Pick<TypedLines, 'next' | 'interrupted'>,
+  { lab, handout, rounds }: LabQuestions,
+  { again, folder }: { readonly again: boolean; readonly folder: string },
+): Promise<number> {
+  const answers = new Answers(join(folder, ANSWERS), lab);
+  const repeat = `npm run exercise -- predict ${lab}`;
+  for (const [at, round] of rounds.entries()) {
+    const open = round.asked.filter((one) => again || !answers.find(one));
+    if (open.length > 0 && !(await askRound(output, lines, round, open, answers))) {
+      output.line();
+      output.line(`Your answers are kept. Go on with ${repeat}`);
+      return lines.interrupted ? EXIT.interrupted : EXIT.done;
+    }
+    const given = round.asked.flatMap((asked) => {
+      const answer = answers.find(asked);
+      return answer ? [{ asked, answer }] : [];
+    });
+    const last = given.reduce((time, { answer }) => (answer.answeredAt > time ? answer.answeredAt : time), '');
+    const results = ofOneMachine([...resultsAfter(join(folder, 'reports', lab), last).take(MOST_RESULTS)]);
+    if (results.length > 0) {
+      const subjects = (await discover()).subjects.map(({ spec }) => spec);
+      const found = results.map((record) => new Findings(record, subjects));
+      const [{ command, startedAt }] = results;
+      paragraph(output, `${command}, ${moment(startedAt)}`, 'dim');
+      const verdicts = given.map(({ asked, answer }) => markAnswer(output, asked, answer, found));
+      output.line(
+        `${verdicts.filter((verdict) => verdict === 'right').length} of ${verdicts.length} right. Why: ${toCaller(handout)}`,
+      );
+      output.line();
+    } else if (rounds[at + 1]?.command !== round.command) {
+      output.line(`Now run:  ${round.command}`);
+      output.line(`Then:     ${repeat}`);
+      return EXIT.done;
+    }
+  }
+  return EXIT.done;
+}
+
+/** Those of the newest one's machine, so that marks do not mix simulated with measured figures. */
+function ofOneMachine(results: readonly LabResult[]): LabResult[] {
+  return results.filter(
+    ({ machine: { id, profile } }) => id === results[0].machine.id && profile === results[0].machine.profile,
+  );
+}

@@ -1,0 +1,73 @@
+/** The terminal output of a judgement. */
+import { basename } from 'node:path';
+import type { RungResult } from '../../course/climb.ts';
+import { COST_HEAD, costRows } from '../../course/cost-rows.ts';
+import type { Failed, Rung } from '../../course/exercise.ts';
+import type { Judgement } from '../../course/judge.ts';
+import type { Printed } from '../../course/printed.ts';
+import { storyText } from '../../course/story-text.ts';
+import { TODO } from '../../course/stub.ts';
+import { padWidth, printable, textWidth } from '../../io/text-width.ts';
+import { decodeText, readUserFile } from '../../io/user-file.ts';
+import { toCaller } from '../terminal/caller-folder.ts';
+import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
+
+/** Wider, the columns of a story are too far apart. */
+const MOST_COLUMNS = 120;
+const MARKS = { pass: ['green', 'ok  '], fail: ['red', 'FAIL'], unknown: ['yellow', '?   '] } as const;
+
+export function printRung(output: TextOutput, { rung, outcome, trials }: RungResult): void {
+  const [colour, mark] = MARKS[outcome.verdict];
+  output.line(`  ${paint(output, colour, mark)} ${trials > 0 ? rung : 'loading the file'}`);
+}
+
+/** The property and what happened, and how it came to that; or the line at which the file broke off. */
+export function printFailure(
+  output: TextOutput,
+  path: string,
+  { property, isOverBudget }: RungResult,
+  { sentence, line, story }: Failed,
+  printed: Printed,
+): void {
+  const rows = story ? storyText(story, Math.min(output.columns, MOST_COLUMNS)) : [];
+  if (line === undefined && !isOverBudget) paragraph(output, property, 'bold');
+  paragraph(output, sentence.replace(basename(path), toCaller(path))); // terminals open it with a click
+  const isHole = sentence.includes(TODO);
+  if (line && !isHole) output.line(`${String(line).padStart(5)} | ${printable(lineOf(path, line))}`);
+  printPrinted(output, printed);
+  if (rows.length > 0) output.line();
+  for (const row of rows) output.line(row);
+}
+
+function lineOf(path: string, line: number): string {
+  return decodeText(readUserFile(path)).split(/\r?\n/)[line - 1] ?? '';
+}
+
+/** What was counted, beside the solution and the budget. */
+export function printPass(output: TextOutput, rungs: readonly Rung[], judgement: Judgement): void {
+  output.line(paint(output, 'green', 'Passed.'));
+  const rows = costRows(rungs, judgement);
+  if (rows.length > 0) {
+    output.line();
+    printTable(output, [COST_HEAD, ...rows]);
+  }
+  printPrinted(output, judgement.printed);
+}
+
+function printTable(output: TextOutput, rows: readonly (readonly string[])[]): void {
+  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => textWidth(row[column]))));
+  const figures = widths.slice(1);
+  const room = output.columns - figures.reduce((sum, width) => sum + width + 2, 0);
+  for (const [what, ...texts] of rows)
+    output.line(
+      `${padWidth(what, Math.min(widths[0], room), 'left')}${texts.map((text, i) => `  ${text.padStart(figures[i])}`).join('')}`,
+    );
+}
+
+function printPrinted(output: TextOutput, { lines, more }: Printed): void {
+  if (lines.length === 0) return;
+  output.line();
+  output.line('Your program printed:');
+  for (const line of lines) output.line(`  ${printable(line)}`);
+  if (more > 0) output.line(`  … and ${more.toLocaleString('en')} more times`);
+}

@@ -1,0 +1,26 @@
+import type { FoundExercise } from '../../course/find.ts';
+import type { Workspace } from '../../course/workspace.ts';
+import { toCaller } from '../terminal/caller-folder.ts';
+import { UsageError } from '../terminal/failure.ts';
+import type { Output } from '../terminal/output.ts';
+import { paragraph } from '../terminal/output-text.ts';
+
+/** The flag with which an exercise begins. */
+export function beginning({ exercise }: FoundExercise): string {
+  return exercise.puzzles ? '--play' : '--start';
+}
+
+export function startExercise(output: Output, found: FoundExercise, workspace: Workspace): void {
+  const { exercise, handout } = found;
+  const before = workspace.fileOf(found);
+  if (before !== null)
+    throw new UsageError(
+      `Expected no file for ${exercise.id} yet, found ${toCaller(before)}: move it to another folder to begin again.`,
+    );
+  const path = workspace.start(found);
+  paragraph(output, `${exercise.id} ${exercise.title}, about ${exercise.minutes} minutes. ${exercise.task}`);
+  output.line();
+  output.line(`Read:   ${toCaller(handout)}`);
+  output.line(`Write:  ${toCaller(path)}`);
+  output.line(`Check:  npm run exercise -- ${exercise.id}`);
+}

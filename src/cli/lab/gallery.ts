@@ -1,0 +1,77 @@
+/**
+ * The records in reports/gallery: a folder for each machine, with a file for each lab and one of `npm run bench:native`.
+ * Folders in it hold further runs of a lab, to compare: the docs do not show them. `<machine>.simulated` has runs on a
+ * simulated machine, compressed, as records of hundreds of threads are large.
+ */
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, dirname, join, relative, sep } from 'node:path';
+import { PROJECT } from '../../kernel/registry.ts';
+import { type NativeResult, readNativeResult } from '../../results/format/native-result.ts';
+import { readResult } from '../../results/format/read-result.ts';
+import { readResultFile } from '../../results/format/result-file.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+
+const FOLDER = 'reports/gallery';
+const NATIVE_FILE = 'native.json';
+
+export interface GalleryRecord<T = LabResult> {
+  /** Relative to the project, with `/`. */
+  readonly path: string;
+  readonly record: T;
+}
+
+/** Those of real machines that the docs show. Relative to the project, with `/`. */
+export function labPaths(): string[] {
+  return runPaths().filter((path) => dirname(dirname(path)) === FOLDER && !isSimulated(path));
+}
+
+/** Those of simulated machines. */
+export function readSimulated(): GalleryRecord[] {
+  return runPaths().filter(isSimulated).sort().map(read);
+}
+
+function isSimulated(path: string): boolean {
+  return dirname(path).endsWith('.simulated');
+}
+
+function read(path: string): GalleryRecord {
+  return { path, record: readResult(readResultFile(join(PROJECT, path))) };
+}
+
+/** The runs for the index of a results folder, relative to it; none unless the gallery is in it. */
+export function samplesIn(results: string): string[] {
+  const isOurs = relative(join(PROJECT, dirname(FOLDER)), results) === '';
+  return isOurs ? runPaths().map((path) => path.slice(dirname(FOLDER).length + 1)) : [];
+}
+
+function runPaths(): string[] {
+  return paths().filter((path) => basename(path) !== NATIVE_FILE);
+}
+
+/** The newest record of each lab on a real machine, by the name of the lab. */
+export function readGallery(): GalleryRecord[] {
+  const byLab = Map.groupBy(labPaths().map(read), ({ record }) => record.lab.name);
+  return [...byLab.keys()].sort().flatMap((lab) => newest(byLab.get(lab) ?? []) ?? []);
+}
+
+/** The newest record of `npm run bench:native`, if there is any. */
+export function readNative(): GalleryRecord<NativeResult> | null {
+  const files = paths().filter((path) => basename(path) === NATIVE_FILE);
+  return newest(files.map((path) => ({ path, record: readNativeResult(readResultFile(join(PROJECT, path))) })));
+}
+
+function paths(): string[] {
+  if (!existsSync(join(PROJECT, FOLDER))) return [];
+  return readdirSync(join(PROJECT, FOLDER), { recursive: true, encoding: 'utf8' })
+    .filter((path) => /\.json(\.gz)?$/.test(path))
+    .map((path) => [FOLDER, ...path.split(sep)].join('/'));
+}
+
+function newest<T extends { readonly startedAt: string }>(
+  records: readonly GalleryRecord<T>[],
+): GalleryRecord<T> | null {
+  return records.reduce<GalleryRecord<T> | null>(
+    (best, one) => (best !== null && best.record.startedAt >= one.record.startedAt ? best : one),
+    null,
+  );
+}

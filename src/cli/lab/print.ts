@@ -1,0 +1,132 @@
+/** What a lab run says in the terminal, before and after: the answer stands last, where the reader looks. */
+
+import { counted } from '../../io/counted.ts';
+import { printable, wrapWidth } from '../../io/text-width.ts';
+import { expectedS } from '../../lab/settings.ts';
+import { renderTable } from '../../report/terminal/table.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { atLastStep, lineWaits, waitsSentence } from '../../results/line-waits.ts';
+import type { SectionSummary } from '../../results/summary.ts';
+import {
+  adviceSentence,
+  type Cells,
+  cellsOf,
+  claimSentence,
+  hasFinding,
+  NOT_MODELLED,
+  repeatSentence,
+  VERDICT_WORDS,
+  verdictWord,
+} from '../../results/words.ts';
+import { toCaller } from '../terminal/caller-folder.ts';
+import type { Output } from '../terminal/output.ts';
+import { paint, paragraph } from '../terminal/output-text.ts';
+import type { PlannedLab } from './measure.ts';
+import type { Saved } from './save.ts';
+
+export function printMachine(output: Output, { machine: here, plan, request, settings, openUntilS }: PlannedLab): void {
+  const { cpu, topology, os, runtime } = here;
+  const virtual = os.virt === null ? '' : ` (${os.virt})`;
+  const name = cpu.model ?? cpu.vendor ?? 'CPU of unknown model';
+  const machine = `${name}, ${counted(topology.cpus, 'CPU')}${virtual}`;
+  paragraph(output, `${plan.lab.title} · ${machine} · Node ${runtime.node}`, 'bold');
+  const { blocks, trialsPerVisit, trialMs } = settings;
+  const trials = `${blocks} × ${counted(trialsPerVisit, 'trial')} of ${trialMs} ms`;
+  const time = roughly(request.runs * expectedS(settings, plan.cells, plan.cpus));
+  const longer = openUntilS === null ? '' : `, up to ${roughly(openUntilS)} while comparisons are open`;
+  const cells = `${request.runs > 1 ? `${request.runs} runs of ` : ''}${counted(plan.cells.length, 'cell')}`;
+  paragraph(output, `${cells}, ${trials}, about ${time}${longer}, seed ${request.seed}`, 'dim');
+  output.line();
+}
+
+export function printResult(
+  output: Output,
+  record: LabResult,
+  sections: readonly SectionSummary[],
+  { saved, stopped }: { saved: Saved; stopped: boolean },
+): void {
+  const cells = cellsOf(record);
+  for (const section of sections) output.line(`${renderTable(section, output)}\n`);
+  printWaits(output, sections);
+  printClaims(output, record.claims, cells);
+  printWarnings(output, record, sections);
+  const { advice = [] } = record;
+  if (advice.length === 0) paragraph(output, `${record.headline}.`, 'bold');
+  for (const [at, one] of advice.entries())
+    paragraph(output, adviceSentence(one, cells), at === 0 ? 'bold' : undefined);
+  const repeat = repeatSentence(record);
+  if (repeat !== null) paragraph(output, repeat);
+  if (stopped) output.line('Interrupted: the report shows the cells that were finished.');
+  output.line();
+  printSaved(output, saved);
+}
+
+/** Why a simulated machine with many threads is as slow as it is. */
+function printWaits(output: Output, sections: readonly SectionSummary[]): void {
+  const [sweep] = sections.filter(({ section }) => section.x === 'threads');
+  const waits = sweep ? lineWaits(atLastStep(sweep)) : [];
+  if (waits.length > 0) paragraph(output, `${sweep.section.title}: ${waitsSentence(waits)}\n`);
+}
+
+/** The report leads to the rest; where something is missing, all that there is is named. */
+export function printSaved(output: Output, { result, report, slide, notice, error }: Saved): void {
+  if (result && error) output.line(`Result: ${toCaller(result)}`);
+  if (slide) output.line(`Slide:  ${toCaller(slide)}`);
+  if (report) output.line(`Report: ${toCaller(report)}`);
+  if (notice) paragraph(output, notice);
+}
+
+/** Those that held are a number; the others a line each, but for what this run or machine could not measure. */
+function printClaims(output: Output, claims: LabResult['claims'], cells: Cells): void {
+  if (claims.length === 0) return;
+  const counts = [...Object.values(VERDICT_WORDS), NOT_MODELLED].flatMap((word) => {
+    const those = claims.filter((claim) => verdictWord(claim) === word && hasFinding(claim)).length;
+    return those === 0 ? [] : [`${those} ${word}`];
+  });
+  output.line(`${paint(output, 'bold', 'Claims')}   ${counts.join(', ') || 'none measured'}`);
+  for (const claim of claims.filter((one) => one.verdict !== 'held' && hasFinding(one)))
+    item(output, claim.verdict === 'undecided' ? '?' : '✗', `${claim.title}: ${claimSentence(claim, cells)}`);
+  const needs = Map.groupBy(
+    claims.filter((claim) => !hasFinding(claim)),
+    (claim) => claim.needs ?? 'a full run',
+  );
+  const missing = [...needs].map(
+    ([need, those]) => `${counted(those.length, 'claim')} ${those.length === 1 ? 'needs' : 'need'} ${need}`,
+  );
+  if (missing.length > 0) item(output, '·', `${missing.join('; ')}.`);
+  output.line();
+}
+
+function printWarnings(output: Output, record: LabResult, sections: readonly SectionSummary[]): void {
+  const warnings = record.warnings.filter(({ severity }) => severity === 'warn');
+  const rows = sections.flatMap(({ rows }) => rows);
+  const noisy = new Set(
+    rows.filter(({ doubts }) => doubts.some(({ code }) => code.startsWith('noise/'))).map(({ cell }) => cell.id),
+  );
+  const left = Map.groupBy(record.notMeasured, ({ reason }) => reason);
+  if (warnings.length + noisy.size + left.size === 0) return;
+  output.line(paint(output, 'bold', 'Warnings'));
+  for (const { message, cure } of warnings) item(output, '!', cure === null ? message : `${message} Fix: ${cure}`);
+  if (noisy.size > 0)
+    item(
+      output,
+      '!',
+      `${noisy.size} of ${counted(record.cells.length, 'cell')} had noisy trials; the report shows them.`,
+    );
+  for (const [reason, whats] of left)
+    item(output, '·', `Not measured: ${whats.map(({ what }) => what).join('; ')}: ${reason}`);
+  if (record.notMeasured.some(({ lacks }) => lacks) && !record.cells.some(({ simulated }) => simulated))
+    item(output, '·', 'Simulated machines have what this one lacks: --machine xeon-2s, for example.');
+  output.line();
+}
+
+/** A line with its mark; what follows is indented below it. */
+function item(output: Output, mark: string, text: string): void {
+  const [first, ...rest] = wrapWidth(printable(text), output.columns - 5);
+  output.line(`  ${mark}  ${first}`);
+  for (const line of rest) output.line(`     ${line}`);
+}
+
+function roughly(seconds: number): string {
+  return seconds < 120 ? `${Math.round(seconds)} s` : `${Math.round(seconds / 60)} min`;
+}

@@ -1,0 +1,142 @@
+/** What a lab's command line asks for, checked before anything is measured. */
+import { join } from 'node:path';
+import { requirePowerOfTwo } from '../../arena.ts';
+import type { Backend } from '../../contract.ts';
+import { discover, type Registry } from '../../kernel/registry.ts';
+import type { Choice } from '../../lab/plan.ts';
+import type { LabSpec } from '../../lab/spec.ts';
+import { usualPin } from '../../machine/pin.ts';
+import { POLICIES } from '../../machine/placement.ts';
+import { presetNames } from '../../simulate/machine.ts';
+import {
+  type Arguments,
+  type Flags,
+  inUsualSpelling,
+  nameList,
+  numberList,
+  pathList,
+  seedOf,
+  wholeNumber,
+} from '../terminal/arguments.ts';
+import { fromCaller } from '../terminal/caller-folder.ts';
+import { UsageError } from '../terminal/failure.ts';
+import { writableFolder } from '../terminal/writable-folder.ts';
+import { REPORTS } from './calibrated-floor.ts';
+import { commandText } from './command-text.ts';
+import { type Host, simulatedHost, thisMachine } from './host.ts';
+import { namedMachine } from './named-machine.ts';
+import { ownSubjects } from './own-subjects.ts';
+
+export const FLAGS = {
+  quick: { type: 'boolean', what: 'a quick run: at most 15 seconds' },
+  thorough: { type: 'boolean', what: 'narrow intervals: many minutes' },
+  threads: { type: 'list', what: 'total threads, for example 1,2,4 or 1-4' },
+  subjects: { type: 'list', what: 'only these, for example spsc-cached,ringbuf-js' },
+  backend: { type: 'list', what: 'js, wasm, or js,wasm (default)' },
+  budget: { type: 'string', what: 'seconds that the run may take (15 with --quick, else 90)' },
+  runs: {
+    type: 'string',
+    what: 'runs of the series, each in a process of its own (default 1); 6 or more give intervals',
+  },
+  machine: {
+    type: 'string',
+    what: `a simulated machine: ${presetNames().join(', ')}, a profile (.json), or levels such as 'node:4 core:16 pu:2'`,
+  },
+  pin: { type: 'string', what: `${POLICIES.join(', ')}, or CPUs such as 0,1 (default cores)` },
+  capacity: { type: 'string', what: 'items that a ring holds: a power of two (default 1024)' },
+  seed: { type: 'string', what: 'seed of the order of cells and of the bootstrap' },
+  label: { type: 'string', what: 'a name for this machine, kept in the result' },
+  out: { type: 'string', what: 'folder for results (default reports/)' },
+  also: { type: 'list', what: 'a file or folder with subjects of your own' },
+  mine: { type: 'boolean', what: 'also what you wrote in the exercises on this lab, from workspace/' },
+  json: { type: 'boolean', what: 'events as NDJSON on stdout, all else on stderr' },
+  open: { type: 'boolean', what: 'open the report when it is written' },
+  strict: { type: 'boolean', what: 'exit with 5 when a verdict is inconclusive' },
+  help: { type: 'boolean', what: 'this list' },
+} as const satisfies Flags;
+
+export interface LabRequest {
+  readonly choice: Choice;
+  readonly registry: Registry;
+  readonly host: Host;
+  readonly seed: number;
+  /** How many processes measure it. */
+  readonly runs: number;
+  /** Seconds that the run may take; `null`: what its effort may. */
+  readonly budgetS: number | null;
+  readonly label: string | null;
+  /** Folder for this lab's results; it exists and can be written. */
+  readonly out: string;
+  readonly json: boolean;
+  readonly open: boolean;
+  readonly strict: boolean;
+  /** Reproduces the run. */
+  readonly command: string;
+}
+
+/** Their processes stay in memory, with 200 MB each. */
+export const MOST_RUNS = 20;
+
+const BACKENDS: readonly Backend[] = ['js', 'wasm'];
+
+/** @throws UsageError, or an error of the registry, in one sentence. */
+export async function readRequest(lab: LabSpec, args: Arguments): Promise<LabRequest> {
+  if (args.has('quick') && args.has('thorough'))
+    throw new UsageError('Expected one of --quick and --thorough, found both: drop one.');
+  const kinds = new Set(lab.sections.map((section) => section.kind));
+  const mine = args.has('mine') ? await ownSubjects(kinds) : [];
+  const registry = await discover([...pathList(args.text('also')), ...mine]);
+  const names = registry.subjects.filter((one) => kinds.has(one.spec.kind)).map((one) => one.spec.name);
+  const subjects = args.text('subjects');
+  const threads = args.text('threads');
+  const budget = args.text('budget');
+  const seed = seedOf(args);
+  const machine = args.text('machine');
+  const host = machine === undefined ? thisMachine() : simulatedHost(namedMachine(machine), seed);
+  if (host.isSimulated && budget !== undefined)
+    throw new UsageError(
+      'Expected no --budget with --machine: choose --quick, --subjects or --threads for a shorter run.',
+    );
+  const request = {
+    choice: {
+      effort: args.has('quick') ? 'quick' : args.has('thorough') ? 'thorough' : 'default',
+      subjects: subjects === undefined ? null : nameList('subjects', subjects, names),
+      mine: registry.subjects.filter(({ path }) => mine.includes(path)).map(({ spec }) => spec.name),
+      backends: backendsOf(args, host),
+      isSimulated: host.isSimulated,
+      threads: threads === undefined ? null : numberList('threads', threads, 1, 1024),
+      pin: inUsualSpelling(args.text('pin') ?? usualPin(host.topology), POLICIES),
+      capacitySlots: capacity(args.text('capacity')),
+    },
+    registry,
+    host,
+    seed,
+    runs: wholeNumber('runs', args.text('runs') ?? '1', 1, MOST_RUNS),
+    budgetS: budget === undefined ? null : wholeNumber('budget', budget, 5, 86_400),
+    label: args.text('label') ?? null,
+    out: writableFolder(join(fromCaller(args.text('out') ?? REPORTS), lab.name)),
+    json: args.has('json'),
+    open: args.has('open'),
+    strict: args.has('strict'),
+  } as const;
+  return { ...request, command: commandText(`npm run lab:${lab.name}`, FLAGS, args, request.seed) };
+}
+
+/** A simulated machine runs what the hardware charges, without the price of JavaScript. */
+function backendsOf(args: Arguments, host: Host): Backend[] {
+  const asked = args.text('backend');
+  if (!host.isSimulated) return nameList('backend', asked ?? BACKENDS.join(','), BACKENDS) as Backend[];
+  if (asked !== undefined && asked !== 'wasm')
+    throw new UsageError(`Expected --backend wasm with --machine, found '${asked}': leave --backend out.`);
+  return ['wasm'];
+}
+
+function capacity(text: string | undefined): number {
+  const value = text === undefined ? 1024 : wholeNumber('capacity', text, 0, 2 ** 31 - 1);
+  try {
+    requirePowerOfTwo('--capacity', value, 2, 2 ** 22);
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+  return value;
+}

@@ -1,0 +1,51 @@
+/** One run of a lab from the request to the report: measure, write, print. */
+import { hasFailedAnalysis } from '../../lab/concluded.ts';
+import type { LabSpec } from '../../lab/spec.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { summarize } from '../../results/summary.ts';
+import { EXIT } from '../terminal/failure.ts';
+import { openFile } from '../terminal/open-file.ts';
+import { Output } from '../terminal/output.ts';
+import { measureLab, planLab } from './measure.ts';
+import { printMachine, printResult, printSaved } from './print.ts';
+import type { LabRequest } from './request.ts';
+import { saveRun, saveTrials } from './save.ts';
+
+export async function runLab(lab: LabSpec, request: LabRequest): Promise<number> {
+  const planned = planLab(lab, request);
+  const { plan, settings } = planned;
+  const stop = new AbortController();
+  const output = new Output(request.json, stop);
+  output.event('start', { lab: lab.name, cells: plan.cells.length, blocks: settings.blocks, seed: request.seed });
+  printMachine(output, planned);
+  const progress = {
+    visit: (done: number, total: number, { id }: { id: string }) => output.progress.step(done, total, id),
+    trial: (cell: { id: string }, { block, durationNs, ops }: { block: number; durationNs: number; ops: number }) =>
+      output.event('trial', { cell: cell.id, block, durationNs, ops }),
+  };
+  const record = await measureLab(planned, output, progress, stop, {
+    onMeasured: (trials) => saveTrials(request.out, trials),
+  });
+
+  const saved = await saveRun(request.out, record);
+  output.event('result', { record });
+  try {
+    printResult(output, record, summarize(record), { saved, stopped: !record.complete });
+  } catch (error) {
+    printSaved(output, { ...saved, error: error as Error });
+    throw error;
+  }
+  if (request.open && saved.report) openFile(saved.report);
+  await output.flush();
+  if (saved.error) throw saved.error;
+  return exitCode(record, request);
+}
+
+/** 4 beats all others. */
+export function exitCode(record: LabResult, request: LabRequest): number {
+  if (record.cells.some((cell) => !cell.checks.invariantsHeld || cell.error !== undefined)) return EXIT.incorrect;
+  if (hasFailedAnalysis(record)) return EXIT.usage;
+  if (!record.complete) return EXIT.interrupted;
+  const inconclusive = summarize(record).some(({ rows }) => rows.some((row) => row.verdict === 'inconclusive'));
+  return request.strict && inconclusive ? EXIT.inconclusive : EXIT.done;
+}

@@ -1,0 +1,46 @@
+/** Writes what a run leaves on disk. */
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { writeIndex } from '../../compare/index-page/write-index.ts';
+import { writeBeforeAnalysis, writeWhole } from '../../io/write.ts';
+import { ForeignPage } from '../../io/write-page.ts';
+import { slidePath, writeReport } from '../../report/page/write-report.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { samplesIn } from './gallery.ts';
+
+export interface Saved {
+  readonly result?: string;
+  readonly report?: string;
+  /** A PNG, where the lab has one. */
+  readonly slide?: string;
+  /** Why there is no new index, where the one that stands there is not ours. */
+  readonly notice?: string;
+  /** Why the rest is missing. */
+  readonly error?: Error;
+}
+
+/** Writes the result file of a run that has no conclusions yet. `saveRun` replaces it. */
+export function saveTrials(out: string, record: LabResult): void {
+  writeBeforeAnalysis(resultPath(out, record), `${JSON.stringify(record)}\n`);
+}
+
+function resultPath(out: string, { runId }: LabResult): string {
+  return join(out, `${runId}.json`);
+}
+
+/** Never rejects: the figures are still to be printed. @param out - the folder of the lab's results. */
+export async function saveRun(out: string, record: LabResult): Promise<Saved> {
+  const saved: { -readonly [key in keyof Saved]: Saved[key] } = {};
+  const result = resultPath(out, record);
+  try {
+    writeWhole(result, `${JSON.stringify(record)}\n`);
+    saved.report = await writeReport(result, record);
+    if (existsSync(slidePath(result))) saved.slide = slidePath(result);
+    writeIndex(dirname(out), samplesIn(dirname(out)));
+  } catch (error) {
+    if (error instanceof ForeignPage) saved.notice = error.message;
+    else saved.error = error as Error;
+  }
+  // If only the second write failed, this is the file of `saveTrials`.
+  return existsSync(result) ? { result, ...saved } : saved;
+}

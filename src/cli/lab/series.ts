@@ -1,0 +1,78 @@
+/** `--runs`: several runs of a lab as one series. Each writes its own result; the summary holds for any of them. */
+import { dirname, join } from 'node:path';
+import { concluded, hasFailedAnalysis } from '../../lab/concluded.ts';
+import { mergeRuns } from '../../lab/merge-runs.ts';
+import { createRunId } from '../../lab/run-id.ts';
+import type { LabSpec } from '../../lab/spec.ts';
+import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { summarize } from '../../results/summary.ts';
+import { createRandom } from '../../stats/random.ts';
+import { argumentsOfRuns } from '../terminal/arguments.ts';
+import { toCaller } from '../terminal/caller-folder.ts';
+import { EXIT } from '../terminal/failure.ts';
+import { openFile } from '../terminal/open-file.ts';
+import { Output } from '../terminal/output.ts';
+import { paragraph } from '../terminal/output-text.ts';
+import { planLab } from './measure.ts';
+import { printMachine, printResult } from './print.ts';
+import type { LabRequest } from './request.ts';
+import { exitCode } from './run.ts';
+import type { RunOfSeries } from './turn.ts';
+import { takeTurns } from './turns.ts';
+
+const ONE_RUN = join(import.meta.dirname, 'turn.ts');
+
+export async function runSeries(lab: LabSpec, request: LabRequest): Promise<number> {
+  const planned = planLab(lab, request);
+  const { plan, settings } = planned;
+  const seriesId = createRunId();
+  const stop = new AbortController();
+  const output = new Output(request.json, stop);
+  const { runs, seed } = request;
+  output.event('start', { lab: lab.name, cells: plan.cells.length, blocks: settings.blocks, seed, runs, seriesId });
+  printMachine(output, planned);
+  await request.host.prepare(plan, output.progress); // once for all runs, which find the kernels in the cache
+
+  const calls = argumentsOfRuns([seriesId, ...process.argv.slice(2)], seed, runs);
+  const ended = await output.interruptible(
+    () => takeTurns<RunOfSeries>(ONE_RUN, calls, output.progress, createRandom(seed), stop.signal),
+    'finished cells of all runs',
+  );
+  output.progress.end();
+  const results = ended.flatMap(({ result }) => result ?? []);
+  for (const { record } of results) output.event('result', { record });
+  let code: number = stop.signal.aborted ? EXIT.interrupted : EXIT.incorrect;
+  try {
+    if (results.length > 0) {
+      const merged = mergeRuns(results.map(({ record }) => record));
+      const subjects = request.registry.subjects.map(({ spec }) => spec);
+      const record = concluded(lab, merged, subjects);
+      printResult(output, record, summarize(record), { saved: {}, stopped: !record.complete });
+      code = exitCode(record, request);
+    }
+    if (results.length < FEWEST_BLOCKS)
+      paragraph(output, `No intervals: those that hold for any run need ${FEWEST_BLOCKS} runs or more.`);
+  } finally {
+    for (const [i, { saved }] of results.entries()) printRun(output, i + 1, saved);
+  }
+  const index = join(dirname(request.out), 'index.html');
+  if (request.open && results.length > 0) openFile(index);
+  await output.flush();
+
+  // An interrupted run that had not begun has no result either.
+  const lost = stop.signal.aborted ? [] : ended.filter(({ result }) => result === null);
+  for (const { exitCode, stderr } of lost)
+    process.stderr.write(`A run ended without a result (exit code ${exitCode ?? 'none'}). ${stderr}`);
+  if (lost.length > 0 || code === EXIT.incorrect) return EXIT.incorrect;
+  const unanalysed = results.filter(({ record }) => hasFailedAnalysis(record));
+  for (const { record } of unanalysed)
+    process.stderr.write(`Run ${record.runId} has no conclusions: its report says why.\n`);
+  return unanalysed.length > 0 || results.some(({ saved }) => saved.error !== undefined) ? EXIT.usage : code;
+}
+
+function printRun(output: Output, run: number, { result, report, notice, error }: RunOfSeries['saved']): void {
+  const path = report ?? result;
+  if (path) output.line(`Run ${run}: ${toCaller(path)}`);
+  if (notice) paragraph(output, notice);
+  if (error) process.stderr.write(`${error}\n`);
+}

@@ -1,0 +1,149 @@
+/** `npm run machines`: the simulated machines that labs can run on, and how far to trust them. */
+import { readNamed } from '../../compare/read-sides.ts';
+import { counted } from '../../io/counted.ts';
+import { duration } from '../../io/quantity.ts';
+import { padWidth } from '../../io/text-width.ts';
+import { discover } from '../../kernel/registry.ts';
+import { pairsByDistance, usablePlaces } from '../../machine/distance.ts';
+import { agreementOf, factorOf, geometricMean } from '../../simulate/check/agreement.ts';
+import { type ComparedCell, comparePublished, PUBLISHED, PUBLISHED_CELLS } from '../../simulate/check/published.ts';
+import { comparableCells, compareRecord, type RecordedCell } from '../../simulate/check/records.ts';
+import { presetNames, simulatedMachine } from '../../simulate/machine.ts';
+import { transferAt } from '../../simulate/rings.ts';
+import { namedMachine } from '../lab/named-machine.ts';
+import type { Flags } from '../terminal/arguments.ts';
+import { fromCaller } from '../terminal/caller-folder.ts';
+import { command } from '../terminal/command.ts';
+import { EXIT, UsageError } from '../terminal/failure.ts';
+import { Output } from '../terminal/output.ts';
+import { paragraph } from '../terminal/output-text.ts';
+
+/** A cell is close if its two figures differ by at most this factor. */
+const CLOSE = 1.5;
+
+const FLAGS = {
+  check: { type: 'boolean', what: 'simulate published measurements of locks, or result files, and compare' },
+  help: { type: 'boolean', what: 'show this help' },
+} as const satisfies Flags;
+
+const HELP = [
+  'npm run machines -- [NAME] [flags]: list the simulated machines, or show one',
+  'npm run machines -- --check NAME FILE…: compare a simulated machine with what labs have measured on the real one',
+  'A lab runs on one with --machine NAME: npm run lab:locks -- --machine xeon-2s. docs/guide/simulated.md describes the model.',
+];
+
+await command(HELP, FLAGS, async (args) => {
+  const [name, ...files] = args.words;
+  const output = new Output(false, new AbortController());
+  if (args.has('check')) {
+    if (name === undefined) await checkPublished(output);
+    else await checkRecords(output, name, files);
+  } else {
+    if (files.length > 0) throw new UsageError(`Expected one machine, found '${files[0]}' after ${name}: drop one.`);
+    if (name === undefined) list(output);
+    else show(output, name);
+  }
+  await output.flush();
+  return EXIT.done;
+});
+
+function list(output: Output): void {
+  const width = Math.max(...presetNames().map((name) => name.length));
+  for (const name of presetNames())
+    output.line(`  ${padWidth(name, width, 'left')}  ${simulatedMachine(name).profile.title}`);
+  output.line();
+  paragraph(output, 'Show one: npm run machines -- NAME. Use it: npm run lab:locks -- --machine NAME.');
+}
+
+function show(output: Output, name: string): void {
+  const { profile, topology } = namedMachine(name);
+  const { transfer, atomic, memory } = profile.costs;
+  paragraph(output, profile.title, 'bold');
+  output.line(`  ${profile.topology}`);
+  for (const [kind, { cpus, speed }] of Object.entries(profile.kinds ?? {}))
+    output.line(`  ${kind}-cores: CPUs ${cpus}, speed ${speed}`);
+  if (topology.cpus.some(({ smtRank }) => smtRank > 0))
+    output.line(`  both hardware threads of a core in use: speed ${profile.smtSpeed} each`);
+  output.line();
+  const handoffs = pairsByDistance(usablePlaces(topology)).map(({ distance }): [string, number] => [
+    `handoff, ${distance}`,
+    transferAt(transfer, distance).modified,
+  ]);
+  const rows: [string, number][] = [
+    ['atomic operation on an own line', atomic],
+    ...handoffs,
+    ['memory', memory.near],
+    ...(topology.numa.length < 2 ? [] : [['memory of another node', memory.far] as [string, number]]),
+  ];
+  for (const [what, ns] of rows) output.line(`  ${padWidth(what, 34, 'left')}${duration(ns).padStart(8)}`);
+  output.line();
+  for (const source of profile.sources) paragraph(output, `Source: ${source}.`);
+}
+
+async function checkPublished(output: Output): Promise<void> {
+  const cells: ComparedCell[] = [];
+  for await (const cell of comparePublished(await discover())) {
+    output.progress.step(cells.length, PUBLISHED_CELLS, `${cell.host}: ${cell.way}`);
+    cells.push(cell);
+  }
+  output.progress.end();
+  paragraph(output, 'Simulated / published, ns per acquisition, without work', 'bold');
+  for (const [row, own] of Map.groupBy(
+    cells.filter(({ insideNs, outsideNs }) => insideNs + outsideNs === 0),
+    ({ host, way }) => `${host} ${way}`,
+  )) {
+    const shown = own.filter(({ threads }, at) => [1, 8, 32].includes(threads) || at === own.length - 1);
+    const texts = shown.map(({ threads, simulatedNs, publishedNs }) =>
+      `${threads}: ${simulatedNs.toFixed(0)}/${publishedNs.toFixed(0)}`.padEnd(15),
+    );
+    output.line(`  ${padWidth(row, 18, 'left')}${texts.join('')}`.trimEnd());
+  }
+  output.line();
+  const work = Map.groupBy(cells, ({ insideNs, outsideNs }) => `${insideNs} ns inside, ${outsideNs} ns outside`);
+  for (const [what, own] of [...work, ['all', cells] as const]) {
+    const { factor, pairs, inOrder, cells: count } = agreementOf(own);
+    output.line(
+      `  ${padWidth(what, 32, 'left')}${String(count).padStart(4)} cells, factor ${factor.toFixed(2)}, ${inOrder} of ${pairs} in order`,
+    );
+  }
+  output.line();
+  paragraph(
+    output,
+    'Factor: how far the two figures are apart, geometric mean. In order: of pairs of algorithms that differ by more than 20 %.',
+  );
+  paragraph(output, `Published: ${PUBLISHED.source}.`);
+}
+
+async function checkRecords(output: Output, name: string, files: readonly string[]): Promise<void> {
+  const machine = namedMachine(name);
+  if (files.length === 0)
+    throw new UsageError(`Expected result files after ${name}, found none: name those that labs have written there.`);
+  const records = files.map((file) => readNamed(fromCaller(file), file).record);
+  const registry = await discover();
+  const cells: RecordedCell[] = [];
+  const total = records.reduce((sum, record) => sum + comparableCells(record).length, 0);
+  for (const record of records)
+    for await (const cell of compareRecord(registry, machine, record)) {
+      cells.push(cell);
+      output.progress.step(cells.length, total, cell.id);
+    }
+  output.progress.end();
+  if (cells.length === 0)
+    throw new UsageError('Expected cells that can be simulated, found none: name results with WebAssembly cells.');
+  const labs = Map.groupBy(cells, ({ lab, threads }) => `${lab}, ${counted(threads, 'thread')}`);
+  const width = Math.max(...[...labs.keys()].map((what) => what.length));
+  for (const [what, own] of [...labs, ['all', cells] as const]) {
+    const factors = own.map(({ simulatedNs, measuredNs }) => factorOf(simulatedNs, measuredNs));
+    const close = factors.filter((factor) => factor <= CLOSE).length;
+    const worst = own[factors.indexOf(Math.max(...factors))];
+    output.line(
+      `  ${padWidth(what, width, 'left')}${String(own.length).padStart(4)} cells, factor ${geometricMean(factors).toFixed(2)}, ${close} within ${CLOSE}`,
+    );
+    if (what !== 'all')
+      output.line(
+        `    furthest: ${worst.id.split('/')[2]}, ${duration(worst.simulatedNs)} simulated, ${duration(worst.measuredNs)} measured`,
+      );
+  }
+  output.line();
+  paragraph(output, 'Factor: how far simulated and measured time per operation are apart, geometric mean.');
+}

@@ -1,0 +1,43 @@
+/** `npm run collect -- DIR …`: the runs of a class or a fleet on one page. */
+import { join } from 'node:path';
+import { collect } from '../../compare/collect/collect.ts';
+import { renderCollection } from '../../compare/collect/page.ts';
+import { writeWhole } from '../../io/write.ts';
+import { writePage } from '../../io/write-page.ts';
+import { REPORTS } from '../lab/calibrated-floor.ts';
+import type { Flags } from '../terminal/arguments.ts';
+import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
+import { command } from '../terminal/command.ts';
+import { EXIT, UsageError } from '../terminal/failure.ts';
+import { Output } from '../terminal/output.ts';
+import { writableFolder } from '../terminal/writable-folder.ts';
+import { printCollection } from './collect-print.ts';
+
+const FLAGS = {
+  out: { type: 'string', what: 'folder for collection.html and collection.csv (default reports/)' },
+  help: { type: 'boolean', what: 'show this help' },
+} as const satisfies Flags;
+
+const HELP = 'npm run collect -- DIR …: the runs of many machines on one page, from folders, zip files and results.';
+
+await command(HELP, FLAGS, async (args) => {
+  if (args.words.length === 0)
+    throw new UsageError('Expected folders, zip files or results, found none: write npm run collect -- DIR.');
+  const out = writableFolder(fromCaller(args.text('out') ?? REPORTS));
+  const stop = new AbortController();
+  const output = new Output(false, stop);
+  const collected = await output.interruptible(
+    () => collect(args.words.map(fromCaller), stop.signal),
+    'the runs read so far',
+  );
+  printCollection(output, collected);
+  if (collected.collection.runs.size === 0)
+    throw new UsageError('Expected results of labs, found none: name the folder that has their .json files.');
+  const page = join(out, 'collection.html');
+  const table = join(out, 'collection.csv');
+  writePage(page, renderCollection(collected));
+  writeWhole(table, collected.csv.parts());
+  output.line(`Report: ${toCaller(page)}`);
+  output.line(`Table:  ${toCaller(table)}`);
+  return stop.signal.aborted ? EXIT.interrupted : EXIT.done;
+});

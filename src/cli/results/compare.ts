@@ -1,0 +1,96 @@
+/** `npm run compare -- A B …`: what differs between runs, how sure that is, and what cannot be concluded. */
+import { join } from 'node:path';
+import { compareSides, gateOf, Incomparable } from '../../compare/compare.ts';
+import { cellTable, trialTable } from '../../compare/csv.ts';
+import { readSides, type Side } from '../../compare/read-sides.ts';
+import type { Gate } from '../../compare/schema.ts';
+import { printable } from '../../io/text-width.ts';
+import { writeWhole } from '../../io/write.ts';
+import { writePage } from '../../io/write-page.ts';
+import { type Arguments, type Flags, knownName } from '../terminal/arguments.ts';
+import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
+import { command } from '../terminal/command.ts';
+import { EXIT, UsageError } from '../terminal/failure.ts';
+import { Output } from '../terminal/output.ts';
+import { writableFolder } from '../terminal/writable-folder.ts';
+import { printComparison, printGate } from './compare-print.ts';
+
+const FAIL_ON = 'regression';
+const FLAGS = {
+  'fail-on': {
+    type: 'string',
+    what: `${FAIL_ON}: exit code 0 only if all of the first side was compared and nothing is slower; 1: slower, 4: failed, 5: inconclusive`,
+  },
+  reference: { type: 'string', what: 'compare speedups over this subject (default between machines: the baseline)' },
+  'same-machine': { type: 'boolean', what: 'the files are of one machine, although they cannot show it' },
+  out: { type: 'string', what: 'folder for comparison.html, and for all cells and all trials as CSV' },
+  json: { type: 'boolean', what: 'print the comparison as JSON on stdout, everything else on stderr' },
+  help: { type: 'boolean', what: 'show this help' },
+} as const satisfies Flags;
+
+const HELP = 'npm run compare -- A B … [flags]: compare result files, or folders of them.';
+
+const GATE_EXIT: Readonly<Record<Gate['outcome'], number>> = {
+  passed: EXIT.done,
+  slower: EXIT.regression,
+  failed: EXIT.incorrect,
+  undecided: EXIT.inconclusive,
+};
+
+await command(HELP, FLAGS, compare);
+
+async function compare(args: Arguments): Promise<number> {
+  const { words } = args;
+  const failOn = args.text('fail-on');
+  if (failOn !== undefined && failOn !== FAIL_ON)
+    throw new UsageError(`Expected --fail-on ${FAIL_ON}, found '${failOn}'.`);
+  if (words.length === 0)
+    throw new UsageError('Expected result files or folders, found none: write npm run compare -- A.json B.json.');
+  const { sides, problems } = await readSides(words.map((word) => [word, fromCaller(word)] as const));
+  for (const problem of problems) process.stderr.write(`${printable(problem)}\n`);
+  const output = new Output(args.has('json'), new AbortController());
+  const folder = args.text('out');
+  const out = folder === undefined ? null : writableFolder(fromCaller(folder));
+  if (out !== null) writeTables(output, out, sides);
+  if (out !== null && sides.length === 1 && failOn === undefined) return EXIT.done;
+  const reference = args.text('reference');
+  const compared = compareSides(sides, {
+    reference: reference === undefined ? null : knownName('subject for --reference', reference, subjectsOf(sides)),
+    isSameMachine: args.has('same-machine'),
+  });
+  const gate = failOn === undefined ? undefined : gateOf(sides, compared, problems);
+  if (gate && words.length > 1 && sides[1].from === sides[0].from)
+    throw new Incomparable(
+      `Expected one baseline for --fail-on ${FAIL_ON}, found runs of several machines in ${words[0]}: keep those of one.`,
+    );
+  const comparison = { ...compared, ...(gate && { gate }) };
+  if (args.has('json')) process.stdout.write(`${JSON.stringify(comparison)}\n`);
+  printComparison(output, comparison);
+  if (out !== null) {
+    const { renderComparison } = await import('../../compare/page.ts');
+    const page = join(out, 'comparison.html');
+    writePage(page, renderComparison(comparison));
+    output.line(`Page:   ${toCaller(page)}`);
+  }
+  if (gate) printGate(output, gate);
+  await output.flush();
+  return gate ? GATE_EXIT[gate.outcome] : EXIT.done;
+}
+
+function subjectsOf(sides: readonly Side[]): string[] {
+  return [
+    ...new Set(sides.flatMap(({ runs }) => runs.flatMap(({ record }) => record.cells.map((cell) => cell.subject)))),
+  ];
+}
+
+/** Also for a single run, which is compared with nothing. */
+function writeTables(output: Output, out: string, sides: readonly Side[]): void {
+  const runs = sides.flatMap((side) => side.runs);
+  for (const [name, table] of [
+    ['cells.csv', cellTable(runs)],
+    ['trials.csv', trialTable(runs)],
+  ] as const) {
+    writeWhole(join(out, name), table);
+    output.line(`Table:  ${toCaller(join(out, name))}`);
+  }
+}

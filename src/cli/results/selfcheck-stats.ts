@@ -1,0 +1,121 @@
+/** `npm run selfcheck:stats`: how far verdicts between runs can be trusted, on synthetic noise and on recorded runs. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { NOISE_MODELS, recordSides } from '../../compare/noise-models.ts';
+import { placesOf, planCosts } from '../../compare/plan-tables.ts';
+import { readSides } from '../../compare/read-sides.ts';
+import { checkGates, checkVerdicts, type EqualSides, GATE_CASES, PLANTED } from '../../compare/selfcheck.ts';
+import { counted } from '../../io/counted.ts';
+import { percent } from '../../io/quantity.ts';
+import { ASSUMED_FLOOR } from '../../results/noise-floor.ts';
+import { EXCLUDED_SLOWDOWN, FEWEST_RUNS } from '../../stats/judge-runs.ts';
+import { createRandom } from '../../stats/random.ts';
+import { type Flags, seedOf } from '../terminal/arguments.ts';
+import { fromCaller } from '../terminal/caller-folder.ts';
+import { command } from '../terminal/command.ts';
+import { EXIT, UsageError } from '../terminal/failure.ts';
+import { Output } from '../terminal/output.ts';
+import { paragraph } from '../terminal/output-text.ts';
+
+const COMPARISONS = 10_000;
+
+const FLAGS = {
+  lab: { type: 'string', what: `also measure this lab here, twice ${FEWEST_RUNS} quick runs, about 3 minutes` },
+  seed: { type: 'string', what: 'seed of the synthetic noise (default: random)' },
+  help: { type: 'boolean', what: 'show this help' },
+} as const satisfies Flags;
+
+const HELP = [
+  'npm run selfcheck:stats -- [flags] [A B]: how often verdicts between runs are wrong.',
+  `A and B are folders with ${FEWEST_RUNS} runs or more of identical code: their noise is judged as well.`,
+];
+
+await command(HELP, FLAGS, async (args) => {
+  const { words } = args;
+  if (words.length !== 0 && words.length !== 2)
+    throw new UsageError(`Expected two folders with runs of identical code, found ${words.length}.`);
+  const seed = seedOf(args);
+  const output = new Output(false, new AbortController());
+  const lab = args.text('lab');
+  const live = lab === undefined ? [] : await measured(lab);
+  const recorded = words.length === 0 ? [] : await recordedPairs(words);
+  paragraph(
+    output,
+    `${counted(COMPARISONS, 'comparison')} of ${FEWEST_RUNS} with ${FEWEST_RUNS} runs for each kind of noise, with identical code and with a difference of ${percent(PLANTED - 1)}; noise floor ${percent(ASSUMED_FLOOR)}, seed ${seed}.`,
+  );
+  output.line();
+  output.line(line('noise', 'comparisons', 'false', 'found', 'wrong sign', 'inconclusive'));
+  const gateLines: string[] = [];
+  const check = (name: string, pairs: readonly EqualSides[]) => {
+    output.line(trustLine(name, pairs));
+    gateLines.push(gateLine(name, pairs));
+  };
+  for (const model of NOISE_MODELS) {
+    const random = createRandom(seed);
+    const pairs = Array.from({ length: COMPARISONS }, () => recordSides(model, FEWEST_RUNS, random));
+    check(model.name, pairs);
+  }
+  if (live.length > 0) check('this machine', live);
+  if (recorded.length > 0) check('recorded', recorded);
+  output.line();
+  const slow = `${EXCLUDED_SLOWDOWN}x`;
+  paragraph(
+    output,
+    `The same in regression gates of ${GATE_CASES} cases, with identical code and with a ${slow} slowdown of each case in turn.`,
+  );
+  output.line();
+  output.line(line('noise', 'gates', 'false alarm', 'inconclusive', `${slow} found`, `${slow} passed`));
+  for (const text of gateLines) output.line(text);
+  output.line();
+  for (const { name, what } of NOISE_MODELS) paragraph(output, `${name}: ${what}`);
+  return EXIT.done;
+});
+
+/** Two series of a lab, one after the other, as before and after a change. */
+async function measured(lab: string): Promise<EqualSides[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'crosscore-selfcheck-'));
+  try {
+    const sides = ['a', 'b'].map((name) => join(folder, name));
+    for (const side of sides) {
+      const flags = [lab, '--quick', '--runs', String(FEWEST_RUNS), '--out', side];
+      const call = [...process.execArgv, join(import.meta.dirname, '../lab/lab.ts'), ...flags];
+      const { status } = spawnSync(process.execPath, call, { stdio: ['ignore', 'ignore', 'inherit'] });
+      if (status !== EXIT.done) throw new UsageError(`Expected runs of the lab ${lab}, but it ended with ${status}.`);
+    }
+    return await recordedPairs(sides);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Each cell that both sides have. */
+async function recordedPairs(words: readonly string[]): Promise<EqualSides[]> {
+  const { sides } = await readSides(words.map((word) => [word, fromCaller(word)] as const));
+  if (sides.length !== 2)
+    throw new UsageError(`Expected runs of one machine in each folder, found ${sides.length} sides.`);
+  const tables = planCosts(placesOf(sides, true));
+  return tables
+    .flatMap(({ rows }) => rows.map(({ samples: [a, b] }) => [a.runs, b.runs] as const))
+    .filter(([a, b]) => a.length > 0 && b.length > 0);
+}
+
+function trustLine(name: string, pairs: readonly EqualSides[]): string {
+  const { comparisons, falseVerdicts, found, wrongSign, inconclusive } = checkVerdicts(pairs, ASSUMED_FLOOR);
+  return line(name, String(comparisons), ...[falseVerdicts, found, wrongSign, inconclusive].map(shareText));
+}
+
+function gateLine(name: string, pairs: readonly EqualSides[]): string {
+  const { gates, falseAlarms, undecided, found, missed } = checkGates(pairs, ASSUMED_FLOOR);
+  return line(name, String(gates), ...[falseAlarms, undecided, found, missed].map(shareText));
+}
+
+/** With a decimal also near 100 %. */
+function shareText(share: number): string {
+  return `${(100 * share).toFixed(1)} %`;
+}
+
+function line(name: string, ...figures: readonly string[]): string {
+  return name.padEnd(14) + figures.map((figure) => figure.padStart(13)).join('');
+}

@@ -1,0 +1,49 @@
+import { spawnSync } from 'node:child_process';
+import { shellWord } from '../../io/shell-word.ts';
+import { type Arguments, type Flags, readArguments } from './arguments.ts';
+import { UsageError } from './failure.ts';
+
+/** PowerShell drops it without quotes. */
+const DASHES = process.platform === 'win32' ? '"--"' : '--';
+
+/**
+ * Reads what the user typed.
+ *
+ * @throws UsageError as `readArguments` does, and if the `--` is missing that must precede flags after `npm run NAME`.
+ */
+export function readCommandLine(argv: readonly string[], flags: Flags): Arguments {
+  const taken = takenByNpm(Object.keys(flags));
+  if (taken.length > 0)
+    throw new UsageError(`Expected -- before --${taken[0]}, found none: write ${withDashes(taken, flags)}.`);
+  return readArguments(argv, flags);
+}
+
+/** npm puts flags that it does not know into the environment, where the user's configuration also is. */
+function takenByNpm(flags: readonly string[]): string[] {
+  const { npm_lifecycle_event: script, npm_execpath: npm = '', ...env } = process.env;
+  const found = script === undefined ? [] : flags.filter((flag) => env[variableOf(flag)]);
+  if (found.length === 0) return [];
+  for (const flag of found) delete env[variableOf(flag)];
+  const { status, stdout } = spawnSync(process.execPath, [npm, 'config', 'ls', '--json'], { env, encoding: 'utf8' });
+  if (status !== 0) return []; // another package manager
+  const configured = JSON.parse(stdout) as object; // with all options of npm
+  return found.filter((flag) => !(flag in configured));
+}
+
+/** The command that was meant. */
+function withDashes(taken: readonly string[], flags: Flags): string {
+  const { npm_lifecycle_event: name, npm_lifecycle_script: script = '' } = process.env;
+  const words = process.argv.slice(2).filter((word) => !script.endsWith(` ${word}`));
+  const texts = taken.map((flag) => {
+    if (flags[flag].type === 'boolean') return `--${flag}`;
+    const value = process.env[variableOf(flag)] as string;
+    if (value !== 'true') return `--${flag} ${shellWord(value)}`;
+    words.pop(); // after a space, npm takes a value for a word
+    return `--${flag} VALUE`;
+  });
+  return [`npm run ${name} ${DASHES}`, ...words.map(shellWord), ...texts].join(' ');
+}
+
+function variableOf(flag: string): string {
+  return `npm_config_${flag.replaceAll('-', '_')}`;
+}

@@ -1,0 +1,53 @@
+import { printable } from '../../io/text-width.ts';
+
+/** Exit codes of all commands (also in docs/guide). */
+export const EXIT = {
+  done: 0,
+  regression: 1,
+  usage: 2,
+  incomparable: 3,
+  incorrect: 4,
+  inconclusive: 5,
+  interrupted: 130,
+} as const;
+
+/** An invalid command line. The message is one sentence: expected, found, what to do. */
+export class UsageError extends Error {
+  override name = 'UsageError';
+}
+
+/** Errors with a message for the user. Any other error is a bug, and its stack is printed. */
+const EXPECTED = new Set([
+  'UsageError',
+  'ContractError',
+  'KernelError',
+  'PlacementRefused',
+  'SourceRefused',
+  'WriteFailed',
+  'InvalidResult',
+  'Incomparable',
+  'InstallFailed',
+]);
+
+/**
+ * Runs a command's body and turns errors, including a failed write to stdout, into one sentence on stderr and an exit
+ * code. A closed pipe is not an error.
+ */
+export async function runCommand(body: () => Promise<number>): Promise<void> {
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code === 'EPIPE') return;
+    process.stderr.write(`Cannot write to standard output (${error.code}).\n`);
+    process.once('exit', () => {
+      process.exitCode ||= EXIT.usage;
+    });
+  });
+  process.stderr.on('error', () => {}); // nowhere to report it
+  try {
+    process.exitCode = await body();
+  } catch (error) {
+    process.exitCode = error instanceof Error && error.name === 'Incomparable' ? EXIT.incomparable : EXIT.usage;
+    const known = error instanceof Error && EXPECTED.has(error.name);
+    // The message may quote a file, so escape control characters.
+    process.stderr.write(`${known ? error.message.split('\n').map(printable).join('\n') : (error as Error).stack}\n`);
+  }
+}

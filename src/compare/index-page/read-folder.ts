@@ -1,0 +1,104 @@
+/** The runs of a results folder. The index itself holds what it needs of each, so that only new and changed files are read. */
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { readResult } from '../../results/format/read-result.ts';
+import { readResultFile } from '../../results/format/result-file.ts';
+import { digest, digestOf, measured } from './digest.ts';
+
+/** The id of the element that holds the contents in the page. */
+export const CONTENTS_ID = 'runs';
+
+const file = z.object({
+  /** Relative to the folder, with `/`. */
+  path: z.string(),
+  /** Size and time of the last change, of the permissions also; empty where the file cannot be found. */
+  stamp: z.string(),
+  /** `null`: the file cannot be read. */
+  run: digest.nullable(),
+  problem: z.string(),
+});
+
+/** Raise it when a digest gets other contents: older ones are then made again. */
+const VERSION = 3;
+
+const contents = z.object({
+  version: z.literal(VERSION),
+  /** Newest first. */
+  files: z.array(file),
+  measured: z.record(z.string(), measured),
+});
+
+export type IndexedFile = z.infer<typeof file>;
+export type Contents = z.infer<typeof contents>;
+
+/** The folder is the list. */
+const LABS = readdirSync(new URL('../../../labs', import.meta.url));
+
+/**
+ * Reads only the folders of labs.
+ *
+ * @param index - the page that was written last, if there is one.
+ * @param samples - further result files, relative to the folder.
+ */
+export function readFolder(folder: string, index: string, samples: readonly string[]): Contents {
+  const last = contentsOf(index);
+  const known = new Map(last.files.map((one) => [one.path, one]));
+  const measured = new Map(Object.entries(last.measured));
+
+  const readFile = (path: string): IndexedFile => {
+    const stamp = stampOf(join(folder, path));
+    const same = known.get(path);
+    if (same !== undefined && same.stamp === stamp) return same;
+    try {
+      const found = digestOf(readResult(readResultFile(join(folder, path))));
+      measured.set(found.digest.measured, found.measured);
+      return { path, stamp, run: found.digest, problem: '' };
+    } catch (error) {
+      return { path, stamp, run: null, problem: (error as Error).message };
+    }
+  };
+
+  const files = [...LABS.flatMap((lab) => listLab(folder, lab)), ...samples]
+    .map((found) => (typeof found === 'string' ? readFile(found) : found))
+    .sort((a, b) => order(b).localeCompare(order(a)) || a.path.localeCompare(b.path));
+  const used = new Set(files.map(({ run }) => run?.measured));
+  return { version: VERSION, files, measured: Object.fromEntries([...measured].filter(([name]) => used.has(name))) };
+}
+
+/** Nothing where the page is of an older version, or not as it was written. */
+function contentsOf(index: string): Contents {
+  const [, text = '{}'] =
+    index.match(new RegExp(`<script type="application/json" id="${CONTENTS_ID}">(.*?)</script>`, 's')) ?? [];
+  try {
+    return contents.parse(JSON.parse(text));
+  } catch {
+    return { version: VERSION, files: [], measured: {} };
+  }
+}
+
+/** Its result files, or why they cannot be listed. */
+function listLab(folder: string, lab: string): (string | IndexedFile)[] {
+  try {
+    return readdirSync(join(folder, lab))
+      .filter((name) => name.endsWith('.json') && !name.startsWith('calibration-'))
+      .map((name) => `${lab}/${name}`);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    return code === 'ENOENT' || code === 'ENOTDIR' ? [] : [{ path: lab, stamp: '', run: null, problem: message }];
+  }
+}
+
+function stampOf(path: string): string {
+  try {
+    const { size, ctimeMs } = statSync(path);
+    return `${size} ${ctimeMs}`;
+  } catch {
+    return ''; // reading it tells why
+  }
+}
+
+/** Files without a run last. */
+function order({ run }: IndexedFile): string {
+  return run?.startedAt ?? '';
+}

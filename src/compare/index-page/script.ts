@@ -1,0 +1,198 @@
+/**
+ * Runs in the index: filters the rows, and compares two runs that are marked, below the one that was marked last. The page
+ * receives this file's text. Whatever comes from a run is put in as text.
+ */
+
+import { percent, range, times } from '../../io/quantity.ts';
+import { whyNothing } from '../why-nothing.ts';
+import type { Digest } from './digest.ts';
+import type { Contents } from './read-folder.ts';
+
+interface Run extends Digest {
+  readonly path: string;
+  readonly row: HTMLElement;
+  readonly box: HTMLInputElement;
+  /** As its row shows it. */
+  readonly started: string;
+}
+
+/** Estimate, and the ends of its interval, if it has one. */
+type Ratio = readonly number[];
+
+/** A speedup that both runs have. */
+interface Pair {
+  readonly section: string;
+  readonly name: string;
+  readonly ratios: readonly Ratio[];
+}
+
+const contents: Contents = JSON.parse(document.getElementById('runs')?.textContent ?? '');
+const rows = document.querySelectorAll<HTMLElement>('.runs > li');
+const runs = contents.files
+  .flatMap(({ path, run }) => (run === null ? [] : [{ path, ...run }]))
+  .map((run, at): Run => {
+    const row = rows[at];
+    const started = row.querySelector('.small')?.textContent ?? '';
+    return { ...run, row, started, box: row.querySelector('input') as HTMLInputElement };
+  });
+const status = document.getElementById('status') as HTMLElement;
+const panel = element('div', { class: 'comparison' });
+
+/** Marked rows stay. */
+function filter(): void {
+  const [lab, machine, from, to] = ['lab', 'machine', 'from', 'to'].map(
+    (id) => (document.getElementById(id) as HTMLInputElement).value,
+  );
+  for (const run of runs) {
+    const day = run.startedAt.slice(0, 10);
+    const isWanted =
+      (lab === '' || run.lab === lab) &&
+      (machine === '' || run.machine === machine) &&
+      (from === '' || day >= from) &&
+      (to === '' || day <= to);
+    run.row.hidden = !isWanted && !run.box.checked;
+  }
+  const shown = runs.filter(({ row }) => !row.hidden).length;
+  const isPair = runs.filter(({ box }) => box.checked).length === 2;
+  status.textContent = `${shown} of ${runs.length} runs. ${isPair ? 'Two are compared below.' : 'Mark two to compare them.'}`;
+}
+
+/** Two runs of one lab can be marked. */
+function mark(last?: Run): void {
+  const [newer, older] = runs.filter(({ box }) => box.checked);
+  for (const { box, lab } of runs)
+    box.disabled = !box.checked && (older !== undefined || (newer !== undefined && newer.lab !== lab));
+  panel.remove();
+  if (newer === undefined) return;
+  panel.replaceChildren(...(older ? compare(older, newer) : [`Mark another run of ${newer.lab} to compare.`]));
+  (last?.box.checked ? last : newer).row.append(panel);
+}
+
+/** Only ratios within each run: absolute figures of two machines are never compared. */
+function compare(a: Run, b: Run): Node[] {
+  const [ours, others] = [a, b].map(({ ratios }) => ratios.split(';').map((text) => text.split(' ').map(Number)));
+  const theirs = new Map(contents.measured[b.measured].ratios.map(({ key }, at) => [key, others[at]]));
+  const pairs = contents.measured[a.measured].ratios.flatMap(({ key, section, reference, name }, at): Pair[] => {
+    const other = theirs.get(key);
+    return other ? [{ section: `${section}: speedup over ${reference}`, name, ratios: [ours[at], other] }] : [];
+  });
+  const floor = Math.max(a.noiseFloor, b.noiseFloor);
+  const apart = pairs.filter(({ ratios: [one, other] }) => isBelow(one, other, floor) || isBelow(other, one, floor));
+  const alike = pairs.filter((pair) => !apart.includes(pair));
+  const heads = [a, b].map(({ started }) => started);
+  return [
+    element('p', { class: 'answer' }, answerOf(apart.length, pairs.length, floor)),
+    ...factsOf(a, b, heads),
+    ...(apart.length > 0 ? [ratioTable('Speedups that differ', heads, apart)] : []),
+    ...(alike.length > 0 ? [folded(`${alike.length} other speedups`, ratioTable('Other speedups', heads, alike))] : []),
+    ...furtherOf(a, b),
+  ];
+}
+
+/** The command, unless it would compare nothing: then what it would say. */
+function furtherOf(a: Run, b: Run): Node[] {
+  const isSameMachine = a.machineKey !== null && a.machineKey === b.machineKey;
+  const theirs = new Set(contents.measured[b.measured].cells);
+  const common = contents.measured[a.measured].cells.filter((cell) => theirs.has(cell)).length;
+  const isComparable = isSameMachine ? common > 0 && a.trialMs === b.trialMs : common > 1; // a ratio takes two
+  if (!isComparable)
+    return [element('p', {}, `Times cannot be compared. ${whyNothing([a.trialMs, b.trialMs], isSameMachine)}`)];
+  const note =
+    'Two runs of the same code also differ. For times on one machine, and for verdicts between folders of several runs:';
+  return [element('p', {}, note), commandOf([a, b])];
+}
+
+function isBelow([, , high]: Ratio, [, low]: Ratio, floor: number): boolean {
+  return high * (1 + floor) < low; // never without an interval
+}
+
+function answerOf(apart: number, all: number, floor: number): string {
+  if (all === 0) return 'The two runs have no speedup in common.';
+  return `${apart} of ${all} speedups differ by more than ${percent(floor)}, as far as 95 % intervals show.`;
+}
+
+function factsOf(a: Run, b: Run, heads: readonly string[]): Node[] {
+  const names = new Set([...Object.keys(a.facts), ...Object.keys(b.facts)]);
+  const rows = [...names]
+    .map((name) => [name, a.facts[name] ?? '–', b.facts[name] ?? '–'])
+    .filter(([, one, other]) => one !== other)
+    .map(([name, ...values]) => rowOf(name, values, 'text'));
+  if (rows.length === 0) return [element('p', {}, 'No recorded fact of machine or software differs.')];
+  return [tableOf('Machine and software', heads, [element('tbody', {}, ...rows)], 'text')];
+}
+
+function ratioTable(title: string, heads: readonly string[], pairs: readonly Pair[]): HTMLElement {
+  const sections = Map.groupBy(pairs, ({ section }) => section);
+  const bodies = [...sections].map(([section, own]) =>
+    element(
+      'tbody',
+      {},
+      element('tr', {}, element('th', { scope: 'rowgroup', colspan: '3' }, section)),
+      ...own.map(({ name, ratios }) => rowOf(name, ratios.map(ratioText), 'number')),
+    ),
+  );
+  return tableOf(title, heads, bodies, 'number');
+}
+
+function ratioText([estimate, low, high]: Ratio): string {
+  return low === undefined ? times(estimate) : `${times(estimate)} (${range(low, high)})`;
+}
+
+/** @param kind - the class of the cells. */
+function tableOf(title: string, heads: readonly string[], bodies: readonly HTMLElement[], kind: string): HTMLElement {
+  const head = element('tr', {}, element('th', { scope: 'col' }, title));
+  head.append(...heads.map((text) => element('th', { scope: 'col', class: kind }, text)));
+  const table = element('table', {}, element('thead', {}, head), ...bodies);
+  return element('div', { class: 'scroll', role: 'region', tabindex: '0', 'aria-label': title }, table);
+}
+
+function rowOf(name: string, values: readonly string[], kind: string): HTMLElement {
+  return element(
+    'tr',
+    {},
+    element('th', { scope: 'row' }, name),
+    ...values.map((value) => element('td', { class: kind }, value)),
+  );
+}
+
+function folded(title: string, content: HTMLElement): HTMLElement {
+  return element('details', {}, element('summary', {}, title), content);
+}
+
+/** With whole paths where the page is opened from a disk. */
+function commandOf(sides: readonly Run[]): HTMLElement {
+  const folder = location.protocol === 'file:' ? decodeURIComponent(new URL('.', location.href).pathname) : '';
+  const paths = sides.map(({ path }) => quoted(folder.replace(/^\/(?=[A-Z]:)/, '') + path));
+  const code = element('code', {}, `npm run compare -- ${paths.join(' ')}`);
+  const copy = element('button', { type: 'button' }, 'Copy');
+  copy.addEventListener('click', async () => {
+    await navigator.clipboard.writeText(code.textContent ?? '');
+    copy.textContent = 'Copied';
+  });
+  // Elsewhere there is no clipboard.
+  return element('div', { class: 'command' }, element('pre', { tabindex: '0' }, code), isSecureContext ? copy : '');
+}
+
+/** For a shell. */
+function quoted(path: string): string {
+  return /^[\w./:-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
+}
+
+function element(name: string, attributes: Readonly<Record<string, string>>, ...content: (Node | string)[]) {
+  const made = document.createElement(name);
+  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
+  made.append(...content);
+  return made;
+}
+
+document.body.classList.add('live');
+document.querySelector('main')?.addEventListener('change', ({ target }) => {
+  const run = runs.find(({ box }) => box === target);
+  if (run) mark(run);
+  filter();
+});
+// Also after a way back, when the browser has restored the choices.
+addEventListener('pageshow', () => {
+  mark();
+  filter();
+});

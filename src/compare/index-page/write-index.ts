@@ -1,0 +1,86 @@
+/** The index of a results folder: all runs in it, newest first, to filter and to compare. */
+import { existsSync, lstatSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { renderDocument } from '../../io/html/document.ts';
+import { type Html, html, jsonScript } from '../../io/html/html.ts';
+import { scriptOf } from '../../io/html/page-assets.ts';
+import { moment } from '../../io/moment.ts';
+import { writePage } from '../../io/write-page.ts';
+import type { Digest } from './digest.ts';
+import { CONTENTS_ID, type Contents, readFolder } from './read-folder.ts';
+
+/** With what the last imports from the others. */
+const SCRIPTS = ['../../io/quantity.ts', '../why-nothing.ts', 'script.ts'].map(
+  (file) => new URL(file, import.meta.url),
+);
+
+/**
+ * Write `index.html` into a results folder and return its path. Only the folders of labs are read.
+ *
+ * @param samples - further result files, relative to the folder, with `/`.
+ * @throws ForeignPage, WriteFailed.
+ */
+export function writeIndex(folder: string, samples: readonly string[] = []): string {
+  const target = join(folder, 'index.html');
+  const isWritten = lstatSync(target, { throwIfNoEntry: false })?.isFile();
+  const contents = readFolder(folder, isWritten ? readFileSync(target, 'utf8') : '', samples);
+  writePage(target, renderIndex(folder, contents));
+  return target;
+}
+
+function renderIndex(folder: string, contents: Contents): string {
+  const runs = contents.files.flatMap(({ path, run }) => (run === null ? [] : [{ path, run }]));
+  const bad = contents.files.filter(({ run }) => run === null);
+  const body = html`<header><p class="kicker">crosscore laboratory</p><h1>Reports</h1></header>
+<main>
+${runs.length === 0 ? html`<p>No run yet: start one with <code>npm run lab</code>.</p>` : renderRuns(folder, runs)}
+${bad.length > 0 && html`<section><h2>Files that could not be read</h2><ul class="plain">${bad.map(({ path, problem }) => html`<li><code>${path}</code>: ${problem}</li>`)}</ul></section>`}
+</main>
+${jsonScript(CONTENTS_ID, contents)}`;
+  const scripts = runs.length === 0 ? [] : [scriptOf(SCRIPTS)];
+  return renderDocument({ title: 'crosscore reports', sheets: [new URL('page.css', import.meta.url)], body, scripts });
+}
+
+interface Run {
+  readonly path: string;
+  readonly run: Digest;
+}
+
+/** The filter and the marks need scripts, and are hidden without. */
+function renderRuns(folder: string, runs: readonly Run[]): Html {
+  const choice = (id: string, name: string, values: readonly string[]) =>
+    html`<label>${name} <select id="${id}"><option value="">all</option>${[...new Set(values)].sort().map((value) => html`<option>${value}</option>`)}</select></label>`;
+  const day = (id: string, name: string) => html`<label>${name} <input type="date" id="${id}"></label>`;
+  return html`<div class="filter" role="search" aria-label="Filter">
+${choice(
+  'lab',
+  'Lab',
+  runs.map(({ run }) => run.lab),
+)}
+${choice(
+  'machine',
+  'Machine',
+  runs.map(({ run }) => run.machine),
+)}
+${day('from', 'From')}
+${day('to', 'To')}
+<p id="status" role="status"></p>
+</div>
+<ul class="runs">${runs.map((one) => renderRun(folder, one))}</ul>`;
+}
+
+function renderRun(folder: string, { path, run }: Run): Html {
+  const { lab, startedAt, machine, headline, notes } = run;
+  const page = path.replace(/\.json(\.gz)?$/, '.html');
+  const started = moment(startedAt);
+  return html`<li>
+<input type="checkbox" name="${path}" aria-label="Compare ${lab}, ${started}">
+<p>${existsSync(join(folder, page)) ? html`<a href="${link(page)}">${lab}</a>` : lab}<br><span class="small">${started}</span></p>
+<div><p>${headline}</p>
+<p class="meta">${[machine, ...notes].join(' · ')} · <a href="${link(path)}">data</a></p></div>
+</li>`;
+}
+
+function link(path: string): string {
+  return path.split('/').map(encodeURIComponent).join('/');
+}

@@ -1,0 +1,64 @@
+/** A learner's predictions: one JSON text per line, the newest last. Lines are only added, so old answers stay. */
+import { existsSync } from 'node:fs';
+import { z } from 'zod';
+import { decodeText, readUserFile } from '../../io/user-file.ts';
+import { writeWhole } from '../../io/write.ts';
+import type { Asked } from './find.ts';
+import { formOf } from './form.ts';
+
+const answer = z.object({
+  lab: z.string(),
+  /** As it was asked: a question with another text is another question. */
+  question: z.string(),
+  /** Which of several answers to the question; empty where there is one. */
+  part: z.string(),
+  /** As it was typed; empty: skipped. */
+  answer: z.string(),
+  answeredAt: z.iso.datetime(),
+});
+
+export type Answer = Readonly<z.infer<typeof answer>>;
+
+export class Answers {
+  readonly #path: string;
+  readonly #lab: string;
+
+  constructor(path: string, lab: string) {
+    this.#path = path;
+    this.#lab = lab;
+  }
+
+  /** The last one that this version can read. */
+  find({ question, prediction }: Asked): Answer | undefined {
+    const { part = '' } = prediction;
+    const form = formOf(prediction);
+    return this.#text()
+      .split('\n')
+      .flatMap((line) => parsed(line) ?? [])
+      .filter((one) => one.lab === this.#lab && one.question === question.text && one.part === part)
+      .findLast(({ answer }) => answer === '' || form.read(answer) !== null);
+  }
+
+  add({ question, prediction: { part = '' } }: Asked, answer: string): void {
+    const text = this.#text();
+    const one: Answer = {
+      ...{ lab: this.#lab, question: question.text, part, answer },
+      answeredAt: new Date().toISOString(),
+    };
+    writeWhole(this.#path, `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${JSON.stringify(one)}\n`);
+  }
+
+  /** @throws UnreadableFile rather than lose what is there. */
+  #text(): string {
+    return existsSync(this.#path) ? decodeText(readUserFile(this.#path)) : '';
+  }
+}
+
+/** A damaged line, or one of a later version, counts as none, and is kept. */
+function parsed(line: string): Answer | null {
+  try {
+    return answer.parse(JSON.parse(line));
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,44 @@
+/** The questions of a lab: their text from its handout, and what they ask for from its `predictions.ts`. */
+import { globSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { PROJECT } from '../../kernel/registry.ts';
+import type { Prediction, Predictions } from '../../lab/predictions.ts';
+import { type Question, type Round, roundsOf } from './handout.ts';
+
+/** One answer that a question asks for. */
+export interface Asked {
+  readonly question: Question;
+  readonly prediction: Prediction;
+}
+
+export interface AskedRound extends Omit<Round, 'questions'> {
+  readonly asked: readonly Asked[];
+}
+
+export interface LabQuestions {
+  readonly lab: string;
+  readonly handout: string;
+  readonly rounds: readonly AskedRound[];
+}
+
+/** The folder is the list. */
+export function labsWithQuestions(): string[] {
+  return globSync('labs/*/predictions.ts', { cwd: PROJECT })
+    .map((path) => basename(dirname(path)))
+    .sort();
+}
+
+export async function questionsOf(lab: string): Promise<LabQuestions> {
+  const folder = join(PROJECT, 'labs', lab);
+  const handout = join(folder, 'README.md');
+  const path = join(folder, 'predictions.ts');
+  const { default: predictions } = (await import(pathToFileURL(path).href)) as { default: Predictions };
+  const rounds = roundsOf(readFileSync(handout, 'utf8')).map(({ questions, ...round }) => ({
+    ...round,
+    asked: questions.flatMap((question) =>
+      (predictions[question.number] ?? []).map((prediction) => ({ question, prediction })),
+    ),
+  }));
+  return { lab, handout, rounds };
+}

@@ -1,0 +1,53 @@
+/** Decides the claim that an answer makes. */
+
+import type { Bound } from '../../lab/claims.ts';
+import { inNumbers, NARROWING, verdictOf, type Weighed, weigh, widerRun } from '../../lab/conclude.ts';
+import type { Findings } from '../../lab/findings.ts';
+import type { Measured } from '../../lab/predictions.ts';
+import type { Figure } from '../../results/format/schema.ts';
+import type { Mark, Verdict } from './form.ts';
+
+const VERDICTS = { held: 'right', 'did not hold': 'wrong', undecided: 'undecided' } as const;
+
+/** The simulated machine of a command. */
+const MACHINE = /--machine (?:'[^']*'|"[^"]*"|\S+)/;
+
+export interface Judged extends Omit<Mark, 'measured'> {
+  /** Absent: not measured. */
+  readonly figure?: Figure;
+}
+
+export function judge(found: Findings, of: Measured, is: Bound): Judged {
+  const { figures, lacks } = weighed(found, of, is);
+  const [figure] = figures;
+  if (lacks !== undefined || figure === undefined)
+    return { verdict: 'not measured', ...remedy(found, of, lacks ?? widerRun(found)) };
+  const verdict: Verdict = VERDICTS[verdictOf([figure])];
+  return { verdict, figure, ...(verdict === 'undecided' && remedy(found, of)) };
+}
+
+function weighed(found: Findings, of: Measured, is: Bound): Weighed {
+  if (typeof of !== 'function') return weigh(found, '', [{ ...of, rows: { take: 'best', ...of.rows }, is }]);
+  return weigh(found, '', () => of(found).map((figure) => ({ ...figure, required: inNumbers(is, found) })));
+}
+
+/** What the machine lacks, or else the command that measures more. @param lacks - absent: the interval is too wide. */
+function remedy(found: Findings, of: Measured, lacks?: string): Pick<Mark, 'needs' | 'command'> {
+  const { lab, command, complete, config } = found.record;
+  const wider = widerRun(found);
+  if (lacks !== undefined && lacks !== wider) return { needs: lacks };
+  const threads = threadsOf(found, of);
+  const isNarrow = !complete || NARROWING.some((flag) => command.includes(` ${flag}`));
+  const isEnough = isNarrow || (lacks !== undefined && threads.length > 0);
+  if (!isEnough && config.effort === 'thorough') return { needs: wider };
+  const machine = MACHINE.exec(command) ?? [];
+  const flags = [...machine, ...(isEnough ? [] : ['--thorough']), ...threads];
+  return { command: [`npm run lab:${lab.name}`, ...(flags.length > 0 ? ['--', ...flags] : [])].join(' ') };
+}
+
+/** With more CPUs, a lab leaves out small numbers of threads unless it is asked for them. */
+function threadsOf({ cpus }: Findings, of: Measured): string[] {
+  const asked = typeof of === 'function' ? [] : [of.than?.threads, of.rows.threads];
+  const counts = asked.filter((count) => typeof count === 'number').sort((a, b) => a - b);
+  return counts.length > 0 && Math.max(...counts) < cpus ? [`--threads ${counts.join(',')}`] : [];
+}

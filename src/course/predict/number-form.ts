@@ -1,0 +1,65 @@
+import { significant, times } from '../../io/quantity.ts';
+import type { NumberAsked } from '../../lab/predictions.ts';
+import type { Form } from './form.ts';
+import { judge } from './judge.ts';
+import { TIME_UNITS, timeText } from './time-units.ts';
+
+interface NumberForm {
+  readonly example: string;
+  /** What a number is worth with each unit, in the unit of the figure. */
+  readonly units: Readonly<Record<string, (value: number) => number>>;
+  text(value: number): string;
+  /** Right if closer than this, whatever the factor. */
+  readonly grain?: number;
+}
+
+const by = (factor: number) => (value: number) => value * factor;
+
+const FORMS: Readonly<Record<NumberAsked['asks'], NumberForm>> = {
+  factor: { example: 'A factor, such as 4.', units: { '': by(1) }, text: times },
+  change: {
+    example: 'A factor with “faster” or “slower”, such as 4 times slower.',
+    units: { faster: by(1), slower: (value) => 1 / value },
+    text: (value) => (value < 1 ? `${times(1 / value)} slower` : `${times(value)} faster`),
+  },
+  time: {
+    example: 'A time, such as 150 ns or 2 µs.',
+    units: Object.fromEntries(Object.entries(TIME_UNITS).map(([name, ns]) => [name, by(ns)])),
+    text: timeText,
+  },
+  'of 100': {
+    example: 'A number, such as 30.',
+    units: Object.fromEntries(['', '%', 'percent', 'of 100', 'in 100'].map((name) => [name, by(0.01)])),
+    text: (value) => significant(100 * value),
+    grain: 0.005,
+  },
+  number: { example: 'A number, such as 0.7 or 12.', units: { '': by(1) }, text: significant },
+};
+
+const ANSWER = /^(?:about|around|roughly|ca\.?|~|≈)?\s*(\d[\d.,]*)\s*(?:(?:x|×|times|-?fold)(?=\s|$))?\s*(.*)$/i;
+
+export function numberForm({ asks, of, times: scale = 1, within = 2 }: NumberAsked): Form {
+  const { example, units, text: textOf, grain = 0 } = FORMS[asks];
+  return {
+    hint: `${example} Right within a factor of ${within}${grain > 0 ? `, or if less than ${100 * grain} off` : ''}.`,
+    read(text) {
+      const [, digits, unit] = ANSWER.exec(text) ?? [];
+      const number = numberOf(digits ?? '');
+      const worth = Object.hasOwn(units, unit?.toLowerCase()) ? units[unit.toLowerCase()](number) : Number.NaN;
+      if (!Number.isFinite(worth) || (worth === 0 && grain === 0)) return null;
+      const bounds = { above: (worth / within - grain) / scale, below: (worth * within + grain) / scale };
+      return (found) => {
+        const { figure, ...mark } = judge(found, of, bounds);
+        if (!figure) return { ...mark, measured: '' };
+        const [value, low, high] = [figure.estimate, figure.low, figure.high].map((end) => textOf((end ?? 0) * scale));
+        const hasRange = figure.low !== null && figure.high !== null && low !== high;
+        return { ...mark, measured: hasRange ? `${value} (${low} to ${high})` : value };
+      };
+    },
+  };
+}
+
+/** A comma separates thousands where three digits follow, else decimals. */
+function numberOf(digits: string): number {
+  return Number(/^\d{1,3}(?:,\d{3})+(?:\.\d+)?$/.test(digits) ? digits.replaceAll(',', '') : digits.replace(',', '.'));
+}

@@ -1,0 +1,52 @@
+import type { Findings } from '../../lab/findings.ts';
+import type { RankingAsked } from '../../lab/predictions.ts';
+import { figureValue } from '../../results/figure-text.ts';
+import type { Form, Mark } from './form.ts';
+import { judge } from './judge.ts';
+import { nameIn } from './names.ts';
+
+export function rankingForm({ asks, among }: RankingAsked): Form {
+  const names = Object.keys(among);
+  const list = names.join(', ');
+  const isWhole = asks === 'ranking';
+  return {
+    hint: isWhole
+      ? `All of these, the fastest first: ${list}. Right unless the run shows two of them in reverse order.`
+      : `One of: ${list}. Right unless the run shows that another one is ${asks === 'fastest' ? 'faster' : 'slower'}.`,
+    read(text) {
+      const words = isWhole ? text.split(/[,;>]/.test(text) ? /[,;>]/ : /\s+/) : [text];
+      const typed = words.map((word) => nameIn(names, word));
+      const chosen = typed.filter((name) => name !== null);
+      if (new Set(chosen).size !== typed.length || (isWhole && typed.length !== names.length)) return null;
+      const others = names.filter((name) => !chosen.includes(name));
+      const groups = asks === 'slowest' ? [others, chosen] : [...chosen.map((name) => [name]), others];
+      return (found) => mark(found, among, groups);
+    },
+  };
+}
+
+/** The claim: what is in a group is no slower than what is in later ones. */
+function mark(found: Findings, among: RankingAsked['among'], groups: readonly (readonly string[])[]): Mark {
+  const judged = Object.entries(among).map(([name, rows]) => ({ name, mark: judge(found, { rows }, {}) }));
+  const measured = judged
+    .flatMap(({ name, mark: { figure } }) => (figure ? [{ name, figure }] : []))
+    .sort((a, b) => a.figure.estimate - b.figure.estimate)
+    .map(({ name, figure }) => `${name} (${figureValue(figure)})`)
+    .join(', ');
+  const missing = judged.find(({ mark: { figure } }) => !figure);
+  if (missing) return { ...missing.mark, measured };
+
+  const rowOf = (name: string) => found.select(among[name], '', among[name].backend ?? 'wasm')[0];
+  const pairs = groups.flatMap((group, at) => {
+    const later = groups
+      .slice(at + 1)
+      .flat()
+      .map(rowOf);
+    return group.flatMap((name) => later.map((other) => found.figure(rowOf(name), other)));
+  });
+  const marks = pairs.map((pair) => judge(found, () => pair, 'not slower'));
+  const { figure, ...decisive } = (['wrong', 'right'] as const)
+    .flatMap((verdict) => marks.find((one) => one.verdict === verdict) ?? [])
+    .concat(marks)[0];
+  return { ...decisive, measured };
+}

@@ -1,0 +1,181 @@
+import { isUtf8 } from 'node:buffer';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
+import { basename, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { AnySubject, Kind, Legend, ScenarioSpec } from '../contract.ts';
+import { KINDS } from './kinds.ts';
+import { legendError } from './legend.ts';
+
+/** The project's root folder. */
+export const PROJECT = resolve(import.meta.dirname, '../..');
+
+/** A file that satisfies its contract. */
+export interface Found<Spec> {
+  readonly path: string;
+  readonly spec: Spec;
+}
+
+export type FoundSubject<S extends AnySubject = AnySubject> = Found<S>;
+export type FoundScenario = Found<ScenarioSpec>;
+
+/** A file violates the contract. The message names the file and the fix. */
+export class ContractError extends Error {
+  override name = 'ContractError';
+}
+
+export interface Registry {
+  readonly subjects: readonly FoundSubject[];
+  readonly scenarios: readonly FoundScenario[];
+  ofKind<K extends Kind>(kind: K): FoundSubject<Extract<AnySubject, { kind: K }>>[];
+  scenario(kind: Kind, name: string): FoundScenario;
+}
+
+/**
+ * Load every subject in the kinds' folders and every scenario in their scenario folders. Files whose name begins with
+ * `_` are shared pieces; `.wasm.ts`, `.test.ts` and `.d.ts` files are ignored.
+ *
+ * @param also - additional files or folders with subjects; they may be outside the project.
+ * @throws ContractError for the first invalid file: what was expected, what was found, how to fix it.
+ */
+export async function discover(also: readonly string[] = []): Promise<Registry> {
+  const subjectFolders = new Set(Object.values(KINDS).flatMap((kind) => kind.folders));
+  const subjectFiles = new Set([
+    ...(await Promise.all([...subjectFolders].map((folder) => kernelFiles(join(PROJECT, folder))))).flat(),
+    ...(await Promise.all(also.map((path) => namedFiles(resolve(path))))).flat(),
+  ]);
+  const scenarioFiles = (
+    await Promise.all(Object.values(KINDS).map((kind) => kernelFiles(join(PROJECT, kind.scenarios))))
+  ).flat();
+
+  const subjects = await Promise.all([...subjectFiles].map((path) => load<AnySubject>(path, checkSubject)));
+  const scenarios = await Promise.all(scenarioFiles.map((path) => load<ScenarioSpec>(path, checkScenario)));
+  refuseDuplicates(subjects, (found) => found.spec.name);
+  refuseDuplicates(scenarios, (found) => `${found.spec.kind}/${found.spec.name}`);
+  subjects.sort(byKindFamilyYear);
+
+  return {
+    subjects,
+    scenarios,
+    ofKind: (kind) => subjects.filter((found) => found.spec.kind === kind) as never,
+    scenario(kind, name) {
+      const found = scenarios.find((one) => one.spec.kind === kind && one.spec.name === name);
+      if (found) return found;
+      const known = scenarios.filter((one) => one.spec.kind === kind).map((one) => one.spec.name);
+      throw new ContractError(`Expected a scenario of kind ${kind}, found '${name}': use one of ${known.join(', ')}.`);
+    },
+  };
+}
+
+/** Load a subject that `discover` has already checked, possibly in another thread. */
+export async function subjectAt(path: string): Promise<FoundSubject> {
+  const { default: spec } = (await import(pathToFileURL(path).href)) as { default: AnySubject };
+  return { path, spec };
+}
+
+/**
+ * A path given by the user must lead to subjects; a kind's own folder may be missing. Links are followed, because a
+ * subject's imports are relative to the file itself.
+ */
+async function namedFiles(path: string): Promise<string[]> {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (!stats)
+    throw new ContractError(`${path}: expected a file or folder with subjects, found neither: correct the path.`);
+  const files = stats.isDirectory() ? await kernelFiles(path) : [path].filter((file) => file.endsWith('.ts'));
+  if (files.length === 0)
+    throw new ContractError(`${path}: expected subjects in TypeScript files (.ts), found none: name another path.`);
+  for (const file of files)
+    if (!isUtf8(readFileSync(file)))
+      throw new ContractError(`${file}: expected UTF-8 text, found another encoding: save the file as UTF-8.`);
+  return files.map((file) => realpathSync(file));
+}
+
+async function kernelFiles(path: string): Promise<string[]> {
+  const names = await readdir(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return [] as string[];
+    throw error;
+  });
+  return names
+    .filter((name) => name.endsWith('.ts') && !name.startsWith('_') && !/\.(wasm|test|d)\.ts$/.test(name))
+    .sort()
+    .map((name) => join(path, name));
+}
+
+async function load<Spec extends { name: string }>(
+  path: string,
+  check: (exports: Record<string, unknown>, descriptor: Record<string, unknown>) => string | null,
+): Promise<Found<Spec>> {
+  const exports: Record<string, unknown> = await import(pathToFileURL(path).href).catch((cause: Error) => {
+    const found = cause.message.trim().replaceAll(/\s+/g, ' ');
+    throw new ContractError(`${path}: expected a TypeScript module, found '${found}': correct it.`, { cause });
+  });
+  const descriptor = exports.default as Record<string, unknown> | undefined;
+  if (typeof descriptor !== 'object' || descriptor === null)
+    throw new ContractError(`${path}: expected a default-exported descriptor, found none: end the file with one.`);
+  const stem = basename(path, '.ts');
+  if (descriptor.name !== stem)
+    throw new ContractError(`${path}: expected name '${stem}' like the file, found '${descriptor.name}': rename one.`);
+  const complaint = check(exports, descriptor);
+  if (complaint) throw new ContractError(`${path}: ${complaint}`);
+  return { path, spec: descriptor as unknown as Spec };
+}
+
+function checkSubject(exports: Record<string, unknown>, descriptor: Record<string, unknown>): string | null {
+  const rules = KINDS[descriptor.kind as Kind];
+  if (!rules) return `expected kind ${Object.keys(KINDS).join(' | ')}, found '${descriptor.kind}': correct it.`;
+  for (const field of ['title', 'family', 'progress', 'useWhen'] as const)
+    if (typeof descriptor[field] !== 'string')
+      return `expected ${field} to be a string, found ${descriptor[field]}: add it.`;
+  if (!Array.isArray(descriptor.sources) || descriptor.sources.length === 0)
+    return 'expected at least one source, found none: cite where the algorithm comes from.';
+  for (const field of ['restrictions', 'freeRunning'] as const)
+    if (!Array.isArray(descriptor[field])) return `expected ${field} to be a list, found ${descriptor[field]}: add it.`;
+  const layout = descriptor.layout as Record<string, number> | undefined;
+  if (typeof layout !== 'object' || layout === null)
+    return 'expected layout to map names to words, found none: add it.';
+  const complaint = legendError(layout, (descriptor.legend ?? {}) as Legend);
+  if (complaint) return complaint;
+  for (const name of descriptor.freeRunning as string[])
+    if (!(name in layout)) return `expected freeRunning names to be in layout, found '${name}': add it to layout.`;
+  for (const [field, values] of Object.entries(rules.fields))
+    if (!values.includes(descriptor[field] as string))
+      return `expected ${field} to be ${values.join(' | ')}, found ${descriptor[field]}: correct it.`;
+  for (const field of rules.texts ?? [])
+    if (typeof descriptor[field] !== 'string')
+      return `expected ${field} to be a string, found ${descriptor[field]}: add it.`;
+  if (typeof descriptor.sizeWords !== 'function') return 'expected a function sizeWords, found none: add it.';
+  for (const [name, { optional }] of Object.entries(rules.functions)) {
+    if (optional && !(name in descriptor)) continue;
+    if (typeof descriptor[name] !== 'function')
+      return `expected a function ${name} in the descriptor, found none: add it.`;
+    if (exports[name] !== descriptor[name])
+      return `expected ${name} to be exported by the file, found ${typeof exports[name]}: export it.`;
+  }
+  return null;
+}
+
+function checkScenario(exports: Record<string, unknown>, descriptor: Record<string, unknown>): string | null {
+  if (!((descriptor.kind as string) in KINDS))
+    return `expected kind ${Object.keys(KINDS).join(' | ')}, found '${descriptor.kind}': correct it.`;
+  const spec = descriptor as unknown as ScenarioSpec;
+  const defaults = Object.fromEntries(Object.entries(spec.params).map(([name, param]) => [name, param.default]));
+  for (const role of spec.roles(defaults))
+    if (typeof exports[role] !== 'function') return `expected an exported role '${role}', found none: export it.`;
+  return null;
+}
+
+function refuseDuplicates<Spec>(found: readonly Found<Spec>[], key: (one: Found<Spec>) => string): void {
+  const seen = new Map<string, string>();
+  for (const one of found) {
+    const first = seen.get(key(one));
+    if (first)
+      throw new ContractError(`${one.path}: expected a unique name, found '${key(one)}' also in ${first}: rename one.`);
+    seen.set(key(one), one.path);
+  }
+}
+
+function byKindFamilyYear(a: FoundSubject, b: FoundSubject): number {
+  const key = ({ spec }: FoundSubject) =>
+    `${Object.keys(KINDS).indexOf(spec.kind)}/${spec.peer ? 1 : 0}/${spec.family}/${Math.min(...spec.sources.map((s) => s.year))}/${spec.name}`;
+  return key(a) < key(b) ? -1 : 1;
+}

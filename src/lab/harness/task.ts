@@ -1,0 +1,62 @@
+import type { Params } from '../../contract.ts';
+import type { PinOutcome } from '../../machine/affinity.ts';
+import type { MemoryReport } from '../../machine/pages.ts';
+
+/** What the main thread hands to each worker of a cell. */
+export interface CrewTask {
+  readonly rank: number;
+  readonly threads: number;
+  readonly role: string;
+  /** The thread's number within its role: the subject's `self`. */
+  readonly self: number;
+  /** CPU to pin to, or null: not pinned. */
+  readonly cpu: number | null;
+  readonly scenarioUrl: string;
+  readonly subjectUrl: string;
+  readonly params: Params;
+  /** The compiled scenario with its subject, for `wasm`. */
+  readonly kernel: WebAssembly.Module | null;
+  readonly memory: WebAssembly.Memory;
+  /** Counts the threads that have loaded the worker's modules. */
+  readonly loaded: Int32Array;
+  readonly control: Region;
+  readonly own: Region;
+  readonly times: Region;
+  readonly instances: readonly Region[];
+  /** Bytes from one instance to the next in a cell that moves. */
+  readonly slotBytes: number;
+  /** The CPU that first touches the instances, which places their pages unless they are bound; null: rank 0's. */
+  readonly memoryCpu: number | null;
+  /** The NUMA node of each rank's CPU, for NUMA-aware locks; null: unknown or not pinned. */
+  readonly nodes: readonly (number | null)[];
+  /** Each rank's `self`. */
+  readonly selves: readonly number[];
+  /** A peer's connections, one per instance; empty for subjects that are made of shared words. */
+  readonly connections: readonly unknown[];
+}
+
+/** A thread's report when it exits. */
+export interface ThreadReport extends PinOutcome {
+  /** The placement of the subject's words, reported by rank 0; `null` for other ranks. */
+  readonly memory: MemoryReport | null;
+}
+
+/** A part of the arena: byte offset and length in words. */
+export interface Region {
+  readonly offset: number;
+  readonly sizeWords: number;
+}
+
+/** What a thread writes about each trial into its `times` region: 64-bit integers in this order; -1: unknown. */
+export const TIMES = [
+  'startNs',
+  'endNs',
+  'cpuNs',
+  'runDelayNs',
+  'voluntarySwitches',
+  'involuntarySwitches',
+  'migrations',
+  'cpu',
+] as const;
+export type Times = Record<(typeof TIMES)[number], bigint>;
+export const TIMES_WORDS = 2 * TIMES.length;

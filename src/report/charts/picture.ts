@@ -1,0 +1,92 @@
+/**
+ * Charts as pictures, for print and for readers without scripts. The only file that knows chartjs-node-canvas.
+ *
+ * Plugins are loaded by `require`: their ES modules would import a second Chart.js. Only `renderToBufferSync` works
+ * with the canvas in use. The font is bundled, because text on a machine without fonts vanishes silently.
+ */
+import { createRequire } from 'node:module';
+import type { ChartCallback, ChartJSNodeCanvas, ChartJSNodeCanvasOptions } from 'chartjs-node-canvas';
+import { HEAT_PAPER } from '../../io/html/heat-colours.ts';
+import { PAPER } from '../../io/html/page-colours.ts';
+import { prepareChart } from './prepare-chart.ts';
+import type { ChartSpec } from './view.ts';
+
+const require = createRequire(import.meta.url);
+const FONT_FAMILY = 'Report Sans';
+const FONT_FILE = 'dejavu-fonts-ttf/ttf/DejaVuSans.ttf';
+const WIDTH_PX = 920;
+/** Pixels per CSS pixel. */
+const PIXEL_RATIO = 1.25;
+/** Of 100: text stays sharp. */
+const QUALITY = 70;
+const COLOURS = { ...PAPER, ...HEAT_PAPER };
+
+interface CanvasModule {
+  readonly GlobalFonts: { registerFromPath(path: string, family: string): unknown };
+  createCanvas(width: number, height: number): { getContext(kind: '2d'): CanvasRenderingContext2D };
+}
+
+interface PictureCanvas {
+  toBuffer(type: 'image/webp', quality: number): Buffer;
+}
+
+let fontChecked = false;
+
+/**
+ * Draw a chart in the light colours, as WebP: a third of the size of a PNG.
+ *
+ * @throws Error when the bundled font cannot be used, since the chart would have no text.
+ */
+export function renderPicture(chart: ChartSpec): Buffer {
+  checkFont();
+  const { ChartJSNodeCanvas: Renderer } = require('chartjs-node-canvas') as {
+    ChartJSNodeCanvas: new (options: ChartJSNodeCanvasOptions) => ChartJSNodeCanvas;
+  };
+  const renderer = new Renderer({ width: WIDTH_PX, height: chart.heightPx, backgroundColour: 'white', chartCallback });
+  const spec = { ...chart, options: { ...chart.options, devicePixelRatio: PIXEL_RATIO } };
+  const config = prepareChart(spec, (name) => COLOURS[name] ?? '#000000', false);
+  let picture: Buffer | undefined;
+  // The renderer knows no quality, so the canvas is asked itself.
+  const taker = {
+    id: 'picture',
+    afterRender: ({ canvas }: { canvas: unknown }) => {
+      picture = (canvas as PictureCanvas).toBuffer('image/webp', QUALITY);
+    },
+  };
+  const all = { ...config, plugins: [...((config.plugins as object[] | undefined) ?? []), taker] };
+  renderer.renderToBufferSync(all as unknown as Parameters<ChartJSNodeCanvas['renderToBufferSync']>[0], 'image/jpeg');
+  if (picture === undefined) throw new Error('Expected the chart to be drawn, found no picture; run npm ci.');
+  return picture;
+}
+
+const chartCallback: ChartCallback = (Chart) => {
+  const errorBars = requireAnew('chartjs-chart-error-bars') as typeof import('chartjs-chart-error-bars');
+  const annotation = requireAnew('chartjs-plugin-annotation') as Parameters<typeof Chart.register>[0];
+  const { BarWithErrorBarsController, BarWithErrorBar, ScatterWithErrorBarsController, PointWithErrorBar } = errorBars;
+  Chart.register(
+    BarWithErrorBarsController,
+    BarWithErrorBar,
+    ScatterWithErrorBarsController,
+    PointWithErrorBar,
+    annotation,
+  );
+  Chart.defaults.font.family = FONT_FAMILY;
+};
+
+/** Each renderer loads a Chart.js of its own; a plugin that was loaded before would belong to an earlier one. */
+function requireAnew(name: string): unknown {
+  delete require.cache[require.resolve(name)];
+  return require(name);
+}
+
+function checkFont(): void {
+  if (fontChecked) return;
+  const { GlobalFonts, createCanvas } = require('canvas') as CanvasModule;
+  const registered = GlobalFonts.registerFromPath(require.resolve(FONT_FILE), FONT_FAMILY);
+  const context = createCanvas(10, 10).getContext('2d');
+  context.font = `12px "${FONT_FAMILY}"`;
+  if (!registered || context.measureText('x').width === 0) {
+    throw new Error(`Expected the chart font ${FONT_FILE}, found none that can be read; run npm ci.`);
+  }
+  fontChecked = true;
+}

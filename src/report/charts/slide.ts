@@ -1,0 +1,63 @@
+/** Pictures for slides: 1920 × 1080, in a font that reads well from afar. */
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { crc32 } from 'node:zlib';
+import type { SKRSContext2D } from '@napi-rs/canvas';
+import { SLIDE_MARK } from '../../io/write-page.ts';
+
+export type Context = SKRSContext2D;
+
+export const WIDTH = 1920;
+const HEIGHT = 1080;
+
+const require = createRequire(import.meta.url);
+const FAMILY = 'Slide Sans';
+/** The last one has the letters that the others lack, as in the name that a user gave a machine. */
+const FONTS = [
+  ['@fontsource/inter/files/inter-latin-400-normal.woff2', FAMILY],
+  ['@fontsource/inter/files/inter-latin-600-normal.woff2', FAMILY],
+  ['dejavu-fonts-ttf/ttf/DejaVuSans.ttf', 'Slide Fallback'],
+] as const;
+
+export function font(sizePx: number, weight: 400 | 600 = 400): string {
+  return `${weight} ${sizePx}px "${FAMILY}", "Slide Fallback"`;
+}
+
+/**
+ * Whether pictures can be drawn: an installed package leaves out the canvas and its fonts, 50 MB. A canvas in the user's
+ * own project is not enough.
+ */
+export function hasCanvas(): boolean {
+  return existsSync(new URL('../../../node_modules/@napi-rs/canvas', import.meta.url));
+}
+
+/**
+ * A PNG of what `draw` draws on white.
+ *
+ * @throws Error when a bundled font cannot be read, since the slide would have no text.
+ */
+export function drawSlide(draw: (context: Context) => void): Buffer {
+  const { createCanvas, GlobalFonts } = require('@napi-rs/canvas') as typeof import('@napi-rs/canvas');
+  if (!GlobalFonts.has(FAMILY)) {
+    for (const [file, family] of FONTS)
+      if (!GlobalFonts.registerFromPath(require.resolve(file), family))
+        throw new Error(`Expected the font ${file}, found none that can be read; run npm ci.`);
+  }
+  const canvas = createCanvas(WIDTH, HEIGHT);
+  const context = canvas.getContext('2d');
+  context.fillStyle = '#ffffff';
+  context.fillRect(0, 0, WIDTH, HEIGHT);
+  draw(context);
+  return withMark(canvas.toBuffer('image/png'));
+}
+
+/** Signature and first chunk of a PNG have 33 bytes; texts may follow them. */
+const TEXT_AT = 33;
+
+function withMark(png: Buffer): Buffer {
+  const chunk = Buffer.alloc(12 + SLIDE_MARK.length);
+  chunk.writeUInt32BE(SLIDE_MARK.length);
+  chunk.write(`tEXt${SLIDE_MARK}`, 4, 'latin1');
+  chunk.writeUInt32BE(crc32(chunk.subarray(4, -4)), chunk.length - 4);
+  return Buffer.concat([png.subarray(0, TEXT_AT), chunk, png.subarray(TEXT_AT)]);
+}

@@ -1,0 +1,168 @@
+/**
+ * A section as a table for a terminal: a line for each subject, the two backends beside each other; in a sweep, a line for each subject and
+ * backend and a column for each value. Costs carry their unit, so that no legend is needed.
+ */
+import { styleText } from 'node:util';
+import { duration, scaleFor, significant, singular, times } from '../../io/quantity.ts';
+import { padWidth, printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
+import type { Section } from '../../results/format/schema.ts';
+import { countsOutcomes } from '../../results/outcomes.ts';
+import { paramText, paramValue } from '../../results/param-text.ts';
+import { backendName } from '../../results/series-style.ts';
+import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { renderOutcomeTable } from './outcome-table.ts';
+
+export interface TableOptions {
+  /** Width of the terminal. */
+  readonly columns: number;
+  readonly colour: boolean;
+}
+
+interface Line {
+  readonly name: string;
+  /** One for each column; `null`: not measured. */
+  readonly rows: readonly (SummaryRow | null)[];
+}
+
+interface Grid {
+  readonly heads: readonly string[];
+  readonly lines: readonly Line[];
+}
+
+/** What a cell of the table says, the part first that stays longest in a narrow terminal. */
+type Part = (row: SummaryRow) => string;
+
+const GAP = 2;
+const INDENT = 2;
+const NARROWEST_NAME = 12;
+/** Of more columns than this, one is given up sooner than names get lines of their own. */
+const FEW_COLUMNS = 4;
+const BACKENDS = ['js', 'wasm'] as const;
+
+/** Where it is too wide it loses the throughput, then the ratios, then columns from the middle, and says so. */
+export function renderTable(summary: SectionSummary, { columns, colour }: TableOptions): string {
+  if (countsOutcomes(summary)) return renderOutcomeTable(summary, { columns, colour });
+  const { section, rows } = summary;
+  const whole = section.x === null ? byBackend(rows) : bySweep(rows, section);
+  const allParts = partsOf(summary);
+  const { heads, lines, parts } = fitted(whole, allParts, columns);
+  const texts = columnTexts({ heads, lines }, parts);
+  const rest = columns - texts.reduce((sum, [head]) => sum + textWidth(head) + GAP, 0);
+  const names = [printable(section.title), ...lines.map(({ name }) => ' '.repeat(INDENT) + name)];
+  const nameWidth = Math.max(1, Math.min(rest, Math.max(...names.map(textWidth))));
+  const paint = (style: 'bold' | 'dim', text: string) =>
+    colour ? styleText(style, text, { validateStream: false }) : text;
+  const afterHidden = heads.findIndex((head, at) => head !== whole.heads[at]);
+  const table = names.flatMap((name, line) => {
+    const gap = (column: number) => (line === 0 && column === afterHidden ? '… ' : ' '.repeat(GAP));
+    const figures = texts.map((column, at) => gap(at) + column[line]).join('');
+    const own = rowLines(name, figures, nameWidth, columns);
+    return line === 0 ? own.map((text) => paint('bold', text)) : own;
+  });
+  const failures = rows.flatMap(({ label, failure }) => (failure === null ? [] : [`${label}: ${failure}`]));
+  const hidden = [
+    ...allParts.slice(parts.length).map((part) => (part === rateText ? 'throughput' : 'ratios')),
+    ...whole.heads.filter((head) => !heads.includes(head)),
+  ];
+  return [
+    ...table,
+    ...failures.flatMap((text) => indented(text, columns)),
+    ...indented(noteOf(summary, parts), columns).map((text) => paint('dim', text)),
+    ...(hidden.length === 0
+      ? []
+      : indented(`Not shown at this width: ${hidden.join(', ')}. The report has all columns.`, columns)),
+  ].join('\n');
+}
+
+/** Each column from its head down, all equally wide, its parts below each other. */
+function columnTexts({ heads, lines }: Grid, parts: readonly Part[]): string[][] {
+  return heads.map((head, at) => {
+    const cells = lines.map(({ rows }) => rows[at]);
+    const found = parts.map((part) => cells.map((row) => (row === null ? '' : part(row))));
+    const shown = found.filter((texts) => texts.some((text) => text !== ''));
+    const widths = shown.map((texts) => Math.max(...texts.map(textWidth)));
+    const rows = cells.map((row, line) =>
+      row === null
+        ? '–'
+        : shown.map((texts, part) => padWidth(texts[line], widths[part], 'right')).join(' '.repeat(GAP)),
+    );
+    const width = Math.max(...[head, ...rows].map(textWidth));
+    return [head, ...rows].map((text) => padWidth(text, width, 'right'));
+  });
+}
+
+function indented(text: string, columns: number): string[] {
+  return wrapWidth(printable(text), Math.max(10, columns - INDENT)).map((part) => ' '.repeat(INDENT) + part);
+}
+
+/** A line for each label, best first; those without a score last. */
+function byBackend(rows: readonly SummaryRow[]): Grid {
+  const examples = BACKENDS.flatMap((backend) => rows.find(({ cell }) => cell.backend === backend)?.cell ?? []);
+  const lines = [...Map.groupBy(rows, ({ label }) => label)].map(([name, own]) => ({
+    name: printable(name),
+    rows: examples.map(({ backend }) => own.find(({ cell }) => cell.backend === backend) ?? null),
+  }));
+  const cost = ({ rows }: Line) => rows.find((row) => row?.perOpNs != null)?.perOpNs ?? Number.POSITIVE_INFINITY;
+  return { heads: examples.map(backendName), lines: lines.sort((a, b) => cost(a) - cost(b)) };
+}
+
+function bySweep(rows: readonly SummaryRow[], section: Section): Grid {
+  const name = section.x ?? '';
+  const values = [...new Set(rows.flatMap(({ x }) => x ?? []))].sort((a, b) => a - b);
+  const several = new Set(rows.map(({ cell }) => cell.backend)).size > 1;
+  const lines = Map.groupBy(rows, ({ label, cell }) => `${cell.backend} ${label}`);
+  return {
+    heads: values.map((value, at) => printable(at === 0 ? paramText(name, value) : paramValue(name, value))),
+    lines: [...lines.values()].map((own) => ({
+      name: printable(own[0].label) + (several ? `, ${own[0].cell.backend}` : ''),
+      rows: values.map((value) => own.find(({ x }) => x === value) ?? null),
+    })),
+  };
+}
+
+/** In a sweep the cost alone: ratios between its columns are in the report. */
+function partsOf({ section, baseline }: SectionSummary): Part[] {
+  const cost: Part = ({ perOpNs, verdict }) => (perOpNs === null ? (verdict ?? 'no result') : duration(perOpNs));
+  if (section.x !== null) return [cost];
+  return [cost, ...(baseline === null ? [] : [ratioText]), rateText];
+}
+
+function ratioText({ ratio, verdict }: SummaryRow): string {
+  if (verdict === 'baseline') return `${times(1)} `;
+  return ratio === null ? '' : `${times(ratio.estimate)}${verdict === 'inconclusive' ? '?' : ' '}`;
+}
+
+/** Only where the metric is a rate. */
+function rateText({ cell, median }: SummaryRow): string {
+  if (median === null || cell.metric.unit === 'ns') return '';
+  const { unit, divisor } = scaleFor({ ...cell.metric, ops: '' }, median);
+  return `${significant(median / divisor)} ${unit.replace(' /', '/')}`;
+}
+
+interface Fitted extends Grid {
+  readonly parts: readonly Part[];
+}
+
+function fitted(grid: Grid, parts: readonly Part[], columns: number): Fitted {
+  const { heads, lines } = grid;
+  const width = columnTexts(grid, parts).reduce((sum, [head]) => sum + GAP + textWidth(head), 0);
+  const nameWidth =
+    heads.length > FEW_COLUMNS ? INDENT + Math.max(...lines.map(({ name }) => textWidth(name))) : NARROWEST_NAME;
+  if (width + nameWidth <= columns || heads.length < 2) return { ...grid, parts };
+  if (parts.length > 1) return fitted(grid, parts.slice(0, -1), columns);
+  const middle = heads.length >> 1;
+  const without = <T>(list: readonly T[]) => list.filter((_, at) => at !== middle);
+  const fewer = { heads: without(heads), lines: lines.map((line) => ({ ...line, rows: without(line.rows) })) };
+  return fitted(fewer, parts, columns);
+}
+
+/** `per item, median; x = speedup over ringbuf-js in JavaScript; ? = not decided` */
+function noteOf({ baseline, rows }: SectionSummary, parts: readonly Part[]): string {
+  const operation = singular(rows[0]?.cell.metric.ops);
+  const backends = [...new Set(rows.map(({ cell }) => backendName(cell)))];
+  if (baseline === null || !parts.includes(ratioText))
+    return `per ${operation}, median${backends.length === 1 ? `, in ${backends[0]}` : ''}`;
+  const note = `per ${operation}, median`;
+  const open = rows.some(({ verdict }) => verdict === 'inconclusive') ? '; ? = not decided by this run' : '';
+  return `${note}; x = speedup over ${baseline.label} in ${backendName(baseline.cell)}${open}`;
+}

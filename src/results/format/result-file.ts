@@ -1,0 +1,81 @@
+/** Reads the versioned JSON files that crosscore writes. */
+import type { z } from 'zod';
+import { decodeText, readUserFile, UnreadableFile } from '../../io/user-file.ts';
+
+/** A file or a text that is no result this version can read. The message is one sentence. */
+export class InvalidResult extends Error {
+  override name = 'InvalidResult';
+}
+
+/**
+ * The bytes of a result file, as they are on disk.
+ *
+ * @throws InvalidResult with what is there instead.
+ */
+export function readResultFile(path: string): Buffer {
+  return orInvalidResult(() => readUserFile(path));
+}
+
+function orInvalidResult<T>(read: () => T): T {
+  try {
+    return read();
+  } catch (cause) {
+    if (!(cause instanceof UnreadableFile)) throw cause;
+    const fix = cause.fix ?? 'name a .json file that a lab has written';
+    throw new InvalidResult(`Expected a result file, found ${cause.message}: ${fix}.`, { cause });
+  }
+}
+
+/**
+ * Parses a text, or its bytes in any encoding of `decodeText`, and checks `schema` and `schemaVersion`: any 1.x is accepted.
+ *
+ * @param writer - completes "a file that … wrote".
+ * @throws InvalidResult
+ */
+export function parseResult(content: string | Buffer, schemaName: string, writer: string): object {
+  const value = parse(typeof content === 'string' ? content : orInvalidResult(() => decodeText(content)), writer);
+  if (typeof value !== 'object' || value === null || !('schema' in value) || value.schema !== schemaName) {
+    const found = typeof value === 'object' && value !== null && 'schema' in value ? quote(value.schema) : 'none';
+    throw new InvalidResult(
+      `Expected a result file with "schema": "${schemaName}", found ${found}; give a file that ${writer} wrote.`,
+    );
+  }
+  const version = 'schemaVersion' in value ? value.schemaVersion : undefined;
+  if (typeof version !== 'string' || !/^1\.\d+$/.test(version)) {
+    throw new InvalidResult(
+      `Expected schemaVersion 1.x, found ${quote(version)}; read the file with the version of crosscore that wrote it.`,
+    );
+  }
+  return value;
+}
+
+/** @throws InvalidResult naming the first key that is wrong. */
+export function validResult<T>(value: object, schema: z.ZodType<T>): T {
+  const parsed = schema.safeParse(value);
+  if (parsed.success) return parsed.data;
+  const [first, ...more] = parsed.error.issues;
+  const others = more.length > 0 ? ` (and ${more.length} more)` : '';
+  throw new InvalidResult(
+    `Expected a valid result file, but ${pathText(first.path)}: ${first.message}${others}; measure again or repair the file.`,
+  );
+}
+
+function parse(text: string, writer: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    const reason = (error as Error).message.replaceAll(/\s+/g, ' ');
+    const fix = text.trimEnd().endsWith('}') ? `name a file as ${writer} wrote it` : 'the file is cut off or no result';
+    throw new InvalidResult(`Expected JSON, but the text does not parse (${reason}): ${fix}.`);
+  }
+}
+
+/** `cells[3].trials[0].ops` */
+function pathText(path: readonly PropertyKey[]): string {
+  if (path.length === 0) return 'the top level';
+  return path.map((key, i) => (typeof key === 'number' ? `[${key}]` : `${i === 0 ? '' : '.'}${String(key)}`)).join('');
+}
+
+function quote(value: unknown): string {
+  return value === undefined ? 'none' : JSON.stringify(value).slice(0, 80);
+}

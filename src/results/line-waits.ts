@@ -1,0 +1,43 @@
+/** Which cache lines the threads of a simulated machine wait for; no real machine reports it. */
+
+import { duration, percent, singular } from '../io/quantity.ts';
+import { cellName } from './cell-name.ts';
+import type { Cell } from './format/schema.ts';
+import type { SectionSummary } from './summary.ts';
+
+export interface LineWaits {
+  readonly name: string;
+  readonly cell: Cell;
+  /** The longest wait first. */
+  readonly lines: NonNullable<Cell['lines']>;
+  /** Of all threads, per operation. */
+  readonly ns: number;
+}
+
+/** Only the last step of a sweep, such as the most threads. */
+export function atLastStep(summary: SectionSummary): SectionSummary {
+  const last = Math.max(...summary.rows.map(({ x }) => x ?? 0));
+  return { ...summary, rows: summary.rows.filter(({ x }) => x === null || x === last) };
+}
+
+/** The shortest waits first; none on a real machine. */
+export function lineWaits(summary: SectionSummary): LineWaits[] {
+  return summary.rows
+    .flatMap((row): LineWaits[] => {
+      const { lines = [] } = row.cell;
+      const ns = lines.reduce((sum, line) => sum + line.ns, 0);
+      return row.failure === null && ns > 0 ? [{ name: cellName(row, summary), cell: row.cell, lines, ns }] : [];
+    })
+    .sort((a, b) => a.ns - b.ns);
+}
+
+/** @param waits - in order, at least one. */
+export function waitsSentence(waits: readonly LineWaits[]): string {
+  const account = ({ lines, ns }: LineWaits) =>
+    `${duration(ns)}, ${percent(lines[0].ns / ns)} of it for ${lines[0].name}`;
+  const [least] = waits;
+  const most = waits[waits.length - 1];
+  const operation = singular(least.cell.metric.ops);
+  if (most === least) return `Per ${operation}, simulated threads together wait ${account(least)}.`;
+  return `Together, simulated threads wait least per ${operation} with ${least.name}: ${account(least)}; most with ${most.name}: ${account(most)}.`;
+}

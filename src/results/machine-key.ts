@@ -1,0 +1,12 @@
+import type { LabResult } from './format/schema.ts';
+
+type Identity = Pick<LabResult['machine'], 'id' | 'profile'> & { readonly topology: { readonly source: string } };
+
+/**
+ * Equal for results of the same machine. Machines cloned from one image share an id, so the profile counts as well; it is
+ * all that a simulated machine has. `null`: the machine has no id and cannot be recognized.
+ */
+export function machineKey({ id, profile, topology }: Identity): string | null {
+  if (topology.source === 'synthetic') return profile;
+  return id === null ? null : `${id} ${profile}`;
+}

@@ -1,0 +1,48 @@
+/** Parameters in words. Their names carry the unit: `gapUs`, `strideBytes`. */
+import { duration, singular } from '../io/quantity.ts';
+
+const UNITS: readonly (readonly [suffix: string, unit: string, text: (value: number) => string])[] = [
+  ['Ns', 'ns', exactDuration],
+  ['Us', 'µs', (us) => exactDuration(us * 1000)],
+  ['Bytes', 'bytes', (bytes) => `${bytes} bytes`],
+  ['Percent', '%', (percent) => `${percent} %`],
+  ['MB', 'MB', (megabytes) => `${megabytes} MB`],
+];
+
+/** Names that say too little by themselves. */
+const WORDS: ReadonlyMap<string, string> = new Map([
+  ['inside', 'critical section'],
+  ['think', 'think time'],
+]);
+
+/** `gapUs` 3 → `gap 3 µs`, `threads` 8 → `8 threads`, `batch` 16 → `batch 16` */
+export function paramText(name: string, value: number): string {
+  if (/^[a-z]+s$/.test(name)) return `${value} ${value === 1 ? singular(name) : name}`;
+  const { words, text } = partsOf(name);
+  return `${words} ${text(value)}`;
+}
+
+/** `gapUs` 3 → `3 µs`, under a head that has the name. */
+export function paramValue(name: string, value: number): string {
+  return partsOf(name).text(value);
+}
+
+/** `gapUs` → `gap, µs`, for a column or an axis. */
+export function paramTitle(name: string): string {
+  const { words, unit } = partsOf(name);
+  return unit === '' ? words : `${words}, ${unit}`;
+}
+
+/** `capacitySlots` → `capacity slots` */
+function partsOf(name: string) {
+  const [suffix = '', unit = '', text = String] = UNITS.find(([suffix]) => name.endsWith(suffix)) ?? [];
+  const words = name.slice(0, name.length - suffix.length).replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+  return { words: WORDS.get(words) ?? words, unit, text };
+}
+
+/** `1 µs`, not `1.00 µs`: a setting is exact. */
+export function exactDuration(ns: number): string {
+  return duration(ns)
+    .replace(/(\.\d*?)0+(?= )/, '$1')
+    .replace(/\.(?= )/, '');
+}

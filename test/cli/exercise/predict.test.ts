@@ -1,0 +1,58 @@
+/** The way of a learner: answer, run, see the marks. The run is a stored result. */
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { askAndMark } from '../../../src/cli/exercise/predict.ts';
+import { questionsOf } from '../../../src/course/predict/find.ts';
+import { STORED } from '../../course/predict/stored-result.ts';
+import { temporaryFolder } from '../../temporary-folder.ts';
+
+const questions = await questionsOf('ringbuf');
+
+/** What is printed and which marks are given when these lines are typed. */
+async function type(folder: string, ...typed: string[]) {
+  const lines: string[] = [];
+  const marks: Record<string, unknown>[] = [];
+  const output = {
+    line: (text = '') => void lines.push(text),
+    event: (_type: string, mark: Record<string, unknown>) => void marks.push(mark),
+    ...{ columns: 500, colour: false },
+  };
+  const input = { next: async () => typed.shift() ?? null, interrupted: false };
+  await askAndMark(output, input, questions, { again: false, folder });
+  return { text: lines.join('\n'), marks };
+}
+
+/** The stored result, as if it had been measured then. */
+function measure(folder: string, startedAt: Date): void {
+  const result = { ...STORED, startedAt: startedAt.toISOString() };
+  mkdirSync(join(folder, 'reports/ringbuf'), { recursive: true });
+  writeFileSync(join(folder, 'reports/ringbuf/01MAJW6K6YQN7R9X3V412YGW3X.json'), JSON.stringify(result));
+}
+
+test('answers are kept before the run and marked after it', async () => {
+  const folder = temporaryFolder();
+  measure(folder, new Date(0)); // too early to count
+
+  const stopped = await type(folder, 'adaptive, cached, padded, lamport', 'many', 'about 40');
+  expect(stopped.text).toMatch(/Not understood\. A factor, such as 4\..*\n(.*\n)*Your answers are kept\./);
+  const file = join(folder, 'workspace/predictions.ndjson');
+  appendFileSync(file, '{"lab":"ringbuf","of":"a later version"}\n{"cut o');
+
+  const answered = await type(folder, '', '4x, because a call is cheap');
+  expect(answered.text).not.toContain('postMessage'); // no question twice
+  expect(answered.text).toMatch(/Now run: {2}npm run lab:ringbuf -- --quick\n/);
+  expect(answered.marks).toEqual([]);
+  expect(readFileSync(file, 'utf8')).toContain('a later version');
+
+  measure(folder, new Date(Date.now() + 1000));
+  const { text, marks } = await type(folder);
+  expect(marks.map(({ number, verdict }) => `${number} ${verdict}`)).toEqual([
+    '1 not measured', // 0.1.0 had no spsc-adaptive
+    '2 right',
+    '3 skipped',
+    '4 wrong',
+  ]);
+  expect(text).toMatch(/^right +2: about 40\n +measured: 36\.\dx \(/m);
+  expect(text).toContain('5. A push finds the ring full.');
+});

@@ -1,0 +1,10 @@
+import { expect, test } from 'vitest';
+import { pinWarnings } from '../../../src/cli/lab/pin-warnings.ts';
+import type { CellRun } from '../../../src/lab/run.ts';
+
+const unpinned = [{ cell: { placement: { policy: 'none' } }, reports: [] }] as unknown as CellRun[];
+
+test('a run without pinning advises to leave --pin none out only where threads are pinned by default', () => {
+  expect(pinWarnings(unpinned, { trust: 'bare' })).toMatchObject([{ cure: 'Leave --pin none out.' }]);
+  expect(pinWarnings(unpinned, { trust: 'unknown' })).toMatchObject([{ cure: null }]);
+});

@@ -1,0 +1,23 @@
+/** npm takes flags for its own where `--` is missing before them. */
+import { spawnSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import { PROJECT } from '../../../src/kernel/registry.ts';
+
+const call = (program: string, args: string, env: Readonly<Record<string, string>> = {}) =>
+  spawnSync(program, args.split(' '), { cwd: PROJECT, encoding: 'utf8', env: { ...process.env, ...env } });
+
+test.each([
+  ['compare A B --reference=C --fail-on regression', 'compare -- A B --fail-on VALUE --reference C'],
+  ['lab:ringbuf --quick', 'lab:ringbuf -- --quick'],
+])('npm run %s is refused with the right command', (typed, right) => {
+  const { status, stdout, stderr } = call('npm', `run --silent ${typed}`);
+  expect(stderr).toMatch(/^Expected -- before --[\w-]+, found none: write .*\.\n$/);
+  expect(stderr).toContain(`write npm run ${right}.`);
+  expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
+});
+
+test('npm’s own options are no flags of a command, and npx takes none', () => {
+  expect(call('npm', 'run --silent topology', { npm_config_json: 'true' })).toMatchObject({ status: 0, stderr: '' });
+  const npx = { npm_lifecycle_event: 'npx', npm_config_from: 'core:2' };
+  expect(call(process.execPath, 'src/cli/crosscore.mjs topology', npx)).toMatchObject({ status: 0, stderr: '' });
+});

@@ -1,0 +1,34 @@
+/** Answers as people type them. */
+import { expect, test } from 'vitest';
+import { formOf } from '../../../src/course/predict/form.ts';
+import type { Prediction } from '../../../src/lab/predictions.ts';
+
+const of = () => [];
+const asked = (asks: 'factor' | 'change' | 'time' | 'of 100' | 'number'): Prediction => ({ asks, of });
+const ranking: Prediction = { asks: 'ranking', among: { 'spsc-cached': {}, 'spsc-lamport': {} } };
+const fastest: Prediction = { asks: 'fastest', among: { 10: {}, 1000: {}, 10000: {} } };
+const choice: Prediction = { asks: 'choice', of, among: { yes: {}, no: {}, 'once in a million': {} } };
+
+test.each<[string, Prediction, string[], string[]]>([
+  [
+    'factor',
+    asked('factor'),
+    ['4', '4x', '4 times', 'About 4', '4,000', '4,5', '~4×', '4x, because I think so.'],
+    ['four', '4 ns', '0', '-4', '4-5'],
+  ],
+  ['change', asked('change'), ['4x faster', '4 times slower', '4 slower'], ['4', 'faster']],
+  ['time', asked('time'), ['150 ns', '2 µs', '2us', 'about 3 days'], ['150', '2 parsecs']],
+  ['of 100', asked('of 100'), ['30', '30 %', '0', '30 of 100'], ['30x slower', 'most']],
+  [
+    'ranking',
+    ranking,
+    ['SPSC-Cached, spsc-lamport', 'lamport > cached', 'cached lamport'],
+    ['spsc', 'cached', 'cached, cached'],
+  ],
+  ['fastest', fastest, ['10', '1,000'], ['100', '10, 1000']],
+  ['choice', choice, ['Yes', 'no', 'million'], ['maybe', 'o', '']],
+])('%s: other forms are not understood', (_, prediction, read, refused) => {
+  const { read: parse } = formOf(prediction);
+  expect(read.filter((text) => parse(text) === null)).toEqual([]);
+  expect(refused.filter((text) => parse(text) !== null)).toEqual([]);
+});

@@ -1,0 +1,48 @@
+/** How a stored result marks answers. */
+import { expect, test } from 'vitest';
+import { formOf, type Mark } from '../../../src/course/predict/form.ts';
+import { discover } from '../../../src/kernel/registry.ts';
+import { Findings } from '../../../src/lab/findings.ts';
+import { eachOf, named, type Prediction } from '../../../src/lab/predictions.ts';
+import { STORED } from './stored-result.ts';
+
+const subjects = (await discover()).subjects.map(({ spec }) => spec);
+const rows = { section: 'one-at-a-time', backend: 'js' } as const;
+const cachedOverPadded = {
+  rows: { ...rows, subjects: named('spsc-cached') },
+  than: { subjects: named('spsc-padded') },
+};
+
+function markOf(prediction: Prediction, text: string, record = STORED): Mark | undefined {
+  return formOf(prediction).read(text)?.(new Findings(record, subjects));
+}
+
+test('a ranking is wrong if two are in reverse order; what the run cannot tell apart does not count', () => {
+  // 15 ns, 52 ns and 58 ns; the last two within the noise.
+  const among = eachOf(['spsc-cached', 'spsc-padded', 'spsc-lamport'], rows);
+  const verdict = (asks: 'ranking' | 'fastest' | 'slowest', text: string) => markOf({ asks, among }, text)?.verdict;
+  expect(verdict('ranking', 'cached, padded, lamport')).toBe('right');
+  expect(verdict('ranking', 'padded, cached, lamport')).toBe('wrong');
+  expect(verdict('fastest', 'padded')).toBe('wrong');
+  expect(verdict('slowest', 'lamport')).toBe('right');
+});
+
+test('a word is right if its bound holds', () => {
+  const choice: Prediction = { asks: 'choice', of: cachedOverPadded, among: { faster: 'faster', slower: 'slower' } };
+  expect(markOf(choice, 'faster')).toMatchObject({
+    verdict: 'right',
+    measured: expect.stringMatching(/^faster; spsc-cached is 3/),
+  });
+  expect(markOf(choice, 'slower')?.verdict).toBe('wrong');
+});
+
+test('what the interval does not decide, or the run left out, comes with the command that does', () => {
+  const close: Prediction = { asks: 'factor', of: cachedOverPadded, within: 1.001 };
+  expect(markOf(close, '3.4')).toMatchObject({ verdict: 'undecided', command: 'npm run lab:ringbuf -- --thorough' });
+  const left: Prediction = { asks: 'factor', of: { rows: { section: 'batching' } } };
+  const quick = { ...STORED, command: 'npm run lab:ringbuf -- --quick --seed 7' };
+  expect(markOf(left, '4', quick)).toEqual({ verdict: 'not measured', measured: '', command: 'npm run lab:ringbuf' });
+  const simulated = { ...quick, command: `${quick.command} --machine 'node:4 core:4'` };
+  expect(markOf(left, '4', simulated)?.command).toBe("npm run lab:ringbuf -- --machine 'node:4 core:4'");
+  expect(markOf({ ...left, lacks: () => '2 NUMA nodes' }, '4')).toMatchObject({ needs: '2 NUMA nodes' });
+});
