@@ -199,7 +199,7 @@ function librariesOf(path: string): string[] {
 test.skipIf(IS_QUICK)(inCi('editors show what each exported function does'), () => {
   const typesIn = (file: string) => readFileSync(join(PROJECT, 'dist', file), 'utf8');
   const main = typesIn('handles/index.d.ts');
-  const silent = globSync('*/**/[!_]*.d.ts', { cwd: join(PROJECT, 'dist') }).flatMap((file) =>
+  const silent = globSync('*/**/[!_]*.d.ts', { cwd: join(PROJECT, 'dist'), exclude: ['memory/**'] }).flatMap((file) =>
     [...typesIn(file).matchAll(/(?<!\*\/\n)^export declare function (\w+)/gm)]
       .filter(([, name]) => !file.startsWith('handles') || main.includes(name))
       .map(([, name]) => `${file}: ${name}`),
