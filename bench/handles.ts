@@ -1,6 +1,6 @@
 /**
- * `npm run bench:handles`: a ring's handle beside its functions and the package ringbuf.js, and an event loop that takes
- * items from a worker.
+ * `npm run bench:handles`: `ring()` and `mutex()` beside their algorithms' functions, `ring()` beside the package ringbuf.js,
+ * and an event loop that takes items from a worker.
  */
 import { seedOf } from '../src/cli/terminal/arguments.ts';
 import { command } from '../src/cli/terminal/command.ts';
@@ -10,7 +10,14 @@ import { createRandom } from '../src/stats/random.ts';
 import { whileItemsArrive } from './handles/event-loop.ts';
 import { BATCH, type Size, Stream, WAYS, type Way } from './handles/streams.ts';
 import { interleave, ratioText, SEED_FLAG } from './interleave.ts';
-import { batchByFunctions, batchByHandle, oneByFunctions, oneByHandle } from './micro/handles.ts';
+import {
+  batchByFunctions,
+  batchByHandle,
+  lockByFunctions,
+  lockByHandle,
+  oneByFunctions,
+  oneByHandle,
+} from './micro/handles.ts';
 import { OWN_WORDS } from './micro/own-words.ts';
 
 const BASELINE: Way = 'ringbuf.js';
@@ -36,6 +43,9 @@ await command('npm run bench:handles -- [flags]', FLAGS, async (args) => {
   print(row('', 'ring()', 'functions'));
   print(row('one at a time', ...inOneThread(oneByHandle, oneByFunctions, 50_000)));
   print(row('batches of 64', ...inOneThread(batchByHandle, batchByFunctions, 1_000_000)));
+  print('\nA lock and an unlock in one thread, ns');
+  print(row('', 'mutex()', 'functions'));
+  print(row('uncontended', ...inOneThread(lockByHandle, lockByFunctions, 50_000)));
 
   const [single, batch] = [await betweenThreads('single', seed), await betweenThreads('batch', seed)];
   print('\nBetween two threads, million items/s, and times as fast as ringbuf.js (95 % CI)');

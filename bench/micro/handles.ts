@@ -1,11 +1,13 @@
-/** A ring's handle, and the same algorithm's functions in JavaScript: push and pop, in one thread. */
+/** The handles of a ring and a mutex, and the same algorithms' functions in JavaScript, in one thread. */
 import type { i32, Words } from '../../src/contract.ts';
-import { ring } from '../../src/handles/index.ts';
+import { mutex, ring } from '../../src/handles/index.ts';
+import { lock, unlock } from '../../src/locks/futex.ts';
 import { popMany, pushMany, tryPop, tryPush } from '../../src/ringbuf/spsc-cached.ts';
 import { WRONG } from './own-words.ts';
 
 const BATCH = 64;
 const jobs = ring();
+const guarded = mutex();
 const from = Int32Array.from({ length: BATCH }, (_, i) => i);
 const into = new Int32Array(BATCH);
 
@@ -43,6 +45,25 @@ export function batchByHandle(_: Words, mine: Words, count: i32): void {
   for (let i = 0; i < count; i += BATCH) {
     if (jobs.pushMany(from) !== BATCH) wrong++;
     if (jobs.popMany(into) !== BATCH) wrong++;
+  }
+  mine[WRONG] = wrong; // plain: own words
+}
+
+export function lockByFunctions(_: Words, mine: Words, count: i32): void {
+  const { words } = guarded;
+  let wrong = 0;
+  for (let i = 0; i < count; i++) {
+    lock(words, 0);
+    if (!unlock(words, 0)) wrong++;
+  }
+  mine[WRONG] = wrong; // plain: own words
+}
+
+export function lockByHandle(_: Words, mine: Words, count: i32): void {
+  let wrong = 0;
+  for (let i = 0; i < count; i++) {
+    if (!guarded.lock()) wrong++;
+    guarded.unlock();
   }
   mine[WRONG] = wrong; // plain: own words
 }

@@ -112,8 +112,9 @@ export class Ring extends Endpoints<RingSpec> implements Iterable<number>, Async
   tryPush(item: number): boolean {
     if (item !== (item | 0)) refuse(item);
     const pushed = this.#producer.push(item);
+    if (pushed > 0) return true;
     if (pushed === REJECTED) throw this.rejection();
-    return pushed > 0;
+    return false;
   }
 
   /** Remove the oldest item, if there is one. Never waits. */
@@ -123,13 +124,13 @@ export class Ring extends Endpoints<RingSpec> implements Iterable<number>, Async
 
   /** Append an item, and block this thread while the ring is full. `false`: still full after `timeoutMs`. */
   push(item: number, timeoutMs?: number): boolean {
-    requireTimeout(timeoutMs);
+    if (timeoutMs !== undefined) requireTimeout(timeoutMs); // the test saves a tenth of the usual call
     return this.tryPush(item) || this.#blockToPush(item, timeoutMs);
   }
 
   /** Remove the oldest item, and block this thread while there is none. `undefined`: closed and empty, or timed out. */
   pop(timeoutMs?: number): number | undefined {
-    requireTimeout(timeoutMs);
+    if (timeoutMs !== undefined) requireTimeout(timeoutMs); // as in push
     return this.tryPop() ?? this.#blockToPop(timeoutMs);
   }
 
