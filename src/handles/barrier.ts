@@ -3,7 +3,7 @@ import { threadId } from 'node:worker_threads';
 import type { i32, Words } from '../contract.ts';
 import { requireWhole } from '../memory/whole-number.ts';
 import { OWN, READY } from './control.ts';
-import { signalShared } from './event.ts';
+import { signal } from './event.ts';
 import { nowMs } from './host.ts';
 import { type AwaitOptions, CHECKS_ALL, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from './limits.ts';
 import { onAbort } from './on-abort.ts';
@@ -90,15 +90,15 @@ export class Barrier extends Shared {
 
   /** As `wait`, but the event loop goes on meanwhile. It is fulfilled if the last thread arrives before an abort. */
   async waitAsync(options?: AwaitOptions): Promise<void> {
-    const signal = signalOf(options);
+    const abort = signalOf(options);
     const seat = this.#arrive();
     let isWithdrawn = false;
     const withdraw = (): boolean => (isWithdrawn ||= this.#withdraw(seat));
-    const unsubscribe = onAbort(signal, withdraw); // at once, so that no later arrival counts this one
+    const unsubscribe = onAbort(abort, withdraw); // at once, so that no later arrival counts this one
     try {
-      await this.#waiters.wait(() => this.#tryPass(seat), { signal });
+      await this.#waiters.wait(() => this.#tryPass(seat), { signal: abort });
     } catch (error) {
-      if (signal?.aborted ? isWithdrawn : withdraw()) throw error;
+      if (abort?.aborted ? isWithdrawn : withdraw()) throw error;
     } finally {
       unsubscribe();
     }
@@ -134,7 +134,7 @@ export class Barrier extends Shared {
       Atomics.store(control, CRASHED, 0); // [relaxed] pairs with requireParties' load
       // [seq-cst] the next round, without arrivals; before the signal; pairs with tryPass's load
       Atomics.add(control, ARRIVALS, 2 ** COUNT_BITS - threads);
-      signalShared(control, READY);
+      signal(control, READY);
     }
     return seat;
   }

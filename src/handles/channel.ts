@@ -10,7 +10,7 @@ import { mpscBytes as mpscKernel, spscBytes as spscKernel } from './compiled.ts'
 import { isReserved, READY, ROOM } from './control.ts';
 import { drain, END, type End } from './drain.ts';
 import { CONSUMERS, Endpoints, endpointLayout, PRODUCERS } from './endpoints.ts';
-import { signalShared } from './event.ts';
+import { signal } from './event.ts';
 import { beginPush, clearMark, lineOf } from './in-flight.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { type Encoded, encode, encodedBytes, read, write } from './messages.ts';
@@ -118,7 +118,7 @@ export class Channel<T = unknown> extends Endpoints<RecordRingSpec> implements I
       this.#calls.release(this.#at, 0);
     }
     control[record] = 0; // plain: as above
-    signalShared(control, ROOM); // also without a message, as peek frees padding and aborted records
+    signal(control, ROOM); // also without a message, as peek frees padding and aborted records
     return message as T | undefined;
   }
 
@@ -222,7 +222,7 @@ export class Channel<T = unknown> extends Endpoints<RecordRingSpec> implements I
     } finally {
       clearMark(control, mark);
       // In a closed channel, the consumer may be waiting for the mark that even a failed send sets.
-      if (!isFull || this.closed) signalShared(control, READY);
+      if (!isFull || this.closed) signal(control, READY);
     }
   }
 

@@ -1,7 +1,7 @@
 /** Lets threads wait until data that a mutex protects is as they need it. */
 import type { i32 } from '../contract.ts';
 import { OWN, READY } from './control.ts';
-import { signalShared } from './event.ts';
+import { signal } from './event.ts';
 import { nowMs } from './host.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { Mutex } from './mutex.ts';
@@ -77,12 +77,12 @@ export class Condition extends Shared {
 
   /** As `wait`, but the event loop goes on meanwhile: for `mutex.runAsync`. After an abort it also reacquires the mutex. */
   async waitAsync(isTrue: () => boolean, options?: AwaitOptions): Promise<void> {
-    const signal = signalOf(options);
+    const abort = signalOf(options);
     const { suspend } = this.mutex.constructor as typeof Mutex; // it may come from another copy of the package
     while (!this.#check(isTrue)) {
       const isNotified = this.#prepare();
-      await suspend(this.mutex, () => this.#waiters.wait(isNotified, { signal }));
-      signal?.throwIfAborted();
+      await suspend(this.mutex, () => this.#waiters.wait(isNotified, { signal: abort }));
+      abort?.throwIfAborted();
     }
   }
 
@@ -91,7 +91,7 @@ export class Condition extends Shared {
     publish();
     this.#hasNotified = true;
     Atomics.add(this.control, SEQUENCE, 1); // [seq-cst] before the signal; pairs with the loads in prepare
-    signalShared(this.control, READY);
+    signal(this.control, READY);
   }
 
   /**

@@ -4,7 +4,7 @@ import raw from '../atomics/synchronizers/latch.ts';
 import type { i32, Words } from '../contract.ts';
 import { requireWhole } from '../memory/whole-number.ts';
 import { READY } from './control.ts';
-import { signalShared } from './event.ts';
+import { signal } from './event.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { publish } from './publish.ts';
 import { type Departure, holdsOf } from './seats.ts';
@@ -58,7 +58,7 @@ export class Latch extends Shared {
       left = Atomics.compareExchange(words, raw.layout.COUNT, expected, expected - tasks);
     }
     this.holds[HAS_COUNTED] = 1;
-    if (left === tasks) signalShared(this.control, READY);
+    if (left === tasks) signal(this.control, READY);
   }
 
   /** Block this thread until the latch is open. `false`: not within `timeoutMs`. */

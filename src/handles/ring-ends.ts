@@ -11,9 +11,6 @@ import { type RingCalls, type RingData, ringCalls, stageOf } from './ring-calls.
 /** In a thread's line of the control block: 1 while it pushes or pops a batch. */
 const IN_BATCH = 1;
 
-/** The usual result of a push or a pop: one item, and no thread waits. */
-const ONE_ITEM = 1 << 1;
-
 abstract class RingEnd {
   // `declare`: V8 treats a field as constant only if it is written once, which halves the time of a short call.
   declare protected readonly ring: RingSpec;
@@ -96,7 +93,7 @@ export class Producer extends RingEnd {
   push(item: i32): i32 {
     if (this.self < 0 && !this.#enter()) return REJECTED;
     const result = this.calls.push(this.at, this.controlAt, this.self, this.#mark, item);
-    return result === ONE_ITEM ? 1 : this.#finish(result);
+    return result === 2 ? 1 : this.#finish(result); // one item and no waiter: a literal is faster than a constant
   }
 
   /** Pushes as many items from `items[from]` on as fit. Returns their number, or REJECTED. */
@@ -154,7 +151,8 @@ export class Consumer extends RingEnd {
   pop(): i32 | undefined {
     if (this.self < 0) this.enter();
     const result = this.calls.pop(this.at, this.controlAt, this.self, this.stageAt);
-    return result === ONE_ITEM || this.#finish(result) > 0 ? this.stage[0] : undefined; // plain: this thread's own
+    // 2: as in push
+    return result === 2 || this.#finish(result) > 0 ? this.stage[0] : undefined; // plain: this thread's own
   }
 
   popMany(into: Words): i32 {

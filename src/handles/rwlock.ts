@@ -2,7 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { i32 } from '../contract.ts';
 import { BROKEN, isReserved, OWN, READY } from './control.ts';
-import { signalShared } from './event.ts';
+import { signal } from './event.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { holdsOf } from './seats.ts';
 import { during, duringAsync, Guard, type Section, tooLate } from './section.ts';
@@ -154,9 +154,9 @@ export class RwLock extends Shared {
 
   /** Resolves to whether the call is nested in a read that is still running. */
   async #lockToReadAsync(options: AwaitOptions | undefined): Promise<boolean> {
-    const signal = signalOf(options);
+    const abort = signalOf(options);
     if (outerReads.getStore()?.some(({ lock, isOver }) => lock === this && !isOver) && this.#tryRead()) return true;
-    await this.#reads.wait(this.#tryRead, { signal });
+    await this.#reads.wait(this.#tryRead, { signal: abort });
     return false;
   }
 
@@ -186,7 +186,7 @@ export class RwLock extends Shared {
     const { holds, control } = this;
     if (holds[READERS] === 0 || --holds[READERS] > 0) return; // 0: released when the thread began to exit
     // [seq-cst] ends the section, and precedes the signal; pairs with tryWrite's exchange
-    if (Atomics.sub(control, STATE, 1) === 1) signalShared(control, READY);
+    if (Atomics.sub(control, STATE, 1) === 1) signal(control, READY);
   };
 
   readonly #endWrite = (): void => {
@@ -194,7 +194,7 @@ export class RwLock extends Shared {
     // [seq-cst] publishes the writes, and precedes the signal; pairs with the exchanges of tryRead and tryWrite
     Atomics.store(control, STATE, 0);
     holds[WRITERS] = 0;
-    signalShared(control, READY);
+    signal(control, READY);
   };
 
   #requireIntact(): undefined {

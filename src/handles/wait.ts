@@ -49,8 +49,9 @@ export class Wait<T> {
   next(isBlocking: boolean): T | undefined {
     // The holder of the reservation waits for another condition than those that defer to it, so it gets every signal.
     const isExclusive = isBlocking && this.#policy.mayOthersProceed && !this.#ticket?.hasReserved;
-    this.word = this.#event + (isExclusive ? EXCLUSIVE : SHARED);
-    this.epoch = prepare(this.#control, this.word);
+    const kind = isExclusive ? EXCLUSIVE : SHARED;
+    this.word = this.#event + kind;
+    this.epoch = prepare(this.#control, this.#event, kind);
     const result = this.attempt();
     if (result !== undefined || !this.#ticket || this.#wakeUps < this.#policy.maxBypasses!) return result;
     return this.#reserve() ? this.next(isBlocking) : undefined;
