@@ -16,10 +16,9 @@ import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { type Encoded, encode, encodedBytes, read, write } from './messages.ts';
 import { requireOptions } from './options.ts';
 import { publish } from './publish.ts';
-import type { Departure } from './seats.ts';
-import { createData, MEMBERS, type SharedData } from './shared.ts';
+import { createData, type SharedData } from './shared.ts';
 import { MAX_BYPASSES } from './ticket.ts';
-import { markPeerLost, Waiters } from './waiters.ts';
+import { Waiters } from './waiters.ts';
 
 /**
  * In a thread's line of the control block, for the case that it is terminated: the record that a producer is writing, BUSY
@@ -169,9 +168,7 @@ export class Channel<T = unknown> extends Endpoints<RecordRingSpec> implements I
     return this.values();
   }
 
-  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
-    if (departure !== 'left') markPeerLost(this.control);
-    if (role === MEMBERS) return;
+  protected vacateEnd(role: number, seat: i32, isOwn: boolean): void {
     const isProducer = role === PRODUCERS;
     const line = lineOf(isProducer ? seat : this.producers);
     const record = this.control[line + RECORD]; // plain: the owner is this thread or has ended
