@@ -3,10 +3,7 @@ import { createRing } from '../arena.ts';
 import type { i32, RecordRingSpec } from '../contract.ts';
 import { requireWhole } from '../memory/whole-number.ts';
 import { NO_ROOM, TOO_LONG } from '../ringbuf/_record.ts';
-import mpscBytes from '../ringbuf/mpsc-bytes.ts';
-import spscBytes from '../ringbuf/spsc-bytes.ts';
-import { type Algorithm, callsOf, compiled } from './algorithm.ts';
-import { mpscBytes as mpscKernel, spscBytes as spscKernel } from './compiled.ts';
+import { type Algorithm, algorithmOf, callsOf, compiled } from './algorithm.ts';
 import { isReserved, READY, ROOM } from './control.ts';
 import { drain, END, type End } from './drain.ts';
 import { CONSUMERS, Endpoints, endpointLayout, PRODUCERS } from './endpoints.ts';
@@ -64,7 +61,7 @@ export function channel<T = unknown>(options: ChannelOptions = {}): Channel<T> {
 }
 
 function algorithmFor(producers: number): Algorithm<RecordRingSpec> {
-  return producers === 1 ? { spec: spscBytes, kernel: spscKernel } : { spec: mpscBytes, kernel: mpscKernel };
+  return algorithmOf<RecordRingSpec>('record-ring', producers === 1 ? 'spsc-bytes' : 'mpsc-bytes');
 }
 
 /**

@@ -2,9 +2,7 @@
 import { threadId } from 'node:worker_threads';
 import { createWithSpare } from '../arena.ts';
 import type { i32, LockSpec, Words } from '../contract.ts';
-import futex from '../locks/futex.ts';
 import { type Algorithm, algorithmOf, type Calls, compiled } from './algorithm.ts';
-import { futex as futexKernel } from './compiled.ts';
 import { BROKEN, isReserved, READY } from './control.ts';
 import { signal } from './event.ts';
 import { type AwaitOptions, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from './limits.ts';
@@ -23,7 +21,7 @@ export interface MutexOptions {
   /** How many threads may use it; 64 if absent. */
   readonly threads?: number | undefined;
   /**
-   * A name from the catalogue, or an imported algorithm, which runs in JavaScript; `futex` if absent. With
+   * A name from the catalogue or an imported algorithm (your own runs in JavaScript); `futex` if absent. With
    * `recoverable`, others can go on after a thread has ended while it held the mutex: see `repair`.
    */
   readonly algorithm?: string | LockSpec | undefined;
@@ -49,7 +47,7 @@ export function mutex(options: MutexOptions = {}): Mutex {
 }
 
 function lockOf(asked: string | LockSpec): Algorithm<LockSpec> {
-  return algorithmOf<LockSpec>('lock', ['locks'], asked, { spec: futex, kernel: futexKernel });
+  return algorithmOf<LockSpec>('lock', asked);
 }
 
 /** The functions of mutex-kernel.ts. */

@@ -21,7 +21,7 @@ export interface RingOptions {
   readonly producers?: number | undefined;
   readonly consumers?: number | undefined;
   /**
-   * A name from the catalogue, or an imported algorithm, which runs in JavaScript. Absent: `spsc-cached`, or
+   * A name from the catalogue or an imported algorithm (your own runs in JavaScript). Absent: `spsc-cached`, or
    * `mpmc-vyukov` for several threads.
    */
   readonly algorithm?: string | RingSpec | undefined;

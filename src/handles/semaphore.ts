@@ -2,8 +2,7 @@
 import { createWithSpare } from '../arena.ts';
 import raw from '../atomics/synchronizers/semaphore.ts';
 import type { i32, Words } from '../contract.ts';
-import { callsOf } from './algorithm.ts';
-import { semaphore as kernel } from './compiled.ts';
+import { algorithmOf, callsOf } from './algorithm.ts';
 import { isReserved, OWN, READY } from './control.ts';
 import { signal } from './event.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
@@ -45,7 +44,7 @@ export function semaphore(permits: number): Semaphore {
 /** No waiting call starves: see ticket.ts. `tryAcquire` and a timeout of 0 take a free permit even if calls wait. */
 export class Semaphore extends Shared {
   readonly permits: number;
-  readonly #calls = callsOf({ spec: raw, kernel }, this, 'tryAcquire', 'release');
+  readonly #calls = callsOf(algorithmOf('semaphore', raw), this, 'tryAcquire', 'release');
   readonly #at = this.words.byteOffset;
   readonly #waiters = new Waiters(this.control, READY, {
     mayOthersProceed: () => this.available > 0,
