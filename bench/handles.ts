@@ -2,8 +2,9 @@
  * `npm run bench:handles`: `ring()` and `mutex()` beside their algorithms' functions, `ring()` beside the package ringbuf.js,
  * and an event loop that takes items from a worker.
  */
+import type { Arguments } from '../src/cli/terminal/arguments.ts';
 import { seedOf } from '../src/cli/terminal/arguments.ts';
-import { command } from '../src/cli/terminal/command.ts';
+import { runTool } from '../src/cli/terminal/command.ts';
 import { EXIT } from '../src/cli/terminal/failure.ts';
 import { median } from '../src/stats/median.ts';
 import { createRandom } from '../src/stats/random.ts';
@@ -35,9 +36,15 @@ const FIRST_TURNS = 50;
 /** For a speed and its ratio. */
 const WIDE_COLUMN = 28;
 
-const FLAGS = { seed: SEED_FLAG, help: { type: 'boolean', what: 'show this list' } } as const;
+const FLAGS = { seed: SEED_FLAG } as const;
 
-await command('npm run bench:handles -- [flags]', FLAGS, async (args) => {
+await runTool('bench:handles', "measure what the library's objects cost", {
+  usage: '[flags]',
+  flags: FLAGS,
+  run,
+});
+
+async function run(args: Arguments): Promise<number> {
   const seed = seedOf(args);
   print('A push and a pop in one thread, ns per item');
   print(row('', 'ring()', 'functions'));
@@ -60,7 +67,7 @@ await command('npm run bench:handles -- [flags]', FLAGS, async (args) => {
     print(row('', ...[perSecond / 1e6, wallMs, cpuMs].map((figure) => figure.toFixed(1))));
   }
   return EXIT.done;
-});
+}
 
 type Loop = typeof oneByHandle;
 

@@ -1,6 +1,7 @@
 /** `npm run bench:libraries`: the same small programs with crosscore, other libraries and postMessage. */
+import type { Arguments } from '../src/cli/terminal/arguments.ts';
 import { nameList, seedOf } from '../src/cli/terminal/arguments.ts';
-import { command } from '../src/cli/terminal/command.ts';
+import { runTool } from '../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../src/cli/terminal/failure.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { interleave, SEED_FLAG } from './interleave.ts';
@@ -13,12 +14,17 @@ const NAMES = TASKS.map(({ name }) => name);
 const FLAGS = {
   only: { type: 'list', what: `only these tasks: ${NAMES.join(', ')}` },
   seed: SEED_FLAG,
-  help: { type: 'boolean', what: 'show this list' },
 } as const;
 
 const ROUNDS = 9;
 
-await command('npm run bench:libraries -- [flags]', FLAGS, async (args) => {
+await runTool('bench:libraries', 'compare crosscore with other libraries', {
+  usage: '[flags]',
+  flags: FLAGS,
+  run,
+});
+
+async function run(args: Arguments): Promise<number> {
   if (args.words.length > 0) throw new UsageError(`Expected only flags, found '${args.words[0]}': use --only.`);
   const seed = seedOf(args);
   const names = nameList('only', args.text('only') ?? NAMES.join(), NAMES);
@@ -35,7 +41,7 @@ await command('npm run bench:libraries -- [flags]', FLAGS, async (args) => {
     return EXIT.incorrect;
   }
   return EXIT.done;
-});
+}
 
 /** Items per second, by program and round. */
 async function measure(task: Task, seed: number): Promise<Map<string, number[]>> {

@@ -1,10 +1,12 @@
 /** `npm run bench:links`: messages per second between two threads, over the links of node programs and by postMessage. */
+
 import { once } from 'node:events';
 import { MessageChannel, Worker } from 'node:worker_threads';
 import { Arena } from '../src/arena.ts';
-import { seedOf, usage } from '../src/cli/terminal/arguments.ts';
-import { readCommandLine } from '../src/cli/terminal/command-line.ts';
-import { EXIT, runCommand } from '../src/cli/terminal/failure.ts';
+import type { Arguments } from '../src/cli/terminal/arguments.ts';
+import { seedOf } from '../src/cli/terminal/arguments.ts';
+import { runTool } from '../src/cli/terminal/command.ts';
+import { EXIT } from '../src/cli/terminal/failure.ts';
 import { usualPin } from '../src/machine/pin.ts';
 import { place } from '../src/machine/placement.ts';
 import { readTopology } from '../src/machine/topology.ts';
@@ -17,7 +19,6 @@ import type { End, Port, Rings } from './links/end.ts';
 const FLAGS = {
   pin: { type: 'string', what: 'two CPUs such as 0,1, or a policy of the labs (default cores)' },
   seed: SEED_FLAG,
-  help: { type: 'boolean', what: 'show this list' },
 } as const;
 
 /** Messages that are sent at once, before the sender waits for an answer. */
@@ -36,12 +37,13 @@ const WIRES: Readonly<Record<string, () => Wires>> = {
 
 const ROUNDS = 7;
 
-await runCommand(async () => {
-  const args = readCommandLine(process.argv.slice(2), FLAGS);
-  if (args.has('help')) {
-    process.stdout.write(usage('npm run bench:links -- [flags]', FLAGS));
-    return EXIT.done;
-  }
+await runTool('bench:links', 'compare the links of node programs with postMessage', {
+  usage: '[flags]',
+  flags: FLAGS,
+  run,
+});
+
+async function run(args: Arguments): Promise<number> {
   const machine = readTopology();
   const { cpus } = place(machine, args.text('pin') ?? usualPin(machine), 2);
   const seed = seedOf(args);
@@ -61,7 +63,7 @@ await runCommand(async () => {
     }
   }
   return EXIT.done;
-});
+}
 
 function rings(isSleeping: boolean): Wires {
   const sizes = [LINK_WORDS, LINK_WORDS, BELL_WORDS, BELL_WORDS];

@@ -1,5 +1,6 @@
 /** `npm run bench`: the uncontended cost of each operation in a single thread, in both backends. */
-import { command } from '../src/cli/terminal/command.ts';
+import type { Arguments } from '../src/cli/terminal/arguments.ts';
+import { runTool } from '../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../src/cli/terminal/failure.ts';
 import { Output } from '../src/cli/terminal/output.ts';
 import { buildKernels } from '../src/kernel/build.ts';
@@ -11,13 +12,18 @@ import { type MeasuredRow, microTable } from './micro/table.ts';
 const FLAGS = {
   quick: { type: 'boolean', what: 'fewer and shorter trials; takes at most 15 seconds' },
   json: { type: 'boolean', what: 'print the results as JSON on stdout, everything else on stderr' },
-  help: { type: 'boolean', what: 'show this list' },
 } as const;
 
 const DEFAULT: MicroSettings = { trials: 15, trialMs: 10 };
 const QUICK: MicroSettings = { trials: 5, trialMs: 3 };
 
-await command('npm run bench -- [flags]', FLAGS, async (args) => {
+await runTool('bench', 'run the microbenchmarks', {
+  usage: '[flags]',
+  flags: FLAGS,
+  run,
+});
+
+async function run(args: Arguments): Promise<number> {
   if (args.words.length > 0)
     throw new UsageError(`Expected only flags, found '${args.words[0]}': see npm run bench -- --help.`);
   const settings = args.has('quick') ? QUICK : DEFAULT;
@@ -40,7 +46,7 @@ await command('npm run bench -- [flags]', FLAGS, async (args) => {
   });
   await output.flush();
   return stop.signal.aborted ? EXIT.interrupted : EXIT.done;
-});
+}
 
 async function measureAll(
   rows: readonly MicroRow[],

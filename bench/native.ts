@@ -1,10 +1,10 @@
 /** `npm run bench:native`: rings, locks and counters against the best C++ libraries, on the same two CPUs. */
+
 import { join } from 'node:path';
-import { REPORTS } from '../src/cli/lab/calibrated-floor.ts';
 import { commandText } from '../src/cli/lab/command-text.ts';
 import { type Arguments, pathList, seedOf } from '../src/cli/terminal/arguments.ts';
-import { fromCaller, toCaller } from '../src/cli/terminal/caller-folder.ts';
-import { command } from '../src/cli/terminal/command.ts';
+import { fromCaller, REPORTS, toCaller } from '../src/cli/terminal/caller-folder.ts';
+import { runTool } from '../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../src/cli/terminal/failure.ts';
 import { Output } from '../src/cli/terminal/output.ts';
 import { writableFolder } from '../src/cli/terminal/writable-folder.ts';
@@ -33,7 +33,6 @@ const FLAGS = {
   seed: { type: 'string', what: 'seed of the order and of the intervals' },
   out: { type: 'string', what: 'folder for results (default reports/)' },
   json: { type: 'boolean', what: 'print the results as JSON on stdout, everything else on stderr' },
-  help: { type: 'boolean', what: 'show this list' },
 } as const;
 
 const DEFAULT = { trialMs: 50, mostRounds: 14, mostMs: 170_000 };
@@ -42,7 +41,13 @@ const QUICK = { trialMs: 25, mostRounds: 6, mostMs: 36_000 };
 const MOST_VISIT_MS = 300;
 const CONTROL_MS = 4;
 
-await command('npm run bench:native -- [flags]', FLAGS, async (args) => {
+await runTool('bench:native', 'compare the algorithms with native code', {
+  usage: '[flags]',
+  flags: FLAGS,
+  run,
+});
+
+async function run(args: Arguments): Promise<number> {
   if (args.words.length > 0)
     throw new UsageError(`Expected only flags, found '${args.words[0]}': see npm run bench:native -- --help.`);
   const startedAt = new Date();
@@ -83,7 +88,7 @@ await command('npm run bench:native -- [flags]', FLAGS, async (args) => {
     startedAt: startedAt.toISOString(),
     durationMs: Math.round(performance.now() - startMs),
     complete: !stop.signal.aborted,
-    command: commandText('npm run bench:native', FLAGS, args, seed),
+    command: commandText('bench:native', FLAGS, args, seed),
     machine: describeMachine(topology),
     ...{ seed, trialMs, cpus, phases: [] },
   };
@@ -101,7 +106,7 @@ await command('npm run bench:native -- [flags]', FLAGS, async (args) => {
   await output.flush();
   if (stop.signal.aborted) return EXIT.interrupted;
   return measured.failures.length > 0 ? EXIT.incorrect : EXIT.done;
-});
+}
 
 /** What `--quick`, `--only` and `--also` leave or add. */
 async function wantedCells(args: Arguments): Promise<Cell[]> {

@@ -1,11 +1,14 @@
 /** `npm run numa-guest`: runs a command on a copy of the checkout, in an emulated Linux guest with several NUMA nodes. */
+
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Arguments } from '../../src/cli/terminal/arguments.ts';
 import { type Flags, knownName } from '../../src/cli/terminal/arguments.ts';
 import { fromCaller, toCaller } from '../../src/cli/terminal/caller-folder.ts';
-import { command } from '../../src/cli/terminal/command.ts';
+import { runTool } from '../../src/cli/terminal/command.ts';
 import { EXIT } from '../../src/cli/terminal/failure.ts';
+import { LAUNCHER } from '../../src/cli/terminal/launcher.ts';
 import { writableFolder } from '../../src/cli/terminal/writable-folder.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { requirePrograms, run } from './host.ts';
@@ -15,7 +18,7 @@ import { boot, SHAPES } from './qemu.ts';
 
 /** As in `timeout` and `docker run`: the wrapper failed, not the command. */
 const GUEST_FAILED = 125;
-const CHECK = ['node', '--import', './src/cli/preload.mjs', '--no-warnings', 'scripts/numa-guest/check.ts'];
+const CHECK = ['node', '--import', './src/cli/preload.mjs', 'scripts/numa-guest/check.ts'];
 
 const FLAGS = {
   shape: {
@@ -24,18 +27,22 @@ const FLAGS = {
   },
   balancing: { type: 'string', what: "Linux's automatic NUMA balancing: on (default) or off" },
   out: { type: 'string', what: "folder for the guest's reports (default: a new one in reports/numa-guest/)" },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
-const HELP = [
-  'npm run numa-guest -- [flags] [-- COMMAND …]: run a command on a copy of this checkout, in an emulated Linux guest with 8 CPUs, several NUMA nodes and no network. Timings in the guest mean nothing.',
-  'Example: npm run numa-guest -- --shape odd -- npm run lab:numa -- --quick',
-  'Without a command, it checks pinning, mbind and the memory placement of lab:numa.',
-  `Files that the command writes to reports/ are copied back; other changes are discarded. The exit code is the command's, or ${GUEST_FAILED} if the guest failed.`,
-  "Needs Debian on x86-64 with the packages qemu-system-x86 and e2fsprogs. The first run downloads Debian's kernel to $XDG_CACHE_HOME/crosscore/numa-guest (default: under ~/.cache).",
-];
+await runTool('numa-guest', 'run a command on a copy of this checkout, in an emulated Linux guest', {
+  usage: '[flags] [-- COMMAND…]',
+  flags: FLAGS,
+  examples: ['--shape odd -- npm run lab:numa -- --quick'],
+  notes: [
+    'The guest has 8 CPUs, several NUMA nodes and no network. Timings in it mean nothing.',
+    'Without a command, it checks pinning, mbind and the memory placement of lab:numa.',
+    `Files that the command writes to reports/ are copied back; other changes are discarded. The exit code is the command's, or ${GUEST_FAILED} if the guest failed.`,
+    "Needs Debian on x86-64 with the packages qemu-system-x86 and e2fsprogs. The first run downloads Debian's kernel to $XDG_CACHE_HOME/crosscore/numa-guest (default: under ~/.cache).",
+  ],
+  run: numaGuest,
+});
 
-await command(HELP, FLAGS, async (args) => {
+async function numaGuest(args: Arguments): Promise<number> {
   const shape = knownName('--shape', args.text('shape') ?? 'two', Object.keys(SHAPES));
   const balancing = knownName('--balancing', args.text('balancing') ?? 'on', ['on', 'off']) === 'on';
   requirePrograms();
@@ -63,13 +70,13 @@ await command(HELP, FLAGS, async (args) => {
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-});
+}
 
 async function runInGuest(job: Job, shape: string, folder: string, signal: AbortSignal): Promise<void> {
   const kernel = await fetchKernel(signal);
   process.stderr.write('Compiling the WebAssembly kernels and copying the checkout.\n');
   // The compiler would take many times as long under emulation.
-  const compile = ['--import', './src/cli/preload.mjs', '--no-warnings', 'src/cli/lab/kernels.ts'];
+  const compile = [LAUNCHER, 'kernels'];
   await run(process.execPath, compile, { cwd: PROJECT, signal });
   const share = join(folder, 'share');
   mkdirSync(share);

@@ -1,4 +1,5 @@
 /** `npm run student-pack`: writes archives for laptops without a network. */
+
 import { execFile } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { mkdtemp } from 'node:fs/promises';
@@ -7,10 +8,12 @@ import { basename, dirname, join, posix } from 'node:path';
 import { promisify } from 'node:util';
 import { labPaths } from '../../src/cli/lab/gallery.ts';
 import { kernelsOfLabs } from '../../src/cli/lab/plan-kernels.ts';
+import type { Arguments } from '../../src/cli/terminal/arguments.ts';
 import { type Flags, knownName } from '../../src/cli/terminal/arguments.ts';
 import { fromCaller, toCaller } from '../../src/cli/terminal/caller-folder.ts';
-import { command } from '../../src/cli/terminal/command.ts';
+import { runTool } from '../../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../../src/cli/terminal/failure.ts';
+import { LAUNCHER } from '../../src/cli/terminal/launcher.ts';
 import { Output } from '../../src/cli/terminal/output.ts';
 import { Progress } from '../../src/cli/terminal/progress.ts';
 import { writableFolder } from '../../src/cli/terminal/writable-folder.ts';
@@ -25,17 +28,19 @@ import { PLATFORMS } from './platforms.ts';
 
 const FLAGS = {
   out: { type: 'string', what: 'folder for the archives (default student-pack/)' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
-const REPORT = join(import.meta.dirname, '../../src/cli/results/report.ts');
 const NAMES = Object.keys(PLATFORMS);
-const HELP = [
-  'npm run student-pack -- [PLATFORM …] [flags]: write archives with which laptops run labs and exercises without a network.',
-  `Platforms: ${NAMES.join(', ')}. Without one, an archive is written for each. Each has its own Node.js. npm downloads the packages of platforms that it has not seen yet.`,
-];
+await runTool('student-pack', 'write archives with which laptops run labs and exercises without a network', {
+  usage: '[PLATFORM…] [flags]',
+  flags: FLAGS,
+  notes: [
+    `Platforms: ${NAMES.join(', ')}. Without one, an archive is written for each. Each has its own Node.js. npm downloads the packages of platforms that it has not seen yet.`,
+  ],
+  run,
+});
 
-await command(HELP, FLAGS, async (args) => {
+async function run(args: Arguments): Promise<number> {
   const asked = args.words.map((word) => knownName('platform', word, NAMES));
   const names = asked.length > 0 ? [...new Set(asked)] : NAMES;
   const npm = process.env.npm_execpath;
@@ -54,7 +59,7 @@ await command(HELP, FLAGS, async (args) => {
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-});
+}
 
 interface Settings {
   readonly npm: string;
@@ -113,7 +118,7 @@ async function reportEntries(folder: string, signal: AbortSignal): Promise<Entry
   const shares = Array.from({ length: processes }, (_, i) => paths.filter((_, at) => at % processes === i));
   const draw = (share: readonly string[]) => {
     const files = share.map((path) => join(folder, path));
-    return promisify(execFile)(process.execPath, ['--disable-warning=ExperimentalWarning', REPORT, ...files], {
+    return promisify(execFile)(process.execPath, [LAUNCHER, 'report', ...files], {
       signal,
     });
   };

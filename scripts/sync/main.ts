@@ -1,7 +1,8 @@
 /** `npm run sync`: updates the generated files. With `--check`: fails if any of them is stale. */
+
 import { join } from 'node:path';
-import type { Flags } from '../../src/cli/terminal/arguments.ts';
-import { command } from '../../src/cli/terminal/command.ts';
+import type { Arguments, Flags } from '../../src/cli/terminal/arguments.ts';
+import { runTool } from '../../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../../src/cli/terminal/failure.ts';
 import { writeWhole } from '../../src/io/write.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
@@ -11,10 +12,15 @@ import { repeatSimulated } from './repeat-simulated.ts';
 const FLAGS = {
   check: { type: 'boolean', what: 'write nothing, and fail if a file is stale' },
   simulate: { type: 'boolean', what: 'first repeat the simulated runs in reports/gallery (5 minutes)' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
-await command('npm run sync -- [flags]: update the generated files.', FLAGS, async (args) => {
+await runTool('sync', 'update the generated files', {
+  usage: '[flags]',
+  flags: FLAGS,
+  run,
+});
+
+async function run(args: Arguments): Promise<number> {
   if (args.words.length > 0)
     throw new UsageError(
       `Expected flags only, found '${args.words[0]}': write npm run sync, or npm run sync -- --check.`,
@@ -32,4 +38,4 @@ await command('npm run sync -- [flags]: update the generated files.', FLAGS, asy
     process.stdout.write(`${path} written\n`);
   }
   return EXIT.done;
-});
+}

@@ -1,22 +1,25 @@
-/** Runs before every command. In plain JavaScript, because an old Node.js can load nothing else here. */
-import { accessSync, constants } from 'node:fs';
-import * as module from 'node:module';
-import { homedir, tmpdir } from 'node:os';
-import { join } from 'node:path';
+/** Runs before every command and maintainer's tool. Plain JavaScript, because an old Node.js can load nothing else here. */
+import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
 
-const OLDEST = 24;
+/** The package has no tsconfig.json. */
+export const IS_CHECKOUT = existsSync(new URL('../../tsconfig.json', import.meta.url));
 
-if (Number.parseInt(process.versions.node, 10) < OLDEST) {
-  process.stderr.write(
-    `Expected Node.js ${OLDEST} or newer, found ${process.versions.node}: run npm rebuild node --ignore-scripts=false to install it in this folder.\n`,
-  );
+// A checkout needs type stripping, the package `registerHooks`.
+const [oldest, cure] = IS_CHECKOUT
+  ? ['24', 'run npm rebuild node --ignore-scripts=false to install it in this folder']
+  : ['22.15', 'install a newer one for the commands (the library runs on this one)'];
+const [major, minor] = process.versions.node.split('.').map(Number);
+const [oldestMajor, oldestMinor = 0] = oldest.split('.').map(Number);
+if (major < oldestMajor || (major === oldestMajor && minor < oldestMinor)) {
+  process.stderr.write(`Expected Node.js ${oldest} or newer, found ${process.versions.node}: ${cure}.\n`);
   process.exit(2);
 }
 
-try {
-  accessSync(tmpdir(), constants.W_OK);
-} catch {
-  process.env.TSX_DISABLE_CACHE = '1'; // tsx would fail
+// Like --disable-warning=ExperimentalWarning: users can do nothing about our use of `stripTypeScriptTypes`.
+for (const print of process.listeners('warning')) {
+  process.off('warning', print);
+  process.on('warning', (warning) => warning.name === 'ExperimentalWarning' || print(warning));
 }
 
 try {
@@ -24,6 +27,3 @@ try {
 } catch {
   process.env.DISABLE_SYSTEM_FONTS_LOAD = '1'; // @napi-rs/canvas would fail to load; the charts' fonts are bundled
 }
-
-// Without a bundler, a command loads a hundred files. Where the cache cannot be written, it goes on without one.
-module.enableCompileCache?.(join(import.meta.dirname, '../../node_modules/.cache/crosscore/code'));

@@ -1,5 +1,7 @@
 /** Compares the runs of several sides: on one machine their costs, between machines only ratios and shapes. */
+
 import { basename } from 'node:path';
+import { commandLine } from '../io/command-line.ts';
 import { counted } from '../io/counted.ts';
 import { machineKey } from '../results/machine-key.ts';
 import { ASSUMED_FLOOR } from '../results/noise-floor.ts';
@@ -135,11 +137,11 @@ function notCompared(sides: readonly Side[], tables: LabComparison['tables'], is
 function floorOf(sides: readonly Side[]): LabComparison['noiseFloor'] {
   const floors = sides.flatMap(({ runs }) => runs.flatMap(({ record }) => record.noiseFloor ?? []));
   const between = floors.flatMap(({ betweenRuns }) => betweenRuns ?? []);
-  if (between.length > 0) return { ratio: Math.max(...between), from: 'measured by npm run calibrate' };
+  if (between.length > 0) return { ratio: Math.max(...between), from: `measured by ${commandLine('calibrate')}` };
   const within = Math.max(0, ...floors.map(({ ratio }) => ratio));
   return within > ASSUMED_FLOOR
-    ? { ratio: within, from: 'measured by npm run calibrate within one run' }
-    : { ratio: ASSUMED_FLOOR, from: 'assumed: npm run calibrate measures it' };
+    ? { ratio: within, from: `measured by ${commandLine('calibrate')} within one run` }
+    : { ratio: ASSUMED_FLOOR, from: `assumed: ${commandLine('calibrate')} measures it` };
 }
 
 function describeSide({ from, runs }: Side, at: number): ComparedSide {

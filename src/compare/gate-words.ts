@@ -1,4 +1,5 @@
 /** What the regression gate says: why it did not pass, and what to do. */
+import { commandLine } from '../io/command-line.ts';
 import { EXCLUDED_SLOWDOWN, FEWEST_RUNS } from '../stats/judge-runs.ts';
 import type { Gate } from './schema.ts';
 
@@ -56,7 +57,7 @@ export const FINDINGS = {
   machine: undecided('May be slower: the machine drifted between the sides', IN_TURNS),
   noise: undecided(
     'May be slower: the runs scatter too much',
-    'Add runs to both sides, on an idle machine. If the noise floor is high, run npm run calibrate there first.',
+    `Add runs to both sides, on an idle machine. If the noise floor is high, run ${commandLine('calibrate')} there first.`,
   ),
 } as const satisfies Record<string, Words>;
 

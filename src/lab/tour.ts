@@ -1,5 +1,6 @@
 /** Cells that visit pairs of CPUs: where they go, and what each pair cost. */
 
+import { commandLine } from '../io/command-line.ts';
 import { median } from '../stats/median.ts';
 import type { Random } from '../stats/random.ts';
 import { CellFailed, type MeasuredCell, type ThreadTrial } from './harness/cell.ts';
@@ -66,7 +67,9 @@ export async function tourPass(
     trials.push(trial);
   }
   if (trials.length === 0)
-    throw new CellFailed('Expected threads that run on the CPUs they are sent to, found none: see npm run doctor.');
+    throw new CellFailed(
+      `Expected threads that run on the CPUs they are sent to, found none: see ${commandLine('doctor')}.`,
+    );
   const figures = [...costs].flatMap(([pair, stops]) => {
     if (stops.length === 0) return [];
     const ns = median(stops);

@@ -1,4 +1,5 @@
 /** The profile of a machine, from what the labs `latency` and `line-state` have measured on it. */
+import { commandLine } from '../io/command-line.ts';
 import { distanceOf, type Located } from '../machine/distance.ts';
 import type { Cell, LabResult } from '../results/format/schema.ts';
 import { cellValues, nsPerOp } from '../results/value.ts';
@@ -61,7 +62,7 @@ export function profileFrom(latency: LabResult, lineState: LabResult, usual: Mac
     ...(controls.length > 0 ? { roundTrip: rounded(median(controls)) } : {}),
     system: usual.system,
     sources: [
-      `npm run calibrate -- --profile on ${latency.startedAt.slice(0, 10)}; costs that it does not measure are those of the ${usual.title}`,
+      `${commandLine('calibrate', '--profile')} on ${latency.startedAt.slice(0, 10)}; costs that it does not measure are those of the ${usual.title}`,
     ],
   };
 }

@@ -11,7 +11,7 @@ export type Call = readonly [command: string, ...args: string[]];
 /** Makes all calls in one process, one after another. For commands that answer at once: starting one takes half a second. */
 export function callAll(calls: readonly Call[]): Ended[] {
   const { NO_COLOR, FORCE_COLOR, CI, VITEST, ...env } = process.env;
-  const files = calls.map(([command, ...args]) => [join(PROJECT, callOf(command)[0]), ...args]);
+  const files = calls.map(([command, ...args]) => [...callOf(command), ...args]);
   const { stdout, stderr } = spawnSync(
     process.execPath,
     ['--disable-warning=ExperimentalWarning', join(import.meta.dirname, 'calls-process.ts')],

@@ -11,7 +11,7 @@ import { commandOf } from './lab-process.ts';
 import { mountDisk } from './mount-disk.ts';
 
 /** The commands. */
-const scripts = Object.entries(npmScripts()).filter(([, script]) => script.startsWith('node --import'));
+const scripts = Object.entries(npmScripts()).filter(([, script]) => script.includes('src/cli/'));
 
 function call(name: string, env: Record<string, string>, ...first: string[]) {
   const [program, ...args] = commandOf(name);

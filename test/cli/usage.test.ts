@@ -50,7 +50,7 @@ const MEASURING: readonly Refused[] = [
   ['calibrate --quikc', /^Expected a known flag, found '--quikc': did you mean --quick\?$/],
   ['calibrate --pin croes', /^Expected a placement policy, found "croes": did you mean cores\?$/],
   ['calibrate --seed 1e3', /^Expected --seed to be a whole number from 0 to \d+, found '1e3'\.$/],
-  ['calibrate locks', /^Expected flags after npm run calibrate --, found 'locks': see --help\.$/],
+  ['calibrate locks', /^Expected flags after npm run calibrate, found 'locks': see --help\.$/],
 ];
 
 const OTHERS: readonly Refused[] = [

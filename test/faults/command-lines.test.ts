@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { FLAGS } from '../../src/cli/lab/request.ts';
 import {
   type Flags,
-  HELP_ONLY,
   nameList,
   numberList,
   readArguments,
@@ -106,7 +105,7 @@ describe('a command line', () => {
     expect(attempt(() => readArguments([flag], FLAGS))).toMatchObject({
       refusal: expect.stringContaining('known flag'),
     });
-    expect(attempt(() => readArguments([flag], HELP_ONLY))).toMatchObject({
+    expect(attempt(() => readArguments([flag], {}))).toMatchObject({
       refusal: expect.stringContaining('no flag'),
     });
   });
@@ -141,7 +140,7 @@ describe('a command line', () => {
     );
     fc.assert(
       fc.property(fc.array(word, { maxLength: 8 }), (argv) => {
-        for (const flags of [FLAGS, SEED_FLAGS, HELP_ONLY]) {
+        for (const flags of [FLAGS, SEED_FLAGS, {}]) {
           const read = attempt(() => readArguments(argv, flags));
           if (!('value' in read)) continue;
           const { value: args } = read;

@@ -253,7 +253,7 @@ describe.skipIf(!isPosix)('a path', () => {
 });
 
 describe.skipIf(!isPosix)('npm run report', () => {
-  const REPORT = `'${process.execPath}' --disable-warning=ExperimentalWarning src/cli/results/report.ts`;
+  const REPORT = `'${process.execPath}' src/cli/crosscore.mjs report`;
   const run = (command: string, env: Record<string, string> = {}) =>
     spawnSync('sh', ['-c', command], {
       cwd: PROJECT,

@@ -1,4 +1,4 @@
-/** `npx tsx test/release/add.ts`: record this checkout as the release that package.json names (README.md). */
+/** `npx node test/release/add.ts`: record this checkout as the release that package.json names (README.md). */
 import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
@@ -52,7 +52,7 @@ const scripts = [...Object.keys(npmScripts()), ...SUBCOMMANDS];
 const called = scripts.map((name) => ({ name, call: callOf(name) })).filter(({ call }) => call.length > 0);
 const helps = askForHelp(called.map(({ call }) => call));
 const candidates = called.flatMap(({ name, call }, i) =>
-  [...helps[i].stdout.matchAll(/^ +(--[\w-]+)/gm)]
+  [...helps[i].stdout.matchAll(/^ {2}(?:-h, )?(--[\w-]+)/gm)]
     .flatMap(([, flag]) => [flag, `${flag}=1`])
     .map((flag) => ({ name, flag, call: [...call, flag] })),
 );

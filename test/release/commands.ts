@@ -23,8 +23,10 @@ export function npmScripts(): Readonly<Record<string, string>> {
  */
 export function callOf(command: string): string[] {
   const [name, ...subcommand] = command.split(' ');
-  const [, call] = /^[^&]*?\s(\w+\/\S+\.ts\b[^&]*)$/.exec(npmScripts()[name] ?? '') ?? [];
-  return call === undefined ? [] : [...call.split(' '), ...subcommand];
+  const words = (npmScripts()[name] ?? '').split(' ');
+  if (words[0] !== 'node' || words.includes('&&')) return [];
+  if (words[1] === 'src/cli/crosscore.mjs') return ['src/cli/main.ts', ...words.slice(2), ...subcommand];
+  return words.slice(-1).filter((file) => file.endsWith('.ts'));
 }
 
 /** Makes all calls in one process. `--help` is added to each: the command checks its arguments and does nothing else. */

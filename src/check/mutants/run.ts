@@ -1,5 +1,7 @@
 /** Tests the original files first, then their mutants: if an original fails, its mutants are meaningless. */
+
 import { readFileSync } from 'node:fs';
+import { commandLine } from '../../io/command-line.ts';
 import type { FoundSubject } from '../../kernel/registry.ts';
 import { equivalenceOf } from './equivalents.ts';
 import { fromProject } from './identity.ts';
@@ -78,6 +80,6 @@ function jobOf(what: string, path: string, text: string, subjects: readonly stri
 function complaint({ path, spec }: FoundSubject, tried: Tried): string[] {
   if (tried.verdict !== 'killed') return [];
   const where = tried.program && ` with ${tried.program}`;
-  const next = `npm run explore -- ${spec.name} shows how.`;
+  const next = `${commandLine('explore', spec.name)} shows how.`;
   return [`${fromProject(path)}: expected the original to pass, found ${tried.by}${where}: ${next}`];
 }

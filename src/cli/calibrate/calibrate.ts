@@ -1,7 +1,7 @@
 /**
  * `npm run calibrate`: measures identical cells against each other and stores how much they differ, for later verdicts.
  */
-import { join } from 'node:path';
+import { commandLine } from '../../io/command-line.ts';
 import { CalibrationFailed } from '../../lab/calibration/calibration.ts';
 import { describeEnvironment, takeSnapshot } from '../../machine/environment.ts';
 import { describeMachine } from '../../machine/fingerprint.ts';
@@ -9,13 +9,13 @@ import { liveRead } from '../../machine/read.ts';
 import { machineWarnings } from '../../machine/warnings.ts';
 import type { Cell } from '../../results/format/schema.ts';
 import { createRandom } from '../../stats/random.ts';
-import { REPORTS } from '../lab/calibrated-floor.ts';
 import { compilePlan } from '../lab/plan-kernels.ts';
 import { takeTurns } from '../lab/turns.ts';
 import { type Arguments, argumentsOfRuns } from '../terminal/arguments.ts';
-import { fromCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import { fromCaller, REPORTS } from '../terminal/caller-folder.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
+import { LAUNCHER } from '../terminal/launcher.ts';
 import { INTERRUPTS, Output } from '../terminal/output.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
 import { printPlan } from './print.ts';
@@ -23,17 +23,19 @@ import { calibrateProfile } from './profile.ts';
 import { type CalibrationRequest, FLAGS, measureCalibration, readCalibration } from './request.ts';
 import { finishCalibration } from './result.ts';
 
-const ONE_RUN = join(import.meta.dirname, 'turn.ts');
+export default {
+  usage: '[flags]',
+  flags: FLAGS,
+  examples: ['--quick', '--runs 6', '--profile mine.json'],
+  run,
+} satisfies Command;
 
-const HELP =
-  'npm run calibrate -- [flags]: measure how much identical code differs on this machine. Labs use this noise floor.';
-
-await command(HELP, FLAGS, async (args) => {
+async function run(args: Arguments): Promise<number> {
   if (args.words.length > 0)
-    throw new UsageError(`Expected flags after npm run calibrate --, found '${args.words[0]}': see --help.`);
+    throw new UsageError(`Expected flags after ${commandLine('calibrate')}, found '${args.words[0]}': see --help.`);
   const profile = args.text('profile');
   return profile === undefined ? calibrate(args) : calibrateProfile(profile);
-});
+}
 
 async function calibrate(args: Arguments): Promise<number> {
   const at = new Date().toISOString();
@@ -48,14 +50,16 @@ async function calibrate(args: Arguments): Promise<number> {
   for (const signal of INTERRUPTS) process.on(signal, () => process.exit(interrupted(output)));
   output.event('start', { pairs: calibration.pairs.length, blocks: calibration.settings.blocks, seed, runs });
   printPlan(output, machine, request);
-  const cells = await (runs > 1 ? measureSeries : measureOnce)(request, output, stop.signal);
+  const cells = await (runs > 1
+    ? measureSeries(request, args.argv, output, stop.signal)
+    : measureOnce(request, output, stop.signal));
   if (stop.signal.aborted) return interrupted(output);
 
   const environment = describeEnvironment(liveRead, before, takeSnapshot(liveRead, before));
   const flags = `${args.has('quick') ? '--quick ' : ''}${runs > 1 ? `--runs ${runs} ` : ''}--pin ${pin} --seed ${seed}`;
   const calibrated = {
     at,
-    command: `npm run calibrate -- ${flags}`,
+    command: commandLine('calibrate', flags),
     machine: { id: machine.id, profile: machine.profile, node: machine.runtime.node },
     pin,
     cells,
@@ -82,11 +86,16 @@ async function measureOnce(request: CalibrationRequest, output: Output, signal: 
 }
 
 /** @throws CalibrationFailed if a process has no result. */
-async function measureSeries(request: CalibrationRequest, output: Output, signal: AbortSignal): Promise<Cell[][]> {
+async function measureSeries(
+  request: CalibrationRequest,
+  argv: readonly string[],
+  output: Output,
+  signal: AbortSignal,
+): Promise<Cell[][]> {
   const { calibration, seed, runs } = request;
   await compilePlan(calibration.plan, output.progress); // once for all runs, which find the kernels in the cache
-  const calls = argumentsOfRuns(process.argv.slice(2), seed, runs);
-  const ended = await takeTurns<Cell[]>(ONE_RUN, calls, output.progress, createRandom(seed), signal);
+  const calls = argumentsOfRuns(['calibrate-turn', ...argv], seed, runs);
+  const ended = await takeTurns<Cell[]>(LAUNCHER, calls, output.progress, createRandom(seed), signal);
   output.progress.end();
   return ended.map(({ result, stderr }) => {
     if (result === null) throw new CalibrationFailed(`No noise floor: a run ended without a result. ${stderr}`.trim());

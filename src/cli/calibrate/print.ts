@@ -1,5 +1,6 @@
 /** The terminal output of `npm run calibrate`. */
 
+import { commandLine } from '../../io/command-line.ts';
 import { percent, range, significant } from '../../io/quantity.ts';
 import type { Noise, PairNoise } from '../../lab/calibration/calibration.ts';
 import type { CalibrationPlan } from '../../lab/calibration/plan.ts';
@@ -66,7 +67,7 @@ export function printNoise(
       output,
       betweenRuns > MOST_FLOOR
         ? `Between runs, identical cells differ by up to ${percent(betweenRuns)}, which is too much for a floor: it is not stored.`
-        : `Between runs, identical cells differ by up to ${percent(betweenRuns)}; npm run compare uses that as its floor.`,
+        : `Between runs, identical cells differ by up to ${percent(betweenRuns)}; ${commandLine('compare')} uses that as its floor.`,
     );
   output.line();
   const isTooHigh = noise.ratio > MOST_FLOOR;
@@ -79,7 +80,7 @@ export function printNoise(
   if (isTooHigh)
     paragraph(
       output,
-      `Run npm run doctor to find what disturbs this machine, then calibrate again. Until then, labs use the previously stored floor or assume ${percent(ASSUMED_FLOOR)}.`,
+      `Run ${commandLine('doctor')} to find what disturbs this machine, then calibrate again. Until then, labs use the previously stored floor or assume ${percent(ASSUMED_FLOOR)}.`,
     );
 }
 

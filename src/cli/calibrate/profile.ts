@@ -1,5 +1,7 @@
 /** `npm run calibrate -- --profile FILE`: measures this machine for `--machine`. */
+
 import { dirname } from 'node:path';
+import { commandLine } from '../../io/command-line.ts';
 import { writeWhole } from '../../io/write.ts';
 import { findLabs } from '../../lab/find.ts';
 import type { LabSpec } from '../../lab/spec.ts';
@@ -48,7 +50,7 @@ export async function calibrateProfile(file: string): Promise<number> {
   const profile = profileFrom(latency, lineState, { ...usual, costs });
   writeWhole(path, `${JSON.stringify(profile, null, 2)}\n`);
   output.line(`Profile: ${toCaller(path)}`);
-  output.line(`Use it:  npm run lab:locks -- --machine ${file}`);
+  output.line(`Use it:  ${commandLine('lab:locks', `--machine ${file}`)}`);
   await output.flush();
   return EXIT.done;
 }

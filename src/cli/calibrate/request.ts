@@ -24,7 +24,6 @@ export const FLAGS = {
   out: { type: 'string', what: 'folder for the result (default: reports/)' },
   profile: { type: 'string', what: 'measure this machine for --machine instead, and write its profile to this file' },
   json: { type: 'boolean', what: 'print events as NDJSON on stdout, everything else on stderr' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
 export interface CalibrationRequest {

@@ -1,15 +1,18 @@
 /** One of several runs of a calibration, in a process of its own. Its arguments are those of `npm run calibrate`. */
 import type { Cell } from '../../results/format/schema.ts';
 import { Turn } from '../lab/turns.ts';
-import { readArguments } from '../terminal/arguments.ts';
-import { EXIT, runCommand } from '../terminal/failure.ts';
+import type { Arguments } from '../terminal/arguments.ts';
+import type { Command } from '../terminal/command.ts';
+import { EXIT } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { FLAGS, measureCalibration, readCalibration } from './request.ts';
 
-await runCommand(async () => {
+export default { usage: '[flags]', flags: FLAGS, run } satisfies Command;
+
+async function run(args: Arguments): Promise<number> {
   const stop = new AbortController();
   const turn = new Turn<readonly Cell[]>(stop);
-  const request = await readCalibration(readArguments(process.argv.slice(2), FLAGS));
+  const request = await readCalibration(args);
   const progress = {
     block: () => turn.wait(),
     visit: (done: number, total: number, { id }: { id: string }) => turn.step(done, total, id),
@@ -17,4 +20,4 @@ await runCommand(async () => {
   };
   await turn.finish(await measureCalibration(request, new Output(false, stop), progress, stop.signal));
   return EXIT.done;
-});
+}

@@ -5,6 +5,7 @@ import type { Examined } from '../../check/examine.ts';
 import type { Answer } from '../../check/examine-all.ts';
 import type { Exploration, Failure } from '../../check/explore/exploration.ts';
 import { failureText } from '../../check/explore/failure-text.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { counted } from '../../io/counted.ts';
 import { fitWidth, padWidth, textWidth, wrapWidth } from '../../io/text-width.ts';
 import { PROJECT } from '../../kernel/registry.ts';
@@ -163,8 +164,8 @@ function printCommands(output: Words, { subject, planned }: Explored, failure: F
   const also = again.also ? ` --also ${again.also}` : '';
   const what = `${subject.spec.name} --program "${planned.program.name}"${also}`;
   // On the page, threads may take turns forever.
-  if (kind !== 'not-lock-free') output.line(`npm run play -- ${what} --replay ${schedule}`);
-  output.line(`npm run explore -- ${what} ${again.rest} --replay ${schedule}`);
+  if (kind !== 'not-lock-free') output.line(commandLine('play', `${what} --replay ${schedule}`));
+  output.line(commandLine('explore', `${what} ${again.rest} --replay ${schedule}`));
 }
 
 export function printSummary(

@@ -6,7 +6,7 @@ import { spaceTimeDiagram } from '../../check/explore/space-time.ts';
 import { writeWhole } from '../../io/write.ts';
 import { type Arguments, type Flags, seedOf } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
@@ -14,7 +14,7 @@ import { type Explored, isPass, printExplored, printFailures, printReplay, print
 import { exploreTasks } from './explore-tasks.ts';
 
 const FLAGS = {
-  quick: { type: 'boolean', what: 'only the programs that npm test also explores' },
+  quick: { type: 'boolean', what: 'only the smallest programs' },
   program: { type: 'string', what: 'only programs whose name contains this' },
   replay: { type: 'string', what: 'repeat one execution: takes the schedule printed with a failure' },
   html: { type: 'string', what: 'write a diagram of the first failure to this file' },
@@ -22,17 +22,20 @@ const FLAGS = {
   'no-races': { type: 'boolean', what: 'skip the detection of data races, which is faster' },
   seed: { type: 'string', what: 'seed for random interleavings (default: random)' },
   json: { type: 'boolean', what: 'print events as NDJSON on stdout, everything else on stderr' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
-const HELP = [
-  'npm run explore -- [SUBJECT…] [flags]: run small programs in all possible interleavings. Default: all subjects.',
-  'A program passes if no interleaving has a data race, a result that is not linearizable, a deadlock or a livelock. ' +
-    'See docs/guide/checking.md for what this covers. All subjects take about two minutes.',
-  'Exit codes: 0 all passed, 2 invalid command line, 4 failure found, 130 interrupted.',
-];
-
-await command(HELP, FLAGS, run);
+export default {
+  usage: '[SUBJECT…] [flags]',
+  flags: FLAGS,
+  examples: ['mcs', 'mine --also mine.ts'],
+  notes: [
+    'Without a SUBJECT, all subjects are explored.',
+    'A program passes if no interleaving has a data race, a result that is not linearizable, a deadlock or a livelock. ' +
+      'See docs/guide/checking.md for what this covers. All subjects take about two minutes.',
+    'Exit codes: 0 all passed, 2 invalid command line, 4 failure found, 130 interrupted.',
+  ],
+  run,
+} satisfies Command;
 
 async function run(args: Arguments): Promise<number> {
   const seed = seedOf(args);

@@ -10,7 +10,7 @@ import { scoreOf } from '../../check/mutants/score.ts';
 import { type Target, targetsOf } from '../../check/mutants/targets.ts';
 import { discover } from '../../kernel/registry.ts';
 import { type Arguments, type Flags, knownName, nameList, wholeNumber } from '../terminal/arguments.ts';
-import { command } from '../terminal/command.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { mutantsJson, printMutants } from './mutants-print.ts';
@@ -19,16 +19,18 @@ const FLAGS = {
   operator: { type: 'list', what: 'only these operators, such as drop-wake,plain-load' },
   jobs: { type: 'string', what: 'number of worker threads (default: one per CPU)' },
   json: { type: 'boolean', what: 'print every mutant and its result as JSON' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
 /** Most programs run for milliseconds. V8 would take longer to optimize their large functions than they run. */
 setFlagsFromString('--max-optimized-bytecode-size=3000');
 
-const HELP =
-  'npm run mutants -- [SUBJECT…] [flags]: break algorithms on purpose and report whether the checks notice. Default: all subjects.';
-
-await command(HELP, FLAGS, mutants);
+export default {
+  usage: '[SUBJECT…] [flags]',
+  flags: FLAGS,
+  examples: ['tas', 'mcs --operator drop-wake'],
+  notes: ['Without a SUBJECT, all subjects are mutated.'],
+  run: mutants,
+} satisfies Command;
 
 async function mutants(args: Arguments): Promise<number> {
   const operator = args.text('operator');

@@ -1,4 +1,5 @@
 /** `npm run play`: writes a page on which people schedule the threads of a subject, step by step. */
+
 import { basename, dirname, join } from 'node:path';
 import { CompileError } from '../../check/explore/compile/compile.ts';
 import { readSchedule, ScheduleError } from '../../check/explore/schedule.ts';
@@ -10,12 +11,13 @@ import { programsFor } from '../../check/programs-for.ts';
 import { exerciseFolders, exerciseIn, type FoundExercise } from '../../course/find.ts';
 import { plannedOf } from '../../course/puzzle.ts';
 import { puzzlePage } from '../../course/puzzle-page.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { writeWhole } from '../../io/write.ts';
 import { discover, type FoundSubject, PROJECT } from '../../kernel/registry.ts';
 import { nearestName } from '../../machine/nearest-name.ts';
 import { type Arguments, type Flags, knownName, pathList } from '../terminal/arguments.ts';
-import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import { fromCaller, REPORTS, toCaller } from '../terminal/caller-folder.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { openFile } from '../terminal/open-file.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
@@ -23,26 +25,31 @@ import { seededBugs, withSeeded } from './seeded-subjects.ts';
 
 const FLAGS = {
   program: { type: 'string', what: 'begin with the program whose name is this or contains it' },
-  replay: { type: 'string', what: 'begin at the end of this schedule, which npm run explore prints with a failure' },
+  replay: {
+    type: 'string',
+    what: `begin at the end of this schedule, which ${commandLine('explore')} prints with a failure`,
+  },
   also: { type: 'list', what: 'a file or folder with your own subjects' },
   out: { type: 'string', what: 'file for the page (default: reports/play/SUBJECT.html)' },
   open: { type: 'boolean', what: 'open the page when it is written' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
-const HELP = [
-  'npm run play -- SUBJECT [flags]: write a page on which you are the scheduler. You choose which thread takes the ' +
-    'next step, and try to break the algorithm.',
-  'SUBJECT is an algorithm, such as mcs or chase-lev, or a seeded bug of test/seeded-bugs, such as ' +
-    'tas-locks-in-two-steps, or an exercise on schedules: 6.1.',
-];
-
-await command(HELP, FLAGS, run);
+export default {
+  usage: 'SUBJECT [flags]',
+  flags: FLAGS,
+  examples: ['mcs --open', '6.1'],
+  notes: [
+    'You choose which thread takes the next step, and try to break the algorithm.',
+    'SUBJECT is an algorithm, such as mcs or chase-lev, or a seeded bug of test/seeded-bugs, such as ' +
+      'tas-locks-in-two-steps, or an exercise on schedules: 6.1.',
+  ],
+  run,
+} satisfies Command;
 
 async function run(args: Arguments): Promise<number> {
   const [typed, ...more] = args.words;
   if (!typed || more.length > 0)
-    throw new UsageError(`Expected one subject, found ${args.words.length}: write npm run play -- mcs.`);
+    throw new UsageError(`Expected one subject, found ${args.words.length}: write ${commandLine('play', 'mcs')}.`);
   const exercise = exerciseFolders().find((folder) => basename(folder).startsWith(`${typed}-`));
   if (exercise) return playExercise(await exerciseIn(exercise), args);
   const { subjects } = await discover(pathList(args.text('also')));
@@ -62,7 +69,9 @@ async function run(args: Arguments): Promise<number> {
 async function playExercise({ exercise, name }: FoundExercise, args: Arguments): Promise<number> {
   const { id, puzzles } = exercise;
   if (!puzzles)
-    throw new UsageError(`Expected an exercise with programs to schedule, found ${id}: try npm run play -- 6.1.`);
+    throw new UsageError(
+      `Expected an exercise with programs to schedule, found ${id}: try ${commandLine('play', '6.1')}.`,
+    );
   const path = pathFor(name, args);
   writeWhole(
     path,
@@ -73,7 +82,7 @@ async function playExercise({ exercise, name }: FoundExercise, args: Arguments):
 
 function pathFor(name: string, args: Arguments): string {
   const out = args.text('out');
-  const path = out ? fromCaller(out) : join(PROJECT, 'reports/play', `${name}.html`);
+  const path = out ? fromCaller(out) : join(REPORTS, 'play', `${name}.html`);
   writableFolder(dirname(path));
   return path;
 }

@@ -16,7 +16,6 @@ export const FLAGS = {
   also: { type: 'list', what: 'a file or folder with your own subjects' },
   out: { type: 'string', what: 'folder for the record of a violation (default: reports/)' },
   json: { type: 'boolean', what: 'print events as NDJSON on stdout, everything else on stderr' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
 /** Accepted like a subject's name: litmus tests of the JavaScript engine itself. */

@@ -1,12 +1,13 @@
 /** `npm run stress`: runs subjects on real threads in random configurations and checks all results. */
+
 import { outcomeTotals } from '../../check/stress/litmus/litmus.ts';
 import { type Stressed, stress } from '../../check/stress/stress.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { discover } from '../../kernel/registry.ts';
 import { readTopology } from '../../machine/topology.ts';
-import { REPORTS } from '../lab/calibrated-floor.ts';
 import { type Arguments, pathList } from '../terminal/arguments.ts';
-import { fromCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import { fromCaller, REPORTS } from '../terminal/caller-folder.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
@@ -14,14 +15,18 @@ import { printForbidden, printStressed, printViolation, progressText, quietText 
 import { recordViolation } from './stress-record.ts';
 import { FLAGS, flagsAgain, LITMUS_NAME, readRequest } from './stress-request.ts';
 
-const HELP = [
-  'npm run stress -- [SUBJECT…] [flags]: run subjects on real threads in random configurations and check all results. Default: all subjects.',
-  `The name ${LITMUS_NAME} runs litmus tests, which check the memory model of the JavaScript engine itself.`,
-  'Some rounds terminate a thread while it works. The run stops at the first violation.',
-  'Exit codes: 0 no violation, 2 invalid command line, 4 violation found, 130 interrupted.',
-];
-
-await command(HELP, FLAGS, run);
+export default {
+  usage: '[SUBJECT…] [flags]',
+  flags: FLAGS,
+  examples: ['mcs --minutes 0.5', 'litmus'],
+  notes: [
+    'Each round has a random configuration. Without a SUBJECT, all subjects run.',
+    `The name ${LITMUS_NAME} runs litmus tests, which check the memory model of the JavaScript engine itself.`,
+    'Some rounds terminate a thread while it works. The run stops at the first violation.',
+    'Exit codes: 0 no violation, 2 invalid command line, 4 violation found, 130 interrupted.',
+  ],
+  run,
+} satisfies Command;
 
 async function run(args: Arguments): Promise<number> {
   const { subjects } = await discover(pathList(args.text('also')));
@@ -56,11 +61,11 @@ async function run(args: Arguments): Promise<number> {
   const { violation, litmus } = stressed;
   if (violation) {
     const { subject, configuration } = violation;
-    const again = `npm run stress -- ${subject} --seed ${configuration.seed}${flagsAgain(args)}`;
+    const again = commandLine('stress', `${subject} --seed ${configuration.seed}${flagsAgain(args)}`);
     printViolation(output, violation, again);
   }
   if (litmus.wrong !== null)
-    printForbidden(output, litmus.wrong, `npm run stress -- ${LITMUS_NAME} --seed ${seed}${flagsAgain(args)}`);
+    printForbidden(output, litmus.wrong, commandLine('stress', `${LITMUS_NAME} --seed ${seed}${flagsAgain(args)}`));
   printStressed(output, stressed);
   output.event('result', resultOf(stressed));
   if (violation) for (const path of recordViolation(folder, violation)) output.line(`Record: ${path}`);

@@ -1,11 +1,13 @@
 /** `npm run exercise`: lists the exercises, starts one, and judges what was written. */
+
 import { basename, join } from 'node:path';
 import { exerciseFolders, exerciseIn, type FoundExercise, findExercises } from '../../course/find.ts';
 import { Workspace } from '../../course/workspace.ts';
-import { PROJECT } from '../../kernel/registry.ts';
-import { type Arguments, type Flags, unknown, usage, wholeNumber } from '../terminal/arguments.ts';
-import { readCommandLine } from '../terminal/command-line.ts';
-import { EXIT, runCommand, UsageError } from '../terminal/failure.ts';
+import { commandLine } from '../../io/command-line.ts';
+import { type Arguments, type Flags, unknown, wholeNumber } from '../terminal/arguments.ts';
+import { WORK_FOLDER } from '../terminal/caller-folder.ts';
+import type { Command } from '../terminal/command.ts';
+import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { showHint } from './hint.ts';
 import { judgeExercise } from './judge.ts';
@@ -29,12 +31,11 @@ const FLAGS = {
     type: 'string',
     what: 'repeat a failure: try only the seed printed with it; budgets for a mean over seeds are not checked',
   },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
 const NOTES = [
-  'Without an exercise, all are listed. npm run exercise -- selfcheck proves them: each stub fails, each solution passes, and each typical mistake gets its diagnosis, also from its Replay command.',
-  'npm run exercise -- predict LAB asks what a lab will measure, and marks your answers after the run.',
+  `Without an exercise, all are listed. ${commandLine('exercise', 'selfcheck')} proves them: each stub fails, each solution passes, and each typical mistake gets its diagnosis, also from its Replay command.`,
+  `${commandLine('exercise', 'predict LAB')} asks what a lab will measure, and marks your answers after the run.`,
   'Exit codes: 0 passed, 2 invalid command line, 4 failed, 5 not decided, 130 interrupted.',
 ];
 
@@ -43,19 +44,19 @@ const PREDICT = 'predict';
 /** What can be asked for instead of a judgement. */
 const ANSWERS = { play: playExercise, start: startExercise, hint: showHint, solution: showSolution };
 
-await runCommand(async () => {
-  const [first, ...rest] = process.argv.slice(2);
-  if (first === PREDICT) return predict(rest);
-  const args = readCommandLine(process.argv.slice(2), FLAGS);
-  if (args.has('help')) {
-    process.stdout.write(usage('npm run exercise -- [EXERCISE] [flags]: learn by writing.', FLAGS, NOTES));
-    return EXIT.done;
-  }
-  const output = new Output(false, new AbortController());
-  const code = await run(args, output, new Workspace(join(PROJECT, 'workspace')));
-  await output.flush();
-  return code;
-});
+export default {
+  usage: '[EXERCISE] [flags]',
+  flags: FLAGS,
+  examples: ['0.1 --start', '0.1 --watch', 'predict ringbuf'],
+  notes: NOTES,
+  subcommands: new Map([[PREDICT, predict]]),
+  async run(args) {
+    const output = new Output(false, new AbortController());
+    const code = await run(args, output, new Workspace(join(WORK_FOLDER, 'workspace')));
+    await output.flush();
+    return code;
+  },
+} satisfies Command;
 
 async function run(args: Arguments, output: Output, workspace: Workspace): Promise<number> {
   const [word, ...more] = args.words;
@@ -64,7 +65,7 @@ async function run(args: Arguments, output: Output, workspace: Workspace): Promi
   const flag = Object.keys(FLAGS).find((name) => args.has(name) || args.text(name));
   if (word === undefined && flag)
     throw new UsageError(
-      `Expected an exercise with --${flag}, found none: name it first, as in npm run exercise -- 0.1.`,
+      `Expected an exercise with --${flag}, found none: name it first, as in ${commandLine('exercise', '0.1')}.`,
     );
   if (word === undefined) {
     listExercises(output, await findExercises(), workspace);
@@ -99,7 +100,7 @@ async function about(found: FoundExercise, args: Arguments, output: Output, work
   const { id } = found.exercise;
   if (path === null)
     throw new UsageError(
-      `Expected your file for ${id} in workspace/, found none: begin with npm run exercise -- ${id} ${beginning(found)}.`,
+      `Expected your file for ${id} in workspace/, found none: begin with ${commandLine('exercise', `${id} ${beginning(found)}`)}.`,
     );
   const seed = args.text('seed');
   const judged = (signal?: AbortSignal): Promise<number> =>

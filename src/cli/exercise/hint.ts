@@ -1,5 +1,6 @@
 import type { FoundExercise } from '../../course/find.ts';
 import type { Workspace } from '../../course/workspace.ts';
+import { commandLine } from '../../io/command-line.ts';
 import type { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
 
@@ -10,5 +11,5 @@ export function showHint(output: Output, found: FoundExercise, workspace: Worksp
   workspace.record(found, { hints: number });
   paragraph(output, `Hint ${number} of ${hints.length}: ${hints[number - 1]}`);
   output.line();
-  output.line(`Next: npm run exercise -- ${id} ${number < hints.length ? '--hint' : '--solution'}`);
+  output.line(`Next: ${commandLine('exercise', `${id} ${number < hints.length ? '--hint' : '--solution'}`)}`);
 }

@@ -1,13 +1,14 @@
 /** Judges a learner's file, prints how it went, and writes its page. */
+
 import { join } from 'node:path';
 import { type Climb, replayOf } from '../../course/climb.ts';
 import type { FoundExercise } from '../../course/find.ts';
 import { type Judgement, type JudgeOptions, judge } from '../../course/judge.ts';
 import { coursePage } from '../../course/page.ts';
 import type { Workspace } from '../../course/workspace.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { writeWhole } from '../../io/write.ts';
-import { PROJECT } from '../../kernel/registry.ts';
-import { toCaller } from '../terminal/caller-folder.ts';
+import { REPORTS, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT } from '../terminal/failure.ts';
 import type { Output } from '../terminal/output.ts';
 import { paint } from '../terminal/output-text.ts';
@@ -53,9 +54,9 @@ export async function judgeExercise(
   if (last.trials > 0) output.line(`Page:     ${toCaller(writePage(found, judgement, replay))}`);
   // A quick run and a repeated trial try too little for a pass.
   const isWhole = options.effort !== 'quick' && options.seed === undefined;
-  if (!hasPassed) output.line(`Hint:     npm run exercise -- ${id} --hint`);
+  if (!hasPassed) output.line(`Hint:     ${commandLine('exercise', `${id} --hint`)}`);
   else if (isWhole) output.line(`Explain:  ${toCaller(found.handout)}`);
-  else output.line(`Not all was tried. Go on with npm run exercise -- ${id}`);
+  else output.line(`Not all was tried. Go on with ${commandLine('exercise', id)}`);
   const passed = judgement.results.filter((result) => result.outcome.verdict === 'pass').length;
   if (isWhole) workspace.record(found, { rungs: passed, ...(hasPassed && { hasPassed }) });
   return CODES[outcome.verdict];
@@ -63,14 +64,14 @@ export async function judgeExercise(
 
 function commandOf(id: string, { effort, seed }: Climb): string {
   return [
-    `npm run exercise -- ${id}`,
+    commandLine('exercise', id),
     ...(effort === 'default' ? [] : [`--${effort}`]),
     ...(seed === undefined ? [] : [`--seed ${seed}`]),
   ].join(' ');
 }
 
 function writePage({ exercise, name }: FoundExercise, judgement: Judgement, command: string): string {
-  const path = join(PROJECT, 'reports', 'exercises', `${name}.html`);
+  const path = join(REPORTS, 'exercises', `${name}.html`);
   writeWhole(path, coursePage({ ...judgement, exercise, command }));
   return path;
 }

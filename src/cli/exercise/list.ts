@@ -1,5 +1,6 @@
 import type { FoundExercise } from '../../course/find.ts';
 import type { Workspace } from '../../course/workspace.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { padWidth, textWidth } from '../../io/text-width.ts';
 import type { Output } from '../terminal/output.ts';
 import { paint } from '../terminal/output-text.ts';
@@ -19,7 +20,9 @@ export function listExercises(output: Output, all: readonly FoundExercise[], wor
   output.line();
   const next = all.find((_, i) => states[i] !== PASSED);
   if (next)
-    output.line(`Next: npm run exercise -- ${next.exercise.id}${workspace.fileOf(next) ? '' : ` ${beginning(next)}`}`);
+    output.line(
+      `Next: ${commandLine('exercise', next.exercise.id)}${workspace.fileOf(next) ? '' : ` ${beginning(next)}`}`,
+    );
   else output.line('You have passed all of them.');
 }
 

@@ -1,16 +1,17 @@
 /** `npm run exercise -- predict LAB`: asks the questions of a lab's handout before the run, and marks the answers after it. */
+
 import { join } from 'node:path';
 import { Answers } from '../../course/predict/answers.ts';
 import { type LabQuestions, labsWithQuestions, questionsOf } from '../../course/predict/find.ts';
 import { resultsAfter } from '../../course/predict/results.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { moment } from '../../io/moment.ts';
 import { UnreadableFile } from '../../io/user-file.ts';
-import { discover, PROJECT } from '../../kernel/registry.ts';
+import { discover } from '../../kernel/registry.ts';
 import { Findings } from '../../lab/findings.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { type Flags, knownName, usage } from '../terminal/arguments.ts';
-import { toCaller } from '../terminal/caller-folder.ts';
-import { readCommandLine } from '../terminal/command-line.ts';
+import { type Arguments, type Flags, knownName } from '../terminal/arguments.ts';
+import { toCaller, WORK_FOLDER } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
@@ -21,7 +22,6 @@ import { TypedLines } from './typed-lines.ts';
 const FLAGS = {
   again: { type: 'boolean', what: 'ask all questions again; old answers are kept' },
   json: { type: 'boolean', what: 'write the marks to stdout as NDJSON, and all text to stderr' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
 const NOTES = [
@@ -34,15 +34,16 @@ const ANSWERS = join('workspace', 'predictions.ndjson');
 /** The newest may be a quick run, which leaves out what an earlier one has measured. */
 const MOST_RESULTS = 3;
 
-/** @param argv - what follows `predict`. @returns the exit code. */
-export async function predict(argv: readonly string[]): Promise<number> {
-  const args = readCommandLine(argv, FLAGS);
-  if (args.has('help')) {
-    process.stdout.write(
-      usage('npm run exercise -- predict LAB [flags]: predict what a lab will measure.', FLAGS, NOTES),
-    );
-    return EXIT.done;
-  }
+export const predict = {
+  summary: 'predict what a lab will measure',
+  usage: 'predict LAB [flags]',
+  flags: FLAGS,
+  examples: ['predict ringbuf'],
+  notes: NOTES,
+  run,
+};
+
+async function run(args: Arguments): Promise<number> {
   const labs = labsWithQuestions();
   const [typed, ...more] = args.words;
   if (typed === undefined || more.length > 0)
@@ -51,7 +52,7 @@ export async function predict(argv: readonly string[]): Promise<number> {
   const output = new Output(args.has('json'), new AbortController());
   const lines = new TypedLines(args.has('json') ? process.stderr : process.stdout);
   try {
-    return await askAndMark(output, lines, questions, { again: args.has('again'), folder: PROJECT });
+    return await askAndMark(output, lines, questions, { again: args.has('again'), folder: WORK_FOLDER });
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;
     throw new UsageError(`Expected your answers in ${ANSWERS}, found ${error.message}: move it to another folder.`);
@@ -69,7 +70,7 @@ export async function askAndMark(
   { again, folder }: { readonly again: boolean; readonly folder: string },
 ): Promise<number> {
   const answers = new Answers(join(folder, ANSWERS), lab);
-  const repeat = `npm run exercise -- predict ${lab}`;
+  const repeat = commandLine('exercise', `predict ${lab}`);
   for (const [at, round] of rounds.entries()) {
     const open = round.asked.filter((one) => again || !answers.find(one));
     if (open.length > 0 && !(await askRound(output, lines, round, open, answers))) {

@@ -1,5 +1,6 @@
 import type { FoundExercise } from '../../course/find.ts';
 import type { Workspace } from '../../course/workspace.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
 import type { Output } from '../terminal/output.ts';
@@ -22,5 +23,5 @@ export function startExercise(output: Output, found: FoundExercise, workspace: W
   output.line();
   output.line(`Read:   ${toCaller(handout)}`);
   output.line(`Write:  ${toCaller(path)}`);
-  output.line(`Check:  npm run exercise -- ${exercise.id}`);
+  output.line(`Check:  ${commandLine('exercise', exercise.id)}`);
 }

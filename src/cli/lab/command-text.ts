@@ -1,12 +1,13 @@
+import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
 
 /** They change nothing that is measured, or name a path of this machine. */
 const LEFT_OUT = ['seed', 'runs', 'out', 'json', 'open', 'also'];
 
-/** The command that repeats a run: `call` with the flags as given, but for where the results went, and with the seed. */
-export function commandText(call: string, flags: Flags, args: Arguments, seed: number): string {
-  return `${call} -- ${[...givenFlags(flags, args, LEFT_OUT), `--seed ${seed}`].join(' ')}`;
+/** The command that repeats a run: `name` with the flags as given, but for where the results went, and with the seed. */
+export function commandText(name: string, flags: Flags, args: Arguments, seed: number): string {
+  return commandLine(name, [...givenFlags(flags, args, LEFT_OUT), `--seed ${seed}`].join(' '));
 }
 
 /** The flags that were given, for a shell. */

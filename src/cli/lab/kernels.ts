@@ -1,17 +1,23 @@
 /** `npm run kernels`: compiles what the labs need, so that they start faster. */
+
 import { basename } from 'node:path';
+import { commandLine } from '../../io/command-line.ts';
 import { buildKernels } from '../../kernel/build.ts';
-import { HELP_ONLY } from '../terminal/arguments.ts';
-import { command } from '../terminal/command.ts';
+import type { Arguments } from '../terminal/arguments.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Progress } from '../terminal/progress.ts';
 import { kernelsOfLabs } from './plan-kernels.ts';
 
-const HELP = 'npm run kernels: compile every kernel that the labs need, so that they start faster.';
+export default {
+  usage: '',
+  flags: {},
+  run,
+} satisfies Command;
 
-await command(HELP, HELP_ONLY, async (args) => {
+async function run(args: Arguments): Promise<number> {
   const { words } = args;
-  if (words.length > 0) throw new UsageError(`Expected nothing after npm run kernels, found '${words[0]}'.`);
+  if (words.length > 0) throw new UsageError(`Expected nothing after ${commandLine('kernels')}, found '${words[0]}'.`);
   const requests = await kernelsOfLabs();
   const progress = new Progress(process.stderr);
   const kernels = await buildKernels(requests, (built, total) => {
@@ -22,4 +28,4 @@ await command(HELP, HELP_ONLY, async (args) => {
   const bytes = kernels.map((kernel) => kernel.length);
   process.stdout.write(`${kernels.length} kernels, ${Math.min(...bytes)} to ${Math.max(...bytes)} bytes.\n`);
   return EXIT.done;
-});
+}

@@ -1,11 +1,14 @@
 /** The subjects that a learner has written for exercises. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Kind } from '../../contract.ts';
 import { findExercises } from '../../course/find.ts';
 import { OPEN_HOLE } from '../../course/stub.ts';
 import { Workspace } from '../../course/workspace.ts';
-import { PROJECT, subjectAt } from '../../kernel/registry.ts';
+import { commandLine } from '../../io/command-line.ts';
+import { subjectAt } from '../../kernel/registry.ts';
+import { WORK_FOLDER } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
 
 /**
@@ -13,7 +16,10 @@ import { UsageError } from '../terminal/failure.ts';
  *
  * @throws UsageError if there are none, or one is not finished.
  */
-export async function ownSubjects(kinds: ReadonlySet<Kind>, folder = join(PROJECT, 'workspace')): Promise<string[]> {
+export async function ownSubjects(
+  kinds: ReadonlySet<Kind>,
+  folder = join(WORK_FOLDER, 'workspace'),
+): Promise<string[]> {
   const workspace = new Workspace(folder);
   const ids: string[] = [];
   const files: string[] = [];
@@ -25,13 +31,13 @@ export async function ownSubjects(kinds: ReadonlySet<Kind>, folder = join(PROJEC
     if (file === null) continue;
     if (readFileSync(file, 'utf8').search(OPEN_HOLE) >= 0)
       throw new UsageError(
-        `Expected a finished file for ${id}, found a TODO: continue with npm run exercise -- ${id}.`,
+        `Expected a finished file for ${id}, found a TODO: continue with ${commandLine('exercise', id)}.`,
       );
     files.push(file);
   }
   if (files.length > 0) return files;
   if (ids.length === 0) throw new UsageError('Expected --mine with a lab that has an exercise, found none: drop it.');
   throw new UsageError(
-    `Expected a file of yours in workspace/, found none: begin with npm run exercise -- ${ids[0]} --start.`,
+    `Expected a file of yours in workspace/, found none: begin with ${commandLine('exercise', `${ids[0]} --start`)}.`,
   );
 }

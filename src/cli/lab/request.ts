@@ -1,4 +1,5 @@
 /** What a lab's command line asks for, checked before anything is measured. */
+
 import { join } from 'node:path';
 import { requirePowerOfTwo } from '../../arena.ts';
 import type { Backend } from '../../contract.ts';
@@ -18,10 +19,9 @@ import {
   seedOf,
   wholeNumber,
 } from '../terminal/arguments.ts';
-import { fromCaller } from '../terminal/caller-folder.ts';
+import { fromCaller, REPORTS } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
-import { REPORTS } from './calibrated-floor.ts';
 import { commandText } from './command-text.ts';
 import { type Host, simulatedHost, thisMachine } from './host.ts';
 import { namedMachine } from './named-machine.ts';
@@ -52,7 +52,6 @@ export const FLAGS = {
   json: { type: 'boolean', what: 'events as NDJSON on stdout, all else on stderr' },
   open: { type: 'boolean', what: 'open the report when it is written' },
   strict: { type: 'boolean', what: 'exit with 5 when a verdict is inconclusive' },
-  help: { type: 'boolean', what: 'this list' },
 } as const satisfies Flags;
 
 export interface LabRequest {
@@ -119,7 +118,7 @@ export async function readRequest(lab: LabSpec, args: Arguments): Promise<LabReq
     open: args.has('open'),
     strict: args.has('strict'),
   } as const;
-  return { ...request, command: commandText(`npm run lab:${lab.name}`, FLAGS, args, request.seed) };
+  return { ...request, command: commandText(`lab:${lab.name}`, FLAGS, args, request.seed) };
 }
 
 /** A simulated machine runs what the hardware charges, without the price of JavaScript. */

@@ -1,4 +1,5 @@
 /** `--runs`: several runs of a lab as one series. Each writes its own result; the summary holds for any of them. */
+
 import { dirname, join } from 'node:path';
 import { concluded, hasFailedAnalysis } from '../../lab/concluded.ts';
 import { mergeRuns } from '../../lab/merge-runs.ts';
@@ -10,6 +11,7 @@ import { createRandom } from '../../stats/random.ts';
 import { argumentsOfRuns } from '../terminal/arguments.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import { EXIT } from '../terminal/failure.ts';
+import { LAUNCHER } from '../terminal/launcher.ts';
 import { openFile } from '../terminal/open-file.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
@@ -20,9 +22,8 @@ import { exitCode } from './run.ts';
 import type { RunOfSeries } from './turn.ts';
 import { takeTurns } from './turns.ts';
 
-const ONE_RUN = join(import.meta.dirname, 'turn.ts');
-
-export async function runSeries(lab: LabSpec, request: LabRequest): Promise<number> {
+/** @param argv - the arguments of the command, which each run gets too. */
+export async function runSeries(lab: LabSpec, request: LabRequest, argv: readonly string[]): Promise<number> {
   const planned = planLab(lab, request);
   const { plan, settings } = planned;
   const seriesId = createRunId();
@@ -33,9 +34,9 @@ export async function runSeries(lab: LabSpec, request: LabRequest): Promise<numb
   printMachine(output, planned);
   await request.host.prepare(plan, output.progress); // once for all runs, which find the kernels in the cache
 
-  const calls = argumentsOfRuns([seriesId, ...process.argv.slice(2)], seed, runs);
+  const calls = argumentsOfRuns(['lab-turn', '--series', seriesId, ...argv], seed, runs);
   const ended = await output.interruptible(
-    () => takeTurns<RunOfSeries>(ONE_RUN, calls, output.progress, createRandom(seed), stop.signal),
+    () => takeTurns<RunOfSeries>(LAUNCHER, calls, output.progress, createRandom(seed), stop.signal),
     'finished cells of all runs',
   );
   output.progress.end();

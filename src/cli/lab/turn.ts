@@ -1,9 +1,10 @@
-/** One run of a series, in a process of its own. Its arguments: the series' id, then those of `npm run lab`. */
+/** One run of a series, in a process of its own. */
 import { findLabs } from '../../lab/find.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { knownName, readArguments } from '../terminal/arguments.ts';
-import { runCommand } from '../terminal/failure.ts';
+import { type Arguments, knownName } from '../terminal/arguments.ts';
+import type { Command } from '../terminal/command.ts';
+import { UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { measureLab, planLab } from './measure.ts';
 import { FLAGS, readRequest } from './request.ts';
@@ -17,12 +18,18 @@ export interface RunOfSeries {
   readonly saved: Omit<Saved, 'error'> & { readonly error: string | undefined };
 }
 
-await runCommand(async () => {
-  const [seriesId, ...argv] = process.argv.slice(2);
+export default {
+  usage: 'LAB --series ID [flags]',
+  flags: { ...FLAGS, series: { type: 'string', what: 'the id of the series' } },
+  run,
+} satisfies Command;
+
+async function run(args: Arguments): Promise<number> {
+  const seriesId = args.text('series');
+  if (seriesId === undefined) throw new UsageError('Expected --series, found none: use lab --runs.');
   const stop = new AbortController();
   const turn = new Turn<RunOfSeries>(stop);
   const labs = await findLabs();
-  const args = readArguments(argv, FLAGS);
   const lab = labs.get(knownName('lab', args.words[0], [...labs.keys()])) as LabSpec;
   const request = await readRequest(lab, args);
   const progress = {
@@ -37,4 +44,4 @@ await runCommand(async () => {
   const { error, ...saved } = await saveRun(request.out, record);
   await turn.finish({ record, saved: { ...saved, error: error?.message } });
   return exitCode(record, request);
-});
+}

@@ -1,5 +1,7 @@
 /** `npm run machines`: the simulated machines that labs can run on, and how far to trust them. */
+
 import { readNamed } from '../../compare/read-sides.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { counted } from '../../io/counted.ts';
 import { duration } from '../../io/quantity.ts';
 import { padWidth } from '../../io/text-width.ts';
@@ -11,9 +13,9 @@ import { comparableCells, compareRecord, type RecordedCell } from '../../simulat
 import { presetNames, simulatedMachine } from '../../simulate/machine.ts';
 import { transferAt } from '../../simulate/rings.ts';
 import { namedMachine } from '../lab/named-machine.ts';
-import type { Flags } from '../terminal/arguments.ts';
+import type { Arguments, Flags } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
@@ -23,16 +25,20 @@ const CLOSE = 1.5;
 
 const FLAGS = {
   check: { type: 'boolean', what: 'simulate published measurements of locks, or result files, and compare' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
-const HELP = [
-  'npm run machines -- [NAME] [flags]: list the simulated machines, or show one',
-  'npm run machines -- --check NAME FILE…: compare a simulated machine with what labs have measured on the real one',
-  'A lab runs on one with --machine NAME: npm run lab:locks -- --machine xeon-2s. docs/guide/simulated.md describes the model.',
-];
+export default {
+  usage: '[NAME] [flags]',
+  flags: FLAGS,
+  examples: ['xeon-2s', '--check', '--check mine.json reports/locks/*.json'],
+  notes: [
+    '--check NAME FILE… compares a simulated machine with what labs have measured on the real one.',
+    `A lab runs on one with --machine NAME: ${commandLine('lab:locks', '--machine xeon-2s')}. docs/guide/simulated.md describes the model.`,
+  ],
+  run,
+} satisfies Command;
 
-await command(HELP, FLAGS, async (args) => {
+async function run(args: Arguments): Promise<number> {
   const [name, ...files] = args.words;
   const output = new Output(false, new AbortController());
   if (args.has('check')) {
@@ -45,14 +51,17 @@ await command(HELP, FLAGS, async (args) => {
   }
   await output.flush();
   return EXIT.done;
-});
+}
 
 function list(output: Output): void {
   const width = Math.max(...presetNames().map((name) => name.length));
   for (const name of presetNames())
     output.line(`  ${padWidth(name, width, 'left')}  ${simulatedMachine(name).profile.title}`);
   output.line();
-  paragraph(output, 'Show one: npm run machines -- NAME. Use it: npm run lab:locks -- --machine NAME.');
+  paragraph(
+    output,
+    `Show one: ${commandLine('machines', 'NAME')}. Use it: ${commandLine('lab:locks', '--machine NAME')}.`,
+  );
 }
 
 function show(output: Output, name: string): void {

@@ -1,13 +1,14 @@
 /** `npm run topology`: shows the machine's CPUs and what they share. Imports little, to start fast. */
+
 import { existsSync } from 'node:fs';
 import { shellWord } from '../../io/shell-word.ts';
 import { readCaches } from '../../machine/cache-sizes.ts';
 import { readQuota } from '../../machine/quota.ts';
 import { readTopology } from '../../machine/topology.ts';
 import { openSource } from '../../machine/topology-source.ts';
-import type { Flags } from '../terminal/arguments.ts';
+import type { Arguments, Flags } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { topologyJson } from './topology-json.ts';
@@ -23,16 +24,20 @@ const FLAGS = {
     type: 'boolean',
     what: 'print one JSON object: counts, CPUs, caches, nodes, kinds, allowed CPUs, warnings',
   },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
-const HELP = [
-  'npm run topology -- [flags]: show the CPUs and which caches, packages and NUMA nodes they share',
-  "A synthetic machine is a list of levels from the outside in, each with its count per unit of the previous level, such as 'node:2 package:1 l3:2 core:4 pu:2'. The order is package, die, l3, l2, core, pu. die and l3 may be swapped, node may be anywhere before l2, and any level may be omitted.",
-  'In JSON, counts covers all online CPUs, and allowed.counts those that this process may use. A count is 0 if it is unknown or if the machine has no separate level: dies is 0 unless a package has several. The number of NUMA nodes includes those with memory but no CPUs.',
-];
+export default {
+  usage: '[flags]',
+  flags: FLAGS,
+  examples: ['--json', "--from 'node:2 core:4 pu:2'"],
+  notes: [
+    "A synthetic machine is a list of levels from the outside in, each with its count per unit of the previous level, such as 'node:2 package:1 l3:2 core:4 pu:2'. The order is package, die, l3, l2, core, pu. die and l3 may be swapped, node may be anywhere before l2, and any level may be omitted.",
+    'In JSON, counts covers all online CPUs, and allowed.counts those that this process may use. A count is 0 if it is unknown or if the machine has no separate level: dies is 0 unless a package has several. The number of NUMA nodes includes those with memory but no CPUs.',
+  ],
+  run,
+} satisfies Command;
 
-await command(HELP, FLAGS, async (args) => {
+async function run(args: Arguments): Promise<number> {
   const from = args.text('from');
   if (args.words.length > 0) {
     // Rejoin the levels of an unquoted spec.
@@ -50,4 +55,4 @@ await command(HELP, FLAGS, async (args) => {
     : topologyText(topology, about, output.columns);
   for (const line of lines) output.line(line);
   return EXIT.done;
-});
+}

@@ -1,13 +1,14 @@
 /** `npm run collect -- DIR …`: the runs of a class or a fleet on one page. */
+
 import { join } from 'node:path';
 import { collect } from '../../compare/collect/collect.ts';
 import { renderCollection } from '../../compare/collect/page.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { writeWhole } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
-import { REPORTS } from '../lab/calibrated-floor.ts';
-import type { Flags } from '../terminal/arguments.ts';
-import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import type { Arguments, Flags } from '../terminal/arguments.ts';
+import { fromCaller, REPORTS, toCaller } from '../terminal/caller-folder.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
@@ -15,14 +16,19 @@ import { printCollection } from './collect-print.ts';
 
 const FLAGS = {
   out: { type: 'string', what: 'folder for collection.html and collection.csv (default reports/)' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
-const HELP = 'npm run collect -- DIR …: the runs of many machines on one page, from folders, zip files and results.';
+export default {
+  usage: 'PATH… [flags]',
+  flags: FLAGS,
+  examples: ['submissions/ --out class/'],
+  notes: ['Each PATH is a folder, a zip file or a result file.'],
+  run,
+} satisfies Command;
 
-await command(HELP, FLAGS, async (args) => {
+async function run(args: Arguments): Promise<number> {
   if (args.words.length === 0)
-    throw new UsageError('Expected folders, zip files or results, found none: write npm run collect -- DIR.');
+    throw new UsageError(`Expected folders, zip files or results, found none: write ${commandLine('collect', 'DIR')}.`);
   const out = writableFolder(fromCaller(args.text('out') ?? REPORTS));
   const stop = new AbortController();
   const output = new Output(false, stop);
@@ -40,4 +46,4 @@ await command(HELP, FLAGS, async (args) => {
   output.line(`Report: ${toCaller(page)}`);
   output.line(`Table:  ${toCaller(table)}`);
   return stop.signal.aborted ? EXIT.interrupted : EXIT.done;
-});
+}

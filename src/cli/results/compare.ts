@@ -1,15 +1,17 @@
 /** `npm run compare -- A B …`: what differs between runs, how sure that is, and what cannot be concluded. */
+
 import { join } from 'node:path';
 import { compareSides, gateOf, Incomparable } from '../../compare/compare.ts';
 import { cellTable, trialTable } from '../../compare/csv.ts';
 import { readSides, type Side } from '../../compare/read-sides.ts';
 import type { Gate } from '../../compare/schema.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { printable } from '../../io/text-width.ts';
 import { writeWhole } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
 import { type Arguments, type Flags, knownName } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
@@ -25,10 +27,7 @@ const FLAGS = {
   'same-machine': { type: 'boolean', what: 'the files are of one machine, although they cannot show it' },
   out: { type: 'string', what: 'folder for comparison.html, and for all cells and all trials as CSV' },
   json: { type: 'boolean', what: 'print the comparison as JSON on stdout, everything else on stderr' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
-
-const HELP = 'npm run compare -- A B … [flags]: compare result files, or folders of them.';
 
 const GATE_EXIT: Readonly<Record<Gate['outcome'], number>> = {
   passed: EXIT.done,
@@ -37,7 +36,12 @@ const GATE_EXIT: Readonly<Record<Gate['outcome'], number>> = {
   undecided: EXIT.inconclusive,
 };
 
-await command(HELP, FLAGS, compare);
+export default {
+  usage: 'A B… [flags]',
+  flags: FLAGS,
+  examples: ['before/ after/', 'before/ after/ --fail-on regression'],
+  run: compare,
+} satisfies Command;
 
 async function compare(args: Arguments): Promise<number> {
   const { words } = args;
@@ -45,7 +49,9 @@ async function compare(args: Arguments): Promise<number> {
   if (failOn !== undefined && failOn !== FAIL_ON)
     throw new UsageError(`Expected --fail-on ${FAIL_ON}, found '${failOn}'.`);
   if (words.length === 0)
-    throw new UsageError('Expected result files or folders, found none: write npm run compare -- A.json B.json.');
+    throw new UsageError(
+      `Expected result files or folders, found none: write ${commandLine('compare', 'A.json B.json')}.`,
+    );
   const { sides, problems } = await readSides(words.map((word) => [word, fromCaller(word)] as const));
   for (const problem of problems) process.stderr.write(`${printable(problem)}\n`);
   const output = new Output(args.has('json'), new AbortController());

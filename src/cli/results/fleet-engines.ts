@@ -1,8 +1,10 @@
 /** The engines that start a lab on many machines, by the name that the user types. */
+
 import type { MachineEnd } from '../../compare/fleet/machine-end.ts';
 import type { Measurement } from '../../compare/fleet/machine-script.ts';
 import { slurmCommand, submitJobs, waitForJobs } from '../../compare/fleet/slurm.ts';
 import { readHosts, runOnHosts, sshCommand } from '../../compare/fleet/ssh.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { UnreadableFile } from '../../io/user-file.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
@@ -46,7 +48,7 @@ function overSsh(measurement: Measurement, args: Arguments): Engine {
   const [, file, extra] = args.words;
   if (file === undefined || extra !== undefined)
     throw new UsageError(
-      `Expected one file with a host per line, found ${extra ? 'several' : 'none'}: write npm run fleet -- ssh hosts.txt.`,
+      `Expected one file with a host per line, found ${extra ? 'several' : 'none'}: write ${commandLine('fleet', 'ssh hosts.txt')}.`,
     );
   if (args.text('nodes') !== undefined)
     throw new UsageError(`Expected --nodes with slurm only: list the hosts in ${file}.`);

@@ -1,20 +1,20 @@
 /** What the command line of a fleet asks for, checked before anything is started. */
-import { readFileSync } from 'node:fs';
+
 import { dirname, join } from 'node:path';
 import type { Measurement } from '../../compare/fleet/machine-script.ts';
 import { shellWord } from '../../io/shell-word.ts';
-import { PROJECT } from '../../kernel/registry.ts';
 import { findLabs } from '../../lab/find.ts';
 import { createRunId } from '../../lab/run-id.ts';
 import type { LabSpec } from '../../lab/spec.ts';
-import { REPORTS } from '../lab/calibrated-floor.ts';
 import { givenFlags } from '../lab/command-text.ts';
 import { FLAGS as LAB_FLAGS, readRequest } from '../lab/request.ts';
 import { type Arguments, type Flags, knownName, pathList } from '../terminal/arguments.ts';
+import { REPORTS, WORK_FOLDER } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
+import { LAUNCHER } from '../terminal/launcher.ts';
 
 /** Each machine has a label of its own, and no person watches it. */
-const { label, json, open, strict, out, help, ...MEASURING } = LAB_FLAGS;
+const { label, json, open, strict, out, ...MEASURING } = LAB_FLAGS;
 
 export const FLAGS = {
   lab: { type: 'string', what: 'the lab that every machine runs, for example ringbuf' },
@@ -22,7 +22,6 @@ export const FLAGS = {
   submit: { type: 'boolean', what: 'start it, wait, and collect the results; without, only the script is written' },
   out: { type: 'string', what: 'folder for results that all machines share (default reports/fleet/)' },
   ...MEASURING,
-  help,
 } as const satisfies Flags;
 
 /** @throws UsageError, or an error of the registry, in one sentence. */
@@ -37,14 +36,9 @@ export async function readMeasurement(args: Arguments): Promise<Measurement> {
   const flags = [...givenFlags(MEASURING, args, ['seed', 'also']), `--seed ${request.seed}`, ...also];
   return {
     lab: lab.name,
-    command: [npmScript('lab'), lab.name, ...flags].join(' '),
-    checkout: PROJECT,
+    command: ['node', shellWord(LAUNCHER), 'lab', lab.name, ...flags].join(' '),
+    checkout: WORK_FOLDER,
     out: dirname(request.out),
     id: `${lab.name}-${createRunId()}`,
   };
-}
-
-/** The command line behind `npm run NAME`. It begins with `node`. */
-export function npmScript(name: string): string {
-  return JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8')).scripts[name];
 }

@@ -1,30 +1,40 @@
 /** `npm run fleet -- slurm|ssh …`: one lab on many machines, started by an engine that they already have. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { MachineEnd } from '../../compare/fleet/machine-end.ts';
 import { type Measurement, machineScript, scriptPath } from '../../compare/fleet/machine-script.ts';
+import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { printable } from '../../io/text-width.ts';
 import { writeWhole } from '../../io/write.ts';
+import type { Arguments } from '../terminal/arguments.ts';
 import { knownName } from '../terminal/arguments.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
+import { LAUNCHER } from '../terminal/launcher.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
 import { ENGINES, type Engine } from './fleet-engines.ts';
-import { FLAGS, npmScript, readMeasurement } from './fleet-request.ts';
+import { FLAGS, readMeasurement } from './fleet-request.ts';
 
-const HELP = [
-  'npm run fleet -- slurm --lab NAME [flags], or ssh HOSTS.txt --lab NAME [flags]: one lab on many machines.',
-  'Every machine needs this folder and --out at the same paths. sbatch also reads SBATCH_PARTITION, SBATCH_ACCOUNT and SBATCH_TIMELIMIT.',
-];
+export default {
+  usage: 'slurm|ssh [HOSTS.txt] --lab NAME [flags]',
+  flags: FLAGS,
+  examples: ["slurm --lab ringbuf --nodes 'n[1-4]' --submit", 'ssh hosts.txt --lab locks --quick --submit'],
+  notes: [
+    'Every machine needs this folder and --out at the same paths. sbatch also reads SBATCH_PARTITION, SBATCH_ACCOUNT and SBATCH_TIMELIMIT.',
+  ],
+  run,
+} satisfies Command;
 
-await command(HELP, FLAGS, async (args) => {
+async function run(args: Arguments): Promise<number> {
   const [name] = args.words;
-  if (name === undefined) throw new UsageError('Expected slurm or ssh, found neither: see npm run fleet -- --help.');
+  if (name === undefined)
+    throw new UsageError(`Expected slurm or ssh, found neither: see ${commandLine('fleet', '--help')}.`);
   const engineFor = ENGINES.get(knownName('engine', name, [...ENGINES.keys()]))!;
   const measurement = await readMeasurement(args);
   const engine = engineFor(measurement, args);
@@ -33,11 +43,11 @@ await command(HELP, FLAGS, async (args) => {
   const output = new Output(false, stop);
   output.line(`Script: ${toCaller(scriptPath(measurement))}`);
   for (const command of engine.commands) output.line(`Start:  ${command}`);
-  output.line(`Then:   npm run collect -- ${shellWord(toCaller(measurement.out))}`);
+  output.line(`Then:   ${commandLine('collect', shellWord(toCaller(measurement.out)))}`);
   if (args.has('submit')) return start(measurement, engine, output, stop.signal);
   paragraph(output, 'Nothing has been started: --submit does all of it.');
   return EXIT.done;
-});
+}
 
 /** Starts the fleet, says how each machine ended, and collects what they have measured. */
 async function start({ out, lab }: Measurement, engine: Engine, output: Output, signal: AbortSignal): Promise<number> {
@@ -57,8 +67,8 @@ async function start({ out, lab }: Measurement, engine: Engine, output: Output, 
   }
   let collectCode: number | null = EXIT.done;
   if (readdirSync(join(out, lab)).some((name) => name.endsWith('.json'))) {
-    const [, ...collect] = npmScript('collect').split(' ');
-    [collectCode] = await once(spawn(process.execPath, [...collect, out, '--out', out], { stdio: 'inherit' }), 'close');
+    const collect = [LAUNCHER, 'collect', out, '--out', out];
+    [collectCode] = await once(spawn(process.execPath, collect, { stdio: 'inherit' }), 'close');
   }
   if (signal.aborted) return EXIT.interrupted;
   return problems > 0 ? EXIT.incorrect : (collectCode ?? EXIT.interrupted);

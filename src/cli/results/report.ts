@@ -1,20 +1,28 @@
 /** `npm run report -- FILE.json`: render result files again, each beside itself. */
 
+import { commandLine } from '../../io/command-line.ts';
 import { printable } from '../../io/text-width.ts';
 import { WriteFailed } from '../../io/write.ts';
 import { writeReport } from '../../report/page/write-report.ts';
 import { InvalidResult } from '../../results/format/result-file.ts';
-import { HELP_ONLY } from '../terminal/arguments.ts';
+import type { Arguments } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 
-const HELP = 'npm run report -- FILE.json …: render result files, each beside itself.';
+export default {
+  usage: 'FILE.json…',
+  flags: {},
+  examples: ['reports/ringbuf/*.json'],
+  run,
+} satisfies Command;
 
-await command(HELP, HELP_ONLY, async (args) => {
+async function run(args: Arguments): Promise<number> {
   const { words } = args;
   if (words.length === 0)
-    throw new UsageError('Expected result files, found none: write npm run report -- reports/<lab>/<run>.json.');
+    throw new UsageError(
+      `Expected result files, found none: write ${commandLine('report', 'reports/<lab>/<run>.json')}.`,
+    );
   let code: number = EXIT.done;
   for (const path of words) {
     try {
@@ -26,4 +34,4 @@ await command(HELP, HELP_ONLY, async (args) => {
     }
   }
   return code;
-});
+}

@@ -1,4 +1,5 @@
 /** `npm run selfcheck:stats`: how far verdicts between runs can be trusted, on synthetic noise and on recorded runs. */
+
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,10 +13,12 @@ import { percent } from '../../io/quantity.ts';
 import { ASSUMED_FLOOR } from '../../results/noise-floor.ts';
 import { EXCLUDED_SLOWDOWN, FEWEST_RUNS } from '../../stats/judge-runs.ts';
 import { createRandom } from '../../stats/random.ts';
+import type { Arguments } from '../terminal/arguments.ts';
 import { type Flags, seedOf } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
-import { command } from '../terminal/command.ts';
+import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
+import { LAUNCHER } from '../terminal/launcher.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
 
@@ -24,15 +27,17 @@ const COMPARISONS = 10_000;
 const FLAGS = {
   lab: { type: 'string', what: `also measure this lab here, twice ${FEWEST_RUNS} quick runs, about 3 minutes` },
   seed: { type: 'string', what: 'seed of the synthetic noise (default: random)' },
-  help: { type: 'boolean', what: 'show this help' },
 } as const satisfies Flags;
 
-const HELP = [
-  'npm run selfcheck:stats -- [flags] [A B]: how often verdicts between runs are wrong.',
-  `A and B are folders with ${FEWEST_RUNS} runs or more of identical code: their noise is judged as well.`,
-];
+export default {
+  usage: '[A B] [flags]',
+  flags: FLAGS,
+  examples: ['--lab ringbuf'],
+  notes: [`A and B are folders with ${FEWEST_RUNS} runs or more of identical code: their noise is judged as well.`],
+  run,
+} satisfies Command;
 
-await command(HELP, FLAGS, async (args) => {
+async function run(args: Arguments): Promise<number> {
   const { words } = args;
   if (words.length !== 0 && words.length !== 2)
     throw new UsageError(`Expected two folders with runs of identical code, found ${words.length}.`);
@@ -71,7 +76,7 @@ await command(HELP, FLAGS, async (args) => {
   output.line();
   for (const { name, what } of NOISE_MODELS) paragraph(output, `${name}: ${what}`);
   return EXIT.done;
-});
+}
 
 /** Two series of a lab, one after the other, as before and after a change. */
 async function measured(lab: string): Promise<EqualSides[]> {
@@ -80,7 +85,7 @@ async function measured(lab: string): Promise<EqualSides[]> {
     const sides = ['a', 'b'].map((name) => join(folder, name));
     for (const side of sides) {
       const flags = [lab, '--quick', '--runs', String(FEWEST_RUNS), '--out', side];
-      const call = [...process.execArgv, join(import.meta.dirname, '../lab/lab.ts'), ...flags];
+      const call = [LAUNCHER, 'lab', ...flags];
       const { status } = spawnSync(process.execPath, call, { stdio: ['ignore', 'ignore', 'inherit'] });
       if (status !== EXIT.done) throw new UsageError(`Expected runs of the lab ${lab}, but it ended with ${status}.`);
     }

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
-import { parseArgs } from 'node:util';
-import { wrapWidth } from '../../io/text-width.ts';
+import { CommanderError, Command as Parser } from 'commander';
 import { nearestName } from '../../machine/nearest-name.ts';
 import { fromCaller } from './caller-folder.ts';
 import { UsageError } from './failure.ts';
@@ -9,14 +8,25 @@ import { UsageError } from './failure.ts';
 export type Flags = Readonly<Record<string, { readonly type: 'boolean' | 'string' | 'list'; readonly what: string }>>;
 
 export interface Arguments {
+  /** As typed, without the command's name. */
+  readonly argv: readonly string[];
   readonly words: readonly string[];
   has(flag: string): boolean;
   /** The parts of a list are joined by commas. */
   text(flag: string): string | undefined;
 }
 
-/** For a command without flags of its own. */
-export const HELP_ONLY = { help: { type: 'boolean', what: 'show this help' } } as const satisfies Flags;
+/** A parser for these flags and `--help`. It prints nothing, and throws instead of exiting. */
+export function parserOf(flags: Flags): Parser {
+  const parser = new Parser()
+    .helpOption(false)
+    .exitOverride()
+    .configureOutput({ outputError: () => {} });
+  for (const [name, { type, what }] of Object.entries(flags)) parser.option(`--${name}${PLACEHOLDERS[type]}`, what);
+  return parser.option('-h, --help', 'show this help');
+}
+
+const PLACEHOLDERS = { boolean: '', string: ' <value>', list: ' <list>' } as const;
 
 /**
  * A list takes the values of all its flags, any other flag the last one.
@@ -24,43 +34,45 @@ export const HELP_ONLY = { help: { type: 'boolean', what: 'show this help' } } a
  * @throws UsageError for an unknown flag (suggests the nearest known one) and for a missing value.
  */
 export function readArguments(argv: readonly string[], flags: Flags): Arguments {
-  const options = Object.fromEntries(
-    Object.entries(flags).map(([name, { type }]) => [name, { type: type === 'boolean' ? type : 'string' }] as const),
-  );
+  const given = new Set<string>();
   const texts = new Map<string, string>();
-  const { values, positionals, tokens } = parseArgs({
-    args: [...argv],
-    options,
-    allowPositionals: true,
-    strict: false,
-    tokens: true,
-  });
-  for (const token of tokens) {
-    if (token.kind !== 'option') continue;
-    const flag = Object.hasOwn(flags, token.name) ? flags[token.name] : undefined;
-    if (!flag && flags === HELP_ONLY)
-      throw new UsageError(`Expected no flag, found '${token.rawName}': this command has none.`);
-    if (!flag) throw new UsageError(unknown(`flag, found '${token.rawName}'`, token.name, Object.keys(flags), '--'));
-    const isNextFlag = token.inlineValue === false && token.value.startsWith('--');
-    if (flag.type !== 'boolean' && (!token.value || isNextFlag))
-      throw new UsageError(`Expected a value after --${token.name}, found none: write --${token.name} VALUE.`);
-    if (flag.type === 'boolean' && token.value !== undefined)
-      throw new UsageError(
-        `Expected no value after --${token.name}, found '${token.value}': write just --${token.name}.`,
-      );
-    if (token.value === undefined) continue;
-    if (flag.type === 'list' && token.value.trimEnd().endsWith(','))
-      throw new UsageError(
-        `Expected a name or number after the last comma of --${token.name}, found none: put a list with spaces in quotes.`,
-      );
-    const earlier = flag.type === 'list' ? texts.get(token.name) : undefined;
-    texts.set(token.name, earlier === undefined ? token.value : `${earlier},${token.value}`);
+  const parser = parserOf(flags);
+  for (const option of parser.options) {
+    const name = option.name();
+    parser.on(`option:${name}`, (value?: string) => {
+      if (value === undefined) return given.add(name);
+      // Commander takes the next flag for a value.
+      if (value === '' || (value.startsWith('--') && !argv.includes(`--${name}=${value}`)))
+        throw missingValue(`--${name}`);
+      const isList = flags[name].type === 'list';
+      if (isList && value.trimEnd().endsWith(','))
+        throw new UsageError(
+          `Expected a name or number after the last comma of --${name}, found none: put a list with spaces in quotes.`,
+        );
+      return texts.set(name, isList && texts.has(name) ? `${texts.get(name)},${value}` : value);
+    });
   }
-  return {
-    words: positionals,
-    has: (flag) => values[flag] === true,
-    text: (flag) => texts.get(flag),
-  };
+  try {
+    const { operands, unknown } = parser.parseOptions([...argv]);
+    if (unknown.length > 0) throw unknownFlag(unknown[0], flags);
+    return { argv, words: operands, has: (flag) => given.has(flag), text: (flag) => texts.get(flag) };
+  } catch (error) {
+    const isMissing = error instanceof CommanderError && error.code === 'commander.optionMissingArgument';
+    throw isMissing ? missingValue(argv[argv.length - 1]) : error;
+  }
+}
+
+function missingValue(flag: string): UsageError {
+  return new UsageError(`Expected a value after ${flag}, found none: write ${flag} VALUE.`);
+}
+
+function unknownFlag(word: string, flags: Flags): UsageError {
+  const [typed, ...value] = word.split('=');
+  const names = [...Object.keys(flags), 'help'];
+  if (names.some((name) => typed === `--${name}`))
+    return new UsageError(`Expected no value after ${typed}, found '${value.join('=')}': write just ${typed}.`);
+  if (names.length === 1) return new UsageError(`Expected no flag, found '${typed}': this command has none.`);
+  return new UsageError(unknown(`flag, found '${typed}'`, typed.replace(/^--?/, ''), names, '--'));
 }
 
 /** "Expected a known WHAT: did you mean X?", or the whole list if no name is close. */
@@ -68,26 +80,6 @@ export function unknown(what: string, typed: string, names: readonly string[], p
   const near = nearestName(typed, names);
   const hint = near ? `did you mean ${prefix}${near}?` : `use one of ${names.map((name) => prefix + name).join(', ')}.`;
   return `Expected a known ${what}: ${hint}`;
-}
-
-/**
- * The text of `--help`: how to call the command, its flags, then notes, one paragraph each.
- * @param columns the terminal's width, at least 40: a narrower one has no room beside the flags.
- */
-export function usage(
-  call: string,
-  flags: Flags,
-  notes: readonly string[] = [],
-  columns = Math.max(40, (process.stdout.isTTY && process.stdout.columns) || 80),
-): string {
-  const width = Math.max(...Object.keys(flags).map((flag) => flag.length));
-  const indent = ' '.repeat(width + 6);
-  const lines = Object.entries(flags).flatMap(([flag, { what }]) => {
-    const [first, ...rest] = wrapWidth(what, columns - indent.length);
-    return [`  --${flag.padEnd(width)}  ${first}`, ...rest.map((line) => indent + line)];
-  });
-  const paragraphs = notes.flatMap((note) => ['', ...wrapWidth(note, columns)]);
-  return `${[...wrapWidth(call, columns), '', ...lines, ...paragraphs].join('\n')}\n`;
 }
 
 /** A whole number in decimal digits: rejects `1e3`, `0x10`, `1.5` and `-1`. */
@@ -105,7 +97,8 @@ export function seedOf(args: Arguments): number {
 
 /** The arguments of each run of a series: those given, with seeds in a row. The last value of a flag counts. */
 export function argumentsOfRuns(argv: readonly string[], seed: number, runs: number): string[][] {
-  return Array.from({ length: runs }, (_, run) => [...argv, '--seed', String((seed + run) % 2 ** 31)]);
+  const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
+  return Array.from({ length: runs }, (_, run) => argv.toSpliced(end, 0, '--seed', String((seed + run) % 2 ** 31)));
 }
 
 /** Parses `1,2,4` or `1-4` into ascending, unique numbers. */

@@ -1,22 +1,51 @@
-import { type Arguments, type Flags, usage } from './arguments.ts';
-import { readCommandLine } from './command-line.ts';
+import { commandLine } from '../../io/command-line.ts';
+import { type Arguments, type Flags, parserOf, readArguments } from './arguments.ts';
 import { EXIT, runCommand } from './failure.ts';
+import { examplesText, helpOf, noteText } from './help.ts';
+import { requireDashes } from './npm-flags.ts';
 
-/**
- * Runs a command with the arguments that were typed; `--help` prints how to call it instead.
- *
- * @param help - how to call it, and what it does; notes may follow, one paragraph each.
- */
-export function command(
-  help: string | readonly string[],
-  flags: Flags,
-  body: (args: Arguments) => Promise<number>,
-): Promise<void> {
-  const [call, ...notes] = [help].flat();
-  return runCommand(async () => {
-    const args = readCommandLine(process.argv.slice(2), flags);
-    if (!args.has('help')) return body(args);
-    process.stdout.write(usage(call, flags, notes));
-    return EXIT.done;
-  });
+/** What the module of a command exports by default. Its name and summary are in the table of main.ts. */
+export interface Command {
+  /** What follows the name, such as `[SUBJECT…] [flags]`. */
+  readonly usage: string;
+  /** Besides `-h` and `--help`. */
+  readonly flags: Flags;
+  /** What follows the name in each. */
+  readonly examples?: readonly string[];
+  /** Paragraphs at the end of the help. */
+  readonly notes?: readonly string[];
+  /** First words that have flags of their own. */
+  readonly subcommands?: ReadonlyMap<string, Command & { readonly summary: string }>;
+  /** @returns the exit code. */
+  run(args: Arguments): Promise<number>;
+}
+
+/** Runs a command, or prints its help. @param argv - what follows its name. @returns the exit code. */
+export async function execute(
+  name: string,
+  summary: string,
+  command: Command,
+  argv: readonly string[],
+): Promise<number> {
+  const subcommand = command.subcommands?.get(argv[0]);
+  if (subcommand) return execute(name, subcommand.summary, subcommand, argv.slice(1));
+  requireDashes(command.flags);
+  const args = readArguments(argv, command.flags);
+  if (!args.has('help')) return command.run(args);
+  process.stdout.write(help(name, summary, command));
+  return EXIT.done;
+}
+
+/** Runs a maintainer's tool of bench/ or scripts/. These are not in the package, and so not in the table of commands. */
+export function runTool(name: string, summary: string, command: Command): Promise<void> {
+  return runCommand(() => execute(name, summary, command, process.argv.slice(2)));
+}
+
+function help(name: string, summary: string, { usage, flags, examples = [], notes = [] }: Command): string {
+  const parser = parserOf(flags).description(`${summary[0].toUpperCase()}${summary.slice(1)}.`);
+  return [
+    helpOf(parser, commandLine(name, usage)),
+    ...(examples.length > 0 ? [examplesText(examples.map((args) => commandLine(name, args)))] : []),
+    ...notes.map(noteText),
+  ].join('\n');
 }

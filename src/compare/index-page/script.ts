@@ -163,7 +163,12 @@ function folded(title: string, content: HTMLElement): HTMLElement {
 function commandOf(sides: readonly Run[]): HTMLElement {
   const folder = location.protocol === 'file:' ? decodeURIComponent(new URL('.', location.href).pathname) : '';
   const paths = sides.map(({ path }) => quoted(folder.replace(/^\/(?=[A-Z]:)/, '') + path));
-  const code = element('code', {}, `npm run compare -- ${paths.join(' ')}`);
+  const { compare = '' } = document.getElementsByTagName('main')[0].dataset;
+  const code = element(
+    'code',
+    {},
+    compare.replace('FILES', () => paths.join(' ')),
+  );
   const copy = element('button', { type: 'button' }, 'Copy');
   copy.addEventListener('click', async () => {
     await navigator.clipboard.writeText(code.textContent ?? '');

@@ -1,6 +1,8 @@
 /** The index of a results folder: all runs in it, newest first, to filter and to compare. */
+
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { commandLine } from '../../io/command-line.ts';
 import { renderDocument } from '../../io/html/document.ts';
 import { type Html, html, jsonScript } from '../../io/html/html.ts';
 import { scriptOf } from '../../io/html/page-assets.ts';
@@ -32,8 +34,8 @@ function renderIndex(folder: string, contents: Contents): string {
   const runs = contents.files.flatMap(({ path, run }) => (run === null ? [] : [{ path, run }]));
   const bad = contents.files.filter(({ run }) => run === null);
   const body = html`<header><p class="kicker">crosscore laboratory</p><h1>Reports</h1></header>
-<main>
-${runs.length === 0 ? html`<p>No run yet: start one with <code>npm run lab</code>.</p>` : renderRuns(folder, runs)}
+<main data-compare="${commandLine('compare', 'FILES')}">
+${runs.length === 0 ? html`<p>No run yet: start one with <code>${commandLine('lab')}</code>.</p>` : renderRuns(folder, runs)}
 ${bad.length > 0 && html`<section><h2>Files that could not be read</h2><ul class="plain">${bad.map(({ path, problem }) => html`<li><code>${path}</code>: ${problem}</li>`)}</ul></section>`}
 </main>
 ${jsonScript(CONTENTS_ID, contents)}`;

@@ -1,4 +1,5 @@
 /** The questions of a lab's handout. The handout is their only place: data refers to their numbers. */
+import { commandLine } from '../../io/command-line.ts';
 
 export interface Question {
   readonly number: number;
@@ -15,11 +16,11 @@ export interface Round {
 }
 
 /** Not the variants for PowerShell. */
-const COMMAND = /(?<!PowerShell: )npm run lab:[\w-]+(?: -- [^#`\n]*[^#`\s])?/g;
+const COMMAND = /(?<!PowerShell: )npm run (lab:[\w-]+)(?: -- ([^#`\n]*[^#`\s]))?/g;
 
 /** Each section that begins with questions and then says where to **look**. @param markdown - the text of the handout. */
 export function roundsOf(markdown: string): Round[] {
-  const commands = (text: string) => text.match(COMMAND) ?? [];
+  const commands = (text: string) => [...text.matchAll(COMMAND)].map(([, name, args]) => commandLine(name, args));
   const text = markdown.replaceAll('\r\n', '\n');
   return [...text.matchAll(/^## .*\n([\s\S]*?)^\*\*Look\*\*/gm)].map(({ 1: asked, index, 0: whole }) => {
     const [intro, ...items] = asked.split(/^(?=\d+\. )/m);

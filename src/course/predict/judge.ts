@@ -1,5 +1,6 @@
 /** Decides the claim that an answer makes. */
 
+import { commandLine } from '../../io/command-line.ts';
 import type { Bound } from '../../lab/claims.ts';
 import { inNumbers, NARROWING, verdictOf, type Weighed, weigh, widerRun } from '../../lab/conclude.ts';
 import type { Findings } from '../../lab/findings.ts';
@@ -42,7 +43,7 @@ function remedy(found: Findings, of: Measured, lacks?: string): Pick<Mark, 'need
   if (!isEnough && config.effort === 'thorough') return { needs: wider };
   const machine = MACHINE.exec(command) ?? [];
   const flags = [...machine, ...(isEnough ? [] : ['--thorough']), ...threads];
-  return { command: [`npm run lab:${lab.name}`, ...(flags.length > 0 ? ['--', ...flags] : [])].join(' ') };
+  return { command: commandLine(`lab:${lab.name}`, flags.join(' ')) };
 }
 
 /** With more CPUs, a lab leaves out small numbers of threads unless it is asked for them. */

@@ -1,7 +1,9 @@
 /** Calibrations on disk: one small file for each machine in the folder of reports, the newest only, and when it holds. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { commandLine } from '../../io/command-line.ts';
 import { decodeText, readUserFile, UnreadableFile } from '../../io/user-file.ts';
 import { writeWhole } from '../../io/write.ts';
 import type { MachineInfo } from '../../machine/types.ts';
@@ -88,7 +90,7 @@ export function usableFloor(
         refused: `The calibration in ${path} is not used, as ${reason}: ${cure(run)}.`,
       };
     const { ratio, betweenRuns, at } = found;
-    const floor = { ratio, ...(betweenRuns && { betweenRuns }), from: 'npm run calibrate', at };
+    const floor = { ratio, ...(betweenRuns && { betweenRuns }), from: commandLine('calibrate'), at };
     return { floor, refused: null };
   }
   return { floor: null, refused: null };
@@ -106,7 +108,7 @@ function isShortFor(run: Trials, calibrated: Trials): boolean {
 function cure(run: FloorUser): string {
   const short = isShortFor(run, SETTINGS.default);
   const flags = [...(short ? ['--quick'] : []), ...(run.pin === 'none' ? ['--pin none'] : [])];
-  const command = ['npm run calibrate', ...(flags.length > 0 ? ['--', ...flags] : [])].join(' ');
+  const command = commandLine('calibrate', flags.join(' '));
   return `${command} makes a new one${short ? ' for runs as short as this' : ''}`;
 }
 

@@ -1,3 +1,4 @@
+import { commandLine } from '../../io/command-line.ts';
 import { readCpuset } from '../allowed.ts';
 import { orDoubt } from '../doubts.ts';
 import { nameCpus } from '../name-cpus.ts';
@@ -25,7 +26,7 @@ export const allowed: Check = (seen) => {
     return make.disturbs(
       `Only CPU ${formatList(mine)} may be used, so threads cannot run in parallel.`,
       evidence,
-      seen.env.SLURM_JOB_ID ? 'sbatch --cpus-per-task=2 --wrap "npm run lab:<name>"' : widen(seen),
+      seen.env.SLURM_JOB_ID ? `sbatch --cpus-per-task=2 --wrap "${commandLine('lab:<name>')}"` : widen(seen),
     );
   if (mine.length < online.length)
     return make.note(
@@ -105,7 +106,7 @@ export const batch: Check = (seen) => {
     { source: 'SLURM_JOB_ID', value: SLURM_JOB_ID },
     { source: 'SLURM_CPUS_ON_NODE', value: SLURM_CPUS_ON_NODE ?? 'not set' },
   ];
-  const whole = 'sbatch --exclusive --wrap "npm run lab:<name>"';
+  const whole = `sbatch --exclusive --wrap "${commandLine('lab:<name>')}"`;
   // Slurm may count cores: a grant of 4 is then 8 CPUs.
   if (granted < Math.min(mine, coresOf(seen)))
     return make.disturbs(
@@ -125,7 +126,9 @@ export const batch: Check = (seen) => {
 /** Runs a lab on all CPUs that it may have; `null`: it has them. */
 function widen(seen: Examination): string | null {
   const wider = reachable(seen);
-  return wider.length > allowedCpus(seen).length ? `taskset -c ${formatList(wider)} npm run lab:<name>` : null;
+  return wider.length > allowedCpus(seen).length
+    ? `taskset -c ${formatList(wider)} ${commandLine('lab:<name>')}`
+    : null;
 }
 
 /** Set in the jobs of Slurm, PBS and LSF. */

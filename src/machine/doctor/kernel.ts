@@ -1,3 +1,4 @@
+import { commandLine } from '../../io/command-line.ts';
 import { formatList } from '../parse-list.ts';
 import { readCount } from '../read.ts';
 import { allowedCpus } from './examination.ts';
@@ -61,6 +62,6 @@ export const aslr: Check = (seen) => {
   return make.note(
     'Addresses, and so cache conflicts, differ from run to run: one run is one sample.',
     evidence,
-    'setarch --addr-no-randomize npm run lab:<name>',
+    `setarch --addr-no-randomize ${commandLine('lab:<name>')}`,
   );
 };

@@ -1,3 +1,4 @@
+import { commandLine } from '../../io/command-line.ts';
 import { VIRTUAL_DOUBT } from '../topology.ts';
 import { virtualWarning } from '../warnings.ts';
 import type { Examination } from './examination.ts';
@@ -25,5 +26,5 @@ export const topologyTrust: Check = (seen) => {
 };
 
 function trustOf({ topology }: Examination): Evidence {
-  return { source: 'npm run topology', value: `trust ${topology.trust}` };
+  return { source: commandLine('topology'), value: `trust ${topology.trust}` };
 }

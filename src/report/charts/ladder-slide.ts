@@ -1,4 +1,5 @@
 /** The latency ladder for slides: legible from the back of a room, and clear without its page. */
+import { commandLine } from '../../io/command-line.ts';
 import { counted } from '../../io/counted.ts';
 import { duration } from '../../io/quantity.ts';
 import type { LatencyRung } from './latency-rungs.ts';
@@ -203,7 +204,7 @@ function drawFoot(context: Context): void {
     FOOT,
     style,
   );
-  write(context, 'crosscore · npm run lab:ladder', SCALED, FOOT, { ...style, align: 'right' });
+  write(context, `crosscore · ${commandLine('lab:ladder')}`, SCALED, FOOT, { ...style, align: 'right' });
 }
 
 function box(context: Context, x: number, y: number, width: number, height: number, colour: string, radius = 0): void {

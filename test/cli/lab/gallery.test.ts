@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { REPORTS } from '../../../src/cli/lab/calibrated-floor.ts';
 import { labPaths, samplesIn } from '../../../src/cli/lab/gallery.ts';
+import { REPORTS } from '../../../src/cli/terminal/caller-folder.ts';
 
 test('the index of the project has the runs of the gallery, other folders do not', () => {
   expect(labPaths().length).toBeGreaterThan(10);

@@ -1,27 +1,24 @@
 import { spawnSync } from 'node:child_process';
+import { IS_BUILT } from '../../io/paths.mjs';
 import { shellWord } from '../../io/shell-word.ts';
-import { type Arguments, type Flags, readArguments } from './arguments.ts';
+import type { Flags } from './arguments.ts';
 import { UsageError } from './failure.ts';
 
 /** PowerShell drops it without quotes. */
 const DASHES = process.platform === 'win32' ? '"--"' : '--';
 
-/**
- * Reads what the user typed.
- *
- * @throws UsageError as `readArguments` does, and if the `--` is missing that must precede flags after `npm run NAME`.
- */
-export function readCommandLine(argv: readonly string[], flags: Flags): Arguments {
+/** @throws UsageError if the `--` is missing that must precede flags after `npm run NAME`. */
+export function requireDashes(flags: Flags): void {
   const taken = takenByNpm(Object.keys(flags));
   if (taken.length > 0)
     throw new UsageError(`Expected -- before --${taken[0]}, found none: write ${withDashes(taken, flags)}.`);
-  return readArguments(argv, flags);
 }
 
 /** npm puts flags that it does not know into the environment, where the user's configuration also is. */
 function takenByNpm(flags: readonly string[]): string[] {
   const { npm_lifecycle_event: script, npm_execpath: npm = '', ...env } = process.env;
-  const found = script === undefined ? [] : flags.filter((flag) => env[variableOf(flag)]);
+  const isOurScript = !IS_BUILT && script !== undefined && script !== 'npx';
+  const found = isOurScript ? flags.filter((flag) => env[variableOf(flag)]) : [];
   if (found.length === 0) return [];
   for (const flag of found) delete env[variableOf(flag)];
   const { status, stdout } = spawnSync(process.execPath, [npm, 'config', 'ls', '--json'], { env, encoding: 'utf8' });
@@ -33,7 +30,9 @@ function takenByNpm(flags: readonly string[]): string[] {
 /** The command that was meant. */
 function withDashes(taken: readonly string[], flags: Flags): string {
   const { npm_lifecycle_event: name, npm_lifecycle_script: script = '' } = process.env;
-  const words = process.argv.slice(2).filter((word) => !script.endsWith(` ${word}`));
+  // The script itself supplies the first words, such as `lab ringbuf`.
+  const argv = process.argv.slice(2);
+  const words = argv.slice(argv.findLastIndex((_, at) => script.endsWith(` ${argv.slice(0, at + 1).join(' ')}`)) + 1);
   const texts = taken.map((flag) => {
     if (flags[flag].type === 'boolean') return `--${flag}`;
     const value = process.env[variableOf(flag)] as string;

@@ -1,0 +1,95 @@
+/**
+ * Where crosscore's own files are. A checkout runs its TypeScript sources. The package runs what tsc has written to dist/,
+ * and has the sources too: the compiler, the model checker and the code hashes read them. Everywhere, the path of the source
+ * is what names a file. In plain JavaScript, so that a measured thread need not start the type stripper.
+ */
+import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+/** The folder with the running src/. */
+const RUNNING = fileURLToPath(new URL('../..', import.meta.url));
+
+/** Whether the running code is tsc's output. */
+export const IS_BUILT = !existsSync(join(RUNNING, 'package.json'));
+
+/** The root folder of the checkout or the package. */
+export const PROJECT = resolve(RUNNING, IS_BUILT ? '..' : '.');
+
+const DIST = join(PROJECT, 'dist');
+
+/**
+ * The source of a file or folder that was found from `import.meta`.
+ *
+ * @param {string} path
+ * @returns {string}
+ */
+export function sourcePath(path) {
+  return IS_BUILT && path.startsWith(DIST + sep) ? PROJECT + path.slice(DIST.length) : path;
+}
+
+/**
+ * What Node.js runs for a TypeScript file: tsc's output in the package, else the file itself.
+ *
+ * @param {URL} url
+ * @returns {URL}
+ */
+export function moduleUrl(url) {
+  if (!IS_BUILT || url.protocol !== 'file:' || !url.pathname.endsWith('.ts')) return url;
+  const source = sourcePath(fileURLToPath(url));
+  if (!source.startsWith(PROJECT + sep)) return url;
+  const built = DIST + source.slice(PROJECT.length).replace(/\.ts$/, '.js');
+  return existsSync(built) ? new URL(url.search, pathToFileURL(built)) : url;
+}
+
+/**
+ * The source of crosscore that a user's file imports: as `crosscore/atomics/layout`, or as `../src/atomics/layout.ts` in a
+ * workspace that was started in a checkout and then moved. `null` for any other import.
+ *
+ * @param {string} specifier
+ * @param {string} importer - the path of the importing file.
+ * @returns {string | null}
+ */
+export function ownSource(specifier, importer) {
+  if (specifier === 'crosscore') return join(PROJECT, 'src/handles/index.ts');
+  const isMoved = specifier.startsWith('../src/') && !existsSync(resolve(dirname(importer), specifier));
+  if (!isMoved && !specifier.startsWith('crosscore/')) return null;
+  const path = join(
+    PROJECT,
+    isMoved ? specifier.slice('../'.length) : `src/${specifier.slice('crosscore/'.length)}.ts`,
+  );
+  return existsSync(path) ? path : null;
+}
+
+/**
+ * The source that a relative, absolute or `crosscore/…` import names.
+ *
+ * @param {string} specifier
+ * @param {string} importer - the path of the importing file.
+ * @returns {string}
+ */
+export function importedPath(specifier, importer) {
+  return ownSource(specifier, importer) ?? resolve(dirname(importer), specifier);
+}
+
+/**
+ * The folder for files that can be made again: the user's cache folder, or in a checkout the usual one of its tools. `null`
+ * for a user without a home.
+ *
+ * @returns {string | null}
+ */
+export function cacheFolder() {
+  if (!IS_BUILT) return join(PROJECT, 'node_modules/.cache/crosscore');
+  const { XDG_CACHE_HOME, LOCALAPPDATA } = process.env;
+  if (XDG_CACHE_HOME && isAbsolute(XDG_CACHE_HOME)) return join(XDG_CACHE_HOME, 'crosscore');
+  if (process.platform === 'win32' && LOCALAPPDATA) return join(LOCALAPPDATA, 'crosscore/Cache');
+  try {
+    const home = homedir(); // throws for a uid without a passwd entry if HOME is not set
+    return isAbsolute(home)
+      ? join(home, process.platform === 'darwin' ? 'Library/Caches' : '.cache', 'crosscore')
+      : null;
+  } catch {
+    return null;
+  }
+}
