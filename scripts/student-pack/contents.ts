@@ -18,7 +18,7 @@ const DEVELOPERS_FILES = [
   'bench/native',
   'docs/images/',
   'test/seeded-bugs/planted.ts',
-  'test/seeded-bugs/seeded-bugs.test.ts',
+  'test/seeded-bugs/seeded-bugs.parallel.test.ts',
 ];
 
 /** Of the installed packages, what no command loads. */

@@ -187,7 +187,7 @@ test('an import against the direction would be found', () => {
   expect(file('src/results/x.ts', "import { a } from '../io/write.ts';")).toEqual([]);
   expect(file('src/locks/x.ts', "import { a } from '../atomics/counters/plain.ts';")).toHaveLength(1);
   expect(file('src/cli/x.ts', "import { a } from '../../scripts/sync/main.ts';")).toHaveLength(1);
-  expect(file('src/cli/x.ts', "import { a } from '../../test/quick.ts';")).toHaveLength(1);
+  expect(file('src/cli/x.ts', "import { a } from '../../test/timeout.ts';")).toHaveLength(1);
   expect(file('labs/x.ts', "import { a } from '../src/machine/types.ts';")).toHaveLength(1);
   expect(file('labs/x.ts', "import type { A } from '../src/machine/types.ts';")).toEqual([]);
   expect(file('bench/ring/x.ts', "export * from '../../src/lab/harness/cell.ts';")).toHaveLength(1);

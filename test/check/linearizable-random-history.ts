@@ -3,7 +3,6 @@ import type { History, Operation } from '../../src/check/linearizable/history.ts
 import type { Model } from '../../src/check/linearizable/model.ts';
 import type { Call } from '../../src/check/program.ts';
 import { createRandom, type Random } from '../../src/stats/random.ts';
-import { IS_QUICK } from '../quick.ts';
 
 /** What a thread calls next, given how many calls there were before; null: nothing can be called. */
 export type NextCall = (random: Random, thread: number, nth: number) => Call;
@@ -16,7 +15,7 @@ export interface Shape {
 }
 
 /** How many random histories a test looks at: new ones in each run, so CI adds them up. */
-export const HISTORIES = IS_QUICK ? 2_500 : 25_000;
+export const HISTORIES = 25_000;
 
 /** The seed of this run; `SEED=7 npx vitest run …` repeats one. */
 export const SEED = process.env.SEED !== undefined ? Number(process.env.SEED) : Date.now() % 2 ** 31;

@@ -1,4 +1,4 @@
-/** Every subject in all interleavings of its first program. CI runs all programs: `npm run explore`. */
+/** Every subject in all interleavings of its first program. `npm run explore` runs all programs. */
 import { expect, test } from 'vitest';
 import { examine } from '../../src/check/examine.ts';
 import { failureText } from '../../src/check/explore/failure-text.ts';
@@ -7,7 +7,6 @@ import { settingsOf } from '../../src/check/programs/_settings.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
 import type { AnySubject } from '../../src/contract.ts';
 import { discover } from '../../src/kernel/registry.ts';
-import { IS_QUICK } from '../quick.ts';
 
 const SEED = 1;
 
@@ -31,13 +30,10 @@ test('every subject has programs that this explores, or says why not', () => {
     else expect(plans.filter(({ tier }) => tier === 'quick').length, subject.spec.name).toBeGreaterThan(0);
 });
 
-test.skipIf(!IS_QUICK).for(explored)(
-  '$name is right in every order of its first program (in CI: npm run explore)',
-  ({ plans }) => {
-    for (const plan of plans.slice(0, 1)) {
-      const { complaint, exploration } = examine(plan, { seed: SEED });
-      const trace = exploration.failure ? failureText(exploration.failure, 120).join('\n') : complaint;
-      expect(complaint, `${plan.program.name}\n${trace}`).toBe(null);
-    }
-  },
-);
+test.for(explored)('$name is right in every order of its first program', ({ plans }) => {
+  for (const plan of plans.slice(0, 1)) {
+    const { complaint, exploration } = examine(plan, { seed: SEED });
+    const trace = exploration.failure ? failureText(exploration.failure, 120).join('\n') : complaint;
+    expect(complaint, `${plan.program.name}\n${trace}`).toBe(null);
+  }
+});

@@ -8,11 +8,10 @@ import { refusal } from '../../src/check/stress/stress.ts';
 import { ThreadPool } from '../../src/check/stress/thread-pool.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { requestOf } from '../check/stress/request.ts';
-import { IS_QUICK } from '../quick.ts';
 
-const ROUNDS = IS_QUICK ? 1 : 2;
+const ROUNDS = 2;
 
-/** In JavaScript: CI and `npm run stress` also run WebAssembly, and both in one structure. */
+/** In JavaScript: `npm run stress` also runs WebAssembly, and both in one structure. */
 const choices = { ...requestOf({ subjects: [], seconds: 0, mixtures: ['js'] }), roundMs: [5, 15] as const };
 const patience = { ...choices, signal: new AbortController().signal, onQuiet: () => {} };
 const { subjects } = await discover(process.env.ALSO?.split(',') ?? []);

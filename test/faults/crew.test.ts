@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { CellFailed, OpenCell } from '../../src/lab/harness/cell.ts';
-import { IS_QUICK, inCi } from '../quick.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { slipCell } from './fixtures/slip-cell.ts';
 
@@ -30,10 +29,8 @@ test('a rejection in a thread that never comes back to its event loop changes no
 
 const canStop = process.platform !== 'win32';
 
-test.skipIf(!canStop || IS_QUICK)(
-  inCi(
-    `time in which the whole process was stopped is nobody’s hanging${canStop ? '' : ' (skipped: there is no SIGSTOP here)'}`,
-  ),
+test.skipIf(!canStop)(
+  `time in which the whole process was stopped is nobody’s hanging${canStop ? '' : ' (skipped: there is no SIGSTOP here)'}`,
   async () => {
     const [stoppedMs, lateMs] = [HANG_MS + 100, HANG_MS + 300];
     const file = join(import.meta.dirname, 'fixtures/stopped-cell.ts');

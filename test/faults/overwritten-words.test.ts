@@ -10,7 +10,6 @@ import type { Backend } from '../../src/contract.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
 import type { FoundSubject } from '../../src/kernel/registry.ts';
 import { subjectsUnderTest } from '../conformance/subjects.ts';
-import { IS_QUICK } from '../quick.ts';
 import {
   BREACHED,
   CASE,
@@ -22,8 +21,8 @@ import {
   sizeOf,
 } from './fixtures/overwritten.ts';
 
-/** Single bits, all of them or every fourth and the highest, and what makes a number negative, large, or off by a few. */
-const BITS = Array.from({ length: 32 }, (_, bit) => bit).filter((bit) => !IS_QUICK || bit % 4 === 0 || bit === 31);
+/** Single bits, and what makes a number negative, large, or off by a few. */
+const BITS = Array.from({ length: 32 }, (_, bit) => bit);
 const MASKS = [...BITS.map((bit) => 1 << bit), -1, 2 ** 31 - 1, 3, 0x5555_5555];
 /** Far enough to leave the structure where nothing masks them, and not so far that they leave the memory. */
 const FEW_MASKS = [1 << 10, 0x555];

@@ -7,7 +7,6 @@ import { Compiler } from '../../src/kernel/compiler.ts';
 import { ASSEMBLYSCRIPT } from '../../src/kernel/compiler-options.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { collectSources, KernelError, type KernelRequest } from '../../src/kernel/sources.ts';
-import { IS_QUICK, inCi } from '../quick.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 const THROUGHPUT = join(PROJECT, 'bench/ring/throughput.ts');
@@ -87,7 +86,7 @@ test('what leaves the dialect is refused with file, line, column and rule', asyn
   expect(message).toMatch(/\/broken\.ts:3:\d+ \S+: /);
 });
 
-test.skipIf(IS_QUICK)(inCi('what AssemblyScript refuses is told with file, line and column'), async () => {
+test('what AssemblyScript refuses is told with file, line and column', async () => {
   const message = await failureOf(
     'broken.ts',
     `${TWICE}export function four(words: Words): i32 {\n  return twice(words);\n}\n`,

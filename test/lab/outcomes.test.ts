@@ -12,10 +12,7 @@ import { type PlannedCell, planRun } from '../../src/lab/plan.ts';
 import { recordCells } from '../../src/lab/record.ts';
 import { runPlan } from '../../src/lab/run.ts';
 import { failureOf } from '../../src/results/value.ts';
-import { runLab } from '../cli/lab-process.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';
-import { IS_QUICK, inCi } from '../quick.ts';
-import { temporaryFolder } from '../temporary-folder.ts';
 
 const SEES_NOTHING = join(PROJECT, 'test/lab/fixtures/sees-nothing.ts');
 const SETTINGS = { blocks: 1, trialsPerVisit: 1, trialMs: 5, warmupTrialMs: 2, mostWarmupTrials: 1 };
@@ -84,13 +81,4 @@ test('tests of three and four threads also run where threads share CPUs, and sho
     expect(outcomes.reduce((sum, { times }) => sum + times, 0)).toBeGreaterThan(0);
     expect(forbiddenSeen(outcomes)).toEqual([]);
   }
-});
-
-test.skipIf(IS_QUICK)(inCi('a lab that sees a forbidden outcome ends with 4 and names it'), async () => {
-  const out = temporaryFolder();
-  const argv = ['litmus', '--quick', '--subjects', 'sees-nothing', '--backend', 'js', '--also', SEES_NOTHING];
-  const { code, stdout } = await runLab(...argv, '--out', out);
-  expect(code).toBe(4);
-  expect(stdout).toContain('FORBIDDEN');
-  expect(stdout.replaceAll(/\s+/g, ' ')).toContain('Forbidden outcome 0,0 was observed');
 });

@@ -3,12 +3,9 @@ import { MIXTURES, type Mixture } from '../../../src/check/stress/configuration.
 import { type Stressed, type StressRequest, stress } from '../../../src/check/stress/stress.ts';
 import { discover } from '../../../src/kernel/registry.ts';
 import { ALLOWED_CPUS } from '../../allowed-cpus.ts';
-import { IS_QUICK } from '../../quick.ts';
 
-/** The stress step of CI compiles; a quick run does without. */
-export const ALL: readonly Mixture[] = IS_QUICK ? ['js'] : MIXTURES;
-/** Threads of both backends, where there is a compiler. */
-export const MIXED: readonly Mixture[] = IS_QUICK ? ['js'] : ['mixed'];
+/** Threads of both backends. */
+export const MIXED: readonly Mixture[] = ['mixed'];
 
 export interface Asked {
   readonly subjects: readonly string[];
@@ -23,7 +20,13 @@ export interface Asked {
 /** Printed by the test: the same configurations again with SEED. */
 export const SEED = Number(process.env.SEED ?? Date.now() % 1_000_000);
 
-export function requestOf({ seconds, mixtures = ALL, seed = SEED, patienceMs = 20_000, withLitmus = false }: Asked) {
+export function requestOf({
+  seconds,
+  mixtures = MIXTURES,
+  seed = SEED,
+  patienceMs = 20_000,
+  withLitmus = false,
+}: Asked) {
   return {
     ...{ mixtures, seconds, seed, patienceMs, withLitmus },
     subjects: [],

@@ -3,7 +3,6 @@ import { beforeAll, expect, test } from 'vitest';
 import { CellFailed, type CellSetup, OpenCell } from '../../../src/lab/harness/cell.ts';
 import type { PinOutcome } from '../../../src/machine/affinity.ts';
 import { readTopology } from '../../../src/machine/topology.ts';
-import { IS_QUICK } from '../../quick.ts';
 import { TIMEOUT_MS } from '../../timeout.ts';
 import { faultyCell } from './fixtures/cells.ts';
 import { STUCK_INIT } from './fixtures/faults.ts';
@@ -75,8 +74,7 @@ const FAULTS: readonly [what: string, fault: Parameters<typeof faultyCell>[0], l
   ],
 ];
 
-// The last one waits for another two seconds.
-test.for(IS_QUICK ? FAULTS.slice(0, -1) : FAULTS)(
+test.for(FAULTS)(
   `a thread that %s fails the cell, by rank and role, the other exits, and ${noneLeft}`,
   async ([, fault, lost, message]) => {
     const before = threads();

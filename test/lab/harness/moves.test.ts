@@ -13,7 +13,6 @@ import { mostMoves } from '../../../src/lab/harness/page-slots.ts';
 import { bindMemory } from '../../../src/machine/bind-memory.ts';
 import { systemPageBytes } from '../../../src/machine/page-size.ts';
 import { readTopology } from '../../../src/machine/topology.ts';
-import { IS_QUICK } from '../../quick.ts';
 import { TIMEOUT_MS } from '../../timeout.ts';
 import { placesCell } from './fixtures/cells.ts';
 import { seenBy } from './fixtures/places.ts';
@@ -61,7 +60,7 @@ describe.skipIf(lacking !== null)(`threads that move${note}`, () => {
   const scenario = { path: join(PROJECT, 'bench/signal/ping-pong.ts'), spec: pingPong as ScenarioSpec };
   const subject = { path: join(PROJECT, 'bench/probes/store-one-line.ts'), spec: storeOneLine };
 
-  test.for(IS_QUICK ? (['js'] as const) : (['js', 'wasm'] as const))(
+  test.for(['js', 'wasm'] as const)(
     'hand turns over wherever they are sent, each time from the first turn on (%s)',
     async (backend) => {
       const [wasm] =

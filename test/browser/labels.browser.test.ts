@@ -1,0 +1,104 @@
+/** Every chart of the gallery on a phone: its texts are whole, and none covers another or stands on a bar. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Chart as ChartClass } from 'chart.js';
+import { expect, test } from 'vitest';
+import { labPaths } from '../../src/cli/lab/gallery.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { renderPage } from '../../src/report/page/page.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import { describeInBrowser } from './pages.ts';
+
+const files = labPaths();
+
+interface Box {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+interface Text extends Box {
+  readonly text: string;
+  /** Drawn narrower than its letters are. */
+  readonly isSqueezed: boolean;
+}
+
+declare const Chart: typeof ChartClass;
+declare global {
+  /** The last drawing of each canvas. */
+  var drawnTexts: Map<HTMLCanvasElement, Text[]>;
+}
+
+/** Runs in the page before its own scripts. */
+function recordTexts(): void {
+  globalThis.drawnTexts = new Map();
+  const { fillText, clearRect } = CanvasRenderingContext2D.prototype;
+  CanvasRenderingContext2D.prototype.clearRect = function (...box) {
+    drawnTexts.set(this.canvas, []);
+    clearRect.apply(this, box);
+  };
+  CanvasRenderingContext2D.prototype.fillText = function (text, x, y, mostWidth = Number.POSITIVE_INFINITY) {
+    const size = this.measureText(text);
+    const corners = [-size.actualBoundingBoxLeft, size.actualBoundingBoxRight].flatMap((dx) =>
+      [-size.actualBoundingBoxAscent, size.actualBoundingBoxDescent].map((dy) =>
+        this.getTransform().transformPoint({ x: x + dx, y: y + dy }),
+      ),
+    );
+    const [xs, ys] = [corners.map((corner) => corner.x), corners.map((corner) => corner.y)];
+    const box = { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) };
+    drawnTexts.get(this.canvas)?.push({ text, isSqueezed: size.width > mostWidth + 1, ...box });
+    fillText.call(this, text, x, y, mostWidth);
+  };
+}
+
+/** Runs in the page. */
+function faultsOfTexts(): string[] {
+  const meet = (a: Box, b: Box) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+  return [...drawnTexts].flatMap(([canvas, texts]) => {
+    const chart = Chart.getChart(canvas);
+    if (chart === undefined) return [];
+    // Parts of a whole carry their figures.
+    const bars = chart.data.datasets.flatMap((dataset, index) => {
+      const { type, data } = chart.getDatasetMeta(index);
+      if (!type.startsWith('bar') || 'stacked' in dataset) return [];
+      return data.map((bar): Box => {
+        const { x, y, base, height } = bar.getProps(['x', 'y', 'base', 'height'] as never, true) as never as DOMRect & {
+          base: number;
+        };
+        return { left: Math.min(base, x), right: Math.max(base, x), top: y - height / 2, bottom: y + height / 2 };
+      });
+    });
+    const isOutside = ({ left, right, top, bottom }: Box) =>
+      left < -1 || top < -1 || right > canvas.width + 1 || bottom > canvas.height + 1;
+    const faults = texts.flatMap((one, at) =>
+      [
+        ...(one.isSqueezed ? ['is squeezed'] : []),
+        ...(isOutside(one) ? ['is cut'] : []),
+        ...(bars.some((bar) => meet(one, bar)) ? ['stands on a bar'] : []),
+        ...texts
+          .slice(at + 1)
+          .filter((other) => meet(one, other))
+          .map(({ text }) => `covers ${text}`),
+      ].map((fault) => `${canvas.closest('figure')?.id}: ${one.text} ${fault}`),
+    );
+    return texts.length === 0 ? ['a chart without texts'] : faults;
+  });
+}
+
+describeInBrowser('the charts of the gallery on a phone', ({ folder, visit }) => {
+  test.for(files)('%s', async (path) => {
+    const page = join(folder(), 'page.html');
+    const record = readResult(readFileSync(join(PROJECT, path), 'utf8'));
+    writeFileSync(page, await renderPage(record, { fileName: path, sha256: '' }));
+    const viewport = { width: 400, height: 900 };
+    await visit('about:blank', { viewport, deviceScaleFactor: 1 }, async (tab) => {
+      await tab.addInitScript(recordTexts);
+      await tab.goto(pathToFileURL(page).href);
+      expect(await tab.evaluate(faultsOfTexts)).toEqual([]);
+    });
+  });
+});

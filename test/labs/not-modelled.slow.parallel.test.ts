@@ -1,0 +1,89 @@
+/** A simulated run neither confirms nor refutes a claim about something that the model lacks. */
+import { describe, expect, test } from 'vitest';
+import { printResult } from '../../src/cli/lab/print.ts';
+import type { Saved } from '../../src/cli/lab/save.ts';
+import type { Output } from '../../src/cli/terminal/output.ts';
+import { questionsOf } from '../../src/course/predict/find.ts';
+import { formOf } from '../../src/course/predict/form.ts';
+import { conclude } from '../../src/lab/conclude.ts';
+import { findLabs } from '../../src/lab/find.ts';
+import { Findings } from '../../src/lab/findings.ts';
+import type { LabSpec } from '../../src/lab/spec.ts';
+import { renderClaims } from '../../src/report/page/facts.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { cellsOf } from '../../src/results/words.ts';
+import { invent, recordOf, subjects } from './invented-runs.ts';
+
+const labs = await findLabs();
+
+/** The same figures twice: from a real machine, and as a simulated one records them. */
+function runsOf(name: string): { real: LabResult; simulated: LabResult } {
+  const lab = labs.get(name) as LabSpec;
+  const real = recordOf(invent(lab, { packages: 2, coresPerL3: 2, threadsPerCore: 1 }), () => ({ ns: 5000 }));
+  const cells = real.cells
+    .filter(({ backend }) => backend === 'wasm')
+    .map((cell) => ({ ...cell, simulated: true as const }));
+  const ids = new Set(cells.map(({ id }) => id));
+  const sections = real.sections
+    .map((section) => ({ ...section, cells: section.cells.filter((id) => ids.has(id)) }))
+    .filter((section) => section.cells.length > 0);
+  const concluded = (record: LabResult) => ({ ...record, ...conclude(lab, record, subjects) });
+  return { real: concluded(real), simulated: concluded({ ...real, cells, sections }) };
+}
+
+const claimOf = ({ claims }: LabResult, id: string) => claims.find((claim) => claim.id === id);
+
+describe('unpinned threads that never move', () => {
+  const { real, simulated } = runsOf('pinning');
+
+  test('refute the claim that they do on a real machine, and not on a simulated one', () => {
+    expect(claimOf(real, 'threads-move')?.verdict).toBe('did not hold');
+    expect(real.claims.filter(({ notModelled }) => notModelled)).toEqual([]);
+    // Readers of version 1.1 show `verdict` and `needs`.
+    expect(claimOf(readResult(JSON.stringify(simulated)), 'threads-move')).toMatchObject({
+      ...{ verdict: 'undecided', needs: 'a real machine', notModelled: 'thread migration', figures: [] },
+      sentence: 'The simulator does not model thread migration.',
+    });
+    expect(claimOf(simulated, 'parking-survives')?.verdict).toBe('held');
+  });
+
+  test('give no answer and no headline', () => {
+    expect(real.answers).not.toEqual([]);
+    expect(simulated).toMatchObject({ answers: [], headline: 'No recommendation yet: it takes a real machine' });
+  });
+
+  test('are shown as not modelled on the page', () => {
+    expect(renderClaims(simulated.claims, cellsOf(simulated)).text).toMatch(
+      /Unpinned threads change their CPU: <span class="quiet">not modelled<.*\n<p>The simulator does not model thread migration/,
+    );
+  });
+
+  test('are counted apart in the terminal', () => {
+    const lines: string[] = [];
+    const output = { columns: 200, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
+    printResult(output, simulated, [], { saved: {} as Saved, stopped: false });
+    expect(lines[0]).toMatch(/^Claims .*, 6 not modelled$/);
+    expect(lines).toContain('  ?  Unpinned threads change their CPU: The simulator does not model thread migration.');
+  });
+
+  test('mark no prediction', async () => {
+    const asked = (await questionsOf('pinning')).rounds.flatMap((round) => round.asked);
+    const mark = formOf(asked[asked.length - 1].prediction).read('none');
+    expect(mark?.(new Findings(real, subjects)).verdict).toBe('right');
+    expect(mark?.(new Findings(simulated, subjects))).toMatchObject({
+      verdict: 'not modelled',
+      notModelled: 'thread migration',
+    });
+  });
+});
+
+test.for([...labs.keys()])('%s: a claim that only JavaScript decides is not modelled', (name) => {
+  const { real, simulated } = runsOf(name);
+  const lost = simulated.claims.filter(
+    ({ id, figures }) => figures?.length === 0 && claimOf(real, id)?.figures?.length,
+  );
+  // A lab without a simulated case has no simulated run.
+  const undeclared = simulated.cells.length === 0 ? [] : lost.filter(({ notModelled }) => !notModelled);
+  expect(undeclared.map(({ id }) => id)).toEqual([]);
+});

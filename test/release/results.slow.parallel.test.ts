@@ -1,0 +1,70 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { readNativeResult } from '../../src/results/format/native-result.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { npmRun, PROJECT } from './checkout.ts';
+import { filesOf, pathOf, RELEASES, readRecorded, releasesWith } from './releases.ts';
+
+const results = RELEASES.flatMap((release) => filesOf(release, 'results')).map((path) => ({
+  name: relative(import.meta.dirname, path),
+  text: readRecorded(path),
+}));
+
+test.each(results)('$name is read with every key and value', ({ text }) => {
+  expect(readResult(text)).toEqual(JSON.parse(text));
+});
+
+test.each(releasesWith('native.json.gz'))('the native-result of %s is read with every key and value', (release) => {
+  const text = readRecorded(pathOf(release, 'native.json.gz'));
+  expect(readNativeResult(text)).toEqual(JSON.parse(text));
+});
+
+describe('npm run report', () => {
+  test(
+    `renders ${results.length} files with their headline, answers and claims`,
+    () => {
+      const folder = temporaryFolder();
+      const copies = results.map(({ name, text }, i) => ({ name, text, path: join(folder, `${i}.json`) }));
+      for (const { text, path } of copies) writeFileSync(path, text);
+      npmRun(PROJECT, ['report', ...copies.map(({ path }) => path)]);
+      const missing = copies.flatMap(({ name, text, path }) => {
+        const shown = textOf(readFileSync(path.replace('.json', '.html'), 'utf8'));
+        const sentences = sentencesOf(text);
+        expect(sentences.length, name).toBeGreaterThan(2);
+        return sentences.filter((sentence) => !shown.includes(sentence)).map((sentence) => `${name}: ${sentence}`);
+      });
+      expect(missing).toEqual([]);
+    },
+    60_000 + results.length * 10_000,
+  );
+});
+
+interface Conclusions {
+  readonly headline: string;
+  readonly answers: readonly { readonly answer: string }[];
+  readonly claims: readonly { readonly sentence: string; readonly needs?: string }[];
+}
+
+/** Of a claim that the run could not decide, the page shows what it needs. */
+function sentencesOf(text: string): string[] {
+  const { headline, answers, claims }: Conclusions = JSON.parse(text);
+  return [
+    headline,
+    ...answers.map(({ answer }) => answer),
+    ...claims.map(({ sentence, needs }) => needs ?? sentence),
+  ].map(withSingleSpaces);
+}
+
+const CHARACTERS: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };
+
+/** The page without its markup. */
+function textOf(page: string): string {
+  const text = page.replace(/<(script|style)\b.*?<\/\1>|<[^>]*>/gs, '');
+  return withSingleSpaces(text.replace(/&([\w#]+);/g, (entity, name) => CHARACTERS[name] ?? entity));
+}
+
+function withSingleSpaces(text: string): string {
+  return text.replace(/\s+/g, ' ');
+}

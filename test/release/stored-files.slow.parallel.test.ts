@@ -1,0 +1,145 @@
+/** The files that a release stored for its user, used through the commands of a checkout that was updated since. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { describeMachine } from '../../src/machine/fingerprint.ts';
+import { readTopology } from '../../src/machine/topology.ts';
+import { ALLOWED_CPUS } from '../allowed-cpus.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { TIMEOUT_MS } from '../timeout.ts';
+import { copyProject, npmRun, PROJECT } from './checkout.ts';
+import { filesOf, pathOf, readRecorded, readTable, releasesWith } from './releases.ts';
+
+const SMALL_RUN = 'lab:counters --quick --subjects fetch-add --threads 1';
+
+/** For what must be inside a checkout: a workspace, and files that import its sources. */
+const checkout = mkdtempSync(join(tmpdir(), 'crosscore-'));
+beforeAll(() => copyProject(checkout));
+afterAll(() => rmSync(checkout, { recursive: true, force: true }));
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+}
+
+function parseLines(ndjson: string) {
+  return ndjson
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+}
+
+/** Runs a short lab and returns its result file. */
+function runLab(out: string, ...flags: string[]) {
+  npmRun(PROJECT, [...SMALL_RUN.split(' '), '--out', out, ...flags]);
+  const [name] = readdirSync(join(out, 'counters')).filter((name) => name.endsWith('.json'));
+  return JSON.parse(readFileSync(join(out, 'counters', name), 'utf8'));
+}
+
+test.each(releasesWith('calibration.json'))('a lab finds and uses the calibration of %s', (release) => {
+  const recorded = JSON.parse(readRecorded(pathOf(release, 'calibration.json')));
+  // A calibration is valid for 30 days on one machine, so its date and machine are replaced.
+  const { id, profile, runtime } = describeMachine(readTopology());
+  const here = { machine: { id, profile, node: runtime.node }, at: new Date().toISOString() };
+  const out = temporaryFolder({ [`calibration-${id ?? 'unnamed'}.json`]: JSON.stringify({ ...recorded, ...here }) });
+  const { ratio, betweenRuns } = recorded;
+  expect(runLab(out, '--backend', 'js').noiseFloor).toMatchObject({ ratio, ...(betweenRuns && { betweenRuns }) });
+});
+
+test.each(releasesWith('machine-profile.json'))('a lab runs on the machine profile of %s', (release) => {
+  const path = pathOf(release, 'machine-profile.json');
+  const { topology, costs } = JSON.parse(readRecorded(path));
+  const { machine, cells } = runLab(temporaryFolder(), '--backend', 'wasm', '--machine', path);
+  expect(machine.profile).toContain(topology);
+  // One thread that adds atomically pays the profile's cost of an atomic operation.
+  const [{ durationNs, ops }] = cells[0].trials;
+  expect(durationNs / ops).toBeCloseTo(costs.atomic, 1);
+});
+
+test.each(releasesWith('series'))('compare gives verdicts for the two series of %s', (release) => {
+  const sides = ['baseline', 'candidate'].map((side) => pathOf(release, `series/${side}`));
+  const comparison = JSON.parse(npmRun(PROJECT, ['compare', ...sides, '--json']));
+  expect(comparison).toMatchObject({ isSameMachine: true, notCompared: [] });
+  const runs = filesOf(release, 'series/baseline');
+  const { cells } = JSON.parse(readRecorded(runs[0]));
+  const rows = comparison.tables.flatMap(({ rows }: { rows: unknown[] }) => rows);
+  expect(rows).toHaveLength(cells.length);
+  for (const row of rows)
+    expect(row).toMatchObject({
+      sides: [{ runs: runs.length }, { runs: runs.length }],
+      against: [{ ratio: { low: expect.any(Number), high: expect.any(Number) }, verdict: expect.any(String) }],
+    });
+});
+
+describe.each(releasesWith('source-programs'))('a program that imports source files of %s', (release) => {
+  test.each(filesOf(release, 'source-programs').map((path) => basename(path)))('runs: %s', (name) => {
+    write(join(checkout, name), readRecorded(pathOf(release, `source-programs/${name}`)));
+    const { status, stderr } = spawnSync(process.execPath, [name], {
+      cwd: checkout,
+      encoding: 'utf8',
+      timeout: TIMEOUT_MS,
+    });
+    expect(status, stderr).toBe(0);
+  });
+});
+
+test.each(releasesWith('mine.ts.txt'))(
+  'an algorithm copied from %s passes the model checker with --also',
+  (release) => {
+    write(join(checkout, 'own/mine.ts'), readRecorded(pathOf(release, 'mine.ts.txt')));
+    expect(npmRun(checkout, 'explore mine --quick --also own/mine.ts')).toContain('mine');
+  },
+);
+
+describe.each(releasesWith('learner'))('the workspace of a learner of %s', (release) => {
+  const progress = readTable<{ hasPassed: boolean; rungs: number; hints: number }>(
+    release,
+    'learner/progress.json.txt',
+  );
+  const passed = progress.filter(([, { hasPassed }]) => hasPassed).map(([id]) => id);
+  const [[unfinished, { rungs, hints }]] = progress.filter(([, { hasPassed }]) => !hasPassed);
+
+  beforeEach(() => {
+    for (const name of ['workspace', 'reports']) rmSync(join(checkout, name), { recursive: true, force: true });
+    for (const path of filesOf(release, 'learner'))
+      write(join(checkout, 'workspace', basename(path, '.txt')), readRecorded(path));
+  });
+
+  test('shows its progress, and continues with the next hint', () => {
+    const list = npmRun(checkout, 'exercise').split('\n');
+    const lineOf = (id: string) => list.find((line) => line.startsWith(`${id} `));
+    for (const id of passed) expect(lineOf(id)).toMatch(/ passed$/);
+    expect(lineOf(unfinished)).toContain(` ${rungs}/`);
+    expect(npmRun(checkout, `exercise ${unfinished} --hint`)).toContain(`Hint ${hints + 1} `);
+  });
+
+  test('is told what is missing in the unfinished exercise', () => {
+    expect(npmRun(checkout, `exercise ${unfinished} --quick`, { exitCode: 4 })).toContain('TODO');
+  });
+
+  test.for(passed)('still passes exercise %s', (id, { skip }) => {
+    try {
+      expect(npmRun(checkout, `exercise ${id} --quick`)).toContain(id);
+    } catch (error) {
+      const isInconclusive = /found 5:.*Expected two CPUs/s.test((error as Error).message);
+      if (ALLOWED_CPUS.length > 1 || !isInconclusive) throw error;
+      console.warn(`Exercise ${id} is not graded to the end: it needs two CPUs, and this process may use one.`);
+      skip();
+    }
+  });
+
+  test('has its predictions marked by a run of that release', () => {
+    const answers = parseLines(readRecorded(pathOf(release, 'learner/predictions.ndjson.txt')));
+    const [{ lab }] = answers;
+    const result = readRecorded(pathOf(release, `results/${lab}.json.gz`));
+    write(join(checkout, 'reports', lab, `${JSON.parse(result).runId}.json`), result);
+
+    const marks = parseLines(npmRun(checkout, `exercise predict ${lab} --json`));
+    expect(marks).toMatchObject(answers.map(({ answer, answeredAt }) => ({ answer, answeredAt })));
+    expect(marks.map(({ verdict }) => verdict)).toEqual(
+      expect.arrayContaining([expect.stringMatching(/^(right|wrong)$/)]),
+    );
+  });
+});

@@ -1,0 +1,49 @@
+/** Every number that a headline or an answer of the gallery names is the one in the table that it stands for. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { labPaths } from '../../src/cli/lab/gallery.ts';
+import { duration, times } from '../../src/io/quantity.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { figureValue } from '../../src/results/figure-text.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import { resamplingOf } from '../../src/results/resampling.ts';
+import { ratioTo, summarize } from '../../src/results/summary.ts';
+import { adviceSentence, cellsOf } from '../../src/results/words.ts';
+
+const files = labPaths();
+
+test.for(files)('%s', (path) => {
+  const record = readResult(readFileSync(join(PROJECT, path), 'utf8'));
+  const cells = cellsOf(record);
+  const rows = new Map(summarize(record).flatMap(({ rows }) => rows.map((row) => [row.cell.id, row] as const)));
+  const { advice = [], answers, headline } = record;
+  const figures = [...advice.flatMap(({ gain }) => gain ?? []), ...answers.flatMap(({ figures = [] }) => figures)];
+  expect(figures.length).toBeGreaterThan(0);
+  for (const figure of figures.filter(({ label }) => label === undefined)) {
+    const [row, than] = figure.cells.map((id) => rows.get(id));
+    if (row && !than && figure.quantity === 'cost') expect(figureValue(figure)).toBe(duration(row.perOpNs ?? 0));
+    if (row && than && figure.quantity === 'speed')
+      expect(figureValue(figure)).toBe(times(ratioTo(row.cell, than.cell, resamplingOf(record))?.estimate ?? 0));
+  }
+  const known = new Set(
+    figures.flatMap(({ low, high, ...figure }) =>
+      [figure.estimate, low, high].flatMap((estimate) =>
+        estimate === null ? [] : figureValue({ ...figure, estimate, low, high }),
+      ),
+    ),
+  );
+  // A sentence with places for figures has two digits of each.
+  for (const { estimate, unit } of answers.flatMap(({ template, figures = [] }) => (template ? figures : [])))
+    known.add(`${Number(estimate.toPrecision(2)).toLocaleString('en-GB')} ${unit}`);
+  const situations = advice.flatMap(({ when }) => when ?? []);
+  const texts = [
+    situations.reduce((text, when) => text.replace(when, ''), headline),
+    ...answers.map(({ answer }) => answer),
+    ...advice.map(({ when: _, ...one }) => adviceSentence(one, cells)),
+  ];
+  const named = texts.flatMap((text) => text.match(/(?<![\w.-])[\d.,]*\d(?:x| ns| µs| ms| %(?! CI))/g) ?? []);
+  // A sentence of its own, as of the lab ladder, counts in times.
+  if (!texts.some((text) => /\d times /.test(text))) expect(named.length).toBeGreaterThan(0);
+  expect(named.filter((number) => !known.has(number))).toEqual([]);
+});

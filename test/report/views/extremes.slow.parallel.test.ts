@@ -1,0 +1,136 @@
+/** Each extreme that a view's sentence names is the extreme of its own table, in every record of the gallery. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { labPaths } from '../../../src/cli/lab/gallery.ts';
+import { PROJECT } from '../../../src/kernel/registry.ts';
+import type { TextTwin } from '../../../src/report/charts/view.ts';
+import { loadView } from '../../../src/report/page/view-folder.ts';
+import { cellName } from '../../../src/results/cell-name.ts';
+import { readResult } from '../../../src/results/format/read-result.ts';
+import { type SectionSummary, summarize } from '../../../src/results/summary.ts';
+
+const files = labPaths();
+
+/** Names a row, which must have the largest size. */
+type Claim = readonly [pattern: RegExp, sizeOf: (row: readonly string[], head: readonly string[]) => number];
+
+const UNITS: Readonly<Record<string, number>> = { ns: 1, µs: 1e3, ms: 1e6, s: 1e9 };
+
+function amount(text = ''): number {
+  const [, number = 'none', unit = ''] = text.match(/^(?:≥ )?([\d.,]+) ?(\D*)$/) ?? [];
+  return Number(number.replaceAll(',', '')) * (UNITS[unit] ?? 1);
+}
+
+const column = (name: string | RegExp) => (row: readonly string[], head: readonly string[]) =>
+  amount(row[head.findIndex((one, at) => at > 0 && one.match(name) !== null)]);
+const least =
+  (size: Claim[1]): Claim[1] =>
+  (row, head) =>
+    -size(row, head);
+const known = (texts: readonly string[]) => texts.map(amount).filter(Number.isFinite);
+/** How many times the largest is the smallest, as a logarithm. */
+const distance = (texts: readonly string[]) => Math.log(Math.max(...known(texts)) / Math.min(...known(texts)));
+/** Without what a fit or a knee adds. */
+const swept = (row: readonly string[], head: readonly string[]) =>
+  row.slice(1, head.includes('a, ns') ? head.indexOf('a, ns') : undefined);
+
+/** By view; patterns are for a single sentence. */
+const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
+  strategies: [[/^(.+) is fastest: /, least(column('ns'))]],
+  backends: [
+    [/x: .+x for (.+) to /, least(column('speedup'))],
+    [/ to .+x for (.+)\.$/, column('speedup')],
+  ],
+  trials: [
+    [
+      /^Trial \d+ of (.+) is furthest off: /,
+      ([, , lowest, , median, , highest]) => Math.max(...[lowest, highest].map((end) => distance([end, median]))),
+    ],
+  ],
+  sweep: [
+    [/^(.+) changes most: /, (row, head) => distance(swept(row, head))],
+    [/^(.+) \(.+\) costs least: /, (row, head) => -Math.min(...known(swept(row, head)))],
+  ],
+  percentiles: [
+    [/^(.+) has the lowest p99: /, least(column(/^p99$/))],
+    [/^(.+) has the highest: /, column(/^p99$/)],
+  ],
+  waiting: [
+    [/^(.+) is fastest/, least(column('median'))],
+    [/^(.+?)(?: is fastest and)? uses the least CPU time: /, least(column('CPU time'))],
+  ],
+  scaling: [
+    [/CPUs, (.+) scales best: /, column('speedup')],
+    [/CPUs, (.+) has the highest throughput: /, column('2 threads')],
+    [
+      /threads, (.+) falls most: /,
+      (row, head) =>
+        column('2 threads')(row, head) / column(head.findLast((name) => / threads$/.test(name)) ?? '')(row, head),
+    ],
+  ],
+  fairness: [
+    [/^(.+) is least fair: /, least(column('Jain'))],
+    [/^The longest wait is .+, with (.+)\.$/, column('longest wait')],
+  ],
+  breakdown: [
+    [/^(.+) takes the least thread time /, least(column('thread time'))],
+    [/^(.+) takes the most: /, column('thread time')],
+  ],
+  tails: [
+    [/^Highest p99: .+? \((.+?)\)[;.]/, column(/^p99$/)],
+    [/; lowest: .+? \((.+)\)\.$/, least(column(/^p99$/))],
+  ],
+  'lost-updates': [[/^(.+) loses the most: /, column('share lost')]],
+  placements: [
+    [/^(.+) differs most from its pinned run: /, ([, , , over]) => (over === 'itself' ? 0 : distance([over, '1']))],
+    [/^Threads migrate most in (.+): /, column('migrations per second')],
+  ],
+  ladder: [
+    [/^(.+) costs least: /, least(column('ns'))],
+    [/^(.+) costs most: /, column('ns')],
+  ],
+  cases: [
+    [/^(.+) varies most: /, ([, ...costs]) => distance(costs)],
+    [/^“(.+)” has the widest range: /, ([, ...costs]) => distance(costs)],
+  ],
+};
+const SUPERLATIVES =
+  /\b(?:most|least|lowest|highest|best|worst|fastest|slowest|cheapest|furthest|farthest|longest|largest|widest)\b/;
+
+/** What scales is told of the others only: a control's threads do not coordinate, or it lacks what is compared. */
+const OMIT_CONTROLS: ReadonlySet<string> = new Set(['scaling']);
+
+/** The section's own table stands for views without one. */
+function tableOf(summary: SectionSummary): TextTwin {
+  return { head: ['', 'ns'], rows: summary.rows.map((row) => [cellName(row, summary), String(row.perOpNs)]) };
+}
+
+function turned({ head, rows }: TextTwin): TextTwin {
+  return { head: [], rows: head.slice(1).map((name, at) => [name, ...rows.map((row) => row[at + 1])]) };
+}
+
+test.for(files)('%s', async (path) => {
+  const record = readResult(readFileSync(join(PROJECT, path), 'utf8'));
+  const controls = new Set(record.subjects.flatMap(({ name, facts }) => (facts.control === undefined ? [] : name)));
+  for (const summary of summarize(record)) {
+    for (const name of summary.section.views) {
+      const { sentence, table } = (await loadView(name)).build(record, summary.section, summary);
+      for (const part of sentence.split(/(?<=\.) /)) {
+        const claims = (CLAIMS[name] ?? []).filter(([pattern]) => pattern.test(part));
+        if (claims.length === 0) expect(part, `${name} names an extreme that nothing checks`).not.toMatch(SUPERLATIVES);
+        for (const [pattern, sizeOf] of claims) {
+          const found = table ?? tableOf(summary);
+          const { head, rows } = part.includes('varies most') ? turned(found) : found;
+          const named = part.match(pattern)?.[1];
+          const own = rows.find(([one]) => one === named);
+          if (own === undefined) throw new Error(`${part} There is no row ${named}.`);
+          const rivals = OMIT_CONTROLS.has(name) ? rows.filter(([one = '']) => !controls.has(one)) : rows;
+          const most = Math.max(...rivals.map((row) => sizeOf(row, head)).filter(Number.isFinite));
+          // Figures of a table have three digits.
+          expect(sizeOf(own, head), part).toBeGreaterThanOrEqual(most - Math.abs(most) * 0.01);
+        }
+      }
+    }
+  }
+});
