@@ -1,0 +1,248 @@
+/** The state of a run, and what each operation does to it: the threads, their memory and waits, and virtual time. */
+import { hashRange } from '../../../src/check/explore/hash.ts';
+import { eventOf, type Kind, LAST_TASK, MAX_THREADS, readEvent, Step } from './history.ts';
+import { Memory, type MemorySnapshot } from './memory.ts';
+
+export interface Thread {
+  readonly id: number;
+  readonly name: string;
+  /** The last step that it has performed, and the response. */
+  last: Step | undefined;
+  response: number;
+  /** Undefined: it has ended, or must be executed to find its next step. */
+  next: Step | undefined;
+  hasEnded: boolean;
+  /** The events of its ready tasks, oldest first. */
+  events: readonly number[];
+}
+
+/** A task that is not ready yet. */
+interface Wait {
+  readonly thread: Thread;
+  readonly step: Step;
+  readonly deadlineUs: number;
+}
+
+export interface MachineSnapshot {
+  readonly memory: MemorySnapshot;
+  readonly threads: readonly Thread[];
+  readonly waits: readonly Wait[];
+  readonly nowUs: number;
+  readonly waitedUs: number;
+}
+
+/** A thread that has loaded one value so often spins, and does not run until the word changes. */
+const MAX_SPINS = 20;
+const SLEEPS: readonly (Kind | undefined)[] = ['sleep', 'idle', 'untilDone'];
+
+export class Machine {
+  readonly memory: Memory;
+  readonly threads: readonly Thread[];
+  failure: string | undefined;
+  nowUs = 0;
+  /** The time that has passed while no thread could run. */
+  waitedUs = 0;
+  /** Like a thread's events, it is replaced and never changed, so that snapshots can share it. */
+  #waits: readonly Wait[] = [];
+  readonly #hashed = new Int32Array(1024);
+
+  constructor(names: readonly string[]) {
+    if (names.length > MAX_THREADS) throw new RangeError(`Expected at most ${MAX_THREADS} threads: use fewer.`);
+    this.memory = new Memory(names.length);
+    this.threads = names.map((name, id) => {
+      return { id, name, last: undefined, response: 0, next: new Step({ kind: 'start' }), hasEnded: false, events: [] };
+    });
+  }
+
+  threadNamed(name: string): Thread {
+    const thread = this.threads.find((one) => one.name === name);
+    if (!thread) throw new Error(`Expected the name of a thread, found '${name}': correct the scenario.`);
+    return thread;
+  }
+
+  save(): MachineSnapshot {
+    const { memory, threads, nowUs, waitedUs } = this;
+    return { memory: memory.save(), threads: threads.map((one) => ({ ...one })), waits: this.#waits, nowUs, waitedUs };
+  }
+
+  restore({ memory, threads, waits, nowUs, waitedUs }: MachineSnapshot): void {
+    this.memory.restore(memory);
+    for (const thread of this.threads) Object.assign(thread, threads[thread.id]);
+    this.#waits = waits;
+    this.nowUs = nowUs;
+    this.waitedUs = waitedUs;
+    this.failure = undefined;
+  }
+
+  /** 53 bits that identify the state, apart from its vector clocks, together with a number of the caller's. */
+  hash(extra: number): number {
+    const words = this.#hashed;
+    let length = 0;
+    words[length++] = extra;
+    words[length++] = this.memory.low;
+    words[length++] = this.memory.high;
+    words[length++] = this.nowUs;
+    words[length++] = this.waitedUs;
+    for (const thread of this.threads) {
+      // Of a thread that has ended, only its notes remain.
+      words[length++] = -((thread.next ?? lastNote(thread))?.id ?? 0);
+      words[length++] = Number(thread.hasEnded);
+      for (const event of thread.events) words[length++] = event;
+    }
+    // The order of waits matters only among those on one word.
+    for (const { step, deadlineUs } of this.#waits.toSorted((a, b) => a.step.word - b.step.word)) {
+      words[length++] = step.id;
+      words[length++] = deadlineUs;
+    }
+    hashRange(words, 0, length, 0);
+    return (words[0] >>> 11) * 2 ** 32 + (words[1] >>> 0);
+  }
+
+  canRun({ next, events }: Thread): boolean {
+    switch (next?.kind) {
+      case undefined:
+        return false;
+      case 'load':
+        return next.spins < MAX_SPINS || this.memory.words[next.word] !== next.lastLoaded;
+      case 'idle':
+        return events.length > 0;
+      case 'sleep':
+        return events.some((event) => readEvent(event).task === next.task);
+      case 'untilAsleep': {
+        const other = this.threads[next.value];
+        return other.hasEnded || (SLEEPS.includes(other.next?.kind) && !this.canRun(other));
+      }
+      case 'untilNoted':
+        return this.threads[next.value].hasEnded || lastNote(this.threads[next.value]) !== undefined;
+      case 'untilDone':
+        return isDone(this.threads[next.value]);
+      default:
+        return true;
+    }
+  }
+
+  /** The waits whose timeout would let their threads continue. */
+  timers(): Wait[] {
+    return this.#waits.filter(
+      ({ thread: { next }, step }) =>
+        Number.isFinite(step.operand) && (next?.kind === 'idle' || (next?.kind === 'sleep' && next.task === step.task)),
+    );
+  }
+
+  /** Fires a thread's next timer. */
+  expire(thread: Thread): void {
+    const [wait] = this.timers()
+      .filter((one) => one.thread === thread)
+      .sort((a, b) => a.deadlineUs - b.deadlineUs);
+    const passedUs = Math.max(0, wait.deadlineUs - this.nowUs);
+    if (!this.threads.some((one) => this.canRun(one))) this.waitedUs += passedUs;
+    // A timer is always a little late, so that no rounding error makes a thread wait again.
+    if (passedUs > 0) this.nowUs += passedUs + 1;
+    this.#waits = this.#waits.filter((one) => one !== wait);
+    post(thread, wait.step.task, 1);
+  }
+
+  /** Lets the main thread run the scenario's `last`, after all that the threads have done. */
+  postLast(): void {
+    for (const { id } of this.threads) this.memory.follows(0, id);
+    post(this.threads[0], LAST_TASK, 0);
+  }
+
+  /** Performs a thread's next step. */
+  perform(thread: Thread): void {
+    const step = thread.next!;
+    thread.response = this.#respond(thread, step);
+    thread.last = step;
+    thread.next = thread.hasEnded ? undefined : step.after(thread.response);
+  }
+
+  end(thread: Thread, code: number): void {
+    thread.hasEnded = true;
+    thread.next = undefined;
+    thread.events = [];
+    this.#waits = this.#waits.filter((wait) => wait.thread !== thread);
+    post(this.threads[0], thread.id, code);
+  }
+
+  #respond(thread: Thread, step: Step): number {
+    const { memory } = this;
+    switch (step.kind) {
+      case 'spawn':
+        for (const { id } of this.threads) memory.follows(id, 0);
+        return 0;
+      case 'wait':
+        if (memory.words[step.word] !== step.value) return 0;
+        if (step.operand > 0) this.#addWait(thread, step);
+        return 1;
+      case 'notify':
+        return this.#notify(step);
+      case 'timer':
+        this.#addWait(thread, step);
+        return 0;
+      case 'post':
+        post(thread, step.task, 0);
+        return 0;
+      case 'sleep': {
+        const at = thread.events.findIndex((event) => readEvent(event).task === step.task);
+        return takeEvent(thread, at);
+      }
+      case 'idle': {
+        const event = takeEvent(thread, 0);
+        const { task } = readEvent(event);
+        if (task < MAX_THREADS) memory.follows(thread.id, task); // a worker's exit
+        return event;
+      }
+      case 'clock':
+        return this.nowUs;
+      case 'start':
+      case 'begin':
+      case 'note':
+      case 'untilAsleep':
+      case 'untilNoted':
+      case 'untilDone':
+        return 0;
+      case 'exit':
+        this.end(thread, step.value);
+        return 0;
+      case 'fail':
+        this.failure = `${thread.name} ${step.detail}`;
+        return 0;
+      default: {
+        const response = memory.access(thread.id, step);
+        if (memory.racesWith >= 0)
+          this.failure = `Data race: ${thread.name} and ${this.threads[memory.racesWith].name} at ${memory.names[step.word]}.`;
+        return response;
+      }
+    }
+  }
+
+  #addWait(thread: Thread, step: Step): void {
+    this.#waits = [...this.#waits, { thread, step, deadlineUs: this.nowUs + step.operand }];
+  }
+
+  /** Creates no happens-before edge, which is stricter than the language: a woken thread must load what it waited for. */
+  #notify({ word, value: count }: Step): number {
+    const woken = this.#waits.filter(({ step }) => step.word === word).slice(0, count);
+    for (const wait of woken) post(wait.thread, wait.step.task, 0);
+    this.#waits = this.#waits.filter((wait) => !woken.includes(wait));
+    return woken.length;
+  }
+}
+
+function post(thread: Thread, task: number, flag: number): void {
+  thread.events = [...thread.events, eventOf(task, flag)];
+}
+
+function takeEvent(thread: Thread, at: number): number {
+  const event = thread.events[at];
+  thread.events = thread.events.toSpliced(at, 1);
+  return event;
+}
+
+export function isDone({ hasEnded, next }: Thread): boolean {
+  return hasEnded || (next?.kind === 'idle' && next.value === 1);
+}
+
+function lastNote({ last }: Thread): Step | undefined {
+  return last?.kind === 'note' ? last : last?.lastNote;
+}

@@ -1,0 +1,103 @@
+/**
+ * Rewrites a bundled module, line for line.
+ *
+ * Each function entry and loop iteration calls `$checkpoint`. Each top-level statement becomes a function in `$steps`,
+ * and calling these in order resets all module state. Functions and classes without static state are created only once:
+ * V8 then keeps their optimized code, which makes an execution several times as fast as a fresh evaluation.
+ */
+import { type AnyNode, parse, type VariableDeclarator } from 'acorn';
+
+/** Text to put around a node. It must not contain a line break. */
+export type Wrapping = readonly [before: string, after: string];
+
+export type Instrumenter = (node: AnyNode, parent: AnyNode, source: Source) => Wrapping | undefined;
+
+export interface Source {
+  textOf(node: AnyNode): string;
+  /** `src/handles/ring.ts:12`. */
+  placeOf(node: AnyNode): string;
+}
+
+export function rewrite(text: string, source: Source, instrument: Instrumenter | undefined): string {
+  const program = parse(text, { ecmaVersion: 'latest', sourceType: 'module', locations: true });
+  /** The variables whose values differ between executions. */
+  const resetNames = new Set<string>();
+  const withChildren = (node: AnyNode): string => {
+    let code = '';
+    let copied = node.start;
+    for (const child of childrenOf(node)) {
+      // Both parts of `{ name }` and `{ name = 1 }` begin at the same place.
+      if (child.start < copied) continue;
+      code += text.slice(copied, child.start) + instrumented(child, node);
+      copied = child.end;
+    }
+    return code + text.slice(copied, node.end);
+  };
+  const instrumented = (node: AnyNode, parent: AnyNode): string =>
+    [instrument?.(node, parent, source), checkpointAround(node, parent)].reduce(
+      (code, wrapping) => (wrapping ? wrapping[0] + code + wrapping[1] : code),
+      parent === program ? topLevel(node) : withChildren(node),
+    );
+  const declaration = (declarator: VariableDeclarator): string => {
+    const names = namesIn(declarator.id);
+    const assignment = declarator.init ? withChildren(declarator) : `${names} = undefined`;
+    if (isStatelessClass(declarator, resetNames, source)) return `let ${names}; ${step(`${names} ?? (${assignment})`)}`;
+    for (const name of names) resetNames.add(name);
+    return `let ${names}; ${step(`(${assignment})`)}`;
+  };
+  const topLevel = (node: AnyNode): string => {
+    const { textOf } = source;
+    const lineBreaks = textOf(node).replace(/[^\n]/g, '');
+    switch (node.type) {
+      case 'FunctionDeclaration':
+        return withChildren(node);
+      case 'VariableDeclaration':
+        return node.declarations.map(declaration).join('');
+      case 'ImportDeclaration': {
+        const imports = node.specifiers.map((one) => {
+          const member = 'imported' in one ? `.${textOf(one.imported)}` : '';
+          return `let ${one.local.name}; ${step(`${one.local.name} = require(${textOf(node.source)})${member}`)}`;
+        });
+        return imports.join('') + lineBreaks;
+      }
+      case 'ExportNamedDeclaration': {
+        const fields = node.specifiers.map(({ exported, local }) => `${textOf(exported)}: ${textOf(local)}`);
+        return step(`$exports = { ${fields} }`) + lineBreaks;
+      }
+      default:
+        return step(withChildren(node));
+    }
+  };
+  return withChildren(program);
+}
+
+function step(code: string): string {
+  return `$steps.push(() => { ${code} });`;
+}
+
+/** In the order of the text; of two that begin at the same place, the longer one first. */
+function childrenOf(node: AnyNode): AnyNode[] {
+  const children: AnyNode[] = Object.values(node).flat();
+  return children.filter((child) => child?.type).sort((a, b) => a.start - b.start || b.end - a.end);
+}
+
+/** The variables that a pattern declares. */
+function namesIn(pattern: AnyNode): string[] {
+  if (pattern.type === 'Identifier') return [pattern.name];
+  if (pattern.type === 'Property') return namesIn(pattern.value);
+  return pattern.type === 'AssignmentPattern' ? namesIn(pattern.left) : childrenOf(pattern).flatMap(namesIn);
+}
+
+function isStatelessClass({ init }: VariableDeclarator, resetNames: ReadonlySet<string>, { textOf }: Source): boolean {
+  if (init?.type !== 'ClassExpression' || (init.superClass && resetNames.has(textOf(init.superClass)))) return false;
+  return init.body.body.every(
+    (member) => member.type === 'MethodDefinition' || (member.type === 'PropertyDefinition' && !member.static),
+  );
+}
+
+function checkpointAround(node: AnyNode, parent: AnyNode): Wrapping | undefined {
+  const isBody = /Function|^For|While/.test(parent.type) && 'body' in parent && parent.body === node;
+  if (!isBody) return undefined;
+  const isExpression = parent.type === 'ArrowFunctionExpression' && parent.expression;
+  return isExpression ? ['($checkpoint(), ', ')'] : ['{$checkpoint();', '}'];
+}

@@ -1,0 +1,117 @@
+/** The ways to choose the moves of runs. */
+import type { Random } from '../../../src/stats/random.ts';
+import { MAX_THREADS } from './history.ts';
+import { lowestMove, MOVE, type Scheduler, type Snapshot, type Strategy } from './scheduler.ts';
+
+/** A choice with moves that are left to try. */
+interface Branch {
+  readonly snapshot: Snapshot;
+  readonly free: number;
+  readonly preemptions: number;
+  untried: number;
+}
+
+/**
+ * Depth-first search of all runs with at most `bound` preemptions. It abandons a run in a state that it has seen before.
+ *
+ * Source: Musuvathi & Qadeer, "Iterative context bounding for systematic testing of multithreaded programs", PLDI 2007.
+ * Difference: an early timer and a task that overtakes another one count as preemptions too.
+ */
+export class BoundedSearch implements Strategy {
+  /** Whether the bound has excluded a move. If not, the search is exhaustive. */
+  hasSkipped = false;
+  readonly #bound: number;
+  readonly #branches: Branch[] = [];
+  /** By the hash of a state, the fewest preemptions with which it was reached. */
+  readonly #visited = new Map<number, number>();
+  #preemptions = 0;
+  /** The first move of a run that begins at a branch. */
+  #pending: number | undefined;
+
+  constructor(bound: number) {
+    this.#bound = bound;
+  }
+
+  choose(moves: number, free: number, scheduler: Scheduler): number | undefined {
+    const pending = this.#pending;
+    this.#pending = undefined;
+    if (pending !== undefined) return pending;
+    const preemptions = this.#preemptions;
+    const state = scheduler.hash();
+    if ((this.#visited.get(state) ?? Number.POSITIVE_INFINITY) <= preemptions) return undefined;
+    this.#visited.set(state, preemptions);
+    const allowed = preemptions < this.#bound ? moves : free;
+    this.hasSkipped ||= allowed !== moves;
+    const move = lowestMove(free);
+    const untried = allowed & ~(1 << move);
+    if (untried !== 0) this.#branches.push({ snapshot: scheduler.save(), free, preemptions, untried });
+    return move;
+  }
+
+  /** Returns where the next run begins, if there is one. */
+  backtrack(): Snapshot | undefined {
+    const branch = this.#branches.at(-1);
+    if (!branch) return undefined;
+    const move = lowestMove(branch.untried);
+    branch.untried &= ~(1 << move);
+    if (branch.untried === 0) this.#branches.pop();
+    this.#pending = move;
+    this.#preemptions = branch.preemptions + ((branch.free >> move) & 1 ? 0 : 1);
+    return branch.snapshot;
+  }
+}
+
+const RUNS = (1 << MAX_THREADS) - 1;
+
+/**
+ * One random run by PCT, as in src/check/explore/draw.ts: the thread with the highest priority runs, and at `depth - 1`
+ * random choices it gets the lowest. About two choices in a run fall on a timer, a later task or the termination.
+ */
+export class Pct implements Strategy {
+  choices = 0;
+  readonly #random: Random;
+  readonly #expected: number;
+  readonly #changesAt: readonly number[];
+  /** Highest priority first. */
+  readonly #order: number[];
+
+  /** @param expected - the number of choices in a run. */
+  constructor(threads: number, depth: number, expected: number, random: Random) {
+    this.#random = random;
+    this.#expected = expected;
+    this.#order = random.shuffled(Array.from({ length: threads }, (_, id) => id));
+    this.#changesAt = Array.from({ length: depth - 1 }, () => random.below(expected));
+  }
+
+  choose(moves: number): number {
+    const others = moves & ~RUNS;
+    const isOther = others !== 0 && (others === moves || this.#random.below(this.#expected + 4) < 2);
+    const move = isOther ? this.#anyOf(others) : this.#byPriority(moves);
+    this.choices++;
+    return move;
+  }
+
+  #byPriority(moves: number): number {
+    const order = this.#order;
+    const first = (): number => order.findIndex((id) => (moves >> (MOVE.RUN + id)) & 1);
+    if (this.#changesAt.includes(this.choices)) order.push(...order.splice(first(), 1));
+    return MOVE.RUN + order[first()];
+  }
+
+  #anyOf(moves: number): number {
+    const all: number[] = [];
+    for (let left = moves; left !== 0; left &= left - 1) all.push(lowestMove(left));
+    return all[this.#random.below(all.length)];
+  }
+}
+
+/** Repeats a run with these moves. */
+export function replaying(script: readonly number[]): Strategy {
+  return {
+    choose(moves, _, scheduler) {
+      const move = script[scheduler.moves.length];
+      if (move !== undefined && (moves >> move) & 1) return move;
+      throw new Error('The schedule does not fit this scenario: replay it with the one that it was found with.');
+    },
+  };
+}
