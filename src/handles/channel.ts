@@ -3,7 +3,10 @@ import { createRing } from '../arena.ts';
 import type { i32, RecordRingSpec } from '../contract.ts';
 import { requireWhole } from '../memory/whole-number.ts';
 import { NO_ROOM, TOO_LONG } from '../ringbuf/_record.ts';
-import { type Algorithm, algorithmOf, callsOf, compiled } from './algorithm.ts';
+import mpscBytes from '../ringbuf/mpsc-bytes.ts';
+import spscBytes from '../ringbuf/spsc-bytes.ts';
+import { type Algorithm, callsOf, compiled } from './algorithm.ts';
+import { mpscBytes as mpscKernel, spscBytes as spscKernel } from './compiled.ts';
 import { isReserved, READY, ROOM } from './control.ts';
 import { drain, END, type End } from './drain.ts';
 import { CONSUMERS, Endpoints, endpointLayout, PRODUCERS } from './endpoints.ts';
@@ -13,9 +16,10 @@ import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { type Encoded, encode, encodedBytes, read, write } from './messages.ts';
 import { requireOptions } from './options.ts';
 import { publish } from './publish.ts';
-import { createData, type SharedData } from './shared.ts';
+import type { Departure } from './seats.ts';
+import { createData, MEMBERS, type SharedData } from './shared.ts';
 import { MAX_BYPASSES } from './ticket.ts';
-import { Waiters } from './waiters.ts';
+import { markPeerLost, Waiters } from './waiters.ts';
 
 /**
  * In a thread's line of the control block, for the case that it is terminated: the record that a producer is writing, BUSY
@@ -61,7 +65,7 @@ export function channel<T = unknown>(options: ChannelOptions = {}): Channel<T> {
 }
 
 function algorithmFor(producers: number): Algorithm<RecordRingSpec> {
-  return algorithmOf<RecordRingSpec>('record-ring', producers === 1 ? 'spsc-bytes' : 'mpsc-bytes');
+  return producers === 1 ? { spec: spscBytes, kernel: spscKernel } : { spec: mpscBytes, kernel: mpscKernel };
 }
 
 /**
@@ -165,7 +169,9 @@ export class Channel<T = unknown> extends Endpoints<RecordRingSpec> implements I
     return this.values();
   }
 
-  protected vacateEnd(role: number, seat: i32, isOwn: boolean): void {
+  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
+    if (departure !== 'left') markPeerLost(this.control);
+    if (role === MEMBERS) return;
     const isProducer = role === PRODUCERS;
     const line = lineOf(isProducer ? seat : this.producers);
     const record = this.control[line + RECORD]; // plain: the owner is this thread or has ended

@@ -2,12 +2,14 @@
 import { threadId } from 'node:worker_threads';
 import { createWithSpare } from '../arena.ts';
 import type { i32, LockSpec, Words } from '../contract.ts';
+import futex from '../locks/futex.ts';
 import { type Algorithm, algorithmOf, type Calls, compiled } from './algorithm.ts';
+import { futex as futexKernel } from './compiled.ts';
 import { BROKEN, isReserved, READY } from './control.ts';
 import { signal } from './event.ts';
 import { type AwaitOptions, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from './limits.ts';
 import { requireOptions } from './options.ts';
-import { type Departure, holdsOf } from './seats.ts';
+import { type Departure, findSeat, holdsOf } from './seats.ts';
 import { during, duringAsync, Guard, type OptionalGuard, type Section, tooLate } from './section.ts';
 import { createData, recover, Shared, type SharedData } from './shared.ts';
 import type { Exit } from './threads.ts';
@@ -21,7 +23,7 @@ export interface MutexOptions {
   /** How many threads may use it; 64 if absent. */
   readonly threads?: number | undefined;
   /**
-   * A name from the catalogue or an imported algorithm (your own runs in JavaScript); `futex` if absent. With
+   * A name from the catalogue, or an imported algorithm, which runs in JavaScript; `futex` if absent. With
    * `recoverable`, others can go on after a thread has ended while it held the mutex: see `repair`.
    */
   readonly algorithm?: string | LockSpec | undefined;
@@ -47,7 +49,7 @@ export function mutex(options: MutexOptions = {}): Mutex {
 }
 
 function lockOf(asked: string | LockSpec): Algorithm<LockSpec> {
-  return algorithmOf<LockSpec>('lock', asked);
+  return algorithmOf<LockSpec>('lock', ['locks'], asked, { spec: futex, kernel: futexKernel });
 }
 
 /** The functions of mutex-kernel.ts. */
@@ -77,9 +79,6 @@ interface Held {
 }
 const BLOCKING: Held = { isOver: true };
 
-/** The mutexes that this thread holds. They must not be collected: they report a thread that ends without unlocking. */
-const pinned: Mutex[] = []; // a Set takes 50 ns more
-
 /** No waiting call starves: see ticket.ts. `tryLock` and a timeout of 0 take a free mutex even if calls wait. */
 export class Mutex extends Shared<LockSpec> {
   readonly threads: number;
@@ -91,10 +90,10 @@ export class Mutex extends Shared<LockSpec> {
     mayOthersProceed: () => !this.isHeld,
     maxBypasses: MAX_BYPASSES,
   });
-  /** This thread's seat; -1: none yet. */
-  #self: i32 = -1;
+  /** This thread's seat; -1: none yet. A handle that was collected may have left one, and hold the mutex. */
+  #self: i32 = findSeat(this.seats[LOCKERS]);
   /** Plain accesses: only this thread uses the words of its seat, until it has ended. */
-  #held: Words = new Int32Array(1);
+  #held: Words = this.#self < 0 ? new Int32Array(1) : holdsOf(this.seats[LOCKERS], this.#self);
   /** The section of `run` or `runAsync` that holds the mutex. */
   #section: Held | undefined;
 
@@ -151,7 +150,6 @@ export class Mutex extends Shared<LockSpec> {
     const maySleep = this.#calls.release(this.#at, this.#controlAt, this.#self) !== 0;
     this.#held[0] = 0; // plain: see #held
     if (maySleep) signal(this.control, READY);
-    this.#unpin();
   }
 
   /**
@@ -232,7 +230,6 @@ export class Mutex extends Shared<LockSpec> {
     // plain: the owner is this thread or has ended. [seq-cst] before the wake-ups; pairs with the load in requireIntact
     else if (holdsOf(this.seats[LOCKERS], seat)[0] !== 0) Atomics.store(this.control, BROKEN, 1);
     if (!isOwn) return;
-    if (this.isHeld) this.#unpin();
     this.#self = -1;
     this.#held = new Int32Array(1);
   }
@@ -262,7 +259,6 @@ export class Mutex extends Shared<LockSpec> {
     this.#waiters.block(() => this.#requireIntact() ?? true, Number.POSITIVE_INFINITY, call);
     this.#lock.lock(this.words, this.#self);
     this.#held[0] = 1; // plain: see #held
-    pinned.push(this);
     return true;
   }
 
@@ -273,7 +269,6 @@ export class Mutex extends Shared<LockSpec> {
   #tryFairly(): boolean {
     if (this.#calls.acquire(this.#at, this.#controlAt, this.#self) === 0) return false;
     this.#held[0] = 1; // plain: see #held
-    pinned.push(this);
     return true;
   }
 
@@ -282,13 +277,7 @@ export class Mutex extends Shared<LockSpec> {
     if (!this.#lock.tryLock) throw new Error(`${this.algorithm} can only block: use the default algorithm, or lock().`);
     if (!this.#lock.tryLock(this.words, this.#self)) return false;
     this.#held[0] = 1; // plain: see #held
-    pinned.push(this);
     return true;
-  }
-
-  #unpin(): void {
-    if (pinned.at(-1) === this) pinned.pop();
-    else pinned.splice(pinned.indexOf(this), 1);
   }
 
   #requireIntact(): undefined {

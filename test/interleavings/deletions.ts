@@ -1,0 +1,65 @@
+/** Finds the wake-ups and closed checks of src/handles by pattern, and deletes one at a time in the bundle. */
+import type { AnyNode } from 'acorn';
+import type { Bundle } from './checker/bundle.ts';
+import type { Instrumenter } from './checker/rewrite.ts';
+import { bundleHandles } from './handles.ts';
+
+/**
+ * Expressions as the bundle has them, in which esbuild may have numbered a name. A deleted one is not evaluated, and is
+ * 0. Each pattern must match at least once, so that none is outdated by a new name.
+ */
+const PATTERNS: Readonly<Record<string, RegExp>> = {
+  'wake-up': /^(signal(?!Of)\w*|notify\d*|wake\w*|Atomics\.notify|interrupt\d*)\(/,
+  'check for waiters': /^isAwaited\d*\(/,
+  'pass-on of a wake-up': /^(wait\d*\.(woken|yield)|suspendSleepers)\(\)$/,
+  'closed check': /^(this\.closed$|isClosed\d*\(|isFinal\d*\()/,
+  'publication of withheld items': /^(publish\d*\(\)$|publishLater\d*\(|this\.(flush|publish)\()/,
+  'recovery after an exit': /^recover\d*\(/,
+  'in-flight mark':
+    /^(clearMark\d*\(|beginPush\d*\(this\.control, this\.line|Atomics\.(load|store)\(\w+, (mark|lineOf))/,
+};
+/** Of a waiting policy: its result says whether to pass a wake-up on. */
+const POLICY = 'mayOthersProceed';
+
+export const KINDS = [...Object.keys(PATTERNS), POLICY];
+
+export interface Deletion {
+  /** File and expression, and a number if the file has it several times: it outlasts most edits. */
+  readonly name: string;
+  /** File and line. */
+  readonly place: string;
+  readonly kind: string;
+  /** @param onReach - is called whenever the expression would have been evaluated. */
+  bundle(onReach?: () => void): Bundle;
+}
+
+export async function findDeletions(): Promise<Deletion[]> {
+  const sites: Omit<Deletion, 'bundle'>[] = [];
+  const policies = new Set<AnyNode>();
+  const instrument: Instrumenter = (node, _, { textOf, placeOf }) => {
+    if (node.type === 'Property' && textOf(node.key) === POLICY && node.value.type === 'ArrowFunctionExpression')
+      policies.add(node.value.body);
+    const isPolicy = policies.has(node);
+    if (!isPolicy && node.type !== 'CallExpression' && node.type !== 'MemberExpression') return undefined;
+    const text = textOf(node).replace(/\s+/g, ' ');
+    const isCallee = node.type === 'MemberExpression' && text.includes('(');
+    const kind = isPolicy ? POLICY : Object.keys(PATTERNS).find((key) => !isCallee && PATTERNS[key].test(text));
+    const place = kind && placeOf(node);
+    if (!kind || !place || !/^src\/handles\/(?!pool)/.test(place)) return undefined;
+    const name = `${place.replace(/^.*\/|:\d+$/g, '')} ${text.replace(/(?<=[a-z])\d+\b/gi, '')}`;
+    const earlier = sites.filter((site) => site.name === name || site.name.startsWith(`${name} #`)).length;
+    sites.push({ name: earlier === 0 ? name : `${name} #${earlier + 1}`, place, kind });
+    return [`($isDeleted(${sites.length - 1}) ? 0 : (`, '))'];
+  };
+  const all = await bundleHandles(instrument);
+  return sites.map((site, id) => ({
+    ...site,
+    bundle(onReach) {
+      const $isDeleted = (reached: number): boolean => {
+        if (reached === id) onReach?.();
+        return reached === id;
+      };
+      return { ...all, evaluate: (globals) => all.evaluate({ ...globals, $isDeleted }) };
+    },
+  }));
+}
