@@ -1,12 +1,10 @@
 /** The parts of Node.js that the code under test sees differently in each simulated thread. */
 import { EventEmitter } from 'node:events';
-import { createRequire } from 'node:module';
+
 import util from 'node:util';
 import type { Execution } from './execution.ts';
 import { running } from './running.ts';
 import { clone, SHARED_MEMORY_GLOBALS } from './shared-memory.ts';
-
-const requireBuiltin = createRequire(import.meta.url);
 
 function notModelled(name: string): () => never {
   return () => {
@@ -79,7 +77,7 @@ export class Host {
       ...CONSTANT_GLOBALS,
       process: this.process,
       MessageChannel,
-      require: (name: string) => this.#modules[name] ?? requireBuiltin(name),
+      require: (name: string) => this.#modules[name] ?? process.getBuiltinModule(name),
       $checkpoint: () => execution.checkpoint(),
     };
     this.#modules = {
