@@ -159,6 +159,16 @@ test('imports go down: each part imports only what comes before it', () => {
   expect(files.flatMap(forbidden)).toEqual([]);
 });
 
+test('no files import each other in a cycle, not even for types', () => {
+  expect(cycles(files)).toEqual([]);
+});
+
+test('a cycle would be found', () => {
+  const a = { path: 'src/a.ts', text: "import { b } from './b.ts';" };
+  const b = { path: 'src/b.ts', text: "import type { A } from './a.ts';" };
+  expect(cycles([a, b])).toEqual(['src/a.ts → src/b.ts → src/a.ts']);
+});
+
 test('contract.ts imports the specs of the kinds only', () => {
   const contract = files.filter(({ path }) => path === 'src/contract.ts');
   const targets = contract.flatMap(importsOf);
@@ -193,6 +203,18 @@ test('an import against the direction would be found', () => {
   expect(file('bench/ring/x.ts', "export * from '../../src/lab/harness/cell.ts';")).toHaveLength(1);
   expect(file('src/atomics/x.ts', "const zod = await import('zod');")).toEqual(['src/atomics/x.ts → zod']);
 });
+
+/** One cycle for each back edge of a depth-first search. */
+function cycles(sources: readonly SourceFile[]): string[] {
+  const unvisited = new Map(sources.map((file) => [file.path, file]));
+  const visit = (path: string, trail: readonly string[]): string[] => {
+    if (trail.includes(path)) return [[...trail.slice(trail.indexOf(path)), path].join(' → ')];
+    const file = unvisited.get(path);
+    unvisited.delete(path);
+    return file ? importsOf(file).flatMap(({ target }) => visit(target, [...trail, path])) : [];
+  };
+  return sources.flatMap(({ path }) => visit(path, []));
+}
 
 /** Its index in PARTS, or -1. */
 function partOf(path: string): number {

@@ -4,17 +4,14 @@
  */
 import type { Failure } from '../explore/exploration.ts';
 import { Machine } from '../explore/machine.ts';
-import type { Events, Prepared } from '../explore/prepared.ts';
 import { replay } from '../explore/replay.ts';
 import { readSchedule, scheduleText } from '../explore/schedule.ts';
 import { PROGRESS } from '../explore/stuck.ts';
 import { traceOf } from '../explore/trace.ts';
 import type { Monitor } from '../linearizable/monitor.ts';
+import type { Game } from './game.ts';
 import { interruptions, judge, judgeOf } from './judge.ts';
 import { ShortestFault } from './shortest-fault.ts';
-
-/** A program, and what its scheduler may do. */
-export interface Game extends Prepared, Events {}
 
 /** A choice: which thread, and whether it takes a step or something happens to it. As a number: as in the machine. */
 export interface Choice {

@@ -3,8 +3,8 @@
 import { createRandom } from '../../stats/random.ts';
 import { draw } from '../explore/draw.ts';
 import type { Machine } from '../explore/machine.ts';
+import type { Game } from './game.ts';
 import { judgeOf } from './judge.ts';
-import type { Game } from './session.ts';
 
 const EXECUTIONS = 40;
 const MOST_STEPS = 500;

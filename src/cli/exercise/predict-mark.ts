@@ -1,6 +1,7 @@
 import type { Answer } from '../../course/predict/answers.ts';
 import type { Asked } from '../../course/predict/find.ts';
-import { formOf, type Mark } from '../../course/predict/form.ts';
+import { formOf } from '../../course/predict/form.ts';
+import type { Mark } from '../../course/predict/mark.ts';
 import { printable, wrapWidth } from '../../io/text-width.ts';
 import type { Findings } from '../../lab/findings.ts';
 import { notModelledSentence } from '../../results/words.ts';

@@ -1,8 +1,8 @@
 import type { ChoiceAsked } from '../../lab/predictions.ts';
 import { figureClause } from '../../results/figure-text.ts';
 import { cellsOf } from '../../results/words.ts';
-import type { Form } from './form.ts';
 import { judge } from './judge.ts';
+import type { Form } from './mark.ts';
 import { nameIn } from './names.ts';
 
 export function choiceForm({ of, among }: ChoiceAsked): Form {

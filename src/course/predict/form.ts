@@ -1,31 +1,10 @@
-/** What a kind of answer looks like, and how a run marks it. */
+/** Chooses the form of the answer to a prediction. */
 import { type Comparison, notModelledIn } from '../../lab/claims.ts';
-import type { Findings } from '../../lab/findings.ts';
 import type { Prediction } from '../../lab/predictions.ts';
 import { choiceForm } from './choice-form.ts';
+import type { Form } from './mark.ts';
 import { numberForm } from './number-form.ts';
 import { rankingForm } from './ranking-form.ts';
-
-export type Verdict = 'right' | 'wrong' | 'undecided' | 'not measured' | 'not modelled';
-
-export interface Mark {
-  readonly verdict: Verdict;
-  /** What the run found, for readers; empty where it found nothing. */
-  readonly measured: string;
-  /** What the machine lacks to measure it: `2 CPUs`. */
-  readonly needs?: string;
-  /** What it is about that the simulated machine lacks: `thread migration`. */
-  readonly notModelled?: string;
-  /** Measures it, or decides it. */
-  readonly command?: string;
-}
-
-export interface Form {
-  /** An example of an answer, and the rule by which it is marked. */
-  readonly hint: string;
-  /** The answer as a claim, which a run decides; `null` where the text is no such answer. */
-  read(text: string): ((found: Findings) => Mark) | null;
-}
 
 /** What may follow an answer: `because …` is kept with it. */
 const REST = /(?:[\s,;.:]+because\b.*|[\s.!?]+)$/is;

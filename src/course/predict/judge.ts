@@ -6,7 +6,7 @@ import { inNumbers, NARROWING, verdictOf, type Weighed, weigh, widerRun } from '
 import type { Findings } from '../../lab/findings.ts';
 import type { Measured } from '../../lab/predictions.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import type { Mark, Verdict } from './form.ts';
+import type { Mark, Verdict } from './mark.ts';
 
 const VERDICTS = { held: 'right', 'did not hold': 'wrong', undecided: 'undecided' } as const;
 

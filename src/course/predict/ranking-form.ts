@@ -1,8 +1,8 @@
 import type { Findings } from '../../lab/findings.ts';
 import type { RankingAsked } from '../../lab/predictions.ts';
 import { figureValue } from '../../results/figure-text.ts';
-import type { Form, Mark } from './form.ts';
 import { judge } from './judge.ts';
+import type { Form, Mark } from './mark.ts';
 import { nameIn } from './names.ts';
 
 export function rankingForm({ asks, among }: RankingAsked): Form {

@@ -1,6 +1,7 @@
 /** How a stored result marks answers. */
 import { expect, test } from 'vitest';
-import { formOf, type Mark } from '../../../src/course/predict/form.ts';
+import { formOf } from '../../../src/course/predict/form.ts';
+import type { Mark } from '../../../src/course/predict/mark.ts';
 import { discover } from '../../../src/kernel/registry.ts';
 import { Findings } from '../../../src/lab/findings.ts';
 import { eachOf, named, type Prediction } from '../../../src/lab/predictions.ts';

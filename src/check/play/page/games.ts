@@ -1,7 +1,7 @@
 import type { ThreadCode } from '../../explore/thread-code.ts';
 import type { Draft } from '../../plan.ts';
 import type { Program } from '../../program.ts';
-import type { Game } from '../session.ts';
+import type { Game } from '../game.ts';
 import type { PlayData } from './data.ts';
 
 /** @param drafts the subject's plan. @param advance the compiled functions that `data` refers to. */

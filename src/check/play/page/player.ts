@@ -1,5 +1,5 @@
 /** The page: a program, its threads, and a player who schedules them. */
-import type { Game } from '../session.ts';
+import type { Game } from '../game.ts';
 import type { PlayData } from './data.ts';
 import { element } from './element.ts';
 import { listenToKeys } from './keys.ts';

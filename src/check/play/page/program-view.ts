@@ -1,6 +1,7 @@
 /** One program on the page: its session, and the views of it. */
 import type { Site } from '../../explore/thread-code.ts';
-import { type Game, Session } from '../session.ts';
+import type { Game } from '../game.ts';
+import { Session } from '../session.ts';
 import { usedWords } from '../trial-runs.ts';
 import type { PlayData } from './data.ts';
 import { element } from './element.ts';

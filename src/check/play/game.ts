@@ -1,0 +1,4 @@
+import type { Events, Prepared } from '../explore/prepared.ts';
+
+/** A program, and what its scheduler may do. */
+export interface Game extends Prepared, Events {}

@@ -1,0 +1,23 @@
+/** What a kind of answer looks like, and the mark that a run gives it. */
+import type { Findings } from '../../lab/findings.ts';
+
+export type Verdict = 'right' | 'wrong' | 'undecided' | 'not measured' | 'not modelled';
+
+export interface Mark {
+  readonly verdict: Verdict;
+  /** What the run found, for readers; empty where it found nothing. */
+  readonly measured: string;
+  /** What the machine lacks to measure it: `2 CPUs`. */
+  readonly needs?: string;
+  /** What it is about that the simulated machine lacks: `thread migration`. */
+  readonly notModelled?: string;
+  /** Measures it, or decides it. */
+  readonly command?: string;
+}
+
+export interface Form {
+  /** An example of an answer, and the rule by which it is marked. */
+  readonly hint: string;
+  /** The answer as a claim, which a run decides; `null` where the text is no such answer. */
+  read(text: string): ((found: Findings) => Mark) | null;
+}
