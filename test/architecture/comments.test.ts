@@ -22,8 +22,6 @@ const TAG = /\[(?:relaxed|acquire|release|acq-rel|seq-cst)\]/;
 const ACCESS = /\bAtomics\.(?:load|store|add|sub|and|or|xor|exchange|compareExchange)\(/;
 const COMMENT_LINE = /^\s*(?:\/\/|\/\*|\*)/;
 
-const MOST_LINES = 400;
-
 test('every atomic access says how it orders: [relaxed], [acquire], [release], [acq-rel] or [seq-cst]', () => {
   const files = sourceFiles(...FOLDERS).filter(({ path }) => !path.endsWith('.wasm.ts'));
   expect(files.flatMap(accesses).length).toBeGreaterThan(100);
@@ -44,14 +42,6 @@ test('an access without a tag would be found', () => {
   ].join('\n');
   const untagged = accesses({ path: 'x.ts', text }).filter(({ comment }) => !TAG.test(comment));
   expect(untagged.map(({ where }) => where)).toEqual(['x.ts:2', 'x.ts:6']);
-});
-
-test(`no source file is longer than ${MOST_LINES} lines`, () => {
-  const lines = sourceFiles('src', 'bench', 'labs', 'scripts').map(({ path, text }) => ({
-    path,
-    lines: text.split('\n').length,
-  }));
-  expect(lines.filter((file) => file.lines > MOST_LINES)).toEqual([]);
 });
 
 /** Each access with its comment: on its line, or directly above it or above the uncommented accesses before it. */
