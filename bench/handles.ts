@@ -10,7 +10,7 @@ import { median } from '../src/stats/median.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { whileItemsArrive } from './handles/event-loop.ts';
 import { BATCH, type Size, Stream, WAYS, type Way } from './handles/streams.ts';
-import { interleave, ratioText, SEED_FLAG } from './interleave.ts';
+import { interleave, pairedRatioText, SEED_FLAG } from './interleave.ts';
 import {
   batchByFunctions,
   batchByHandle,
@@ -94,7 +94,7 @@ async function betweenThreads(size: Size, seed: number): Promise<Record<Way, str
   }
   const baseline = perSecond[WAYS.indexOf(BASELINE)];
   const figures = WAYS.map((way, at) => {
-    const ratio = way === BASELINE ? '' : ratioText(perSecond[at], baseline, seed);
+    const ratio = way === BASELINE ? '' : pairedRatioText(perSecond[at], baseline, seed);
     return [way, `${(median(perSecond[at]) / 1e6).toFixed(0)}${ratio.padStart(20)}`.padStart(WIDE_COLUMN)];
   });
   return Object.fromEntries(figures);

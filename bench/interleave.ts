@@ -1,5 +1,5 @@
 /** How the benchmarks of this folder compare programs: in rounds, each in a new random order, and as paired ratios. */
-import { range, times } from '../src/io/quantity.ts';
+import { ratioText } from '../src/io/quantity.ts';
 import { median } from '../src/stats/median.ts';
 import type { Random } from '../src/stats/random.ts';
 import { pairedRatio } from '../src/stats/ratio.ts';
@@ -20,10 +20,9 @@ export async function interleave<Entry>(
 }
 
 /** `1.59x (1.10–2.31)`: the median ratio of two values of the same round, with its 95 % confidence interval. */
-export function ratioText(values: readonly number[], baseline: readonly number[], seed: number): string {
+export function pairedRatioText(values: readonly number[], baseline: readonly number[], seed: number): string {
   const [over, under] = [values, baseline].map((side) => side.map((value) => [value]));
-  const { estimate, low, high } = pairedRatio(over, under, { seed });
-  return `${times(estimate)} (${range(low, high)})`;
+  return ratioText(pairedRatio(over, under, { seed }));
 }
 
 /** The median, to two significant digits. */

@@ -13,7 +13,7 @@ import { readTopology } from '../src/machine/topology.ts';
 import { initLink, LINK_WORDS } from '../src/net/workers/link.ts';
 import { BELL_WORDS } from '../src/net/workers/task.ts';
 import { createRandom } from '../src/stats/random.ts';
-import { interleave, rateText, ratioText, SEED_FLAG } from './interleave.ts';
+import { interleave, pairedRatioText, rateText, SEED_FLAG } from './interleave.ts';
 import type { End, Port, Rings } from './links/end.ts';
 
 const FLAGS = {
@@ -58,7 +58,7 @@ async function run(args: Arguments): Promise<number> {
       measure(connect(), batch, cpus),
     );
     for (const [at, name] of Object.keys(WIRES).entries()) {
-      const ratio = at === 0 ? '' : `  ${ratioText(perSecond[at], perSecond[0], seed)}`;
+      const ratio = at === 0 ? '' : `  ${pairedRatioText(perSecond[at], perSecond[0], seed)}`;
       process.stdout.write(`  ${name.padEnd(26)}${rateText(perSecond[at]).padStart(10)}${ratio}\n`);
     }
   }

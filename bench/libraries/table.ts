@@ -1,14 +1,14 @@
 /** The results of one task as a Markdown table. */
 import { readFileSync } from 'node:fs';
 import { markdownTable } from '../../src/io/markdown-table.ts';
-import { rateText, ratioText } from '../interleave.ts';
+import { pairedRatioText, rateText } from '../interleave.ts';
 import type { Task } from './tasks.ts';
 import { fileOf } from './trial.ts';
 
 /** @param perSecond - by program, then by round. */
 export function taskTable(task: Task, perSecond: ReadonlyMap<string, readonly number[]>, seed: number): string {
   const ratio = (name: string, baseline: string): string =>
-    name === baseline ? '' : ratioText(perSecond.get(name)!, perSecond.get(baseline)!, seed);
+    name === baseline ? '' : pairedRatioText(perSecond.get(name)!, perSecond.get(baseline)!, seed);
   const [first] = Object.keys(task.forms[0].programs);
   const rows = task.forms.flatMap(({ title, programs }) =>
     Object.entries(programs).map(([name, label], at, [[ours]]) => [

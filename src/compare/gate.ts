@@ -3,7 +3,7 @@
  * may be much slower. It starts from the baseline's files, not from the tables, so that nothing left out of those escapes.
  */
 import { counted } from '../io/counted.ts';
-import { percent } from '../io/quantity.ts';
+import { percent, ratioText } from '../io/quantity.ts';
 import type { Cell } from '../results/format/schema.ts';
 import { whyNoScore } from '../results/trial-score.ts';
 import { cpusOf } from '../results/usable-cpus.ts';
@@ -12,7 +12,6 @@ import { FINDINGS, type FindingKind } from './gate-words.ts';
 import { type CellsOfSide, matchCells, type Occurrence } from './match-cells.ts';
 import type { Side } from './read-sides.ts';
 import type { Against, Gate, Row, Table } from './schema.ts';
-import { ratioText } from './words.ts';
 
 interface NamedSide extends Side {
   readonly name: string;

@@ -2,13 +2,13 @@
 import { renderDocument } from '../io/html/document.ts';
 import { type Content, type Html, html } from '../io/html/html.ts';
 import { moment } from '../io/moment.ts';
-import { percent, range, scaleFor, significant } from '../io/quantity.ts';
+import { percent, range, ratioText, scaleFor, significant } from '../io/quantity.ts';
 import { anchor, folded, scrolling } from '../report/page/section.ts';
 import { BACKEND_NAMES } from '../results/series-style.ts';
 import { GATE_HEADLINES } from './gate-words.ts';
 import { intervalSvg, type Mark, spanOf } from './interval-svg.ts';
 import type { Against, Gate, LabComparison, Row, Table } from './schema.ts';
-import { isApart, ratioText, runsText, summary, tableNote } from './words.ts';
+import { isApart, runsText, summary, tableNote } from './words.ts';
 
 export function renderComparison(comparison: LabComparison): string {
   const { sides, conclusions, gate } = comparison;

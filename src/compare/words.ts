@@ -1,15 +1,9 @@
 /** What a comparison says, in sentences: for the terminal and the page. */
 import { counted } from '../io/counted.ts';
 import { day } from '../io/moment.ts';
-import { percent, range, times } from '../io/quantity.ts';
+import { percent } from '../io/quantity.ts';
 import { FEWEST_RUNS, type Obstacle } from '../stats/judge-runs.ts';
 import type { Against, ComparedSide, FigureWithin, LabComparison, Row, Table } from './schema.ts';
-
-/** `1.30x (1.21–1.42)` */
-export function ratioText({ estimate, low, high }: FigureWithin): string {
-  const interval = range(low, high);
-  return interval === '' ? times(estimate) : `${times(estimate)} (${interval})`;
-}
 
 /** `5 runs of locks, 23 December 2026` */
 export function runsText({ inputs }: ComparedSide): string {

@@ -64,6 +64,12 @@ export function times(ratio: number): string {
   return `${significant(ratio >= 1000 ? Number(ratio.toPrecision(3)) : ratio)}x`;
 }
 
+/** A ratio with its confidence interval, if it has one: `1.30x (1.21–1.42)` */
+export function ratioText(ratio: { estimate: number; low: number | null; high: number | null }): string {
+  const interval = range(ratio.low, ratio.high);
+  return interval === '' ? times(ratio.estimate) : `${times(ratio.estimate)} (${interval})`;
+}
+
 /** `14 %`, `1.2 %`, `0.02 %` */
 export function percent(part: number): string {
   const value = part * 100;

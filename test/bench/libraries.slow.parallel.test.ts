@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { interleave, ratioText } from '../../bench/interleave.ts';
+import { interleave, pairedRatioText } from '../../bench/interleave.ts';
 import { taskTable } from '../../bench/libraries/table.ts';
 import { TASKS } from '../../bench/libraries/tasks.ts';
 import { fileOf, MIN_STEPS, trial } from '../../bench/libraries/trial.ts';
@@ -84,7 +84,7 @@ test('each round measures every entry once, in an order that the seed decides', 
 });
 
 test('a ratio pairs the values of one round, so that a slow period cancels', () => {
-  expect(ratioText([20, 2, 200, 20, 2, 200], [10, 1, 100, 10, 1, 100], 1)).toBe('2.00x (2.00–2.00)');
+  expect(pairedRatioText([20, 2, 200, 20, 2, 200], [10, 1, 100, 10, 1, 100], 1)).toBe('2.00x (2.00–2.00)');
 });
 
 test('a batched peer is compared with batched crosscore, and with the first row', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { duration, percent, range, scaleFor, significant } from '../../src/io/quantity.ts';
+import { duration, percent, range, ratioText, scaleFor, significant } from '../../src/io/quantity.ts';
 
 test('numbers have three significant digits, no exponent, and separated thousands', () => {
   const cases: [number, string][] = [
@@ -33,6 +33,11 @@ test('a scale fits the largest value of its column', () => {
   const time = { name: 'round trip', unit: 'ns', better: 'lower' } as const;
   expect(scaleFor(time, 9800)).toEqual({ unit: 'ns', divisor: 1 });
   expect(scaleFor(time, 98_000)).toEqual({ unit: 'µs', divisor: 1000 });
+});
+
+test('a ratio shows its confidence interval, if it has one', () => {
+  expect(ratioText({ estimate: 1.3, low: 1.21, high: 1.42 })).toBe('1.30x (1.21–1.42)');
+  expect(ratioText({ estimate: 1.3, low: null, high: null })).toBe('1.30x');
 });
 
 test('ranges and shares', () => {

@@ -1,8 +1,8 @@
 /** The terminal output of `npm run compare`: machines, conclusions, ratios, and last what is sure. */
 import { GATE_HEADLINES } from '../../compare/gate-words.ts';
 import type { FigureWithin, Gate, LabComparison, Row, Table } from '../../compare/schema.ts';
-import { isApart, ratioText, runsText, summary, tableNote } from '../../compare/words.ts';
-import { duration } from '../../io/quantity.ts';
+import { isApart, runsText, summary, tableNote } from '../../compare/words.ts';
+import { duration, ratioText } from '../../io/quantity.ts';
 import { fitWidth, printable, wrapWidth } from '../../io/text-width.ts';
 import { grid, gridWidth } from '../terminal/grid.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';

@@ -3,7 +3,7 @@
  * receives this file's text. Whatever comes from a run is put in as text.
  */
 
-import { percent, range, times } from '../../io/quantity.ts';
+import { percent, ratioText } from '../../io/quantity.ts';
 import { whyNothing } from '../why-nothing.ts';
 import type { Digest } from './digest.ts';
 import type { Contents } from './read-folder.ts';
@@ -128,14 +128,16 @@ function ratioTable(title: string, heads: readonly string[], pairs: readonly Pai
       'tbody',
       {},
       element('tr', {}, element('th', { scope: 'rowgroup', colspan: '3' }, section)),
-      ...own.map(({ name, ratios }) => rowOf(name, ratios.map(ratioText), 'number')),
+      ...own.map(({ name, ratios }) =>
+        rowOf(
+          name,
+          ratios.map(([estimate, low = null, high = null]) => ratioText({ estimate, low, high })),
+          'number',
+        ),
+      ),
     ),
   );
   return tableOf(title, heads, bodies, 'number');
-}
-
-function ratioText([estimate, low, high]: Ratio): string {
-  return low === undefined ? times(estimate) : `${times(estimate)} (${range(low, high)})`;
 }
 
 /** @param kind - the class of the cells. */

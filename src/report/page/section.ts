@@ -1,7 +1,7 @@
 /** A section of the page: its question, each view with the answer above the chart, and the table of all its cells. */
 
 import { type Content, type Html, html, jsonScript } from '../../io/html/html.ts';
-import { duration, percent, range, significant, times } from '../../io/quantity.ts';
+import { duration, percent, range, ratioText, significant, times } from '../../io/quantity.ts';
 import type { Ratio } from '../../results/compare-cells.ts';
 import { meaning } from '../../results/doubts.ts';
 import type { LabResult } from '../../results/format/schema.ts';
@@ -120,7 +120,7 @@ ${section.x !== null && html`<td class="number">${row.x ?? '–'}</td>`}
 <td class="number">${row.median === null ? '–' : isWide ? duration(row.median) : significant(row.median / divisor)}</td>
 <td class="number">${(isWide ? durations(row) : range(row.low, row.high, divisor)) || '–'}</td>
 ${rated && html`<td class="number">${row.perOpNs === null ? '–' : significant(row.perOpNs)}</td>`}
-${baseline !== null && html`<td class="number">${ratioText(row.ratio, row.verdict)}</td>`}
+${baseline !== null && html`<td class="number">${ratioCell(row.ratio, row.verdict)}</td>`}
 <td class="word">${verdictText(row)}</td>
 <td>${sparkSvg(row.values)}</td>
 </tr>${doubtLine(row, width)}`;
@@ -160,11 +160,9 @@ function tableNote(baseline: SummaryRow | null, floor: SectionSummary['floor']):
   return `${intervals} Speedups are over ${label} in ${backendName(cell)}, paired by block; differences below ${percent(floor.ratio)} are treated as equal (${floor.from}).`;
 }
 
-function ratioText(ratio: Ratio | null, verdict: VerdictWord | null): string {
+function ratioCell(ratio: Ratio | null, verdict: VerdictWord | null): string {
   if (verdict === 'baseline') return times(1);
-  if (ratio === null) return '–';
-  const interval = range(ratio.low, ratio.high);
-  return interval === '' ? times(ratio.estimate) : `${times(ratio.estimate)} (${interval})`;
+  return ratio === null ? '–' : ratioText(ratio);
 }
 
 const TONES: Readonly<Record<VerdictWord, string>> = {

@@ -1,6 +1,6 @@
 /** How much faster the same source is in WebAssembly: a ratio for each subject, paired by block. */
 
-import { percent, range, times } from '../../io/quantity.ts';
+import { percent, range, ratioText, times } from '../../io/quantity.ts';
 import { cellName } from '../../results/cell-name.ts';
 import { type Comparison, compareCells, type Ratio } from '../../results/compare-cells.ts';
 import type { LabResult } from '../../results/format/schema.ts';
@@ -71,7 +71,7 @@ function chart(pairs: readonly Pair[], { floor }: SectionSummary): ChartSpec {
     x: estimate,
     y,
     ...(low !== null && high !== null && { xMin: low, xMax: high }),
-    text: `${name}: ${times(estimate)}${low === null ? '' : ` (${range(low, high)})`}`,
+    text: `${name}: ${ratioText({ estimate, low, high })}`,
   }));
   return dotRows({
     names: pairs.map(({ name }) => name),
