@@ -8,31 +8,87 @@ export class WriteFailed extends Error {
 }
 
 /**
- * Write a file so that readers see all of it or nothing: temporary name in the same folder, fsync, rename.
- * Missing folders are made. On failure the old file, if any, is untouched and no temporary file stays behind.
+ * A file that is written in parts, and that readers see whole or not at all: temporary name in the same folder, fsync,
+ * rename. Missing folders are made. On failure the old file, if any, is untouched and no temporary file stays behind.
+ */
+export class AtomicFile {
+  readonly #path: string;
+  readonly #temporary: string;
+  #descriptor: number | null = null;
+  #failure: WriteFailed | null = null;
+
+  constructor(path: string) {
+    this.#path = path;
+    this.#temporary = join(dirname(path), `.${basename(path)}.${randomBytes(4).toString('hex')}.tmp`);
+    try {
+      mkdirSync(dirname(path), { recursive: true });
+      this.#descriptor = openSync(this.#temporary, 'wx');
+      process.on('exit', this.discard); // process.exit() runs no `finally`
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  /** Appends a part. Only `commit` reports a failure, so that the caller can finish its work and print it first. */
+  write(part: string | Buffer): void {
+    if (this.#descriptor === null) return;
+    try {
+      writeFileSync(this.#descriptor, part);
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  /** @throws WriteFailed with the path, the reason and what to do. */
+  commit(): void {
+    try {
+      if (this.#descriptor !== null) {
+        fsyncSync(this.#descriptor);
+        this.#close();
+        renameSync(this.#temporary, this.#path);
+      }
+    } catch (error) {
+      rmSync(this.#temporary, { force: true });
+      this.#fail(error);
+    }
+    if (this.#failure) throw this.#failure;
+  }
+
+  /** Removes what was written. Does nothing after `commit`. */
+  readonly discard = (): void => {
+    if (this.#descriptor === null) return;
+    try {
+      this.#close();
+    } catch {} // the content is not wanted
+    rmSync(this.#temporary, { force: true });
+  };
+
+  #close(): void {
+    const descriptor = this.#descriptor;
+    this.#descriptor = null;
+    process.off('exit', this.discard);
+    if (descriptor !== null) closeSync(descriptor);
+  }
+
+  #fail(error: unknown): void {
+    this.#failure = writeFailed(this.#path, error as NodeJS.ErrnoException);
+    this.discard();
+  }
+}
+
+/**
+ * Writes an `AtomicFile` at once.
  *
  * @param content - whole, or in parts that need not be in memory together.
  * @throws WriteFailed with the path, the reason and what to do.
  */
 export function writeWhole(path: string, content: string | Buffer | Iterable<string | Buffer>): void {
-  const parts = typeof content === 'string' || Buffer.isBuffer(content) ? [content] : content;
-  const folder = dirname(path);
-  const temporary = join(folder, `.${basename(path)}.${randomBytes(4).toString('hex')}.tmp`);
-  let created = false;
+  const file = new AtomicFile(path);
   try {
-    mkdirSync(folder, { recursive: true });
-    const file = openSync(temporary, 'wx');
-    created = true;
-    try {
-      for (const part of parts) writeFileSync(file, part);
-      fsyncSync(file);
-    } finally {
-      closeSync(file);
-    }
-    renameSync(temporary, path);
-  } catch (error) {
-    if (created) rmSync(temporary, { force: true });
-    throw writeFailed(path, error as NodeJS.ErrnoException);
+    for (const part of typeof content === 'string' || Buffer.isBuffer(content) ? [content] : content) file.write(part);
+    file.commit();
+  } finally {
+    file.discard();
   }
 }
 

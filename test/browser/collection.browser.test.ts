@@ -36,7 +36,7 @@ describeInBrowser('a collection in a browser', ({ folder, visit }) => {
       writeFileSync(join(handedIn, `<img src=x onerror=alert(${i})>.json`), '{"schema": "lab-result", <b>');
     }
     const page = join(folder(), 'collection.html');
-    writeFileSync(page, renderCollection(await collect([handedIn], new AbortController().signal)));
+    writeFileSync(page, renderCollection(await collect([handedIn], new AbortController().signal, () => {})));
     address = pathToFileURL(page).href;
   });
 

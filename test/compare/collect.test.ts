@@ -14,15 +14,16 @@ import { zipFile } from './zip-file.ts';
 
 const bytes = (record: LabResult) => Buffer.from(JSON.stringify(record));
 
-async function collectFiles(files: Readonly<Record<string, string | Buffer>>): Promise<Collected> {
+async function collectFiles(files: Readonly<Record<string, string | Buffer>>): Promise<Collected & { csv: string }> {
   const folder = temporaryFolder();
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(join(folder, name, '..'), { recursive: true });
     writeFileSync(join(folder, name), content);
   }
-  const collected = await collect([folder], new AbortController().signal);
+  const parts: string[] = [];
+  const collected = await collect([folder], new AbortController().signal, (part) => parts.push(part));
   const problems = collected.problems.map(({ path, message }) => ({ path: path.slice(folder.length + 1), message }));
-  return { ...collected, problems };
+  return { ...collected, problems, csv: parts.join('') };
 }
 
 const names = ({ collection }: Collected) => [...collection.machines.values()].map(({ name }) => name).sort();
@@ -84,7 +85,7 @@ test('a run counts once, and one with other figures under the same id is named',
   expect(collection.runs.size).toBe(2);
   expect(collection.duplicates.map(({ isEqual }) => isEqual)).toEqual([true, false]);
   expect(collection.unfinished).toHaveLength(1);
-  const lines = [...csv.parts()].join('').trimEnd().split('\n');
+  const lines = csv.trimEnd().split('\n');
   expect(`${lines[0]}\n`).toBe(CELL_HEADER);
   expect(lines).toHaveLength(1 + 2 * run.cells.length);
 });

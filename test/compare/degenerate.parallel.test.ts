@@ -100,7 +100,7 @@ test.each(SEEDS)('collect and the index, seed %i', async (seed) => {
   const runs = degenerateRuns(random, 'run', machines, seed % 2 === 0);
   const folder = temporaryFolder();
   for (const run of runs) writeFileSync(join(folder, `${run.runId}.json`), JSON.stringify(run));
-  const collected = await collect([folder], new AbortController().signal);
+  const collected = await collect([folder], new AbortController().signal, () => {});
   expect([collected.problems, collected.collection.runs.size]).toEqual([[], runs.length]);
   expect(renderCollection(collected)).not.toMatch(NO_NUMBER);
   expect(printed((output) => printCollection(output, collected))).not.toMatch(NO_NUMBER);

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { WriteFailed, writeWhole } from '../../src/io/write.ts';
+import { AtomicFile, WriteFailed, writeWhole } from '../../src/io/write.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -27,6 +27,35 @@ test('a file appears with its content, in folders that are made for it, and noth
   writeWhole(path, Buffer.from('second'));
   expect(readFileSync(path, 'utf8')).toBe('second');
   expect(readdirSync(join(folder, 'a', 'b'))).toEqual(['run.json']);
+});
+
+test('parts go to the disk as they come, and replace the old file only on commit', () => {
+  const path = join(folder, 'table.csv');
+  writeWhole(path, 'old');
+  const file = new AtomicFile(path);
+  file.write('a,');
+  file.write('b');
+  const contents = () => readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'));
+  expect(contents().sort()).toEqual(['a,b', 'old']);
+  expect(readFileSync(path, 'utf8')).toBe('old');
+  file.commit();
+  expect(contents()).toEqual(['a,b']);
+});
+
+test('a file that is discarded, or open when the process exits, leaves nothing', () => {
+  const path = join(folder, 'table.csv');
+  new AtomicFile(path).discard();
+  const module = new URL('../../src/io/write.ts', import.meta.url);
+  const program = `const { AtomicFile } = await import('${module}'); new AtomicFile(process.argv[1]).write('a'); process.exit(0);`;
+  execFileSync(process.execPath, ['--input-type=module', '-e', program, path]);
+  expect(readdirSync(folder)).toEqual([]);
+});
+
+test('a file that cannot be written takes its parts, and fails on commit', () => {
+  writeFileSync(join(folder, 'file'), '');
+  const file = new AtomicFile(join(folder, 'file', 'table.csv'));
+  file.write('a');
+  expect(() => file.commit()).toThrow(WriteFailed);
 });
 
 test('a file where a folder is needed is one sentence', () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { collect } from '../../compare/collect/collect.ts';
 import { renderCollection } from '../../compare/collect/page.ts';
 import { commandLine } from '../../io/command-line.ts';
-import { writeWhole } from '../../io/write.ts';
+import { AtomicFile } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
 import { fromCaller, REPORTS, toCaller } from '../terminal/caller-folder.ts';
@@ -32,17 +32,22 @@ async function run(args: Arguments): Promise<number> {
   const out = writableFolder(fromCaller(args.text('out') ?? REPORTS));
   const stop = new AbortController();
   const output = new Output(false, stop);
-  const collected = await output.interruptible(
-    () => collect(args.words.map(fromCaller), stop.signal),
-    'the runs read so far',
-  );
-  printCollection(output, collected);
-  if (collected.collection.runs.size === 0)
-    throw new UsageError('Expected results of labs, found none: name the folder that has their .json files.');
   const page = join(out, 'collection.html');
   const table = join(out, 'collection.csv');
-  writePage(page, renderCollection(collected));
-  writeWhole(table, collected.csv.parts());
+  const csv = new AtomicFile(table);
+  try {
+    const collected = await output.interruptible(
+      () => collect(args.words.map(fromCaller), stop.signal, (part) => csv.write(part)),
+      'the runs read so far',
+    );
+    printCollection(output, collected);
+    if (collected.collection.runs.size === 0)
+      throw new UsageError('Expected results of labs, found none: name the folder that has their .json files.');
+    writePage(page, renderCollection(collected));
+    csv.commit();
+  } finally {
+    csv.discard();
+  }
   output.line(`Report: ${toCaller(page)}`);
   output.line(`Table:  ${toCaller(table)}`);
   return stop.signal.aborted ? EXIT.interrupted : EXIT.done;
