@@ -18,7 +18,9 @@ test('a script that does not exist is found', () => {
 });
 
 test('every script runs a file that exists', () => {
-  const files = Object.values(scripts).flatMap((command) => command.match(/\b(src|bench)\/[\w/.-]+\.ts/g) ?? []);
+  const files = Object.values(scripts).flatMap(
+    (command) => command.match(/\b(src|bench|scripts)\/[\w/.-]+\.(ts|mjs)/g) ?? [],
+  );
   expect(files.length).toBeGreaterThan(5);
   expect(files.filter((file) => !existsSync(join(PROJECT, file)))).toEqual([]);
 });
