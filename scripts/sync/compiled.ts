@@ -1,4 +1,4 @@
-/** src/handles/compiled.ts: the kernels of all algorithms of the kinds that handles use. */
+/** src/handles/compiled.ts: all algorithms of the kinds that handles use, and their kernels. */
 import { join, relative, sep } from 'node:path';
 import type { Kind, LockSpec } from '../../src/contract.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
@@ -18,30 +18,36 @@ const CALLED: Readonly<Partial<Record<Kind, readonly string[]>>> = {
   semaphore: ['tryAcquire', 'release'],
 };
 
-/** As the formatter breaks lines. */
-const LINE = 120;
-
 const HEAD = `/**
- * Algorithms compiled to WebAssembly, in base64, for handles: src/handles/algorithm.ts. Written by \`npm run sync\`.
+ * The algorithms of handles with their WebAssembly kernels, in base64: src/handles/algorithm.ts. They are imported statically,
+ * so that bundlers find them. Written by \`npm run sync\`.
  */
 `;
 
 export async function renderCompiled(subjects: readonly FoundSubject[]): Promise<string> {
-  const compiled = subjects.filter(isCompiled);
+  const used = subjects.filter(
+    ({ path, spec }) => fromSource(path).split('/')[0] !== '..' && (spec.kind in CALLED || spec.kind in WRAPPERS),
+  );
+  // A lock without `tryLock` is acquired in JavaScript, and so is released there too.
+  const compiled = used.filter(({ spec }) => spec.kind !== 'lock' || (spec as LockSpec).tryLock);
   const kernels = await buildKernels(compiled.map(requestOf));
-  const names = compiled.map(({ spec }) => spec.name);
-  const constants = names.map((name, at) => {
-    const [left, right] = [`export const ${identifier(name)} =`, `'${Buffer.from(kernels[at]).toString('base64')}';`];
-    return `${left}${left.length + right.length < LINE ? ' ' : '\n  '}${right}\n`;
+  const imports = used.map(({ path, spec }) => `import ${identifier(spec.name)} from '../${fromSource(path)}';\n`);
+  const entries = used.map((subject) => {
+    const kernel = kernels[compiled.indexOf(subject)];
+    const field = kernel ? `, kernel: '${Buffer.from(kernel).toString('base64')}'` : '';
+    return `  { spec: ${identifier(subject.spec.name)}${field} },\n`;
   });
-  const byName = names.map((name) => `  ${name.includes('-') ? `'${name}': ${identifier(name)}` : name},\n`);
-  return `${HEAD}${constants.join('')}\nexport default {\n${byName.join('')}};\n`;
+  return `${HEAD}// biome-ignore-all assist/source/organizeImports: generated
+import type { AnySubject } from '../contract.ts';
+${imports.join('')}
+// biome-ignore format: generated
+export const ALGORITHMS: readonly { readonly spec: AnySubject; readonly kernel?: string }[] = [
+${entries.join('')}];
+`;
 }
 
-/** A lock without `tryLock` is acquired in JavaScript, and so is released there too. */
-function isCompiled({ path, spec }: FoundSubject): boolean {
-  if (!relative(PROJECT, path).startsWith(`src${sep}`)) return false;
-  return spec.kind === 'lock' ? (spec as LockSpec).tryLock !== undefined : spec.kind in CALLED || spec.kind in WRAPPERS;
+function fromSource(path: string): string {
+  return relative(join(PROJECT, 'src'), path).replaceAll(sep, '/');
 }
 
 function requestOf({ path, spec }: FoundSubject): KernelRequest {

@@ -4,10 +4,10 @@
  * In JavaScript, V8 calls a function for each atomic operation, which takes several times as long as the operation. In
  * WebAssembly it is one instruction, and V8 inlines the call of a compiled function into JavaScript.
  */
-import { createRequire } from 'node:module';
 import { nowNs } from '../atomics/clock.ts';
 import type { AnySubject, i32, SubjectSpec, Words } from '../contract.ts';
 import type { SharedMemory } from '../memory/memories.ts';
+import { ALGORITHMS } from './compiled.ts';
 
 export interface Algorithm<S extends SubjectSpec> {
   readonly spec: S;
@@ -22,43 +22,22 @@ export interface Algorithm<S extends SubjectSpec> {
 export type Calls<Name extends string> = Readonly<Record<Name, (...args: number[]) => number>>;
 
 /**
- * An algorithm by its name, or the caller's own.
+ * One of the package's algorithms, by its name or imported, or the caller's own.
  *
  * @param kind - what it must be an algorithm for.
- * @param folders - where algorithms of its kind are.
- * @param imported - the default ones, which need not be loaded: a bundle could not.
  */
-export function algorithmOf<S extends AnySubject>(
-  kind: S['kind'],
-  folders: readonly string[],
-  asked: string | S,
-  ...imported: readonly Algorithm<S>[]
-): Algorithm<S> {
-  const algorithm =
-    imported.find(({ spec }) => spec === asked || spec.name === asked) ??
-    (typeof asked === 'string' ? load<S>(folders, asked) : { spec: asked });
+export function algorithmOf<S extends AnySubject>(kind: S['kind'], asked: string | S): Algorithm<S> {
+  const known = ALGORITHMS.find(({ spec }) => spec === asked || spec.name === asked);
+  if (!known && typeof asked === 'string')
+    throw new Error(
+      `Expected the name of an algorithm, found '${asked}': see the catalogue, or import it and pass it.`,
+    );
+  const algorithm = (known ?? { spec: asked }) as Algorithm<S>;
   const found = algorithm.spec?.kind;
   if (found === kind) return algorithm;
   if (!found)
     throw new TypeError(`Expected the algorithm of a ${kind}, found none: pass the default export of its module.`);
   throw new TypeError(`Expected the algorithm of a ${kind}, found one of a ${found}: see the catalogue.`);
-}
-
-function load<S extends AnySubject>(folders: readonly string[], name: string): Algorithm<S> {
-  let cause: unknown;
-  for (const folder of folders) {
-    try {
-      const { url } = import.meta; // undefined in a CommonJS bundle
-      const from = (path: string) => createRequire(url)(`../${path}${url.slice(url.lastIndexOf('.'))}`).default;
-      const spec = from(`${folder}/${name}`);
-      if (spec) return { spec, kernel: from('handles/compiled')[name] };
-    } catch (error) {
-      cause = error;
-    }
-  }
-  throw new Error(`Expected the name of an algorithm, found '${name}': see the catalogue, or import it and pass it.`, {
-    cause,
-  });
 }
 
 /** By memory and kernel. */

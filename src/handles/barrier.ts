@@ -10,6 +10,7 @@ import { onAbort } from './on-abort.ts';
 import { publish } from './publish.ts';
 import { type Departure, holdsOf, seatedThreads } from './seats.ts';
 import { createData, MEMBERS, Shared, type SharedData } from './shared.ts';
+import { maxThreadId } from './threads.ts';
 import { markPeerLost, Waiters } from './waiters.ts';
 
 /** The role of the threads that wait. */
@@ -24,10 +25,10 @@ const WAITS_IN = 0;
 const ARRIVALS = OWN;
 const COUNT_BITS = 17;
 const COUNT_MASK = 2 ** COUNT_BITS - 1;
-/** 1 once a thread that had the barrier has crashed, until all parties are present again. */
+/** After a thread that had the barrier has crashed, the lowest id that a replacement can have; 0 once a round is complete. */
 const CRASHED = OWN + 1;
 
-/** How long the others wait for a new thread to take the seat of one that has crashed. */
+/** How long the others wait for a thread to replace one that has crashed: a new one that opens it, or one that waits. */
 const REPLACEMENT_TIMEOUT_MS = 3000;
 
 interface BarrierData extends SharedData {
@@ -111,7 +112,8 @@ export class Barrier extends Shared {
 
   protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
     if (departure !== 'left') markPeerLost(this.control);
-    if (departure === 'crashed') Atomics.store(this.control, CRASHED, 1); // [relaxed] pairs with requireParties' load
+    // [relaxed] pairs with requireParties' load
+    if (departure === 'crashed') Atomics.store(this.control, CRASHED, maxThreadId() + 1);
     if (role === MEMBERS) return;
     this.#withdraw(holdsOf(this.seats[role], seat));
     if (isOwn) this.#seat = undefined;
@@ -165,8 +167,11 @@ export class Barrier extends Shared {
 
   #requireParties(): void {
     // [relaxed] checked again at the next tick; pairs with the stores in vacate and arrive
-    const hasCrashed = Atomics.load(this.control, CRASHED) !== 0;
-    const isMissing = hasCrashed && seatedThreads(this.seats[PARTIES]).length < this.threads;
+    const firstNew = Atomics.load(this.control, CRASHED);
+    const isMissing =
+      firstNew !== 0 &&
+      seatedThreads(this.seats[PARTIES]).length < this.threads &&
+      !seatedThreads(this.seats[MEMBERS]).some((thread) => thread >= firstNew);
     this.#missingSince = isMissing ? (this.#missingSince ?? nowMs()) : undefined;
     if (this.#missingSince !== undefined && nowMs() - this.#missingSince >= REPLACEMENT_TIMEOUT_MS)
       throw new Error(

@@ -3,10 +3,7 @@ import { createRing } from '../arena.ts';
 import type { i32, RecordRingSpec } from '../contract.ts';
 import { requireWhole } from '../memory/whole-number.ts';
 import { NO_ROOM, TOO_LONG } from '../ringbuf/_record.ts';
-import mpscBytes from '../ringbuf/mpsc-bytes.ts';
-import spscBytes from '../ringbuf/spsc-bytes.ts';
-import { type Algorithm, callsOf, compiled } from './algorithm.ts';
-import { mpscBytes as mpscKernel, spscBytes as spscKernel } from './compiled.ts';
+import { type Algorithm, algorithmOf, callsOf, compiled } from './algorithm.ts';
 import { isReserved, READY, ROOM } from './control.ts';
 import { drain, END, type End } from './drain.ts';
 import { CONSUMERS, Endpoints, endpointLayout, PRODUCERS } from './endpoints.ts';
@@ -16,10 +13,9 @@ import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { type Encoded, encode, encodedBytes, read, write } from './messages.ts';
 import { requireOptions } from './options.ts';
 import { publish } from './publish.ts';
-import type { Departure } from './seats.ts';
-import { createData, MEMBERS, type SharedData } from './shared.ts';
+import { createData, type SharedData } from './shared.ts';
 import { MAX_BYPASSES } from './ticket.ts';
-import { markPeerLost, Waiters } from './waiters.ts';
+import { Waiters } from './waiters.ts';
 
 /**
  * In a thread's line of the control block, for the case that it is terminated: the record that a producer is writing, BUSY
@@ -65,7 +61,7 @@ export function channel<T = unknown>(options: ChannelOptions = {}): Channel<T> {
 }
 
 function algorithmFor(producers: number): Algorithm<RecordRingSpec> {
-  return producers === 1 ? { spec: spscBytes, kernel: spscKernel } : { spec: mpscBytes, kernel: mpscKernel };
+  return algorithmOf<RecordRingSpec>('record-ring', producers === 1 ? 'spsc-bytes' : 'mpsc-bytes');
 }
 
 /**
@@ -169,9 +165,7 @@ export class Channel<T = unknown> extends Endpoints<RecordRingSpec> implements I
     return this.values();
   }
 
-  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
-    if (departure !== 'left') markPeerLost(this.control);
-    if (role === MEMBERS) return;
+  protected vacateEnd(role: number, seat: i32, isOwn: boolean): void {
     const isProducer = role === PRODUCERS;
     const line = lineOf(isProducer ? seat : this.producers);
     const record = this.control[line + RECORD]; // plain: the owner is this thread or has ended

@@ -17,7 +17,7 @@ export const ROOM: i32 = 2;
 export const CLOSED: i32 = 4;
 /** 1 once a thread has died and left the object in a state that cannot be repaired. */
 export const BROKEN: i32 = 5;
-/** 1 once a thread has ended that others may be waiting for. */
+/** Bit `event` is set once a thread has ended that the waiters of that event may be waiting for. */
 export const PEER_LOST: i32 = 6;
 /** The ticket that the object is reserved for, or 0, and when that reservation expires (ticket.ts). */
 export const RESERVED: i32 = 7;

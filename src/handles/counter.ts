@@ -1,10 +1,8 @@
 /** A number to which all threads add. */
 import { createWithSpare } from '../arena.ts';
-import perThread from '../atomics/counters/per-thread.ts';
 import type { CounterSpec, i32, Words } from '../contract.ts';
 import { quoted } from '../memory/quoted.ts';
 import { type Algorithm, algorithmOf, callsOf } from './algorithm.ts';
-import { perThread as perThreadKernel } from './compiled.ts';
 import { requireOptions } from './options.ts';
 import type { Departure } from './seats.ts';
 import { createData, Shared, type SharedData } from './shared.ts';
@@ -15,7 +13,7 @@ const ADDERS = 1;
 export interface CounterOptions {
   /** How many threads may add; 64 if absent. */
   readonly threads?: number | undefined;
-  /** A name from the catalogue, or an imported algorithm, which runs in JavaScript; `per-thread` if absent. */
+  /** A name from the catalogue or an imported algorithm (your own runs in JavaScript); `per-thread` if absent. */
   readonly algorithm?: string | CounterSpec | undefined;
 }
 
@@ -42,7 +40,7 @@ export function counter(options: CounterOptions = {}): Counter {
 }
 
 function counterOf(asked: string | CounterSpec): Algorithm<CounterSpec> {
-  return algorithmOf<CounterSpec>('counter', ['atomics/counters'], asked, { spec: perThread, kernel: perThreadKernel });
+  return algorithmOf<CounterSpec>('counter', asked);
 }
 
 export class Counter extends Shared<CounterSpec> {

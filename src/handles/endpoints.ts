@@ -7,9 +7,11 @@ import { END, type End } from './drain.ts';
 import { signal } from './event.ts';
 import { isFinal } from './in-flight.ts';
 import { publish } from './publish.ts';
-import { type Layout, Shared } from './shared.ts';
+import { type Departure, holdsOf } from './seats.ts';
+import { type Layout, MEMBERS, Shared } from './shared.ts';
+import { markPeerLost } from './waiters.ts';
 
-/** Roles. */
+/** Roles. The words of a member's seat are 1 once it has had the first role, and the second. */
 export const [PRODUCERS, CONSUMERS] = [1, 2];
 
 /** Each thread has a cache line in the control block: see `lineOf`. */
@@ -27,6 +29,26 @@ export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
     signal(this.control, READY);
     signal(this.control, ROOM);
   }
+
+  protected override seat(role: number, full: (taken: readonly number[]) => string, keepsPosition?: boolean): i32 {
+    const seat = super.seat(role, full, keepsPosition);
+    this.holds[role - PRODUCERS] = 1; // plain: this thread's own, until it has ended
+    return seat;
+  }
+
+  protected vacate(role: number, seat: i32, _: Departure, isOwn: boolean): void {
+    if (role !== MEMBERS) {
+      this.vacateEnd(role, seat, isOwn);
+      return;
+    }
+    // A thread that has had no role yet may have been meant for either.
+    const [hasProduced, hasConsumed] = holdsOf(this.seats[MEMBERS], seat); // plain: its owner is this thread or has ended
+    if (hasProduced || !hasConsumed) markPeerLost(this.control, READY);
+    if (hasConsumed || !hasProduced) markPeerLost(this.control, ROOM);
+  }
+
+  /** `vacate` for a producer or a consumer. */
+  protected abstract vacateEnd(role: number, seat: i32, isOwn: boolean): void;
 
   /** A consumer's attempt: what `tryTake` returns, or END if nothing more will come. */
   protected takeOrEnd<T>(tryTake: () => T | undefined): T | End | undefined {

@@ -31,13 +31,13 @@ function rejectTimeout(timeoutMs: unknown): never {
 export function signalOf(options: AwaitOptions = {}, ...otherOptions: readonly string[]): AbortSignal | undefined {
   const stray = strayOption(options, ['signal', ...otherOptions]);
   const { signal } = options;
-  const isWrong = signal && typeof signal.throwIfAborted !== 'function';
+  const isWrong = signal !== undefined && signal !== null && typeof signal.throwIfAborted !== 'function';
   if (stray !== undefined || isWrong)
     throw new TypeError(
       `Expected { signal } as options, found ${isWrong ? `{ signal: ${typeName(signal)} }` : stray}: for a time-out, pass { signal: AbortSignal.timeout(100) }.`,
     );
   signal?.throwIfAborted();
-  return signal;
+  return signal ?? undefined; // null, as `fetch` allows
 }
 
 /** @param call - the call that waited: `pop()`. */

@@ -2,14 +2,12 @@
 import { threadId } from 'node:worker_threads';
 import { createWithSpare } from '../arena.ts';
 import type { i32, LockSpec, Words } from '../contract.ts';
-import futex from '../locks/futex.ts';
 import { type Algorithm, algorithmOf, type Calls, compiled } from './algorithm.ts';
-import { futex as futexKernel } from './compiled.ts';
 import { BROKEN, isReserved, READY } from './control.ts';
 import { signal } from './event.ts';
 import { type AwaitOptions, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from './limits.ts';
 import { requireOptions } from './options.ts';
-import { type Departure, findSeat, holdsOf } from './seats.ts';
+import { type Departure, holdsOf } from './seats.ts';
 import { during, duringAsync, Guard, type OptionalGuard, type Section, tooLate } from './section.ts';
 import { createData, recover, Shared, type SharedData } from './shared.ts';
 import type { Exit } from './threads.ts';
@@ -23,7 +21,7 @@ export interface MutexOptions {
   /** How many threads may use it; 64 if absent. */
   readonly threads?: number | undefined;
   /**
-   * A name from the catalogue, or an imported algorithm, which runs in JavaScript; `futex` if absent. With
+   * A name from the catalogue or an imported algorithm (your own runs in JavaScript); `futex` if absent. With
    * `recoverable`, others can go on after a thread has ended while it held the mutex: see `repair`.
    */
   readonly algorithm?: string | LockSpec | undefined;
@@ -49,7 +47,7 @@ export function mutex(options: MutexOptions = {}): Mutex {
 }
 
 function lockOf(asked: string | LockSpec): Algorithm<LockSpec> {
-  return algorithmOf<LockSpec>('lock', ['locks'], asked, { spec: futex, kernel: futexKernel });
+  return algorithmOf<LockSpec>('lock', asked);
 }
 
 /** The functions of mutex-kernel.ts. */
@@ -79,6 +77,9 @@ interface Held {
 }
 const BLOCKING: Held = { isOver: true };
 
+/** The mutexes that this thread holds. They must not be collected: they report a thread that ends without unlocking. */
+const pinned: Mutex[] = []; // a Set takes 50 ns more
+
 /** No waiting call starves: see ticket.ts. `tryLock` and a timeout of 0 take a free mutex even if calls wait. */
 export class Mutex extends Shared<LockSpec> {
   readonly threads: number;
@@ -90,10 +91,10 @@ export class Mutex extends Shared<LockSpec> {
     mayOthersProceed: () => !this.isHeld,
     maxBypasses: MAX_BYPASSES,
   });
-  /** This thread's seat; -1: none yet. A handle that was collected may have left one, and hold the mutex. */
-  #self: i32 = findSeat(this.seats[LOCKERS]);
+  /** This thread's seat; -1: none yet. */
+  #self: i32 = -1;
   /** Plain accesses: only this thread uses the words of its seat, until it has ended. */
-  #held: Words = this.#self < 0 ? new Int32Array(1) : holdsOf(this.seats[LOCKERS], this.#self);
+  #held: Words = new Int32Array(1);
   /** The section of `run` or `runAsync` that holds the mutex. */
   #section: Held | undefined;
 
@@ -150,6 +151,7 @@ export class Mutex extends Shared<LockSpec> {
     const maySleep = this.#calls.release(this.#at, this.#controlAt, this.#self) !== 0;
     this.#held[0] = 0; // plain: see #held
     if (maySleep) signal(this.control, READY);
+    this.#unpin();
   }
 
   /**
@@ -230,6 +232,7 @@ export class Mutex extends Shared<LockSpec> {
     // plain: the owner is this thread or has ended. [seq-cst] before the wake-ups; pairs with the load in requireIntact
     else if (holdsOf(this.seats[LOCKERS], seat)[0] !== 0) Atomics.store(this.control, BROKEN, 1);
     if (!isOwn) return;
+    if (this.isHeld) this.#unpin();
     this.#self = -1;
     this.#held = new Int32Array(1);
   }
@@ -259,6 +262,7 @@ export class Mutex extends Shared<LockSpec> {
     this.#waiters.block(() => this.#requireIntact() ?? true, Number.POSITIVE_INFINITY, call);
     this.#lock.lock(this.words, this.#self);
     this.#held[0] = 1; // plain: see #held
+    pinned.push(this);
     return true;
   }
 
@@ -269,6 +273,7 @@ export class Mutex extends Shared<LockSpec> {
   #tryFairly(): boolean {
     if (this.#calls.acquire(this.#at, this.#controlAt, this.#self) === 0) return false;
     this.#held[0] = 1; // plain: see #held
+    pinned.push(this);
     return true;
   }
 
@@ -277,7 +282,13 @@ export class Mutex extends Shared<LockSpec> {
     if (!this.#lock.tryLock) throw new Error(`${this.algorithm} can only block: use the default algorithm, or lock().`);
     if (!this.#lock.tryLock(this.words, this.#self)) return false;
     this.#held[0] = 1; // plain: see #held
+    pinned.push(this);
     return true;
+  }
+
+  #unpin(): void {
+    if (pinned.at(-1) === this) pinned.pop();
+    else pinned.splice(pinned.indexOf(this), 1);
   }
 
   #requireIntact(): undefined {

@@ -3,6 +3,8 @@
  * with all earlier ones, so a listener for each call would take quadratic time.
  */
 
+import events from 'node:events';
+
 const callbacksOf = new WeakMap<AbortSignal, Set<() => void>>();
 
 function callAll(this: AbortSignal): void {
@@ -15,7 +17,9 @@ export function onAbort(signal: AbortSignal | undefined, callback: () => void): 
   const callbacks = callbacksOf.get(signal) ?? new Set();
   if (callbacks.size === 0) {
     callbacksOf.set(signal, callbacks);
-    signal.addEventListener('abort', callAll);
+    // Since Node.js 20.5; another listener's stopImmediatePropagation() does not affect it.
+    if (events.addAbortListener) events.addAbortListener(signal, callAll);
+    else signal.addEventListener('abort', callAll);
   }
   callbacks.add(callback);
   return () => {

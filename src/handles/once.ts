@@ -1,4 +1,5 @@
 /** Something that one thread does while all who need it wait. */
+import { threadId } from 'node:worker_threads';
 import { OWN, READY } from './control.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { findSeat, takeSeat } from './seats.ts';
@@ -65,6 +66,11 @@ export class Once extends Shared {
     return true;
   }
 
+  /** Gives up the initialization of a terminated thread. That of this thread ends only when it returns or throws. */
+  override leave(thread: number = threadId): void {
+    if (thread !== threadId) super.leave(thread);
+  }
+
   protected vacate(): void {}
 
   #block(timeoutMs: number | undefined): boolean | undefined {
@@ -86,12 +92,12 @@ export class Once extends Shared {
     if (this.#isDone()) return false;
     if (this.#isRunning() || takeSeat(this.seats[RUNNER]) < 0) return undefined;
     if (!this.#isDone()) return true;
-    this.leave(); // the last runner finished after the first check
+    super.leave(); // the last runner finished after the first check
     return false;
   };
 
   #end(isDone: boolean): void {
     if (isDone) Atomics.store(this.control, DONE, 1); // [release] pairs with isDone's load
-    this.leave();
+    super.leave();
   }
 }

@@ -1,4 +1,6 @@
 /** One thread as its pool sees it: the pool's side of the protocol in pool-messages.ts. */
+import { existsSync } from 'node:fs';
+import { extname } from 'node:path';
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { allocateWords } from '../memory/blocks.ts';
 import { describe, uncloneableItem } from './pool-errors.ts';
@@ -169,9 +171,23 @@ export class PoolThread {
   }
 }
 
+let workerFile: URL | undefined;
+
+/** The module that the threads run. Throws if a bundler has left it behind. */
+export function findWorkerFile(): URL {
+  if (workerFile) return workerFile;
+  const url: string | undefined = import.meta.url; // undefined in a CommonJS bundle
+  const file = url?.startsWith('file:') ? new URL(`./pool-worker${extname(new URL(url).pathname)}`, url) : undefined;
+  if (!file || !existsSync(file))
+    throw new Error(
+      "pool() starts its threads from a file of the package, which this bundle lacks. Mark 'crosscore' as external: --external:crosscore for esbuild, ssr.external for Vite, externals for webpack.",
+    );
+  workerFile = file;
+  return file;
+}
+
 function entryPoint(): URL {
-  const extension = import.meta.url.slice(import.meta.url.lastIndexOf('.'));
-  const file = new URL(`./pool-worker${extension}`, import.meta.url);
+  const file = findWorkerFile();
   // Threads inherit --input-type, with which Node.js rejects a file as entry point. Passing `execArgv` without it does
   // not help: Worker then rejects V8's options, such as --max-old-space-size.
   if (!/--input[-_]type/.test(`${process.execArgv} ${process.env.NODE_OPTIONS}`)) return file;

@@ -7,6 +7,7 @@ import { requireOptions } from './options.ts';
 import { Job, type MapOptions } from './pool-job.ts';
 import { loading } from './pool-messages.ts';
 import { Scheduler } from './pool-scheduler.ts';
+import { findWorkerFile } from './pool-thread.ts';
 
 export type { MapOptions };
 
@@ -128,5 +129,6 @@ export class Pool implements AsyncDisposable {
     if (this.#scheduler.isClosed)
       throw new Error('The pool is closed: call map() before close(), or make another pool.');
     signalOf({ signal });
+    findWorkerFile();
   }
 }

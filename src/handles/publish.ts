@@ -6,11 +6,19 @@ import { perThread } from './host.ts';
 
 /** What this thread has not published yet. */
 const unpublished = perThread('unpublished', () => new Set<() => void>());
+/** A thread that never yields must not collect a microtask for each wait. */
+let isScheduled = false;
 
 /** Calls `show` once, as soon as this thread waits or has nothing else to do. */
 export function publishLater(show: () => void): void {
-  if (unpublished.size === 0) void Promise.resolve().then(publish); // fake timers replace queueMicrotask
   unpublished.add(show);
+  if (isScheduled) return;
+  isScheduled = true;
+  // Not queueMicrotask, which fake timers replace.
+  void Promise.resolve().then(() => {
+    isScheduled = false;
+    publish();
+  });
 }
 
 /** Publishes what this thread withholds. */

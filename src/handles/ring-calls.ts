@@ -2,10 +2,7 @@
 import { LINE_WORDS } from '../atomics/layout.ts';
 import type { i32, RingSpec, Words } from '../contract.ts';
 import { wordsAfter } from '../memory/blocks.ts';
-import mpmcVyukov from '../ringbuf/mpmc-vyukov.ts';
-import spscCached from '../ringbuf/spsc-cached.ts';
 import { type Algorithm, algorithmOf, type Calls, compiled } from './algorithm.ts';
-import { mpmcVyukov as mpmcKernel, spscCached as spscKernel } from './compiled.ts';
 import { beginPush, endPop, endPush, REJECTED } from './in-flight.ts';
 import type { SharedData } from './shared.ts';
 
@@ -15,12 +12,8 @@ export interface RingData extends SharedData {
   readonly consumers: number;
 }
 
-/** The default algorithms: for one thread at each end, and for several. */
-const SPSC: Algorithm<RingSpec> = { spec: spscCached, kernel: spscKernel };
-const MPMC: Algorithm<RingSpec> = { spec: mpmcVyukov, kernel: mpmcKernel };
-
 export function ringOf(asked: string | RingSpec): Algorithm<RingSpec> {
-  return algorithmOf<RingSpec>('ring', ['ringbuf', 'structures'], asked, SPSC, MPMC);
+  return algorithmOf<RingSpec>('ring', asked);
 }
 
 /** Longer batches run in JavaScript: a second copy would cost more than its slower atomic operations. */

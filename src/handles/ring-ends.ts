@@ -55,16 +55,19 @@ abstract class RingEnd {
     this.self = -1;
   };
 
-  /** Publishes for the owner of a seat. `false`: it was terminated in a batch, and may have left slots claimed. */
-  vacate(seat: i32, isOwn: boolean): boolean {
-    const inBatch = lineOf(this.threadOf(seat)) + IN_BATCH;
-    const wasInBatch = this.control[inBatch] !== 0; // plain: the owner is this thread or has ended
-    this.control[inBatch] = 0; // plain: as above
-    this.publish(seat);
-    if (isOwn) this.self = this.#seat = -1;
+  /** Whether the owner of a seat was terminated in a batch, and may have left slots claimed. */
+  isTorn(seat: i32): boolean {
     // Other threads complete the batch of a lock-free algorithm; that of a wait-free one may take effect with one store.
     const { progress, batches } = this.ring;
-    return !wasInBatch || progress === 'lock-free' || (progress === 'wait-free' && batches === 'at-once');
+    if (progress === 'lock-free' || (progress === 'wait-free' && batches === 'at-once')) return false;
+    return this.control[lineOf(this.threadOf(seat)) + IN_BATCH] !== 0; // plain: the owner is this thread or has ended
+  }
+
+  /** Publishes for the owner of a seat, who gives it up. */
+  vacate(seat: i32, isOwn: boolean): void {
+    this.control[lineOf(this.threadOf(seat)) + IN_BATCH] = 0; // plain: as in isTorn
+    this.publish(seat);
+    if (isOwn) this.self = this.#seat = -1;
   }
 
   protected enter(): void {

@@ -11,9 +11,8 @@ import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
 import { requireOptions } from './options.ts';
 import { type RingData, ringOf, stageWords } from './ring-calls.ts';
 import { Consumer, Producer } from './ring-ends.ts';
-import type { Departure } from './seats.ts';
-import { createData, MEMBERS } from './shared.ts';
-import { markPeerLost, Waiters } from './waiters.ts';
+import { createData } from './shared.ts';
+import { Waiters } from './waiters.ts';
 
 export interface RingOptions {
   /** Items that fit, rounded up to a power of two; 1024 if absent. */
@@ -22,7 +21,7 @@ export interface RingOptions {
   readonly producers?: number | undefined;
   readonly consumers?: number | undefined;
   /**
-   * A name from the catalogue, or an imported algorithm, which runs in JavaScript. Absent: `spsc-cached`, or
+   * A name from the catalogue or an imported algorithm (your own runs in JavaScript). Absent: `spsc-cached`, or
    * `mpmc-vyukov` for several threads.
    */
   readonly algorithm?: string | RingSpec | undefined;
@@ -167,12 +166,17 @@ export class Ring extends Endpoints<RingSpec> implements Iterable<number>, Async
   /** As `pushMany`, but the event loop goes on meanwhile: leave `items` unchanged until then. */
   async pushManyAsync(items: Words, options?: PushManyOptions): Promise<void> {
     const cancel = { signal: signalOf(options, 'onProgress') };
+    const { onProgress = () => {} } = options ?? {};
+    if (typeof onProgress !== 'function')
+      throw new TypeError(
+        `Expected onProgress to be a function, found ${quoted(onProgress)}: pass one, or leave it out.`,
+      );
     requireItems(items);
     const batch = { items, pushed: 0 };
     await this.#pushes.wait(() => {
       const before = batch.pushed;
       const isDone = this.#pushRest(batch);
-      if (batch.pushed > before) options?.onProgress?.(batch.pushed, items.length);
+      if (batch.pushed > before) onProgress(batch.pushed, items.length);
       return isDone;
     }, cancel);
   }
@@ -228,10 +232,10 @@ export class Ring extends Endpoints<RingSpec> implements Iterable<number>, Async
     return this.values();
   }
 
-  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
-    if (departure !== 'left') markPeerLost(this.control);
-    if (role === MEMBERS) return;
-    if (!(role === PRODUCERS ? this.#producer : this.#consumer).vacate(seat, isOwn)) this.break();
+  protected vacateEnd(role: number, seat: i32, isOwn: boolean): void {
+    const end = role === PRODUCERS ? this.#producer : this.#consumer;
+    if (end.isTorn(seat)) this.break(); // first: once the mark is cleared, a consumer may see the end
+    end.vacate(seat, isOwn);
   }
 
   // What push and pop seldom do is apart, so that they are small enough to be inlined.

@@ -20,11 +20,19 @@ const WRITING = -1;
  */
 const [READERS, WRITERS] = [0, 1];
 
-/** A section of `readAsync` that is not nested in another one of the same lock. */
+/** A section of `readAsync`, whose nested reads do not queue behind a writer. */
 interface OuterRead {
   readonly lock: RwLock;
+  /** 0 if it has queued itself, otherwise 1 more than the section that let it in. */
+  readonly depth: number;
   isOver: boolean;
 }
+
+/**
+ * Deeper sections let no read in by themselves. This matters only where each section outlives the one that started it: such
+ * a chain could starve a writer.
+ */
+const MAX_DEPTH = 3;
 
 /** The sections in which the current async call runs. */
 const outerReads = new AsyncLocalStorage<readonly OuterRead[]>();
@@ -78,8 +86,9 @@ export class RwLock extends Shared {
 
   /** As `read`, for a section that awaits something; the event loop goes on while this call waits. */
   async readAsync<T>(section: () => T | PromiseLike<T>, options?: AwaitOptions): Promise<T> {
-    if (await this.#lockToReadAsync(options)) return duringAsync(section, this.#endRead);
-    const read = { lock: this, isOver: false };
+    const depth = await this.#lockToReadAsync(options);
+    if (depth > MAX_DEPTH) return duringAsync(section, this.#endRead);
+    const read = { lock: this, depth, isOver: false };
     const outer = (outerReads.getStore() ?? []).filter(({ isOver }) => !isOver);
     return duringAsync(
       () => outerReads.run([...outer, read], section),
@@ -152,12 +161,13 @@ export class RwLock extends Shared {
     if (!this.#writes.block(this.#tryWrite, timeoutMs, 'write()')) throw tooLate('write()', timeoutMs);
   }
 
-  /** Resolves to whether the call is nested in a read that is still running. */
-  async #lockToReadAsync(options: AwaitOptions | undefined): Promise<boolean> {
+  /** Resolves to the depth of the new section. */
+  async #lockToReadAsync(options: AwaitOptions | undefined): Promise<number> {
     const abort = signalOf(options);
-    if (outerReads.getStore()?.some(({ lock, isOver }) => lock === this && !isOver) && this.#tryRead()) return true;
+    const outer = outerReads.getStore()?.find(({ lock, isOver }) => lock === this && !isOver);
+    if (outer && this.#tryRead()) return outer.depth + 1;
     await this.#reads.wait(this.#tryRead, { signal: abort });
-    return false;
+    return 0;
   }
 
   readonly #tryRead = (): true | undefined => {

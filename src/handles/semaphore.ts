@@ -2,8 +2,7 @@
 import { createWithSpare } from '../arena.ts';
 import raw from '../atomics/synchronizers/semaphore.ts';
 import type { i32, Words } from '../contract.ts';
-import { callsOf } from './algorithm.ts';
-import { semaphore as kernel } from './compiled.ts';
+import { algorithmOf, callsOf } from './algorithm.ts';
 import { isReserved, OWN, READY } from './control.ts';
 import { signal } from './event.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
@@ -22,7 +21,7 @@ const [SCOPED, UNSCOPED] = [0, 1];
 
 /** In the control block. 1 once a thread has released a permit that it had not acquired: unscoped ones then have no owner. */
 const HANDED_OVER = OWN;
-/** Permits of dead threads that were returned, and that the program has not yet released on their behalf. */
+/** Two words: the scoped and the unscoped permits of dead threads that were returned. See `#takeReclaimed`. */
 const RECLAIMED = OWN + 1;
 
 interface SemaphoreData extends SharedData {
@@ -39,21 +38,21 @@ interface SemaphoreData extends SharedData {
  */
 export function semaphore(permits: number): Semaphore {
   const create = (spare: number): Words => createWithSpare(raw, [permits], spare);
-  return new Semaphore({ ...createData('semaphore', raw.name, { ownWords: 2, create }), permits });
+  return new Semaphore({ ...createData('semaphore', raw.name, { ownWords: 3, create }), permits });
 }
 
 /** No waiting call starves: see ticket.ts. `tryAcquire` and a timeout of 0 take a free permit even if calls wait. */
 export class Semaphore extends Shared {
   readonly permits: number;
-  readonly #calls = callsOf({ spec: raw, kernel }, this, 'tryAcquire', 'release');
+  readonly #calls = callsOf(algorithmOf('semaphore', raw), this, 'tryAcquire', 'release');
   readonly #at = this.words.byteOffset;
   readonly #waiters = new Waiters(this.control, READY, {
     mayOthersProceed: () => this.available > 0,
     maxBypasses: MAX_BYPASSES,
-    // A semaphore whose permits have owners gets those of a dead thread back.
-    isSelfServed: () => this.#hasReleased || this.holds[SCOPED] > 0 || this.#hasOwners(),
+    isSelfServed: () => this.#hasSupplied || this.holds[SCOPED] > 0 || (this.holds[UNSCOPED] > 0 && this.#hasOwners()),
   });
-  #hasReleased = false;
+  /** This thread has released a permit that it had not acquired. */
+  #hasSupplied = false;
 
   constructor(data: SemaphoreData) {
     super(data);
@@ -100,9 +99,10 @@ export class Semaphore extends Shared {
   release(permits: 1 = 1): void {
     if (permits !== 1) throw new TypeError(`release() returns one permit, not ${permits}: call it once for each.`);
     const isOwn = this.holds[UNSCOPED] > 0;
-    if (!isOwn && this.#takeReclaimed()) return;
+    if (!isOwn) recover();
+    if (!isOwn && this.#takeReclaimed(UNSCOPED)) return;
     this.#release(isOwn ? UNSCOPED : undefined);
-    this.#hasReleased = true;
+    this.#hasSupplied ||= !isOwn;
   }
 
   /**
@@ -123,15 +123,16 @@ export class Semaphore extends Shared {
 
   /** A thread that finishes with unscoped permits may have left them to another one; one that crashes has not. */
   protected vacate(role: number, seat: i32, departure: Departure): void {
-    if (departure === 'crashed') markPeerLost(this.control);
     const holds = holdsOf(this.seats[role], seat);
     const hasOwners = this.#hasOwners();
     // plain: the owner is this thread or has ended
     for (const kind of hasOwners && departure === 'crashed' ? [SCOPED, UNSCOPED] : [SCOPED])
       for (; holds[kind] > 0 && !this.#isFull(); holds[kind]--) {
         this.#calls.release(this.#at, 0);
-        if (hasOwners) Atomics.add(this.control, RECLAIMED, 1); // [relaxed] pairs with takeReclaimed's exchange
+        if (hasOwners) Atomics.add(this.control, RECLAIMED + kind, 1); // [relaxed] pairs with takeReclaimed's exchange
       }
+    const isMissed = departure === 'crashed' ? !hasOwners : this.permits > 0 && holds[UNSCOPED] > 0; // plain: as above
+    if (isMissed) markPeerLost(this.control);
   }
 
   #acquire(kind: number, timeoutMs: number | undefined): boolean {
@@ -153,14 +154,15 @@ export class Semaphore extends Shared {
 
   /** @param kind - of this thread's permit. Undefined: it has none. */
   #release(kind: number | undefined): void {
-    if (this.#isFull())
+    const isSurplus = this.#isFull();
+    if (isSurplus && !this.#takeReclaimed(SCOPED))
       throw new Error(
         `No permit of ${this.permits} is in use: call release() once after each acquire(), or begin with semaphore(0).`,
       );
     publish();
     const { holds } = this;
     if (kind === undefined) Atomics.store(this.control, HANDED_OVER, 1); // [relaxed] pairs with hasOwners' load
-    this.#calls.release(this.#at, 0);
+    if (!isSurplus) this.#calls.release(this.#at, 0);
     if (kind !== undefined) holds[kind]--;
     signal(this.control, READY);
   }
@@ -174,12 +176,14 @@ export class Semaphore extends Shared {
     return this.permits > 0 && Atomics.load(this.control, HANDED_OVER) === 0; // [relaxed] pairs with release's store
   }
 
-  /** A program may release a dead worker's permit itself: that must not return it twice. */
-  #takeReclaimed(): boolean {
-    recover();
+  /**
+   * A program may release a dead worker's permit itself, which must not return it twice. For an unscoped permit, the next
+   * release by a thread that holds none counts as that; for a scoped one, only a release that would exceed `permits`.
+   */
+  #takeReclaimed(kind: number): boolean {
     // [relaxed] pairs with vacate's add. Ends with one or without any; a failed exchange returns the new number.
-    for (let left = Atomics.load(this.control, RECLAIMED); left > 0; ) {
-      const found = Atomics.compareExchange(this.control, RECLAIMED, left, left - 1); // [relaxed] as above
+    for (let left = Atomics.load(this.control, RECLAIMED + kind); left > 0; ) {
+      const found = Atomics.compareExchange(this.control, RECLAIMED + kind, left, left - 1); // [relaxed] as above
       if (found === left) return true;
       left = found;
     }

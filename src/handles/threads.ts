@@ -26,20 +26,27 @@ setEnvironmentData(KEY, table);
 let running = 0;
 const listeners: (() => void)[] = [];
 
-// Published by the constructor of Worker, so this `exit` listener precedes the program's. It also works under jest, whose
-// `process` is a copy that gets no 'worker' events.
+// Published by the constructor of Worker. It also works under jest, whose `process` is a copy that gets no 'worker' events.
 subscribe('worker_threads', (message) => {
   const { worker } = message as { worker: Worker };
   const id = worker.threadId;
   recordStart(id);
-  running++;
-  worker.once('exit', (code) => {
-    recordExit(id, code === 0 ? 'finished' : 'crashed');
-    running--;
-    for (const listener of listeners) listener();
-  });
-  for (const listener of listeners) listener();
+  changeRunning(1);
+  // Not a listener: this must precede all of the program's, and survive its removeAllListeners().
+  const emit: (event: string | symbol, ...args: unknown[]) => boolean = worker.emit.bind(worker);
+  worker.emit = (event: string | symbol, ...args: unknown[]): boolean => {
+    if (event === 'exit') {
+      recordExit(id, args[0] === 0 ? 'finished' : 'crashed');
+      changeRunning(-1);
+    }
+    return emit(event, ...args);
+  };
 });
+
+function changeRunning(by: number): void {
+  running += by;
+  for (const listener of listeners) listener();
+}
 
 /** Calls `listener` whenever a worker of this thread has started or ended. */
 export function onWorkersChange(listener: () => void): void {
@@ -54,6 +61,11 @@ export function hasWorkers(): boolean {
 /** Changes whenever a thread has ended. */
 export function exitCount(): number {
   return Atomics.load(table, EXITS); // [acquire] pairs with recordExit's add
+}
+
+/** Threads that start later have higher ids. */
+export function maxThreadId(): number {
+  return Atomics.load(table, MAX_ID); // [relaxed] pairs with recordStart's exchange
 }
 
 /** How a thread has ended. Undefined: it is running, or its end was not recorded. */
@@ -80,14 +92,14 @@ function recordStart(thread: number): void {
   setState(thread, undefined); // so that the record's last thread is not taken for a child of this one
   Atomics.store(table, recordOf(thread) + PARENT, threadId); // [relaxed] pairs with isChild's load
   setState(thread, 'running');
-  // [relaxed] a maximum; pairs with recordExit's load. A failed exchange returns the other thread's value.
+  // [relaxed] a maximum; pairs with maxThreadId's load. A failed exchange returns the other thread's value.
   for (let max = 0; max < thread; ) max = Atomics.compareExchange(table, MAX_ID, max, thread);
 }
 
 /** Node.js terminates the workers of a thread that ends, and emits no event for them. */
 function recordExit(thread: number, exit: Exit): void {
   setState(thread, exit);
-  const max = Atomics.load(table, MAX_ID); // [relaxed] pairs with recordStart's exchange
+  const max = maxThreadId();
   for (let id = Math.max(thread, max - MAX_RECORDS) + 1; id <= max; id++)
     if (isChild(id, thread)) recordExit(id, 'crashed');
   Atomics.add(table, EXITS, 1); // [release] pairs with exitCount's load

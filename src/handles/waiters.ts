@@ -1,6 +1,6 @@
 /** The calls of one thread that wait at one event of an object: the only place where objects sleep. */
 import type { i32, Words } from '../contract.ts';
-import { PEER_LOST } from './control.ts';
+import { PEER_LOST, READY } from './control.ts';
 import { wakeAll } from './event.ts';
 import { nowMs } from './host.ts';
 import { DEFAULT_TIMEOUT_MS, defaultTimeoutError } from './limits.ts';
@@ -101,8 +101,7 @@ export class Waiters {
     const interrupt = (): void => wakeAll(this.#control, wait.word);
     const sleeper: Sleeper = {
       hasSignal: cancel.signal !== undefined,
-      // [relaxed] checked again at the next tick; pairs with the store in markPeerLost
-      isOrphaned: () => Atomics.load(this.#control, PEER_LOST) !== 0 && this.#policy.isSelfServed?.() === false,
+      isOrphaned: () => isPeerLost(this.#control, this.#event) && this.#policy.isSelfServed?.() === false,
       suspend: () => wait.yield(),
       tick() {
         try {
@@ -144,6 +143,10 @@ function throwIfCancelled({ signal, stop }: Cancel): void {
 }
 
 /** For `vacate`: other threads may be waiting for the one that has ended. */
-export function markPeerLost(control: Words): void {
-  Atomics.store(control, PEER_LOST, 1); // [relaxed] pairs with the load in isOrphaned
+export function markPeerLost(control: Words, event: i32 = READY): void {
+  Atomics.or(control, PEER_LOST, 1 << event); // [relaxed] pairs with isPeerLost's load
+}
+
+function isPeerLost(control: Words, event: i32): boolean {
+  return (Atomics.load(control, PEER_LOST) & (1 << event)) !== 0; // [relaxed] read at every tick; pairs with markPeerLost's or
 }

@@ -36,8 +36,8 @@ let port: MessagePort | undefined;
 /** Nothing wakes this word: a timed wait on it is the tick. */
 let timer: Int32Array | undefined;
 let isTicking = false;
-/** The event loop of the main thread has run empty. */
-let isIdle = false;
+/** Of the grace period that began when the event loop of the main thread ran empty. Undefined: it has not. */
+let graceLeftMs: number | undefined;
 
 export function hasSleepers(): boolean {
   return sleepers.size > 0;
@@ -58,7 +58,7 @@ export function watch(sleeper: Sleeper): void {
 export function unwatch(sleeper: Sleeper): void {
   sleepers.delete(sleeper);
   if (sleeper.hasSignal) withSignal--;
-  isIdle = false;
+  graceLeftMs = undefined;
   if (sleepers.size === 0) keepAlive();
 }
 
@@ -68,15 +68,20 @@ function setUp(): void {
   // After the last worker the port stays referenced until the next tick, by which its last wake-up has arrived.
   onWorkersChange(() => hasWorkers() && keepAlive());
   if (!isMainThread) return;
-  process.on('beforeExit', () => {
-    isIdle = sleepers.size > 0;
-    keepAlive();
-  });
+  process.on('beforeExit', onIdle);
+}
+
+/** Another listener may start new work, so calls fail only when the event loop is empty again after the grace period. */
+function onIdle(): void {
+  if (sleepers.size === 0) return;
+  if (graceLeftMs === 0) for (const sleeper of sleepers.keys()) sleeper.fail(new Error(ALONE));
+  graceLeftMs = IDLE_GRACE_MS;
+  keepAlive();
 }
 
 /** Without workers, the main thread lets its event loop run empty: only that shows that no event can end a wait. */
 function keepAlive(): void {
-  if (sleepers.size > 0 && (!isMainThread || withSignal > 0 || hasWorkers() || isIdle)) port?.ref();
+  if (sleepers.size > 0 && (!isMainThread || withSignal > 0 || hasWorkers() || graceLeftMs)) port?.ref();
   else port?.unref();
 }
 
@@ -89,12 +94,13 @@ function scheduleTick(): void {
 function tick(): void {
   isTicking = false;
   const isAlone = isMainThread && !hasWorkers();
+  if (graceLeftMs) graceLeftMs -= TICK_MS;
   for (const [sleeper, slept] of sleepers) {
     sleeper.tick();
     if (sleeper.hasSignal) continue;
     slept.totalMs += TICK_MS;
-    slept.aloneMs = isAlone && (isIdle || sleeper.isOrphaned()) ? slept.aloneMs + TICK_MS : 0;
-    if (slept.aloneMs >= (isIdle ? IDLE_GRACE_MS : BUSY_GRACE_MS)) sleeper.fail(new Error(ALONE));
+    slept.aloneMs = isAlone && sleeper.isOrphaned() ? slept.aloneMs + TICK_MS : 0;
+    if (slept.aloneMs >= BUSY_GRACE_MS) sleeper.fail(new Error(ALONE));
     else if (CHECKS_ALL && slept.totalMs >= DEFAULT_TIMEOUT_MS) sleeper.fail(new Error(TOO_LONG));
   }
   keepAlive();

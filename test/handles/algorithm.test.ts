@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CounterSpec, LockSpec, RingSpec, Words } from '../../src/contract.ts';
 import { compiled } from '../../src/handles/algorithm.ts';
-import kernels from '../../src/handles/compiled.ts';
+import { ALGORITHMS } from '../../src/handles/compiled.ts';
 import { counter, mutex, ring } from '../../src/handles/index.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import spscLamport from '../../src/ringbuf/spsc-lamport.ts';
@@ -50,9 +50,12 @@ test('an algorithm runs in JavaScript in one thread, as an own one does, and as 
 });
 
 test('every kernel belongs to an algorithm and exports only what handles call', () => {
-  for (const algorithm of Object.keys(kernels)) {
-    const { spec } = registry.subjects.find(({ spec }) => spec.name === algorithm)!;
-    const calls = Object.keys(compiled({ spec, kernel: kernels[algorithm as 'futex'] }, ring().memory)!);
+  for (const { spec, kernel } of ALGORITHMS) {
+    if (!kernel) {
+      expect(spec).not.toHaveProperty('tryLock');
+      continue;
+    }
+    const calls = Object.keys(compiled({ spec, kernel }, ring().memory)!);
     expect(calls.length).toBeGreaterThan(0);
     const wrapped = { ring: ['pop', 'popBatch', 'push', 'pushBatch'], lock: ['acquire', 'release'] }[
       spec.kind as string

@@ -16,7 +16,7 @@ const TWO_THREADS = `
   import { isMainThread, Worker, workerData } from 'node:worker_threads';
   import { mutex, open, ring } from ${INDEX};
   if (isMainThread) {
-    const shared = { jobs: ring({ producers: 2 }), lock: mutex() };
+    const shared = { jobs: ring({ producers: 2 }), lock: mutex({ algorithm: 'recoverable' }) };
     new Worker(process.argv[1], { workerData: shared });
     shared.jobs.popAsync().then(console.log);
   } else {
@@ -40,4 +40,15 @@ test.each([
     });
     expect([stdout, stderr]).toEqual(['7\n', '']);
   }
+});
+
+test.each(['esm', 'cjs'] as const)('a bundled pool says what to mark as external: %s', async (format) => {
+  const outfile = join(temporaryFolder(), format === 'esm' ? 'program.mjs' : 'program.cjs');
+  const contents = `
+    import { pool } from ${INDEX};
+    pool().map([1], 'data:text/javascript,export default (x) => x').catch(({ message }) => console.log(message));`;
+  const stdin = { contents, resolveDir: import.meta.dirname };
+  await build({ stdin, outfile, format, bundle: true, platform: 'node', logLevel: 'error' });
+  const { stdout } = spawnSync(process.execPath, [outfile], { encoding: 'utf8', timeout: TIMEOUT_MS });
+  expect(stdout).toContain("Mark 'crosscore' as external");
 });
