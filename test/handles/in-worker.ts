@@ -1,21 +1,31 @@
 /** Runs a function in a new thread, as the module of a user's worker would run. */
 import { once } from 'node:events';
-import { Worker } from 'node:worker_threads';
+import { fileURLToPath } from 'node:url';
+import { MessagePort, Worker } from 'node:worker_threads';
 
 type Crosscore = typeof import('../../src/handles/index.ts');
 
 const INDEX = new URL('../../src/handles/index.ts', import.meta.url).href;
+
+/** With a compile cache, a thread loads the package three times sooner. */
+export const CACHE_ENV = {
+  NODE_COMPILE_CACHE: fileURLToPath(new URL('../../node_modules/.cache/crosscore/tests', import.meta.url)),
+};
 
 /**
  * The thread, which posts what `code` returns.
  *
  * @param code - sees nothing but its arguments.
  */
-export function start<D, R>(data: D, code: (data: D, crosscore: Crosscore) => R | Promise<R>): Worker {
+export function start<D, R>(
+  data: D,
+  code: (data: D, crosscore: Crosscore) => R | Promise<R>,
+  transferList: MessagePort[] = [],
+): Worker {
   return new Worker(
     `const { parentPort, workerData: { data, index } } = require('node:worker_threads');
      import(index).then(async (crosscore) => parentPort.postMessage(await (${code})(data, crosscore)));`,
-    { eval: true, workerData: { data, index: INDEX } },
+    { eval: true, workerData: { data, index: INDEX }, transferList, env: { ...process.env, ...CACHE_ENV } },
   );
 }
 
@@ -28,4 +38,10 @@ export async function inWorker<D, R>(data: D, code: (data: D, crosscore: Crossco
   });
   await once(worker, 'exit'); // rejects with the worker's error
   return result as R;
+}
+
+/** As `start`, for a function that a module exports: it may use the rest of that module. */
+export function startExport(url: string, name: string, data: unknown): Worker {
+  const ports = data instanceof MessagePort ? [data] : [];
+  return start({ url, name, data }, async ({ url, name, data }) => (await import(url))[name](data), ports);
 }
