@@ -1,16 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import type { RingSpec } from '../../src/contract.ts';
 import { Closed, open, type Ring, ring } from '../../src/handles/index.ts';
-import { discover } from '../../src/kernel/registry.ts';
 import spscLamport from '../../src/ringbuf/spsc-lamport.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { inWorker } from './in-worker.ts';
-
-const rings = (await discover())
-  .ofKind('ring')
-  .map(({ spec }) => spec as RingSpec)
-  .filter(({ overflow, control, peer }) => overflow === 'reject' && !control && !peer);
+import { RING_ALGORITHMS as rings } from './ring-algorithms.ts';
 
 test('every algorithm hands all items over, through threads that sleep, to as many consumers as it is for', async () => {
   const items = 500;
