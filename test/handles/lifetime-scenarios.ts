@@ -1,0 +1,223 @@
+/** Scenarios for lifetimes.slow.parallel.test.ts: see in-process.ts. */
+import assert from 'node:assert/strict';
+import { once as event } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import {
+  barrier,
+  type Channel,
+  channel,
+  condition,
+  latch,
+  mutex,
+  open,
+  type Ring,
+  ring,
+  semaphore,
+} from '../../src/handles/index.ts';
+import { inWorker, start } from './in-worker.ts';
+
+const ALONE = /No other thread is left/;
+/** Longer than the library waits before it gives up, in a program that has other work. */
+const LONG_MS = 6000;
+
+/** The event loop never empties. */
+async function inServer(...waits: Promise<unknown>[]): Promise<void> {
+  const server = setInterval(() => {}, 1000);
+  await Promise.all(waits);
+  clearInterval(server);
+}
+
+export async function hopelessWaitsInServer(): Promise<void> {
+  const shared = {
+    empty: ring(),
+    full: ring({ capacity: 2 }),
+    silent: channel(),
+    done: latch(2),
+    ready: semaphore(0),
+    changed: condition(mutex()),
+    step: barrier(2),
+  };
+  const worker = start(shared, (shared, { open }) => {
+    const { empty, full, silent, done } = open(shared);
+    empty.push(1);
+    full.tryPop();
+    silent.send(1);
+    done.countDown();
+    setInterval(() => {}, 1000);
+  });
+  await event(worker, 'message');
+  const { empty, full, silent, done, ready, changed, step } = shared;
+  const waits = [
+    Array.fromAsync(empty),
+    full.pushManyAsync(new Int32Array(3)),
+    full.pushAsync(1), // queued behind the last one
+    Array.fromAsync(silent),
+    done.waitAsync(),
+    ready.acquireAsync(),
+    changed.mutex.runAsync(() => changed.waitAsync(() => false)),
+  ];
+  await inServer(
+    ...waits.map((wait) => assert.rejects(wait, ALONE)),
+    assert.rejects(step.waitAsync(), /no other has taken its place/),
+    worker.terminate(),
+  );
+}
+
+export async function hopelessWaitsInIdleProgram(): Promise<void> {
+  const waits = [ring().popAsync(), latch(1).waitAsync({ signal: null as never }), semaphore(0).acquireAsync()];
+  await Promise.all(waits.map((wait) => assert.rejects(wait, ALONE)));
+}
+
+export async function mainThreadEndsItsOwnWaits(): Promise<void> {
+  const shared = {
+    popped: ring(),
+    pushed: ring({ producers: 2 }),
+    read: channel(),
+    done: latch(2),
+    permits: semaphore(1),
+  };
+  const { popped, pushed, read, done, permits } = shared;
+  const [unshared, changed, lock] = [channel(), condition(mutex()), mutex()];
+  await inWorker(shared, (shared, { open }) => {
+    const { popped, pushed, read, done, permits } = open(shared);
+    popped.tryPop();
+    read.tryReceive();
+    pushed.push(1);
+    done.countDown();
+    permits.run(() => {});
+  });
+  pushed.push(2);
+  pushed.popMany(new Int32Array(2));
+  const later = sleep(LONG_MS);
+  let isChanged = false;
+  await Promise.all([
+    ...[popped, pushed].flatMap((jobs) => [jobs.popAsync(), later.then(() => jobs.push(1))]),
+    ...[read, unshared].flatMap((texts) => [texts.receiveAsync(), later.then(() => texts.send(1))]),
+    ...[permits, permits, lock, lock].map((each) => each.runAsync(() => later)),
+    done.waitAsync(),
+    changed.mutex.runAsync(() => changed.waitAsync(() => isChanged)),
+    later.then(() => {
+      done.countDown();
+      isChanged = true;
+      changed.notifyAll();
+    }),
+  ]);
+}
+
+export async function beforeExitListenerEndsWait(): Promise<void> {
+  const flushed = latch(1);
+  process.once('beforeExit', () => setTimeout(() => flushed.countDown(), LONG_MS));
+  await flushed.waitAsync();
+}
+
+export async function slowUnreferencedWorker(): Promise<void> {
+  let isEarly = true;
+  process.on('beforeExit', () => assert(!isEarly, 'beforeExit was emitted during the wait'));
+  const texts = channel();
+  await inWorker(texts, (texts, { open }) => open(texts).send('first'));
+  start({ texts, LONG_MS }, ({ texts, LONG_MS }, { open }) => {
+    setTimeout(() => open(texts).send('second'), LONG_MS);
+    setInterval(() => {}, 1000); // must not keep the process alive afterwards
+  }).unref();
+  assert.deepEqual([await texts.receiveAsync(), await texts.receiveAsync()], ['first', 'second']);
+  isEarly = false;
+}
+
+export async function crashedPartyIsReplaced(): Promise<void> {
+  const step = barrier(2);
+  const crashes = inWorker(step, (step, { open }) => {
+    open(step);
+    throw new Error('a bug');
+  });
+  await assert.rejects(crashes, /a bug/);
+  const replacement = start({ step, LONG_MS }, ({ step, LONG_MS }, { open }) => {
+    const mine = open(step);
+    setTimeout(() => mine.wait(), LONG_MS);
+  });
+  await event(replacement, 'message');
+  await step.waitAsync();
+}
+
+export async function workerFinishesWithPermit(): Promise<void> {
+  const permits = semaphore(1);
+  await inWorker(permits, async (permits, { open }) => {
+    using _ = await open(permits).acquireAsync();
+    process.exit();
+  });
+  await inServer(assert.rejects(permits.acquireAsync(), ALONE));
+}
+
+export async function listenersOfWorkerAreRemoved(): Promise<void> {
+  const permits = semaphore(1);
+  const worker = start(permits, (permits, { open }) => {
+    open(permits).guard();
+    setInterval(() => {}, 1000);
+  });
+  await event(worker, 'message');
+  await worker.removeAllListeners().terminate();
+  await permits.acquireAsync();
+  await assert.rejects(latch(1).waitAsync(), ALONE);
+}
+
+const MIB = 2 ** 20;
+
+/** Piscina's task: fills a queue of 1 MiB. */
+export default function fill({
+  data,
+  leaves,
+  collects,
+}: {
+  data: Ring | Channel;
+  leaves: boolean;
+  collects: boolean;
+}): void {
+  const queue = open(data);
+  if ('send' in queue) while (queue.trySend(new Uint8Array(100_000)));
+  else queue.pushMany(new Int32Array(queue.capacity));
+  if (leaves) queue.leave();
+  if (collects) gc!(); // finds only what the package lets go of
+}
+
+/** A thread of Piscina does not return to its event loop between tasks. */
+export async function piscinaTasks(leaves: boolean): Promise<void> {
+  const { Piscina } = await import('piscina');
+  const workers = new Piscina({ filename: import.meta.url, minThreads: 1, maxThreads: 1 });
+  const makers = [
+    channel,
+    () => ring({ capacity: MIB / 4 }),
+    () => ring({ capacity: MIB / 4, algorithm: 'spsc-batched' }),
+  ];
+  const rssAfter = async (rounds: number): Promise<number> => {
+    for (let round = 0; round < rounds; round++) {
+      for (const make of makers) await workers.run({ data: make(), leaves, collects: round === rounds - 1 });
+    }
+    gc!();
+    await sleep(100); // buffers are freed in the background
+    return process.memoryUsage.rss() / MIB;
+  };
+  const before = await rssAfter(5);
+  const grownMib = (await rssAfter(40)) - before;
+  assert(grownMib < 30, `120 queues of 1 MiB have left ${grownMib} MiB`);
+  await workers.destroy();
+}
+
+export function callsWithoutYielding(): void {
+  const [batched, jobs, texts] = [ring({ algorithm: 'spsc-batched' }), ring(), channel()];
+  const [lock, permits] = [mutex(), semaphore(1)];
+  const heapAfter = (rounds: number): number => {
+    for (let round = 0; round < rounds; round++) {
+      using _lock = lock.guard();
+      using _permit = permits.guard();
+      batched.push(1);
+      jobs.push(batched.pop()!);
+      texts.send(jobs.pop());
+      texts.receive();
+      texts.receive(0);
+    }
+    gc!();
+    return process.memoryUsage().heapUsed / MIB;
+  };
+  const before = heapAfter(1000);
+  const grownMib = heapAfter(100_000) - before;
+  assert(grownMib < 2, `100,000 rounds have left ${grownMib} MiB`);
+}

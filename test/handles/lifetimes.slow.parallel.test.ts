@@ -1,0 +1,31 @@
+/** What happens when a worker dies, which waits keep a process alive, and what memory a thread keeps. */
+import { describe, test, vi } from 'vitest';
+import { OBSERVERS } from './death-scenarios.ts';
+import { inProcess } from './in-process.ts';
+
+const LIFETIMES = new URL('./lifetime-scenarios.ts', import.meta.url);
+const DEATHS = new URL('./death-scenarios.ts', import.meta.url);
+
+vi.setConfig({ maxConcurrency: 10 }); // most of the programs only wait
+
+describe.concurrent('in a program', () => {
+  test.for([
+    ['waits that a dead worker should have ended are rejected in a server', 'hopelessWaitsInServer'],
+    ['waits that nothing can end are rejected once the event loop is empty', 'hopelessWaitsInIdleProgram'],
+    ['the main thread may end its own waits much later', 'mainThreadEndsItsOwnWaits'],
+    ['a beforeExit listener may end a wait much later', 'beforeExitListenerEndsWait'],
+    ['an unreferenced worker may end a wait much later, and beforeExit follows', 'slowUnreferencedWorker'],
+    ['a wait for a permit that a worker has kept at process.exit() is rejected', 'workerFinishesWithPermit'],
+    ['a slow worker may replace a crashed one at a barrier', 'crashedPartyIsReplaced'],
+    ["a worker's death is noticed after removeAllListeners()", 'listenersOfWorkerAreRemoved'],
+    ['memory stays level in a thread that never yields', 'callsWithoutYielding'],
+  ])('%s', ([, scenario]) => inProcess(LIFETIMES, scenario));
+
+  test.for([true, false])('memory stays level with a queue for each task of Piscina; leave(): %s', (leaves) =>
+    inProcess(LIFETIMES, 'piscinaTasks', [leaves]),
+  );
+
+  test.for(Object.keys(OBSERVERS))('what a dead worker held is released or reported, for %s', (observer) =>
+    inProcess(DEATHS, 'observeDeaths', [observer]),
+  );
+});
