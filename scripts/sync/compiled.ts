@@ -15,7 +15,7 @@ const WRAPPERS: Readonly<Partial<Record<Kind, string>>> = {
 const CALLED: Readonly<Partial<Record<Kind, readonly string[]>>> = {
   'record-ring': ['claim', 'commit', 'peek', 'release'],
   counter: ['add'],
-  semaphore: ['tryAcquire', 'release'],
+  semaphore: ['tryAcquire'],
 };
 
 const HEAD = `/**

@@ -62,8 +62,9 @@ export function callsOf<Name extends string>(
   { words, memory }: { readonly words: Words; readonly memory: SharedMemory | undefined },
   ...names: readonly Name[]
 ): Calls<Name> {
-  const spec = algorithm.spec as unknown as Readonly<Record<Name, (words: Words, a: i32, b: i32) => unknown>>;
-  const inJavaScript = (name: Name): [Name, Calls<Name>[Name]] => [name, (_, a, b) => Number(spec[name](words, a, b))];
+  const spec = algorithm.spec as unknown as Readonly<Record<Name, (words: Words, a: i32, b: i32) => i32 | boolean>>;
+  // Not Number(), at which a thread can be terminated before its caller has recorded the result: see seats.ts.
+  const inJavaScript = (name: Name): [Name, Calls<Name>[Name]] => [name, (_, a, b) => +spec[name](words, a, b)];
   return compiled(algorithm, memory) ?? (Object.fromEntries(names.map(inJavaScript)) as Calls<Name>);
 }
 

@@ -112,10 +112,9 @@ export class Barrier extends Shared {
 
   protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
     if (departure !== 'left') markPeerLost(this.control);
+    if (role === PARTIES) this.#withdraw(holdsOf(this.seats[role], seat));
     // [relaxed] pairs with requireParties' load
     if (departure === 'crashed') Atomics.store(this.control, CRASHED, maxThreadId() + 1);
-    if (role === MEMBERS) return;
-    this.#withdraw(holdsOf(this.seats[role], seat));
     if (isOwn) this.#seat = undefined;
   }
 
@@ -133,16 +132,21 @@ export class Barrier extends Shared {
     const before = Atomics.add(control, ARRIVALS, 1);
     seat[WAITS_IN] = (before >>> COUNT_BITS) + 1;
     if ((before & COUNT_MASK) + 1 === threads) {
-      Atomics.store(control, CRASHED, 0); // [relaxed] pairs with requireParties' load
-      // [seq-cst] the next round, without arrivals; before the signal; pairs with tryPass's load
-      Atomics.add(control, ARRIVALS, 2 ** COUNT_BITS - threads);
+      this.#nextRound((before + 1) | 0);
       signal(control, READY);
     }
     return seat;
   }
 
+  /** Any thread that finds all arrived may call it, as the last one may be terminated before it does. */
+  #nextRound(arrivals: i32): void {
+    Atomics.store(this.control, CRASHED, 0); // [relaxed] pairs with requireParties' load
+    // [seq-cst] before the signal; pairs with tryPass's load. Failure: another thread has done it.
+    Atomics.compareExchange(this.control, ARRIVALS, arrivals, (arrivals | COUNT_MASK) + 1);
+  }
+
   #tryPass(seat: Words): true | undefined {
-    // [seq-cst] sees what all parties wrote before they arrived; pairs with the additions in arrive
+    // [seq-cst] sees what all parties wrote before they arrived; pairs with nextRound's exchange
     if ((Atomics.load(this.control, ARRIVALS) >>> COUNT_BITS) + 1 === seat[WAITS_IN]) return undefined;
     seat[WAITS_IN] = 0;
     return true;
@@ -154,8 +158,10 @@ export class Barrier extends Shared {
     while (seat[WAITS_IN] !== 0) {
       const arrivals = Atomics.load(this.control, ARRIVALS); // [acquire] as in tryPass
       if ((arrivals >>> COUNT_BITS) + 1 !== seat[WAITS_IN]) break;
-      // The last thread is between its two additions: this one must not arrive again before the second.
-      if ((arrivals & COUNT_MASK) === this.threads) continue;
+      if ((arrivals & COUNT_MASK) === this.threads) {
+        this.#nextRound(arrivals);
+        break;
+      }
       // [relaxed] success: the round was not complete; pairs with the additions in arrive
       if (Atomics.compareExchange(this.control, ARRIVALS, arrivals, arrivals - 1) !== arrivals) continue;
       seat[WAITS_IN] = 0;
@@ -166,7 +172,7 @@ export class Barrier extends Shared {
   }
 
   #requireParties(): void {
-    // [relaxed] checked again at the next tick; pairs with the stores in vacate and arrive
+    // [relaxed] checked again at the next tick; pairs with the stores in vacate and nextRound
     const firstNew = Atomics.load(this.control, CRASHED);
     const isMissing =
       firstNew !== 0 &&

@@ -66,13 +66,14 @@ function algorithmFor(producers: number): Algorithm<RecordRingSpec> {
 
 /**
  * Every message that a send has accepted is delivered exactly once, in the order of its producer; a rejected one never is.
- * No waiting sender starves, even if its message is longer than those of the others.
+ * No waiting sender starves, even if its message is longer than those of the others. `trySend` and a timeout of 0
+ * take free room even if calls wait.
  */
 export class Channel<T = unknown> extends Endpoints<RecordRingSpec> implements Iterable<T>, AsyncIterable<T> {
   readonly producers: number;
   readonly #ring = this.chosen.spec;
   readonly #calls = callsOf(this.chosen, this, 'claim', 'commit', 'peek', 'release');
-  /** In JavaScript, a thread can be terminated at the calls that follow a claim's compare-and-swap. */
+  /** In JavaScript, a thread can be terminated at the calls that follow a claim's compare-and-swap. The compiler inlines them. */
   readonly #duringClaim = compiled(this.chosen, this.memory) ? 0 : BUSY;
   readonly #at = this.words.byteOffset;
   readonly #bytes = Buffer.from(this.words.buffer, this.words.byteOffset, this.words.byteLength);

@@ -45,8 +45,10 @@ export class Condition extends Shared {
   #hasNotified = false;
 
   constructor(data: ConditionData) {
+    // First: if the mutex cannot be opened, no handle of the condition must be left.
+    const mutex = (handleOf(data.mutex.id) as Mutex | undefined) ?? recovered(new Mutex(data.mutex));
     super(data);
-    this.mutex = (handleOf(data.mutex.id) as Mutex | undefined) ?? recovered(new Mutex(data.mutex));
+    this.mutex = mutex;
   }
 
   /**

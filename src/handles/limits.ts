@@ -30,7 +30,7 @@ function rejectTimeout(timeoutMs: unknown): never {
 /** The signal of a call that may wait. Throws its reason if it is aborted already. */
 export function signalOf(options: AwaitOptions = {}, ...otherOptions: readonly string[]): AbortSignal | undefined {
   const stray = strayOption(options, ['signal', ...otherOptions]);
-  const { signal } = options;
+  const signal = options?.signal;
   const isWrong = signal !== undefined && signal !== null && typeof signal.throwIfAborted !== 'function';
   if (stray !== undefined || isWrong)
     throw new TypeError(

@@ -14,7 +14,7 @@ import type { Exit } from './threads.ts';
 import { MAX_BYPASSES } from './ticket.ts';
 import { Waiters } from './waiters.ts';
 
-/** The role of the threads that lock. The first word of a seat is 1 while its thread holds the mutex. */
+/** The role of the threads that lock. The words of a seat are 1 while its thread holds the mutex, and while it is in a lock's own queue. */
 const LOCKERS = 1;
 
 export interface MutexOptions {
@@ -58,7 +58,7 @@ function lockCalls(
   const lock = algorithm.spec;
   return (
     compiled(algorithm, memory) ?? {
-      acquire: (_, __, self) => Number(!isReserved(control) && lock.tryLock?.(words, self) === true),
+      acquire: (_, __, self) => (!isReserved(control) && lock.tryLock?.(words, self) ? 1 : 0),
       release(_, __, self) {
         lock.unlock(words, self);
         return 1; // a call to find out would come before the caller's record: see seats.ts
@@ -230,7 +230,7 @@ export class Mutex extends Shared<LockSpec> {
     if (role !== LOCKERS) return;
     if (this.#lock.abandon) this.#lock.abandon(this.words, seat);
     // plain: the owner is this thread or has ended. [seq-cst] before the wake-ups; pairs with the load in requireIntact
-    else if (holdsOf(this.seats[LOCKERS], seat)[0] !== 0) Atomics.store(this.control, BROKEN, 1);
+    else if (holdsOf(this.seats[LOCKERS], seat).includes(1)) Atomics.store(this.control, BROKEN, 1);
     if (!isOwn) return;
     if (this.isHeld) this.#unpin();
     this.#self = -1;
@@ -250,18 +250,23 @@ export class Mutex extends Shared<LockSpec> {
   }
 
   #block(timeoutMs: number | undefined, call: string): boolean {
-    const { tryLock, fairness } = this.#lock;
-    const isUnbounded = (timeoutMs ?? Number.POSITIVE_INFINITY) === Number.POSITIVE_INFINITY;
-    const canQueue = (timeoutMs ?? DEFAULT_TIMEOUT_MS) === Number.POSITIVE_INFINITY && fairness !== 'none';
-    if (!(tryLock ? canQueue : isUnbounded)) {
-      // A call with a timeout reports a dead holder as it reports a live one.
-      const attempt = (): true | undefined => this.#barge() || (isUnbounded ? this.#requireIntact() : undefined);
-      return this.#waiters.block(attempt, timeoutMs, call) ?? false;
-    }
-    // A queue lock keeps its own order, which a call joins once no older one has reserved the mutex.
+    const hasTimeout = Number.isFinite(timeoutMs);
+    // A thread cannot leave an algorithm's own queue, not even after the main thread's default timeout.
+    const mayQueue = !Number.isFinite(timeoutMs ?? DEFAULT_TIMEOUT_MS) && this.#lock.fairness !== 'none';
+    const mustQueue = !hasTimeout && !this.#lock.tryLock;
+    if (mayQueue || mustQueue) return this.#queue(call);
+    // A call with a timeout reports a dead holder as it reports a live one.
+    const attempt = (): true | undefined => this.#barge() || (hasTimeout ? undefined : this.#requireIntact());
+    return this.#waiters.block(attempt, timeoutMs, call) ?? false;
+  }
+
+  /** Waits as the algorithm does, and so in its order, once no older call has reserved the mutex. */
+  #queue(call: string): true {
     this.#waiters.block(() => this.#requireIntact() ?? true, Number.POSITIVE_INFINITY, call);
+    this.#held[1] = 1; // plain, as all here: see #held
     this.#lock.lock(this.words, this.#self);
-    this.#held[0] = 1; // plain: see #held
+    this.#held[0] = 1;
+    this.#held[1] = 0;
     pinned.push(this);
     return true;
   }

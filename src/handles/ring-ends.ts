@@ -6,10 +6,7 @@ import { READY, ROOM } from './control.ts';
 import { signal } from './event.ts';
 import { AWAITED, beginPush, clearMark, endPop, endPush, isClosed, lineOf, NO_MARK, REJECTED } from './in-flight.ts';
 import { publishLater } from './publish.ts';
-import { type RingCalls, type RingData, ringCalls, stageOf } from './ring-calls.ts';
-
-/** In a thread's line of the control block: 1 while it pushes or pops a batch. */
-const IN_BATCH = 1;
+import { IN_CALL, type RingCalls, type RingData, ringCalls, stageOf } from './ring-calls.ts';
 
 abstract class RingEnd {
   // `declare`: V8 treats a field as constant only if it is written once, which halves the time of a short call.
@@ -55,17 +52,17 @@ abstract class RingEnd {
     this.self = -1;
   };
 
-  /** Whether the owner of a seat was terminated in a batch, and may have left slots claimed. */
+  /** Whether the owner of a seat was terminated in a call, and may have left slots claimed. */
   isTorn(seat: i32): boolean {
-    // Other threads complete the batch of a lock-free algorithm; that of a wait-free one may take effect with one store.
-    const { progress, batches } = this.ring;
-    if (progress === 'lock-free' || (progress === 'wait-free' && batches === 'at-once')) return false;
-    return this.control[lineOf(this.threadOf(seat)) + IN_BATCH] !== 0; // plain: the owner is this thread or has ended
+    // Other threads complete the call of a lock-free algorithm; a wait-free one publishes with one store of an index.
+    const { progress, otherSide } = this.ring;
+    if (progress === 'lock-free' || (progress === 'wait-free' && otherSide !== 'slot')) return false;
+    return this.control[lineOf(this.threadOf(seat)) + IN_CALL] !== 0; // plain: the owner is this thread or has ended
   }
 
   /** Publishes for the owner of a seat, who gives it up. */
   vacate(seat: i32, isOwn: boolean): void {
-    this.control[lineOf(this.threadOf(seat)) + IN_BATCH] = 0; // plain: as in isTorn
+    this.control[lineOf(this.threadOf(seat)) + IN_CALL] = 0; // plain: as in isTorn
     this.publish(seat);
     if (isOwn) this.self = this.#seat = -1;
   }
@@ -106,11 +103,11 @@ export class Producer extends RingEnd {
     const count = Math.min(items.length - from, this.data.capacity); // no more fits at once
     const isStaged = count <= this.stage.length;
     if (isStaged) copyWords(this.stage, 0, items, from, count);
-    control[this.line + IN_BATCH] = 1; // plain: this thread's own, until it has ended
+    control[this.line + IN_CALL] = 1; // plain: this thread's own, until it has ended
     const result = isStaged
       ? this.calls.pushBatch(this.at, this.controlAt, self, this.#mark, this.stageAt, count)
       : this.#pushUnstaged(items, from, count);
-    control[this.line + IN_BATCH] = 0; // plain: as above
+    control[this.line + IN_CALL] = 0; // plain: as above
     return this.#finish(result);
   }
 
@@ -163,11 +160,11 @@ export class Consumer extends RingEnd {
     const { control, self } = this;
     const count = Math.min(into.length, this.data.capacity); // there are never more
     const isStaged = count <= this.stage.length;
-    control[this.line + IN_BATCH] = 1; // plain: this thread's own, until it has ended
+    control[this.line + IN_CALL] = 1; // plain: this thread's own, until it has ended
     const result = isStaged
       ? this.calls.popBatch(this.at, this.controlAt, self, this.stageAt, count)
       : endPop(control, this.ring.popMany(this.words, self, into, 0, count));
-    control[this.line + IN_BATCH] = 0; // plain: as above
+    control[this.line + IN_CALL] = 0; // plain: as above
     const popped = this.#finish(result);
     if (isStaged) copyWords(into, 0, this.stage, 0, popped);
     return popped;

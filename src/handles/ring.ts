@@ -191,7 +191,8 @@ export class Ring extends Endpoints<RingSpec> implements Iterable<number>, Async
   /**
    * Publish the items that this thread has pushed, and the slots that it has freed. Only `spsc-batched` and `spsc-adaptive`
    * withhold any. Call it before the thread computes for long or calls `Atomics.wait`; it is automatic before the thread
-   * waits at an object of this package, signals through one, returns to its event loop or ends.
+   * waits at an object of this package, sends through a channel, calls `release`, `countDown`, `notifyAll` or `close`,
+   * returns to its event loop or ends.
    */
   flush(): void {
     this.#producer.flush();

@@ -194,9 +194,11 @@ export class RwLock extends Shared {
 
   readonly #endRead = (): void => {
     const { holds, control } = this;
-    if (holds[READERS] === 0 || --holds[READERS] > 0) return; // 0: released when the thread began to exit
-    // [seq-cst] ends the section, and precedes the signal; pairs with tryWrite's exchange
-    if (Atomics.sub(control, STATE, 1) === 1) signal(control, READY);
+    if (holds[READERS] === 0) return; // released when the thread began to exit
+    // [seq-cst] ends the thread's last section, and precedes the signal; pairs with tryWrite's exchange
+    const isFree = holds[READERS] === 1 && Atomics.sub(control, STATE, 1) === 1;
+    holds[READERS]--;
+    if (isFree) signal(control, READY);
   };
 
   readonly #endWrite = (): void => {

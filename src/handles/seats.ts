@@ -2,8 +2,9 @@
  * Seats: which threads have a role in an object, and what each of them holds.
  *
  * A seat is its owner, then two words that only the owner writes. They record what it holds, so that another thread can
- * release that once the owner has died. V8 terminates a thread only at the entry of a function, in a loop or in a wait:
- * an owner therefore writes the record right after the call that acquires or releases, with neither in between.
+ * release that once the owner has died. V8 terminates a thread only in a loop, in a wait, or at the entry of a function,
+ * built-in ones such as `Atomics.add` included. An owner therefore writes the record right after the atomic operation that
+ * acquires or releases, with none of these in between.
  */
 import { threadId } from 'node:worker_threads';
 import type { Words } from '../contract.ts';
@@ -103,7 +104,8 @@ export function vacateSeats(
     if (owner < 0) continue;
     const at = SEAT_WORDS * seat;
     const thread = (owner % VACATING) - 1;
-    const departure = owner < VACATING ? departureOf(thread, seat) : exitOf(thread);
+    // How the first owner of a half-vacated seat ended is not known: `finished` releases the least.
+    const departure = owner < VACATING ? departureOf(thread, seat) : exitOf(thread) && 'finished';
     // [acquire] success: no other thread vacates this seat; pairs with takeSeat's exchange
     if (!departure || Atomics.compareExchange(seats, at, owner, VACATING + ME) !== owner) continue;
     release(seat, departure, owner === ME);

@@ -14,15 +14,17 @@ import { MAX_BYPASSES } from './ticket.ts';
 import { markPeerLost, Waiters } from './waiters.ts';
 
 /**
- * The words of a member's seat: the permits that it holds for a section or a guard, and those that it has acquired and that
+ * The words of a member's seat: the permits that it holds for a section or for `guard()`, and those that it has acquired and that
  * any thread may release. Plain accesses: only this thread uses them, until it has ended.
  */
 const [SCOPED, UNSCOPED] = [0, 1];
 
 /** In the control block. 1 once a thread has released a permit that it had not acquired: unscoped ones then have no owner. */
 const HANDED_OVER = OWN;
-/** Two words: the scoped and the unscoped permits of dead threads that were returned. See `#takeReclaimed`. */
+/** Two words: the scoped and the unscoped permits of dead threads that were returned. See `#isForDeadThread`. */
 const RECLAIMED = OWN + 1;
+/** 1 once a thread has acquired an unscoped permit, which another thread might release. */
+const HAS_UNSCOPED = OWN + 3;
 
 interface SemaphoreData extends SharedData {
   readonly permits: number;
@@ -38,13 +40,13 @@ interface SemaphoreData extends SharedData {
  */
 export function semaphore(permits: number): Semaphore {
   const create = (spare: number): Words => createWithSpare(raw, [permits], spare);
-  return new Semaphore({ ...createData('semaphore', raw.name, { ownWords: 3, create }), permits });
+  return new Semaphore({ ...createData('semaphore', raw.name, { ownWords: 4, create }), permits });
 }
 
 /** No waiting call starves: see ticket.ts. `tryAcquire` and a timeout of 0 take a free permit even if calls wait. */
 export class Semaphore extends Shared {
   readonly permits: number;
-  readonly #calls = callsOf(algorithmOf('semaphore', raw), this, 'tryAcquire', 'release');
+  readonly #calls = callsOf(algorithmOf('semaphore', raw), this, 'tryAcquire');
   readonly #at = this.words.byteOffset;
   readonly #waiters = new Waiters(this.control, READY, {
     mayOthersProceed: () => this.available > 0,
@@ -53,6 +55,7 @@ export class Semaphore extends Shared {
   });
   /** This thread has released a permit that it had not acquired. */
   #hasSupplied = false;
+  #hasUnscoped = false;
 
   constructor(data: SemaphoreData) {
     super(data);
@@ -99,8 +102,7 @@ export class Semaphore extends Shared {
   release(permits: 1 = 1): void {
     if (permits !== 1) throw new TypeError(`release() returns one permit, not ${permits}: call it once for each.`);
     const isOwn = this.holds[UNSCOPED] > 0;
-    if (!isOwn) recover();
-    if (!isOwn && this.#takeReclaimed(UNSCOPED)) return;
+    if (!isOwn && this.#isForDeadThread()) return;
     this.#release(isOwn ? UNSCOPED : undefined);
     this.#hasSupplied ||= !isOwn;
   }
@@ -127,10 +129,12 @@ export class Semaphore extends Shared {
     const hasOwners = this.#hasOwners();
     // plain: the owner is this thread or has ended
     for (const kind of hasOwners && departure === 'crashed' ? [SCOPED, UNSCOPED] : [SCOPED])
-      for (; holds[kind] > 0 && !this.#isFull(); holds[kind]--) {
-        this.#calls.release(this.#at, 0);
+      while (holds[kind] > 0 && !this.#isFull()) {
+        this.#addPermit();
+        holds[kind]--;
         if (hasOwners) Atomics.add(this.control, RECLAIMED + kind, 1); // [relaxed] pairs with takeReclaimed's exchange
       }
+    // Others may wait for permits that this thread has left to another one, or for releases that it was to make.
     const isMissed = departure === 'crashed' ? !hasOwners : this.permits > 0 && holds[UNSCOPED] > 0; // plain: as above
     if (isMissed) markPeerLost(this.control);
   }
@@ -145,7 +149,13 @@ export class Semaphore extends Shared {
     const { holds } = this;
     if (this.#calls.tryAcquire(this.#at, 0) === 0) return undefined;
     holds[kind]++;
+    if (kind === UNSCOPED && !this.#hasUnscoped) this.#announceUnscoped();
     return true;
+  }
+
+  #announceUnscoped(): void {
+    this.#hasUnscoped = true;
+    Atomics.store(this.control, HAS_UNSCOPED, 1); // [relaxed] precedes any handover; pairs with isForDeadThread's load
   }
 
   readonly #endScope = (): void => {
@@ -162,9 +172,15 @@ export class Semaphore extends Shared {
     publish();
     const { holds } = this;
     if (kind === undefined) Atomics.store(this.control, HANDED_OVER, 1); // [relaxed] pairs with hasOwners' load
-    if (!isSurplus) this.#calls.release(this.#at, 0);
+    if (!isSurplus) this.#addPermit();
     if (kind !== undefined) holds[kind]--;
     signal(this.control, READY);
+  }
+
+  /** Not the algorithm's `release`, which goes on after the addition: the caller's record must follow at once. */
+  #addPermit(): void {
+    // [seq-cst] publishes the caller's writes, and precedes the signal; pairs with tryAcquire's exchange
+    Atomics.add(this.words, raw.layout.PERMITS, 1);
   }
 
   #isFull(): boolean {
@@ -177,9 +193,17 @@ export class Semaphore extends Shared {
   }
 
   /**
-   * A program may release a dead worker's permit itself, which must not return it twice. For an unscoped permit, the next
-   * release by a thread that holds none counts as that; for a scoped one, only a release that would exceed `permits`.
+   * A program may release a dead worker's permit itself, which must not return it twice. A release by a thread that holds none
+   * counts as that, unless the permit was scoped and the release may be a handover. If that guess is wrong, a later release
+   * finds the semaphore full, and is ignored instead.
    */
+  #isForDeadThread(): boolean {
+    recover();
+    if (this.#takeReclaimed(UNSCOPED)) return true;
+    // [relaxed] pairs with announceUnscoped's store
+    return Atomics.load(this.control, HAS_UNSCOPED) === 0 && this.#takeReclaimed(SCOPED);
+  }
+
   #takeReclaimed(kind: number): boolean {
     // [relaxed] pairs with vacate's add. Ends with one or without any; a failed exchange returns the new number.
     for (let left = Atomics.load(this.control, RECLAIMED + kind); left > 0; ) {

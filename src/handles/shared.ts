@@ -3,6 +3,7 @@
  * thread it arrives as plain data, which `open` turns into a handle of that thread.
  */
 import { availableParallelism } from 'node:os';
+import { scheduler } from 'node:timers/promises';
 import { isMainThread, threadId } from 'node:worker_threads';
 import type { i32, SubjectSpec, Words } from '../contract.ts';
 import { allocateWords, wordsAfter } from '../memory/blocks.ts';
@@ -143,13 +144,15 @@ export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements 
     this.#vacateAll(exitOf);
   }
 
+  /** @param firstRole - MEMBERS for threads that have ended. */
   #vacateAll(departureOf: (thread: number) => Departure | undefined, firstRole = MEMBERS): void {
     let hasFreed = false;
     for (let role = this.seats.length - 1; role >= firstRole; role--)
       if (vacateSeats(this.seats[role], departureOf, (...seat) => this.vacate(role, ...seat))) hasFreed = true;
     if (!hasFreed) return;
     // A dead thread may have had the reservation, owed a signal or used one up. Every waiter starts afresh.
-    Atomics.store(this.control, RESERVED, 0); // [seq-cst] before the wake-ups; pairs with the loads of Ticket
+    // [seq-cst] before the wake-ups; pairs with the loads of Ticket
+    if (firstRole === MEMBERS) Atomics.store(this.control, RESERVED, 0);
     for (const event of [READY, ROOM]) for (const kind of [EXCLUSIVE, SHARED]) wakeAll(this.control, event + kind);
   }
 }
@@ -203,7 +206,10 @@ function leaveAtExit(): void {
         errors.push(error); // after the others, which it does not concern
       }
     }
-    if (errors.length > 0) throw errors[0];
+    if (errors.length === 0) return;
+    // The error interrupts a process.exit(), after which the thread would run on.
+    void scheduler.yield().then(() => process.exit(1));
+    throw errors[0];
   });
 }
 

@@ -22,6 +22,8 @@ export interface Policy {
   readonly check?: () => void;
 }
 
+const MAX_SUSPENSIONS = 4;
+
 export class Wait<T> {
   /** Where to sleep after `next` has failed: on this futex word, while it has this value. */
   word: i32 = 0;
@@ -32,6 +34,7 @@ export class Wait<T> {
   readonly #attempt: Attempt<T>;
   readonly #ticket: Ticket | undefined;
   #wakeUps = 0;
+  #suspensions = 0;
   /** It has used up a wake-up that was meant for one of several waiters. */
   #owesSignal = false;
 
@@ -64,13 +67,21 @@ export class Wait<T> {
   }
 
   /**
-   * After each TICK_MS of sleep: deals with dead and unresponsive threads, which then signals. It makes no attempt, so it
+   * After TICK_MS without a wake-up: deals with dead and unresponsive threads, which then signals. It makes no attempt, so it
    * cannot hide a lost wake-up. `true`: call `next`, as the call must sleep on the other word.
    */
   tick(): boolean {
     recover();
     this.#policy.check?.();
     return this.#ticket !== undefined && !this.#ticket.mustDefer() && this.#reserve();
+  }
+
+  /**
+   * The thread of this async call is about to block. The call gives up its reservation, which would stall others until it
+   * expires. For a block at another object it does so only a few times, or a thread that often blocks would starve it.
+   */
+  suspend(isSameObject: boolean): void {
+    if (this.#ticket?.hasReserved && (isSameObject || this.#suspensions++ < MAX_SUSPENSIONS)) this.yield();
   }
 
   /** Gives up the reservation, and passes on what other waiters have missed because of this one. */

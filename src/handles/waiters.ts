@@ -1,4 +1,4 @@
-/** The calls of one thread that wait at one event of an object: the only place where objects sleep. */
+/** The calls of one thread that wait at one event of an object: they spin, then sleep, blocking or async. */
 import type { i32, Words } from '../contract.ts';
 import { PEER_LOST, READY } from './control.ts';
 import { wakeAll } from './event.ts';
@@ -44,7 +44,7 @@ export class Waiters {
     publish();
     recover();
     if (timeoutMs === 0) return attempt();
-    suspendSleepers();
+    suspendSleepers(this.#control);
     const wait = new Wait(this.#control, this.#event, this.#policy, attempt);
     try {
       const soon = poll(wait.attempt);
@@ -102,7 +102,7 @@ export class Waiters {
     const sleeper: Sleeper = {
       hasSignal: cancel.signal !== undefined,
       isOrphaned: () => isPeerLost(this.#control, this.#event) && this.#policy.isSelfServed?.() === false,
-      suspend: () => wait.yield(),
+      suspend: (control) => wait.suspend(control === this.#control),
       tick() {
         try {
           wait.tick();

@@ -3,6 +3,7 @@
  * thread can end any more. It uses no timer of Node.js, so fake timers do not affect it.
  */
 import { isMainThread, MessageChannel, type MessagePort } from 'node:worker_threads';
+import type { Words } from '../contract.ts';
 import { CHECKS_ALL, DEFAULT_TIMEOUT_MS } from './limits.ts';
 import { hasWorkers, onWorkersChange } from './threads.ts';
 
@@ -22,8 +23,8 @@ export interface Sleeper {
   /** Whether a thread has ended that the call may be waiting for, and this thread is not known to do that work itself. */
   isOrphaned(): boolean;
   tick(): void;
-  /** This thread is about to block, so the call cannot use a reservation. */
-  suspend(): void;
+  /** This thread is about to block at the object with this control block, so the call cannot use a reservation. */
+  suspend(control: Words): void;
   fail(error: unknown): void;
 }
 
@@ -43,8 +44,8 @@ export function hasSleepers(): boolean {
   return sleepers.size > 0;
 }
 
-export function suspendSleepers(): void {
-  for (const sleeper of sleepers.keys()) sleeper.suspend();
+export function suspendSleepers(control: Words): void {
+  for (const sleeper of sleepers.keys()) sleeper.suspend(control);
 }
 
 export function watch(sleeper: Sleeper): void {

@@ -30,7 +30,8 @@ async function meet(code: string): Promise<string> {
 
 test('a main thread waits at a barrier as long as all threads are there', async () => {
   const computes = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 11_000)';
-  const [late, failed] = await Promise.all([meet(computes), meet("throw new Error('mine')")]);
+  const [late, ended, failed] = await Promise.all([computes, 'return', "throw new Error('mine')"].map(meet));
   expect(late).toBe('passed');
-  expect(failed).toContain('1 of 2 threads have the barrier');
+  expect(ended).toContain('1 of 2 threads have the barrier');
+  expect(failed).toContain('no other has taken its place');
 });
