@@ -1,4 +1,5 @@
 /** Packs the laboratory for `npx crosscore` with compiled kernels, when npm packs the package. */
+
 import { availableParallelism } from 'node:os';
 import { kernelsOfLabs } from '../../src/cli/lab/plan-kernels.ts';
 import { buildKernels, kernelPath } from '../../src/kernel/build.ts';

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { compilePlan } from '../../src/cli/lab/plan-kernels.ts';
 import { discover } from '../../src/kernel/registry.ts';
+import { compilePlan } from '../../src/lab/compile-plan.ts';
 import { planControl, RoundTrip } from '../../src/lab/round-trip.ts';
 import { liveRead } from '../../src/machine/read.ts';
 import { readTopology } from '../../src/machine/topology.ts';

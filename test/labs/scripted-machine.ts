@@ -1,15 +1,14 @@
 /** The real planner, runner and analysis on a synthetic machine. No thread starts: a script says what each trial does. */
-import { simulatedHost } from '../../src/cli/lab/host.ts';
-import { type MeasureOptions, measureLab, planLab } from '../../src/cli/lab/measure.ts';
-import type { LabRequest } from '../../src/cli/lab/request.ts';
-import type { Output } from '../../src/cli/terminal/output.ts';
+
 import type { Registry } from '../../src/kernel/registry.ts';
 import type { CellSetup, MeasuredCell, ThreadTrial } from '../../src/lab/harness/cell.ts';
 import type { ThreadReport } from '../../src/lab/harness/task.ts';
+import { type MeasureOptions, measureLab, planLab, type RunRequest } from '../../src/lab/measure.ts';
 import { countOutcomes } from '../../src/lab/outcomes.ts';
 import type { Choice } from '../../src/lab/plan.ts';
 import { SETTINGS } from '../../src/lab/settings.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
+import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { registry as shipped } from './invented-runs.ts';
 
@@ -37,7 +36,7 @@ export interface Script {
 
 const TRIAL_NS = 50_000_000n;
 
-export function scriptedRun(lab: LabSpec, script: Script = {}, options: MeasureOptions = {}) {
+export function scriptedRun(lab: LabSpec, script: Script = {}, options: Partial<MeasureOptions> = {}) {
   const { thread = (usual) => usual, report = (usual) => usual, visits = Number.POSITIVE_INFINITY } = script;
   const { registry = shipped } = script;
   const trials = new Map<string, number>();
@@ -66,8 +65,8 @@ export function scriptedRun(lab: LabSpec, script: Script = {}, options: MeasureO
   const usual = { effort: 'quick', subjects: null, backends: ['js', 'wasm'], threads: null, pin: 'cores' };
   const choice = { ...usual, capacitySlots: 1024, ...script.choice };
   const command = `npm run lab:${lab.name}`;
-  const request = { choice, registry, host, seed: 1, runs: 1, budgetS: null, label: null, out: '/none/lab', command };
-  const planned = planLab(lab, request as unknown as LabRequest);
+  const request = { choice, registry, host, seed: 1, runs: 1, budgetS: null, label: null, command };
+  const planned = planLab(lab, request as unknown as RunRequest);
   // Invented counts keep no invariant; the registry's own scenarios stay as they are.
   for (const cell of planned.plan.cells) {
     const { spec, path } = cell.scenario;
@@ -75,7 +74,8 @@ export function scriptedRun(lab: LabSpec, script: Script = {}, options: MeasureO
     Object.assign(cell, { scenario: { path, spec: { ...spec, violations } } });
   }
   const stop = new AbortController();
-  const output = { progress: { end() {} }, interruptible: (run: () => unknown) => run(), line() {} };
+  const compiling = { step() {}, end() {} };
+  const noiseFloor = null;
   const progress = {
     visit(done: number, _total: number, { id }: { id: string }) {
       visited = id;
@@ -84,7 +84,7 @@ export function scriptedRun(lab: LabSpec, script: Script = {}, options: MeasureO
     trial() {},
   };
   const openUntilS = script.extended ? 3600 : null;
-  return measureLab({ ...planned, openUntilS }, output as unknown as Output, progress, stop, options);
+  return measureLab({ ...planned, openUntilS }, { compiling, progress, signal: stop.signal, noiseFloor, ...options });
 }
 
 /** Cells differ from each other by a factor of up to 8, and trials by a few percent. */

@@ -1,16 +1,18 @@
 /**
  * `npm run calibrate`: measures identical cells against each other and stores how much they differ, for later verdicts.
  */
+
 import { commandLine } from '../../io/command-line.ts';
 import { CalibrationFailed } from '../../lab/calibration/calibration.ts';
+import { measureCalibration } from '../../lab/calibration/measure.ts';
+import { compilePlan } from '../../lab/compile-plan.ts';
+import { takeTurns } from '../../lab/turns.ts';
 import { describeEnvironment, takeSnapshot } from '../../machine/environment.ts';
 import { describeMachine } from '../../machine/fingerprint.ts';
 import { liveRead } from '../../machine/read.ts';
 import { machineWarnings } from '../../machine/warnings.ts';
 import type { Cell } from '../../results/format/schema.ts';
 import { createRandom } from '../../stats/random.ts';
-import { compilePlan } from '../lab/plan-kernels.ts';
-import { takeTurns } from '../lab/turns.ts';
 import { type Arguments, argumentsOfRuns } from '../terminal/arguments.ts';
 import { fromCaller, REPORTS } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -20,7 +22,7 @@ import { INTERRUPTS, Output } from '../terminal/output.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
 import { printPlan } from './print.ts';
 import { calibrateProfile } from './profile.ts';
-import { type CalibrationRequest, FLAGS, measureCalibration, readCalibration } from './request.ts';
+import { type CalibrationRequest, FLAGS, readCalibration } from './request.ts';
 import { finishCalibration } from './result.ts';
 
 export default {
@@ -82,7 +84,9 @@ async function measureOnce(request: CalibrationRequest, output: Output, signal: 
     visit: (done: number, total: number, cell: { id: string }) => output.progress.step(done, total, cell.id),
     trial: () => {},
   };
-  return [[...(await measureCalibration(request, output, progress, signal))]];
+  const cells = await measureCalibration(request, output.progress, progress, signal);
+  output.progress.end();
+  return [[...cells]];
 }
 
 /** @throws CalibrationFailed if a process has no result. */

@@ -2,6 +2,7 @@
 
 import { commandLine } from '../../io/command-line.ts';
 import { percent, range, significant } from '../../io/quantity.ts';
+import { grid } from '../../io/table.ts';
 import type { Noise, PairNoise } from '../../lab/calibration/calibration.ts';
 import type { CalibrationPlan } from '../../lab/calibration/plan.ts';
 import { MOST_DAYS } from '../../lab/calibration/store.ts';
@@ -9,7 +10,6 @@ import type { MachineWarning } from '../../machine/types.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { ASSUMED_FLOOR } from '../../results/noise-floor.ts';
 import { MOST_FLOOR } from '../../stats/noise-floor.ts';
-import { grid } from '../terminal/grid.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 import type { CalibrationRequest } from './request.ts';
 

@@ -4,14 +4,15 @@ import { dirname } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
 import { writeWhole } from '../../io/write.ts';
 import { findLabs } from '../../lab/find.ts';
+import { planLab } from '../../lab/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { simulatedMachine, USUAL } from '../../simulate/machine.ts';
 import { profileFrom } from '../../simulate/profile-from.ts';
-import { measureLab, planLab } from '../lab/measure.ts';
+import { waitingCosts } from '../../simulate/waiting-costs.ts';
+import { measureInto } from '../lab/measure.ts';
 import { FLAGS, readRequest } from '../lab/request.ts';
-import { saveRun, saveTrials } from '../lab/save.ts';
-import { waitingCosts } from '../lab/waiting-costs.ts';
+import { saveRun } from '../lab/save.ts';
 import { readArguments } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
@@ -37,8 +38,7 @@ export async function calibrateProfile(file: string): Promise<number> {
   for (const [name, subjects] of Object.entries(MEASURED)) {
     const lab = labs.get(name) as LabSpec;
     const request = await readRequest(lab, readArguments(['--subjects', subjects, '--backend', 'wasm'], FLAGS));
-    const onMeasured = (trials: LabResult): void => saveTrials(request.out, trials);
-    const record = await measureLab(planLab(lab, request), output, progress, stop, { onMeasured });
+    const record = await measureInto(request.out, planLab(lab, request), output, { progress, signal: stop.signal });
     const { result } = await saveRun(request.out, record);
     if (result) output.line(`Result:  ${toCaller(result)}`);
     records.push(record);

@@ -2,19 +2,13 @@
 
 import { discover } from '../../kernel/registry.ts';
 import { type CalibrationPlan, planCalibration } from '../../lab/calibration/plan.ts';
-import { recordCells } from '../../lab/record.ts';
-import { type RunProgress, runPlan } from '../../lab/run.ts';
 import { usualPin } from '../../machine/pin.ts';
 import { POLICIES, place } from '../../machine/placement.ts';
 import { readTopology } from '../../machine/topology.ts';
 import type { Topology } from '../../machine/types.ts';
-import { warmThreadPool } from '../../machine/warm-thread-pool.ts';
-import type { Cell } from '../../results/format/schema.ts';
-import { compilePlan } from '../lab/plan-kernels.ts';
 import { MOST_RUNS } from '../lab/request.ts';
 import { type Arguments, type Flags, inUsualSpelling, seedOf, wholeNumber } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/failure.ts';
-import type { Output } from '../terminal/output.ts';
 
 export const FLAGS = {
   quick: { type: 'boolean', what: 'fewer pairs, at most 15 seconds; gives a higher floor' },
@@ -47,18 +41,4 @@ export async function readCalibration(args: Arguments): Promise<CalibrationReque
   if (calibration.plan.cells.length === 0)
     throw new UsageError(`Expected cells that fit --pin ${pin}, found none: choose another policy.`);
   return { calibration, topology, pin, seed, runs };
-}
-
-/** The cells as one process measures them. */
-export async function measureCalibration(
-  { calibration: { plan, settings }, seed }: CalibrationRequest,
-  output: Pick<Output, 'progress'>,
-  progress: RunProgress,
-  signal: AbortSignal,
-): Promise<readonly Cell[]> {
-  const kernels = await compilePlan(plan, output.progress);
-  await warmThreadPool();
-  const runs = await runPlan(plan, kernels, settings, seed, progress, signal);
-  output.progress.end();
-  return recordCells(plan, runs).cells;
 }

@@ -1,11 +1,12 @@
 /** One of several runs of a calibration, in a process of its own. Its arguments are those of `npm run calibrate`. */
+import { measureCalibration } from '../../lab/calibration/measure.ts';
+import { Turn } from '../../lab/turns.ts';
 import type { Cell } from '../../results/format/schema.ts';
-import { Turn } from '../lab/turns.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { EXIT } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
-import { FLAGS, measureCalibration, readCalibration } from './request.ts';
+import { FLAGS, readCalibration } from './request.ts';
 
 export default { usage: '[flags]', flags: FLAGS, run } satisfies Command;
 
@@ -18,6 +19,6 @@ async function run(args: Arguments): Promise<number> {
     visit: (done: number, total: number, { id }: { id: string }) => turn.step(done, total, id),
     trial: () => {},
   };
-  await turn.finish(await measureCalibration(request, new Output(false, stop), progress, stop.signal));
+  await turn.finish(await measureCalibration(request, new Output(false, stop).progress, progress, stop.signal));
   return EXIT.done;
 }

@@ -11,7 +11,7 @@ import {
   shareKilled,
   survivorText,
 } from '../../check/mutants/score.ts';
-import { grid, gridWidth } from '../terminal/grid.ts';
+import { grid, gridWidth } from '../../io/table.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 
 /** One row per file and the total, then the survivors and the errors in the list of equivalents. */

@@ -1,153 +1,28 @@
-/** One run of a lab up to its record: plan, build kernels, measure, conclude. */
+/** Measures a lab for a command: with its progress line, Ctrl-C and stored noise floor. */
 import { dirname } from 'node:path';
-import { threadSources } from '../../kernel/loader/sources.ts';
-import { concluded, NO_CONCLUSION } from '../../lab/concluded.ts';
-import { cellHash, planHash } from '../../lab/config-hash.ts';
-import { typicalRoundTrip } from '../../lab/controls.ts';
-import { memoryWarnings } from '../../lab/memory-warnings.ts';
-import { openCells } from '../../lab/open-cells.ts';
-import { type Plan, planRun } from '../../lab/plan.ts';
-import { recordCells } from '../../lab/record.ts';
-import { type CellRun, type RunProgress, runPlan } from '../../lab/run.ts';
-import { createRunId } from '../../lab/run-id.ts';
-import { BUDGET_S, hasTimeLeft, LEVEL_OF_TWO_LOOKS, RUN_S, type Settings } from '../../lab/settings.ts';
-import type { LabSpec } from '../../lab/spec.ts';
-import { describeEnvironment, takeSnapshot } from '../../machine/environment.ts';
-import { slurmSeries } from '../../machine/slurm-series.ts';
-import type { MachineInfo } from '../../machine/types.ts';
-import { machineWarnings } from '../../machine/warnings.ts';
-import { type LabResult, SCHEMA_NAME, SCHEMA_VERSION } from '../../results/format/schema.ts';
-import { UsageError } from '../terminal/failure.ts';
+import { type MeasureOptions, measureLab, type PlannedLab } from '../../lab/measure.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 import type { Output } from '../terminal/output.ts';
 import { calibratedFloor } from './calibrated-floor.ts';
-import { identity } from './identity.ts';
-import { pinWarnings } from './pin-warnings.ts';
-import type { LabRequest } from './request.ts';
+import { saveTrials } from './save.ts';
 
-/** What a request means on this machine. */
-export interface PlannedLab {
-  readonly lab: LabSpec;
-  readonly request: LabRequest;
-  readonly machine: MachineInfo;
-  readonly plan: Plan;
-  readonly settings: Settings;
-  /** Seconds that the run may take in all if comparisons stay open; `null`: it ends with its planned blocks. */
-  readonly openUntilS: number | null;
-}
-
-/** @throws UsageError if there is nothing to measure. */
-export function planLab(lab: LabSpec, request: LabRequest): PlannedLab {
-  const { host } = request;
-  const machine = host.describe(request.label ?? undefined);
-  const planned = planRun(lab, request.registry, host.topology, { ...request.choice, l3MB: machine.topology.l3MB });
-  const plan = host.isSimulated ? { ...planned, control: undefined } : planned;
-  if (plan.cells.length === 0)
-    throw new UsageError(
-      `Expected something to measure, found nothing: ${plan.notMeasured.map(({ what, reason }) => `${what}: ${reason}`).join('; ')}.`,
-    );
-  const settings = host.settings(request.choice.effort, plan, request.budgetS ?? undefined);
-  return { lab, request, machine, plan, settings, openUntilS: openUntil(request, plan, settings) };
-}
-
-/** Quick runs end as soon as they can, and runs of a series take turns. */
-function openUntil(request: LabRequest, plan: Plan, settings: Settings): number | null {
-  const { choice, budgetS, runs, host } = request;
-  const { effort } = choice;
-  if (host.isSimulated || runs > 1 || (effort === 'quick' && budgetS === null)) return null;
-  const untilS = budgetS ?? BUDGET_S[effort];
-  return hasTimeLeft(settings, plan.cells, plan.cpus, untilS) ? untilS : null;
-}
-
-export interface MeasureOptions {
-  /** Shared by several runs. Default: the batch system's, or the run's own. */
-  readonly seriesId?: string;
-  /** Gets the record without conclusions before each analysis, to save it. */
-  readonly onMeasured?: (record: LabResult) => void;
-}
-
-export async function measureLab(
-  { lab, request, machine, plan, settings, openUntilS }: PlannedLab,
+/** @param out - the folder of the lab's results, to which the trials are saved before each analysis. */
+export async function measureInto(
+  out: string,
+  planned: PlannedLab,
   output: Output,
-  progress: RunProgress,
-  stop: AbortController,
-  { seriesId, onMeasured }: MeasureOptions = {},
+  options: Pick<MeasureOptions, 'progress' | 'signal' | 'seriesId'>,
 ): Promise<LabResult> {
-  const startedAt = new Date();
-  const startMs = performance.now();
-  const { host } = request;
-  const before = takeSnapshot(host.read);
-  const { kernels, openCell } = await host.prepare(plan, output.progress);
-  // Caches the sources that the record hashes: a file may be edited or deleted during the run.
-  threadSources(plan.cells.flatMap(({ subject, scenario }) => [subject.path, scenario.path]));
-  const controlsBefore = host.controls();
-  const noiseFloor = calibratedFloor(output, machine, { ...settings, pin: request.choice.pin }, dirname(request.out));
-  const subjects = request.registry.subjects.map(({ spec }) => spec);
-  const runId = createRunId(startedAt.getTime());
-  const recordOf = (runs: readonly CellRun[], complete: boolean): LabResult => {
-    const { cells, sections, ...recorded } = recordCells(plan, runs);
-    const environment = describeEnvironment(host.read, before, takeSnapshot(host.read, before));
-    const record: LabResult = {
-      schema: SCHEMA_NAME,
-      schemaVersion: SCHEMA_VERSION,
-      runId,
-      seriesId: seriesId ?? slurmSeries(process.env) ?? runId,
-      startedAt: startedAt.toISOString(),
-      durationMs: Math.round(performance.now() - startMs),
-      measuredMs: Math.round(runs.reduce((sum, run) => sum + run.measuredMs, 0)),
-      complete,
-      lab: { name: lab.name, ...identity(), configHash: planHash(plan, settings) },
-      command: request.command,
-      config: {
-        seed: request.seed,
-        trials: settings.blocks * settings.trialsPerVisit,
-        trialMs: settings.trialMs,
-        warmupMs: settings.warmupTrialMs * settings.mostWarmupTrials,
-        order: 'shuffled-blocks',
-        effort: request.choice.effort,
-        ...(openUntilS === null ? {} : { level: LEVEL_OF_TWO_LOOKS }),
-        cpus: plan.cpus,
-        params: { ...settings },
-      },
-      machine,
-      environment,
-      noiseFloor,
-      controls: [
-        ...controlsBefore.map((control) => ({ ...control, name: `${control.name}, before` })),
-        ...host.controls().map((control) => ({ ...control, name: `${control.name}, after` })),
-        ...typicalRoundTrip(plan, runs),
-      ],
-      ...NO_CONCLUSION,
-      ...recorded,
-      sections: sections.map((section) => ({ ...section, views: [...section.views, ...host.viewsOf(section)] })),
-      cells: cells.map((cell) => ({
-        ...cell,
-        ...(host.isSimulated && { simulated: true as const }),
-        configHash: cellHash(cell, settings),
-      })),
-      notMeasured: [
-        ...plan.notMeasured,
-        ...runs.flatMap(({ cell, refused }) => (refused === undefined ? [] : [{ what: cell.id, reason: refused }])),
-      ],
-      warnings: [
-        ...host.warnings,
-        ...machineWarnings(machine, environment),
-        ...(host.isSimulated ? [] : pinWarnings(runs, machine.topology)), // simulated threads never move
-        ...(host.isSimulated ? [] : memoryWarnings(cells, machine)),
-      ],
-    };
-    onMeasured?.(record);
-    return concluded(lab, record, subjects);
-  };
-  const extension =
-    openUntilS === null
-      ? null
-      : {
-          endMs: startMs + 1000 * (openUntilS - RUN_S),
-          open: (runs: readonly CellRun[]) => openCells(recordOf(runs, false)),
-        };
-  const runs = await output.interruptible(() =>
-    runPlan(plan, kernels, settings, request.seed, progress, stop.signal, { extension, openCell }),
-  );
-  output.progress.end();
-  return recordOf(runs, !stop.signal.aborted);
+  const { machine, settings, request } = planned;
+  try {
+    return await measureLab(planned, {
+      ...options,
+      compiling: output.progress,
+      noiseFloor: calibratedFloor(output, machine, { ...settings, pin: request.choice.pin }, dirname(out)),
+      onStart: () => output.handleInterrupts(),
+      onMeasured: (trials) => saveTrials(out, trials),
+    });
+  } finally {
+    output.progress.end();
+  }
 }

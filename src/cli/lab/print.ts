@@ -2,6 +2,7 @@
 
 import { counted } from '../../io/counted.ts';
 import { printable, wrapWidth } from '../../io/text-width.ts';
+import type { PlannedLab } from '../../lab/measure.ts';
 import { expectedS } from '../../lab/settings.ts';
 import { renderTable } from '../../report/terminal/table.ts';
 import type { LabResult } from '../../results/format/schema.ts';
@@ -21,7 +22,6 @@ import {
 import { toCaller } from '../terminal/caller-folder.ts';
 import type { Output } from '../terminal/output.ts';
 import { paint, paragraph } from '../terminal/output-text.ts';
-import type { PlannedLab } from './measure.ts';
 import type { Saved } from './save.ts';
 
 export function printMachine(output: Output, { machine: here, plan, request, settings, openUntilS }: PlannedLab): void {

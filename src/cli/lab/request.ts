@@ -3,11 +3,13 @@
 import { join } from 'node:path';
 import { requirePowerOfTwo } from '../../arena.ts';
 import type { Backend } from '../../contract.ts';
-import { discover, type Registry } from '../../kernel/registry.ts';
-import type { Choice } from '../../lab/plan.ts';
+import { discover } from '../../kernel/registry.ts';
+import { type Host, thisMachine } from '../../lab/host.ts';
+import type { RunRequest } from '../../lab/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { usualPin } from '../../machine/pin.ts';
 import { POLICIES } from '../../machine/placement.ts';
+import { simulatedHost } from '../../simulate/host.ts';
 import { presetNames } from '../../simulate/machine.ts';
 import {
   type Arguments,
@@ -23,7 +25,6 @@ import { fromCaller, REPORTS } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
 import { commandText } from './command-text.ts';
-import { type Host, simulatedHost, thisMachine } from './host.ts';
 import { namedMachine } from './named-machine.ts';
 import { ownSubjects } from './own-subjects.ts';
 
@@ -54,23 +55,12 @@ export const FLAGS = {
   strict: { type: 'boolean', what: 'exit with 5 when a verdict is inconclusive' },
 } as const satisfies Flags;
 
-export interface LabRequest {
-  readonly choice: Choice;
-  readonly registry: Registry;
-  readonly host: Host;
-  readonly seed: number;
-  /** How many processes measure it. */
-  readonly runs: number;
-  /** Seconds that the run may take; `null`: what its effort may. */
-  readonly budgetS: number | null;
-  readonly label: string | null;
+export interface LabRequest extends RunRequest {
   /** Folder for this lab's results; it exists and can be written. */
   readonly out: string;
   readonly json: boolean;
   readonly open: boolean;
   readonly strict: boolean;
-  /** Reproduces the run. */
-  readonly command: string;
 }
 
 /** Their processes stay in memory, with 200 MB each. */

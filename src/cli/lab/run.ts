@@ -1,15 +1,17 @@
 /** One run of a lab from the request to the report: measure, write, print. */
+
 import { hasFailedAnalysis } from '../../lab/concluded.ts';
+import { planLab } from '../../lab/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { summarize } from '../../results/summary.ts';
 import { EXIT } from '../terminal/failure.ts';
 import { openFile } from '../terminal/open-file.ts';
 import { Output } from '../terminal/output.ts';
-import { measureLab, planLab } from './measure.ts';
+import { measureInto } from './measure.ts';
 import { printMachine, printResult, printSaved } from './print.ts';
 import type { LabRequest } from './request.ts';
-import { saveRun, saveTrials } from './save.ts';
+import { saveRun } from './save.ts';
 
 export async function runLab(lab: LabSpec, request: LabRequest): Promise<number> {
   const planned = planLab(lab, request);
@@ -23,9 +25,7 @@ export async function runLab(lab: LabSpec, request: LabRequest): Promise<number>
     trial: (cell: { id: string }, { block, durationNs, ops }: { block: number; durationNs: number; ops: number }) =>
       output.event('trial', { cell: cell.id, block, durationNs, ops }),
   };
-  const record = await measureLab(planned, output, progress, stop, {
-    onMeasured: (trials) => saveTrials(request.out, trials),
-  });
+  const record = await measureInto(request.out, planned, output, { progress, signal: stop.signal });
 
   const saved = await saveRun(request.out, record);
   output.event('result', { record });

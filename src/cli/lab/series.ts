@@ -2,9 +2,11 @@
 
 import { dirname, join } from 'node:path';
 import { concluded, hasFailedAnalysis } from '../../lab/concluded.ts';
+import { planLab } from '../../lab/measure.ts';
 import { mergeRuns } from '../../lab/merge-runs.ts';
 import { createRunId } from '../../lab/run-id.ts';
 import type { LabSpec } from '../../lab/spec.ts';
+import { takeTurns } from '../../lab/turns.ts';
 import { FEWEST_BLOCKS } from '../../results/doubts.ts';
 import { summarize } from '../../results/summary.ts';
 import { createRandom } from '../../stats/random.ts';
@@ -15,12 +17,10 @@ import { LAUNCHER } from '../terminal/launcher.ts';
 import { openFile } from '../terminal/open-file.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
-import { planLab } from './measure.ts';
 import { printMachine, printResult } from './print.ts';
 import type { LabRequest } from './request.ts';
 import { exitCode } from './run.ts';
 import type { RunOfSeries } from './turn.ts';
-import { takeTurns } from './turns.ts';
 
 /** @param argv - the arguments of the command, which each run gets too. */
 export async function runSeries(lab: LabSpec, request: LabRequest, argv: readonly string[]): Promise<number> {

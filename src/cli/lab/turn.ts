@@ -1,16 +1,18 @@
 /** One run of a series, in a process of its own. */
+
 import { findLabs } from '../../lab/find.ts';
+import { planLab } from '../../lab/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
+import { Turn } from '../../lab/turns.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { type Arguments, knownName } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
-import { measureLab, planLab } from './measure.ts';
+import { measureInto } from './measure.ts';
 import { FLAGS, readRequest } from './request.ts';
 import { exitCode } from './run.ts';
-import { type Saved, saveRun, saveTrials } from './save.ts';
-import { Turn } from './turns.ts';
+import { type Saved, saveRun } from './save.ts';
 
 export interface RunOfSeries {
   readonly record: LabResult;
@@ -37,9 +39,10 @@ async function run(args: Arguments): Promise<number> {
     visit: (done: number, total: number, { id }: { id: string }) => turn.step(done, total, id),
     trial: () => {},
   };
-  const record = await measureLab(planLab(lab, request), new Output(false, stop), progress, stop, {
+  const record = await measureInto(request.out, planLab(lab, request), new Output(false, stop), {
+    progress,
+    signal: stop.signal,
     seriesId,
-    onMeasured: (trials) => saveTrials(request.out, trials),
   });
   const { error, ...saved } = await saveRun(request.out, record);
   await turn.finish({ record, saved: { ...saved, error: error?.message } });

@@ -3,8 +3,8 @@ import { GATE_HEADLINES } from '../../compare/gate-words.ts';
 import type { FigureWithin, Gate, LabComparison, Row, Table } from '../../compare/schema.ts';
 import { isApart, runsText, summary, tableNote } from '../../compare/words.ts';
 import { duration, ratioText } from '../../io/quantity.ts';
+import { grid, gridWidth } from '../../io/table.ts';
 import { fitWidth, printable, wrapWidth } from '../../io/text-width.ts';
-import { grid, gridWidth } from '../terminal/grid.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 
 /** With more rows, only those are printed in which the sides surely differ. */

@@ -21,6 +21,7 @@ const EXPECTED = new Set([
   'UsageError',
   'ContractError',
   'KernelError',
+  'NothingToMeasure',
   'PlacementRefused',
   'SourceRefused',
   'WriteFailed',

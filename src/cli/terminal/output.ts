@@ -44,11 +44,17 @@ export class Output {
     if (this.#json && !this.#closed.has(process.stdout)) process.stdout.write(`${JSON.stringify({ type, ...data })}\n`);
   }
 
+  /** Runs `body` after `handleInterrupts`. */
+  async interruptible<T>(body: () => Promise<T>, kept?: string): Promise<T> {
+    this.handleInterrupts(kept);
+    return body();
+  }
+
   /**
-   * Runs `body`. The first interrupt stops it gracefully, the second exits at once, also while the command writes its
-   * results afterwards. `kept`: the results that are kept.
+   * From now on, the first interrupt stops the command gracefully and the second exits at once, also while the command
+   * writes its results. `kept`: the results that are kept.
    */
-  async interruptible<T>(body: () => Promise<T>, kept = 'finished cells'): Promise<T> {
+  handleInterrupts(kept = 'finished cells'): void {
     let firstAt = 0;
     // A run of a series is told to stop by the series and, from a terminal, by the same Ctrl-C.
     this.#stop.signal.addEventListener('abort', () => {
@@ -62,7 +68,6 @@ export class Output {
       this.#stop.abort();
     };
     for (const signal of INTERRUPTS) process.on(signal, onInterrupt);
-    return body();
   }
 
   /** Waits until all output has been written. */

@@ -1,7 +1,7 @@
-import type { CellRun } from '../../lab/run.ts';
-import { usualPin } from '../../machine/pin.ts';
-import type { Topology } from '../../machine/types.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import { usualPin } from '../machine/pin.ts';
+import type { Topology } from '../machine/types.ts';
+import type { LabResult } from '../results/format/schema.ts';
+import type { CellRun } from './run.ts';
 
 /** What a run could not do about the placement of its threads. */
 export function pinWarnings(

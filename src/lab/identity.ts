@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PROJECT } from '../../kernel/registry.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import { PROJECT } from '../kernel/registry.ts';
+import type { LabResult } from '../results/format/schema.ts';
 
 /** Version and commit of a checkout; no commit if the folder is none, even inside another repository. */
 export function identity(project = PROJECT): Pick<LabResult['lab'], 'version' | 'commit' | 'dirty'> {

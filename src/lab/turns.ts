@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
-import type { Random } from '../../stats/random.ts';
+import type { Random } from '../stats/random.ts';
 
 /** From a run to the series: it waits for its turn, visits a cell, or has a result. */
 export type RunMessage<Result> =

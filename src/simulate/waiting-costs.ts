@@ -1,11 +1,11 @@
 /** What pauses and clock reads cost this machine's threads, for simulations of it. */
 import { join } from 'node:path';
-import { Arena } from '../../arena.ts';
-import { buildKernels } from '../../kernel/build.ts';
-import { instantiate } from '../../kernel/instantiate.ts';
-import { PROJECT } from '../../kernel/registry.ts';
-import type { KernelRequest } from '../../kernel/sources.ts';
-import type { MachineProfile } from '../../simulate/profile.ts';
+import { Arena } from '../arena.ts';
+import { buildKernels } from '../kernel/build.ts';
+import { instantiate } from '../kernel/instantiate.ts';
+import { PROJECT } from '../kernel/registry.ts';
+import type { KernelRequest } from '../kernel/sources.ts';
+import type { MachineProfile } from './profile.ts';
 
 export const WAITING_LOOPS: KernelRequest = { entry: join(PROJECT, 'src/simulate/check/waiting-loops.ts') };
 

@@ -1,4 +1,4 @@
-import { padWidth, printable, textWidth } from '../../io/text-width.ts';
+import { padWidth, printable, textWidth } from './text-width.ts';
 
 const GAP = 2;
 

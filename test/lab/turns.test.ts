@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { takeTurns } from '../../../src/cli/lab/turns.ts';
-import { createRandom } from '../../../src/stats/random.ts';
+import { takeTurns } from '../../src/lab/turns.ts';
+import { createRandom } from '../../src/stats/random.ts';
 
 const ENTRY = join(import.meta.dirname, 'fixtures/take-turns.ts');
 

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { identity } from '../../../src/cli/lab/identity.ts';
-import { temporaryFolder } from '../../temporary-folder.ts';
+import { identity } from '../../src/lab/identity.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
 
 /** Makes the folder a repository with one commit. */
 function commitAll(folder: string): string {

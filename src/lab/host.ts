@@ -1,0 +1,52 @@
+/** What runs a lab: this machine with real threads, or a simulated one (src/simulate/host.ts). */
+
+import { describeMachine } from '../machine/fingerprint.ts';
+import { liveRead, type Read } from '../machine/read.ts';
+import { readTopology } from '../machine/topology.ts';
+import type { MachineInfo, MachineWarning, Topology } from '../machine/types.ts';
+import { warmThreadPool } from '../machine/warm-thread-pool.ts';
+import type { LabResult } from '../results/format/schema.ts';
+import { type CompileProgress, compilePlan } from './compile-plan.ts';
+import { takeControls } from './controls.ts';
+import type { Plan } from './plan.ts';
+import type { RunOptions } from './run.ts';
+import { type Settings, settingsFor } from './settings.ts';
+import type { Effort } from './spec.ts';
+
+export interface Host {
+  readonly topology: Topology;
+  /** Its pseudo-files. */
+  readonly read: Read;
+  readonly isSimulated: boolean;
+  describe(label?: string): MachineInfo;
+  settings(effort: Effort, plan: Plan, budgetS?: number): Settings;
+  /** All that a run needs before it starts: compiled kernels, and how to open a cell. */
+  prepare(
+    plan: Plan,
+    progress: CompileProgress,
+  ): Promise<Pick<RunOptions, 'openCell'> & { readonly kernels: ReadonlyMap<string, WebAssembly.Module> }>;
+  /** Figures by which a reader sees whether the machine changed during the run. */
+  controls(): LabResult['controls'];
+  readonly warnings: readonly MachineWarning[];
+  /** Besides those that the lab names. */
+  viewsOf(section: LabResult['sections'][number]): readonly string[];
+}
+
+export function thisMachine(): Host {
+  const topology = readTopology();
+  return {
+    topology,
+    read: liveRead,
+    isSimulated: false,
+    describe: (label) => describeMachine(topology, label === undefined ? {} : { label }),
+    settings: (effort, { cells, cpus }, budgetS) => settingsFor(effort, cells, cpus, budgetS),
+    async prepare(plan, progress) {
+      const kernels = await compilePlan(plan, progress);
+      await warmThreadPool();
+      return { kernels };
+    },
+    controls: takeControls,
+    warnings: [],
+    viewsOf: () => [],
+  };
+}
