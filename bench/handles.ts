@@ -2,10 +2,12 @@
  * `npm run bench:handles`: `ring()` and `mutex()` beside their algorithms' functions, `ring()` beside the package ringbuf.js,
  * and an event loop that takes items from a worker.
  */
+
 import type { Arguments } from '../src/cli/terminal/arguments.ts';
 import { seedOf } from '../src/cli/terminal/arguments.ts';
 import { runTool } from '../src/cli/terminal/command.ts';
 import { EXIT } from '../src/cli/terminal/failure.ts';
+import { table } from '../src/io/table.ts';
 import { median } from '../src/stats/median.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { whileItemsArrive } from './handles/event-loop.ts';
@@ -33,9 +35,6 @@ const EVENT_LOOP_ROUNDS = 5;
 const TURNS = 150;
 const FIRST_TURNS = 50;
 
-/** For a speed and its ratio. */
-const WIDE_COLUMN = 28;
-
 const FLAGS = { seed: SEED_FLAG } as const;
 
 await runTool('bench:handles', "measure what the library's objects cost", {
@@ -47,25 +46,32 @@ await runTool('bench:handles', "measure what the library's objects cost", {
 async function run(args: Arguments): Promise<number> {
   const seed = seedOf(args);
   print('A push and a pop in one thread, ns per item');
-  print(row('', 'ring()', 'functions'));
-  print(row('one at a time', ...inOneThread(oneByHandle, oneByFunctions, 50_000)));
-  print(row('batches of 64', ...inOneThread(batchByHandle, batchByFunctions, 1_000_000)));
+  printTable([
+    ['', 'ring()', 'functions'],
+    ['one at a time', ...inOneThread(oneByHandle, oneByFunctions, 50_000)],
+    ['batches of 64', ...inOneThread(batchByHandle, batchByFunctions, 1_000_000)],
+  ]);
   print('\nA lock and an unlock in one thread, ns');
-  print(row('', 'mutex()', 'functions'));
-  print(row('uncontended', ...inOneThread(lockByHandle, lockByFunctions, 50_000)));
+  printTable([
+    ['', 'mutex()', 'functions'],
+    ['uncontended', ...inOneThread(lockByHandle, lockByFunctions, 50_000)],
+  ]);
 
   const [single, batch] = [await betweenThreads('single', seed), await betweenThreads('batch', seed)];
   print('\nBetween two threads, million items/s, and times as fast as ringbuf.js (95 % CI)');
   print(`Same capacity, batch size and backoff for all; random order, seed ${seed}`);
-  print(row('', ...['one at a time', `batches of ${BATCH}`].map((head) => head.padStart(WIDE_COLUMN))));
-  for (const way of WAYS) print(row(way, single[way], batch[way]));
+  printTable([
+    ['', 'one at a time', '', `batches of ${BATCH}`],
+    ...WAYS.map((way) => [way, ...single[way], ...batch[way]]),
+  ]);
 
   print('\nfor await, from a worker: the longest time between two turns of the event loop');
-  print(row('', 'million items/s', 'longest, ms', 'on the CPU, ms'));
+  const rounds = [['million items/s', 'longest, ms', 'on the CPU, ms']];
   for (let round = 0; round < EVENT_LOOP_ROUNDS; round++) {
     const { perSecond, wallMs, cpuMs } = await whileItemsArrive();
-    print(row('', ...[perSecond / 1e6, wallMs, cpuMs].map((figure) => figure.toFixed(1))));
+    rounds.push([perSecond / 1e6, wallMs, cpuMs].map((figure) => figure.toFixed(1)));
   }
+  printTable(rounds.map((round) => ['', ...round]));
   return EXIT.done;
 }
 
@@ -83,7 +89,7 @@ function inOneThread(first: Loop, second: Loop, items: number): string[] {
   return [0, 1].map((at) => median(turns.map((turn) => turn[at])).toFixed(1));
 }
 
-async function betweenThreads(size: Size, seed: number): Promise<Record<Way, string>> {
+async function betweenThreads(size: Size, seed: number): Promise<Record<Way, string[]>> {
   const random = createRandom(seed);
   const perSecond = WAYS.map((): number[] => []);
   for (let pair = 0; pair < PAIRS; pair++) {
@@ -95,13 +101,13 @@ async function betweenThreads(size: Size, seed: number): Promise<Record<Way, str
   const baseline = perSecond[WAYS.indexOf(BASELINE)];
   const figures = WAYS.map((way, at) => {
     const ratio = way === BASELINE ? '' : pairedRatioText(perSecond[at], baseline, seed);
-    return [way, `${(median(perSecond[at]) / 1e6).toFixed(0)}${ratio.padStart(20)}`.padStart(WIDE_COLUMN)];
+    return [way, [(median(perSecond[at]) / 1e6).toFixed(0), ratio]];
   });
   return Object.fromEntries(figures);
 }
 
-function row(name: string, ...cells: readonly string[]): string {
-  return `  ${name.padEnd(14)}${cells.map((cell) => cell.padStart(18)).join('')}`;
+function printTable(rows: readonly (readonly string[])[]): void {
+  for (const line of table(rows, { indent: 2 })) print(line);
 }
 
 function print(line: string): void {

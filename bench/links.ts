@@ -7,6 +7,7 @@ import type { Arguments } from '../src/cli/terminal/arguments.ts';
 import { seedOf } from '../src/cli/terminal/arguments.ts';
 import { runTool } from '../src/cli/terminal/command.ts';
 import { EXIT } from '../src/cli/terminal/failure.ts';
+import { table } from '../src/io/table.ts';
 import { usualPin } from '../src/machine/pin.ts';
 import { place } from '../src/machine/placement.ts';
 import { readTopology } from '../src/machine/topology.ts';
@@ -57,10 +58,12 @@ async function run(args: Arguments): Promise<number> {
     const perSecond = await interleave(Object.values(WIRES), ROUNDS, random, (connect) =>
       measure(connect(), batch, cpus),
     );
-    for (const [at, name] of Object.keys(WIRES).entries()) {
-      const ratio = at === 0 ? '' : `  ${pairedRatioText(perSecond[at], perSecond[0], seed)}`;
-      process.stdout.write(`  ${name.padEnd(26)}${rateText(perSecond[at]).padStart(10)}${ratio}\n`);
-    }
+    const rows = Object.keys(WIRES).map((name, at) => [
+      name,
+      rateText(perSecond[at]),
+      at === 0 ? '' : pairedRatioText(perSecond[at], perSecond[0], seed),
+    ]);
+    process.stdout.write(`${table(rows, { indent: 2, align: ['left', 'right', 'left'] }).join('\n')}\n`);
   }
   return EXIT.done;
 }

@@ -1,6 +1,6 @@
 import type { Backend } from '../../src/contract.ts';
 import { percent, significant } from '../../src/io/quantity.ts';
-import { padWidth } from '../../src/io/text-width.ts';
+import { table } from '../../src/io/table.ts';
 import type { MicroCost } from './measure.ts';
 import type { MicroRow } from './rows.ts';
 
@@ -9,23 +9,19 @@ export interface MeasuredRow {
   readonly costs: readonly MicroCost[];
 }
 
-const OPERATION_COLUMNS = 38;
-const COST_COLUMNS = 19;
+const COLUMNS = 80;
 
 /** Nanoseconds per operation: median, and median absolute deviation as a percentage of it. At most 80 columns wide. */
 export function microTable(measured: readonly MeasuredRow[]): string {
-  const lines: string[] = [];
-  for (const [i, { row, costs }] of measured.entries()) {
-    if (row.group !== measured[i - 1]?.row.group)
-      lines.push(...(i > 0 ? [''] : []), row.group, line('ns per operation', 'JavaScript', 'WebAssembly'));
-    lines.push(line(`  ${row.operation}`, cost(costs, 'js'), cost(costs, 'wasm')));
-  }
-  return lines.join('\n');
-}
-
-function line(operation: string, javaScript: string, webAssembly: string): string {
-  const cells = [javaScript, webAssembly].map((text) => padWidth(text, COST_COLUMNS, 'right'));
-  return padWidth(operation, OPERATION_COLUMNS, 'left') + cells.join('');
+  const head = ['ns per operation', 'JavaScript', 'WebAssembly'];
+  const rows = measured.map(({ row, costs }) => [`  ${row.operation}`, cost(costs, 'js'), cost(costs, 'wasm')]);
+  // One table, so that the columns of all groups line up.
+  const [heading, ...lines] = table([head, ...rows], { columns: COLUMNS });
+  return measured
+    .flatMap(({ row }, i) =>
+      row.group === measured[i - 1]?.row.group ? [lines[i]] : [...(i > 0 ? [''] : []), row.group, heading, lines[i]],
+    )
+    .join('\n');
 }
 
 function cost(costs: readonly MicroCost[], backend: Backend): string {

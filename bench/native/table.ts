@@ -1,12 +1,10 @@
 import { percent, significant } from '../../src/io/quantity.ts';
-import { padWidth, wrapWidth } from '../../src/io/text-width.ts';
+import { table } from '../../src/io/table.ts';
+import { wrapWidth } from '../../src/io/text-width.ts';
 import { costTexts } from '../../src/report/terminal/native-text.ts';
 import type { Phase, RowResult } from '../../src/results/format/native-result.ts';
 
 const COLUMNS = 80;
-/** The subject's name, then its cost and ratio in JavaScript and in WebAssembly. `WebAssembly` needs more room. */
-const HEADING_COLUMNS = [20, 10, 18, 12, 20];
-const CELL_COLUMNS = [20, 10, 20, 10, 20];
 
 export const LEGEND = [
   'The first figure is the median time per operation in ns, the second divides it by that of the best C++ peer, with',
@@ -34,18 +32,14 @@ function rowText({ title, subjects, peers, notes = [] }: RowResult): string {
   const peerNames = peers.map(({ name, ns }) => `${name} ${significant(ns)}`.replaceAll(' ', '\u00a0')).join(', ');
   return [
     title,
-    line(HEADING_COLUMNS, ['', 'JavaScript', '/ C++', 'WebAssembly', '/ C++']),
-    ...subjects.map(({ name, costs }) =>
-      line(CELL_COLUMNS, [`  ${name}`, ...costTexts(costs.js), ...costTexts(costs.wasm)]),
+    ...table(
+      [
+        ['', 'JavaScript', '/ C++', 'WebAssembly', '/ C++'],
+        ...subjects.map(({ name, costs }) => [name, ...costTexts(costs.js), ...costTexts(costs.wasm)]),
+      ],
+      { columns: COLUMNS, indent: 2 },
     ),
     ...wrapWidth(`C++: ${peerNames || 'none'}`, COLUMNS - 2).map((text) => `  ${text.replaceAll('\u00a0', ' ')}`),
     ...notes.flatMap((note) => wrapWidth(`Note: ${note}`, COLUMNS - 2)).map((text) => `  ${text}`),
   ].join('\n');
-}
-
-function line(columns: readonly number[], texts: readonly string[]): string {
-  return texts
-    .map((text, i) => padWidth(text, columns[i], i === 0 ? 'left' : 'right'))
-    .join('')
-    .trimEnd();
 }

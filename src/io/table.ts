@@ -1,31 +1,60 @@
-import { padWidth, printable, textWidth } from './text-width.ts';
+/** The table printer for terminals. */
+import { padWidth, printable, textWidth, wrapWidth } from './text-width.ts';
 
-const GAP = 2;
+type Rows = readonly (readonly string[])[];
+type Align = 'left' | 'right';
 
-/**
- * Aligned columns, the first one to the left. Where they are too wide together, the widest one is cut. Control characters
- * do not reach the terminal.
- */
-export function grid(rows: readonly (readonly string[])[], columns: number, align: 'left' | 'right'): string[] {
-  const widths = widthsOf(rows);
-  while (total(widths) > columns && Math.max(...widths) > 1) widths[widths.indexOf(Math.max(...widths))]--;
-  return rows.map((row) =>
-    row
-      .map((text, at) => padWidth(printable(text), widths[at], at === 0 ? 'left' : align))
-      .join(' '.repeat(GAP))
-      .trimEnd(),
-  );
+export interface TableOptions {
+  /** The width of the terminal. Default: no limit. */
+  readonly columns?: number;
+  /** Of each column, or of all but the first, which is then left-aligned. Default: `right`. */
+  readonly align?: Align | readonly Align[];
+  /** Spaces before each line. */
+  readonly indent?: number;
+  /** The last column is prose, which is wrapped instead of cut. */
+  readonly wrapLast?: boolean;
 }
 
-/** What `grid` takes if nothing is cut. */
-export function gridWidth(rows: readonly (readonly string[])[]): number {
+const GAP = '  ';
+/** Prose that has less room beside the other columns goes below them. */
+const MIN_PROSE_WIDTH = 16;
+
+/**
+ * The lines of a table. Where the columns are too wide together, the widest one is cut. Rows may lack their last cells.
+ * Control characters do not reach the terminal.
+ */
+export function table(rows: Rows, options: TableOptions = {}): string[] {
+  const { columns = Number.POSITIVE_INFINITY, align = 'right', indent = 0, wrapLast = false } = options;
+  const room = columns - indent;
+  const widths = widthsOf(rows).slice(0, wrapLast ? -1 : undefined);
+  while (total(widths) > room && Math.max(...widths) > 1) widths[widths.indexOf(Math.max(...widths))]--;
+  const alignOf = (at: number): Align => (typeof align !== 'string' ? align[at] : at === 0 ? 'left' : align);
+  const lines = rows.flatMap((row) => {
+    const line = widths.map((width, at) => padWidth(printable(row[at] ?? ''), width, alignOf(at))).join(GAP);
+    const prose = row[widths.length];
+    return prose ? withProse(line + GAP, printable(prose), room) : [line];
+  });
+  return lines.map((line) => (' '.repeat(indent) + line).trimEnd());
+}
+
+/** The columns that `table` takes if nothing is cut. */
+export function tableWidth(rows: Rows): number {
   return total(widthsOf(rows));
 }
 
-function widthsOf(rows: readonly (readonly string[])[]): number[] {
-  return rows[0].map((_, at) => Math.max(...rows.map((row) => textWidth(printable(row[at])))));
+function withProse(cells: string, prose: string, room: number): string[] {
+  const start = textWidth(cells);
+  if (room - start < Math.min(MIN_PROSE_WIDTH, textWidth(prose))) return [cells, ...wrapWidth(GAP + prose, room)];
+  return wrapWidth(prose, room - start).map((part, at) => (at === 0 ? cells : ' '.repeat(start)) + part);
+}
+
+function widthsOf(rows: Rows): number[] {
+  const widths: number[] = [];
+  for (const row of rows)
+    for (const [at, text] of row.entries()) widths[at] = Math.max(widths[at] ?? 0, textWidth(printable(text)));
+  return widths;
 }
 
 function total(widths: readonly number[]): number {
-  return widths.reduce((sum, width) => sum + width + GAP, -GAP);
+  return widths.reduce((sum, width) => sum + width + GAP.length, -GAP.length);
 }

@@ -1,18 +1,13 @@
+import stringWidth from 'string-width';
+import wrapAnsi from 'wrap-ansi';
+
 const segments = new Intl.Segmenter('en', { granularity: 'grapheme' });
-/** Scripts and symbols that terminals draw two columns wide (Unicode Standard Annex 11: wide and full-width). */
-const WIDE =
-  /\p{Emoji_Presentation}|[\u1100-\u115f\u2e80-\u303e\u3041-\u33ff\u3400-\u4dbf\u4e00-\u9fff\ua000-\ua4cf\ua960-\ua97f\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}]/u;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what must not reach the terminal
 const CONTROL = /[\u0000-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 
-const PLAIN = /^[ -~]*$/;
-
 /** How many terminal columns a text takes; combining marks take none. */
 export function textWidth(text: string): number {
-  if (PLAIN.test(text)) return text.length;
-  let columns = 0;
-  for (const { segment } of segments.segment(text)) columns += WIDE.test(segment) ? 2 : 1;
-  return columns;
+  return stringWidth(text);
 }
 
 /** Cut to at most `columns`, ending in `…` where something was lost. */
@@ -21,7 +16,7 @@ export function fitWidth(text: string, columns: number): string {
   let kept = '';
   let used = 0;
   for (const { segment } of segments.segment(text)) {
-    const width = WIDE.test(segment) ? 2 : 1;
+    const width = textWidth(segment);
     if (used + width > columns - 1) break;
     kept += segment;
     used += width;
@@ -41,31 +36,24 @@ export function printable(text: string): string {
   return text.replaceAll(CONTROL, '\ufffd');
 }
 
-/** Break into lines of at most `columns`: at spaces, and within words that are longer, mostly paths. */
+/** Break into lines of at most `columns`: at spaces, and within words that are longer. Each line keeps the text's indent. */
 export function wrapWidth(text: string, columns: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const last = lines.at(-1);
-    if (last !== undefined && textWidth(`${last} ${word}`) <= columns) lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(...breakWord(word, columns));
-  }
-  return lines;
+  const indent = text.slice(0, Math.max(0, Math.min(text.search(/[^ ]/), columns / 2)));
+  const room = Math.max(1, columns - indent.length);
+  const broken = text.replaceAll(/[^ \n]+/g, (word) => (textWidth(word) > room ? breakWord(word, room) : word));
+  return wrapAnsi(broken, room)
+    .split('\n')
+    .map((line) => indent + line);
 }
 
 /** After a `/` where there is one, so that the names in a path stay whole. */
-function breakWord(word: string, columns: number): string[] {
-  if (textWidth(word) <= columns) return [word];
-  const lines: string[] = [];
-  let line = '';
-  for (const { segment } of segments.segment(word)) {
-    while (line !== '' && textWidth(line + segment) > columns) {
-      const end = line.lastIndexOf('/') + 1 || line.length;
-      lines.push(line.slice(0, end));
-      line = line.slice(end);
-    }
-    line += segment;
+function breakWord(word: string, columns: number): string {
+  const lines = [''];
+  for (const name of word.split(/(?<=\/)/)) {
+    if (textWidth(lines[lines.length - 1] + name) <= columns) lines[lines.length - 1] += name;
+    else lines.push(...wrapAnsi(name, columns, { hard: true }).split('\n'));
   }
-  return [...lines, line];
+  return lines.filter((line) => line !== '').join('\n');
 }
 
 /** A row of a table. A name that is wider than its column has a line of its own, so that no name is cut. */

@@ -3,8 +3,7 @@ import { textWidth, wrapWidth } from '../../src/io/text-width.ts';
 
 test('a path that is longer than a line is broken between its names, and no text is lost', () => {
   expect(wrapWidth('A reports/gallery/machine/locks-1: 5 runs', 20)).toEqual([
-    'A',
-    'reports/gallery/',
+    'A reports/gallery/',
     'machine/locks-1: 5',
     'runs',
   ]);
@@ -14,4 +13,12 @@ test('a path that is longer than a line is broken between its names, and no text
       expect(lines.join('')).toBe(word);
       expect(Math.max(...lines.map(textWidth))).toBeLessThanOrEqual(columns);
     }
+});
+
+test('each line keeps the indent of the text', () => {
+  expect(wrapWidth('  one two three', 9)).toEqual(['  one two', '  three']);
+});
+
+test('flags and joined emoji take two columns, combining marks and colours none', () => {
+  expect(['🇯🇵', '👩‍🔬', '❤️', 'e\u0301', '\x1b[1ma\x1b[22m'].map(textWidth)).toEqual([2, 2, 2, 1, 1]);
 });

@@ -1,3 +1,4 @@
+import { table } from '../../io/table.ts';
 import { operationText } from '../linearizable/finding.ts';
 import type { History } from '../linearizable/history.ts';
 
@@ -21,10 +22,9 @@ export function historyWindow(history: History, culprits: readonly number[]): st
     const { calledAt, returnedAt, result } = history[i];
     const end = result === undefined ? '…' : micros(returnedAt - began);
     const mark = culprits.includes(i) ? '>' : ' ';
-    return { at: `${mark} ${micros(calledAt - began)} – ${end}`, what: operationText(history[i]), mark };
+    return [`${mark} ${micros(calledAt - began)} – ${end}`, operationText(history[i])];
   });
-  const width = Math.max(...lines.map(({ at }) => at.length));
-  const texts = lines.map(({ at, what }) => `${at.padEnd(width)}  ${what}`);
+  const texts = table(lines, { align: 'left' });
   // In a long window, show only faulty operations and their neighbours.
   const isNear = (nth: number) => places.some((place) => Math.abs(place - from - nth) <= AROUND);
   const isShort = texts.length <= MOST_LINES;

@@ -2,7 +2,7 @@
 
 import { commandLine } from '../../io/command-line.ts';
 import { percent, range, significant } from '../../io/quantity.ts';
-import { grid } from '../../io/table.ts';
+import { table } from '../../io/table.ts';
 import type { Noise, PairNoise } from '../../lab/calibration/calibration.ts';
 import type { CalibrationPlan } from '../../lab/calibration/plan.ts';
 import { MOST_DAYS } from '../../lab/calibration/store.ts';
@@ -86,7 +86,7 @@ export function printNoise(
 
 /** One row per pair: the ratio and its interval. */
 function pairTable(pairs: readonly PairNoise[], columns: number): string[] {
-  const table = [
+  const lines = [
     ['cell, measured twice', 'backend', 'threads', 'ratio', '95 % CI'],
     ...pairs.map(({ cell, ratio }) => [
       `${cell.subject}, ${cell.scenario}`,
@@ -96,5 +96,5 @@ function pairTable(pairs: readonly PairNoise[], columns: number): string[] {
       range(ratio.low, ratio.high),
     ]),
   ];
-  return grid(table, columns, 'right');
+  return table(lines, { columns });
 }

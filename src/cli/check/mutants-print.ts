@@ -11,7 +11,7 @@ import {
   shareKilled,
   survivorText,
 } from '../../check/mutants/score.ts';
-import { grid, gridWidth } from '../../io/table.ts';
+import { table, tableWidth } from '../../io/table.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 
 /** One row per file and the total, then the survivors and the errors in the list of equivalents. */
@@ -22,7 +22,7 @@ export function printMutants(output: TextOutput, outcomes: readonly Outcome[], e
     score: scoreOf(outcomes.filter(({ mutant }) => mutant.path === path)),
   }));
   const all = scoreOf(outcomes);
-  const [head, ...rows] = table([...scores, { name: 'all files', score: all }], output.columns);
+  const [head, ...rows] = scoreTable([...scores, { name: 'all files', score: all }], output.columns);
   output.line(paint(output, 'bold', head));
   for (const row of rows) output.line(row);
 
@@ -45,7 +45,7 @@ function section(output: TextOutput, title: string, lines: readonly string[]): v
 }
 
 /** A narrow terminal omits the columns by killer. */
-function table(rows: readonly { name: string; score: Score }[], columns: number): string[] {
+function scoreTable(rows: readonly { name: string; score: Score }[], columns: number): string[] {
   const cells = (groups: readonly Group[]) => [
     ['file', 'all', 'killed', ...groups, 'equiv', 'live'],
     ...rows.map(({ name, score: { mutants, killed, killedBy, equivalent, survivors } }) => [
@@ -54,7 +54,7 @@ function table(rows: readonly { name: string; score: Score }[], columns: number)
     ]),
   ];
   const wide = cells(GROUPS);
-  return grid(gridWidth(wide) <= columns ? wide : cells([]), columns, 'right');
+  return table(tableWidth(wide) <= columns ? wide : cells([]), { columns });
 }
 
 export function mutantsJson(outcomes: readonly Outcome[], errors: readonly string[]): Record<string, unknown> {

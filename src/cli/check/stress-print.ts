@@ -1,4 +1,5 @@
 /** The terminal output of `npm run stress`. */
+
 import { describe, MIXTURES } from '../../check/stress/configuration.ts';
 import { historyWindow } from '../../check/stress/history-window.ts';
 import { type LitmusTally, outcomeTotals } from '../../check/stress/litmus/litmus.ts';
@@ -6,7 +7,8 @@ import { atMost } from '../../check/stress/rule-of-three.ts';
 import { threadNames } from '../../check/stress/sentences.ts';
 import type { Stressed, Tally, Violation } from '../../check/stress/stress.ts';
 import { counted } from '../../io/counted.ts';
-import { fitWidth, padWidth, textWidth, wrapWidth } from '../../io/text-width.ts';
+import { table } from '../../io/table.ts';
+import { fitWidth } from '../../io/text-width.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 
 /** Printed instead of 0 if there was none. */
@@ -134,18 +136,11 @@ export function printForbidden(output: TextOutput, sentence: string, again: stri
 }
 
 /** Aligns text left and numbers right; the last column gets the rest of the line. */
-function printTable(output: TextOutput, table: readonly (readonly string[])[]): void {
-  const widths = table[0].map((_, column) => Math.max(...table.map((row) => textWidth(row[column]))));
-  const isNumber = (column: number) => table.slice(1).every((row) => /^([\d.,]+( [a-z]+)?|–)$/i.test(row[column]));
-  const last = widths.length - 1;
-  const before = widths.slice(0, last).reduce((sum, width) => sum + width + 2, 0);
-  for (const [nth, row] of table.entries()) {
-    const cells = row.slice(0, last).map((text, i) => padWidth(text, widths[i], isNumber(i) ? 'right' : 'left'));
-    const [first = '', ...more] = wrapWidth(row[last], Math.max(16, output.columns - before));
-    const line = [...cells, first].join('  ').trimEnd();
-    output.line(nth === 0 ? paint(output, ['bold'], line) : line);
-    for (const rest of more) output.line(`${' '.repeat(before)}${rest}`);
-  }
+function printTable(output: TextOutput, rows: readonly (readonly string[])[]): void {
+  const isNumber = (column: number) => rows.slice(1).every((row) => /^([\d.,]+( [a-z]+)?|–)$/i.test(row[column]));
+  const align = rows[0].map((_, column) => (isNumber(column) ? 'right' : 'left'));
+  const [head, ...lines] = table(rows, { columns: output.columns, align, wrapLast: true });
+  for (const line of [paint(output, ['bold'], head), ...lines]) output.line(line);
 }
 
 function operationsOf(tallies: readonly Tally[]): number {

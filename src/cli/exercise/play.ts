@@ -1,4 +1,5 @@
 /** `npm run exercise -- 6.1 --play`: the learner schedules the threads of an exercise's puzzles with single keys. */
+
 import { on } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { clearScreenDown, cursorTo, emitKeypressEvents } from 'node:readline';
@@ -9,6 +10,7 @@ import type { FoundPuzzle } from '../../course/puzzle.ts';
 import { PuzzleRound } from '../../course/puzzle-round.ts';
 import { judgeSchedule, scoreText } from '../../course/schedule-rung.ts';
 import type { Workspace } from '../../course/workspace.ts';
+import { table } from '../../io/table.ts';
 import { wrapWidth } from '../../io/text-width.ts';
 import { writeWhole } from '../../io/write.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
@@ -62,8 +64,8 @@ export async function playExercise(output: Output, found: FoundExercise, workspa
   const solved = outcomes.filter((outcome) => !isOpen(outcome)).length;
   workspace.record(found, { rungs: solved, ...(solved === puzzles.length && { hasPassed: true }) });
   output.line();
-  for (const [i, puzzle] of puzzles.entries())
-    output.line(`${puzzle.title.padEnd(36)}${resultText(outcomes[i], puzzle)}`);
+  const rows = puzzles.map((puzzle, i) => [puzzle.title, resultText(outcomes[i], puzzle)]);
+  for (const line of table(rows, { columns: output.columns, wrapLast: true })) output.line(line);
   output.line();
   output.line(`${solved} of ${puzzles.length}. Your schedules: ${toCaller(path)}`);
   return isInterrupted ? EXIT.interrupted : EXIT.done;

@@ -1,4 +1,5 @@
 /** The terminal output of a judgement. */
+
 import { basename } from 'node:path';
 import type { RungResult } from '../../course/climb.ts';
 import { COST_HEAD, costRows } from '../../course/cost-rows.ts';
@@ -7,7 +8,8 @@ import type { Judgement } from '../../course/judge.ts';
 import type { Printed } from '../../course/printed.ts';
 import { storyText } from '../../course/story-text.ts';
 import { TODO } from '../../course/stub.ts';
-import { padWidth, printable, textWidth } from '../../io/text-width.ts';
+import { table } from '../../io/table.ts';
+import { printable } from '../../io/text-width.ts';
 import { decodeText, readUserFile } from '../../io/user-file.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
@@ -49,19 +51,9 @@ export function printPass(output: TextOutput, rungs: readonly Rung[], judgement:
   const rows = costRows(rungs, judgement);
   if (rows.length > 0) {
     output.line();
-    printTable(output, [COST_HEAD, ...rows]);
+    for (const line of table([COST_HEAD, ...rows], { columns: output.columns })) output.line(line);
   }
   printPrinted(output, judgement.printed);
-}
-
-function printTable(output: TextOutput, rows: readonly (readonly string[])[]): void {
-  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => textWidth(row[column]))));
-  const figures = widths.slice(1);
-  const room = output.columns - figures.reduce((sum, width) => sum + width + 2, 0);
-  for (const [what, ...texts] of rows)
-    output.line(
-      `${padWidth(what, Math.min(widths[0], room), 'left')}${texts.map((text, i) => `  ${text.padStart(figures[i])}`).join('')}`,
-    );
 }
 
 function printPrinted(output: TextOutput, { lines, more }: Printed): void {

@@ -1,12 +1,13 @@
 /** `npm run lab`, `npm run lab:<name>`: run a lab, print its table, write its result file and report. */
 
-import { styleText } from 'node:util';
 import { commandLine } from '../../io/command-line.ts';
+import { table } from '../../io/table.ts';
 import { findLabs } from '../../lab/find.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { type Arguments, knownName } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
+import { Output } from '../terminal/output.ts';
 import { FLAGS, readRequest } from './request.ts';
 import { runLab } from './run.ts';
 import { runSeries } from './series.ts';
@@ -23,7 +24,7 @@ async function run(args: Arguments): Promise<number> {
   const labs = await findLabs();
   const [name, ...rest] = args.words;
   if (name === undefined) {
-    process.stdout.write(list(labs));
+    list(labs);
     return EXIT.done;
   }
   const lab = labs.get(knownName('lab', name, [...labs.keys()])) as LabSpec;
@@ -33,10 +34,11 @@ async function run(args: Arguments): Promise<number> {
   return request.runs > 1 ? runSeries(lab, request, args.argv) : runLab(lab, request);
 }
 
-function list(labs: ReadonlyMap<string, LabSpec>): string {
-  const width = Math.max(...[...labs.keys()].map((name) => commandLine(`lab:${name}`).length));
-  const lines = [...labs.values()].map(
-    (lab) => `  ${styleText('bold', commandLine(`lab:${lab.name}`).padEnd(width))}  ${lab.question}`,
-  );
-  return `${lines.join('\n')}\n\nFlags: ${commandLine('lab', '--help')}\n`;
+function list(labs: ReadonlyMap<string, LabSpec>): void {
+  const output = new Output(false, new AbortController());
+  const rows = [...labs.values()].map(({ name, question }) => [commandLine(`lab:${name}`), question]);
+  const columns = process.stdout.isTTY ? output.columns : Number.POSITIVE_INFINITY; // in a pipe, one line for each lab
+  for (const line of table(rows, { columns, indent: 2, wrapLast: true })) output.line(line);
+  output.line();
+  output.line(`Flags: ${commandLine('lab', '--help')}`);
 }

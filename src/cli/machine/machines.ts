@@ -4,7 +4,7 @@ import { readNamed } from '../../compare/read-sides.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted } from '../../io/counted.ts';
 import { duration } from '../../io/quantity.ts';
-import { padWidth } from '../../io/text-width.ts';
+import { type TableOptions, table } from '../../io/table.ts';
 import { discover } from '../../kernel/registry.ts';
 import { pairsByDistance, usablePlaces } from '../../machine/distance.ts';
 import { agreementOf, factorOf, geometricMean } from '../../simulate/check/agreement.ts';
@@ -54,9 +54,8 @@ async function run(args: Arguments): Promise<number> {
 }
 
 function list(output: Output): void {
-  const width = Math.max(...presetNames().map((name) => name.length));
-  for (const name of presetNames())
-    output.line(`  ${padWidth(name, width, 'left')}  ${simulatedMachine(name).profile.title}`);
+  const rows = presetNames().map((name) => [name, simulatedMachine(name).profile.title]);
+  printTable(output, rows, { wrapLast: true });
   output.line();
   paragraph(
     output,
@@ -84,7 +83,10 @@ function show(output: Output, name: string): void {
     ['memory', memory.near],
     ...(topology.numa.length < 2 ? [] : [['memory of another node', memory.far] as [string, number]]),
   ];
-  for (const [what, ns] of rows) output.line(`  ${padWidth(what, 34, 'left')}${duration(ns).padStart(8)}`);
+  printTable(
+    output,
+    rows.map(([what, ns]) => [what, duration(ns)]),
+  );
   output.line();
   for (const source of profile.sources) paragraph(output, `Source: ${source}.`);
 }
@@ -97,24 +99,26 @@ async function checkPublished(output: Output): Promise<void> {
   }
   output.progress.end();
   paragraph(output, 'Simulated / published, ns per acquisition, without work', 'bold');
-  for (const [row, own] of Map.groupBy(
+  const idle = Map.groupBy(
     cells.filter(({ insideNs, outsideNs }) => insideNs + outsideNs === 0),
     ({ host, way }) => `${host} ${way}`,
-  )) {
-    const shown = own.filter(({ threads }, at) => [1, 8, 32].includes(threads) || at === own.length - 1);
-    const texts = shown.map(({ threads, simulatedNs, publishedNs }) =>
-      `${threads}: ${simulatedNs.toFixed(0)}/${publishedNs.toFixed(0)}`.padEnd(15),
-    );
-    output.line(`  ${padWidth(row, 18, 'left')}${texts.join('')}`.trimEnd());
-  }
+  );
+  const rows = [...idle].map(([row, own]) => [
+    row,
+    ...own
+      .filter(({ threads }, at) => [1, 8, 32].includes(threads) || at === own.length - 1)
+      .map(
+        ({ threads, simulatedNs, publishedNs }) => `${threads}: ${simulatedNs.toFixed(0)}/${publishedNs.toFixed(0)}`,
+      ),
+  ]);
+  printTable(output, rows, { align: 'left', columns: Number.POSITIVE_INFINITY }); // no figure is cut
   output.line();
   const work = Map.groupBy(cells, ({ insideNs, outsideNs }) => `${insideNs} ns inside, ${outsideNs} ns outside`);
-  for (const [what, own] of [...work, ['all', cells] as const]) {
+  const agreements = [...work, ['all', cells] as const].map(([what, own]) => {
     const { factor, pairs, inOrder, cells: count } = agreementOf(own);
-    output.line(
-      `  ${padWidth(what, 32, 'left')}${String(count).padStart(4)} cells, factor ${factor.toFixed(2)}, ${inOrder} of ${pairs} in order`,
-    );
-  }
+    return [what, String(count), `cells, factor ${factor.toFixed(2)}, ${inOrder} of ${pairs} in order`];
+  });
+  printTable(output, agreements, { wrapLast: true });
   output.line();
   paragraph(
     output,
@@ -140,19 +144,23 @@ async function checkRecords(output: Output, name: string, files: readonly string
   if (cells.length === 0)
     throw new UsageError('Expected cells that can be simulated, found none: name results with WebAssembly cells.');
   const labs = Map.groupBy(cells, ({ lab, threads }) => `${lab}, ${counted(threads, 'thread')}`);
-  const width = Math.max(...[...labs.keys()].map((what) => what.length));
-  for (const [what, own] of [...labs, ['all', cells] as const]) {
+  const rows = [...labs, ['all', cells] as const].flatMap(([what, own]) => {
     const factors = own.map(({ simulatedNs, measuredNs }) => factorOf(simulatedNs, measuredNs));
     const close = factors.filter((factor) => factor <= CLOSE).length;
     const worst = own[factors.indexOf(Math.max(...factors))];
-    output.line(
-      `  ${padWidth(what, width, 'left')}${String(own.length).padStart(4)} cells, factor ${geometricMean(factors).toFixed(2)}, ${close} within ${CLOSE}`,
-    );
-    if (what !== 'all')
-      output.line(
-        `    furthest: ${worst.id.split('/')[2]}, ${duration(worst.simulatedNs)} simulated, ${duration(worst.measuredNs)} measured`,
-      );
-  }
+    const row = [
+      what,
+      String(own.length),
+      `cells, factor ${geometricMean(factors).toFixed(2)}, ${close} within ${CLOSE}`,
+    ];
+    const furthest = `furthest: ${worst.id.split('/')[2]}, ${duration(worst.simulatedNs)} simulated, ${duration(worst.measuredNs)} measured`;
+    return what === 'all' ? [row] : [row, ['', '', furthest]];
+  });
+  printTable(output, rows, { wrapLast: true });
   output.line();
   paragraph(output, 'Factor: how far simulated and measured time per operation are apart, geometric mean.');
+}
+
+function printTable(output: Output, rows: readonly (readonly string[])[], options: TableOptions = {}): void {
+  for (const line of table(rows, { columns: output.columns, indent: 2, ...options })) output.line(line);
 }

@@ -1,5 +1,6 @@
 /** The output of `npm run topology`: title, counts, tree, distances between nodes, allowed CPUs, warnings. */
 
+import { table, tableWidth } from '../../io/table.ts';
 import { printable } from '../../io/text-width.ts';
 import type { Cache } from '../../machine/cache-sizes.ts';
 import { nameCpus } from '../../machine/name-cpus.ts';
@@ -79,10 +80,9 @@ function distanceLines(numa: readonly NumaNode[], columns: number): string[] {
   if (numa.length < 2 || numa.every(({ distances }) => distances.length === 0)) return [];
   const ids = numa.map(({ id }) => id);
   const cells = [['', ...ids], ...numa.map(({ id, distances }) => [id, ...distances])].map((row) => row.map(String));
-  const width = Math.max(...cells.flat().map((cell) => cell.length)) + 2;
   const title = wrapTokens('NUMA distances (10 = local)', '', '', columns);
-  if (width * cells.length <= columns)
-    return [...title, ...cells.map((row) => row.map((cell) => cell.padStart(width)).join('')), ''];
+  if (tableWidth(cells) + 3 <= columns)
+    return [...title, ...table(cells, { indent: 3, align: cells.map(() => 'right') }), ''];
   const lines = numa.flatMap(({ id, distances }) => {
     const far = [...Map.groupBy(ids.keys(), (at) => distances[at])].filter(([distance]) => distance !== undefined);
     const parts = far

@@ -3,7 +3,7 @@ import { GATE_HEADLINES } from '../../compare/gate-words.ts';
 import type { FigureWithin, Gate, LabComparison, Row, Table } from '../../compare/schema.ts';
 import { isApart, runsText, summary, tableNote } from '../../compare/words.ts';
 import { duration, ratioText } from '../../io/quantity.ts';
-import { grid, gridWidth } from '../../io/table.ts';
+import { table as tableLines, tableWidth } from '../../io/table.ts';
 import { fitWidth, printable, wrapWidth } from '../../io/text-width.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 
@@ -91,9 +91,11 @@ function printTable(output: TextOutput, table: Table, rows: readonly Row[], comp
       ]
     : [[''], ...rows.map((row) => [isMarked(row) ? '≠' : ''])];
   const full = names.map((name, at) => [name, ...figures[at], ...verdicts[at]]);
-  const isTooWide = isCost && gridWidth(full) > output.columns;
+  const isTooWide = isCost && tableWidth(full) > output.columns;
   output.line(paint(output, 'bold', fitWidth(printable(table.title), output.columns)));
-  for (const line of grid(isTooWide ? names.map((name, at) => [name, ...verdicts[at]]) : full, output.columns, 'right'))
+  for (const line of tableLines(isTooWide ? names.map((name, at) => [name, ...verdicts[at]]) : full, {
+    columns: output.columns,
+  }))
     output.line(line);
   if (!isCost) indented(output, `${tableNote(table)}${rows.some(isMarked) ? '; ≠ = differs' : ''}`, 2, 'dim');
   output.line();
@@ -110,7 +112,7 @@ function verdictOf({ against }: Row, name: string): [ratio: string, verdict: str
 }
 
 function printGrid(output: TextOutput, rows: readonly (readonly string[])[], align: 'left' | 'right'): void {
-  const [head, ...lines] = grid(rows, output.columns, align);
+  const [head, ...lines] = tableLines(rows, { columns: output.columns, align });
   output.line(paint(output, 'bold', head));
   for (const line of lines) output.line(line);
 }

@@ -10,6 +10,7 @@ import { readSides } from '../../compare/read-sides.ts';
 import { checkGates, checkVerdicts, type EqualSides, GATE_CASES, PLANTED } from '../../compare/selfcheck.ts';
 import { counted } from '../../io/counted.ts';
 import { percent } from '../../io/quantity.ts';
+import { table } from '../../io/table.ts';
 import { ASSUMED_FLOOR } from '../../results/noise-floor.ts';
 import { EXCLUDED_SLOWDOWN, FEWEST_RUNS } from '../../stats/judge-runs.ts';
 import { createRandom } from '../../stats/random.ts';
@@ -51,11 +52,11 @@ async function run(args: Arguments): Promise<number> {
     `${counted(COMPARISONS, 'comparison')} of ${FEWEST_RUNS} with ${FEWEST_RUNS} runs for each kind of noise, with identical code and with a difference of ${percent(PLANTED - 1)}; noise floor ${percent(ASSUMED_FLOOR)}, seed ${seed}.`,
   );
   output.line();
-  output.line(line('noise', 'comparisons', 'false', 'found', 'wrong sign', 'inconclusive'));
-  const gateLines: string[] = [];
+  const trust = [['noise', 'comparisons', 'false', 'found', 'wrong sign', 'inconclusive']];
+  const gates: string[][] = [];
   const check = (name: string, pairs: readonly EqualSides[]) => {
-    output.line(trustLine(name, pairs));
-    gateLines.push(gateLine(name, pairs));
+    trust.push(trustRow(name, pairs));
+    gates.push(gateRow(name, pairs));
   };
   for (const model of NOISE_MODELS) {
     const random = createRandom(seed);
@@ -64,6 +65,7 @@ async function run(args: Arguments): Promise<number> {
   }
   if (live.length > 0) check('this machine', live);
   if (recorded.length > 0) check('recorded', recorded);
+  for (const line of table(trust)) output.line(line);
   output.line();
   const slow = `${EXCLUDED_SLOWDOWN}x`;
   paragraph(
@@ -71,8 +73,8 @@ async function run(args: Arguments): Promise<number> {
     `The same in regression gates of ${GATE_CASES} cases, with identical code and with a ${slow} slowdown of each case in turn.`,
   );
   output.line();
-  output.line(line('noise', 'gates', 'false alarm', 'inconclusive', `${slow} found`, `${slow} passed`));
-  for (const text of gateLines) output.line(text);
+  const head = ['noise', 'gates', 'false alarm', 'inconclusive', `${slow} found`, `${slow} passed`];
+  for (const line of table([head, ...gates])) output.line(line);
   output.line();
   for (const { name, what } of NOISE_MODELS) paragraph(output, `${name}: ${what}`);
   return EXIT.done;
@@ -106,21 +108,17 @@ async function recordedPairs(words: readonly string[]): Promise<EqualSides[]> {
     .filter(([a, b]) => a.length > 0 && b.length > 0);
 }
 
-function trustLine(name: string, pairs: readonly EqualSides[]): string {
+function trustRow(name: string, pairs: readonly EqualSides[]): string[] {
   const { comparisons, falseVerdicts, found, wrongSign, inconclusive } = checkVerdicts(pairs, ASSUMED_FLOOR);
-  return line(name, String(comparisons), ...[falseVerdicts, found, wrongSign, inconclusive].map(shareText));
+  return [name, String(comparisons), ...[falseVerdicts, found, wrongSign, inconclusive].map(shareText)];
 }
 
-function gateLine(name: string, pairs: readonly EqualSides[]): string {
+function gateRow(name: string, pairs: readonly EqualSides[]): string[] {
   const { gates, falseAlarms, undecided, found, missed } = checkGates(pairs, ASSUMED_FLOOR);
-  return line(name, String(gates), ...[falseAlarms, undecided, found, missed].map(shareText));
+  return [name, String(gates), ...[falseAlarms, undecided, found, missed].map(shareText)];
 }
 
 /** With a decimal also near 100 %. */
 function shareText(share: number): string {
   return `${(100 * share).toFixed(1)} %`;
-}
-
-function line(name: string, ...figures: readonly string[]): string {
-  return name.padEnd(14) + figures.map((figure) => figure.padStart(13)).join('');
 }

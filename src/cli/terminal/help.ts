@@ -11,9 +11,7 @@ function columns(): number {
 }
 
 function indented(text: string, spaces: number): string {
-  return wrapWidth(text, columns() - spaces)
-    .map((line) => ' '.repeat(spaces) + line)
-    .join('\n');
+  return wrapWidth(' '.repeat(spaces) + text, columns()).join('\n');
 }
 
 /** The usage line, the description, and the lists of flags and commands. */
