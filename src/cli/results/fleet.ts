@@ -26,7 +26,7 @@ export default {
   flags: FLAGS,
   examples: ["slurm --lab ringbuf --nodes 'n[1-4]' --submit", 'ssh hosts.txt --lab locks --quick --submit'],
   notes: [
-    'Every machine needs this folder and --out at the same paths. sbatch also reads SBATCH_PARTITION, SBATCH_ACCOUNT and SBATCH_TIMELIMIT.',
+    'Every machine needs crosscore, this folder and --out at the same paths. sbatch also reads SBATCH_PARTITION, SBATCH_ACCOUNT and SBATCH_TIMELIMIT.',
   ],
   run,
 } satisfies Command;
