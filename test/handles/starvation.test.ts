@@ -4,6 +4,7 @@ import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import {
   type AwaitOptions,
+  latch,
   type Mutex,
   mutex,
   type RwLock,
@@ -180,4 +181,15 @@ describe('a read that is nested in a read does not wait for a writer that waits 
     }));
     expect(await Promise.all([inner, lock.writeAsync(() => 'written')])).toEqual(['read', 'written']);
   });
+});
+
+test('an async writer gets its turn although its thread often blocks at another object', async () => {
+  const [lock, never] = [rwlock(), latch(1)];
+  await order(2, { lock, method: 'read', action: 'loop', ms: 20 })();
+  let isServed = false;
+  const served = lock.writeAsync(() => {
+    isServed = true;
+  });
+  for (; !isServed; await turn()) never.wait(1);
+  await served;
 });

@@ -128,8 +128,10 @@ function isBroken({ message }: Error, flags: Int32Array): boolean {
 
 export const queues: Episode<Shared> & { algorithms: readonly RingSpec[] } = {
   algorithms: [],
-  create(random) {
-    const spec = random.below(4) > 0 ? oneOf(random, queues.algorithms) : undefined;
+  create(random, victim) {
+    // A thread that is killed while it holds the lock of mpmc-mutex blocks all others: a documented limit.
+    const algorithms = queues.algorithms.filter(({ name }) => victim < 0 || name !== 'mpmc-mutex');
+    const spec = random.below(4) > 0 ? oneOf(random, algorithms) : undefined;
     const producers = spec?.producers === 1 ? 1 : 1 + random.below(THREADS - 1);
     const consumers = !spec || spec.consumers === 1 ? 1 : THREADS - Math.max(producers, 1 + random.below(THREADS - 1));
     return {
