@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const DIST = join(import.meta.dirname, '../../dist');
+const DIST = join(import.meta.dirname, '../../dist/src');
 const CONTRACT_PART =
   /readonly kind: '(?<kind>[\w-]+)'|^ {4}(?<text>\/\*\*(?:(?!\*\/)[\s\S])*\*\/)\n {4}(?<name>\w+)\??\(/gm;
 

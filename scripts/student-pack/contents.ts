@@ -8,19 +8,6 @@ export type Entry = { readonly name: string } & ({ readonly path: string } | { r
 
 const FILES = join(import.meta.dirname, 'files');
 
-/**
- * Solutions are among them: the judge runs them beside a learner's file, and `--solution` shows them. So are seeded bugs:
- * `npm run play` shows how they fail.
- */
-const PROJECT_FILES = ['LICENSE', 'tsconfig.json', 'src', 'bench', 'labs', 'docs', 'test/seeded-bugs'];
-/** By the start of their paths. */
-const DEVELOPERS_FILES = [
-  'bench/native',
-  'docs/images/',
-  'test/seeded-bugs/planted.ts',
-  'test/seeded-bugs/seeded-bugs.parallel.test.ts',
-];
-
 /** Of the installed packages, what no command loads. */
 const UNUSED = [
   /\.(?:map|d\.[cm]?ts|py|cc|hh|h|inc|asm|S|def)$/,
@@ -30,11 +17,17 @@ const UNUSED = [
   /^@fontsource\/inter\/(?:.*\.(?:css|scss|woff)$|files\/inter-(?!latin-[46]00-normal))/,
 ];
 
-/** @param project - the project's folder. */
-export function projectEntries(project: string): Entry[] {
-  return PROJECT_FILES.flatMap((part) => entriesIn(project, part)).filter(
-    ({ name }) => !DEVELOPERS_FILES.some((start) => name.startsWith(start)),
-  );
+/**
+ * The files that `npm pack` ships, but for the manifest. With tsconfig.json a pack runs its sources as a checkout does, so
+ * that students can change them.
+ *
+ * @param project - the project's folder.
+ * @param listing - what `npm pack --json` prints there.
+ */
+export function projectEntries(project: string, listing: string): Entry[] {
+  const [{ files }] = JSON.parse(listing) as { files: { path: string }[] }[];
+  const names = [...files.map(({ path }) => path).filter((name) => name !== 'package.json'), 'tsconfig.json'];
+  return names.map((name) => ({ name, path: join(project, name) }));
 }
 
 /** Node.js is where `npm run` looks first, so that any npm runs the pack with it. @param folder - of the installation. */

@@ -4,10 +4,9 @@ import { execFile } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { mkdtemp } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
-import { basename, dirname, join, posix } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { promisify } from 'node:util';
 import { labPaths } from '../../src/cli/lab/gallery.ts';
-import { kernelsOfLabs } from '../../src/cli/lab/plan-kernels.ts';
 import type { Arguments } from '../../src/cli/terminal/arguments.ts';
 import { type Flags, knownName } from '../../src/cli/terminal/arguments.ts';
 import { fromCaller, toCaller } from '../../src/cli/terminal/caller-folder.ts';
@@ -18,7 +17,6 @@ import { Output } from '../../src/cli/terminal/output.ts';
 import { Progress } from '../../src/cli/terminal/progress.ts';
 import { writableFolder } from '../../src/cli/terminal/writable-folder.ts';
 import { writeIndex } from '../../src/compare/index-page/write-index.ts';
-import { buildKernels, kernelPath } from '../../src/kernel/build.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { writeArchive } from './archive.ts';
 import { type Entry, entriesIn, launcherEntries, packageEntries, projectEntries } from './contents.ts';
@@ -74,13 +72,17 @@ async function writePacks(names: readonly string[], { npm, out, folder, output, 
   const project = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8')) as Manifest;
   const manifest = studentManifest(project);
   const lockFile = join(PROJECT, 'package-lock.json');
-  const prepared = await Promise.all([reportEntries(folder, signal), kernelEntries()]);
-  const common = [
-    { name: 'package.json', text: `${JSON.stringify(manifest, null, 2)}\n` },
-    ...projectEntries(PROJECT),
-    ...prepared.flat(),
-  ];
   const progress = new Progress(process.stderr);
+  progress.step(0, names.length, 'building the package');
+  const prepared = await Promise.all([packedEntries(npm, signal), reportEntries(folder, signal)]);
+  const common = [
+    {
+      name: 'package.json',
+      text: `${JSON.stringify(manifest, null, 2)}
+`,
+    },
+    ...new Map(prepared.flat().map((entry) => [entry.name, entry])).values(), // both have the gallery's results
+  ];
   for (const [i, name] of names.entries()) {
     progress.step(i, names.length, `writing crosscore-${name}.zip`);
     const platform = PLATFORMS[name];
@@ -96,14 +98,11 @@ async function writePacks(names: readonly string[], { npm, out, folder, output, 
   }
 }
 
-/** Compiled, so that the first run of a lab measures at once. */
-async function kernelEntries(): Promise<Entry[]> {
-  const requests = await kernelsOfLabs();
-  const progress = new Progress(process.stderr);
-  await buildKernels(requests, (built, total) => progress.step(built, total, 'compiling kernels'));
-  progress.end();
-  const paths = await Promise.all(requests.map((request) => kernelPath(request)));
-  return paths.map((path) => ({ name: `node_modules/.cache/crosscore/kernels/${basename(path)}`, path }));
+/** npm builds the package first, and compiles its kernels. */
+async function packedEntries(npm: string, signal: AbortSignal): Promise<Entry[]> {
+  const pack = [npm, 'pack', '--dry-run', '--json', '--foreground-scripts=false', '--ignore-scripts=false'];
+  const { stdout } = await promisify(execFile)(process.execPath, pack, { cwd: PROJECT, signal, maxBuffer: 2 ** 24 });
+  return projectEntries(PROJECT, stdout);
 }
 
 /** The gallery with its pages, for students whose machine is too noisy. */

@@ -8,9 +8,10 @@ export interface Manifest {
   readonly overrides: Readonly<Record<string, string>>;
 }
 
-const DEVELOPERS_PACKAGES = /^(?:@types\/.*|@biomejs\/biome|axe-core|node|playwright-core|typescript|vitest|yazl)$/;
+/** Draws the pictures of reports. It needs `overrides`, so the package cannot depend on it, but a pack can. */
+const PICTURES = 'chartjs-node-canvas';
 const DEVELOPERS_SCRIPTS =
-  /^(?:types|lint|check|build|prepack|prepare|test|sync|kernels|student-pack|numa-guest|mutants|bench:native|selfcheck:stats)$/;
+  /^(?:types|lint|check|build|prepack|prepare|test|test:all|sync|kernels|student-pack|numa-guest|mutants|bench:native|selfcheck:stats)$/;
 
 /** Students' laptops may have no npm, or an old one. */
 const NPM = '11.19.1';
@@ -25,11 +26,10 @@ export function studentManifest({
   devDependencies,
   ...project
 }: Manifest): StudentManifest {
-  const without = (all: Readonly<Record<string, string>>, pattern: RegExp) =>
-    Object.fromEntries(Object.entries(all).filter(([name]) => !pattern.test(name)));
+  const benchmarked = { comlink: devDependencies.comlink }; // by npm run bench:libraries
   return {
     ...project,
-    scripts: without(scripts, DEVELOPERS_SCRIPTS),
-    dependencies: { ...optionalDependencies, ...without(devDependencies, DEVELOPERS_PACKAGES), npm: NPM },
+    scripts: Object.fromEntries(Object.entries(scripts).filter(([name]) => !DEVELOPERS_SCRIPTS.test(name))),
+    dependencies: { ...optionalDependencies, [PICTURES]: devDependencies[PICTURES], ...benchmarked, npm: NPM },
   };
 }

@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { AnySubject, Words } from '../contract.ts';
+import { sourcePath } from '../io/paths.mjs';
 import type { Sizes } from '../kernel/set-up.ts';
 import type { Random } from '../stats/random.ts';
 
@@ -76,7 +77,7 @@ export async function callerOf(
   sizes: Required<Sizes> = SIZES,
 ): Promise<{ sizes: Required<Sizes>; caller(start: number): Caller }> {
   const file: CallerFile = await import(
-    pathToFileURL(join(import.meta.dirname, 'random-calls', `${spec.kind}.ts`)).href
+    pathToFileURL(join(sourcePath(import.meta.dirname), 'random-calls', `${spec.kind}.ts`)).href
   );
   const all = { ...sizes, ...file.sizes };
   return { sizes: all, caller: (start) => file.default(spec, start, all) };

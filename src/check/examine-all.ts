@@ -1,6 +1,6 @@
 /** Explores programs in worker threads, so that the calling thread can still handle interrupts. */
 import { Piscina } from 'piscina';
-import { LOADER_OPTIONS } from '../kernel/loader-options.ts';
+import { moduleUrl } from '../io/paths.mjs';
 import type { Examined } from './examine.ts';
 
 /** A program, identified by its subject's file and its index in the plan. */
@@ -29,10 +29,10 @@ export async function examineAll(
   onAnswer: (index: number, answer: Answer) => void,
 ): Promise<void> {
   const pool = new Piscina({
-    filename: new URL('./examine-worker.ts', import.meta.url).href,
+    filename: moduleUrl(new URL('./examine-worker.ts', import.meta.url)).href,
     maxThreads: Math.max(1, Math.min(threads, jobs.length)),
     idleTimeout: Number.POSITIVE_INFINITY,
-    execArgv: ['--no-warnings', ...LOADER_OPTIONS],
+    execArgv: ['--no-warnings'],
   });
   pool.on('message', onBegin);
   const stop = (): unknown => pool.destroy();

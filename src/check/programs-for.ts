@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { sourcePath } from '../io/paths.mjs';
 import type { FoundSubject } from '../kernel/registry.ts';
 import type { Draft, Planned, PlanPrograms } from './plan.ts';
 import { driver } from './programs/_drivers.ts';
@@ -12,7 +13,7 @@ import { driver } from './programs/_drivers.ts';
  */
 export async function programsFor(subject: FoundSubject): Promise<readonly Planned[] | string> {
   if (subject.spec.peer) return 'Its state is not in shared words, so the explorer cannot see it.';
-  const path = join(import.meta.dirname, 'programs', `${subject.spec.kind}.ts`);
+  const path = join(sourcePath(import.meta.dirname), 'programs', `${subject.spec.kind}.ts`);
   if (!existsSync(path))
     throw new Error(`Expected programs for the kind ${subject.spec.kind}, found none: write ${path}.`);
   const { default: plan } = (await import(pathToFileURL(path).href)) as { default: PlanPrograms };

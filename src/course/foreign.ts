@@ -7,6 +7,7 @@ import { runInNewContext } from 'node:vm';
 import { type AnyNode, getLineInfo, type Identifier, type Program, parse } from 'acorn';
 import { analyze, type Variable } from 'eslint-scope';
 import { nodesOf } from '../check/mutants/nodes.ts';
+import { ownSource } from '../io/paths.mjs';
 import type { KernelSource } from '../kernel/dialect/source.ts';
 
 export interface Foreign {
@@ -80,7 +81,7 @@ function* inSyntax(program: Program, path: string, text: string, words: Words): 
     if (!('source' in node) || node.source?.type !== 'Literal' || /^import\s*\{\s*\}/.test(text.slice(at, end)))
       continue;
     const name = String(node.source.value);
-    const what = /^[./]/.test(name) ? resolve(dirname(path), name) : name;
+    const what = ownSource(name, path) ?? (/^[./]/.test(name) ? resolve(dirname(path), name) : name);
     yield { at, what, sentence: `found an import of '${name}': only what the copied file imports is available.` };
   }
 }

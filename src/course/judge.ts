@@ -1,6 +1,7 @@
 /** Judges a learner's file in a thread with limits: it may loop forever, or take all memory. */
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
+import { moduleUrl } from '../io/paths.mjs';
 import { busyLine } from './busy-line.ts';
 import { type Begun, type Climb, type RungResult, untried } from './climb.ts';
 import type { Effort } from './exercise.ts';
@@ -52,7 +53,7 @@ export async function judge(
 ): Promise<Judgement> {
   const judgement: Judgement = { results: [], printed: { lines: [], more: 0 }, references: [] };
   const request: JudgeRequest = { folder, path, effort, seed };
-  const worker = new Worker(new URL('./judge-worker.ts', import.meta.url), {
+  const worker = new Worker(moduleUrl(new URL('./judge-worker.ts', import.meta.url)), {
     workerData: request,
     execArgv: ['--no-warnings'],
     resourceLimits: { maxOldGenerationSizeMb: MOST_GB * 1024 },

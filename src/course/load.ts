@@ -1,13 +1,13 @@
 /** Loads the file that is judged. */
 import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
-import { registerHooks } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { getLineInfo } from 'acorn';
 import { decodeText, readUserFile, UnreadableFile } from '../io/user-file.ts';
 import { type KernelSource, KernelSyntaxError, parseKernel } from '../kernel/dialect/source.ts';
 import { checkDialect } from '../kernel/dialect.ts';
+import { useSources } from '../kernel/loader/hooks.mjs';
 import type { Submission } from './exercise.ts';
 import { FaultyFile } from './fault-in.ts';
 import type { FoundExercise } from './find.ts';
@@ -15,23 +15,13 @@ import { foreignIn } from './foreign.ts';
 import { guardLoops } from './guard-loops.ts';
 import { OPEN_HOLE } from './stub.ts';
 
-/** What Node.js runs instead of the file, by its URL. */
-const prepared = new Map<string, string>();
-
-registerHooks({
-  load(url, context, next) {
-    const source = prepared.get(url);
-    return source === undefined ? next(url, context) : { format: 'module', source, shortCircuit: true };
-  },
-});
-
 /** @throws FaultyFile if it breaks a rule, or any error that it throws itself. */
 export async function load({ exercise, solution }: FoundExercise, path: string): Promise<Submission> {
   const url = pathToFileURL(path).href;
   if (exercise.writes === 'subject') refuseOutsideDialect(path);
   const source = ownSource(path, solution);
   refuseSolution(source, solution);
-  prepared.set(url, guardLoops(source.stripped, source.program));
+  useSources([[url, guardLoops(source.stripped, source.program)]]);
   const { default: program } = (await import(url)) as { default?: unknown };
   if (program === undefined)
     throw new FaultyFile(

@@ -2,7 +2,7 @@
 import { DIAGRAM_SHEET, executionDiagram } from '../check/explore/space-time.ts';
 import { renderDocument } from '../io/html/document.ts';
 import { type Content, type Html, html } from '../io/html/html.ts';
-import { scriptOf } from '../io/html/page-assets.ts';
+import { scriptOf } from '../io/html/page-script.ts';
 import { shivizLog } from '../net/shiviz.ts';
 import { MOST_EVENTS, spaceTime } from '../net/space-time.ts';
 import { pageScripts } from '../report/page/chart-scripts.ts';
@@ -50,7 +50,7 @@ ${part('measured', 'Compared with the solution', costs.length > 0 && renderTwin(
 ${part('repeat', 'Repeat', html`<pre tabindex="0"><code>${command}</code></pre>`)}
 </main>
 ${chartData(shown)}`;
-  const scripts = [...(curves ? pageScripts() : []), scriptOf([MARK_CAUSES])];
+  const scripts = [...(curves ? pageScripts() : []), scriptOf(MARK_CAUSES)];
   return renderDocument({ title: `${id} ${title}`, sheets: SHEETS, body, scripts });
 }
 

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { type PlanToPlay, playData, type Start } from '../check/play/write/play-data.ts';
 import { pageWith } from '../check/play/write/play-page.ts';
+import { sourcePath } from '../io/paths.mjs';
 import type { FoundPuzzle } from './puzzle.ts';
 
 /** @param shown - their programs, by their place in `puzzles`. */
@@ -12,7 +13,7 @@ export function puzzlePage(
   start?: Start,
 ): Promise<string> {
   const title = `${puzzles.length} programs`;
-  const module = join(import.meta.dirname, 'puzzle.ts');
+  const module = join(sourcePath(import.meta.dirname), 'puzzle.ts');
   const drafts = `
 import { programOf } from ${JSON.stringify(module)};
 ${puzzles.map(({ path }, at) => `import puzzle${at} from ${JSON.stringify(path)};`).join('\n')}

@@ -1,5 +1,6 @@
 /** Proves exercises in parallel. */
 import { Piscina } from 'piscina';
+import { moduleUrl } from '../io/paths.mjs';
 
 /** Calls `onProven` in the order of the folders, with what is wrong with each exercise. */
 export async function selfcheckAll(
@@ -8,7 +9,7 @@ export async function selfcheckAll(
   onProven: (folder: string, complaints: readonly string[]) => void,
 ): Promise<void> {
   const pool = new Piscina({
-    filename: new URL('./selfcheck-worker.ts', import.meta.url).href,
+    filename: moduleUrl(new URL('./selfcheck-worker.ts', import.meta.url)).href,
     maxThreads: threads,
     execArgv: ['--no-warnings'],
   });

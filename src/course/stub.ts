@@ -1,5 +1,6 @@
 /** A stub is a solution with holes. Between `// #hole WHAT` and `// #end` lies what the learner writes. */
-import { dirname, relative, resolve, sep } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+import { IS_BUILT, PROJECT } from '../io/paths.mjs';
 
 export interface Solution {
   readonly path: string;
@@ -35,8 +36,15 @@ function filled(
   const lines = text.replaceAll('\r\n', '\n'); // as git writes them on Windows
   return lines
     .replace(HOLE, (_, indent: string, what: string, code: string) => fill(indent, what, code))
-    .replace(/ from '(\.[^']+)'/g, (_, imported: string) => {
-      const moved = relative(to, resolve(dirname(path), imported)).replaceAll(sep, '/');
-      return ` from '${moved.startsWith('.') ? moved : `./${moved}`}'`;
-    });
+    .replace(
+      / from '(\.[^']+)'/g,
+      (_, imported: string) => ` from '${specifierOf(resolve(dirname(path), imported), to)}'`,
+    );
+}
+
+/** How a file in the folder `from` imports a source: the package by its name, as its folder changes with each update. */
+function specifierOf(source: string, from: string): string {
+  const path = relative(IS_BUILT ? join(PROJECT, 'src') : from, source).replaceAll(sep, '/');
+  if (IS_BUILT) return `crosscore/${path.replace(/\.ts$/, '')}`;
+  return path.startsWith('.') ? path : `./${path}`;
 }

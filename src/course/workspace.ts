@@ -2,10 +2,16 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { IS_BUILT } from '../io/paths.mjs';
 import { decodeText, readUserFile } from '../io/user-file.ts';
 import { writeWhole } from '../io/write.ts';
 import type { FoundExercise } from './find.ts';
 import { stubOf } from './stub.ts';
+
+/** For editors. */
+const TSCONFIG = IS_BUILT
+  ? { compilerOptions: { target: 'esnext', module: 'preserve', strict: true, noEmit: true, skipLibCheck: true } }
+  : { extends: '../tsconfig.json', include: ['.'] };
 
 const NOTHING = { hasPassed: false, rungs: 0, hints: 0 };
 const progress = z.object({
@@ -40,7 +46,7 @@ export class Workspace {
   start({ exercise: { id }, name, solution }: FoundExercise): string {
     const path = join(this.folder, `${name}.ts`);
     const config = join(this.folder, 'tsconfig.json');
-    if (!existsSync(config)) writeWhole(config, '{ "extends": "../tsconfig.json", "include": ["."] }\n'); // for editors
+    if (!existsSync(config)) writeWhole(config, `${JSON.stringify(TSCONFIG, null, 2)}\n`);
     writeWhole(path, stubOf(id, { path: solution, text: readFileSync(solution, 'utf8') }, this.folder));
     return path;
   }

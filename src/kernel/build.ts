@@ -6,38 +6,41 @@
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname, join, sep } from 'node:path';
+import { dirname, join } from 'node:path';
+import { cacheFolder, PROJECT } from '../io/paths.mjs';
 import { Compiler } from './compiler.ts';
 import { ASSEMBLYSCRIPT, COMPILER_OPTIONS } from './compiler-options.ts';
-import { PROJECT } from './registry.ts';
 import { collectSources, type KernelRequest, type KernelSources } from './sources.ts';
 
-/** An installed package brings its kernels. */
-const IS_INSTALLED = PROJECT.split(sep).includes('node_modules');
-const CACHE = join(PROJECT, IS_INSTALLED ? 'dist/kernels' : 'node_modules/.cache/crosscore/kernels');
+/** The kernels of all labs, compiled when the package was packed. */
+export const PACKED_KERNELS = join(PROJECT, 'dist/kernels');
+
+const USER_CACHE = cacheFolder();
+const CACHE = USER_CACHE === null ? null : join(USER_CACHE, 'kernels');
 
 /**
  * Builds several kernels, in order. The compiler runs in a process of its own, which exits when the call ends:
  * AssemblyScript needs about 300 MB, which should not burden a measuring process.
  *
- * @param cacheFolder - holds the compiled kernels, named by the hash of their sources and the compiler's version.
+ * @param cache - holds the compiled kernels, named by the hash of their sources and the compiler's version. By default the
+ * user's cache, and the kernels of the package are used too.
  * @throws KernelError with file, line and rule if a source is outside the dialect or does not compile.
  */
 export async function buildKernels(
   requests: readonly KernelRequest[],
   onProgress: (built: number, total: number) => void = () => {},
-  cacheFolder = CACHE,
+  cache = CACHE,
 ): Promise<Uint8Array<ArrayBuffer>[]> {
   const compiler = new Compiler();
   const kernels: Uint8Array<ArrayBuffer>[] = [];
   try {
     for (const request of requests) {
       const sources = await collectSources(request);
-      const cached = pathOf(sources, cacheFolder);
-      let wasm = await readFile(cached).catch(() => null);
-      if (!wasm || !WebAssembly.validate(wasm)) {
+      const name = fileNameOf(sources);
+      let wasm = (await readKernel(cache === CACHE ? PACKED_KERNELS : null, name)) ?? (await readKernel(cache, name));
+      if (!wasm) {
         wasm = Buffer.from(await compiler.compile(sources));
-        await keep(cached, wasm);
+        if (cache !== null) await keep(join(cache, name), wasm);
       }
       kernels.push(new Uint8Array(wasm));
       onProgress(kernels.length, requests.length);
@@ -48,13 +51,18 @@ export async function buildKernels(
   return kernels;
 }
 
-/** Where `buildKernels` keeps a kernel, unless the folder is read-only. */
-export async function kernelPath(request: KernelRequest, cacheFolder = CACHE): Promise<string> {
-  return pathOf(await collectSources(request), cacheFolder);
+/** The name of a kernel's file in a cache. */
+export async function kernelFileName(request: KernelRequest): Promise<string> {
+  return fileNameOf(await collectSources(request));
 }
 
-function pathOf(sources: KernelSources, cacheFolder: string): string {
-  return join(cacheFolder, `${hashOf(sources)}.wasm`);
+function fileNameOf(sources: KernelSources): string {
+  return `${hashOf(sources)}.wasm`;
+}
+
+async function readKernel(folder: string | null, name: string): Promise<Buffer<ArrayBuffer> | null> {
+  const wasm = folder === null ? null : await readFile(join(folder, name)).catch(() => null);
+  return wasm && WebAssembly.validate(wasm) ? wasm : null;
 }
 
 function hashOf(sources: KernelSources): string {
@@ -65,7 +73,7 @@ function hashOf(sources: KernelSources): string {
 
 const COMPILER_VERSION = `assemblyscript ${ASSEMBLYSCRIPT} ${COMPILER_OPTIONS.join(' ')}`;
 
-/** If the cache is not writable (a read-only install), kernels are built each time. */
+/** If the cache is not writable, kernels are built each time. */
 async function keep(path: string, wasm: Uint8Array): Promise<void> {
   const temporary = `${path}.${randomUUID()}`;
   try {

@@ -1,7 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { createRequire } from 'node:module';
-import { ASSEMBLYSCRIPT } from './compiler-options.ts';
-import { LOADER_OPTIONS } from './loader-options.ts';
+import { moduleUrl } from '../io/paths.mjs';
 import { KernelError, type KernelSources } from './sources.ts';
 
 /** The messages to and from the compiler process. */
@@ -28,10 +27,10 @@ export class Compiler {
   async compile(sources: KernelSources): Promise<Uint8Array> {
     if (!isInstalled())
       throw new KernelError(
-        `Expected a compiler for ${[...sources.keys()][0]}.ts, found none: run npm install assemblyscript@${ASSEMBLYSCRIPT}, or add --backend js.`,
+        `Expected a compiler for ${[...sources.keys()][0]}.ts, found none: run npm install --include=optional, or add --backend js.`,
       );
-    this.#process ??= fork(new URL('compile-process.ts', import.meta.url), {
-      execArgv: [...LOADER_OPTIONS],
+    this.#process ??= fork(moduleUrl(new URL('compile-process.ts', import.meta.url)), {
+      execArgv: [],
       serialization: 'advanced',
       env: { PATH: process.env.PATH },
     });

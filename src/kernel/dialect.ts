@@ -7,6 +7,7 @@
  */
 import { existsSync } from 'node:fs';
 import type { FunctionDeclaration, ImportDeclaration, Program, VariableDeclaration } from 'acorn';
+import { ownSource } from '../io/paths.mjs';
 import { constantAnnotation, refuseOtherTypes, signature } from './dialect/annotation.ts';
 import { type Check, type DialectError, declare, innerScope, quote, report, type Signature } from './dialect/check.ts';
 import { constantValue, importedConstants } from './dialect/constant.ts';
@@ -92,12 +93,13 @@ function isDescriptor(node: Program['body'][number]): boolean {
 
 function checkImport(check: Check, node: ImportDeclaration): void {
   const specifier = String(node.source.value);
-  if (specifier !== '#subject' && !/^\.{0,2}\/.*\.ts$/.test(specifier)) {
+  const isFile = /^\.{0,2}\/.*\.ts$/.test(specifier) || ownSource(specifier, check.source.path) !== null;
+  if (specifier !== '#subject' && !isFile) {
     report(
       check,
       node,
       'import',
-      `Found an import from '${specifier}'; import from a kernel file ('./name.ts') or from '#subject'.`,
+      `Found an import from '${specifier}'; import from a kernel file ('./name.ts', 'crosscore/atomics/layout') or from '#subject'.`,
     );
   }
   if (node.specifiers.length === 0)

@@ -4,11 +4,12 @@ import { readdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { AnySubject, Kind, Legend, ScenarioSpec } from '../contract.ts';
+import { PROJECT } from '../io/paths.mjs';
 import { KINDS } from './kinds.ts';
 import { legendError } from './legend.ts';
+import './loader/hooks.mjs';
 
-/** The project's root folder. */
-export const PROJECT = resolve(import.meta.dirname, '../..');
+export { PROJECT };
 
 /** A file that satisfies its contract. */
 export interface Found<Spec> {

@@ -1,11 +1,12 @@
 /** What the compiler is given for a kernel: its file with all imports. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { dirname, join, posix, relative, resolve, sep } from 'node:path';
+import { join, posix, relative, resolve, sep } from 'node:path';
+import { importedPath, sourcePath } from '../io/paths.mjs';
 import { checkDialect, formatDialectErrors, kernelPart } from './dialect.ts';
 import { PROJECT } from './registry.ts';
 
-const PRELUDE = join(import.meta.dirname, 'words.wasm.ts');
+const PRELUDE = join(sourcePath(import.meta.dirname), 'words.wasm.ts');
 const PRELUDE_NAMES = '{ Words, Atomics, Math }';
 
 export class KernelError extends Error {
@@ -64,7 +65,7 @@ function resolveImport(specifier: string, from: string, subject: string | undefi
     if (!subject) throw new KernelError(`${from}: expected a subject for '#subject', found none: name one.`);
     return resolve(subject);
   }
-  const path = resolve(dirname(from), specifier);
+  const path = importedPath(specifier, from);
   const variant = path.replace(/\.ts$/, '.wasm.ts');
   return existsSync(variant) ? variant : path;
 }

@@ -1,10 +1,9 @@
 /** The package as users install it: built from this checkout into a folder whose programs import it as `crosscore/…`. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, cpSync, readdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, cpSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { writeLab } from '../../scripts/build/lab-archive.ts';
 import { PROJECT } from './checkout.ts';
 
 /** For each exported name the number of parameters, or the type of what is no function. `default.x`: a member of the default export. */
@@ -24,12 +23,12 @@ export function installPackage(folder: string): void {
   copyFileSync(join(PROJECT, 'package.json'), join(installed, 'package.json'));
 }
 
-/** The commands that `npx crosscore --help` lists, once the laboratory is added to the package in `folder`. */
+/** The commands that `npx crosscore --help` lists, once sources and libraries are added to the package in `folder`. */
 export function installedCommands(folder: string): string[] {
   const installed = join(folder, 'node_modules/crosscore');
   const { bin } = JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8'));
-  cpSync(join(PROJECT, bin.crosscore), join(installed, bin.crosscore));
-  writeLab([], join(installed, 'dist/lab.json.gz'));
+  for (const part of ['src', 'labs']) cpSync(join(PROJECT, part), join(installed, part), { recursive: true });
+  symlinkSync(join(PROJECT, 'node_modules'), join(installed, 'node_modules'));
   const help = execFileSync(process.execPath, [join(installed, bin.crosscore), '--help'], { encoding: 'utf8' });
   return [...help.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name);
 }

@@ -1,4 +1,5 @@
 /** What is in an archive for students. CI also writes one and runs it without a network (.ci/student-pack). */
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -15,11 +16,15 @@ import { temporaryFolder } from '../temporary-folder.ts';
 
 const project = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8')) as Manifest;
 const { scripts, dependencies } = studentManifest(project);
-const files = projectEntries(PROJECT).flatMap((entry) => ('path' in entry ? [entry] : []));
+const listing = execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
+  cwd: PROJECT,
+  encoding: 'utf8',
+});
+const files = projectEntries(PROJECT, listing).flatMap((entry) => ('path' in entry ? [entry] : []));
 const names = new Set(files.map(({ name }) => name));
 
 test('what the files of a pack import is in it', () => {
-  const sources = files.filter(({ name }) => /\.(?:ts|mjs)$/.test(name));
+  const sources = files.filter(({ name }) => /\.(?:ts|mjs)$/.test(name) && !name.startsWith('dist/'));
   const imports = sources
     .flatMap(({ name, path }) => importsOf({ path: name, text: readFileSync(path, 'utf8') }))
     .filter(({ target, typeOnly }) => !typeOnly && !/^(?:node:|#)/.test(target) && !builtinModules.includes(target))

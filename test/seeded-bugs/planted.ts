@@ -1,4 +1,4 @@
-/** The seeded bugs of this folder as subjects that can be discovered. */
+/** The seeded bugs of src/check/seeded-bugs as subjects that can be discovered. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,9 @@ import type { Kind } from '../../src/contract.ts';
 import { discover } from '../../src/kernel/registry.ts';
 
 export async function bugsOf(kind: Kind): Promise<readonly SeededBug[]> {
-  const { default: bugs } = (await import(`./${kind}.ts`)) as { default: readonly SeededBug[] };
+  const { default: bugs } = (await import(`../../src/check/seeded-bugs/${kind}.ts`)) as {
+    default: readonly SeededBug[];
+  };
   return bugs;
 }
 

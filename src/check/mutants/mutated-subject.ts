@@ -1,8 +1,8 @@
 /** Loads a subject with modified sources, its own or those of its imports, to run it in JavaScript (mainly `init`). */
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { AnySubject } from '../../contract.ts';
+import { importedPath } from '../../io/paths.mjs';
 import { parseKernel } from '../../kernel/dialect/source.ts';
 import { kernelPart } from '../../kernel/dialect.ts';
 import type { FoundSubject } from '../../kernel/registry.ts';
@@ -21,7 +21,7 @@ function urlOf(path: string, sources: Sources): string {
   const text = sources.get(path) ?? readFileSync(path, 'utf8');
   const urls = new Map<string, string>();
   for (const { specifier } of kernelPart(path, text).imports)
-    urls.set(specifier, urlOf(resolve(dirname(path), specifier), sources));
+    urls.set(specifier, urlOf(importedPath(specifier, path), sources));
   if (!sources.has(path) && [...urls.values()].every((url) => url.startsWith('file:'))) return file;
   let code = parseKernel(path, text).stripped;
   for (const [specifier, url] of urls) code = code.replace(`'${specifier}'`, JSON.stringify(url));

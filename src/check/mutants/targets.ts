@@ -1,6 +1,6 @@
 /** Selects the files to mutate and the subjects with which to test them. */
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { importedPath } from '../../io/paths.mjs';
 import { kernelPart } from '../../kernel/dialect.ts';
 import type { FoundSubject } from '../../kernel/registry.ts';
 import { generateMutants } from './generate.ts';
@@ -50,7 +50,7 @@ export function targetsOf(subjects: readonly FoundSubject[]): Target[] {
 }
 
 function importsOf(path: string): string[] {
-  return kernelPart(path, readFileSync(path, 'utf8')).imports.map(({ specifier }) => resolve(dirname(path), specifier));
+  return kernelPart(path, readFileSync(path, 'utf8')).imports.map(({ specifier }) => importedPath(specifier, path));
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Tests mutants in worker threads. */
 import { Piscina } from 'piscina';
+import { moduleUrl } from '../../io/paths.mjs';
 import type { Job, Tried } from './try-mutant.ts';
 
 /** A message from a worker, before and after it runs the functions of the mutant of job `at`. */
@@ -23,7 +24,7 @@ export async function tryAll(
   onTried: (done: number, job: Job) => void,
 ): Promise<Tried[]> {
   const pool = new Piscina({
-    filename: new URL('./try-worker.ts', import.meta.url).href,
+    filename: moduleUrl(new URL('./try-worker.ts', import.meta.url)).href,
     maxThreads: Math.max(1, Math.min(threads, jobs.length)),
     idleTimeout: Number.POSITIVE_INFINITY,
   });

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
+import { sourcePath } from '../../io/paths.mjs';
 
 /** The path of a file in `drivers`. */
 export function driver(name: string): string {
-  return join(import.meta.dirname, 'drivers', `${name}.ts`);
+  return join(sourcePath(import.meta.dirname), 'drivers', `${name}.ts`);
 }

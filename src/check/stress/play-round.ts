@@ -1,6 +1,7 @@
 /** Runs one round of a subject: initializes it, runs the threads and checks the result. */
 import { join } from 'node:path';
 import { listed } from '../../io/counted.ts';
+import { sourcePath } from '../../io/paths.mjs';
 import type { FoundSubject } from '../../kernel/registry.ts';
 import { Cut, callWithin } from './call-within.ts';
 import type { Configuration } from './configuration.ts';
@@ -32,7 +33,7 @@ const MORE_FOR_MAIN = 6;
 const LONGEST_HISTORY_S = 1.9;
 
 export function driverPath(driver: string): string {
-  return join(import.meta.dirname, 'drivers', `${driver}.ts`);
+  return join(sourcePath(import.meta.dirname), 'drivers', `${driver}.ts`);
 }
 
 export function kernelKey(driver: string, subject: string): string {

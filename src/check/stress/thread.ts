@@ -1,5 +1,6 @@
 /** The main thread's handle of a worker (worker.ts), which executes one part after another. */
 import { Worker } from 'node:worker_threads';
+import { moduleUrl } from '../../io/paths.mjs';
 import type { Answer, Part } from './part.ts';
 
 export class Thread {
@@ -7,7 +8,11 @@ export class Thread {
   #answer = Promise.withResolvers<Answer | 'ended'>();
 
   constructor(memory: WebAssembly.Memory) {
-    this.#worker = new Worker(new URL('./worker.ts', import.meta.url), { workerData: memory, execArgv: [], env: {} });
+    this.#worker = new Worker(moduleUrl(new URL('./worker.ts', import.meta.url)), {
+      workerData: memory,
+      execArgv: ['--disable-warning=ExperimentalWarning'],
+      env: {},
+    });
     this.#worker.on('message', (answer: Answer) => this.#answer.resolve(answer));
     this.#worker.on('error', (error: Error) => this.#answer.resolve({ failed: error.message, unpinned: null }));
     this.#worker.on('exit', () => this.#answer.resolve('ended'));

@@ -8,6 +8,7 @@ import { instantiate } from '../../kernel/instantiate.ts';
 import { pinThisThread } from '../../machine/affinity.ts';
 import type { Answer, Part, Region } from './part.ts';
 import { ARRIVED, ARRIVED_NAP, CALLED_OFF } from './protocol.ts';
+import '../../kernel/loader/hooks.mjs';
 
 type Role = (words: Words, control: Words, mine: Words, log: Words, self: number) => void;
 

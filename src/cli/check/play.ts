@@ -40,7 +40,7 @@ export default {
   examples: ['mcs --open', '6.1'],
   notes: [
     'You choose which thread takes the next step, and try to break the algorithm.',
-    'SUBJECT is an algorithm, such as mcs or chase-lev, or a seeded bug of test/seeded-bugs, such as ' +
+    'SUBJECT is an algorithm, such as mcs or chase-lev, or a seeded bug of src/check/seeded-bugs, such as ' +
       'tas-locks-in-two-steps, or an exercise on schedules: 6.1.',
   ],
   run,

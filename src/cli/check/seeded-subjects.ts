@@ -1,4 +1,4 @@
-/** The seeded bugs of test/seeded-bugs as subjects to play with. */
+/** The seeded bugs of src/check/seeded-bugs as subjects to play with. */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { type SeededBug, withBug } from '../../check/seeded-bug.ts';
 import { KINDS } from '../../kernel/kinds.ts';
 import { type FoundSubject, PROJECT, subjectAt } from '../../kernel/registry.ts';
 
-export async function seededBugs(folder = join(PROJECT, 'test/seeded-bugs')): Promise<readonly SeededBug[]> {
+export async function seededBugs(folder = join(PROJECT, 'src/check/seeded-bugs')): Promise<readonly SeededBug[]> {
   const files = Object.keys(KINDS).map((kind) => join(folder, `${kind}.ts`));
   const modules = files.filter((file) => existsSync(file)).map((file) => import(pathToFileURL(file).href));
   return (await Promise.all(modules)).flatMap(({ default: bugs }) => bugs as readonly SeededBug[]);

@@ -2,6 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { PROJECT } from '../../io/paths.mjs';
 import { readResult } from '../../results/format/read-result.ts';
 import { readResultFile } from '../../results/format/result-file.ts';
 import { digest, digestOf, measured } from './digest.ts';
@@ -33,7 +34,7 @@ export type IndexedFile = z.infer<typeof file>;
 export type Contents = z.infer<typeof contents>;
 
 /** The folder is the list. */
-const LABS = readdirSync(new URL('../../../labs', import.meta.url));
+const LABS = readdirSync(join(PROJECT, 'labs'));
 
 /**
  * Reads only the folders of labs.

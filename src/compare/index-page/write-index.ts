@@ -5,16 +5,13 @@ import { join } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
 import { renderDocument } from '../../io/html/document.ts';
 import { type Html, html, jsonScript } from '../../io/html/html.ts';
-import { scriptOf } from '../../io/html/page-assets.ts';
+import { scriptOf } from '../../io/html/page-script.ts';
 import { moment } from '../../io/moment.ts';
 import { writePage } from '../../io/write-page.ts';
 import type { Digest } from './digest.ts';
 import { CONTENTS_ID, type Contents, readFolder } from './read-folder.ts';
 
-/** With what the last imports from the others. */
-const SCRIPTS = ['../../io/quantity.ts', '../why-nothing.ts', 'script.ts'].map(
-  (file) => new URL(file, import.meta.url),
-);
+const SCRIPT = new URL('script.ts', import.meta.url);
 
 /**
  * Write `index.html` into a results folder and return its path. Only the folders of labs are read.
@@ -39,7 +36,7 @@ ${runs.length === 0 ? html`<p>No run yet: start one with <code>${commandLine('la
 ${bad.length > 0 && html`<section><h2>Files that could not be read</h2><ul class="plain">${bad.map(({ path, problem }) => html`<li><code>${path}</code>: ${problem}</li>`)}</ul></section>`}
 </main>
 ${jsonScript(CONTENTS_ID, contents)}`;
-  const scripts = runs.length === 0 ? [] : [scriptOf(SCRIPTS)];
+  const scripts = runs.length === 0 ? [] : [scriptOf(SCRIPT)];
   return renderDocument({ title: 'crosscore reports', sheets: [new URL('page.css', import.meta.url)], body, scripts });
 }
 

@@ -1,7 +1,6 @@
 /** What the page carries inline: its scripts, its style, and the policy that allows these and nothing else. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { stripTypeScriptTypes } from 'node:module';
 import { HEAT_NIGHT, HEAT_PAPER } from './heat-colours.ts';
 import { type Html, html, trusted } from './html.ts';
 import { declarations, NIGHT, PAPER } from './page-colours.ts';
@@ -26,14 +25,4 @@ export function headAssets(style: string, scripts: readonly string[]): { policy:
 
 function hashSource(text: string): string {
   return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
-}
-
-/** Modules in one function scope, types and module syntax taken off; what they import from each other is in that scope. */
-export function scriptOf(modules: readonly URL[]): string {
-  const parts = modules
-    .map((file) => readFileSync(file, 'utf8'))
-    .map((source) => stripTypeScriptTypes(source))
-    .map((source) => source.replaceAll(/^export (?=function)|^import .*;$/gm, ''))
-    .map((source) => source.replaceAll(/^\s*\/\*\*?[\s\S]*?\*\/\n/gm, ''));
-  return `(() => {\n${parts.join('\n')}\n})();\n`;
 }

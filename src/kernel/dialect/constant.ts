@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import type { Expression, PrivateIdentifier } from 'acorn';
+import { importedPath } from '../../io/paths.mjs';
 import type { Name } from './check.ts';
 import { parseKernel } from './source.ts';
 
@@ -66,7 +66,7 @@ export function importedConstants(
   specifier: string,
   importers: readonly string[] = [],
 ): Map<string, number> {
-  const path = resolve(dirname(importer), specifier);
+  const path = importedPath(specifier, importer);
   const constants = new Map<string, number>();
   if (specifier.startsWith('#') || importers.includes(path)) return constants;
   const names = new Map<string, Name>();

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { importedPath } from '../../io/paths.mjs';
 import { KINDS } from '../kinds.ts';
 import { declaredSignature } from './annotation.ts';
 import type { Kind, Signature } from './check.ts';
@@ -22,7 +22,7 @@ const SUBJECT: ReadonlyMap<string, Signature> = new Map(
 export function importedFunctions(importer: string, specifier: string): ReadonlyMap<string, Signature> {
   if (specifier === '#subject') return SUBJECT;
   const functions = new Map<string, Signature>();
-  const path = resolve(dirname(importer), specifier);
+  const path = importedPath(specifier, importer);
   try {
     const source = parseKernel(path, readFileSync(path, 'utf8'));
     for (const statement of source.program.body) {

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { ownSource } from '../../io/paths.mjs';
 
 /** Imports and re-exports of stripped code, `from '…'` or bare. */
 const IMPORT = /\b(?:from|import)\s*(['"])([^'"\n]+)\1/g;
@@ -10,7 +11,7 @@ const stripped = new Map<string, string>();
 
 /**
  * The given `.ts` files and all that they import, with types stripped, by URL. Every character keeps its position, as
- * in Node's own loader. Each file is stripped once per run; `#subject` and packages are left to the thread.
+ * in Node's own loader. Each file is stripped once per run; `#subject` and other packages are left to the thread.
  */
 export function threadSources(paths: readonly string[]): Map<string, string> {
   const sources = new Map<string, string>();
@@ -20,8 +21,9 @@ export function threadSources(paths: readonly string[]): Map<string, string> {
     stripped.set(url, code);
     sources.set(url, code);
     for (const [, , specifier] of code.matchAll(IMPORT)) {
-      if (!/^[./].*\.ts$/.test(specifier)) continue;
-      const target = new URL(specifier, url);
+      const own = ownSource(specifier, fileURLToPath(url));
+      if (own === null && !/^[./].*\.ts$/.test(specifier)) continue;
+      const target = own === null ? new URL(specifier, url) : pathToFileURL(own);
       if (stripped.has(target.href) || existsSync(target)) visit(target.href); // a comment may look like an import
     }
   };

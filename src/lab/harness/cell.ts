@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { Piscina } from 'piscina';
 import { Arena } from '../../arena.ts';
 import type { Params, ThreadOutcome, Words } from '../../contract.ts';
+import { sourcePath } from '../../io/paths.mjs';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import type { FoundScenario, FoundSubject } from '../../kernel/registry.ts';
 import { bindMemory } from '../../machine/bind-memory.ts';
@@ -51,7 +52,7 @@ export class CannotMeasure extends Error {
   override name = 'CannotMeasure';
 }
 
-const WORKER = join(import.meta.dirname, 'worker.ts');
+const WORKER = join(sourcePath(import.meta.dirname), 'worker.ts');
 
 /** The largest share of the timeout that a single check may use up. */
 const MOST_PER_LOOK = 0.1;

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
+import { moduleUrl } from '../../io/paths.mjs';
 import { liveRead } from '../read.ts';
 import { measureTimer } from '../timer.ts';
 import { readTopology } from '../topology.ts';
@@ -42,7 +43,7 @@ export async function lookAtMachine(pinnedNode: string | null): Promise<Examinat
 /** In a thread of its own, so that the main thread and the threads that it creates later keep their masks. */
 function tryPinning(cpus: readonly number[]): Promise<Examination['pins']> {
   return new Promise((resolve, reject) => {
-    const worker = new Worker(new URL('./pin-worker.ts', import.meta.url), { workerData: cpus });
+    const worker = new Worker(moduleUrl(new URL('./pin-worker.ts', import.meta.url)), { workerData: cpus });
     worker.once('message', resolve);
     worker.once('error', reject);
   });

@@ -7,6 +7,7 @@ import { Arena } from '../../arena.ts';
 import { signal } from '../../atomics/eventcount.ts';
 import { wake } from '../../atomics/wait.ts';
 import type { Words } from '../../contract.ts';
+import { sourcePath } from '../../io/paths.mjs';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import type { PinOutcome } from '../../machine/affinity.ts';
 import { usualPin } from '../../machine/pin.ts';
@@ -64,7 +65,7 @@ const GRACE_MS = 1000;
 const MOST_MIB = 512;
 
 const ENTRY = new URL('entry.mjs', import.meta.url);
-const NODE = join(import.meta.dirname, 'node.ts');
+const NODE = join(sourcePath(import.meta.dirname), 'node.ts');
 
 interface Thread {
   readonly worker: Worker;

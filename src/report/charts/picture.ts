@@ -4,10 +4,13 @@
  * Plugins are loaded by `require`: their ES modules would import a second Chart.js. Only `renderToBufferSync` works
  * with the canvas in use. The font is bundled, because text on a machine without fonts vanishes silently.
  */
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import type { ChartCallback, ChartJSNodeCanvas, ChartJSNodeCanvasOptions } from 'chartjs-node-canvas';
 import { HEAT_PAPER } from '../../io/html/heat-colours.ts';
 import { PAPER } from '../../io/html/page-colours.ts';
+import { PROJECT } from '../../io/paths.mjs';
 import { prepareChart } from './prepare-chart.ts';
 import type { ChartSpec } from './view.ts';
 
@@ -31,6 +34,14 @@ interface PictureCanvas {
 }
 
 let fontChecked = false;
+
+/**
+ * Whether charts can be drawn. chartjs-node-canvas needs the `overrides` of package.json, which npm ignores in a dependency:
+ * so the package has none, and one in the user's own project is not enough.
+ */
+export function hasPictures(): boolean {
+  return existsSync(join(PROJECT, 'node_modules/chartjs-node-canvas'));
+}
 
 /**
  * Draw a chart in the light colours, as WebP: a third of the size of a PNG.

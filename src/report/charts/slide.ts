@@ -1,5 +1,4 @@
 /** Pictures for slides: 1920 × 1080, in a font that reads well from afar. */
-import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { crc32 } from 'node:zlib';
 import type { SKRSContext2D } from '@napi-rs/canvas';
@@ -23,12 +22,14 @@ export function font(sizePx: number, weight: 400 | 600 = 400): string {
   return `${weight} ${sizePx}px "${FAMILY}", "Slide Fallback"`;
 }
 
-/**
- * Whether pictures can be drawn: an installed package leaves out the canvas and its fonts, 50 MB. A canvas in the user's
- * own project is not enough.
- */
+/** Whether slides can be drawn: the canvas is an optional dependency, without a build for some platforms. */
 export function hasCanvas(): boolean {
-  return existsSync(new URL('../../../node_modules/@napi-rs/canvas', import.meta.url));
+  try {
+    require('@napi-rs/canvas');
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /**
@@ -41,7 +42,7 @@ export function drawSlide(draw: (context: Context) => void): Buffer {
   if (!GlobalFonts.has(FAMILY)) {
     for (const [file, family] of FONTS)
       if (!GlobalFonts.registerFromPath(require.resolve(file), family))
-        throw new Error(`Expected the font ${file}, found none that can be read; run npm ci.`);
+        throw new Error(`Expected the font ${file}, found none that can be read; run npm install --include=optional.`);
   }
   const canvas = createCanvas(WIDTH, HEIGHT);
   const context = canvas.getContext('2d');

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { findPackageJSON } from 'node:module';
 import { dirname, join } from 'node:path';
-import { scriptOf } from '../../io/html/page-assets.ts';
+import { scriptOf } from '../../io/html/page-script.ts';
 
 /** Builds that define globals, in the order in which they need each other: package, file below its folder. */
 const LIBRARIES = [
@@ -10,15 +10,13 @@ const LIBRARIES = [
   ['chartjs-plugin-annotation', 'dist/chartjs-plugin-annotation.min.js'],
   ['chartjs-chart-error-bars', 'build/index.umd.min.js'],
 ] as const;
-const OWN_SCRIPTS = ['../charts/prepare-matrix.ts', '../charts/prepare-chart.ts', 'keys.ts', 'script.ts'].map(
-  (file) => new URL(file, import.meta.url),
-);
+const OWN_SCRIPT = new URL('script.ts', import.meta.url);
 
 let scripts: readonly string[] | undefined;
 
 /** The scripts of a page with charts. Loading one is not repeated. */
 export function pageScripts(): readonly string[] {
-  scripts ??= [...LIBRARIES.map(([name, file]) => librarySource(name, file)), scriptOf(OWN_SCRIPTS)];
+  scripts ??= [...LIBRARIES.map(([name, file]) => librarySource(name, file)), scriptOf(OWN_SCRIPT)];
   return scripts;
 }
 

@@ -10,8 +10,7 @@ import { paramTitle } from '../../results/param-text.ts';
 import { sectionScale } from '../../results/section-scale.ts';
 import { backendName } from '../../results/series-style.ts';
 import type { SectionSummary, SummaryRow, VerdictWord } from '../../results/summary.ts';
-import { renderPicture } from '../charts/picture.ts';
-import { hasCanvas } from '../charts/slide.ts';
+import { hasPictures, renderPicture } from '../charts/picture.ts';
 import type { ChartSpec, TextTwin, View, ViewResult } from '../charts/view.ts';
 import { outcomesTable } from './outcomes.ts';
 import { sparkSvg } from './spark-svg.ts';
@@ -25,7 +24,7 @@ export interface Shown {
 }
 
 export function drawView(id: string, { title }: Pick<View, 'title'>, result: ViewResult): Shown {
-  const picture = result.chart === null || !hasCanvas() ? null : renderPicture(result.chart).toString('base64');
+  const picture = result.chart === null || !hasPictures() ? null : renderPicture(result.chart).toString('base64');
   return { id, title, result, image: picture === null ? null : `data:image/webp;base64,${picture}` };
 }
 

@@ -1,7 +1,10 @@
 import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { moduleUrl, sourcePath } from '../../io/paths.mjs';
 import type { View } from '../charts/view.ts';
 
-const FOLDER = new URL('../views/', import.meta.url);
+const FOLDER = join(sourcePath(import.meta.dirname), '../views');
 
 /** The names of all views, sorted. */
 export function viewNames(): string[] {
@@ -19,6 +22,8 @@ export async function loadView(name: string): Promise<View> {
       `Expected a view (${names.join(', ')}), found "${name}"; correct the section or add such a view.`,
     );
   }
-  const { default: view } = (await import(new URL(`${name}.ts`, FOLDER).href)) as { default: View };
+  const { default: view } = (await import(moduleUrl(pathToFileURL(join(FOLDER, `${name}.ts`))).href)) as {
+    default: View;
+  };
   return view;
 }

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AnySubject, ScenarioSpec } from '../../contract.ts';
+import { sourcePath } from '../../io/paths.mjs';
 import type { FoundSubject, Registry } from '../../kernel/registry.ts';
 import { footprint, setUp } from '../../kernel/set-up.ts';
 import { SimulatedCell } from '../cell.ts';
@@ -92,13 +93,13 @@ function subjectOf(registry: Registry, way: string): FoundSubject {
   const found = registry.subjects.find(({ spec }) => spec.name === way);
   if (found) return found;
   const spec = { kind: 'lock', name: way, sizeWords: (threads: number) => 32 + 32 * threads } as unknown as AnySubject;
-  return { path: join(import.meta.dirname, `${way}.ts`), spec };
+  return { path: join(sourcePath(import.meta.dirname), `${way}.ts`), spec };
 }
 
 function scenarioOf({ spec }: FoundSubject): { readonly path: string; readonly spec: ScenarioSpec } {
   const param = (word: number) => ({ default: 0, what: 'length in nanoseconds', word });
   return {
-    path: join(import.meta.dirname, spec.kind === 'counter' ? 'count.ts' : 'acquire.ts'),
+    path: join(sourcePath(import.meta.dirname), spec.kind === 'counter' ? 'count.ts' : 'acquire.ts'),
     spec: {
       name: 'published',
       kind: spec.kind,

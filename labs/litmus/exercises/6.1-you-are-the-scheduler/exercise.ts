@@ -1,7 +1,9 @@
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { Exercise } from '../../../../src/course/exercise.ts';
 import type { FoundPuzzle, Puzzle } from '../../../../src/course/puzzle.ts';
 import { type Schedules, scheduleRung } from '../../../../src/course/schedule-rung.ts';
+import { sourcePath } from '../../../../src/io/paths.mjs';
 import { runsUntilBroken } from './chance.ts';
 
 /** The files in `programs`, from the easiest. */
@@ -20,9 +22,9 @@ const NAMES = [
 
 const puzzles: readonly FoundPuzzle[] = await Promise.all(
   NAMES.map(async (name) => {
-    const url = new URL(`programs/${name}.ts`, import.meta.url);
-    const { default: puzzle } = (await import(url.href)) as { default: Puzzle };
-    return { ...puzzle, name, path: fileURLToPath(url) };
+    const path = join(sourcePath(import.meta.dirname), 'programs', `${name}.ts`);
+    const { default: puzzle } = (await import(pathToFileURL(path).href)) as { default: Puzzle };
+    return { ...puzzle, name, path };
   }),
 );
 const named = (name: string): FoundPuzzle => puzzles[NAMES.indexOf(name)];

@@ -6,8 +6,9 @@
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { type FunctionDeclaration, getLineInfo } from 'acorn';
+import { importedPath } from '../../../io/paths.mjs';
 import type { Name } from '../../../kernel/dialect/check.ts';
 import { constantValue } from '../../../kernel/dialect/constant.ts';
 import { type KernelSource, parseKernel } from '../../../kernel/dialect/source.ts';
@@ -95,7 +96,7 @@ export class Library {
   }
 
   #resolve(importer: string, specifier: string): string {
-    if (specifier !== '#subject') return resolve(dirname(importer), specifier);
+    if (specifier !== '#subject') return importedPath(specifier, importer);
     if (this.#program.subject !== undefined) return resolve(this.#program.subject);
     throw new CompileError(`${importer} imports #subject, found a program without one: name the subject's file.`);
   }

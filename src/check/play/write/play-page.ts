@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import { renderDocument } from '../../../io/html/document.ts';
 import { html, jsonScript } from '../../../io/html/html.ts';
+import { inlineSafe, PAGE_BUNDLE } from '../../../io/html/page-script.ts';
+import { ownSource } from '../../../io/paths.mjs';
 import { type FoundSubject, PROJECT } from '../../../kernel/registry.ts';
 import type { Written } from './play-data.ts';
 
@@ -34,28 +36,33 @@ async function bundle(drafts: string, advance: readonly string[]): Promise<strin
 import { start } from ${JSON.stringify(join(PROJECT, 'src/check/play/page/start.ts'))};
 start(drafts, [${advance.join(',\n')}]);`;
   const { outputFiles } = await build({
+    ...PAGE_BUNDLE,
     stdin: { contents, resolveDir: PROJECT, loader: 'ts' },
-    bundle: true,
-    write: false,
     minify: true,
-    format: 'iife',
-    target: 'es2022',
-    charset: 'utf8',
-    legalComments: 'none',
     define: { 'import.meta.dirname': '""' },
-    plugins: [PATHS],
+    plugins: [PATHS, OWN_SOURCES],
   });
-  // A name in a subject must not end the script or begin a comment.
-  return outputFiles[0].text.replaceAll(/<(?=\/script|!--)/gi, '\\x3c');
+  return inlineSafe(outputFiles[0].text);
 }
 
 /** Plans name the file of their operations, which the page does not read. */
 const PATHS: Plugin = {
   name: 'paths',
   setup(build) {
-    build.onResolve({ filter: /^node:path$/ }, ({ path }) => ({ path, namespace: 'paths' }));
+    build.onResolve({ filter: /^node:path$|\/io\/paths\.mjs$/ }, ({ path }) => ({ path, namespace: 'paths' }));
     build.onLoad({ filter: /.*/, namespace: 'paths' }, () => ({
-      contents: `export const join = (...parts) => parts.join('/');`,
+      contents: `export const join = (...parts) => parts.join('/'), sourcePath = (path) => path;`,
     }));
+  },
+};
+
+/** A user's subject may import `crosscore/…`. */
+const OWN_SOURCES: Plugin = {
+  name: 'own-sources',
+  setup(build) {
+    build.onResolve({ filter: /^(?:crosscore|\.\.\/src)\// }, ({ path, importer }) => {
+      const own = ownSource(path, importer);
+      return own === null ? undefined : { path: own };
+    });
   },
 };

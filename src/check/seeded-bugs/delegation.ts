@@ -1,4 +1,4 @@
-import type { Replacement, SeededBug } from '../../src/check/seeded-bug.ts';
+import type { Replacement, SeededBug } from '../seeded-bug.ts';
 
 /** For a nap between two steps, so that other threads come between them. */
 const NAPS: Replacement = ['import type {', "import { parkFor } from '../atomics/wait.ts';\nimport type {"];

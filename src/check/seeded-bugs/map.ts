@@ -1,4 +1,4 @@
-import type { SeededBug } from '../../src/check/seeded-bug.ts';
+import type { SeededBug } from '../seeded-bug.ts';
 
 export default [
   // Other keys may be in later slots because of this one.

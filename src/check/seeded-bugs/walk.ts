@@ -1,4 +1,4 @@
-import type { SeededBug } from '../../src/check/seeded-bug.ts';
+import type { SeededBug } from '../seeded-bug.ts';
 
 export default [
   // Even, so that no odd number follows an even one.

@@ -1,8 +1,8 @@
 /** A three-state mutex whose unlock wakes no thread: an exercise in docs/guide/checking.md. */
-import { LINE_WORDS } from '../../src/atomics/layout.ts';
-import { pause } from '../../src/atomics/pause.ts';
-import { park } from '../../src/atomics/wait.ts';
-import type { i32, LockSpec, Words } from '../../src/contract.ts';
+import { LINE_WORDS } from '../../atomics/layout.ts';
+import { pause } from '../../atomics/pause.ts';
+import { park } from '../../atomics/wait.ts';
+import type { i32, LockSpec, Words } from '../../contract.ts';
 
 const STATE: i32 = 0;
 const SPINS: i32 = LINE_WORDS;

@@ -1,0 +1,43 @@
+/**
+ * Importing this file lets a thread import any source by its path: crosscore's own, also from the package, and a user's
+ * TypeScript, which may import `crosscore/…`.
+ */
+import { readFileSync } from 'node:fs';
+import { registerHooks, stripTypeScriptTypes } from 'node:module';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { moduleUrl, ownSource } from '../../io/paths.mjs';
+
+/** @type {Map<string, string>} */
+const prepared = new Map();
+
+/**
+ * Runs the given JavaScript instead of the files. Measured threads get what the main thread has stripped of types
+ * (sources.ts), as stripping it in each costs 20 ms; a judge runs the learner's file with guarded loops.
+ *
+ * @param {Iterable<readonly [url: string, code: string]>} sources
+ */
+export function useSources(sources) {
+  for (const [url, code] of sources) prepared.set(url, code);
+}
+
+registerHooks({
+  resolve(specifier, context, next) {
+    const { parentURL } = context;
+    const own = parentURL?.startsWith('file:') ? ownSource(specifier, fileURLToPath(parentURL)) : null;
+    const found = next(own === null ? specifier : pathToFileURL(own).href, context);
+    if (!found.url.startsWith('file:')) return found;
+    const { href } = moduleUrl(new URL(found.url));
+    return href === found.url ? found : { url: href, format: 'module' };
+  },
+
+  load(url, context, next) {
+    const source = prepared.get(url);
+    if (source !== undefined) return { format: 'module', source, shortCircuit: true };
+    if (!/^file:[^?]*\.ts(?:\?|$)/.test(url)) return next(url, context);
+    // An ES module, whatever the user's package.json says. Node.js before 22.18 strips no types by itself.
+    const text = readFileSync(new URL(url), 'utf8');
+    return process.features.typescript
+      ? { format: 'module-typescript', source: text, shortCircuit: true }
+      : { format: 'module', source: stripTypeScriptTypes(text), shortCircuit: true };
+  },
+});
