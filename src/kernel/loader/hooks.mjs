@@ -7,6 +7,8 @@ import { registerHooks, stripTypeScriptTypes } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { moduleUrl, ownSource } from '../../io/paths.mjs';
 
+const TYPESCRIPT = /^file:[^?]*\.ts(?:\?|$)/;
+
 /** @type {Map<string, string>} */
 const prepared = new Map();
 
@@ -23,7 +25,7 @@ export function useSources(sources) {
 registerHooks({
   resolve(specifier, context, next) {
     const { parentURL } = context;
-    const own = parentURL?.startsWith('file:') ? ownSource(specifier, fileURLToPath(parentURL)) : null;
+    const own = parentURL && TYPESCRIPT.test(parentURL) ? ownSource(specifier, fileURLToPath(parentURL)) : null;
     const found = next(own === null ? specifier : pathToFileURL(own).href, context);
     if (!found.url.startsWith('file:')) return found;
     const { href } = moduleUrl(new URL(found.url));
@@ -33,7 +35,7 @@ registerHooks({
   load(url, context, next) {
     const source = prepared.get(url);
     if (source !== undefined) return { format: 'module', source, shortCircuit: true };
-    if (!/^file:[^?]*\.ts(?:\?|$)/.test(url)) return next(url, context);
+    if (!TYPESCRIPT.test(url)) return next(url, context);
     // An ES module, whatever the user's package.json says. Node.js before 22.18 strips no types by itself.
     const text = readFileSync(new URL(url), 'utf8');
     return process.features.typescript
