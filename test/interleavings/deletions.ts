@@ -1,8 +1,8 @@
 /** Finds the wake-ups and closed checks of src/handles by pattern, and deletes one at a time in the bundle. */
 import type { AnyNode } from 'acorn';
-import type { Bundle } from './checker/bundle.ts';
+import { HANDLES } from './all-scenarios.ts';
+import { type Bundle, bundle } from './checker/bundle.ts';
 import type { Instrumenter } from './checker/rewrite.ts';
-import { bundleHandles } from './handles.ts';
 
 /**
  * Expressions as the bundle has them, in which esbuild may have numbered a name. A deleted one is not evaluated, and is
@@ -51,7 +51,7 @@ export async function findDeletions(): Promise<Deletion[]> {
     sites.push({ name: earlier === 0 ? name : `${name} #${earlier + 1}`, place, kind });
     return [`($isDeleted(${sites.length - 1}) ? 0 : (`, '))'];
   };
-  const all = await bundleHandles(instrument);
+  const all = await bundle(HANDLES, instrument);
   return sites.map((site, id) => ({
     ...site,
     bundle(onReach) {

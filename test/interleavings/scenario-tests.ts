@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { SCENARIOS } from './all-scenarios.ts';
+import { HANDLES, SCENARIOS } from './all-scenarios.ts';
 import { budgetOf } from './budget.ts';
+import { bundle } from './checker/bundle.ts';
 import { check, replay } from './checker/check.ts';
-import { bundleHandles } from './handles.ts';
 
 const { INTERLEAVINGS_RUNS, INTERLEAVINGS_REPLAY } = process.env;
 
 /** Defines a test for each scenario. They have no timeout: the number of runs ends them, however slow the machine is. */
 export async function testScenarios(runs: number): Promise<void> {
-  const handles = await bundleHandles();
+  const handles = await bundle(HANDLES);
   const budget = budgetOf(Number(INTERLEAVINGS_RUNS ?? runs));
   for (const [name, scenario] of SCENARIOS)
     test(name, { timeout: 0 }, async () => {

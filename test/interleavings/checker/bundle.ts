@@ -34,14 +34,8 @@ const MARKS: Plugin = {
   },
 };
 
-export interface BundleOptions {
-  /** Files to bundle in place of modules, by the module's name. */
-  readonly alias?: Record<string, string>;
-  /** Adds code of its own. */
-  readonly instrument?: Instrumenter | undefined;
-}
-
-export async function bundle(entry: string, { alias = {}, instrument }: BundleOptions = {}): Promise<Bundle> {
+/** @param instrument - adds code of its own. */
+export async function bundle(entry: string, instrument?: Instrumenter): Promise<Bundle> {
   const { outputFiles } = await build({
     entryPoints: [entry],
     outfile: resolve(PROJECT, 'bundle.js'),
@@ -52,7 +46,6 @@ export async function bundle(entry: string, { alias = {}, instrument }: BundleOp
     sourcemap: 'external',
     logLevel: 'silent',
     define: { 'import.meta': '{ "url": "file:///bundle.ts" }' },
-    alias,
     plugins: [MARKS],
   });
   const [map, { text }] = outputFiles;

@@ -93,6 +93,7 @@ const BUGS: [name: string, wrong: Sample, corrected: Sample, failure: RegExp][] 
   ['a data race on a word', locking([0], [1]), locking([0], [0]), /Data race: . and . at m\d+\[3\]/],
   ['a data race on bytes', publishing(false), publishing(true), /Data race/],
   ['a termination at a function entry', writingPair('withCall'), writingPair('directly'), /main throws/],
+  ['a termination at the entry of a built-in', writingPair('withBuiltIn'), writingPair('directly'), /main throws/],
   ['a termination in a loop', writingPair('inLoop'), writingPair('directly'), /main throws/],
 ];
 

@@ -29,6 +29,10 @@ class IdleRegistry {
   unregister(): void {}
 }
 
+class IdleScript {
+  runInContext(): void {}
+}
+
 const CONSTANT_GLOBALS = {
   ...SHARED_MEMORY_GLOBALS,
   WebAssembly: undefined,
@@ -78,7 +82,10 @@ export class Host {
       process: this.process,
       MessageChannel,
       require: (name: string) => this.#modules[name] ?? process.getBuiltinModule(name),
-      $checkpoint: () => execution.checkpoint(),
+      $checkpoint(value: unknown) {
+        execution.checkpoint();
+        return value;
+      },
     };
     this.#modules = {
       'node:worker_threads': {
@@ -95,6 +102,7 @@ export class Host {
       },
       'node:timers/promises': { scheduler: { yield: () => execution.later({ kind: 'post' }) } },
       'node:util': UTIL,
+      'node:vm': { Script: IdleScript, createContext() {} },
       'node:os': { availableParallelism: () => 2 },
       'node:fs': { readFileSync: () => '' },
     };

@@ -1,9 +1,11 @@
 /**
  * Rewrites a bundled module, line for line.
  *
- * Each function entry and loop iteration calls `$checkpoint`. Each top-level statement becomes a function in `$steps`,
- * and calling these in order resets all module state. Functions and classes without static state are created only once:
- * V8 then keeps their optimized code, which makes an execution several times as fast as a fresh evaluation.
+ * Each function entry, also of a built-in one with arguments, and each loop iteration calls `$checkpoint`.
+ *
+ * Each top-level statement becomes a function in `$steps`, and calling these in order resets all module state. Functions
+ * and classes without static state are created only once: V8 then keeps their optimized code, which makes an execution
+ * faster than a fresh evaluation.
  */
 import { type AnyNode, parse, type VariableDeclarator } from 'acorn';
 
@@ -96,6 +98,9 @@ function isStatelessClass({ init }: VariableDeclarator, resetNames: ReadonlySet<
 }
 
 function checkpointAround(node: AnyNode, parent: AnyNode): Wrapping | undefined {
+  // Built-in functions cannot be instrumented, so each call has a checkpoint after its arguments.
+  const isCall = parent.type === 'CallExpression' && (parent.callee as { name?: string }).name !== '$racyRead';
+  if (isCall && node === parent.arguments.at(-1) && node.type !== 'SpreadElement') return ['$checkpoint((', '))'];
   const isBody = /Function|^For|While/.test(parent.type) && 'body' in parent && parent.body === node;
   if (!isBody) return undefined;
   const isExpression = parent.type === 'ArrowFunctionExpression' && parent.expression;

@@ -92,6 +92,10 @@ export const writePair = {
     shared[0] = 1;
     shared[1] = (() => 1)();
   },
+  withBuiltIn(shared: Int32Array): void {
+    shared[0] = 1;
+    Atomics.store(shared, 1, 1);
+  },
   inLoop(shared: Int32Array): void {
     for (let at = 0; at < 2; at++) shared[at] = 1;
   },

@@ -327,6 +327,20 @@ export function twoProducers(capacity: number): Rows<Queue> {
       },
       { victim: 'a', verify: deliveredUnlessBroken },
     ],
+    'the consumer is terminated': [
+      {
+        a: [orDeadThread(push(1)), close],
+        victim: [pop()],
+        main: [afterExit('victim')],
+        consumer: [untilDone('main'), orDeadThread(drain)],
+      },
+      {
+        ...FULL,
+        victim: 'victim',
+        exits: ['victim'],
+        verify: (notes) => delivered(notes.consumer.includes(DEAD_THREAD) ? capacity + 1 : 1)(notes),
+      },
+    ],
     'one is terminated while both wait': [
       { a: [push(1)], b: [orDeadThread(push(11))], consumer: [untilAsleep('a', 'b'), pop(2)] },
       { ...HALF_EMPTIED, victim: 'a' },

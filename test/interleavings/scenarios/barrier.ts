@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import type { Barrier } from '../../../src/handles/index.ts';
 import {
   type Action,
+  afterExit,
   crash,
   DEAD_THREAD,
   during,
@@ -15,6 +16,7 @@ import {
   unlessAborted,
   untilAsleep,
   untilDone,
+  untilNoted,
 } from './_table.ts';
 
 const wait: Action<Barrier> = ({ object }) => assert.ok(object.wait());
@@ -69,6 +71,14 @@ export default {
       IS_TOLD,
     ],
     'a thread crashes between phases': [{ a: [wait, crash], b: [wait, orDeadThread(waitAsync)] }, IS_TOLD],
+    'a new thread replaces one that was terminated in its wait': [
+      {
+        a: [during(waitAsync, terminate)],
+        main: [afterExit('a')],
+        b: [untilNoted('main'), write(0), wait, read(1)],
+        c: [untilNoted('main'), write(1), wait, read(0)],
+      },
+    ],
     'a thread is terminated anywhere': [
       { a: [wait], b: [orDeadThread(wait)] },
       { ...REPLACED, victim: 'a' },

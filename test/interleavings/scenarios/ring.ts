@@ -20,8 +20,10 @@ import {
 } from './_queues.ts';
 import {
   type Action,
+  afterExit,
   type Context,
   crash,
+  DEAD_THREAD,
   during,
   leave,
   note,
@@ -178,8 +180,8 @@ const TWO_CONSUMERS: Rows<Ring> = {
     },
   ],
   'one is terminated while both wait': [
-    { producer: [untilAsleep('a', 'b'), push(1, 2)], a: [pop()], b: [pop()] },
-    { victim: 'a', ...LEFT_ONE },
+    { producer: [untilAsleep('a', 'b'), orDeadThread(push(1, 2))], a: [pop()], b: [orDeadThread(pop())] },
+    { victim: 'a', verify: (notes) => delivered(notes.b.includes(DEAD_THREAD) ? 2 : 1)(notes) },
   ],
   'one is terminated in a batch': [
     { producer: [orDeadThread(push(1)), close], a: [popMany(2)], consumer: [orDeadThread(drain)] },
@@ -225,8 +227,40 @@ const BROADCAST: Rows<Ring> = {
     { producer: [push(1), close], a: [drain], b: [untilDone('a'), drain] },
     { exits: ['a'] },
   ],
+  'a new consumer continues for a terminated one': [
+    {
+      producer: [push(1), close],
+      a: [pop(), terminate],
+      b: [drain],
+      main: [afterExit('a')],
+      c: [untilDone('main', 'b'), drain],
+    },
+    { ...FULL, verify: ({ a, c, ...others }) => deliveredToEach({ ...others, a: [...a, ...c] }) },
+  ],
   'one consumer times out': [{ producer: [push(1), close], a: [popTimed, drain], b: [drain] }, TIMED],
   'one consumer is aborted': [{ producer: [push(1), close], a: [popAborted, drain], b: [drain] }, TIMED],
+};
+
+/** More than fits in a thread's stage, so the handle calls the algorithm itself. */
+const LONG_BATCH = 1025;
+
+const LONG_BATCHES: Rows<Ring> = {
+  'close races with a long batch': [
+    {
+      producer: [
+        ({ object, note, library }) => {
+          try {
+            note(object.pushMany(new Int32Array(LONG_BATCH)));
+          } catch (error) {
+            assert.ok(error instanceof library.Closed);
+            note(0);
+          }
+        },
+      ],
+      consumer: [close, ({ object, note }) => note(object.popMany(new Int32Array(LONG_BATCH)))],
+    },
+    { verify: ({ producer, consumer }) => assert.deepEqual(consumer, producer) },
+  ],
 };
 
 function rings(title: string, options: RingOptions, rows: Rows<Ring>, verify = delivered()): Scenarios {
@@ -237,6 +271,7 @@ export default {
   ...rings('ring', {}, { ...oneToOne(CAPACITY), ...batchesIn(CAPACITY) }),
   ...rings('ring spsc-batched', { algorithm: 'spsc-batched', capacity: WITHHOLDING_CAPACITY }, withholding(2)),
   ...rings('ring spsc-adaptive', { algorithm: 'spsc-adaptive', capacity: WITHHOLDING_CAPACITY }, withholding(5)),
+  ...rings('ring of 2048', { capacity: 2048 }, LONG_BATCHES),
   ...rings('ring with two producers', { producers: 2 }, { ...twoProducers(CAPACITY), ...BATCHES_OF_TWO_PRODUCERS }),
   ...rings('ring with two consumers', { consumers: 2 }, TWO_CONSUMERS),
   ...rings('ring broadcast', { algorithm: 'broadcast', consumers: 2 }, BROADCAST, deliveredToEach),
