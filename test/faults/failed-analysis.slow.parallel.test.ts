@@ -31,7 +31,7 @@ test.for([
 ] as const)('%s', ([, name, code, exitCode, flags]) => {
   const out = temporaryFolder({});
   const [program, ...first] = commandOf('lab');
-  const args = [...first.slice(0, -1), '--import', planting(name, code), ...first.slice(-1), ...LAB, ...flags];
+  const args = ['--import', planting(name, code), ...first, ...LAB, ...flags];
   const { status, stdout, stderr } = spawnSync(program, [...args, '--out', out], { cwd: PROJECT, encoding: 'utf8' });
   expect(status, stderr).toBe(exitCode);
   const files = readdirSync(join(out, 'counters')).filter((file) => file.endsWith('.json'));

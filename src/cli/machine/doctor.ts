@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
-import { PROJECT } from '../../kernel/registry.ts';
+import { IS_BUILT, PROJECT } from '../../io/paths.mjs';
 import { diagnose } from '../../machine/doctor/diagnosis.ts';
 import { lookAtMachine } from '../../machine/doctor/look.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
@@ -36,8 +36,9 @@ async function run(args: Arguments): Promise<number> {
   return EXIT.done;
 }
 
-/** The version of Node in package.json, which the project's scripts use. */
+/** The version of Node in package.json, which a checkout's scripts use. The installed package uses the caller's. */
 function pinnedNode(): string | null {
+  if (IS_BUILT) return null;
   const manifest = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8'));
   return manifest.devDependencies?.node ?? null;
 }

@@ -66,7 +66,7 @@ export function renderPicture(chart: ChartSpec): Buffer {
   };
   const all = { ...config, plugins: [...((config.plugins as object[] | undefined) ?? []), taker] };
   renderer.renderToBufferSync(all as unknown as Parameters<ChartJSNodeCanvas['renderToBufferSync']>[0], 'image/jpeg');
-  if (picture === undefined) throw new Error('Expected the chart to be drawn, found no picture; run npm ci.');
+  if (picture === undefined) throw new Error('Expected the chart to be drawn, found no picture; run npm install.');
   return picture;
 }
 
@@ -97,7 +97,7 @@ function checkFont(): void {
   const context = createCanvas(10, 10).getContext('2d');
   context.font = `12px "${FONT_FAMILY}"`;
   if (!registered || context.measureText('x').width === 0) {
-    throw new Error(`Expected the chart font ${FONT_FILE}, found none that can be read; run npm ci.`);
+    throw new Error(`Expected the chart font ${FONT_FILE}, found none that can be read; run npm install.`);
   }
   fontChecked = true;
 }
