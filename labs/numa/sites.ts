@@ -21,7 +21,7 @@ interface NodeCpus {
 }
 
 /** Nodes with usable CPUs, ascending; none where the system does not tell of nodes. */
-export function nodesWithCpus({ cpus, numa }: Topology): NodeCpus[] {
+function nodesWithCpus({ cpus, numa }: Topology): NodeCpus[] {
   return numa
     .map(({ id }) => {
       const usable = cpus.filter((cpu) => cpu.allowed && cpu.numa === id);

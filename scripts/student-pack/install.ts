@@ -6,7 +6,7 @@ import type { StudentManifest } from './manifest.ts';
 import type { Platform } from './platforms.ts';
 
 /** npm could not install the packages. The message ends with what it said. */
-export class InstallFailed extends Error {
+class InstallFailed extends Error {
   override name = 'InstallFailed';
 }
 

@@ -16,7 +16,7 @@ import { KernelSyntaxError, parseKernel } from './dialect/source.ts';
 import { checkStatement } from './dialect/statement.ts';
 
 export type { DialectError } from './dialect/check.ts';
-export { type KernelImport, type KernelPart, kernelPart } from './dialect/kernel-part.ts';
+export { kernelPart } from './dialect/kernel-part.ts';
 
 /**
  * All places in a file that are outside the dialect, in source order. A file with a WebAssembly variant (`pause.ts` and

@@ -38,7 +38,7 @@ export interface RunRequest {
   readonly command: string;
 }
 
-export class NothingToMeasure extends Error {
+class NothingToMeasure extends Error {
   override name = 'NothingToMeasure';
 }
 

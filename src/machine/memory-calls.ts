@@ -30,7 +30,7 @@ export const MPOL_BIND = 2;
 export const MADV_HUGEPAGE = 14;
 export const MADV_NOHUGEPAGE = 15;
 
-export const EPERM = 1;
+const EPERM = 1;
 export const ENOENT = 2;
 export const EFAULT = 14;
 export const EINVAL = 22;

@@ -66,6 +66,7 @@ export function checkFaults(faults: readonly Fault[], topology: Topology): void 
   }
 }
 
+/** @public */
 export function isActive(fault: Fault, nowMs: number): boolean {
   return fault.startMs <= nowMs && nowMs < endMsOf(fault);
 }
@@ -121,7 +122,7 @@ export function isPaused(faults: readonly Fault[], node: string, nowMs: number):
   return faults.some((fault) => fault.kind === 'pause' && fault.nodes.includes(node) && isActive(fault, nowMs));
 }
 
-/** Healing neither ends nor prevents it. */
+/** Healing neither ends nor prevents it. @public */
 export function isForever(fault: Fault): boolean {
   return fault.kind === 'crash' && fault.forever === true;
 }

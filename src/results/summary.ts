@@ -13,7 +13,7 @@ import { resamplingOf } from './resampling.ts';
 import { rowLabels, sweepValue, withDetails } from './row-label.ts';
 import { cellValues, failureOf, isEmpty, nsPerOp, valuesByBlock } from './value.ts';
 
-export { compareCells, type Ratio, ratioTo } from './compare-cells.ts';
+export { type Ratio, ratioTo } from './compare-cells.ts';
 export { noiseFloor } from './noise-floor.ts';
 
 /** `broken`: an invariant failed, so there is no score. `no result`: crashed, hung, was refused, or made no progress. */

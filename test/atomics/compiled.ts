@@ -7,7 +7,7 @@ import { PROJECT } from '../../src/kernel/registry.ts';
 const NAMES = ['backoff', 'steps-for', 'timed-park', 'work'] as const;
 
 /** Starting a compiler takes longer than using it, so all are compiled together. */
-export const ENTRIES = NAMES.map((name) => ({ entry: join(PROJECT, `src/atomics/${name}.ts`) }));
+const ENTRIES = NAMES.map((name) => ({ entry: join(PROJECT, `src/atomics/${name}.ts`) }));
 
 /** The functions of one file over `memory`. */
 export async function compiled(

@@ -66,7 +66,7 @@ export function linearizableHistory<S>(random: Random, model: Model<S>, nextCall
 }
 
 /** Change a result or an interval here and there; the history may stay linearizable. */
-export function mutated(random: Random, history: History): Operation[] {
+function mutated(random: Random, history: History): Operation[] {
   const operations = [...history];
   const returned = () => operations.flatMap(({ result }, index) => (result === undefined ? [] : [index]));
   for (let changes = 1 + random.below(3); changes > 0; changes--) {
@@ -112,7 +112,7 @@ export function mutated(random: Random, history: History): Operation[] {
 }
 
 /** The same operations at other times. Those of one thread stay one after another, unless each is given a thread of its own. */
-export function scrambled(random: Random, history: History, keepThreads: boolean): Operation[] {
+function scrambled(random: Random, history: History, keepThreads: boolean): Operation[] {
   const times = 2 + random.below(4 * history.length + 1);
   const owner = ({ thread }: Operation, index: number) => (keepThreads ? thread : index);
   const moments = new Map<number, number[]>();

@@ -7,7 +7,7 @@ const TRIAL = { size: 1, seed: 3, effort: 'default' } as const;
 const PASS: Outcome = { verdict: 'pass', costs: { 'messages per letter': 2.5 } };
 
 /** As data that has travelled between threads. */
-export function attemptWith(outcomes: readonly Outcome[], more: Partial<CoursePage> = {}): CoursePage {
+function attemptWith(outcomes: readonly Outcome[], more: Partial<CoursePage> = {}): CoursePage {
   return structuredClone({
     exercise: { id: '3.1', title: 'Exactly once', task: 'Carry a text.', rungs: RUNGS },
     results: outcomes.map((outcome, at) => ({

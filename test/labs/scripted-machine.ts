@@ -12,7 +12,7 @@ import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { registry as shipped } from './invented-runs.ts';
 
-export const TWO_NODES = 'package:2 node:1 l3:1 core:2 pu:1';
+const TWO_NODES = 'package:2 node:1 l3:1 core:2 pu:1';
 
 /** One trial of one cell; `nth` counts that cell's trials from 0. */
 export interface Moment {

@@ -18,7 +18,7 @@ export interface ThreadCellPlan extends CellPlan {
   readonly figures?: (trial: number, ops: number) => Readonly<Record<string, number>>;
 }
 
-export const random = createRandom(7);
+const random = createRandom(7);
 
 export function threadCell(plan: ThreadCellPlan, from: Random = random): Cell {
   const { threads, shares, thread, figures } = plan;

@@ -17,7 +17,7 @@ import type { i32, Words } from '../../contract.ts';
 
 export const CALLS: i32 = 0;
 export const RETURNS: i32 = 1;
-export const FENCE: i32 = 2;
+const FENCE: i32 = 2;
 export const ROOM: i32 = 3;
 export const ENTRIES: i32 = LINE_WORDS;
 

@@ -26,7 +26,7 @@ export const SHARED: i32 = 4 * LINE_WORDS;
 
 /** The most threads per round. Each may use two lines of SHARED. */
 export const MOST_THREADS: i32 = 32;
-export const SHARED_WORDS: i32 = 2 * LINE_WORDS * MOST_THREADS;
+const SHARED_WORDS: i32 = 2 * LINE_WORDS * MOST_THREADS;
 export const CONTROL_WORDS: i32 = SHARED + SHARED_WORDS;
 
 /** State of the thread's random generator (drivers/_draw.ts); never 0. */

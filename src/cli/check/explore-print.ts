@@ -90,7 +90,7 @@ function eventOf(answer: Answer, program: string): Record<string, unknown> {
 }
 
 /** `all interleavings, 1,234 states`, `all interleavings with at most 3 preemptions, …`. */
-export function verdictText({ verdict, bound, states, executions, steps, seconds }: Exploration): string {
+function verdictText({ verdict, bound, states, executions, steps, seconds }: Exploration): string {
   const took = seconds >= 1 ? `, ${seconds.toFixed(1)} s` : '';
   switch (verdict) {
     case 'exhaustive':

@@ -40,7 +40,7 @@ export function anyOptions(random: Random): AwaitOptions {
   return { signal: controller.signal };
 }
 
-export const isCancellation = (error: unknown): boolean => /^(Abort|Timeout)Error$/.test((error as Error).name);
+const isCancellation = (error: unknown): boolean => /^(Abort|Timeout)Error$/.test((error as Error).name);
 
 /** For `catch`. */
 export function unlessCancelled(error: unknown): undefined {

@@ -79,7 +79,7 @@ export function treesOfEnd(end: End): readonly Tree[] {
 }
 
 /** The final target of a jump to `block`, skipping empty blocks. */
-export function destination(block: Block): Block {
+function destination(block: Block): Block {
   const passed = new Set<Block>();
   let at = block;
   while (at.instructions.length === 0 && at.end.is === 'jump' && !passed.has(at)) {
