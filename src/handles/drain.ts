@@ -59,7 +59,9 @@ export function drain<T>(
       if (!take || isDone || signal?.aborted || !waiters.isIdle || isTurnDue()) return wait();
       try {
         const value = take();
-        return value === undefined ? wait() : Promise.resolve(resultOf(value));
+        if (value === undefined) return wait();
+        // Apart: V8 skips the look-up of `then` only for a literal.
+        return value === END ? Promise.resolve(DONE) : Promise.resolve({ done: false, value });
       } catch (error) {
         return Promise.reject(error);
       }

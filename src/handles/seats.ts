@@ -86,8 +86,9 @@ export function takeSeat(seats: Words, keepsPosition = false): number {
 /** Waits if another thread is just vacating a seat. Returns whether the table has changed. */
 function awaitVacancy(seats: Words, owners: readonly number[]): boolean {
   const seat = owners.findIndex((owner) => owner >= VACATING);
-  // Pairs with the notify in vacateSeats.
-  return seat >= 0 && Atomics.wait(seats, SEAT_WORDS * seat, owners[seat], VACATE_TIMEOUT_MS) !== 'timed-out';
+  if (seat < 0) return false;
+  Atomics.wait(seats, SEAT_WORDS * seat, owners[seat], VACATE_TIMEOUT_MS); // pairs with the notifies in vacateSeats
+  return ownersOf(seats)[seat] !== owners[seat];
 }
 
 /**
@@ -101,8 +102,10 @@ export function vacateSeats(
 ): boolean {
   let hasFreed = false;
   for (const [seat, owner] of ownersOf(seats).entries()) {
-    if (owner < 0) continue;
     const at = SEAT_WORDS * seat;
+    // The thread that vacated it may have died before its notify; pairs with the wait in awaitVacancy
+    if (owner < 0 && exitOf(-owner - 1) === 'crashed') Atomics.notify(seats, at);
+    if (owner < 0) continue;
     const thread = (owner % VACATING) - 1;
     // How the first owner of a half-vacated seat ended is not known: `finished` releases the least.
     const departure = owner < VACATING ? departureOf(thread, seat) : exitOf(thread) && 'finished';

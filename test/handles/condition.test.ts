@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { condition, mutex } from '../../src/handles/index.ts';
+import futex from '../../src/locks/futex.ts';
 import { inWorker } from './in-worker.ts';
 
 test('a thread and async calls wait for data under the mutex', async () => {
@@ -66,4 +67,20 @@ test('misuse is an error', async () => {
     'timeout',
   );
   expect(lock.isHeld).toBe(false);
+});
+
+test('a condition whose mutex cannot be opened yet leaves no half-built handle', async () => {
+  const changed = condition(mutex({ algorithm: { ...futex, name: 'mine' } }));
+  const url = new URL('../../src/locks/futex.ts', import.meta.url).href;
+  const outcome = await inWorker({ changed, url }, async ({ changed, url }, { open }) => {
+    let message = '';
+    try {
+      open(changed);
+    } catch (error) {
+      ({ message } = error as Error);
+    }
+    const lock = open(changed.mutex, { ...(await import(url)).default, name: 'mine' });
+    return [message, open(changed).mutex === lock];
+  });
+  expect(outcome).toEqual([expect.stringContaining("'mine'"), true]);
 });
