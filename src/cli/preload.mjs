@@ -1,6 +1,6 @@
 /** Runs before every command and maintainer's tool. Plain JavaScript, because an old Node.js can load nothing else here. */
-import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { accessSync, constants, existsSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
 
 /** The package has no tsconfig.json. */
 export const IS_CHECKOUT = existsSync(new URL('../../tsconfig.json', import.meta.url));
@@ -20,6 +20,12 @@ if (major < oldestMajor || (major === oldestMajor && minor < oldestMinor)) {
 for (const print of process.listeners('warning')) {
   process.off('warning', print);
   process.on('warning', (warning) => warning.name === 'ExperimentalWarning' || print(warning));
+}
+
+try {
+  accessSync(tmpdir(), constants.W_OK);
+} catch {
+  process.env.TSX_DISABLE_CACHE = '1'; // tsx, which runs the maintainers' tools, would fail
 }
 
 try {
