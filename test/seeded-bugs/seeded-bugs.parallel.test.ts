@@ -7,13 +7,15 @@ import { examine } from '../../src/check/examine.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
 import type { Kind } from '../../src/contract.ts';
 import { KINDS } from '../../src/kernel/kinds.ts';
-import { discover, type FoundSubject } from '../../src/kernel/registry.ts';
+import { discover, type FoundSubject, PROJECT } from '../../src/kernel/registry.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { callAlone } from '../conformance/calls-alone.ts';
 import { brokenPromise } from '../conformance/lock-promises.ts';
 import { bugsOf, plant } from './planted.ts';
 
-const kinds = (Object.keys(KINDS) as Kind[]).filter((kind) => existsSync(join(import.meta.dirname, `${kind}.ts`)));
+const kinds = (Object.keys(KINDS) as Kind[]).filter((kind) =>
+  existsSync(join(PROJECT, 'src/check/seeded-bugs', `${kind}.ts`)),
+);
 const registry = await discover([await plant(kinds)]);
 
 for (const kind of kinds)
