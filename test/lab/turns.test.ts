@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { takeTurns } from '../../src/lab/turns.ts';
 import { createRandom } from '../../src/stats/random.ts';
 
-const ENTRY = join(import.meta.dirname, 'fixtures/take-turns.ts');
+const ENTRY = join(import.meta.dirname, 'turns-process.ts');
 
 interface Told {
   readonly name: string;
