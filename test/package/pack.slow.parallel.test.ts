@@ -232,17 +232,24 @@ describe('with its optional dependencies', () => {
     expect(existsSync(join(cache(), 'crosscore/kernels'))).toBe(false);
   });
 
-  test('a user’s algorithm imports crosscore/…, and its kernel goes to the user’s cache', () => {
+  /** A ring of the user's own, which imports `crosscore/…`. */
+  function writeMine(): void {
     const source = readFileSync(join(PROJECT, 'src/ringbuf/spsc-lamport.ts'), 'utf8')
       .replaceAll(/from '\.\.\/(.*)\.ts'/g, "from 'crosscore/$1'")
       .replaceAll(/from '\.\/(.*)\.ts'/g, "from 'crosscore/ringbuf/$1'")
       .replace("name: 'spsc-lamport'", "name: 'mine'");
     writeFileSync(join(folder, 'mine.ts'), source);
+  }
+
+  test('a user’s algorithm is measured, and its kernel goes to the user’s cache', () => {
+    writeMine();
     quickLab('mine', '--also', 'mine.ts');
     expect(globSync('crosscore/kernels/*.wasm', { cwd: cache() })).not.toEqual([]);
-    succeeds('explore', 'mine', '--also', 'mine.ts');
-    succeeds('play', 'mine', '--also', 'mine.ts');
-    succeeds('stress', 'mine', '--also', 'mine.ts', '--minutes', '0.02');
+  });
+
+  test.each([['explore'], ['play'], ['stress', '--minutes', '0.02']])('%s takes a user’s algorithm', (...command) => {
+    writeMine();
+    expect(succeeds(...command, 'mine', '--also', 'mine.ts')).toContain('mine');
   });
 
   test('an exercise is started and judged in the user’s folder, also with the imports of a checkout', () => {
