@@ -39,8 +39,8 @@ async function failureOf(file: string, text: string): Promise<string> {
 }
 
 test('kernels are named after the compiler that package.json installs', () => {
-  const { devDependencies } = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8'));
-  expect(ASSEMBLYSCRIPT).toBe(devDependencies.assemblyscript);
+  const { optionalDependencies } = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8'));
+  expect(ASSEMBLYSCRIPT).toBe(optionalDependencies.assemblyscript);
 });
 
 test('a second build takes the kernel from the cache and starts no compiler; changed sources are compiled', async () => {
