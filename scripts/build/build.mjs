@@ -1,8 +1,11 @@
 /** `npm run build`: writes tsc's output to dist/, with the files that its modules read beside them. */
 import { execSync } from 'node:child_process';
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 
-for (const folder of ['src', 'labs', 'bench']) rmSync(`dist/${folder}`, { recursive: true, force: true });
+for (const folder of ['src', 'labs', 'bench', 'handles']) rmSync(`dist/${folder}`, { recursive: true, force: true });
 execSync('tsc -p tsconfig.build.json', { stdio: 'inherit' });
 cpSync('src', 'dist/src', { recursive: true, filter: (path) => !/\.(?:ts|mjs)$/.test(path) });
+// Where 0.2.0 had its entry point, for programs that load it by path.
+mkdirSync('dist/handles');
+writeFileSync('dist/handles/index.js', "export * from '../src/handles/index.js';\n");
 await import('./document-types.mjs');
