@@ -7,7 +7,7 @@ import { scheduler } from 'node:timers/promises';
 import { isMainThread, threadId } from 'node:worker_threads';
 import type { i32, SubjectSpec, Words } from '../contract.ts';
 import { allocateWords, wordsAfter } from '../memory/blocks.ts';
-import { knownMemory, memoryOf, type SharedMemory } from '../memory/memories.ts';
+import { addMemoryPressure, knownMemory, memoryOf, type SharedMemory } from '../memory/memories.ts';
 import { uniqueId } from '../memory/unique-id.ts';
 import { WeakValues } from '../memory/weak-values.ts';
 import type { Algorithm } from './algorithm.ts';
@@ -72,6 +72,7 @@ export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements 
     this.control = data.control;
     this.seats = seats;
     this.memory = memory && knownMemory(memory);
+    addMemoryPressure(this, data.words);
     const seat = takeSeat(seats[MEMBERS]);
     this.#holds = seat < 0 ? new Int32Array(2) : holdsOf(seats[MEMBERS], seat);
     handles.set(this.id, this, leaveIdleSeats.bind(undefined, seats));

@@ -67,6 +67,19 @@ export function knownMemory(arrived: SharedMemory): SharedMemory {
   return arrived;
 }
 
+const ballast = new WeakMap<object, ArrayBuffer>();
+const MIN_BALLAST_BYTES = 2 ** 14;
+const MAX_BALLAST_BYTES = 2 ** 24;
+
+/**
+ * Makes the garbage collector count shared words for as long as `owner` lives. V8 ignores shared memory when it schedules a
+ * collection, so a thread with a small heap would keep gigabytes of it. An ordinary buffer of the same size is counted
+ * instead; it is never touched, so a large one takes no physical memory.
+ */
+export function addMemoryPressure(owner: object, { byteLength }: Words): void {
+  if (byteLength >= MIN_BALLAST_BYTES) ballast.set(owner, new ArrayBuffer(Math.min(byteLength, MAX_BALLAST_BYTES)));
+}
+
 let limits: string | undefined;
 
 /** Under `ulimit -v`, as on some clusters, a program needs its addresses for itself. */

@@ -201,6 +201,17 @@ export async function piscinaTasks(leaves: boolean): Promise<void> {
   await workers.destroy();
 }
 
+/** Nothing calls `gc`, and the small heap alone would cause no collection. */
+export function largeRingsAreCollected(): void {
+  const before = process.memoryUsage.rss();
+  let peak = before;
+  for (let i = 0; i < 80; i++) {
+    ring({ capacity: 4 * MIB }).words.fill(1);
+    peak = Math.max(peak, process.memoryUsage.rss());
+  }
+  assert(peak - before < 400 * MIB, `80 dropped rings of 16 MiB have taken ${(peak - before) / MIB} MiB at once`);
+}
+
 export function callsWithoutYielding(): void {
   const [batched, jobs, texts] = [ring({ algorithm: 'spsc-batched' }), ring(), channel()];
   const [lock, permits] = [mutex(), semaphore(1)];

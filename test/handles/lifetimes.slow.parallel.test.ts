@@ -19,6 +19,7 @@ describe.concurrent('in a program', () => {
     ['a slow worker may replace a crashed one at a barrier', 'crashedPartyIsReplaced'],
     ["a worker's death is noticed after removeAllListeners()", 'listenersOfWorkerAreRemoved'],
     ['memory stays level in a thread that never yields', 'callsWithoutYielding'],
+    ['dropped objects cause a collection', 'largeRingsAreCollected'],
   ])('%s', ([, scenario]) => inProcess(LIFETIMES, scenario));
 
   test.for([true, false])('memory stays level with a queue for each task of Piscina; leave(): %s', (leaves) =>
