@@ -2,7 +2,7 @@
 import { threadId } from 'node:worker_threads';
 import { OWN, READY } from './control.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from './limits.ts';
-import { findSeat, takeSeat } from './seats.ts';
+import { findSeat, holdsOf, takeSeat } from './seats.ts';
 import { during, type Section, tooLate } from './section.ts';
 import { createData, Shared, type SharedData } from './shared.ts';
 import { Waiters } from './waiters.ts';
@@ -91,6 +91,8 @@ export class Once extends Shared {
   readonly #begin = (): boolean | undefined => {
     if (this.#isDone()) return false;
     if (this.#isRunning() || takeSeat(this.seats[RUNNER]) < 0) return undefined;
+    // A seat without holds is freed when its handle is collected, which wakes nobody.
+    holdsOf(this.seats[RUNNER], 0)[0] = 1; // plain: this thread's own, until it has ended
     if (!this.#isDone()) return true;
     super.leave(); // the last runner finished after the first check
     return false;

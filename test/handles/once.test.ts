@@ -1,7 +1,8 @@
+import { once as event } from 'node:events';
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { once } from '../../src/handles/index.ts';
-import { inWorker } from './in-worker.ts';
+import { inWorker, start } from './in-worker.ts';
 
 test('one thread or async call initializes, and the others wait for it', async () => {
   const filled = once();
@@ -40,4 +41,20 @@ test('misuse is an error', async () => {
   const aborted = filled.runAsync(() => {}, { signal: AbortSignal.abort(new Error('mine')) });
   await expect(aborted).rejects.toThrow('mine');
   expect(await call).toBe(true);
+});
+
+test('an initialization whose handle is collected keeps its turn until its thread ends', async () => {
+  const filled = once();
+  const worker = start(filled, async (filled, { open }) => {
+    (() => void open(filled).runAsync(() => new Promise(() => {})))();
+    (await import('node:v8')).setFlagsFromString('--expose-gc');
+    const gc = (await import('node:vm')).runInNewContext('gc');
+    for (let i = 0; i < 4; i++, await new Promise(setImmediate)) gc();
+    setInterval(() => {}, 1000);
+  });
+  await event(worker, 'message');
+  expect(() => filled.run(() => {}, 0)).toThrow(expect.objectContaining({ name: 'TimeoutError' }));
+  const waits = filled.runAsync(() => {});
+  await worker.terminate();
+  expect(await waits).toBe(true);
 });

@@ -33,7 +33,8 @@ test('every pattern matches something in src/handles', () => {
 // The number of runs ends these tests, however slow the machine is.
 for (const deletion of deletions)
   test(`a scenario fails without ${deletion.name}`, { timeout: 0 }, async () => {
-    if (await kills(KILLERS[deletion.name], deletion, FULL_RUNS)) return;
+    // A known killer gets a longer search, which ends at its first failure.
+    if (await kills(KILLERS[deletion.name], deletion, 5 * FULL_RUNS)) return;
     const killer = await findKiller(deletion);
     expect(killer, `No scenario needs the ${deletion.kind} at ${deletion.place}: add one, or remove it.`).toBeDefined();
     console.log(`To save time, add to killers.json: ${JSON.stringify(deletion.name)}: ${JSON.stringify(killer)}`);
