@@ -91,7 +91,7 @@ export class Once extends Shared {
   readonly #begin = (): boolean | undefined => {
     if (this.#isDone()) return false;
     if (this.#isRunning() || takeSeat(this.seats[RUNNER]) < 0) return undefined;
-    // A seat without holds is freed when its handle is collected, which wakes nobody.
+    // A seat without holds is freed when its handle is collected, without waking the waiters.
     holdsOf(this.seats[RUNNER], 0)[0] = 1; // plain: this thread's own, until it has ended
     if (!this.#isDone()) return true;
     super.leave(); // the last runner finished after the first check

@@ -1,9 +1,9 @@
 /** Polling before a thread sleeps. */
 import { pause } from '../atomics/pause.ts';
 
-/** Pauses before the first poll. They double from one poll to the next, up to `MOST_PAUSES`. */
+/** Pauses before the first poll. They double from one poll to the next, up to `MAX_PAUSES`. */
 const FIRST_PAUSES = 4;
-const MOST_PAUSES = 64;
+const MAX_PAUSES = 64;
 
 /** Pauses before a thread sleeps: about 10 µs, what sleeping and waking cost together (labs/waiting). */
 const SPIN = 320; // [explored as 1] affects timing only
@@ -12,7 +12,7 @@ const SPIN = 320; // [explored as 1] affects timing only
  * Polling is wasted while the other thread needs this CPU. Once it has failed, the next wait sleeps at once, then the next
  * two, four and so on up to this many, until polling succeeds again.
  */
-const MOST_SKIPPED = 64;
+const MAX_SKIPPED = 64;
 let skips = 1;
 let skipsLeft = 0;
 
@@ -22,7 +22,7 @@ export function poll<T>(attempt: () => T | undefined): T | undefined {
     skipsLeft--;
     return undefined;
   }
-  for (let paused = 0, pauses = FIRST_PAUSES; paused < SPIN; pauses = Math.min(2 * pauses, MOST_PAUSES)) {
+  for (let paused = 0, pauses = FIRST_PAUSES; paused < SPIN; pauses = Math.min(2 * pauses, MAX_PAUSES)) {
     for (let i = 0; i < pauses; i++) pause();
     paused += pauses;
     const result = attempt();
@@ -31,6 +31,6 @@ export function poll<T>(attempt: () => T | undefined): T | undefined {
     return result;
   }
   skipsLeft = skips;
-  skips = Math.min(2 * skips, MOST_SKIPPED);
+  skips = Math.min(2 * skips, MAX_SKIPPED);
   return undefined;
 }

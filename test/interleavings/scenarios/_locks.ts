@@ -116,7 +116,7 @@ export function exclusion<T>(mode: Mode<T>): Rows<T> {
     'a thread blocks while its own async call waits': [
       { holder: [hold(untilAsleep('a')), lock], a: [later, during(lockAsync, lock)] },
     ],
-    'an async waiter whose thread is busy holds up nobody': [
+    'an async waiter whose thread is busy blocks no other': [
       {
         holder: [hold(untilNoted('a'), untilAsleep('b'))],
         a: [later, during(lockAsync, note('waits'), untilDone('b'))],

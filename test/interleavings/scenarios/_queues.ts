@@ -311,7 +311,7 @@ export function twoProducers(capacity: number): Rows<Queue> {
       { a: [pushAborted(1)], b: [push(11)], consumer: [pop(2)] },
       { ...HALF_EMPTIED, ...TIMED },
     ],
-    'an async producer whose thread is busy holds up nobody': [
+    'an async producer whose thread is busy blocks no other': [
       { a: [during(pushAsync(1), untilDone('b'))], b: [push(11)], consumer: [pop(2)] },
       HALF_EMPTIED,
     ],

@@ -59,11 +59,11 @@ export default {
       { a: [write(0), orAgain(waitAborted), read(1)], b: [write(1), waitAsync, read(0)] },
       TIMED,
     ],
-    'nobody passes with a withdrawn arrival': [
+    'no thread passes with a withdrawn arrival': [
       { a: [waitTimed, waitAborted], b: [untilDone('a'), ({ object }) => assert.ok(!object.wait(TIMEOUT_MS))] },
       TIMED,
     ],
-    'an async waiter whose thread is busy holds up nobody': [{ a: [during(waitAsync, untilDone('b'))], b: [wait] }],
+    'an async waiter whose thread is busy blocks no other': [{ a: [during(waitAsync, untilDone('b'))], b: [wait] }],
     'a thread leaves its seat to another': [{ a: [wait, leave], b: [wait, wait], c: [untilDone('a'), wait] }],
     'a thread exits after the last phase': [{ a: [wait], b: [wait] }, { exits: ['a', 'b'] }],
     'a thread is terminated between phases': [

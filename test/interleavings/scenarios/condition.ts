@@ -68,7 +68,7 @@ export default table<Condition>(
       { giver: [asleep, add, notifyOne], a: [takeAborted], b: [take] },
       TIMED,
     ],
-    'an async waiter whose thread is busy holds up nobody': [
+    'an async waiter whose thread is busy blocks no other': [
       {
         giver: [untilAsleep('b'), add, notifyOne, untilDone('b'), add, notifyOne],
         a: [during(takeAsync, ({ delay }) => delay(1), note('is busy'), untilDone('b'))],

@@ -39,7 +39,7 @@ export default table<Latch>('latch', ({ latch }) => latch(2), {
   'it wakes all waiters': [{ x: [finish(0, 1)], a: [wait], b: [wait], main: [waitAsync] }],
   'one times out': [{ x: [finish(0, 1)], a: [waitTimed], b: [wait] }, TIMED],
   'one is aborted': [{ x: [finish(0, 1)], a: [waitAborted], b: [waitAsync] }, TIMED],
-  'an async waiter whose thread is busy holds up nobody': [
+  'an async waiter whose thread is busy blocks no other': [
     { x: [finish(0, 1)], a: [during(waitAsync, untilDone('b'))], b: [wait] },
   ],
   'a waiter is terminated': [{ x: [untilAsleep('a', 'b'), finish(0, 1)], a: [wait], b: [wait] }, { victim: 'a' }],

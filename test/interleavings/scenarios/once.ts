@@ -76,7 +76,7 @@ export default table<Once>(
       { first: [runAndThrow], a: [later, runAborted], b: [later, run] },
       { ...TIMED, ...ran(2) },
     ],
-    'an async waiter whose thread is busy holds up nobody': [
+    'an async waiter whose thread is busy blocks no other': [
       { first: [runWith(untilAsleep('b'))], a: [later, during(runAsync, untilDone('b'))], b: [later, run] },
     ],
     'the first crashes': [{ first: [runWith(asleep, crash)], a: [later, run], b: [later, runAsync] }, ran(2)],

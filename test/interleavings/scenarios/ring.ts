@@ -172,7 +172,7 @@ const TWO_CONSUMERS: Rows<Ring> = {
     { producer: [push(1, 2)], a: [popAborted], b: [pop()] },
     { ...TIMED, ...LEFT_ONE },
   ],
-  'an async consumer whose thread is busy holds up nobody': [
+  'an async consumer whose thread is busy blocks no other': [
     {
       producer: [untilNoted('a'), push(1), untilDone('b'), push(2)],
       a: [during(popAsync(), note('waits'), untilDone('b'))],

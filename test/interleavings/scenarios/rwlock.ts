@@ -35,7 +35,7 @@ const reader = sectionsOf<RwLock>({
 });
 const { lock: write, lockAsync: writeAsync } = writer;
 const { lock: read, lockAsync: readAsync } = reader;
-const BUSY = 'an async waiter whose thread is busy holds up nobody';
+const BUSY = 'an async waiter whose thread is busy blocks no other';
 /** A writer reserves the lock at once, and that reservation must expire. */
 const EXCLUSION: Rows<RwLock> = { ...exclusion(WRITING), [BUSY]: [exclusion(WRITING)[BUSY][0], WATCHED] };
 
