@@ -81,9 +81,9 @@ function verify(data: All, timeoutMs?: number): void {
     all.filled.run(() => {}, timeoutMs),
     true,
   );
-  verifySeats(all);
 }
 
+/** Seats are certain to be free only after the `exit` event: a thread that ends releases one object after the other. */
 function verifySeats(all: All): void {
   assert.equal(all.step.wait(0), false, 'the arrival of the dead thread still counts');
   all.jobs.push(2);
@@ -129,6 +129,8 @@ export async function verifyFrom(port: MessagePort): Promise<void> {
   port.close();
   parentPort!.postMessage('waiting');
   verify(all);
+  await event(parentPort!, 'message');
+  verifySeats(open(all));
 }
 
 /** Who finds out that the holder has died. */
@@ -145,7 +147,10 @@ export const OBSERVERS: Record<string, (ending: Ending) => Promise<unknown>> = {
     const all = createAll();
     const holder = await startHolder(all);
     await end(
-      holder.on('exit', () => verify(all, 0)),
+      holder.on('exit', () => {
+        verify(all, 0);
+        verifySeats(all);
+      }),
       ending,
     );
   },
@@ -159,14 +164,14 @@ export const OBSERVERS: Record<string, (ending: Ending) => Promise<unknown>> = {
     })(createAll());
     await event(waiter, 'message');
     for (let i = 0; i < 2; i++, await turn()) gc!();
-    await Promise.all([end(holder, ending), event(waiter, 'exit')]);
+    await Promise.all([end(holder, ending).then(() => waiter.postMessage('exited')), event(waiter, 'exit')]);
   },
   async 'a blocked sibling, if the parent never had the objects'(ending) {
     const { port1, port2 } = new MessageChannel();
     const holder = spawn('makeAndHold', port1).on('error', () => {});
     const waiter = spawn('verifyFrom', port2);
     await event(waiter, 'message');
-    await Promise.all([end(holder, ending), event(waiter, 'exit')]);
+    await Promise.all([end(holder, ending).then(() => waiter.postMessage('exited')), event(waiter, 'exit')]);
   },
   async 'the grandparent, when the parent dies'(ending) {
     const all = createAll();
