@@ -7,9 +7,9 @@ import type { KernelRequest } from '../../src/kernel/sources.ts';
 
 /** Kinds whose algorithms are compiled together with the checks around each call. */
 const WRAPPERS: Readonly<Partial<Record<Kind, string>>> = {
-  ring: 'src/handles/ring-kernel.ts',
-  'record-ring': 'src/handles/record-kernel.ts',
-  lock: 'src/handles/mutex-kernel.ts',
+  ring: 'src/handles/rings/ring-kernel.ts',
+  'record-ring': 'src/handles/channels/record-kernel.ts',
+  lock: 'src/handles/synchronizers/mutex-kernel.ts',
 };
 
 /** Of the other kinds, the functions that handles call often. */
@@ -20,12 +20,12 @@ const CALLED: Readonly<Partial<Record<Kind, readonly string[]>>> = {
 
 /** Typed rings have one algorithm, which is no subject. */
 const SLOT_REQUEST: KernelRequest = {
-  entry: join(PROJECT, 'src/handles/slot-kernel.ts'),
+  entry: join(PROJECT, 'src/handles/rings/slot-kernel.ts'),
   functions: ['loadWord', 'commit', 'release'],
 };
 
 const CHANNEL_REQUEST: KernelRequest = {
-  entry: join(PROJECT, 'src/handles/channel-kernel.ts'),
+  entry: join(PROJECT, 'src/handles/channels/channel-kernel.ts'),
   functions: ['beginSend', 'endSend', 'isRoomAwaited'],
 };
 

@@ -29,7 +29,8 @@ export async function readDeclarations(): Promise<Map<string, Declaration>> {
     const args = [tsc, 'src/handles/index.ts', ...flags.split(' '), '--outDir', out];
     await promisify(execFile)(process.execPath, args, { cwd: PROJECT });
     const folder = join(out, 'handles');
-    const texts = await Promise.all((await readdir(folder)).map((name) => readFile(join(folder, name), 'utf8')));
+    const files = (await readdir(folder, { recursive: true })).filter((name) => name.endsWith('.d.ts'));
+    const texts = await Promise.all(files.map((name) => readFile(join(folder, name), 'utf8')));
     return new Map(texts.flatMap(parseDeclarations));
   } finally {
     await rm(out, { recursive: true, force: true });

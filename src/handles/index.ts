@@ -1,14 +1,7 @@
 /** `crosscore`: what threads share, as objects that know how to wait. */
-export { type Barrier, barrier } from './barrier.ts';
-export { type Channel, type ChannelOptions, channel, type SendManyOptions } from './channel.ts';
-export type { StreamOptions, WebStreamOptions } from './channel-streams.ts';
-export { Closed } from './closed.ts';
-export { type Condition, condition } from './condition.ts';
-export { type Counter, type CounterOptions, counter } from './counter.ts';
-export { type Latch, latch } from './latch.ts';
-export type { AwaitOptions } from './limits.ts';
-export { type Mutex, type MutexOptions, mutex } from './mutex.ts';
-export { type Once, once } from './once.ts';
+
+export { type Channel, type ChannelOptions, channel, type SendManyOptions } from './channels/channel.ts';
+export type { StreamOptions, WebStreamOptions } from './channels/channel-streams.ts';
 export { open } from './open.ts';
 export {
   type BroadcastOptions,
@@ -20,11 +13,19 @@ export {
   type PoolOptions,
   pool,
   type RunOptions,
-} from './pool.ts';
-export { type Ring, type RingOptions, ring } from './ring.ts';
-export type { PushManyOptions } from './ring-base.ts';
-export { type RwLock, rwlock } from './rwlock.ts';
-export type { Guard, Section } from './section.ts';
-export { type Semaphore, semaphore } from './semaphore.ts';
-export { transfer } from './transfer.ts';
-export type { TypedRing, TypedRingOptions } from './typed-ring.ts';
+} from './pool/pool.ts';
+export { transfer } from './pool/transfer.ts';
+export { Closed } from './queues/closed.ts';
+export { type Ring, type RingOptions, ring } from './rings/ring.ts';
+export type { PushManyOptions } from './rings/ring-base.ts';
+export type { TypedRing, TypedRingOptions } from './rings/typed-ring.ts';
+export { type Barrier, barrier } from './synchronizers/barrier.ts';
+export { type Condition, condition } from './synchronizers/condition.ts';
+export { type Counter, type CounterOptions, counter } from './synchronizers/counter.ts';
+export { type Latch, latch } from './synchronizers/latch.ts';
+export { type Mutex, type MutexOptions, mutex } from './synchronizers/mutex.ts';
+export { type Once, once } from './synchronizers/once.ts';
+export { type RwLock, rwlock } from './synchronizers/rwlock.ts';
+export type { Guard, Section } from './synchronizers/section.ts';
+export { type Semaphore, semaphore } from './synchronizers/semaphore.ts';
+export type { AwaitOptions } from './waiting/limits.ts';

@@ -1,20 +1,20 @@
 /** Turns what arrived from another thread into a handle of this one. */
 import { types } from 'node:util';
 import type { SubjectSpec } from '../contract.ts';
-import { Barrier } from './barrier.ts';
-import { Channel } from './channel.ts';
-import { Condition } from './condition.ts';
+import { Channel } from './channels/channel.ts';
 import { LAYOUT_VERSION } from './control.ts';
-import { Counter } from './counter.ts';
-import { Latch } from './latch.ts';
-import { Mutex } from './mutex.ts';
-import { Once } from './once.ts';
-import { loading } from './pool-messages.ts';
-import { Ring } from './ring.ts';
-import { RwLock } from './rwlock.ts';
-import { Semaphore } from './semaphore.ts';
+import { loading } from './pool/pool-messages.ts';
+import { Ring } from './rings/ring.ts';
+import { TypedRing } from './rings/typed-ring.ts';
 import { handleOf, recovered, type Shared, type SharedData } from './shared.ts';
-import { TypedRing } from './typed-ring.ts';
+import { Barrier } from './synchronizers/barrier.ts';
+import { Condition } from './synchronizers/condition.ts';
+import { Counter } from './synchronizers/counter.ts';
+import { Latch } from './synchronizers/latch.ts';
+import { Mutex } from './synchronizers/mutex.ts';
+import { Once } from './synchronizers/once.ts';
+import { RwLock } from './synchronizers/rwlock.ts';
+import { Semaphore } from './synchronizers/semaphore.ts';
 
 type Handle = new (data: never, algorithm?: never) => Shared;
 

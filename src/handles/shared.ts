@@ -12,12 +12,12 @@ import { uniqueId } from '../memory/unique-id.ts';
 import { WeakValues } from '../memory/weak-values.ts';
 import type { Algorithm } from './algorithm.ts';
 import { LAYOUT_VERSION, OWN, READY, RESERVED, ROOM } from './control.ts';
-import { EXCLUSIVE, SHARED, wakeAll } from './event.ts';
-import { perThread } from './host.ts';
-import { isClosed } from './in-flight.ts';
-import { publish } from './publish.ts';
-import { createSeats, type Departure, holdsOf, seatedThreads, takeSeat, vacateSeats } from './seats.ts';
-import { type Exit, exitCount, exitOf, onWorkersChange } from './threads.ts';
+import { isClosed } from './queues/in-flight.ts';
+import { perThread } from './threads/host.ts';
+import { createSeats, type Departure, holdsOf, seatedThreads, takeSeat, vacateSeats } from './threads/seats.ts';
+import { type Exit, exitCount, exitOf, onWorkersChange } from './threads/threads.ts';
+import { EXCLUSIVE, SHARED, wakeAll } from './waiting/event.ts';
+import { publish } from './waiting/publish.ts';
 
 /** What a handle consists of when it arrives in another thread. */
 export interface SharedData {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Endpoints } from '../../src/handles/endpoints.ts';
 import * as api from '../../src/handles/index.ts';
+import { Endpoints } from '../../src/handles/queues/endpoints.ts';
 import { Shared } from '../../src/handles/shared.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 

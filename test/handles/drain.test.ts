@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { isTurnDue, takeTurn } from '../../src/handles/turns.ts';
+import { isTurnDue, takeTurn } from '../../src/handles/waiting/turns.ts';
 
 test('the event loop has its turn after half a millisecond, however long an item takes', async () => {
   let now = process.uptime() * 1000;

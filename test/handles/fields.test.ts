@@ -13,7 +13,7 @@ import {
   rejectField,
   rejectValue,
   SCALAR_ARRAYS,
-} from '../../src/handles/fields.ts';
+} from '../../src/handles/queues/fields.ts';
 
 function generated(fields: Fields, record: unknown) {
   const values = Object.keys(fields).map((_, i) => `v${i}`);

@@ -1,8 +1,8 @@
 /** What reaches the caller of `map` when something fails. */
 import { runInNewContext } from 'node:vm';
 import { afterAll, expect, test } from 'vitest';
-import { pool } from '../../src/handles/pool.ts';
-import { pack, unpack } from '../../src/handles/pool-errors.ts';
+import { pool } from '../../src/handles/pool/pool.ts';
+import { pack, unpack } from '../../src/handles/pool/pool-errors.ts';
 
 const workers = pool({ threads: 1 });
 afterAll(() => workers.close());

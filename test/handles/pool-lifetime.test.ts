@@ -4,7 +4,7 @@ import { getEventListeners } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { type Pool, type PoolOptions, pool } from '../../src/handles/pool.ts';
+import { type Pool, type PoolOptions, pool } from '../../src/handles/pool/pool.ts';
 
 const HELD = new URL('pool/held.mjs', import.meta.url);
 const word = () => new Int32Array(new SharedArrayBuffer(4));

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
-import { type MapOptions, pool } from '../../src/handles/pool.ts';
+import { type MapOptions, pool } from '../../src/handles/pool/pool.ts';
 import type { Item } from './pool/work.ts';
 
 const WORK = new URL('pool/work.ts', import.meta.url);
@@ -123,7 +123,7 @@ test('the function may be the default export of a module that was compiled to Co
   expect(await workers.map([1], new URL('compiled.cjs', WORK))).toEqual([2]);
 });
 
-const POOL = new URL('../../src/handles/pool.ts', import.meta.url);
+const POOL = new URL('../../src/handles/pool/pool.ts', import.meta.url);
 const evaluate = (program: string, flags: string[], env = {}) =>
   promisify(execFile)(process.execPath, [...flags, '-e', `import { pool } from '${POOL}'; ${program}`], {
     env: { ...process.env, ...env },

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Entry, Queue } from '../../src/handles/queue.ts';
+import { type Entry, Queue } from '../../src/handles/waiting/queue.ts';
 
 test('a queue has the order of an array under any pushes, removals and moves', () => {
   const steps = fc.array(fc.tuple(fc.constantFrom('push', 'remove', 'moveToBack'), fc.nat()), { size: 'medium' });

@@ -1,6 +1,6 @@
 import { getEventListeners } from 'node:events';
 import { expect, test } from 'vitest';
-import { semaphore } from '../../src/handles/semaphore.ts';
+import { semaphore } from '../../src/handles/synchronizers/semaphore.ts';
 
 test('80,000 queued calls keep their order, skip the aborted ones, and share the listener of a signal', async () => {
   const [limit, kept, aborted] = [semaphore(1), new AbortController(), new AbortController()];

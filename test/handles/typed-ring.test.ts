@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import { Closed, open, ring, type TypedRing } from '../../src/handles/index.ts';
-import { HEAD, TAIL } from '../../src/handles/slot-kernel.ts';
+import { HEAD, TAIL } from '../../src/handles/rings/slot-kernel.ts';
 import { inWorker } from './in-worker.ts';
 
 const POINT = { id: 'u32', x: 'f64' } as const;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { MessagePort } from 'node:worker_threads';
 import { expect, test } from 'vitest';
-import type { LinkEnd } from '../../src/handles/pool-link.ts';
+import type { LinkEnd } from '../../src/handles/pool/pool-link.ts';
 import { budgetOf, QUICK_RUNS } from './budget.ts';
 import { type Bundle, bundle } from './checker/bundle.ts';
 import { check } from './checker/check.ts';

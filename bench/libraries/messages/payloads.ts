@@ -1,5 +1,5 @@
 /** The messages of a stream, by their index, and how a batch of them is written as one string. */
-import type { RecordOf } from '../../../src/handles/fields.ts';
+import type { RecordOf } from '../../../src/handles/queues/fields.ts';
 
 export const BATCH = 64;
 

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { threadId } from 'node:worker_threads';
-import { transfer } from '../../../src/handles/transfer.ts';
+import { transfer } from '../../../src/handles/pool/transfer.ts';
 
 export { default as held } from './held.mjs';
 

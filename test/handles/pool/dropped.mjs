@@ -1,7 +1,7 @@
 /** Run with --expose-gc. Drops an idle pool and a busy one, and ends when the threads of both have. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { pool } from '../../../src/handles/pool.ts';
+import { pool } from '../../../src/handles/pool/pool.ts';
 
 const HELD = new URL('held.mjs', import.meta.url);
 const word = () => new Int32Array(new SharedArrayBuffer(4));

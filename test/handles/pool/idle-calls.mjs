@@ -1,6 +1,6 @@
 /** Leaves its pool open: the process must end after its calls, and not before. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { pool } from '../../../src/handles/pool.ts';
+import { pool } from '../../../src/handles/pool/pool.ts';
 
 let worker;
 process.on('worker', (started) => {

@@ -1,7 +1,7 @@
 /** What the tests of the pool let it do: an item says what happens. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parentPort, threadId } from 'node:worker_threads';
-import { pool } from '../../../src/handles/pool.ts';
+import { pool } from '../../../src/handles/pool/pool.ts';
 
 export type Item =
   | number

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { inspect, types } from 'node:util';
-import { describe } from '../../../handles/pool-errors.ts';
+import { describe } from '../../../handles/pool/pool-errors.ts';
 
 export type Call = (item: unknown, index: number) => unknown;
 

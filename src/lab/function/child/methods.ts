@@ -1,6 +1,6 @@
 /** The ways to map the items, each as a program would write it for speed. */
 import { types } from 'node:util';
-import { pool } from '../../../handles/pool.ts';
+import { pool } from '../../../handles/pool/pool.ts';
 import { moduleUrl } from '../../../io/paths.mjs';
 import { type Method, piscinaChunk, type Variant } from '../protocol.ts';
 import type { List } from './load.ts';

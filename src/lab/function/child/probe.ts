@@ -1,6 +1,6 @@
 /** Calls the function in a loop before anything is measured: what it returns, how long it takes, and what it changes. */
 import { isDeepStrictEqual, types } from 'node:util';
-import { describe } from '../../../handles/pool-errors.ts';
+import { describe } from '../../../handles/pool/pool-errors.ts';
 import { isThenable } from '../../../handles/thenable.ts';
 import { duration } from '../../../io/quantity.ts';
 import type { Probe, ProbeOptions } from '../protocol.ts';

@@ -1,0 +1,75 @@
+/**
+ * The part of a channel that moves no messages: its options, its seats and aborting.
+ *
+ * It is a class of its own so that the initializers of `Channel`'s fields can read the options: see `Shared.chosen`.
+ */
+import type { i32, RecordRingSpec } from '../../contract.ts';
+import { type Algorithm, algorithmOf } from '../algorithm.ts';
+import { Endpoints, PRODUCERS } from '../queues/endpoints.ts';
+import { type Fields, parseFields } from '../queues/fields.ts';
+import type { SharedData } from '../shared.ts';
+import { abortMessage, storeReason } from './abort-reason.ts';
+import { sharedWordsOf } from './channel-layout.ts';
+
+export interface ChannelData extends SharedData {
+  readonly producers: number;
+  readonly consumers: number;
+  readonly type: Fields | undefined;
+}
+
+export function algorithmFor(producers: number): Algorithm<RecordRingSpec> {
+  return algorithmOf<RecordRingSpec>('record-ring', producers === 1 ? 'spsc-bytes' : 'mpsc-bytes');
+}
+
+export abstract class ChannelBase extends Endpoints<RecordRingSpec> {
+  /** How many threads may send. */
+  readonly producers: number;
+  /** How many threads may receive. */
+  readonly consumers: number;
+  /** The declared fields of the messages, if they have any. */
+  readonly type: Fields | undefined;
+  readonly #reason: Int32Array;
+
+  constructor(data: ChannelData) {
+    super(data, algorithmFor(data.producers));
+    this.producers = data.producers;
+    this.consumers = data.consumers;
+    this.type = data.type && parseFields(data.type);
+    this.#reason = sharedWordsOf(data).reason;
+  }
+
+  /** The number of bytes in use, or 0 if no message is left. It is approximate while other threads send or receive. */
+  get size(): number {
+    return this.chosen.spec.size(this.words);
+  }
+
+  /**
+   * Close the channel because of an error. Senders throw `Closed`, and receivers throw after the last accepted message, both
+   * with the text of `reason`, up to 255 characters. It does nothing if the channel is closed already.
+   */
+  abort(reason?: unknown): void {
+    if (this.closed) return;
+    storeReason(this.#reason, reason);
+    this.close();
+  }
+
+  protected throwIfAborted(): void {
+    const message = abortMessage(this.#reason);
+    if (message !== undefined) throw new Error(message);
+  }
+
+  protected override rejection(): Error {
+    const error = super.rejection();
+    const message = abortMessage(this.#reason);
+    return message === undefined ? error : Object.assign(error, { message });
+  }
+
+  protected enter(role: number): i32 {
+    const [call, option] = role === PRODUCERS ? (['send', 'producers'] as const) : (['receive', 'consumers'] as const);
+    return this.seat(
+      role,
+      (taken) =>
+        `Only ${this[option]} may ${call}, and thread ${taken.join(', ')} already does: make the channel with channel({ ${option}: ${this[option] + 1} }), or call leave() there first.`,
+    );
+  }
+}

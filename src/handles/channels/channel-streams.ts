@@ -1,0 +1,182 @@
+/** The ends of a channel as Node.js streams and web streams. */
+import { Readable, Writable } from 'node:stream';
+import { requireOptions } from '../options.ts';
+import { describe } from '../queues/fields.ts';
+
+export interface WebStreamOptions {
+  /**
+   * Whether the stream closes the channel when it ends, and aborts it when it fails or is destroyed early. Pass false if
+   * other threads go on using the same end of the channel. Default: true.
+   */
+  readonly autoClose?: boolean | undefined;
+}
+
+export interface StreamOptions extends WebStreamOptions {
+  /**
+   * Whether each chunk is one message. With false, it is a stream of bytes, which splits long chunks and yields Buffers.
+   * Default: true.
+   */
+  readonly objectMode?: boolean | undefined;
+  /** Destroys the stream. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** What a readable stream needs of its channel. */
+interface Source<T> {
+  readonly consumers: number;
+  batches(max: number): AsyncGenerator<T[], undefined, void>;
+  abort(reason: unknown): void;
+}
+
+/** What a writable stream needs of its channel. */
+export interface Sink {
+  readonly maxBytes: number;
+  /** Throws at once, and sends nothing, if a message is invalid. */
+  send(messages: readonly unknown[], stop: AbortSignal): Promise<void>;
+  close(): void;
+  abort(reason: unknown): void;
+  throwIfAborted(): void;
+}
+
+/** The messages that a readable stream takes at once, if nobody else could receive them. */
+const READ_AHEAD = 64;
+
+export function nodeReadable(source: Source<unknown>, options: StreamOptions): Readable {
+  requireStreamOptions('createReadStream', options, 'objectMode', 'signal');
+  const { objectMode = true, autoClose = true, signal } = options;
+  const batches = source.batches(objectMode && autoClose && source.consumers === 1 ? READ_AHEAD : 1);
+  let isPulling = false;
+  /** The stream fails at its next read, when the messages before the null have left its buffer. */
+  let hasMetNull = false;
+
+  async function pull(): Promise<void> {
+    if (hasMetNull) throw nullMessage();
+    isPulling = true;
+    let { value: messages } = await batches.next();
+    // A stream of bytes does not read again after an empty chunk.
+    while (!objectMode && messages && isEmpty(messages[0])) messages = (await batches.next()).value;
+    isPulling = false;
+    if (!messages) stream.push(null);
+    else if (messages[0] === null) throw nullMessage();
+    for (const message of messages ?? []) {
+      hasMetNull = message === null;
+      if (hasMetNull) break;
+      stream.push(message);
+    }
+  }
+
+  const stream: Readable = new Readable({
+    objectMode,
+    // An error discards a stream's buffer. With 0, the stream reads, and so meets an error, only once that is empty.
+    highWaterMark: 0,
+    ...(signal && { signal }),
+    read() {
+      if (!isPulling) pull().catch((error) => stream.destroy(error));
+    },
+    destroy(error, done) {
+      void batches.return(undefined);
+      if (autoClose) source.abort(error ?? 'its readable stream was destroyed before the end.');
+      done(error);
+    },
+  });
+  return stream;
+}
+
+export function nodeWritable(sink: Sink, options: StreamOptions): Writable {
+  requireStreamOptions('createWriteStream', options, 'objectMode', 'signal');
+  const { objectMode = true, autoClose = true, signal } = options;
+  const stop = new AbortController();
+
+  async function send(messages: readonly unknown[]): Promise<void> {
+    try {
+      return sink.send(messages, stop.signal); // not awaited, so that only an invalid message is caught
+    } catch {
+      for (const message of messages) await sink.send([message], stop.signal); // those before it are delivered
+    }
+  }
+
+  return new Writable({
+    objectMode,
+    ...(signal && { signal }),
+    writev(writes, done) {
+      const chunks = writes.map(({ chunk }) => chunk);
+      send(objectMode ? chunks : chunks.flatMap((bytes) => split(bytes, sink.maxBytes))).then(() => done(), done);
+    },
+    final(done) {
+      sink.throwIfAborted(); // the stream passes it to `done`
+      if (autoClose) sink.close();
+      done();
+    },
+    destroy(error, done) {
+      stop.abort(error ?? undefined);
+      if (autoClose) sink.abort(error ?? 'its writable stream was destroyed before the end.');
+      done(error);
+    },
+  });
+}
+
+export function webReadable<T>(source: Source<T>, options: WebStreamOptions): ReadableStream<T> {
+  requireStreamOptions('readableWebStream', options);
+  const { autoClose = true } = options;
+  const batches = source.batches(1);
+  let isCancelled = false;
+  return new ReadableStream<T>(
+    {
+      async pull(controller) {
+        const { value: messages } = await batches.next();
+        if (isCancelled) return;
+        if (messages) controller.enqueue(messages[0]);
+        else controller.close();
+      },
+      cancel(reason) {
+        isCancelled = true;
+        void batches.return(undefined);
+        if (autoClose) source.abort(reason ?? 'its readable stream was cancelled.');
+      },
+    },
+    { highWaterMark: 0 }, // it takes a message only for a pending read
+  );
+}
+
+export function webWritable<T>(sink: Sink, options: WebStreamOptions): WritableStream<T> {
+  requireStreamOptions('writableWebStream', options);
+  const { autoClose = true } = options;
+  const abort = (reason: unknown): void => {
+    if (autoClose) sink.abort(reason ?? 'its writable stream was aborted.');
+  };
+  return new WritableStream<T>({
+    async write(message, controller) {
+      try {
+        await sink.send([message], controller.signal);
+      } catch (error) {
+        abort(error); // the stream calls `abort` only if no write has failed
+        throw error;
+      }
+    },
+    close() {
+      sink.throwIfAborted();
+      if (autoClose) sink.close();
+    },
+    abort,
+  });
+}
+
+function requireStreamOptions(call: string, options: StreamOptions, ...others: readonly string[]): void {
+  requireOptions(call, options, 'autoClose', ...others);
+  for (const name of ['autoClose', 'objectMode'] as const)
+    if (options[name] !== undefined && typeof options[name] !== 'boolean')
+      throw new TypeError(`Expected ${name} to be true or false, found ${describe(options[name])}.`);
+}
+
+function nullMessage(): Error {
+  return new TypeError('A Node.js stream cannot carry the message null. Use readableWebStream() or for await.');
+}
+
+function isEmpty(message: unknown): boolean {
+  return message === '' || (ArrayBuffer.isView(message) && message.byteLength === 0);
+}
+
+function split(bytes: Uint8Array, maxBytes: number): Uint8Array[] {
+  const count = Math.ceil(bytes.length / maxBytes);
+  return Array.from({ length: count }, (_, i) => bytes.subarray(i * maxBytes, (i + 1) * maxBytes));
+}

@@ -1,0 +1,39 @@
+/** Typed arrays as the items and results of a map. */
+import { types } from 'node:util';
+import { typeName } from '../../memory/quoted.ts';
+
+/** Any typed array. */
+export interface NumericArray extends ArrayBufferView, ArrayLike<number | bigint> {
+  set(values: ArrayLike<unknown>, offset?: number): void;
+  slice(start?: number, end?: number): NumericArray;
+  subarray(start?: number, end?: number): NumericArray;
+}
+
+interface NumericArrayClass {
+  new (source: number | NumericArray): NumericArray;
+  new (buffer: ArrayBufferLike, byteOffset: number, length: number): NumericArray;
+}
+
+export function isNumericArray(value: unknown): value is NumericArray {
+  return types.isTypedArray(value);
+}
+
+export function isShared(array: NumericArray): boolean {
+  return types.isSharedArrayBuffer(array.buffer);
+}
+
+/** The built-in class: a subclass may have another constructor, and the `slice` of a Buffer does not copy. */
+export function classOf(array: NumericArray): NumericArrayClass {
+  return Reflect.get(globalThis, typeName(array));
+}
+
+/**
+ * The items of a map as they are now. With `into`, a typed array is not copied, unless results would overwrite items other
+ * than their own.
+ */
+export function listOf(items: Iterable<unknown>, into: NumericArray | undefined): unknown[] | NumericArray {
+  if (!isNumericArray(items) || items[Symbol.iterator] !== Int8Array.prototype[Symbol.iterator]) return [...items];
+  const Class = classOf(items);
+  const isInPlace = into !== undefined && (into === items || into.buffer !== items.buffer);
+  return isInPlace ? new Class(items.buffer, items.byteOffset, items.length) : new Class(items);
+}

@@ -1,0 +1,121 @@
+/** One `broadcast` of a pool: the same call on each of its threads. */
+import type { i32 } from '../../contract.ts';
+import { onAbort } from '../waiting/on-abort.ts';
+import { settle } from './pool-call.ts';
+import { failure } from './pool-errors.ts';
+import { CALL, type Target, type Task } from './pool-messages.ts';
+import { type Parcel, Posted, parcelOf } from './pool-values.ts';
+
+export class Broadcast {
+  readonly target: Target;
+  readonly argument: Parcel;
+  /** Whether threads that start later make the call too. */
+  readonly replays: boolean;
+  readonly results: Promise<unknown[]>;
+  /** Whether the promise is settled. */
+  isOver = false;
+  readonly #found: unknown[] = [];
+  readonly #unsubscribe: () => void;
+  #partsLeft = 0;
+  #resolve!: (results: unknown[]) => void;
+  #reject!: (reason: unknown) => void;
+
+  /** Throws if the argument cannot be cloned. */
+  constructor(target: Target, argument: unknown, replays: boolean, signal: AbortSignal | undefined) {
+    const parcel = parcelOf(argument);
+    this.target = target;
+    this.argument = parcel instanceof Posted ? new Posted(argument).snapshot() : parcel;
+    this.replays = replays;
+    this.results = new Promise((resolve, reject) => {
+      this.#resolve = resolve;
+      this.#reject = reject;
+    });
+    this.#unsubscribe = onAbort(signal, () => this.reject(signal?.reason));
+  }
+
+  /** The call for one more thread. */
+  createPart(): Part {
+    this.#partsLeft++;
+    return new Part(this);
+  }
+
+  /** A part has ended: with its result, or without one if no thread could take it. */
+  finishPart(...result: [unknown] | []): void {
+    this.#found.push(...result);
+    if (--this.#partsLeft > 0) return;
+    this.#end();
+    this.#resolve(this.#found);
+  }
+
+  /** Does nothing if the broadcast has settled. */
+  reject(reason: unknown): void {
+    this.#end();
+    this.#reject(reason);
+  }
+
+  #end(): void {
+    this.isOver = true;
+    this.#unsubscribe();
+  }
+}
+
+/** The call of a broadcast on one particular thread. */
+export abstract class PinnedCall implements Task {
+  readonly kind = CALL;
+  readonly isMovable = false;
+  readonly target: Target;
+  readonly broadcast: Broadcast;
+  abstract readonly isOver: boolean;
+
+  constructor(broadcast: Broadcast) {
+    this.target = broadcast.target;
+    this.broadcast = broadcast;
+  }
+
+  abstract resolve(result: unknown): void;
+  abstract reject(reason: unknown): void;
+
+  parcel(): Parcel {
+    return this.broadcast.argument;
+  }
+
+  receive(header: i32, value: unknown): void {
+    settle(this, header, value);
+  }
+
+  failToSend(cause: unknown): void {
+    this.reject(cause);
+  }
+
+  fail(cause: unknown, what = 'the broadcast'): void {
+    this.reject(failure(what, cause));
+  }
+}
+
+/** One that the broadcast waits for. */
+export class Part extends PinnedCall {
+  get isOver(): boolean {
+    return this.broadcast.isOver;
+  }
+
+  reject(reason: unknown): void {
+    this.broadcast.reject(reason);
+  }
+
+  resolve(result: unknown): void {
+    this.broadcast.finishPart(result);
+  }
+}
+
+/** One on a thread that has started later. Its result is discarded. */
+export class Replay extends PinnedCall {
+  readonly isOver = false;
+  readonly reject: (reason: unknown) => void;
+
+  constructor(broadcast: Broadcast, onFailure: (reason: unknown) => void) {
+    super(broadcast);
+    this.reject = onFailure;
+  }
+
+  resolve(): void {}
+}

@@ -1,0 +1,86 @@
+/** How a thread of a pool runs one chunk of a map. */
+import type { Transferable } from 'node:worker_threads';
+import type { Words } from '../../contract.ts';
+import { typeName } from '../../memory/quoted.ts';
+import { isThenable } from '../thenable.ts';
+import { isShared } from './pool-arrays.ts';
+import { isError, type Packed, pack, uncloneableItem } from './pool-errors.ts';
+import type { Chunk, Failure, Results } from './pool-messages.ts';
+import { Posted } from './pool-values.ts';
+import { takeTransferList } from './transfer.ts';
+
+type Call = (item: unknown, index: number) => unknown;
+
+export class ChunkRun {
+  readonly #chunk: Chunk;
+  readonly #current: Words;
+  /** The chunk's `into`, if it has one. */
+  readonly #results: unknown[];
+  /** The errors that the function has returned are apart, so that they keep their fields. */
+  readonly #errors: [number, Packed][] = [];
+  readonly #transfer = new Set<Transferable>();
+  #done = 0;
+
+  /** @param current - see `Seat.item`. */
+  constructor(chunk: Chunk, current: Words) {
+    this.#chunk = chunk;
+    this.#current = current;
+    this.#results = (chunk.into as unknown[] | undefined) ?? [];
+  }
+
+  /** Rejects with what an item throws. */
+  async results(call: Call): Promise<Posted> {
+    const began = performance.now();
+    // Ends with the chunk: each round adds a result at least.
+    for (let pending = this.#callNext(call); pending; pending = this.#callNext(call)) this.#add(await pending);
+    const { into } = this.#chunk;
+    if (into && !isShared(into)) this.#transfer.add(into.buffer as ArrayBuffer);
+    const results = into?.subarray(0, this.#done) ?? this.#results;
+    const reply: Results = { results, errors: this.#errors, elapsedMs: performance.now() - began };
+    return new Posted(reply, [...this.#transfer]);
+  }
+
+  /** Stops the map in all threads now, as the pool may be busy for a long time before it reads the reply. */
+  fail(error: unknown, what = `item ${this.#chunk.first + this.#done}`): Failure {
+    Atomics.store(this.#chunk.stop, 0, 1); // [relaxed] pairs with the loads in #callNext
+    return { what, cause: pack(error) };
+  }
+
+  /** The results could not be posted. */
+  failToSend(error: unknown): Failure {
+    const what = this.#chunk.into ? undefined : uncloneableItem(this.#results, this.#chunk.first);
+    return { ...this.fail(error), what };
+  }
+
+  /**
+   * Adds results up to one that must be awaited, which it returns. Not a part of `results`: V8 would compile the user's
+   * function into it, and loops in async functions ran at a quarter of their speed.
+   */
+  #callNext(call: Call): PromiseLike<unknown> | undefined {
+    const { stop, first, items } = this.#chunk;
+    const [current, results] = [this.#current, this.#results];
+    // [relaxed] pairs with the stores in Job and fail: no data depends on it
+    if (Atomics.load(stop, 0) !== 0) return undefined;
+    // plain: no data depends on `stop`, and V8 reads it anew each time. An atomic load would take as long as a short item
+    for (let at = this.#done; at < items.length && stop[0] === 0; this.#done = ++at) {
+      current[0] = first + at + 1; // plain: read by the pool after this thread has ended
+      const result = call(items[at], first + at);
+      if (typeof result === 'number')
+        results[at] = result; // plain, if shared: this chunk's own, published by the reply
+      else if (isThenable(result)) return result;
+      else this.#add(result);
+    }
+  }
+
+  #add(result: unknown): void {
+    const { into } = this.#chunk;
+    if (into && typeof result !== typeof into[0])
+      throw new TypeError(
+        `Expected a ${typeof into[0]} as result for the ${typeName(into)}, found ${result === null ? 'null' : typeof result}: return one, or leave out into.`,
+      );
+    if (isError(result)) this.#errors.push([this.#done, pack(result)]);
+    else for (const moved of takeTransferList(result) ?? []) this.#transfer.add(moved);
+    this.#results[this.#done] = isError(result) ? undefined : result; // plain: as in #callNext
+    this.#done++;
+  }
+}

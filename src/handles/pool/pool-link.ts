@@ -1,0 +1,191 @@
+/**
+ * The connection between a pool and one of its threads: a ring in each direction, and a port for what is not small.
+ *
+ * Every message has a record in the ring, also if its value is posted, so the path never changes the order. A small value
+ * wakes the receiver through its event. A posted one follows its record and is the wake-up itself, which saves a second.
+ *
+ * The pool's messages are numbered by tickets. Whoever first claims a ticket owns the message: the thread, to act on it,
+ * or the pool, to withdraw it. So no task runs twice. The thread replies exactly once to each message, in order, also to
+ * a withdrawn one, and the pool has at most MAX_UNANSWERED on their way. Room is reserved for that many short
+ * records, so neither ring is ever full.
+ *
+ * These are not two channels, whose waiting calls wake up ten times a second to look for dead threads: a pool gets the
+ * exit events of its own.
+ */
+import { type MessagePort, receiveMessageOnPort, type Transferable } from 'node:worker_threads';
+import { createRing } from '../../arena.ts';
+import type { i32, Words } from '../../contract.ts';
+import { allocateWords } from '../../memory/blocks.ts';
+import spscBytes, { claim, commit, lengthBytes, peek, release, size } from '../../ringbuf/spsc-bytes.ts';
+import { isAwaited, signal } from '../waiting/event.ts';
+import {
+  byteLengthOf,
+  MAX_VALUE_BYTES,
+  NUMBER_BYTES,
+  type Parcel,
+  Posted,
+  postedOf,
+  ValueCodec,
+} from './pool-values.ts';
+import { createEvent, EVENT } from './pool-waiter.ts';
+
+/** A power of two, so that tickets may wrap. */
+export const MAX_UNANSWERED = 1024; // [explored as 2]
+
+/** Few enough that the other side is still polling when the next batch arrives. */
+const MAX_HELD = 64;
+
+/** A record is a header word and a value. Without a value, it stands for the next one at the port. */
+const HEADER_BYTES = 4;
+/** The ring's own header and rounding. */
+const OVERHEAD_BYTES = 14;
+const RING_BYTES = 2 ** 17;
+/** Above this, all values but numbers are posted. The rest takes one such value, the padding at the end, and EXIT. */
+const MAX_FILL_BYTES =
+  RING_BYTES - (MAX_UNANSWERED + 3) * (OVERHEAD_BYTES + HEADER_BYTES + NUMBER_BYTES) - 2 * MAX_VALUE_BYTES;
+
+/** The header of a message whose value could not be cloned. A number is posted in its place, which no value ever is. */
+export const VOID: i32 = -1;
+
+/** A posted value, or why it could not be deserialized. */
+type Arrival = { readonly message: unknown } | { readonly error: unknown };
+
+/** What one side has of a link, besides its port. */
+export interface LinkEnd {
+  readonly incoming: Words;
+  readonly outgoing: Words;
+  /** Signalled after each small message to this side, and to the other side. */
+  readonly event: Words;
+  readonly peerEvent: Words;
+  /** For each ticket modulo their number, the last one that was claimed. */
+  readonly claimed: Words;
+}
+
+/** @param poolEvent - shared by all threads of the pool, which waits for any of them. */
+export function createLink(poolEvent: Words): [pool: LinkEnd, thread: LinkEnd] {
+  const [requests, replies] = [createRing(spscBytes, RING_BYTES), createRing(spscBytes, RING_BYTES)];
+  const threadEvent = createEvent();
+  const claimed = allocateWords(MAX_UNANSWERED);
+  for (let at = 0; at < MAX_UNANSWERED; at++) claimed[at] = at - MAX_UNANSWERED; // plain: not shared yet
+  return [
+    { incoming: replies, outgoing: requests, event: poolEvent, peerEvent: threadEvent, claimed },
+    { incoming: requests, outgoing: replies, event: threadEvent, peerEvent: poolEvent, claimed },
+  ];
+}
+
+export class Link {
+  /** Of the message that was received last. */
+  header: i32 = 0;
+  /** Whether the last message that was sent had to wake the other side. */
+  hasWoken = false;
+  readonly #end: LinkEnd;
+  readonly #port: MessagePort;
+  readonly #reader: ValueCodec;
+  readonly #writer: ValueCodec;
+  /** The first of the records that are held back, whose open claim hides the others, their number and their size. */
+  #firstHeld: i32 = 0;
+  #held = 0;
+  #heldBytes = 0;
+  /** The next incoming record; -1: none was found yet. */
+  #found: i32 = -1;
+  readonly #arrivals: Arrival[] = [];
+
+  /** @param onArrival - is called when a posted value has arrived through the event loop. */
+  constructor(end: LinkEnd, port: MessagePort, onArrival: () => void) {
+    this.#end = end;
+    this.#port = port;
+    this.#reader = new ValueCodec(end.incoming);
+    this.#writer = new ValueCodec(end.outgoing);
+    const arrive = (arrival: Arrival): void => {
+      this.#arrivals.push(arrival);
+      onArrival();
+    };
+    port.on('message', (message) => arrive({ message }));
+    port.on('messageerror', (error) => arrive({ error }));
+  }
+
+  get hasMessage(): boolean {
+    const { incoming } = this.#end;
+    if (this.#found < 0) this.#found = peek(incoming, 0);
+    const at = this.#found;
+    return at >= 0 && (lengthBytes(incoming, at) > HEADER_BYTES || this.#arrivals.length > 0 || this.#fetch());
+  }
+
+  /**
+   * If the value cannot be cloned, it throws and sends a VOID message.
+   *
+   * @param mayHold - the message may wait for further ones until the next microtask: a batch moves fewer cache lines.
+   */
+  send(header: i32, parcel: Parcel, mayHold = false): void {
+    const { outgoing } = this.#end;
+    const isSmall =
+      typeof parcel === 'number' || (!(parcel instanceof Posted) && size(outgoing) + this.#heldBytes <= MAX_FILL_BYTES);
+    const recordBytes = HEADER_BYTES + (isSmall ? byteLengthOf(parcel) : 0);
+    const at = claim(outgoing, 0, recordBytes);
+    this.#heldBytes += recordBytes + OVERHEAD_BYTES;
+    outgoing[at] = header; // plain: published by commit
+    if (isSmall) this.#writer.write(parcel, at + 1);
+    if (this.#held++ === 0) this.#firstHeld = at;
+    else commit(outgoing, 0, at);
+    if (!isSmall) {
+      this.#publish(); // no signal: the posted value, or VOID, wakes the other side
+      this.#post(postedOf(parcel));
+    } else if (!mayHold || this.#held === MAX_HELD) this.#flush();
+    else if (this.#held === 1) void Promise.resolve().then(this.#flush);
+  }
+
+  /** Takes the message that `hasMessage` has found, and returns its value. Throws if that cannot be deserialized. */
+  receive(): unknown {
+    const { incoming } = this.#end;
+    const at = this.#found;
+    this.#found = -1;
+    const valueBytes = lengthBytes(incoming, at) - HEADER_BYTES;
+    this.header = incoming[at]; // plain: ordered by peek
+    const small = valueBytes > 0 ? this.#reader.read(at + 1, valueBytes) : undefined;
+    release(incoming, 0);
+    if (valueBytes > 0) return small;
+    const arrival = this.#arrivals.shift()!;
+    if ('error' in arrival) throw arrival.error;
+    if (typeof arrival.message === 'number') this.header = VOID;
+    return arrival.message;
+  }
+
+  /** Returns whether the caller now owns the message. The first ticket is 0; the thread must try to claim each. */
+  claim(ticket: i32): boolean {
+    const earlier = (ticket - MAX_UNANSWERED) | 0;
+    // [relaxed] pairs with the other side's claim; the data travels in the ring
+    return Atomics.compareExchange(this.#end.claimed, ticket & (MAX_UNANSWERED - 1), earlier, ticket) === earlier;
+  }
+
+  readonly #flush = (): void => {
+    if (this.#held === 0) return;
+    this.#publish();
+    if (this.hasWoken) signal(this.#end.peerEvent, EVENT);
+  };
+
+  #publish(): void {
+    commit(this.#end.outgoing, 0, this.#firstHeld);
+    this.#held = this.#heldBytes = 0;
+    this.hasWoken = isAwaited(this.#end.peerEvent, EVENT);
+  }
+
+  #post({ value, transfer }: Posted): void {
+    try {
+      this.#port.postMessage(value, transfer as Transferable[]);
+    } catch (error) {
+      this.#port.postMessage(VOID);
+      throw error;
+    }
+  }
+
+  /** Takes a posted value without waiting for the event loop. */
+  #fetch(): boolean {
+    try {
+      const arrival = receiveMessageOnPort(this.#port);
+      if (arrival) this.#arrivals.push(arrival);
+    } catch (error) {
+      this.#arrivals.push({ error });
+    }
+    return this.#arrivals.length > 0;
+  }
+}

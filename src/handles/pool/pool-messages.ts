@@ -1,0 +1,93 @@
+/** What a pool and one of its threads say to each other through their link (pool-link.ts). */
+import type { MessagePort } from 'node:worker_threads';
+import type { i32, Words } from '../../contract.ts';
+import type { NumericArray } from './pool-arrays.ts';
+import type { Packed } from './pool-errors.ts';
+import type { LinkEnd } from './pool-link.ts';
+import type { Parcel } from './pool-values.ts';
+
+/** A thread's `workerData`. */
+export interface Seat {
+  readonly link: LinkEnd;
+  /** Of the link. `parentPort` is left to the user's module. */
+  readonly port: MessagePort;
+  /** One word: the index of the item of a map that the thread is running + 1; 0: none. */
+  readonly item: Words;
+}
+
+/** An exported function. */
+export interface Target {
+  /** Unique in its pool. */
+  readonly id: i32;
+  /** The URL of its module. */
+  readonly module: string;
+  readonly name: string;
+}
+
+/** The header of a request is its kind, plus the id of a target above these bits. */
+export const KIND_BITS = 2;
+/** The value is the argument. */
+export const CALL = 0;
+/** The value is a `Chunk`, and the result is `Results`. */
+export const CHUNK = 1;
+/** The value is a `Target`, which later requests name by its id. */
+export const DEFINE = 2;
+export const EXIT = 3;
+
+/** The headers of replies. This one answers a request that was withdrawn or has no result. */
+export const PASSED = 0;
+export const RETURNED = 1;
+/** The value is `Packed`. */
+export const RETURNED_ERROR = 2;
+/** The value is a `Failure`. */
+export const FAILED = 3;
+
+/** Work for one thread, as the pool sees it. */
+export interface Task {
+  readonly kind: typeof CALL | typeof CHUNK;
+  readonly target: Target;
+  /** Whether nobody waits for its result any more. */
+  readonly isOver: boolean;
+  /** Whether it can be withdrawn and sent to another thread. If not, it is sent only to an idle thread. */
+  readonly isMovable: boolean;
+  parcel(): Parcel;
+  receive(header: i32, value: unknown): void;
+  /** Its parcel could not be cloned. */
+  failToSend(cause: unknown): void;
+  /** Its thread has ended or could not start. `what` says what was going on, if that is known. */
+  fail(cause: unknown, what?: string): void;
+  reject(reason: unknown): void;
+}
+
+/** Consecutive items of one map. */
+export interface Chunk {
+  /** One word, set by the pool when the map settles and by a thread whose item fails: no further item may start. */
+  readonly stop: Words;
+  /** The index of the first item. */
+  readonly first: number;
+  readonly items: ArrayLike<unknown>;
+  /** Takes the results, if the map has `into`. It may be `items`. */
+  readonly into: NumericArray | undefined;
+}
+
+export interface Results {
+  /** Fewer than the chunk's items if the map was stopped. */
+  readonly results: unknown[] | NumericArray;
+  /** The results that are errors, by their index in `results`. */
+  readonly errors: readonly (readonly [at: number, error: Packed])[];
+  readonly elapsedMs: number;
+}
+
+export interface Failure {
+  /** What failed in a map: `item 17`, or a module's URL. Absent: the task as a whole. */
+  readonly what: string | undefined;
+  readonly cause: Packed;
+}
+
+/** The reply in place of a request or a reply that could not be deserialized. */
+export function unreadable(error: unknown): Failure {
+  return { what: undefined, cause: { value: error } };
+}
+
+/** Whether this thread is loading the module of a pool. */
+export const loading = { module: false };

@@ -1,0 +1,263 @@
+/** One thread as its pool sees it: the pool's side of the protocol in pool-link.ts. */
+import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
+import type { i32, Words } from '../../contract.ts';
+import { allocateWords } from '../../memory/blocks.ts';
+import { nowMs } from '../threads/host.ts';
+import type { PinnedCall } from './pool-broadcast.ts';
+import { entryPoint } from './pool-entry.ts';
+import { describe } from './pool-errors.ts';
+import { createLink, Link, MAX_UNANSWERED, VOID } from './pool-link.ts';
+import { CHUNK, DEFINE, EXIT, FAILED, KIND_BITS, type Seat, type Task, unreadable } from './pool-messages.ts';
+import { type Parcel, Posted } from './pool-values.ts';
+
+/** A thread has one task to run and one to start next, so that it need not wait for the pool in between. */
+const MIN_WINDOW = 2;
+/** It has more if they are short calls: as many as take this long. */
+const WINDOW_MS = 2;
+/** Behind so many, calls are sent in batches. */
+const MIN_BATCHED_LOAD = 16;
+/** Calls that have waited for this long behind one task go to other threads, even if these are not idle. */
+const MAX_BLOCKED_MS = 10;
+/** The callers of so many go on before the next, or the thread would fall asleep for lack of new calls. */
+const MAX_REPLIES_AT_ONCE = 64;
+
+export class PoolThread {
+  /** The calls of broadcasts that it has to make before it takes other tasks. */
+  readonly pinned: PinnedCall[] = [];
+  /** The number of its tasks that are neither answered nor withdrawn. */
+  load = 0;
+  /** Whether it takes no more tasks, and is to end once it is idle. */
+  isRetired = false;
+  readonly #worker: Worker;
+  readonly #port: MessagePort;
+  readonly #link: Link;
+  readonly #item = allocateWords(1);
+  /** By the id of a target. */
+  readonly #isDefined: boolean[] = [];
+  /** The tasks by ticket, from `#oldest` up to `#next`. Other messages and withdrawn tasks leave a gap. */
+  readonly #sent = new Array<Task | undefined>(MAX_UNANSWERED).fill(undefined);
+  #oldest: i32 = 0;
+  #next: i32 = 0;
+  /** The load up to which it takes tasks. */
+  #window = MIN_WINDOW;
+  /** While tasks wait in it: when the first of them arrived or it last replied. */
+  #progressAtMs = 0;
+  #hasReplied = false;
+  #isEnding = false;
+  #keepsAlive = true;
+
+  /**
+   * @param event - is signalled after each reply.
+   * @param onArrival - is called instead if the reply is posted.
+   * @param onExit - gets the tasks that other threads can run.
+   */
+  constructor(event: Words, onArrival: () => void, onExit: (thread: PoolThread, unstarted: Task[]) => void) {
+    const { port1, port2 } = new MessageChannel();
+    const [mine, link] = createLink(event);
+    const workerData: Seat = { link, port: port2, item: this.#item };
+    this.#worker = new Worker(entryPoint(), { workerData, transferList: [port2] });
+    this.#port = port1;
+    this.#link = new Link(mine, port1, onArrival);
+    port1.unref(); // after the listeners, which ref it
+    let error: unknown;
+    this.#worker.on('error', (cause) => {
+      error = cause;
+    });
+    this.#worker.on('exit', (code) =>
+      onExit(this, this.#exited(error ?? new Error(`its thread ended with exit code ${code}`))),
+    );
+  }
+
+  get isIdle(): boolean {
+    return this.load === 0 && this.pinned.length === 0;
+  }
+
+  /** Whether it runs a task whose result nobody waits for. The task may never end. */
+  get isAbandoned(): boolean {
+    if (this.load === 0) return false;
+    for (let ticket = this.#oldest; ticket !== this.#next; ticket = (ticket + 1) | 0)
+      if (this.#taskOf(ticket)?.isOver === false) return false;
+    return true;
+  }
+
+  /** Whether it takes another task, unless it is abandoned. */
+  get hasRoom(): boolean {
+    return this.load < this.#window && this.pinned.length === 0 && !this.isRetired && this.#canSend;
+  }
+
+  get owesReply(): boolean {
+    return this.#oldest !== this.#next;
+  }
+
+  get hasReply(): boolean {
+    return this.owesReply && this.#link.hasMessage;
+  }
+
+  get wasAsleep(): boolean {
+    return this.#link.hasWoken;
+  }
+
+  /** Whether calls have waited behind its task for too long. Chunks may: their map has to wait for that task anyway. */
+  get isBlocking(): boolean {
+    const newest = this.load > 1 ? this.#taskOf(this.#next - 1) : undefined;
+    return this.load > 1 && newest?.kind !== CHUNK && nowMs() - this.#progressAtMs > MAX_BLOCKED_MS;
+  }
+
+  /** A task may take two messages. */
+  get #canSend(): boolean {
+    return !this.#isEnding && ((this.#next - this.#oldest) | 0) + 2 <= MAX_UNANSWERED;
+  }
+
+  /** Fails the task if it cannot be cloned. */
+  send(task: Task): void {
+    const { kind, target } = task;
+    if (!this.#isDefined[target.id]) {
+      this.#isDefined[target.id] = true;
+      this.#post(DEFINE, new Posted(target), undefined);
+    }
+    try {
+      this.#post(kind | (target.id << KIND_BITS), task.parcel(), task);
+    } catch (cause) {
+      task.failToSend(cause);
+      return;
+    }
+    if (++this.load === 2) this.#progressAtMs = nowMs();
+    if (kind === CHUNK) this.#window = MIN_WINDOW;
+  }
+
+  /** Sends the next call of a broadcast, if the thread has finished all else. */
+  sendPinned(): void {
+    while (this.pinned.length > 0 && this.load === 0 && this.#canSend) {
+      const call = this.pinned.shift()!;
+      if (!call.isOver) this.send(call);
+      this.#window = 1; // no task may follow a replay that fails
+    }
+  }
+
+  /** Hands replies that have arrived to their tasks. */
+  receive(): void {
+    const hadBacklog = this.load > 1;
+    let finished = 0;
+    for (let left = MAX_REPLIES_AT_ONCE; left > 0 && this.hasReply; left--) if (this.#receiveOne()) finished++;
+    if (finished === 0) return;
+    this.#hasReplied = true;
+    this.#window = Math.max(this.#window, MIN_WINDOW);
+    if (!hadBacklog) return;
+    const now = nowMs();
+    // At least twice what it has finished since the pool last looked, which may be seldom.
+    const growth = Math.max(MIN_WINDOW, WINDOW_MS / (now - this.#progressAtMs));
+    this.#window = Math.min(MAX_UNANSWERED, finished * growth) | 0;
+    this.#progressAtMs = now;
+  }
+
+  /** Withdraws the tasks that wait behind another one. The thread then gets no more until it has finished that. */
+  steal(): Task[] {
+    const tasks = this.#withdrawWaiting(1);
+    if (tasks.length > 0) this.#window = 1;
+    return tasks;
+  }
+
+  /** Withdraws the tasks that are over. If one of them has started, returns all behind it: they could wait forever. */
+  reclaim(): Task[] {
+    let hasStarted = false;
+    for (let ticket = this.#oldest; ticket !== this.#next; ticket = (ticket + 1) | 0)
+      if (this.#taskOf(ticket)?.isOver && !this.#withdraw(ticket)) hasStarted = true;
+    return hasStarted ? this.#withdrawWaiting(1) : [];
+  }
+
+  /** Sets whether the thread keeps the process alive. */
+  keepAlive(isNeeded: boolean): void {
+    if (isNeeded === this.#keepsAlive) return; // asked after each reply
+    this.#keepsAlive = isNeeded;
+    if (isNeeded) this.#worker.ref();
+    else this.#worker.unref();
+  }
+
+  /** Asks an idle thread to exit; its `exit` listeners run. */
+  end(): void {
+    this.isRetired = true;
+    if (this.#isEnding) return;
+    this.#isEnding = true;
+    this.#link.send(EXIT, 0); // gets no reply; the ring has room for it, as it is small
+  }
+
+  /** Rejects its tasks, which are over unless `reason` is given. Returns whether this call interrupts one. */
+  terminate(reason?: Error): boolean {
+    const interrupts = !this.#isEnding && !this.isIdle;
+    if (reason) for (const task of this.#sent) task?.reject(reason);
+    this.isRetired = this.#isEnding = true;
+    void this.#worker.terminate();
+    return interrupts;
+  }
+
+  #taskOf(ticket: i32): Task | undefined {
+    return this.#sent[ticket & (MAX_UNANSWERED - 1)];
+  }
+
+  #post(header: i32, parcel: Parcel, task: Task | undefined): void {
+    const at = this.#next & (MAX_UNANSWERED - 1);
+    this.#next = (this.#next + 1) | 0; // also if it throws: a VOID message gets its reply
+    this.#link.send(header, parcel, this.load >= MIN_BATCHED_LOAD);
+    this.#sent[at] = task;
+  }
+
+  #remove(ticket: i32): void {
+    this.#sent[ticket & (MAX_UNANSWERED - 1)] = undefined;
+    this.load--;
+  }
+
+  #withdraw(ticket: i32): boolean {
+    if (!this.#link.claim(ticket)) return false;
+    this.#remove(ticket);
+    return true;
+  }
+
+  /** Leaves `kept` tasks, and those that have started. Newest first, so that the thread cannot run one out of order. */
+  #withdrawWaiting(kept: number): Task[] {
+    const tasks: Task[] = [];
+    for (let ticket = (this.#next - 1) | 0; this.load > kept; ticket = (ticket - 1) | 0) {
+      const task = this.#taskOf(ticket);
+      if (!task) continue;
+      if (!this.#withdraw(ticket)) break;
+      tasks.push(task);
+    }
+    return tasks.reverse();
+  }
+
+  /** Returns whether the reply was that of a task. */
+  #receiveOne(): boolean {
+    let header: i32;
+    let value: unknown;
+    try {
+      value = this.#link.receive();
+      header = this.#link.header;
+    } catch (error) {
+      [header, value] = [FAILED, unreadable(error)];
+    }
+    if (header === VOID) return false; // the thread's next message says why
+    const ticket = this.#oldest;
+    const task = this.#taskOf(ticket);
+    this.#oldest = (ticket + 1) | 0;
+    if (task) this.#remove(ticket);
+    task?.receive(header, value);
+    return task !== undefined;
+  }
+
+  /** Fails the task that the thread was running, and returns those for other threads. */
+  #exited(cause: unknown): Task[] {
+    this.isRetired = true;
+    const wasAsked = this.#isEnding;
+    this.#isEnding = true;
+    while (this.hasReply) this.receive(); // the `exit` event may arrive before the thread's last replies
+    this.#port.close();
+    const unstarted = this.#withdrawWaiting(0);
+    // At most one task is left, as the thread replies before it claims the next.
+    // A thread that could not start fails its first task, or the pool would start new threads forever.
+    const losesFirst = !this.#hasReplied || unstarted[0]?.isMovable === false;
+    const failed = this.#sent.find((task) => task) ?? (losesFirst ? unstarted.shift() : undefined);
+    const [item] = this.#item; // plain: the thread has ended
+    if (failed) failed.fail(cause, item === 0 ? undefined : `item ${item - 1}`);
+    else if (!wasAsked) process.emitWarning(`A thread of the pool has ended after its work: ${describe(cause)}`);
+    return unstarted;
+  }
+}

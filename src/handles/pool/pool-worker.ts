@@ -1,0 +1,148 @@
+/** What a thread of a pool runs: the thread's side of the protocol in pool-link.ts. */
+import { workerData } from 'node:worker_threads';
+import type { i32 } from '../../contract.ts';
+import { isThenable } from '../thenable.ts';
+import { isTurnDue, takeTurn } from '../waiting/turns.ts';
+import { ChunkRun } from './pool-chunk.ts';
+import { isError, pack } from './pool-errors.ts';
+import { Link, VOID } from './pool-link.ts';
+import {
+  CHUNK,
+  type Chunk,
+  DEFINE,
+  EXIT,
+  FAILED,
+  type Failure,
+  KIND_BITS,
+  loading,
+  PASSED,
+  RETURNED,
+  RETURNED_ERROR,
+  type Seat,
+  type Target,
+  unreadable,
+} from './pool-messages.ts';
+import { type Parcel, Posted, parcelOf } from './pool-values.ts';
+import { THREAD_SPIN_MS, Waiter } from './pool-waiter.ts';
+
+type Exported = (argument: unknown, index?: number) => unknown;
+/** Never rejects, so that every request gets its reply. */
+type Replying = Promise<void> | undefined;
+
+const { stdout, stderr } = process;
+const seat = workerData as Seat;
+const waiter = new Waiter(seat.link.event, THREAD_SPIN_MS, () => link.hasMessage);
+const link: Link = new Link(seat.link, seat.port, waiter.wake);
+
+/** Both by the id of the target. Even the second `import()` of a module takes 20 µs. */
+const targets = new Map<i32, Target>();
+const functions = new Map<i32, Exported>();
+
+void serve(); // the link's port keeps the thread alive
+
+async function serve(): Promise<never> {
+  for (let ticket = 0; ; ticket = (ticket + 1) | 0) {
+    let hasSlept = false;
+    while (!link.hasMessage && (hasSlept || !waiter.poll(link.hasWoken))) {
+      const sleep = waiter.sleep();
+      if (!sleep) continue;
+      await sleep;
+      hasSlept = true;
+    }
+    await handle(ticket); // also after a synchronous function, whose promise callbacks run before the next call
+    if (!hasSlept && isTurnDue()) await takeTurn();
+  }
+}
+
+function handle(ticket: i32): Replying {
+  let value: unknown;
+  try {
+    value = link.receive();
+  } catch (error) {
+    return link.claim(ticket) ? reply(FAILED, new Posted(unreadable(error))) : reply(PASSED, 0);
+  }
+  if (link.header === VOID) {
+    link.claim(ticket);
+    return reply(PASSED, 0);
+  }
+  const kind = link.header & ((1 << KIND_BITS) - 1);
+  const id = link.header >> KIND_BITS;
+  if (kind === EXIT) process.exit();
+  if (kind === DEFINE) targets.set((value as Target).id, value as Target);
+  if (!link.claim(ticket) || kind === DEFINE) return reply(PASSED, 0);
+  if (kind === CHUNK) return runChunk(id, value as Chunk);
+  const exported = functions.get(id);
+  return exported ? call(exported, value) : load(id).then((loaded) => call(loaded, value), replyThrown);
+}
+
+function call(exported: Exported, argument: unknown): Replying {
+  try {
+    const result = exported(argument);
+    return isThenable(result) ? Promise.resolve(result).then(replyReturned).catch(replyThrown) : replyReturned(result);
+  } catch (error) {
+    return replyThrown(error);
+  }
+}
+
+function replyReturned(result: unknown): Replying {
+  return isError(result) ? reply(RETURNED_ERROR, new Posted(pack(result))) : reply(RETURNED, parcelOf(result));
+}
+
+function replyThrown(error: unknown): Replying {
+  return reply(FAILED, new Posted({ what: undefined, cause: pack(error) } satisfies Failure));
+}
+
+async function runChunk(id: i32, chunk: Chunk): Promise<void> {
+  const run = new ChunkRun(chunk, seat.item);
+  let exported: Exported | undefined;
+  try {
+    exported = functions.get(id) ?? (await load(id));
+    await reply(RETURNED, await run.results(exported), (error) => run.failToSend(error));
+  } catch (error) {
+    await reply(FAILED, new Posted(run.fail(error, exported ? undefined : targets.get(id)!.module)));
+  }
+  seat.item[0] = 0; // plain: read by the pool after this thread has ended
+}
+
+/** @param failureOf - describes the error if the parcel cannot be cloned. */
+function reply(header: i32, parcel: Parcel, failureOf?: (error: unknown) => Failure): Replying {
+  // What a thread has printed is lost if the process ends before the main thread has it.
+  if (stdout.writableLength > 0 || stderr.writableLength > 0)
+    return flushOutput().then(() => send(header, parcel, failureOf));
+  send(header, parcel, failureOf);
+  return undefined;
+}
+
+function send(header: i32, parcel: Parcel, failureOf?: (error: unknown) => Failure): void {
+  try {
+    link.send(header, parcel);
+  } catch (error) {
+    link.send(FAILED, new Posted(failureOf?.(error) ?? { what: undefined, cause: pack(error) }));
+  }
+}
+
+async function flushOutput(): Promise<void> {
+  for (const stream of [stdout, stderr])
+    if (stream.writableLength > 0) await new Promise((resolve) => stream.write('', resolve));
+}
+
+async function load(id: i32): Promise<Exported> {
+  const { module, name } = targets.get(id)!;
+  loading.module = true;
+  const exports = await import(module).finally(() => {
+    loading.module = false;
+  });
+  // The default export of a CommonJS module is its `exports`, where compilers also put `export default`.
+  const commonJs = exports.default;
+  const isOwn = commonJs !== undefined && commonJs !== null && (name === 'default' || Object.hasOwn(commonJs, name));
+  const exported =
+    typeof exports[name] === 'function' ? exports[name] : ((isOwn ? commonJs[name] : undefined) ?? exports[name]);
+  if (typeof exported !== 'function')
+    throw new TypeError(
+      name === 'default'
+        ? `Expected a function as default export, found ${typeof exported}: write export default (item) => ….`
+        : `Expected a function as export '${name}', found ${typeof exported}: write export function ${name}(…).`,
+    );
+  functions.set(id, exported);
+  return exported;
+}

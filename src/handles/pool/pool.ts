@@ -1,0 +1,323 @@
+/** Threads that call the functions of a module: once, with each item of a list, or on every thread. */
+import { availableParallelism } from 'node:os';
+import { quoted, typeName } from '../../memory/quoted.ts';
+import { requireWhole } from '../../memory/whole-number.ts';
+import { requireOptions } from '../options.ts';
+import { signalOf } from '../waiting/limits.ts';
+import { isNumericArray, listOf, type NumericArray } from './pool-arrays.ts';
+import { Broadcast } from './pool-broadcast.ts';
+import { findWorkerFile } from './pool-entry.ts';
+import { Job, type MapIntoOptions, type MapOptions } from './pool-job.ts';
+import { loading, type Target } from './pool-messages.ts';
+import { Scheduler } from './pool-scheduler.ts';
+import { parcelOf } from './pool-values.ts';
+
+export type { MapIntoOptions, MapOptions };
+
+const DEFAULT_CLOSE_TIMEOUT_MS = 5000;
+/** The longest delay that a timer supports. */
+const MAX_TIMEOUT_MS = 2 ** 31 - 1;
+
+export interface PoolOptions {
+  /** How many calls and items of maps run at a time. Default: `os.availableParallelism()`. */
+  readonly threads?: number | undefined;
+  /**
+   * How many calls of `run` may wait for a thread. While `threads + maxQueue` are pending, further ones are rejected with
+   * an error named `QueueFullError`. Default: `Infinity`.
+   */
+  readonly maxQueue?: number | undefined;
+  /**
+   * How long `close()` waits for running items and calls that were aborted, or whose map has failed, before it terminates
+   * their threads. Default: 5,000. `Infinity` never terminates them. Pending work has no time limit.
+   */
+  readonly closeTimeoutMs?: number | undefined;
+}
+
+export interface RunOptions {
+  /** Rejects the call at once with the signal's reason. If it is waiting, it never starts; if it runs, it is not interrupted. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface BroadcastOptions extends RunOptions {
+  /**
+   * Make the call also on each thread that starts later, before its first task. Use it for set-up, as a pool replaces
+   * threads that end or run an aborted call. The pool keeps the argument.
+   */
+  readonly replay?: boolean | undefined;
+}
+
+/** The names of a module's exported functions that need no more than the arguments `A`, and may return an `R`. */
+type NameOf<M, A extends unknown[], R = unknown> = {
+  [K in keyof M]: M[K] extends (...args: A) => unknown
+    ? unknown extends ResultOf<M[K]>
+      ? K
+      : [ResultOf<M[K]>] extends [R]
+        ? K
+        : never
+    : never;
+}[keyof M] &
+  string;
+type FunctionName<M> = NameOf<M, [argument: never]>;
+type MapperName<M, R = unknown> = NameOf<M, [item: never, index: never], R>;
+type ArgumentOf<F> = F extends (...args: infer A) => unknown ? (A extends [] ? undefined : A[0]) : never;
+type ResultOf<F> = F extends (...args: never[]) => infer R ? Awaited<R> : never;
+/** The argument may be left out if the function needs none. */
+type CallArguments<F, Options> =
+  undefined extends ArgumentOf<F>
+    ? [argument?: ArgumentOf<F>, options?: Options]
+    : [argument: ArgumentOf<F>, options?: Options];
+type AnyModule = Record<string, (argument: unknown) => unknown>;
+
+/** The exported functions of a module, called on the threads of a pool. `M` is the type of the module. */
+export interface PoolModule<M> {
+  /** As `run` of the pool: `run('hash', argument, options)`. */
+  run<K extends FunctionName<M>>(name: K, ...rest: CallArguments<M[K], RunOptions>): Promise<ResultOf<M[K]>>;
+  /** As `map` of the pool with `into`. */
+  map<K extends MapperName<M, T[number]>, T extends NumericArray>(
+    name: K,
+    items: Iterable<ArgumentOf<M[K]>>,
+    options: MapIntoOptions<T>,
+  ): Promise<T>;
+  /** As `map` of the pool. */
+  map<K extends MapperName<M>>(
+    name: K,
+    items: Iterable<ArgumentOf<M[K]>>,
+    options?: MapOptions,
+  ): Promise<ResultOf<M[K]>[]>;
+  /** As `broadcast` of the pool: `broadcast('configure', argument, options)`. */
+  broadcast<K extends FunctionName<M>>(
+    name: K,
+    ...rest: CallArguments<M[K], BroadcastOptions>
+  ): Promise<ResultOf<M[K]>[]>;
+}
+
+export interface CloseOptions {
+  /** Reject the pending work and terminate all threads now. Their `finally` blocks do not run, so locks stay held. */
+  readonly force?: boolean | undefined;
+}
+
+/**
+ * Create a thread pool for CPU-bound functions. Threads start on demand, and end when the pool is closed or
+ * garbage-collected. If an item takes less than a few microseconds, a plain loop is faster.
+ *
+ * Piscina is the better tool if you need priorities, to interrupt a task that has begun, or to limit each thread's memory.
+ *
+ * @example
+ * await using workers = pool();
+ * const sizes = await workers.map(files, new URL('./resize.js', import.meta.url)); // export default (file) => …
+ */
+export function pool(options: PoolOptions = {}): Pool {
+  requireOptions('pool', options, 'threads', 'maxQueue', 'closeTimeoutMs');
+  const {
+    threads = availableParallelism(),
+    maxQueue = Number.POSITIVE_INFINITY,
+    closeTimeoutMs = DEFAULT_CLOSE_TIMEOUT_MS,
+  } = options;
+  requireWhole('threads', threads, 1, 1024);
+  if (maxQueue !== Number.POSITIVE_INFINITY)
+    requireWhole('maxQueue', maxQueue, 0, 2 ** 32, 'correct it, or pass Infinity');
+  if (closeTimeoutMs !== Number.POSITIVE_INFINITY)
+    requireWhole('closeTimeoutMs', closeTimeoutMs, 0, MAX_TIMEOUT_MS, 'correct it, or pass Infinity');
+  return new Pool(threads, closeTimeoutMs, maxQueue);
+}
+
+/** Threads refer to the scheduler and never to its Pool, so a Pool that the program has dropped can be collected. */
+const dropped = /* @__PURE__ */ new FinalizationRegistry<Scheduler>((scheduler) => scheduler.drain());
+
+export class Pool implements AsyncDisposable {
+  /** How many calls and items run at a time. */
+  readonly threads: number;
+  readonly #scheduler: Scheduler;
+  readonly #maxQueue: number;
+  /** By the URL of the module and the name of the export. */
+  readonly #targets = new Map<string, Map<string, Target>>();
+  #targetCount = 0;
+  #lastTarget: Target | undefined;
+
+  constructor(threads: number, closeTimeoutMs: number, maxQueue = Number.POSITIVE_INFINITY) {
+    this.threads = threads;
+    this.#maxQueue = maxQueue;
+    this.#scheduler = new Scheduler(threads, closeTimeoutMs);
+    dropped.register(this, this.#scheduler);
+  }
+
+  /** The number of calls of `run` that are waiting or running. Aborted ones do not count. */
+  get pending(): number {
+    return this.#scheduler.pendingCalls;
+  }
+
+  /**
+   * Call the default export of `module` with `argument` on one of the threads, and return its result. Both are copied as
+   * by `structuredClone`, the argument before `run` returns; use `transfer` to move buffers instead. If the function throws,
+   * the call is rejected with a copy of that error.
+   *
+   * @example const digest = await workers.run<string>(password, new URL('./hash.js', import.meta.url));
+   */
+  run<R>(argument: unknown, module: URL | string, options?: RunOptions): Promise<R> {
+    return this.#run(module, 'default', argument, options) as Promise<R>;
+  }
+
+  /** As the other `map`, with the results in the typed array `into`. Typed arrays over shared memory are read and written in place. */
+  map<T extends NumericArray>(items: Iterable<unknown>, module: URL | string, options: MapIntoOptions<T>): Promise<T>;
+  /**
+   * Call the default export of `module` with each item and its index, and return the results in the order of the items.
+   * Items and results are copied as by `structuredClone`, so typed arrays over shared memory stay shared.
+   *
+   * If a call throws, its thread ends, or an item or result cannot be copied, the map is rejected with `item 17 failed: …`.
+   * That error's `cause` is the original one, with its `name`, `code`, `stack`, `cause` and other fields. To get the other
+   * results, catch the error in the function and return it.
+   *
+   * After a failure or an abort no further item starts, and running items finish in the background. Later maps do not wait
+   * for them: the pool starts up to `threads` more threads. Once such items have occupied all threads for 3 s, maps are
+   * rejected until one of them finishes.
+   *
+   * @param module - `new URL('./resize.js', import.meta.url)`; a promise or thenable that the function returns is awaited.
+   */
+  map<R>(items: Iterable<unknown>, module: URL | string, options?: MapOptions): Promise<R[]>;
+  map(items: Iterable<unknown>, module: URL | string, options?: MapOptions): Promise<unknown> {
+    return this.#map(module, 'default', items, options);
+  }
+
+  /**
+   * Call the default export of `module` once on every thread, and return the results in no particular order. It starts all
+   * `threads`, and each makes this call before any later one. The first error rejects it.
+   *
+   * @example await workers.broadcast(dictionary, new URL('./load.js', import.meta.url), { replay: true });
+   */
+  broadcast<R>(argument: unknown, module: URL | string, options?: BroadcastOptions): Promise<R[]> {
+    return this.#broadcast(module, 'default', argument, options) as Promise<R[]>;
+  }
+
+  /**
+   * Return `run`, `map` and `broadcast` for the named exports of a module, with their types. `M` is not checked at run time.
+   *
+   * @example
+   * const images = workers.module<typeof import('./images.ts')>(new URL('./images.ts', import.meta.url));
+   * const thumbnail = await images.run('resize', { path, width: 200 });
+   */
+  module<M = AnyModule>(module: URL | string): PoolModule<M> {
+    const url = this.#targetOf(module, 'default').module;
+    return {
+      run: (name: string, argument: unknown, options?: RunOptions) => this.#run(url, name, argument, options),
+      map: (name: string, items: Iterable<unknown>, options?: MapOptions) => this.#map(url, name, items, options),
+      broadcast: (name: string, argument: unknown, options?: BroadcastOptions) =>
+        this.#broadcast(url, name, argument, options),
+    } as PoolModule<M>;
+  }
+
+  /**
+   * Accept no more work, let the pending calls and maps finish, and end the threads. Resolves when all threads have exited.
+   *
+   * Running items and calls that were aborted, or whose map has failed, then get `closeTimeoutMs` to finish, after which their threads are terminated
+   * with a process warning. `close({ force: true })` waits for no item, and also cuts an earlier `close()` short.
+   */
+  async close(options: CloseOptions = {}): Promise<void> {
+    requireOptions('close', options, 'force');
+    const { force = false } = options;
+    if (typeof force !== 'boolean')
+      throw new TypeError(`Expected force to be a boolean, found ${quoted(force)}: write close({ force: true }).`);
+    if (force) this.#scheduler.terminate(new Error('The pool was closed with force before this work had finished.'));
+    await this.#scheduler.close();
+  }
+
+  /** Calls `close()`, for `await using`. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  /** Not async, which would take a second promise. */
+  #run(module: URL | string, name: string, argument: unknown, options: RunOptions | undefined): Promise<unknown> {
+    try {
+      const target = this.#targetOf(module, name);
+      if (options !== undefined) requireOptions('run', options, 'signal');
+      const signal = this.#requireUsable('run', options?.signal);
+      if (this.pending >= this.threads + this.#maxQueue) throw queueFull(this.#maxQueue);
+      return this.#scheduler.call(target, parcelOf(argument), signal);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  async #map(
+    module: URL | string,
+    name: string,
+    items: Iterable<unknown>,
+    options: Partial<MapIntoOptions<NumericArray>> = {},
+  ): Promise<unknown> {
+    requireOptions('map', options, 'into', 'chunk', 'signal', 'onProgress');
+    const { chunk = 1, signal, onProgress, into } = options;
+    if (!(Number.isInteger(chunk) && chunk >= 1))
+      throw new RangeError(
+        `Expected chunk to be a whole number from 1, found ${quoted(chunk)}: correct it, or leave it out.`,
+      );
+    const target = this.#targetOf(module, name);
+    if (onProgress && typeof onProgress !== 'function')
+      throw new TypeError(
+        `Expected onProgress to be a function, found ${quoted(onProgress)}: pass (done, total) => ….`,
+      );
+    if (into !== undefined && !isNumericArray(into))
+      throw new TypeError(`Expected into to be a typed array, found ${typeName(into)}: pass new Float64Array(length).`);
+    this.#requireUsable('map', signal);
+    const all = listOf(items, into);
+    this.#requireUsable('map', signal); // the iterator may have closed the pool or aborted the signal
+    if (into && into.length !== all.length)
+      throw new RangeError(`Expected into to have ${all.length} elements, one for each item, found ${into.length}.`);
+    if (all.length === 0) return into ?? [];
+    return await this.#scheduler.run(new Job(all, target, options));
+  }
+
+  async #broadcast(
+    module: URL | string,
+    name: string,
+    argument: unknown,
+    options: BroadcastOptions = {},
+  ): Promise<unknown> {
+    requireOptions('broadcast', options, 'signal', 'replay');
+    const { replay = false } = options;
+    if (typeof replay !== 'boolean')
+      throw new TypeError(`Expected replay to be a boolean, found ${quoted(replay)}: write { replay: true }.`);
+    const target = this.#targetOf(module, name);
+    const signal = this.#requireUsable('broadcast', options.signal);
+    return await this.#scheduler.run(new Broadcast(target, argument, replay, signal));
+  }
+
+  #targetOf(module: URL | string, name: string): Target {
+    const url = module instanceof URL ? module.href : String(module);
+    if (this.#lastTarget?.module !== url || this.#lastTarget.name !== name)
+      this.#lastTarget = this.#targets.get(url)?.get(name) ?? this.#addTarget(module, url, name);
+    return this.#lastTarget;
+  }
+
+  #addTarget(module: URL | string, url: string, name: string): Target {
+    if (!URL.canParse(url)) {
+      const path = typeof module === 'string' ? module : './work.js';
+      throw new TypeError(
+        `Expected the URL of the module that exports the function, found ${quoted(module)}: pass new URL('${path}', import.meta.url).`,
+      );
+    }
+    if (typeof name !== 'string')
+      throw new TypeError(
+        `Expected the name of an exported function, found ${typeName(name)}: pass it first, as a string.`,
+      );
+    const target = { id: this.#targetCount++, module: url, name };
+    this.#targets.set(url, (this.#targets.get(url) ?? new Map()).set(name, target));
+    return target;
+  }
+
+  #requireUsable(call: string, signal: AbortSignal | undefined): AbortSignal | undefined {
+    if (loading.module)
+      throw new Error(
+        `${call}() was called while a thread of a pool loads this module: call it only if (isMainThread).`,
+      );
+    if (this.#scheduler.isClosed)
+      throw new Error(`The pool is closed: call ${call}() before close(), or make another pool.`);
+    const checked = signal === undefined ? undefined : signalOf({ signal });
+    findWorkerFile();
+    return checked;
+  }
+}
+
+function queueFull(maxQueue: number): Error {
+  const message = `All threads of the pool are busy and its queue of ${maxQueue} calls is full: try again later, or raise maxQueue.`;
+  return Object.assign(new Error(message), { name: 'QueueFullError' });
+}

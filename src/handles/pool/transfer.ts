@@ -1,0 +1,36 @@
+/** Transfer lists for the arguments and results of a pool's calls. */
+import type { Transferable } from 'node:worker_threads';
+import { quoted, typeName } from '../../memory/quoted.ts';
+import { perThread } from '../threads/host.ts';
+
+/** The function that a pool calls may import another copy of the package. */
+const lists = /* @__PURE__ */ perThread('transfers', () => new WeakMap<object, readonly Transferable[]>());
+
+/**
+ * Mark `value` so that a pool moves the buffers or ports in `list` to the other thread instead of copying them, and
+ * return it. They are unusable in this thread afterwards.
+ *
+ * It applies to the argument of `run`, and to what the function returns to `run`, `map` or `broadcast`. The argument of
+ * `broadcast` and the items of `map` are always copied, as they may be sent to several threads.
+ *
+ * @example
+ * const small = await workers.run(transfer(pixels, [pixels.buffer]), url); // and there: return transfer(out, [out.buffer])
+ */
+export function transfer<T extends object>(value: T, list: readonly Transferable[]): T {
+  if (typeof value !== 'object' || value === null)
+    throw new TypeError(`Expected an object to transfer, found ${quoted(value)}: pass other values as they are.`);
+  if (!Array.isArray(list))
+    throw new TypeError(
+      `Expected an array as transfer list, found ${typeName(list)}: write transfer(bytes, [bytes.buffer]).`,
+    );
+  lists.set(value, [...list]);
+  return value;
+}
+
+/** Removes the mark of `transfer` from a value, and returns its list. */
+export function takeTransferList(value: unknown): readonly Transferable[] | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  const list = lists.get(value);
+  if (list) lists.delete(value);
+  return list;
+}

@@ -1,0 +1,224 @@
+/** What all rings have in common: the calls that wait, built on those that do not. */
+import type { i32, RingSpec } from '../../contract.ts';
+import { requireWhole } from '../../memory/whole-number.ts';
+import type { Algorithm } from '../algorithm.ts';
+import { READY, ROOM } from '../control.ts';
+import { drain, END, type End } from '../queues/drain.ts';
+import { CONSUMERS, Endpoints, PRODUCERS } from '../queues/endpoints.ts';
+import { type AwaitOptions, progressOf, requireTimeout, signalOf } from '../waiting/limits.ts';
+import { Waiters } from '../waiting/waiters.ts';
+import type { RingData } from './ring-calls.ts';
+
+export interface PushManyOptions extends AwaitOptions {
+  /** Called with the number of items pushed so far. These are delivered even if the call is then aborted. */
+  readonly onProgress?: ((pushed: number, total: number) => void) | undefined;
+}
+
+/** A call of `pushMany`, and how far it is. */
+interface Progress<Batch> {
+  readonly items: Batch;
+  readonly total: number;
+  pushed: number;
+}
+
+/** An `Item` is what `push` takes, a `Batch` what `pushMany` takes. */
+export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implements Iterable<Item>, AsyncIterable<Item> {
+  /** The number of items that fit, after rounding. */
+  readonly capacity: number;
+  /** How many threads may push. */
+  readonly producers: number;
+  /** How many threads may pop. */
+  readonly consumers: number;
+  readonly #isBroadcast = this.chosen?.spec.delivery === 'all';
+  readonly #pushes = new Waiters(this.control, ROOM, {
+    mayOthersProceed: () => this.producers > 1 && (this.size < this.capacity || this.closed),
+    isSelfServed: () => this.hasSeat(CONSUMERS),
+  });
+  readonly #pops = new Waiters(this.control, READY, {
+    // The consumers of a broadcast ring each wait for their own item.
+    ...(!this.#isBroadcast && {
+      mayOthersProceed: () => this.consumers > 1 && (this.size > 0 || this.closed),
+    }),
+    isSelfServed: () => this.hasSeat(PRODUCERS),
+  });
+
+  protected constructor(data: RingData, algorithm?: Algorithm<RingSpec>) {
+    super(data, algorithm);
+    this.capacity = data.capacity;
+    this.producers = data.producers;
+    this.consumers = data.consumers;
+  }
+
+  abstract get size(): number;
+  abstract tryPush(item: Item): boolean;
+  abstract tryPop(): Item | undefined;
+  // Each kind of ring has its own: shared ones take half as long again in a program that uses both kinds.
+  abstract push(item: Item, timeoutMs?: number): boolean;
+  abstract pop(timeoutMs?: number): Item | undefined;
+
+  /**
+   * Append all of `items`, blocking while the ring is full. Returns the number pushed, which is smaller on a timeout.
+   *
+   * @throws Closed if the ring is closed; its `pushed` says how many of the items were accepted before.
+   */
+  pushMany(items: Readonly<Batch>, timeoutMs?: number): number {
+    requireTimeout(timeoutMs);
+    const total = this.countOf(items);
+    const pushed = this.pushSome(items, 0, true);
+    return pushed === total ? pushed : this.#blockToPushMany({ items, total, pushed }, timeoutMs);
+  }
+
+  /**
+   * Move the oldest items to `into`, blocking while the ring is empty. Returns their number: 0 on a timeout, or if the
+   * ring is closed and empty.
+   */
+  popMany(into: Batch, timeoutMs?: number): number {
+    requireTimeout(timeoutMs);
+    this.requireRoom(into);
+    return this.popSome(into, true) || this.#blockToPopMany(into, timeoutMs);
+  }
+
+  /** The async form of `push`. */
+  async pushAsync(item: Item, options?: AwaitOptions): Promise<void> {
+    await this.#pushes.wait(() => this.pushOne(item) || undefined, { signal: signalOf(options) });
+  }
+
+  /** The async form of `pop`. */
+  async popAsync(options?: AwaitOptions): Promise<Item | undefined> {
+    const item = await this.#pops.wait(this.#popOrEnd, { signal: signalOf(options) });
+    return item === END ? undefined : item;
+  }
+
+  /** The async form of `pushMany`. Do not modify `items` until it settles. */
+  async pushManyAsync(items: Readonly<Batch>, options?: PushManyOptions): Promise<void> {
+    const cancel = { signal: signalOf(options, 'onProgress') };
+    const onProgress = progressOf(options);
+    const batch = { items, total: this.countOf(items), pushed: 0 };
+    await this.#pushes.wait(() => {
+      const before = batch.pushed;
+      const isDone = this.#pushRest(batch);
+      if (batch.pushed > before) onProgress(batch.pushed, batch.total);
+      return isDone;
+    }, cancel);
+  }
+
+  /** The async form of `popMany`. */
+  async popManyAsync(into: Batch, options?: AwaitOptions): Promise<number> {
+    this.requireRoom(into);
+    const popped = await this.#pops.wait(() => this.#popManyOrEnd(into), { signal: signalOf(options) });
+    return popped === END ? 0 : popped;
+  }
+
+  /**
+   * Iterate over batches of all available items, at most `most` each (default: the capacity), until the ring is closed
+   * and empty. This is several times as fast as popping single items.
+   *
+   * @example
+   * for await (const batch of numbers.batches()) for (const number of batch) sum += number;
+   */
+  batches(most: number = this.capacity, options?: AwaitOptions): AsyncGenerator<Batch, void, void> {
+    const prepare = () => {
+      requireWhole('the batch size', most, 1, 2 ** 28);
+      const into = this.newBatch(Math.min(most, this.capacity));
+      return () => {
+        const popped = this.#popManyOrEnd(into);
+        return typeof popped === 'number' ? this.firstOf(into, popped) : popped;
+      };
+    };
+    return drain(this.#pops, prepare, options);
+  }
+
+  /** The ring's async iterator, with a signal that ends the loop by throwing its reason. */
+  values(options?: AwaitOptions): AsyncGenerator<Item, undefined, void> {
+    return drain(this.#pops, () => this.#popOrEnd, options);
+  }
+
+  /** `for … of` pops until the ring is closed and empty, blocking while it is empty. */
+  *[Symbol.iterator](): Generator<Item, void, void> {
+    for (let item = this.pop(); item !== undefined; item = this.pop()) yield item;
+  }
+
+  /**
+   * `for await` pops until the ring is closed and empty. It yields to the event loop while the ring is empty, and at
+   * least every half millisecond.
+   */
+  [Symbol.asyncIterator](): AsyncIterator<Item, undefined> {
+    return this.values();
+  }
+
+  // The attempts of calls that wait. Unlike the first one, they must not wait for another thread at the same end.
+  protected abstract pushOne(item: Item): boolean;
+  protected abstract popOne(): Item | undefined;
+  /** Pushes as many items from number `from` on as fit, and returns their number. */
+  protected abstract pushSome(items: Batch, from: number, isFirstAttempt: boolean): number;
+  protected abstract popSome(into: Batch, isFirstAttempt: boolean): number;
+
+  /** The number of items in a batch. Throws if it is no batch for this ring. */
+  protected abstract countOf(items: Batch): number;
+  /** Throws unless `into` is a batch with room for an item. */
+  protected abstract requireRoom(into: Batch): void;
+  protected abstract newBatch(count: number): Batch;
+  /** A copy of the first items. */
+  protected abstract firstOf(batch: Batch, count: number): Batch;
+
+  protected abstract hasSeat(role: number): boolean;
+
+  protected waitersOf(role: number): Waiters {
+    return role === PRODUCERS ? this.#pushes : this.#pops;
+  }
+
+  /** Takes a seat as a producer or a consumer. */
+  protected enter(role: number): i32 {
+    const [call, option] = role === PRODUCERS ? (['push', 'producers'] as const) : (['pop', 'consumers'] as const);
+    return this.seat(
+      role,
+      (taken) =>
+        `Only ${this[option]} may ${call}, and thread ${taken.join(', ')} already does: make the ring with ring({ ${option}: ${this[option] + 1} }), or call leave() there first.`,
+      this.#isBroadcast,
+    );
+  }
+
+  // What push and pop seldom do is apart, so that they are small enough to be inlined.
+  protected blockToPush(item: Item, timeoutMs?: number): boolean {
+    return this.#pushes.block(() => this.pushOne(item) || undefined, timeoutMs, 'push()') ?? false;
+  }
+
+  protected blockToPop(timeoutMs?: number): Item | undefined {
+    const item = this.#pops.block(this.#popOrEnd, timeoutMs, 'pop()');
+    return item === END ? undefined : item;
+  }
+
+  #blockToPushMany(batch: Progress<Batch>, timeoutMs?: number): number {
+    try {
+      this.#pushes.block(() => this.#pushRest(batch), timeoutMs, 'push()');
+    } catch (error) {
+      throw withPushed(error, batch.pushed);
+    }
+    return batch.pushed;
+  }
+
+  #blockToPopMany(into: Batch, timeoutMs?: number): number {
+    const popped = this.#pops.block(() => this.#popManyOrEnd(into), timeoutMs, 'pop()');
+    return typeof popped === 'number' ? popped : 0;
+  }
+
+  readonly #popOrEnd = (): Item | End | undefined => this.takeOrEnd(this.#popOne);
+  readonly #popOne = (): Item | undefined => this.popOne();
+
+  #popManyOrEnd(into: Batch): number | End | undefined {
+    return this.takeOrEnd(() => this.popSome(into, false) || undefined);
+  }
+
+  #pushRest(batch: Progress<Batch>): true | undefined {
+    if (this.countOf(batch.items) !== batch.total)
+      throw new TypeError('The batch was resized or transferred while it was pushed. Leave it until the call settles.');
+    batch.pushed += this.pushSome(batch.items, batch.pushed, false);
+    return batch.pushed === batch.total || undefined;
+  }
+}
+
+/** Notes on an error how many items of its batch were accepted. A getter of a record can throw any value. */
+export function withPushed(error: unknown, pushed: number): unknown {
+  Reflect.set(Object(error), 'pushed', pushed);
+  return error;
+}

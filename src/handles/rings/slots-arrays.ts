@@ -1,0 +1,176 @@
+/** Slots that hold the elements of a typed array: one each, or a block of them. */
+import type { Words } from '../../contract.ts';
+import { describe, FIELD_TYPES, floats, rejectValue, type ValueRange } from '../queues/fields.ts';
+import { type Elements, type ElementsType, elementsOf, type Slots } from './slots.ts';
+
+/** By name, which unlike a constructor can be posted. */
+const ARRAYS: Readonly<Record<string, readonly [type: unknown, range: ValueRange]>> = {
+  Int8Array: [Int8Array, FIELD_TYPES.i8],
+  Uint8Array: [Uint8Array, FIELD_TYPES.u8],
+  Uint8ClampedArray: [Uint8ClampedArray, FIELD_TYPES.u8],
+  Int16Array: [Int16Array, FIELD_TYPES.i16],
+  Uint16Array: [Uint16Array, FIELD_TYPES.u16],
+  Int32Array: [Int32Array, FIELD_TYPES.i32],
+  Uint32Array: [Uint32Array, FIELD_TYPES.u32],
+  Float16Array: [globalThis.Float16Array, floats(16, 65520)], // since Node.js 24
+  Float32Array: [Float32Array, FIELD_TYPES.f32],
+  Float64Array: [Float64Array, FIELD_TYPES.f64],
+  BigInt64Array: [BigInt64Array, FIELD_TYPES.i64],
+  BigUint64Array: [BigUint64Array, FIELD_TYPES.u64],
+};
+
+export function arrayTypeOf(name: string): ElementsType {
+  const type = Object.hasOwn(ARRAYS, name) ? ARRAYS[name][0] : undefined;
+  if (type) return type as ElementsType;
+  throw new TypeError(
+    `Expected type to be a built-in typed array such as Uint8Array, or fields such as { x: 'f64' }, found ${name || 'a function'}.`,
+  );
+}
+
+/** Single elements are read in chunks of 64. Fewer are copied by a loop, which needs no view. */
+const CHUNK_BITS = 6;
+const CHUNK_LENGTH = 1 << CHUNK_BITS;
+/** A view takes about 100 bytes of the heap. */
+const MAX_VIEWS = 2 ** 16;
+/** From this many elements on, part of a batch is copied through a new view instead of a loop. */
+const MIN_VIEW_LENGTH = 1024;
+
+abstract class ArraySlots {
+  // `declare`: see RingEnd.
+  declare protected readonly name: string;
+  declare protected readonly elements: Elements;
+  /** Elements in a slot, and in a chunk. */
+  declare protected readonly itemLength: number;
+  declare private readonly chunkLength: number;
+  readonly #type: ElementsType;
+  /** Views of the chunks, made at their first use, so that copying allocates nothing afterwards. */
+  readonly #chunks: (Elements | undefined)[];
+
+  constructor(name: string, memory: Words, itemLength: number, chunkLength: number) {
+    this.#type = arrayTypeOf(name);
+    this.name = name;
+    this.elements = elementsOf(this.#type, memory);
+    this.itemLength = itemLength;
+    this.chunkLength = chunkLength;
+    this.#chunks = new Array(Math.min(Math.floor(this.elements.length / chunkLength), MAX_VIEWS));
+  }
+
+  countOf(batch: Elements): number {
+    if (this.isArray(batch) && batch.length % this.itemLength === 0) return batch.length / this.itemLength;
+    throw this.wrongArray(batch, this.itemLength === 1 ? '' : ` with a multiple of ${this.itemLength} elements`);
+  }
+
+  writeMany(slot: number, batch: Elements, from: number, count: number): void {
+    const { elements, itemLength } = this;
+    const at = slot * itemLength;
+    const start = from * itemLength;
+    const length = count * itemLength;
+    if (length === batch.length) elements.set(batch, at);
+    else if (length >= MIN_VIEW_LENGTH) elements.set(batch.subarray(start, start + length), at);
+    else copy(elements, at, batch, start, length);
+  }
+
+  newBatch(count: number): Elements {
+    return new this.#type(count * this.itemLength);
+  }
+
+  firstOf(batch: Elements, count: number): Elements {
+    return batch.slice(0, count * this.itemLength);
+  }
+
+  endView(): void {} // a view of shared memory cannot be detached
+
+  protected chunk(index: number): Elements {
+    return this.#chunks[index] ?? this.#newChunk(index);
+  }
+
+  /** Of any realm. */
+  protected isArray(value: unknown): boolean {
+    return (
+      value instanceof this.#type ||
+      (ArrayBuffer.isView(value) && (value as Elements)[Symbol.toStringTag] === this.name)
+    );
+  }
+
+  protected wrongArray(value: Elements, lengths: string): Error {
+    const expected = `Expected ${describe(this.newBatch(0))}${lengths}`;
+    return this.isArray(value)
+      ? new RangeError(`${expected}, found ${value.length} elements.`)
+      : new TypeError(`${expected}, found ${describe(value)}.`);
+  }
+
+  #newChunk(index: number): Elements {
+    const chunk = this.elements.subarray(index * this.chunkLength, (index + 1) * this.chunkLength);
+    if (index < MAX_VIEWS) this.#chunks[index] = chunk;
+    return chunk;
+  }
+}
+
+function copy(to: Elements, at: number, from: Elements, start: number, length: number): void {
+  for (let i = 0; i < length; i++) to[at + i] = from[start + i];
+}
+
+export class ElementSlots extends ArraySlots implements Slots<unknown, Elements> {
+  readonly hasRuns = true;
+  readonly #range = ARRAYS[this.name][1];
+
+  constructor(name: string, memory: Words) {
+    super(name, memory, 1, CHUNK_LENGTH);
+  }
+
+  check(item: unknown): void {
+    if (!this.#range.accepts(item)) rejectValue('an item', this.#range, item);
+  }
+
+  write(slot: number, item: unknown): void {
+    this.check(item);
+    this.elements[slot] = item;
+  }
+
+  read(slot: number): unknown {
+    return this.elements[slot];
+  }
+
+  readMany(slot: number, batch: Elements, at: number, count: number): void {
+    const shift = at - slot;
+    const end = slot + count;
+    let from = Math.min((slot + CHUNK_LENGTH - 1) & -CHUNK_LENGTH, end);
+    copy(batch, at, this.elements, slot, from - slot);
+    for (; from + CHUNK_LENGTH <= end; from += CHUNK_LENGTH) batch.set(this.chunk(from >> CHUNK_BITS), from + shift);
+    copy(batch, from + shift, this.elements, from, end - from);
+  }
+
+  view(slot: number, count: number): Elements {
+    return this.elements.subarray(slot, slot + count);
+  }
+}
+
+export class BlockSlots extends ArraySlots implements Slots<Elements, Elements> {
+  readonly hasRuns = false;
+
+  constructor(name: string, memory: Words, blockLength: number) {
+    super(name, memory, blockLength, blockLength);
+  }
+
+  check(block: Elements): void {
+    if (!this.isArray(block) || block.length !== this.itemLength)
+      throw this.wrongArray(block, ` of ${this.itemLength} elements`);
+  }
+
+  write(slot: number, block: Elements): void {
+    this.check(block);
+    this.elements.set(block, slot * this.itemLength);
+  }
+
+  read(slot: number): Elements {
+    return this.chunk(slot).slice();
+  }
+
+  readMany(slot: number, batch: Elements, at: number, count: number): void {
+    for (let i = 0; i < count; i++) batch.set(this.chunk(slot + i), (at + i) * this.itemLength);
+  }
+
+  view(slot: number): Elements {
+    return this.chunk(slot);
+  }
+}

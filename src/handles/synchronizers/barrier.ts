@@ -1,0 +1,197 @@
+/** A point that threads pass only together. */
+import { threadId } from 'node:worker_threads';
+import type { i32, Words } from '../../contract.ts';
+import { requireWhole } from '../../memory/whole-number.ts';
+import { OWN, READY } from '../control.ts';
+import { createData, MEMBERS, Shared, type SharedData } from '../shared.ts';
+import { nowMs } from '../threads/host.ts';
+import { type Departure, holdsOf, seatedThreads } from '../threads/seats.ts';
+import { maxThreadId } from '../threads/threads.ts';
+import { signal } from '../waiting/event.ts';
+import { type AwaitOptions, CHECKS_ALL, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from '../waiting/limits.ts';
+import { onAbort } from '../waiting/on-abort.ts';
+import { publish } from '../waiting/publish.ts';
+import { markPeerLost, Waiters } from '../waiting/waiters.ts';
+
+/** The role of the threads that wait. */
+const PARTIES = 1;
+/** The word of a party's seat that is 1 + the round in which it waits, or 0. Plain accesses: its own, until it has ended. */
+const WAITS_IN = 0;
+
+/**
+ * In the control block: the round, and in the low bits how many threads have arrived in it. They share a word so that a
+ * thread can withdraw exactly until the last one has arrived. No round ends without every party, so its wrap is harmless.
+ */
+const ARRIVALS = OWN;
+const COUNT_BITS = 17;
+const COUNT_MASK = 2 ** COUNT_BITS - 1;
+/** After a thread that had the barrier has crashed, the lowest id that a replacement can have; 0 once a round is complete. */
+const CRASHED = OWN + 1;
+
+/** How long the others wait for a thread to replace one that has crashed: a new one that opens it, or one that waits. */
+const REPLACEMENT_TIMEOUT_MS = 3000;
+
+interface BarrierData extends SharedData {
+  readonly threads: number;
+}
+
+/**
+ * Create a reusable barrier for this number of threads. Post it to workers, which call `open` to get their own handle.
+ *
+ * @example
+ * const step = barrier(4);
+ * for (const phase of phases) { // in each of the four threads, after open(workerData)
+ *   phase();
+ *   step.wait(); // what all have written is now visible to all
+ * }
+ */
+export function barrier(threads: number): Barrier {
+  requireWhole('threads', threads, 1, 2 ** 16, 'pass the number of threads that will use it');
+  return new Barrier({ ...createData('barrier', 'parking', { roles: [threads], ownWords: 2 }), threads });
+}
+
+export class Barrier extends Shared {
+  /** The number of threads that must arrive. */
+  readonly threads: number;
+  readonly #waiters = new Waiters(this.control, READY, {
+    check: () => this.#requireParties(),
+    isSelfServed: () => false,
+  });
+  /** The words of this thread's seat, if it has one. */
+  #seat: Words | undefined;
+  /** Since when this call knows that a crashed thread is missing. */
+  #missingSince: number | undefined;
+
+  constructor(data: BarrierData) {
+    super(data);
+    this.threads = data.threads;
+  }
+
+  /**
+   * Block until all threads have called `wait` or `waitAsync`. Returns false on a timeout. A call that times out or
+   * throws withdraws its arrival, and the others keep waiting.
+   *
+   * @throws Error if a thread has crashed and no other has taken its place within 3 s; on the main thread also if after 10 s
+   *   some thread has not opened the barrier yet, or has ended.
+   */
+  wait(timeoutMs?: number): boolean {
+    requireTimeout(timeoutMs);
+    const seat = this.#arrive();
+    const tryPass = (): true | undefined => this.#tryPass(seat);
+    try {
+      while (!tryPass() && !this.#waiters.block(tryPass, timeoutMs ?? DEFAULT_TIMEOUT_MS, 'wait()')) {
+        if (timeoutMs !== undefined) break;
+        this.#requireMembers();
+      }
+    } catch (error) {
+      if (this.#withdraw(seat)) throw error;
+    }
+    return !this.#withdraw(seat);
+  }
+
+  /** The async form of `wait`. It is fulfilled if the last thread arrives before an abort. */
+  async waitAsync(options?: AwaitOptions): Promise<void> {
+    const abort = signalOf(options);
+    const seat = this.#arrive();
+    let isWithdrawn = false;
+    const withdraw = (): boolean => (isWithdrawn ||= this.#withdraw(seat));
+    const unsubscribe = onAbort(abort, withdraw); // at once, so that no later arrival counts this one
+    try {
+      await this.#waiters.wait(() => this.#tryPass(seat), { signal: abort });
+    } catch (error) {
+      if (abort?.aborted ? isWithdrawn : withdraw()) throw error;
+    } finally {
+      unsubscribe();
+    }
+  }
+
+  /** Give up this thread's place, unless it is waiting, so that another thread can take it. */
+  override leave(thread: number = threadId): void {
+    if (thread !== threadId || !this.#seat?.[WAITS_IN]) super.leave(thread);
+  }
+
+  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
+    if (departure !== 'left') markPeerLost(this.control);
+    if (role === PARTIES) this.#withdraw(holdsOf(this.seats[role], seat));
+    // [relaxed] pairs with requireParties' load
+    if (departure === 'crashed') Atomics.store(this.control, CRASHED, maxThreadId() + 1);
+    if (isOwn) this.#seat = undefined;
+  }
+
+  /** Returns the words of this thread's seat. */
+  #arrive(): Words {
+    const { control, threads } = this;
+    const full = (taken: readonly number[]): string =>
+      `The barrier is for ${threads} threads, and ${taken.join(', ')} already use it. Create it for more threads.`;
+    this.#seat ??= holdsOf(this.seats[PARTIES], this.seat(PARTIES, full));
+    const seat = this.#seat;
+    if (seat[WAITS_IN] !== 0)
+      throw new Error('This thread is already waiting at the barrier. Await its previous call first.');
+    this.#missingSince = undefined;
+    publish();
+    // [seq-cst] publishes this thread's writes, through later additions, to tryPass's load
+    const before = Atomics.add(control, ARRIVALS, 1);
+    seat[WAITS_IN] = (before >>> COUNT_BITS) + 1;
+    if ((before & COUNT_MASK) + 1 === threads) {
+      this.#nextRound((before + 1) | 0);
+      signal(control, READY);
+    }
+    return seat;
+  }
+
+  /** Any thread that finds all arrived may call it, as the last one may be terminated before it does. */
+  #nextRound(arrivals: i32): void {
+    Atomics.store(this.control, CRASHED, 0); // [relaxed] pairs with requireParties' load
+    // [seq-cst] before the signal; pairs with tryPass's load. Failure: another thread has done it.
+    Atomics.compareExchange(this.control, ARRIVALS, arrivals, (arrivals | COUNT_MASK) + 1);
+  }
+
+  #tryPass(seat: Words): true | undefined {
+    // [seq-cst] sees what all parties wrote before they arrived; pairs with nextRound's exchange
+    if ((Atomics.load(this.control, ARRIVALS) >>> COUNT_BITS) + 1 === seat[WAITS_IN]) return undefined;
+    seat[WAITS_IN] = 0;
+    return true;
+  }
+
+  /** Takes back a seat's arrival. `false`: there is none, or the last thread has arrived. */
+  #withdraw(seat: Words): boolean {
+    // Ends with a success or a complete round; a failed exchange means that another thread has arrived or withdrawn.
+    while (seat[WAITS_IN] !== 0) {
+      const arrivals = Atomics.load(this.control, ARRIVALS); // [acquire] as in tryPass
+      if ((arrivals >>> COUNT_BITS) + 1 !== seat[WAITS_IN]) break;
+      if ((arrivals & COUNT_MASK) === this.threads) {
+        this.#nextRound(arrivals);
+        break;
+      }
+      // [relaxed] success: the round was not complete; pairs with the additions in arrive
+      if (Atomics.compareExchange(this.control, ARRIVALS, arrivals, arrivals - 1) !== arrivals) continue;
+      seat[WAITS_IN] = 0;
+      return true;
+    }
+    seat[WAITS_IN] = 0;
+    return false;
+  }
+
+  #requireParties(): void {
+    // [relaxed] checked again at the next tick; pairs with the stores in vacate and nextRound
+    const firstNew = Atomics.load(this.control, CRASHED);
+    const isMissing =
+      firstNew !== 0 &&
+      seatedThreads(this.seats[PARTIES]).length < this.threads &&
+      !seatedThreads(this.seats[MEMBERS]).some((thread) => thread >= firstNew);
+    this.#missingSince = isMissing ? (this.#missingSince ?? nowMs()) : undefined;
+    if (this.#missingSince !== undefined && nowMs() - this.#missingSince >= REPLACEMENT_TIMEOUT_MS)
+      throw new Error(
+        `A thread that uses the barrier has crashed or was terminated, and no other has taken its place within ${REPLACEMENT_TIMEOUT_MS / 1000} s: start one, and wait again.`,
+      );
+  }
+
+  /** A step may take longer than the default timeout, but all threads must be there. */
+  #requireMembers(): void {
+    const members = seatedThreads(this.seats[MEMBERS]).length;
+    if (members < this.threads || CHECKS_ALL)
+      throw new Error(
+        `wait() has waited for ${DEFAULT_TIMEOUT_MS / 1000} s, and ${members} of ${this.threads} threads have the barrier: find out why the others do not arrive.`,
+      );
+  }
+}

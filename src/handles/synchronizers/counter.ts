@@ -1,0 +1,84 @@
+/** A number to which all threads add. */
+import { createWithSpare } from '../../arena.ts';
+import type { CounterSpec, i32, Words } from '../../contract.ts';
+import { quoted } from '../../memory/quoted.ts';
+import { type Algorithm, algorithmOf, callsOf } from '../algorithm.ts';
+import { DEFAULT_ALGORITHMS } from '../defaults.ts';
+import { requireOptions } from '../options.ts';
+import { createData, Shared, type SharedData } from '../shared.ts';
+import type { Departure } from '../threads/seats.ts';
+
+/** The role of the threads that add. */
+const ADDERS = 1;
+
+export interface CounterOptions {
+  /** How many threads may add. Default: 64. */
+  readonly threads?: number | undefined;
+  /** A name from the catalogue, or an imported algorithm (your own runs in JavaScript). Default: `per-thread`. */
+  readonly algorithm?: string | CounterSpec | undefined;
+}
+
+interface CounterData extends SharedData {
+  readonly threads: number;
+}
+
+/**
+ * Create a shared counter. Post it to workers, which call `open` to get their own handle.
+ *
+ * By default the counter is sharded: each thread adds to its own word, so threads do not contend, but `value` can be
+ * stale. If threads make decisions based on the value, use the algorithm `fetch-add`.
+ *
+ * @example
+ * const requests = counter();
+ * requests.add(); // and so in each worker, after open(workerData)
+ */
+export function counter(options: CounterOptions = {}): Counter {
+  requireOptions('counter', options, 'threads', 'algorithm');
+  const { threads = 64, algorithm = DEFAULT_ALGORITHMS.counter } = options;
+  const { spec } = counterOf(algorithm);
+  const create = (spare: number): Words => createWithSpare(spec, [threads], spare);
+  return new Counter({ ...createData('counter', spec.name, { roles: [threads], create }), threads }, algorithm);
+}
+
+function counterOf(asked: string | CounterSpec): Algorithm<CounterSpec> {
+  return algorithmOf<CounterSpec>('counter', asked);
+}
+
+export class Counter extends Shared<CounterSpec> {
+  /** How many threads may add. */
+  readonly threads: number;
+  readonly #calls = callsOf(this.chosen, this, 'add');
+  readonly #at = this.words.byteOffset;
+  #self: i32 = -1;
+
+  constructor(data: CounterData, algorithm: string | CounterSpec = data.algorithm) {
+    super(data, counterOf(algorithm));
+    this.threads = data.threads;
+  }
+
+  /**
+   * The sum of all additions, as a 32-bit integer that wraps. With `per-thread`, it includes what other threads added
+   * before they last synchronized with this one through a message, a lock or a latch; later additions may be missing.
+   */
+  get value(): number {
+    return this.chosen.spec.read(this.words);
+  }
+
+  /** Add a 32-bit integer (default: 1), which may be negative. */
+  add(amount = 1): void {
+    if (amount !== (amount | 0)) throw new TypeError(`Expected a 32-bit integer, found ${quoted(amount)}.`);
+    if (this.#self < 0) this.#enter();
+    this.#calls.add(this.#at, this.#self, amount);
+  }
+
+  protected vacate(_role: number, _seat: i32, _departure: Departure, isOwn: boolean): void {
+    if (isOwn) this.#self = -1;
+  }
+
+  #enter(): void {
+    this.#self = this.seat(
+      ADDERS,
+      () => `The counter has reached its thread limit of ${this.threads}. Raise it with counter({ threads }).`,
+    );
+  }
+}

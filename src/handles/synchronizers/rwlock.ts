@@ -1,0 +1,218 @@
+/** Lets threads read data together, and change it alone. */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { i32 } from '../../contract.ts';
+import { BROKEN, isReserved, OWN, READY } from '../control.ts';
+import { createData, Shared, type SharedData } from '../shared.ts';
+import { holdsOf } from '../threads/seats.ts';
+import { signal } from '../waiting/event.ts';
+import { type AwaitOptions, requireTimeout, signalOf } from '../waiting/limits.ts';
+import { MAX_BYPASSES } from '../waiting/ticket.ts';
+import { Waiters } from '../waiting/waiters.ts';
+import { during, duringAsync, Guard, type Section, tooLate } from './section.ts';
+
+/** In the control block: the number of threads that read, or WRITING. The order of calls is up to their tickets. */
+const STATE = OWN;
+const WRITING = -1;
+
+/**
+ * The words of a member's seat: how many of its calls read, and 1 if one writes. All calls of a thread share one read lock.
+ * Plain accesses: only this thread uses them, until it has ended.
+ */
+const [READERS, WRITERS] = [0, 1];
+
+/** A section of `readAsync`, whose nested reads do not queue behind a writer. */
+interface OuterRead {
+  readonly lock: RwLock;
+  /** 0 if it has queued itself, otherwise 1 more than the section that let it in. */
+  readonly depth: number;
+  isOver: boolean;
+}
+
+/**
+ * Deeper sections let no read in by themselves. This matters only where each section outlives the one that started it: such
+ * a chain could starve a writer.
+ */
+const MAX_DEPTH = 3;
+
+/** The sections in which the current async call runs. */
+const outerReads = new AsyncLocalStorage<readonly OuterRead[]>();
+
+/**
+ * Create a reader-writer lock. Post it to workers, which call `open` to get their own handle.
+ *
+ * It pays off if reads take many microseconds. For shorter critical sections, a mutex is as fast.
+ *
+ * @example
+ * const lock = rwlock();
+ * lock.write(() => prices.set(update)); // and so in each worker, after open(workerData)
+ * const sum = lock.read(() => prices.reduce((a, b) => a + b));
+ */
+export function rwlock(): RwLock {
+  return new RwLock(createData('rwlock', 'reader-count', { ownWords: 1 }));
+}
+
+/**
+ * Neither writers nor readers starve: see ticket.ts. A waiting writer holds back all later readers, except those that are
+ * nested in a read, which would wait for themselves.
+ */
+export class RwLock extends Shared {
+  readonly #reads = new Waiters(this.control, READY, { maxBypasses: MAX_BYPASSES });
+  /** Readers that overlap never free the lock, so a writer does not wait to be bypassed. */
+  readonly #writes = new Waiters(this.control, READY, { maxBypasses: 0 });
+
+  constructor(data: SharedData) {
+    super(data);
+  }
+
+  /**
+   * Run the section with a shared lock, blocking while a thread writes. Returns what the section returns.
+   *
+   * @throws Error named TimeoutError if threads still write after `timeoutMs`.
+   */
+  read<T>(section: Section<T>, timeoutMs?: number): T {
+    this.#lockToRead(timeoutMs);
+    return during(section, this.#endRead, 'readAsync()');
+  }
+
+  /**
+   * Run the section with the exclusive lock, blocking while another thread reads or writes. Returns what the section
+   * returns.
+   *
+   * @throws Error named TimeoutError if the lock is still not free after `timeoutMs`.
+   */
+  write<T>(section: Section<T>, timeoutMs?: number): T {
+    this.#lockToWrite(timeoutMs);
+    return during(section, this.#endWrite, 'writeAsync()');
+  }
+
+  /** The async form of `read`, whose section may await. */
+  async readAsync<T>(section: () => T | PromiseLike<T>, options?: AwaitOptions): Promise<T> {
+    const depth = await this.#lockToReadAsync(options);
+    if (depth > MAX_DEPTH) return duringAsync(section, this.#endRead);
+    const read = { lock: this, depth, isOver: false };
+    const outer = (outerReads.getStore() ?? []).filter(({ isOver }) => !isOver);
+    return duringAsync(
+      () => outerReads.run([...outer, read], section),
+      () => {
+        read.isOver = true;
+        this.#endRead();
+      },
+    );
+  }
+
+  /** The async form of `write`, whose section may await. Awaiting it inside a section of the same lock deadlocks. */
+  async writeAsync<T>(section: () => T | PromiseLike<T>, options?: AwaitOptions): Promise<T> {
+    await this.#writes.wait(this.#tryWrite, { signal: signalOf(options) });
+    return duringAsync(section, this.#endWrite);
+  }
+
+  /** Acquire a shared lock as `read` does, and return a guard for `using`. */
+  readGuard(timeoutMs?: number): Guard {
+    this.#lockToRead(timeoutMs);
+    return new Guard(this.#endRead);
+  }
+
+  /** Acquire the exclusive lock as `write` does, and return a guard for `using`. */
+  writeGuard(timeoutMs?: number): Guard {
+    this.#lockToWrite(timeoutMs);
+    return new Guard(this.#endWrite);
+  }
+
+  /**
+   * The async form of `readGuard`. Do not await another read while you hold the guard: it would queue behind a waiting
+   * writer.
+   */
+  async readGuardAsync(options?: AwaitOptions): Promise<Guard> {
+    await this.#lockToReadAsync(options);
+    return new Guard(this.#endRead);
+  }
+
+  /** The async form of `writeGuard`. */
+  async writeGuardAsync(options?: AwaitOptions): Promise<Guard> {
+    await this.#writes.wait(this.#tryWrite, { signal: signalOf(options) });
+    return new Guard(this.#endWrite);
+  }
+
+  protected vacate(role: number, seat: i32): void {
+    const holds = holdsOf(this.seats[role], seat);
+    // plain, as all here: the owner is this thread or has ended
+    if (holds[READERS] !== 0) Atomics.sub(this.control, STATE, 1); // [seq-cst] as in endRead
+    holds[READERS] = 0;
+    // The data may be half changed, so the lock stays held. [seq-cst] before the wake-ups; pairs with requireIntact's load
+    if (holds[WRITERS] !== 0) Atomics.store(this.control, BROKEN, 1);
+  }
+
+  #lockToRead(timeoutMs: number | undefined): void {
+    requireTimeout(timeoutMs);
+    const { holds } = this;
+    if (holds[WRITERS] !== 0)
+      throw new Error('This thread holds the write lock, so a blocking read would deadlock. Release it first.');
+    // A writer waits for this thread's own sections, which cannot end while it blocks.
+    if ((holds[READERS] !== 0 || !isReserved(this.control)) && this.#tryRead()) return;
+    if (!this.#reads.block(this.#tryRead, timeoutMs, 'read()')) throw tooLate('read()', timeoutMs);
+  }
+
+  #lockToWrite(timeoutMs: number | undefined): void {
+    requireTimeout(timeoutMs);
+    if (this.holds[READERS] + this.holds[WRITERS] !== 0)
+      throw new Error('This thread already holds the lock, so a blocking write would deadlock. Release it first.');
+    if (!isReserved(this.control) && this.#tryWrite()) return;
+    if (!this.#writes.block(this.#tryWrite, timeoutMs, 'write()')) throw tooLate('write()', timeoutMs);
+  }
+
+  /** Resolves to the depth of the new section. */
+  async #lockToReadAsync(options: AwaitOptions | undefined): Promise<number> {
+    const abort = signalOf(options);
+    const outer = outerReads.getStore()?.find(({ lock, isOver }) => lock === this && !isOver);
+    if (outer && this.#tryRead()) return outer.depth + 1;
+    await this.#reads.wait(this.#tryRead, { signal: abort });
+    return 0;
+  }
+
+  readonly #tryRead = (): true | undefined => {
+    const { holds, control } = this;
+    // Ends with the lock or a writer; a failed exchange means that another thread has come or gone.
+    for (let state = 0; holds[READERS] === 0; ) {
+      // [acquire] sees the last writer's writes; pairs with endWrite's store
+      const found = Atomics.compareExchange(control, STATE, state, state + 1);
+      if (found === state) break;
+      if (found === WRITING) return this.#requireIntact();
+      state = found;
+    }
+    holds[READERS]++;
+    return true;
+  };
+
+  readonly #tryWrite = (): true | undefined => {
+    const { holds, control } = this;
+    // [acquire] follows all earlier sections; pairs with endRead's sub and endWrite's store
+    if (Atomics.compareExchange(control, STATE, 0, WRITING) !== 0) return this.#requireIntact();
+    holds[WRITERS] = 1;
+    return true;
+  };
+
+  readonly #endRead = (): void => {
+    const { holds, control } = this;
+    if (holds[READERS] === 0) return; // released when the thread began to exit
+    // [seq-cst] ends the thread's last section, and precedes the signal; pairs with tryWrite's exchange
+    const isFree = holds[READERS] === 1 && Atomics.sub(control, STATE, 1) === 1;
+    holds[READERS]--;
+    if (isFree) signal(control, READY);
+  };
+
+  readonly #endWrite = (): void => {
+    const { holds, control } = this;
+    // [seq-cst] publishes the writes, and precedes the signal; pairs with the exchanges of tryRead and tryWrite
+    Atomics.store(control, STATE, 0);
+    holds[WRITERS] = 0;
+    signal(control, READY);
+  };
+
+  #requireIntact(): undefined {
+    // [seq-cst] pairs with vacate's store
+    if (Atomics.load(this.control, BROKEN) !== 0)
+      throw new Error(
+        "A thread ended while it held the write lock, so the data may be half changed: make a new rwlock, or use mutex({ algorithm: 'recoverable' }).",
+      );
+  }
+}

@@ -1,0 +1,15 @@
+/** What the objects need from Node.js, in forms that work under fake timers and with several copies of the package. */
+import { LAYOUT_VERSION } from '../control.ts';
+
+/** Monotonic milliseconds, the same in all threads. Fake timers replace `performance.now` and `hrtime`, but not this. */
+export function nowMs(): number {
+  return process.uptime() * 1000;
+}
+
+/** Per-thread state that all copies of the package with this memory layout share. */
+export function perThread<T>(name: string, create: () => T): T {
+  const key = Symbol.for(`crosscore.${LAYOUT_VERSION}.${name}`);
+  const store = process as unknown as Record<symbol, T>;
+  store[key] ??= create();
+  return store[key];
+}

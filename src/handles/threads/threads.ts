@@ -1,0 +1,112 @@
+/**
+ * Which threads have ended. Only its parent learns that a worker was terminated, so parents record it in a table that all
+ * threads inherit. Any thread that has an object can then release what the dead thread held.
+ */
+import { subscribe } from 'node:diagnostics_channel';
+import { getEnvironmentData, setEnvironmentData, threadId, type Worker } from 'node:worker_threads';
+import type { Words } from '../../contract.ts';
+import { LAYOUT_VERSION } from '../control.ts';
+
+/** `finished`: with exit code 0. `crashed`: with an uncaught error, another exit code, or by `terminate()`. */
+export type Exit = 'finished' | 'crashed';
+
+/** The table: the number of exits so far, the highest thread id, then a record for each thread. */
+const [EXITS, MAX_ID, RECORDS] = [0, 1, 2];
+/** A record: `4 * id` plus the index in STATES, then the parent's id. A later thread with the same place overwrites it. */
+const PARENT = 1;
+const STATES = [undefined, 'running', 'finished', 'crashed'] as const;
+const MAX_RECORDS = 4096;
+
+const KEY = `crosscore.${LAYOUT_VERSION}.threads`;
+const table =
+  (getEnvironmentData(KEY) as Words | undefined) ??
+  new Int32Array(new SharedArrayBuffer(4 * (RECORDS + 2 * MAX_RECORDS)));
+setEnvironmentData(KEY, table);
+
+let running = 0;
+const listeners: (() => void)[] = [];
+
+// Published by the constructor of Worker. It also works under jest, whose `process` is a copy that gets no 'worker' events.
+subscribe('worker_threads', (message) => {
+  const { worker } = message as { worker: Worker };
+  const id = worker.threadId;
+  recordStart(id);
+  changeRunning(1);
+  // Not a listener: this must precede all of the program's, and survive its removeAllListeners().
+  const emit: (event: string | symbol, ...args: unknown[]) => boolean = worker.emit.bind(worker);
+  worker.emit = (event: string | symbol, ...args: unknown[]): boolean => {
+    if (event === 'exit') {
+      recordExit(id, args[0] === 0 ? 'finished' : 'crashed');
+      changeRunning(-1);
+    }
+    return emit(event, ...args);
+  };
+});
+
+function changeRunning(by: number): void {
+  running += by;
+  for (const listener of listeners) listener();
+}
+
+/** Calls `listener` whenever a worker of this thread has started or ended. */
+export function onWorkersChange(listener: () => void): void {
+  listeners.push(listener);
+}
+
+/** Whether a worker that this thread has started is still running. */
+export function hasWorkers(): boolean {
+  return running > 0;
+}
+
+/** Changes whenever a thread has ended. */
+export function exitCount(): number {
+  return Atomics.load(table, EXITS); // [acquire] pairs with recordExit's add
+}
+
+/** Threads that start later have higher ids. */
+export function maxThreadId(): number {
+  return Atomics.load(table, MAX_ID); // [relaxed] pairs with recordStart's exchange
+}
+
+/** How a thread has ended. Undefined: it is running, or its end was not recorded. */
+export function exitOf(thread: number): Exit | undefined {
+  const state = stateOf(thread);
+  return state === 'running' ? undefined : state;
+}
+
+function stateOf(thread: number): (typeof STATES)[number] {
+  const word = Atomics.load(table, recordOf(thread)); // [acquire] pairs with setState's store
+  return word >> 2 === thread ? STATES[word & 3] : undefined;
+}
+
+function setState(thread: number, state: (typeof STATES)[number]): void {
+  // [release] publishes the parent's id, or all that a dead thread has written; pairs with stateOf's load
+  Atomics.store(table, recordOf(thread), 4 * thread + STATES.indexOf(state));
+}
+
+function recordOf(thread: number): number {
+  return RECORDS + 2 * (thread % MAX_RECORDS);
+}
+
+function recordStart(thread: number): void {
+  setState(thread, undefined); // so that the record's last thread is not taken for a child of this one
+  Atomics.store(table, recordOf(thread) + PARENT, threadId); // [relaxed] pairs with isChild's load
+  setState(thread, 'running');
+  // [relaxed] a maximum; pairs with maxThreadId's load. A failed exchange returns the other thread's value.
+  for (let max = 0; max < thread; ) max = Atomics.compareExchange(table, MAX_ID, max, thread);
+}
+
+/** Node.js terminates the workers of a thread that ends, and emits no event for them. */
+function recordExit(thread: number, exit: Exit): void {
+  setState(thread, exit);
+  const max = maxThreadId();
+  for (let id = Math.max(thread, max - MAX_RECORDS) + 1; id <= max; id++)
+    if (isChild(id, thread)) recordExit(id, 'crashed');
+  Atomics.add(table, EXITS, 1); // [release] pairs with exitCount's load
+}
+
+function isChild(thread: number, parent: number): boolean {
+  const isRunning = (): boolean => stateOf(thread) === 'running';
+  // [relaxed] the record was not overwritten if the thread is running before and after; pairs with recordStart's store
+  return isRunning() && Atomics.load(table, recordOf(thread) + PARENT) === parent && isRunning();
+}

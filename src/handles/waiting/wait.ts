@@ -1,0 +1,117 @@
+/** One call that waits. `next` is the waiter's half of the protocol in event.ts, for blocking and async calls alike. */
+import type { i32, Words } from '../../contract.ts';
+import { HALF_EMPTY } from '../control.ts';
+import { recover } from '../shared.ts';
+import type { Backoff } from './backoff.ts';
+import { EXCLUSIVE, prepare, SHARED, signal } from './event.ts';
+import { Ticket } from './ticket.ts';
+
+/** Does what a call waits for, if it can. Undefined: not now. It may throw. */
+export type Attempt<T> = () => T | undefined;
+
+/** How the calls of one method wait. */
+export interface Policy {
+  /**
+   * Present if a signal wakes only one blocked thread. All calls must then wait for the same condition. Returns whether that
+   * may still be true when a call has ended; a later change must signal.
+   */
+  readonly mayOthersProceed?: () => boolean;
+  /** Present if the calls take tickets (ticket.ts): the wake-ups in vain after which one reserves the object. */
+  readonly maxBypasses?: number;
+  /** Present if a call may back off. It needs `maxBypasses`: each backoff counts as a wake-up in vain. */
+  readonly backoff?: Backoff;
+  /** Whether this thread is known to end such waits itself: see `Sleeper.isOrphaned`. Absent: a call is never orphaned. */
+  readonly isSelfServed?: () => boolean;
+  /** Called at every tick of a sleep; throws to end the wait. */
+  readonly check?: () => void;
+}
+
+const MAX_SUSPENSIONS = 4;
+
+export class Wait<T> {
+  /** Where to sleep after `next` has failed: on this futex word, while it has this value. */
+  word: i32 = 0;
+  epoch: i32 = 0;
+  readonly #control: Words;
+  readonly #event: i32;
+  readonly #policy: Policy;
+  readonly #attempt: Attempt<T>;
+  readonly #ticket: Ticket | undefined;
+  #wakeUps = 0;
+  #suspensions = 0;
+  /** It has used up a wake-up that was meant for one of several waiters. */
+  #owesSignal = false;
+
+  constructor(control: Words, event: i32, policy: Policy, attempt: Attempt<T>) {
+    this.#control = control;
+    this.#event = event;
+    this.#policy = policy;
+    this.#attempt = attempt;
+    this.#ticket = policy.maxBypasses === undefined ? undefined : new Ticket(control, event);
+  }
+
+  readonly attempt: Attempt<T> = () => (this.#ticket?.mustDefer() ? undefined : this.#attempt());
+
+  /** Whether the next sleep must end after BACKOFF_MS, which counts as being woken. */
+  get isBackingOff(): boolean {
+    return this.word === HALF_EMPTY;
+  }
+
+  /** Prepares to sleep, then attempts. */
+  next(isBlocking: boolean): T | undefined {
+    // The holder of the reservation waits for another condition than those that defer to it, so it gets every signal.
+    const isExclusive = isBlocking && this.#policy.mayOthersProceed && !this.#ticket?.hasReserved;
+    const kind = isExclusive ? EXCLUSIVE : SHARED;
+    const backoffEpoch = this.#beginBackoff();
+    this.word = backoffEpoch === undefined ? this.#event + kind : HALF_EMPTY;
+    this.epoch = backoffEpoch ?? prepare(this.#control, this.#event, kind);
+    const result = this.attempt();
+    if (result !== undefined || !this.#ticket || this.#wakeUps < this.#policy.maxBypasses!) return result;
+    return this.#reserve() ? this.next(isBlocking) : undefined;
+  }
+
+  /** After a sleep that a signal has ended. The caller goes on with `next`, which sets the waiter bit again. */
+  woken(): void {
+    this.#wakeUps++;
+    if (this.isBackingOff) this.#policy.backoff!.end();
+    else this.#policy.backoff?.skipped();
+    if (this.word === this.#event + EXCLUSIVE) this.#owesSignal = true;
+  }
+
+  /**
+   * After TICK_MS without a wake-up: deals with dead and unresponsive threads, which then signals. It makes no attempt, so it
+   * cannot hide a lost wake-up. `true`: call `next`, as the call must sleep on the other word.
+   */
+  tick(): boolean {
+    recover();
+    this.#policy.check?.();
+    return this.#ticket !== undefined && !this.#ticket.mustDefer() && this.#reserve();
+  }
+
+  /**
+   * The thread of this async call is about to block. The call gives up its reservation, which would stall others until it
+   * expires. For a block at another object it does so only a few times, or a thread that often blocks would starve it.
+   */
+  suspend(isSameObject: boolean): void {
+    if (this.#ticket?.hasReserved && (isSameObject || this.#suspensions++ < MAX_SUSPENSIONS)) this.yield();
+  }
+
+  /** Gives up the reservation, and passes on what other waiters have missed because of this one. */
+  yield(): void {
+    const hadReserved = this.#ticket?.withdraw();
+    if ((hadReserved || this.#owesSignal) && (this.#policy.mayOthersProceed?.() ?? true))
+      signal(this.#control, this.#event);
+  }
+
+  /** A call that has the reservation, or is about to take it, must not let the object idle. */
+  #beginBackoff(): i32 | undefined {
+    const { backoff, maxBypasses } = this.#policy;
+    return backoff && this.#wakeUps < maxBypasses! && !this.#ticket!.hasReserved ? backoff.begin() : undefined;
+  }
+
+  /** `true`: the call has the reservation, but is prepared to sleep as an exclusive waiter. */
+  #reserve(): boolean {
+    this.#ticket!.reserve();
+    return this.word === this.#event + EXCLUSIVE && this.#ticket!.hasReserved;
+  }
+}

@@ -1,0 +1,164 @@
+/** The calls of one thread that wait at one event of an object: they spin, then sleep, blocking or async. */
+import type { i32, Words } from '../../contract.ts';
+import { PEER_LOST, READY } from '../control.ts';
+import { recover } from '../shared.ts';
+import { nowMs } from '../threads/host.ts';
+import { BACKOFF_MS } from './backoff.ts';
+import { wakeAll } from './event.ts';
+import { DEFAULT_TIMEOUT_MS, defaultTimeoutError } from './limits.ts';
+import { onAbort } from './on-abort.ts';
+import { publish } from './publish.ts';
+import { poll } from './spin.ts';
+import { isTurnDue, Turns, takeTurn } from './turns.ts';
+import { type Attempt, type Policy, Wait } from './wait.ts';
+import { hasSleepers, type Sleeper, suspendSleepers, TICK_MS, unwatch, watch } from './watchdog.ts';
+
+/** What ends an async call: the caller's signal, or one that an iterator aborts in `return`. */
+export interface Cancel {
+  readonly signal: AbortSignal | undefined;
+  readonly stop?: AbortSignal;
+}
+
+export class Waiters {
+  readonly #control: Words;
+  readonly #event: i32;
+  readonly #policy: Policy;
+  readonly #turns = new Turns();
+
+  constructor(control: Words, event: i32, policy: Policy = {}) {
+    this.#control = control;
+    this.#event = event;
+    this.#policy = policy;
+  }
+
+  /** Whether no async call is pending. */
+  get isIdle(): boolean {
+    return this.#turns.isIdle;
+  }
+
+  /**
+   * Blocks this thread until `attempt` returns something else than undefined. Returns undefined after `timeoutMs`.
+   *
+   * @param call - the caller's name, for errors: `pop()`.
+   */
+  block<T>(attempt: Attempt<T>, timeoutMs: number | undefined, call: string): T | undefined {
+    publish();
+    recover();
+    if (timeoutMs === 0) return attempt();
+    suspendSleepers(this.#control);
+    const wait = new Wait(this.#control, this.#event, this.#policy, attempt);
+    try {
+      const soon = poll(wait.attempt);
+      if (soon !== undefined) return soon;
+      const deadline = nowMs() + (timeoutMs ?? DEFAULT_TIMEOUT_MS);
+      do {
+        const result = wait.next(true);
+        if (result !== undefined) return result;
+      } while (this.#sleep(wait, deadline));
+    } finally {
+      wait.yield();
+    }
+    if (timeoutMs === undefined) throw defaultTimeoutError(call);
+    return undefined;
+  }
+
+  /** `false`: the deadline has passed. */
+  #sleep(wait: Wait<unknown>, deadline: number): boolean {
+    for (let leftMs = deadline - nowMs(); leftMs > 0; leftMs = deadline - nowMs()) {
+      const { isBackingOff } = wait;
+      const sleepMs = Math.min(leftMs, isBackingOff ? BACKOFF_MS : TICK_MS);
+      const outcome = Atomics.wait(this.#control, wait.word, wait.epoch, sleepMs); // pairs with the wake in event.ts
+      if (outcome === 'ok' || isBackingOff) wait.woken();
+      if (outcome !== 'timed-out' || isBackingOff || (leftMs > TICK_MS && wait.tick())) return true;
+    }
+    return false;
+  }
+
+  /**
+   * As `block`, but the thread returns to its event loop meanwhile. Calls proceed in their order. No attempt follows an
+   * abort, and the first attempt that succeeds settles the call.
+   *
+   * @param hasMore - for a call of several steps: whether another one follows. Each waits anew, without losing the turn.
+   */
+  async wait<T>(attempt: Attempt<T>, cancel: Cancel, hasMore?: () => boolean): Promise<T> {
+    const earlier = this.#turns.enter(cancel.signal, cancel.stop);
+    if (earlier) await earlier;
+    try {
+      for (;;) {
+        const wait = new Wait(this.#control, this.#event, this.#policy, attempt);
+        try {
+          if (isTurnDue()) await takeTurn();
+          throwIfCancelled(cancel);
+          let result = wait.attempt();
+          if (result === undefined) result = await this.#sleepAsync(wait, cancel);
+          if (!hasMore?.()) return result;
+        } finally {
+          wait.yield();
+        }
+      }
+    } finally {
+      this.#turns.leave();
+    }
+  }
+
+  async #sleepAsync<T>(wait: Wait<T>, cancel: Cancel): Promise<T> {
+    publish();
+    recover();
+    const soon = hasSleepers() ? undefined : poll(wait.attempt);
+    if (soon !== undefined) return soon;
+    let failure: { readonly error: unknown } | undefined;
+    // Atomics.waitAsync cannot be cancelled, and keeps its memory alive until it is woken.
+    const interrupt = (): void => wakeAll(this.#control, wait.word);
+    const sleeper: Sleeper = {
+      hasSignal: cancel.signal !== undefined,
+      isOrphaned: () => isPeerLost(this.#control, this.#event) && this.#policy.isSelfServed?.() === false,
+      suspend: (control) => wait.suspend(control === this.#control),
+      tick() {
+        try {
+          wait.tick();
+        } catch (error) {
+          this.fail(error);
+        }
+      },
+      fail: (error) => {
+        failure = { error };
+        interrupt();
+      },
+    };
+    const subscriptions = [onAbort(cancel.signal, interrupt), onAbort(cancel.stop, interrupt)];
+    watch(sleeper);
+    try {
+      for (;;) {
+        const result = wait.next(false);
+        if (result !== undefined) return result;
+        if (failure) {
+          this.#turns.rejectUnsignalled(failure.error);
+          throw failure.error;
+        }
+        throwIfCancelled(cancel); // an attempt may call back
+        const sleepMs = wait.isBackingOff ? BACKOFF_MS : undefined;
+        // Pairs with the wake in event.ts.
+        if ((await Atomics.waitAsync(this.#control, wait.word, wait.epoch, sleepMs).value) !== 'not-equal')
+          wait.woken();
+        throwIfCancelled(cancel);
+      }
+    } finally {
+      unwatch(sleeper);
+      for (const unsubscribe of subscriptions) unsubscribe();
+    }
+  }
+}
+
+function throwIfCancelled({ signal, stop }: Cancel): void {
+  signal?.throwIfAborted();
+  stop?.throwIfAborted();
+}
+
+/** For `vacate`: other threads may be waiting for the one that has ended. */
+export function markPeerLost(control: Words, event: i32 = READY): void {
+  Atomics.or(control, PEER_LOST, 1 << event); // [relaxed] pairs with isPeerLost's load
+}
+
+function isPeerLost(control: Words, event: i32): boolean {
+  return (Atomics.load(control, PEER_LOST) & (1 << event)) !== 0; // [relaxed] read at every tick; pairs with markPeerLost's or
+}

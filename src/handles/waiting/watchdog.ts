@@ -1,0 +1,113 @@
+/**
+ * Watches the async calls that sleep in this thread: ticks for them, keeps the process alive, and rejects those that no
+ * thread can end any more. It uses no timer of Node.js, so fake timers do not affect it.
+ */
+import { isMainThread, MessageChannel, type MessagePort } from 'node:worker_threads';
+import type { Words } from '../../contract.ts';
+import { hasWorkers, onWorkersChange } from '../threads/threads.ts';
+import { CHECKS_ALL, DEFAULT_TIMEOUT_MS } from './limits.ts';
+
+/** How often a sleeping call checks for dead or unresponsive threads. A tick is never needed to deliver a wake-up. */
+export const TICK_MS = 100;
+
+/**
+ * How long a call on the main thread goes on waiting once no worker is left: with an empty event loop, and in a program that
+ * has other work, which may still start a worker.
+ */
+const IDLE_GRACE_MS = 3000;
+const BUSY_GRACE_MS = 5000;
+
+export interface Sleeper {
+  /** The caller has a way to end the wait, so it may last for any time. */
+  readonly hasSignal: boolean;
+  /** Whether a thread has ended that the call may be waiting for, and this thread is not known to do that work itself. */
+  isOrphaned(): boolean;
+  tick(): void;
+  /** This thread is about to block at the object with this control block, so the call cannot use a reservation. */
+  suspend(control: Words): void;
+  fail(error: unknown): void;
+}
+
+/** With the milliseconds that each has slept, in all and without a worker. */
+const sleepers = new Map<Sleeper, { totalMs: number; aloneMs: number }>();
+let withSignal = 0;
+
+/** A pending `Atomics.waitAsync` does not keep the event loop alive, but a referenced port does. */
+let port: MessagePort | undefined;
+/** Nothing wakes this word: a timed wait on it is the tick. */
+let timer: Int32Array | undefined;
+let isTicking = false;
+/** Of the grace period that began when the event loop of the main thread ran empty. Undefined: it has not. */
+let graceLeftMs: number | undefined;
+
+export function hasSleepers(): boolean {
+  return sleepers.size > 0;
+}
+
+export function suspendSleepers(control: Words): void {
+  for (const sleeper of sleepers.keys()) sleeper.suspend(control);
+}
+
+export function watch(sleeper: Sleeper): void {
+  if (!port) setUp();
+  sleepers.set(sleeper, { totalMs: 0, aloneMs: 0 });
+  if (sleeper.hasSignal) withSignal++;
+  keepAlive();
+  scheduleTick();
+}
+
+export function unwatch(sleeper: Sleeper): void {
+  sleepers.delete(sleeper);
+  if (sleeper.hasSignal) withSignal--;
+  graceLeftMs = undefined;
+  if (sleepers.size === 0) keepAlive();
+}
+
+function setUp(): void {
+  port = new MessageChannel().port1;
+  timer = new Int32Array(new SharedArrayBuffer(4));
+  // After the last worker the port stays referenced until the next tick, by which its last wake-up has arrived.
+  onWorkersChange(() => hasWorkers() && keepAlive());
+  if (!isMainThread) return;
+  process.on('beforeExit', onIdle);
+}
+
+/** Another listener may start new work, so calls fail only when the event loop is empty again after the grace period. */
+function onIdle(): void {
+  if (sleepers.size === 0) return;
+  if (graceLeftMs === 0) for (const sleeper of sleepers.keys()) sleeper.fail(new Error(ALONE));
+  graceLeftMs = IDLE_GRACE_MS;
+  keepAlive();
+}
+
+/** Without workers, the main thread lets its event loop run empty: only that shows that no event can end a wait. */
+function keepAlive(): void {
+  if (sleepers.size > 0 && (!isMainThread || withSignal > 0 || hasWorkers() || graceLeftMs)) port?.ref();
+  else port?.unref();
+}
+
+function scheduleTick(): void {
+  if (isTicking) return;
+  isTicking = true;
+  void (Atomics.waitAsync(timer!, 0, 0, TICK_MS).value as Promise<string>).then(tick); // has no partner: it times out
+}
+
+function tick(): void {
+  isTicking = false;
+  const isAlone = isMainThread && !hasWorkers();
+  if (graceLeftMs) graceLeftMs -= TICK_MS;
+  for (const [sleeper, slept] of sleepers) {
+    sleeper.tick();
+    if (sleeper.hasSignal) continue;
+    slept.totalMs += TICK_MS;
+    slept.aloneMs = isAlone && sleeper.isOrphaned() ? slept.aloneMs + TICK_MS : 0;
+    if (slept.aloneMs >= BUSY_GRACE_MS) sleeper.fail(new Error(ALONE));
+    else if (CHECKS_ALL && slept.totalMs >= DEFAULT_TIMEOUT_MS) sleeper.fail(new Error(TOO_LONG));
+  }
+  keepAlive();
+  if (sleepers.size > 0) scheduleTick();
+}
+
+const ALONE =
+  'No other thread is left that could end this wait. Check whether a worker ended too early, for example without close(), or whether this thread holds what it waits for. To wait for a worker that starts later, pass a signal.';
+const TOO_LONG = `A thread has awaited another one for ${DEFAULT_TIMEOUT_MS / 1000} s: find out which one should have ended the wait, or pass a signal.`;
