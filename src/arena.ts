@@ -21,6 +21,7 @@ import type {
   Words,
 } from './contract.ts';
 import { allocateWords, allocationError } from './memory/blocks.ts';
+import { rangeError } from './memory/errors.ts';
 import { type Memory, WASM_PAGE_BYTES } from './memory/memories.ts';
 import { requireWhole } from './memory/whole-number.ts';
 
@@ -179,7 +180,7 @@ function withTunables({ tunables = {} }: SubjectSpec, words: Words): Words {
 export function requirePowerOfTwo(name: string, value: number, least: number, most: number): void {
   if (Number.isInteger(value) && value >= least && value <= most && (value & (value - 1)) === 0) return;
   const near = 2 ** Math.round(Math.log2(Math.min(Math.max(value || least, least), most)));
-  throw new RangeError(
+  throw rangeError(
     `Expected a ${name} that is a power of two from ${least} to ${most}, found ${value}: use ${near}, for example.`,
   );
 }

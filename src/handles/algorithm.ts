@@ -4,8 +4,10 @@
  * In JavaScript, V8 calls a function for each atomic operation, which takes several times as long as the operation. In
  * WebAssembly it is one instruction, and V8 inlines the call of a compiled function into JavaScript.
  */
+
 import { nowNs } from '../atomics/clock.ts';
 import type { AnySubject, i32, SubjectSpec, Words } from '../contract.ts';
+import { codedError, typeError } from '../memory/errors.ts';
 import type { SharedMemory } from '../memory/memories.ts';
 import { ALGORITHMS } from './compiled.ts';
 
@@ -29,14 +31,15 @@ export type Calls<Name extends string> = Readonly<Record<Name, (...args: number[
 export function algorithmOf<S extends AnySubject>(kind: S['kind'], asked: string | S): Algorithm<S> {
   const known = ALGORITHMS.find(({ spec }) => spec === asked || spec.name === asked);
   if (!known && typeof asked === 'string')
-    throw new Error(
+    throw codedError(
+      'ERR_CROSSCORE_INVALID_ARGUMENT',
       `Expected the name of an algorithm, found '${asked}': see the catalogue, or import it and pass it.`,
     );
   const algorithm = (known ?? { spec: asked }) as Algorithm<S>;
   const found = algorithm.spec?.kind;
   if (found === kind) return algorithm;
-  if (!found) throw new TypeError(`That is not an algorithm for a ${kind}. Pass the default export of its module.`);
-  throw new TypeError(`Expected the algorithm of a ${kind}, found one of a ${found}: see the catalogue.`);
+  if (!found) throw typeError(`That is not an algorithm for a ${kind}. Pass the default export of its module.`);
+  throw typeError(`Expected the algorithm of a ${kind}, found one of a ${found}: see the catalogue.`);
 }
 
 /** By memory and kernel. */

@@ -1,6 +1,8 @@
 /** Turns what arrived from another thread into a handle of this one. */
+
 import { types } from 'node:util';
 import type { SubjectSpec } from '../contract.ts';
+import { codedError, typeError } from '../memory/errors.ts';
 import { Channel } from './channels/channel.ts';
 import { LAYOUT_VERSION } from './control.ts';
 import { loading } from './pool/pool-messages.ts';
@@ -51,10 +53,11 @@ export function open<T extends object>(data: T, algorithm?: SubjectSpec): T {
   });
   if (opened.length > 0) return { ...data, ...Object.fromEntries(opened) };
   if (loading.module)
-    throw new Error(
+    throw codedError(
+      'ERR_CROSSCORE_INVALID_ARGUMENT',
       'A thread of a pool has no workerData to open: keep the function for map() and the code of other workers in separate files.',
     );
-  throw new TypeError(
+  throw typeError(
     `Expected an object created by ${Object.keys(HANDLES).join(', ')}, or an object with such fields, found ${found(data)}.`,
   );
 }
@@ -63,11 +66,11 @@ function openOne(data: unknown, algorithm?: SubjectSpec): Shared | undefined {
   const { id, kind, layout, words }: Partial<SharedData> = data ?? {};
   if (id === undefined || typeof kind !== 'string' || !Object.hasOwn(HANDLES, kind)) return undefined;
   if (!types.isSharedArrayBuffer(words?.buffer))
-    throw new TypeError(
+    throw typeError(
       `This ${kind} is a copy without its shared memory. Pass it as workerData or with postMessage, not as JSON.`,
     );
   if (layout !== LAYOUT_VERSION)
-    throw new TypeError(
+    throw typeError(
       `This ${kind} was made by a version of crosscore with another memory layout: use one version in all threads (npm ls crosscore).`,
     );
   const Handle: Handle = HANDLES[kind] === Ring && 'type' in (data as object) ? TypedRing : HANDLES[kind];

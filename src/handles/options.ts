@@ -1,3 +1,4 @@
+import { typeError } from '../memory/errors.ts';
 import { typeName } from '../memory/quoted.ts';
 
 /**
@@ -10,7 +11,7 @@ export function requireOptions(call: string, options: object, ...known: readonly
   const stray = strayOption(options, known);
   if (stray === undefined) return;
   const example = `${call}({ ${known[0]}: ${typeof options === 'object' ? '…' : options} })`;
-  throw new TypeError(`Expected options of ${call}(): ${known.join(', ')}; found ${stray}: write ${example}.`);
+  throw typeError(`Expected options of ${call}(): ${known.join(', ')}; found ${stray}: write ${example}.`);
 }
 
 /** What is no option of a call, or stands in place of its options: `100`, `AbortSignal`. */

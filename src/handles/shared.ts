@@ -2,11 +2,13 @@
  * What all handles have in common. A handle is an object of one thread; what it refers to is shared. Sent to another
  * thread it arrives as plain data, which `open` turns into a handle of that thread.
  */
+
 import { availableParallelism } from 'node:os';
 import { scheduler } from 'node:timers/promises';
 import { isMainThread, threadId } from 'node:worker_threads';
 import type { i32, SubjectSpec, Words } from '../contract.ts';
 import { allocateWords, wordsAfter } from '../memory/blocks.ts';
+import { codedError, typeError } from '../memory/errors.ts';
 import { addMemoryPressure, knownMemory, memoryOf, type SharedMemory } from '../memory/memories.ts';
 import { uniqueId } from '../memory/unique-id.ts';
 import { WeakValues } from '../memory/weak-values.ts';
@@ -63,7 +65,7 @@ export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements 
   protected constructor(data: SharedData, chosen?: Algorithm<Spec>) {
     const { kind, algorithm, seats, memory } = data;
     if (chosen && chosen.spec.name !== algorithm)
-      throw new TypeError(
+      throw typeError(
         `The ${kind} was created with ${algorithm}, not ${chosen.spec.name}. Open it with the same algorithm.`,
       );
     this.#chosen = chosen;
@@ -130,7 +132,7 @@ export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements 
   protected seat(role: number, full: (taken: readonly number[]) => string, keepsPosition = false): i32 {
     recover();
     const seat = takeSeat(this.seats[role], keepsPosition);
-    if (seat < 0) throw new Error(full(seatedThreads(this.seats[role])));
+    if (seat < 0) throw codedError('ERR_CROSSCORE_THREAD_LIMIT', full(seatedThreads(this.seats[role])));
     return seat;
   }
 

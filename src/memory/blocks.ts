@@ -1,4 +1,5 @@
 import type { Words } from '../contract.ts';
+import { withCode } from './errors.ts';
 import { reserveBuffer } from './memories.ts';
 
 /** Two cache lines, which processors fetch in pairs. The first two of each buffer stay zero, for pause.wasm.ts. */
@@ -53,8 +54,11 @@ function allocateBuffer(sizeBytes: number): SharedArrayBuffer {
 }
 
 export function allocationError(sizeBytes: number, cause: unknown): RangeError {
-  return new RangeError(
-    `Cannot allocate ${sizeBytes / 2 ** 20} MiB of shared memory (${(cause as Error).message}). Ask for less.`,
-    { cause },
+  return withCode(
+    'ERR_CROSSCORE_OUT_OF_MEMORY',
+    new RangeError(
+      `Cannot allocate ${sizeBytes / 2 ** 20} MiB of shared memory (${(cause as Error).message}). Ask for less.`,
+      { cause },
+    ),
   );
 }

@@ -3,7 +3,9 @@
  *
  * It is a class of its own so that the initializers of `Channel`'s fields can read the options: see `Shared.chosen`.
  */
+
 import type { i32, RecordRingSpec } from '../../contract.ts';
+import { codedError } from '../../memory/errors.ts';
 import { type Algorithm, algorithmOf } from '../algorithm.ts';
 import { Endpoints, PRODUCERS } from '../queues/endpoints.ts';
 import { type Fields, parseFields } from '../queues/fields.ts';
@@ -55,7 +57,7 @@ export abstract class ChannelBase extends Endpoints<RecordRingSpec> {
 
   protected throwIfAborted(): void {
     const message = abortMessage(this.#reason);
-    if (message !== undefined) throw new Error(message);
+    if (message !== undefined) throw codedError('ERR_CROSSCORE_ABORTED', message);
   }
 
   protected override rejection(): Error {

@@ -1,5 +1,7 @@
 /** The ends of a channel as Node.js streams and web streams. */
+
 import { Readable, Writable } from 'node:stream';
+import { typeError } from '../../memory/errors.ts';
 import { requireOptions } from '../options.ts';
 import { describe } from '../queues/fields.ts';
 
@@ -165,11 +167,11 @@ function requireStreamOptions(call: string, options: StreamOptions, ...others: r
   requireOptions(call, options, 'autoClose', ...others);
   for (const name of ['autoClose', 'objectMode'] as const)
     if (options[name] !== undefined && typeof options[name] !== 'boolean')
-      throw new TypeError(`Expected ${name} to be true or false, found ${describe(options[name])}.`);
+      throw typeError(`Expected ${name} to be true or false, found ${describe(options[name])}.`);
 }
 
 function nullMessage(): Error {
-  return new TypeError('A Node.js stream cannot carry the message null. Use readableWebStream() or for await.');
+  return typeError('A Node.js stream cannot carry the message null. Use readableWebStream() or for await.');
 }
 
 function isEmpty(message: unknown): boolean {

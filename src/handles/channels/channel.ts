@@ -1,8 +1,10 @@
 /** Strings, typed arrays, JSON values and objects with declared fields between threads. */
+
 import type { Readable, Writable } from 'node:stream';
 import { types } from 'node:util';
 import { createRing } from '../../arena.ts';
 import type { i32 } from '../../contract.ts';
+import { typeError } from '../../memory/errors.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { isReserved, READY, ROOM } from '../control.ts';
 import { requireOptions } from '../options.ts';
@@ -308,9 +310,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
 
   #encodeMany(messages: readonly unknown[]): Encoded[] {
     if (!Array.isArray(messages))
-      throw new TypeError(
-        `Expected an array of messages, found ${describe(messages)}: pass [message], or call send().`,
-      );
+      throw typeError(`Expected an array of messages, found ${describe(messages)}: pass [message], or call send().`);
     const records = encodeMany(messages, this.#rows, this.#records.maxBytes);
     for (const record of records) this.#records.lengthFor(record); // throws before anything is sent
     return records;
@@ -362,7 +362,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
 
   #takeInto(into: NodeJS.TypedArray): () => Taken<number> {
     if (!types.isTypedArray(into))
-      throw new TypeError(
+      throw typeError(
         `Expected a typed array to receive into, found ${describe(into)}: pass a Uint8Array, for example.`,
       );
     return () => this.#receiver.takeInto(into);

@@ -1,4 +1,5 @@
 /** JSON text for values that come back from it unchanged. */
+import { typeError } from '../../memory/errors.ts';
 import { quoted, typeName } from '../../memory/quoted.ts';
 import { toJson } from './messages.ts';
 
@@ -14,7 +15,7 @@ export function toExactJson(message: unknown): string {
   const change = changeIn(message);
   if (!change) return json;
   const place = change.path.length > 0 ? ` in '${change.path.join('.')}'` : '';
-  throw new TypeError(
+  throw typeError(
     `A message has ${change.found}${place}, which JSON would change or lose. Convert it first, or declare the fields with channel({ type }).`,
   );
 }

@@ -6,7 +6,9 @@
  * greatest length have their form in a table in the control block. The table has a word for each eighth of the ring, and
  * no two such records can begin in the same eighth.
  */
+
 import type { i32, RecordRingSpec, Words } from '../../contract.ts';
+import { rangeError, typeError, withCode } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { JSON_ROWS, type RowFormat, STRING_ROWS } from './message-rows.ts';
 import {
@@ -101,13 +103,13 @@ export class Records {
   readInto(payload: i32, into: NodeJS.TypedArray): number {
     const name = arrayNameOf(this.formOf(payload));
     if (name !== into[Symbol.toStringTag])
-      throw new TypeError(
+      throw typeError(
         `The next message is ${name ? `of type ${name}` : 'no typed array'}, so it cannot be received into this ${typeName(into)}. It stays in the channel: call receive() instead.`,
       );
     const messageBytes = this.#messageBytes(payload);
     const length = messageBytes / into.BYTES_PER_ELEMENT;
     if (length > into.length)
-      throw new RangeError(
+      throw rangeError(
         `The next message has ${length} elements, but this ${name} has room for ${into.length}. It stays in the channel: pass a longer array, or call receive().`,
       );
     bytesOf(into).set(this.bytes.subarray(4 * payload, 4 * payload + messageBytes));
@@ -127,8 +129,11 @@ export class Records {
   #tooLong(messageBytes: number): RangeError {
     const enough = 2 ** Math.ceil(Math.log2(8 * messageBytes));
     const larger = enough <= 2 ** 30 ? `make the channel with channel({ capacity: ${enough} }), or ` : '';
-    return new RangeError(
-      `Expected a message of at most ${this.maxBytes} bytes, found ${messageBytes}: ${larger}send parts.`,
+    return withCode(
+      'ERR_CROSSCORE_MESSAGE_TOO_LONG',
+      new RangeError(
+        `Expected a message of at most ${this.maxBytes} bytes, found ${messageBytes}: ${larger}send parts.`,
+      ),
     );
   }
 }

@@ -111,6 +111,8 @@ export function toJson(message: unknown): string {
 }
 
 class Unsendable extends TypeError {
+  readonly code = 'ERR_CROSSCORE_INVALID_ARGUMENT';
+
   constructor(found: string, options?: ErrorOptions) {
     super(`Expected a string, a typed array or a JSON value, found ${found}: convert it first.`, options);
   }

@@ -1,6 +1,8 @@
 /** What a ring and a channel have in common: producers, consumers, and closing. */
+
 import { LINE_WORDS } from '../../atomics/layout.ts';
 import type { i32, SubjectSpec } from '../../contract.ts';
+import { codedError } from '../../memory/errors.ts';
 import { BROKEN, CLOSED, HALF_EMPTY, READY, ROOM } from '../control.ts';
 import { type Layout, MEMBERS, Shared } from '../shared.ts';
 import { type Departure, holdsOf } from '../threads/seats.ts';
@@ -77,7 +79,8 @@ export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
   }
 
   #brokenError(): Error {
-    return new Error(
+    return codedError(
+      'ERR_CROSSCORE_THREAD_ENDED',
       `A thread was terminated in the middle of a call on this ${this.kind}, so items may be lost: make a new ${this.kind}.`,
     );
   }

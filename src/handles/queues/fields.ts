@@ -4,6 +4,7 @@
  * A loop over field names takes several times as long as code that spells them out, so readers and writers are generated.
  * Each has a fallback for programs that forbid code generation. Names enter generated code only as JSON strings.
  */
+import { rangeError, typeError } from '../../memory/errors.ts';
 import { quoted, typeName } from '../../memory/quoted.ts';
 
 /** The JavaScript type of each field type. */
@@ -105,15 +106,13 @@ const MAX_FIELDS = 1024;
 export function parseFields(declared: unknown): Fields {
   const entries = typeName(declared) === 'Object' ? Object.entries(declared as object) : undefined;
   if (!entries)
-    throw new TypeError(`Expected fields such as { x: 'f64', id: 'u32' }, found ${describe(declared)}: declare them.`);
+    throw typeError(`Expected fields such as { x: 'f64', id: 'u32' }, found ${describe(declared)}: declare them.`);
   if (entries.length === 0 || entries.length > MAX_FIELDS)
-    throw new RangeError(
-      `Expected 1 to ${MAX_FIELDS} fields, found ${entries.length}: write { x: 'f64' }, for example.`,
-    );
+    throw rangeError(`Expected 1 to ${MAX_FIELDS} fields, found ${entries.length}: write { x: 'f64' }, for example.`);
   for (const [name, type] of entries) {
-    if (name === '__proto__') throw new TypeError('A field cannot be named __proto__. Choose another name.');
+    if (name === '__proto__') throw typeError('A field cannot be named __proto__. Choose another name.');
     if (typeof type !== 'string' || !Object.hasOwn(FIELD_TYPES, type))
-      throw new TypeError(
+      throw typeError(
         `Expected the type of field '${name}' to be one of ${Object.keys(FIELD_TYPES).join(', ')}, found ${describe(type)}.`,
       );
   }
@@ -135,16 +134,16 @@ export function describe(value: unknown): string {
  */
 export function rejectValue(what: string, range: ValueRange, value: unknown): never {
   const message = `Expected ${what} to be ${range.expected}, found ${describe(value)}.`;
-  throw typeof value === range.typeOf ? new RangeError(message) : new TypeError(message);
+  throw typeof value === range.typeOf ? rangeError(message) : typeError(message);
 }
 
 export function rejectField(fields: Fields, name: string, value: unknown): never {
   if (Object.hasOwn(fields, name)) rejectValue(`field '${name}'`, FIELD_TYPES[fields[name]], value);
-  throw new TypeError(`The field '${name}' is not declared, so it would be lost. Declare it, or leave it out.`);
+  throw typeError(`The field '${name}' is not declared, so it would be lost. Declare it, or leave it out.`);
 }
 
 function rejectRecord(fields: Fields, record: unknown): never {
-  throw new TypeError(`Expected an object with ${Object.keys(fields).join(', ')}, found ${describe(record)}.`);
+  throw typeError(`Expected an object with ${Object.keys(fields).join(', ')}, found ${describe(record)}.`);
 }
 
 function requireDeclared(fields: Fields, record: object): void {

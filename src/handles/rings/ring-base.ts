@@ -1,5 +1,7 @@
 /** What all rings have in common: the calls that wait, built on those that do not. */
+
 import type { i32, RingSpec } from '../../contract.ts';
+import { typeError } from '../../memory/errors.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import type { Algorithm } from '../algorithm.ts';
 import { READY, ROOM } from '../control.ts';
@@ -211,7 +213,7 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
 
   #pushRest(batch: Progress<Batch>): true | undefined {
     if (this.countOf(batch.items) !== batch.total)
-      throw new TypeError('The batch was resized or transferred while it was pushed. Leave it until the call settles.');
+      throw typeError('The batch was resized or transferred while it was pushed. Leave it until the call settles.');
     batch.pushed += this.pushSome(batch.items, batch.pushed, false);
     return batch.pushed === batch.total || undefined;
   }

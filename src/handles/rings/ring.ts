@@ -1,6 +1,8 @@
 /** A queue of 32-bit integers between threads, and the function that creates all rings. */
+
 import { createRing } from '../../arena.ts';
 import type { i32, RingSpec, Words } from '../../contract.ts';
+import { rangeError, typeError } from '../../memory/errors.ts';
 import { quoted, typeName } from '../../memory/quoted.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { DEFAULT_ALGORITHMS } from '../defaults.ts';
@@ -76,7 +78,7 @@ export function ring(options: RingOptions & Partial<TypedRingOptions> = {}): obj
   requireOptions('ring', options, 'capacity', 'producers', 'consumers', 'algorithm', 'type', 'blockLength');
   if (options.type !== undefined || options.blockLength !== undefined) {
     if (options.algorithm !== undefined)
-      throw new TypeError('A ring with a type has one algorithm only. Omit either the algorithm or the type.');
+      throw typeError('A ring with a type has one algorithm only. Omit either the algorithm or the type.');
     return typedRing(options);
   }
   const { capacity = 1024, producers = 1, consumers = 1 } = options;
@@ -89,7 +91,7 @@ export function ring(options: RingOptions & Partial<TypedRingOptions> = {}): obj
   ] as const) {
     requireWhole(name, value, 1, most);
     if (name !== 'capacity' && value > 1 && spec[name] === 1)
-      throw new RangeError(
+      throw rangeError(
         `${spec.name} does not support ${value} ${name}, only one. Omit the algorithm to get one that does.`,
       );
   }
@@ -190,14 +192,14 @@ export class Ring extends RingBase<number, Words> {
 
   protected countOf(items: Words): number {
     if (isInt32Array(items)) return items.length;
-    throw new TypeError(
+    throw typeError(
       'Expected an Int32Array: pass Int32Array.from(items), or give the ring a type, as in ring({ type: Float32Array }).',
     );
   }
 
   protected requireRoom(into: Words): void {
     if (!(isInt32Array(into) && into.length > 0))
-      throw new TypeError('Expected an Int32Array with room for an item: pass new Int32Array(64).');
+      throw typeError('Expected an Int32Array with room for an item: pass new Int32Array(64).');
   }
 
   protected newBatch(count: number): Words {
@@ -214,7 +216,7 @@ export class Ring extends RingBase<number, Words> {
 }
 
 function refuse(item: unknown): never {
-  throw new TypeError(
+  throw typeError(
     `Expected a 32-bit integer, found ${quoted(item)}: push one, give the ring a type, as in ring({ type: Float64Array }), or use channel().`,
   );
 }

@@ -7,7 +7,9 @@
  * A claim changes no shared word but the lock, and one store ends it. So a call that throws, or a thread that is
  * terminated, leaves the ring as it was; the lock names its owner, so that another thread can free it.
  */
+
 import type { i32, Words } from '../../contract.ts';
+import { codedError } from '../../memory/errors.ts';
 import { type Calls, compiled } from '../algorithm.ts';
 import { SLOT_KERNEL } from '../compiled.ts';
 import { CLOSED, READY, ROOM } from '../control.ts';
@@ -220,7 +222,8 @@ export class SlotProducer extends SlotEnd {
   }
 
   protected unfinished(): Error {
-    return new Error(
+    return codedError(
+      'ERR_CROSSCORE_INVALID_STATE',
       'This thread has reserved a slot of the ring and not committed it. Call commit() first, or commit(0) to cancel.',
     );
   }
@@ -240,7 +243,8 @@ export class SlotConsumer extends SlotEnd {
   }
 
   protected unfinished(): Error {
-    return new Error(
+    return codedError(
+      'ERR_CROSSCORE_INVALID_STATE',
       'This thread has peeked at a slot of the ring and not released it. Call release() first, or release(0) to keep the item.',
     );
   }

@@ -1,5 +1,7 @@
 /** Slots that hold the elements of a typed array: one each, or a block of them. */
+
 import type { Words } from '../../contract.ts';
+import { rangeError, typeError } from '../../memory/errors.ts';
 import { describe, FIELD_TYPES, floats, rejectValue, type ValueRange } from '../queues/fields.ts';
 import { type Elements, type ElementsType, elementsOf, type Slots } from './slots.ts';
 
@@ -22,7 +24,7 @@ const ARRAYS: Readonly<Record<string, readonly [type: unknown, range: ValueRange
 export function arrayTypeOf(name: string): ElementsType {
   const type = Object.hasOwn(ARRAYS, name) ? ARRAYS[name][0] : undefined;
   if (type) return type as ElementsType;
-  throw new TypeError(
+  throw typeError(
     `Expected type to be a built-in typed array such as Uint8Array, or fields such as { x: 'f64' }, found ${name || 'a function'}.`,
   );
 }
@@ -95,8 +97,8 @@ abstract class ArraySlots {
   protected wrongArray(value: Elements, lengths: string): Error {
     const expected = `Expected ${describe(this.newBatch(0))}${lengths}`;
     return this.isArray(value)
-      ? new RangeError(`${expected}, found ${value.length} elements.`)
-      : new TypeError(`${expected}, found ${describe(value)}.`);
+      ? rangeError(`${expected}, found ${value.length} elements.`)
+      : typeError(`${expected}, found ${describe(value)}.`);
   }
 
   #newChunk(index: number): Elements {

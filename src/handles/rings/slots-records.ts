@@ -1,5 +1,7 @@
 /** Slots that hold a record with declared fields each. */
+
 import type { Words } from '../../contract.ts';
+import { codedError, typeError } from '../../memory/errors.ts';
 import {
   checkedValues,
   checkedValuesSource,
@@ -110,7 +112,10 @@ class RecordView {
 
   #claimedSlot(): number {
     if (this.slot >= 0) return this.slot;
-    throw new Error('This record was used after commit() or release(). To keep it, copy it first: { ...record }.');
+    throw codedError(
+      'ERR_CROSSCORE_INVALID_STATE',
+      'This record was used after commit() or release(). To keep it, copy it first: { ...record }.',
+    );
   }
 }
 
@@ -138,7 +143,7 @@ export class RecordSlots implements Slots<Item, Item[]> {
 
   countOf(batch: Item[]): number {
     if (Array.isArray(batch)) return batch.length;
-    throw new TypeError(`Expected an array of records, found ${describe(batch)}.`);
+    throw typeError(`Expected an array of records, found ${describe(batch)}.`);
   }
 
   writeMany(slot: number, batch: Item[], from: number, count: number): void {

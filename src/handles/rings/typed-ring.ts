@@ -1,7 +1,9 @@
 /** A queue of numbers, blocks or records between threads, which can be written and read in place. */
+
 import { threadId } from 'node:worker_threads';
 import type { i32 } from '../../contract.ts';
 import { allocateWords } from '../../memory/blocks.ts';
+import { codedError, rangeError, typeError } from '../../memory/errors.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { END, type End } from '../queues/drain.ts';
 import { CONSUMERS, endpointLayout, PRODUCERS } from '../queues/endpoints.ts';
@@ -47,7 +49,7 @@ const MAX_BYTES = 2 ** 30;
 export function typedRing(options: Partial<TypedRingOptions>): TypedRing<unknown> {
   const { blockLength, producers = 1, consumers = 1 } = options;
   if (blockLength !== undefined && typeof options.type !== 'function')
-    throw new TypeError('A block is a typed array: write ring({ type: Float32Array, blockLength: 128 }), for example.');
+    throw typeError('A block is a typed array: write ring({ type: Float32Array, blockLength: 128 }), for example.');
   const type = typeof options.type === 'function' ? (options.type as () => void).name : scalarFields(options.type);
   const bytes = typeof type === 'string' ? arrayTypeOf(type).BYTES_PER_ELEMENT : recordBytes(type);
   if (blockLength !== undefined) requireWhole('blockLength', blockLength, 1, MAX_BYTES / 2 / bytes);
@@ -68,7 +70,7 @@ export function typedRing(options: Partial<TypedRingOptions>): TypedRing<unknown
 function scalarFields(declared: unknown): Fields<ScalarType> {
   const fields = parseFields(declared);
   if (Object.values(fields).includes('string'))
-    throw new TypeError('A ring cannot hold a string field, because its slots have a fixed size. Use channel().');
+    throw typeError('A ring cannot hold a string field, because its slots have a fixed size. Use channel().');
   return fields as Fields<ScalarType>;
 }
 
@@ -223,7 +225,10 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
     const isLost = exit === 'finished' && this.#producer.claimed > 0;
     super.exit(exit);
     if (isLost)
-      throw new Error('A thread has ended with a slot of a ring reserved. Call commit(), or commit(0) to cancel.');
+      throw codedError(
+        'ERR_CROSSCORE_INVALID_STATE',
+        'A thread has ended with a slot of a ring reserved. Call commit(), or commit(0) to cancel.',
+      );
   }
 
   protected vacateEnd(role: number, seat: i32, isOwn: boolean): void {
@@ -312,7 +317,7 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
   protected requireRoom(into: Batch): number {
     const room = this.#slots.countOf(into);
     if (room > 0) return room;
-    throw new RangeError('Expected an array with room for an item, found an empty one: its length is the batch size.');
+    throw rangeError('Expected an array with room for an item, found an empty one: its length is the batch size.');
   }
 
   protected newBatch(count: number): Batch {
@@ -351,7 +356,10 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
 }
 
 function notInPlace(call: string, role: string, instead: string): Error {
-  return new Error(`${call} needs a ring with one ${role}, because others would wait for the slot. Use ${instead}.`);
+  return codedError(
+    'ERR_CROSSCORE_INVALID_STATE',
+    `${call} needs a ring with one ${role}, because others would wait for the slot. Use ${instead}.`,
+  );
 }
 
 function requireClaimed(
@@ -360,6 +368,10 @@ function requireClaimed(
   call: string,
   first: string,
 ): asserts count is number {
-  if (claimed === 0) throw new Error(`${call} has no slot. Call it once after each successful ${first}.`);
+  if (claimed === 0)
+    throw codedError(
+      'ERR_CROSSCORE_INVALID_STATE',
+      `${call} has no slot. Call it once after each successful ${first}.`,
+    );
   requireWhole('the count', count as number, 0, claimed, 'pass the number of items that you have written or read');
 }

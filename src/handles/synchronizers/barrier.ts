@@ -1,6 +1,8 @@
 /** A point that threads pass only together. */
+
 import { threadId } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
+import { codedError } from '../../memory/errors.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { OWN, READY } from '../control.ts';
 import { createData, MEMBERS, Shared, type SharedData } from '../shared.ts';
@@ -126,7 +128,10 @@ export class Barrier extends Shared {
     this.#seat ??= holdsOf(this.seats[PARTIES], this.seat(PARTIES, full));
     const seat = this.#seat;
     if (seat[WAITS_IN] !== 0)
-      throw new Error('This thread is already waiting at the barrier. Await its previous call first.');
+      throw codedError(
+        'ERR_CROSSCORE_INVALID_STATE',
+        'This thread is already waiting at the barrier. Await its previous call first.',
+      );
     this.#missingSince = undefined;
     publish();
     // [seq-cst] publishes this thread's writes, through later additions, to tryPass's load
@@ -181,7 +186,8 @@ export class Barrier extends Shared {
       !seatedThreads(this.seats[MEMBERS]).some((thread) => thread >= firstNew);
     this.#missingSince = isMissing ? (this.#missingSince ?? nowMs()) : undefined;
     if (this.#missingSince !== undefined && nowMs() - this.#missingSince >= REPLACEMENT_TIMEOUT_MS)
-      throw new Error(
+      throw codedError(
+        'ERR_CROSSCORE_THREAD_ENDED',
         `A thread that uses the barrier has crashed or was terminated, and no other has taken its place within ${REPLACEMENT_TIMEOUT_MS / 1000} s: start one, and wait again.`,
       );
   }
@@ -190,7 +196,8 @@ export class Barrier extends Shared {
   #requireMembers(): void {
     const members = seatedThreads(this.seats[MEMBERS]).length;
     if (members < this.threads || CHECKS_ALL)
-      throw new Error(
+      throw codedError(
+        'ERR_CROSSCORE_TIMEOUT',
         `wait() has waited for ${DEFAULT_TIMEOUT_MS / 1000} s, and ${members} of ${this.threads} threads have the barrier: find out why the others do not arrive.`,
       );
   }

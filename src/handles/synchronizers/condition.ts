@@ -1,5 +1,7 @@
 /** Lets threads wait until data that a mutex protects is as they need it. */
+
 import type { i32 } from '../../contract.ts';
+import { codedError, typeError } from '../../memory/errors.ts';
 import { OWN, READY } from '../control.ts';
 import { createData, handleOf, isHandle, recovered, Shared, type SharedData } from '../shared.ts';
 import { isThenable } from '../thenable.ts';
@@ -35,7 +37,7 @@ interface ConditionData extends SharedData {
  */
 export function condition(mutex: Mutex): Condition {
   if (!(isHandle(mutex) && mutex.kind === 'mutex'))
-    throw new TypeError('condition() needs a mutex. Pass the result of mutex() or open().');
+    throw typeError('condition() needs a mutex. Pass the result of mutex() or open().');
   return new Condition({ ...createData('condition', 'condition', { ownWords: 1 }), mutex });
 }
 
@@ -113,12 +115,15 @@ export class Condition extends Shared {
 
   #check(isTrue: () => boolean): boolean {
     if (typeof isTrue !== 'function')
-      throw new TypeError('wait() needs a predicate function, such as wait(() => stock[0] > 0).');
+      throw typeError('wait() needs a predicate function, such as wait(() => stock[0] > 0).');
     if (!this.mutex.isHeld)
-      throw new Error('This thread does not hold the mutex: wait inside mutex.run(), or waitAsync inside runAsync().');
+      throw codedError(
+        'ERR_CROSSCORE_INVALID_STATE',
+        'This thread does not hold the mutex: wait inside mutex.run(), or waitAsync inside runAsync().',
+      );
     const answer: unknown = isTrue();
     if (isThenable(answer))
-      throw new TypeError('The predicate is an async function or returns a thenable. Pass a synchronous function.');
+      throw typeError('The predicate is an async function or returns a thenable. Pass a synchronous function.');
     return Boolean(answer);
   }
 

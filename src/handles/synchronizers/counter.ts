@@ -1,6 +1,8 @@
 /** A number to which all threads add. */
+
 import { createWithSpare } from '../../arena.ts';
 import type { CounterSpec, i32, Words } from '../../contract.ts';
+import { typeError } from '../../memory/errors.ts';
 import { quoted } from '../../memory/quoted.ts';
 import { type Algorithm, algorithmOf, callsOf } from '../algorithm.ts';
 import { DEFAULT_ALGORITHMS } from '../defaults.ts';
@@ -66,7 +68,7 @@ export class Counter extends Shared<CounterSpec> {
 
   /** Add a 32-bit integer (default: 1), which may be negative. */
   add(amount = 1): void {
-    if (amount !== (amount | 0)) throw new TypeError(`Expected a 32-bit integer, found ${quoted(amount)}.`);
+    if (amount !== (amount | 0)) throw typeError(`Expected a 32-bit integer, found ${quoted(amount)}.`);
     if (this.#self < 0) this.#enter();
     this.#calls.add(this.#at, this.#self, amount);
   }

@@ -1,7 +1,9 @@
 /** A number of tasks, and threads that wait until all are done. */
+
 import { createWithSpare } from '../../arena.ts';
 import raw from '../../atomics/synchronizers/latch.ts';
 import type { i32, Words } from '../../contract.ts';
+import { codedError } from '../../memory/errors.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { READY } from '../control.ts';
 import { createData, Shared, type SharedData } from '../shared.ts';
@@ -86,6 +88,6 @@ export class Latch extends Shared {
 
   #tooMany(left: number): Error {
     const state = left === 0 ? `is open, as ${this.count} tasks were done` : `waits for only ${left} more of its tasks`;
-    return new Error(`The latch ${state}. Create it with a higher count.`);
+    return codedError('ERR_CROSSCORE_INVALID_STATE', `The latch ${state}. Create it with a higher count.`);
   }
 }

@@ -1,7 +1,9 @@
 /** Mutual exclusion between threads, and between the async calls of each. */
+
 import { threadId } from 'node:worker_threads';
 import { createWithSpare } from '../../arena.ts';
 import type { i32, LockSpec, Words } from '../../contract.ts';
+import { codedError } from '../../memory/errors.ts';
 import { type Algorithm, algorithmOf, type Calls, compiled } from '../algorithm.ts';
 import { BROKEN, isReserved, READY } from '../control.ts';
 import { DEFAULT_ALGORITHMS } from '../defaults.ts';
@@ -149,7 +151,11 @@ export class Mutex extends Shared<LockSpec> {
 
   /** Release the mutex. Throws if this thread does not hold it. */
   unlock(): void {
-    if (!this.isHeld) throw new Error('This thread does not hold the mutex: call lock() before unlock().');
+    if (!this.isHeld)
+      throw codedError(
+        'ERR_CROSSCORE_INVALID_STATE',
+        'This thread does not hold the mutex: call lock() before unlock().',
+      );
     const maySleep = this.#calls.release(this.#at, this.#controlAt, this.#self) !== 0;
     this.#held[0] = 0; // plain: see #held
     if (maySleep) signal(this.control, READY);
@@ -175,7 +181,7 @@ export class Mutex extends Shared<LockSpec> {
     this.#section = held;
     return duringAsync(section, () => {
       held.isOver = true;
-      if (this.#section !== held) throw new Error(NOT_AWAITED);
+      if (this.#section !== held) throw codedError('ERR_CROSSCORE_INVALID_STATE', NOT_AWAITED);
       this.#end();
     });
   }
@@ -183,7 +189,7 @@ export class Mutex extends Shared<LockSpec> {
   /** Releases a mutex while `wait` runs: for conditions. */
   static async suspend(mutex: Mutex, wait: () => Promise<unknown>): Promise<void> {
     const section = mutex.#section;
-    if (section === BLOCKING) throw new Error(NOT_AWAITED);
+    if (section === BLOCKING) throw codedError('ERR_CROSSCORE_INVALID_STATE', NOT_AWAITED);
     mutex.#section = undefined;
     mutex.unlock();
     await wait().finally(async () => {
@@ -192,7 +198,7 @@ export class Mutex extends Shared<LockSpec> {
       if (!section?.isOver) return;
       mutex.#section = undefined;
       mutex.unlock();
-      throw new Error(NOT_AWAITED);
+      throw codedError('ERR_CROSSCORE_INVALID_STATE', NOT_AWAITED);
     });
   }
 
@@ -216,14 +222,15 @@ export class Mutex extends Shared<LockSpec> {
    * `recoverable`, that also releases the mutex.
    */
   override leave(thread: number = threadId): void {
-    if (thread === threadId && this.isHeld && !this.#lock.abandon) throw new Error(LEFT_HOLDING);
+    if (thread === threadId && this.isHeld && !this.#lock.abandon)
+      throw codedError('ERR_CROSSCORE_THREAD_ENDED', LEFT_HOLDING);
     super.leave(thread);
   }
 
   protected override exit(exit: Exit): void {
     const isLost = this.isHeld && !this.#lock.abandon;
     super.exit(exit);
-    if (isLost) throw new Error(LEFT_HOLDING);
+    if (isLost) throw codedError('ERR_CROSSCORE_THREAD_ENDED', LEFT_HOLDING);
   }
 
   protected vacate(role: number, seat: i32, _: Departure, isOwn: boolean): void {
@@ -245,7 +252,8 @@ export class Mutex extends Shared<LockSpec> {
   #acquire(timeoutMs: number | undefined, call: string): boolean {
     requireTimeout(timeoutMs);
     if (this.isHeld)
-      throw new Error(
+      throw codedError(
+        'ERR_CROSSCORE_DEADLOCK',
         'This thread already holds the mutex, which is not reentrant. Call unlock() first, or use lockAsync().',
       );
     if (this.#self < 0) this.#enter();
@@ -287,7 +295,11 @@ export class Mutex extends Shared<LockSpec> {
 
   /** Ignores a reservation: a waiter has checked that with its ticket. */
   #barge(): boolean {
-    if (!this.#lock.tryLock) throw new Error(`${this.algorithm} can only block: use the default algorithm, or lock().`);
+    if (!this.#lock.tryLock)
+      throw codedError(
+        'ERR_CROSSCORE_INVALID_STATE',
+        `${this.algorithm} can only block: use the default algorithm, or lock().`,
+      );
     if (!this.#lock.tryLock(this.words, this.#self)) return false;
     this.#held[0] = 1; // plain: see #held
     pinned.push(this);
@@ -300,13 +312,16 @@ export class Mutex extends Shared<LockSpec> {
   }
 
   #requireIntact(): undefined {
-    if (Atomics.load(this.control, BROKEN) !== 0) throw new Error(LEFT_HOLDING); // [seq-cst] pairs with vacate's store
+    if (Atomics.load(this.control, BROKEN) !== 0) throw codedError('ERR_CROSSCORE_THREAD_ENDED', LEFT_HOLDING); // [seq-cst] pairs with vacate's store
   }
 
   #checkOwner(): void {
     if (!this.#lock.ownerDied?.(this.words)) return;
     this.unlock();
-    throw new Error('A thread ended while it held the mutex: call repair() to make the data consistent.');
+    throw codedError(
+      'ERR_CROSSCORE_THREAD_ENDED',
+      'A thread ended while it held the mutex: call repair() to make the data consistent.',
+    );
   }
 
   #enter(): void {

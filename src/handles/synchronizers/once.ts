@@ -1,5 +1,7 @@
 /** Something that one thread does while all who need it wait. */
+
 import { threadId } from 'node:worker_threads';
+import { codedError } from '../../memory/errors.ts';
 import { OWN, READY } from '../control.ts';
 import { createData, Shared, type SharedData } from '../shared.ts';
 import { findSeat, holdsOf, takeSeat } from '../threads/seats.ts';
@@ -78,7 +80,10 @@ export class Once extends Shared {
 
   #block(timeoutMs: number | undefined): boolean | undefined {
     if (this.#isRunning())
-      throw new Error('This thread is already running the initialization. Wait for it with await runAsync().');
+      throw codedError(
+        'ERR_CROSSCORE_DEADLOCK',
+        'This thread is already running the initialization. Wait for it with await runAsync().',
+      );
     return this.#waiters.block(this.#begin, timeoutMs, 'run()');
   }
 

@@ -1,6 +1,8 @@
 /** Lets threads read data together, and change it alone. */
+
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { i32 } from '../../contract.ts';
+import { codedError } from '../../memory/errors.ts';
 import { BROKEN, isReserved, OWN, READY } from '../control.ts';
 import { createData, Shared, type SharedData } from '../shared.ts';
 import { holdsOf } from '../threads/seats.ts';
@@ -146,7 +148,10 @@ export class RwLock extends Shared {
     requireTimeout(timeoutMs);
     const { holds } = this;
     if (holds[WRITERS] !== 0)
-      throw new Error('This thread holds the write lock, so a blocking read would deadlock. Release it first.');
+      throw codedError(
+        'ERR_CROSSCORE_DEADLOCK',
+        'This thread holds the write lock, so a blocking read would deadlock. Release it first.',
+      );
     // A writer waits for this thread's own sections, which cannot end while it blocks.
     if ((holds[READERS] !== 0 || !isReserved(this.control)) && this.#tryRead()) return;
     if (!this.#reads.block(this.#tryRead, timeoutMs, 'read()')) throw tooLate('read()', timeoutMs);
@@ -155,7 +160,10 @@ export class RwLock extends Shared {
   #lockToWrite(timeoutMs: number | undefined): void {
     requireTimeout(timeoutMs);
     if (this.holds[READERS] + this.holds[WRITERS] !== 0)
-      throw new Error('This thread already holds the lock, so a blocking write would deadlock. Release it first.');
+      throw codedError(
+        'ERR_CROSSCORE_DEADLOCK',
+        'This thread already holds the lock, so a blocking write would deadlock. Release it first.',
+      );
     if (!isReserved(this.control) && this.#tryWrite()) return;
     if (!this.#writes.block(this.#tryWrite, timeoutMs, 'write()')) throw tooLate('write()', timeoutMs);
   }
@@ -211,7 +219,8 @@ export class RwLock extends Shared {
   #requireIntact(): undefined {
     // [seq-cst] pairs with vacate's store
     if (Atomics.load(this.control, BROKEN) !== 0)
-      throw new Error(
+      throw codedError(
+        'ERR_CROSSCORE_THREAD_ENDED',
         "A thread ended while it held the write lock, so the data may be half changed: make a new rwlock, or use mutex({ algorithm: 'recoverable' }).",
       );
   }

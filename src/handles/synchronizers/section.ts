@@ -1,4 +1,5 @@
 /** Code that runs while a thread holds something. */
+import { codedError, typeError } from '../../memory/errors.ts';
 import { isThenable } from '../thenable.ts';
 
 /** An async function would go on after the release: the type excludes it, and so does `during`. */
@@ -14,7 +15,7 @@ export function during<T>(section: Section<T>, release: () => void, instead: str
   try {
     result = section();
     if (isThenable(result))
-      throw new TypeError(
+      throw typeError(
         `The section is an async function or returns a thenable, so it would continue after the release. Use ${instead}.`,
       );
   } catch (error) {
@@ -35,7 +36,10 @@ function failed(error: unknown, release: () => void): unknown {
 
 /** Of a section that did not begin in time, named as that of `AbortSignal.timeout`. */
 export function tooLate(call: string, timeoutMs: number | undefined): Error {
-  const error = new Error(`${call} timed out after ${timeoutMs} ms of waiting. Try again, or pass a longer timeout.`);
+  const error = codedError(
+    'ERR_CROSSCORE_TIMEOUT',
+    `${call} timed out after ${timeoutMs} ms of waiting. Try again, or pass a longer timeout.`,
+  );
   error.name = 'TimeoutError';
   return error;
 }

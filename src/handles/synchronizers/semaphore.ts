@@ -1,7 +1,9 @@
 /** Permits that threads take and return: at most so many do something at once. */
+
 import { createWithSpare } from '../../arena.ts';
 import raw from '../../atomics/synchronizers/semaphore.ts';
 import type { i32, Words } from '../../contract.ts';
+import { codedError, typeError } from '../../memory/errors.ts';
 import { algorithmOf, callsOf } from '../algorithm.ts';
 import { isReserved, OWN, READY } from '../control.ts';
 import { createData, recover, Shared, type SharedData } from '../shared.ts';
@@ -100,7 +102,7 @@ export class Semaphore extends Shared {
 
   /** Return one permit. Any thread may do so, once for each `acquire`. */
   release(permits: 1 = 1): void {
-    if (permits !== 1) throw new TypeError(`release() returns one permit, not ${permits}: call it once for each.`);
+    if (permits !== 1) throw typeError(`release() returns one permit, not ${permits}: call it once for each.`);
     const isOwn = this.holds[UNSCOPED] > 0;
     if (!isOwn && this.#isForDeadThread()) return;
     this.#release(isOwn ? UNSCOPED : undefined);
@@ -167,7 +169,8 @@ export class Semaphore extends Shared {
   #release(kind: number | undefined): void {
     const isSurplus = this.#isFull();
     if (isSurplus && !this.#takeReclaimed(SCOPED))
-      throw new Error(
+      throw codedError(
+        'ERR_CROSSCORE_INVALID_STATE',
         `No permit of ${this.permits} is in use: call release() once after each acquire(), or begin with semaphore(0).`,
       );
     publish();

@@ -1,5 +1,7 @@
 /** What ends a wait early: timeouts and signals. */
+
 import { isMainThread } from 'node:worker_threads';
+import { codedError, rangeError, typeError } from '../../memory/errors.ts';
 import { quoted, typeName } from '../../memory/quoted.ts';
 import { strayOption } from '../options.ts';
 
@@ -24,7 +26,7 @@ export function requireTimeout(timeoutMs: number | undefined): void {
 }
 
 function rejectTimeout(timeoutMs: unknown): never {
-  throw new RangeError(`Expected a timeout in milliseconds, found ${quoted(timeoutMs)}: pass 0 or more.`);
+  throw rangeError(`Expected a timeout in milliseconds, found ${quoted(timeoutMs)}: pass 0 or more.`);
 }
 
 /** The signal of a call that may wait. Throws its reason if it is aborted already. */
@@ -33,7 +35,7 @@ export function signalOf(options: AwaitOptions = {}, ...otherOptions: readonly s
   const signal = options?.signal;
   const isWrong = signal !== undefined && signal !== null && typeof signal.throwIfAborted !== 'function';
   if (stray !== undefined || isWrong)
-    throw new TypeError(
+    throw typeError(
       `Expected { signal } as options, found ${isWrong ? `{ signal: ${typeName(signal)} }` : stray}: for a timeout, pass { signal: AbortSignal.timeout(100) }.`,
     );
   signal?.throwIfAborted();
@@ -46,7 +48,7 @@ type OnProgress = (done: number, total: number) => void;
 export function progressOf(options: { readonly onProgress?: OnProgress | undefined } | undefined): OnProgress {
   const { onProgress = () => {} } = options ?? {};
   if (typeof onProgress === 'function') return onProgress;
-  throw new TypeError(`Expected onProgress to be a function, found ${quoted(onProgress)}: pass one, or leave it out.`);
+  throw typeError(`Expected onProgress to be a function, found ${quoted(onProgress)}: pass one, or leave it out.`);
 }
 
 /** @param call - the call that waited: `pop()`. */
@@ -54,5 +56,5 @@ export function defaultTimeoutError(call: string): Error {
   const text = isMainThread // apart, as Node.js prints the line that makes an error
     ? `${call} has blocked the main thread for ${DEFAULT_TIMEOUT_MS / 1000} s, during which no worker could report an error. Use await ${call.replace('(', 'Async(')} instead, or pass a timeout.`
     : `${call} has waited for ${DEFAULT_TIMEOUT_MS / 1000} s: find out which thread should have ended the wait, or pass a timeout.`;
-  return new Error(text);
+  return codedError('ERR_CROSSCORE_TIMEOUT', text);
 }

@@ -2,8 +2,10 @@
  * Watches the async calls that sleep in this thread: ticks for them, keeps the process alive, and rejects those that no
  * thread can end any more. It uses no timer of Node.js, so fake timers do not affect it.
  */
+
 import { isMainThread, MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { Words } from '../../contract.ts';
+import { codedError } from '../../memory/errors.ts';
 import { hasWorkers, onWorkersChange } from '../threads/threads.ts';
 import { CHECKS_ALL, DEFAULT_TIMEOUT_MS } from './limits.ts';
 
@@ -75,7 +77,8 @@ function setUp(): void {
 /** Another listener may start new work, so calls fail only when the event loop is empty again after the grace period. */
 function onIdle(): void {
   if (sleepers.size === 0) return;
-  if (graceLeftMs === 0) for (const sleeper of sleepers.keys()) sleeper.fail(new Error(ALONE));
+  if (graceLeftMs === 0)
+    for (const sleeper of sleepers.keys()) sleeper.fail(codedError('ERR_CROSSCORE_DEADLOCK', ALONE));
   graceLeftMs = IDLE_GRACE_MS;
   keepAlive();
 }
@@ -101,8 +104,9 @@ function tick(): void {
     if (sleeper.hasSignal) continue;
     slept.totalMs += TICK_MS;
     slept.aloneMs = isAlone && sleeper.isOrphaned() ? slept.aloneMs + TICK_MS : 0;
-    if (slept.aloneMs >= BUSY_GRACE_MS) sleeper.fail(new Error(ALONE));
-    else if (CHECKS_ALL && slept.totalMs >= DEFAULT_TIMEOUT_MS) sleeper.fail(new Error(TOO_LONG));
+    if (slept.aloneMs >= BUSY_GRACE_MS) sleeper.fail(codedError('ERR_CROSSCORE_DEADLOCK', ALONE));
+    else if (CHECKS_ALL && slept.totalMs >= DEFAULT_TIMEOUT_MS)
+      sleeper.fail(codedError('ERR_CROSSCORE_TIMEOUT', TOO_LONG));
   }
   keepAlive();
   if (sleepers.size > 0) scheduleTick();
