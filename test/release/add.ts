@@ -5,12 +5,22 @@ import { join, sep } from 'node:path';
 import { EXIT } from '../../src/cli/terminal/failure.ts';
 import { cloneProject, PROJECT } from './checkout.ts';
 import { askForHelp, callOf, npmScripts } from './commands.ts';
+import { outputOf, PARSED_COMMANDS } from './outputs.ts';
 import { exportsOf, exportsOfFile, installedCommands, installPackage, modulesOf } from './package.ts';
 import { predictionKeys } from './questions.ts';
-import { recordCalibration, recordCopiedAlgorithm, recordResults, recordWorkspace } from './record-files.ts';
+import {
+  recordCalibration,
+  recordCopiedAlgorithm,
+  recordGuideExamples,
+  recordResults,
+  recordWorkspace,
+} from './record-files.ts';
 
 /** Those with flags of their own. */
-const SUBCOMMANDS = ['exercise predict'];
+const SUBCOMMANDS = ['exercise grade', 'exercise predict', 'exercise starter', 'maelstrom node'];
+
+/** `crosscore/net/*` matches this script for pages, which Node.js cannot import. */
+const BROWSER_SCRIPT = 'net/mark-causes';
 
 /** Source files that files outside the repository import by their path. */
 const IMPORTED_SOURCES = [
@@ -18,7 +28,7 @@ const IMPORTED_SOURCES = [
   'src/contract.ts',
   'src/{atomics,delegation,dispatch,locks,registers,ringbuf,structures}/**/*.ts',
   // Learners' files
-  'src/{course/schedule-rung,net/judges/broadcast-set,net/program}.ts',
+  'src/{course/schedule-rung,net/judges/broadcast-set,net/program,replication/kv}.ts',
   // Programs copied from the guides
   'src/{machine/memory,net/faults,net/network,net/topologies,net/workers/network}.ts',
 ];
@@ -38,7 +48,9 @@ function write(name: string, table: object): void {
 const folder = mkdtempSync(join(tmpdir(), 'crosscore-'));
 try {
   installPackage(folder);
-  const modules = modulesOf(folder).map(async (module) => [module, await exportsOf(folder, module)]);
+  const modules = modulesOf(folder)
+    .filter((module) => module !== BROWSER_SCRIPT)
+    .map(async (module) => [module, await exportsOf(folder, module)]);
   write('exports.json', Object.fromEntries(await Promise.all(modules)));
   write('installed.json', { commands: installedCommands(folder) });
 } finally {
@@ -51,14 +63,10 @@ write('questions.json', await predictionKeys());
 const scripts = [...Object.keys(npmScripts()), ...SUBCOMMANDS];
 const called = scripts.map((name) => ({ name, call: callOf(name) })).filter(({ call }) => call.length > 0);
 const helps = askForHelp(called.map(({ call }) => call));
-const candidates = called.flatMap(({ name, call }, i) =>
-  [...helps[i].stdout.matchAll(/^ {2}(?:-h, )?(--[\w-]+)/gm)]
-    .flatMap(([, flag]) => [flag, `${flag}=1`])
-    .map((flag) => ({ name, flag, call: [...call, flag] })),
-);
-const answers = askForHelp(candidates.map(({ call }) => call));
-const taken = candidates.filter((_, i) => answers[i].exitCode === EXIT.done);
-const flagsOf = (name: string) => taken.filter((one) => one.name === name).map(({ flag }) => flag);
+const flagsOf = (name: string): string[] => {
+  const help = helps[called.findIndex((one) => one.name === name)]?.stdout ?? '';
+  return [...help.matchAll(/^ {2}(?:-h, )?(--[\w-]+)( <)?/gm)].map(([, flag, value]) => (value ? `${flag}=1` : flag));
+};
 write('scripts.json', Object.fromEntries(scripts.map((name) => [name, flagsOf(name)])));
 
 const sources = globSync(IMPORTED_SOURCES, { cwd: PROJECT, exclude: ['**/*.wasm.ts'] })
@@ -73,7 +81,9 @@ try {
   recordCalibration(checkout, release);
   recordWorkspace(checkout, release);
   recordCopiedAlgorithm(checkout, release);
+  recordGuideExamples(checkout, release);
   recordResults(checkout, release);
+  write('outputs.json', Object.fromEntries(PARSED_COMMANDS.map((command) => [command, outputOf(checkout, command)])));
 } finally {
   rmSync(checkout, { recursive: true, force: true });
 }

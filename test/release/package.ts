@@ -16,21 +16,22 @@ export function tsc(folder: string, ...args: string[]): string {
   return stdout + stderr;
 }
 
+/** Installs the package with its optional dependencies, which `crosscore/exercise` imports. */
 export function installPackage(folder: string): void {
   const installed = join(folder, 'node_modules/crosscore');
   const errors = tsc(PROJECT, '-p', 'tsconfig.build.json', '--outDir', join(installed, 'dist'));
   if (errors !== '') throw new Error(`Expected the package to compile, found errors: ${errors}`);
   copyFileSync(join(PROJECT, 'package.json'), join(installed, 'package.json'));
+  symlinkSync(join(PROJECT, 'node_modules'), join(installed, 'node_modules'), 'junction');
 }
 
-/** The commands that `npx crosscore --help` lists, once sources and libraries are added to the package in `folder`. */
+/** The commands that `npx crosscore --help` lists, once its sources are added to the package in `folder`. */
 export function installedCommands(folder: string): string[] {
   const installed = join(folder, 'node_modules/crosscore');
   const { bin } = JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8'));
   for (const part of ['src', 'labs']) cpSync(join(PROJECT, part), join(installed, part), { recursive: true });
-  symlinkSync(join(PROJECT, 'node_modules'), join(installed, 'node_modules'));
   const help = execFileSync(process.execPath, [join(installed, bin.crosscore), '--help'], { encoding: 'utf8' });
-  return [...help.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name);
+  return [...help.matchAll(/^ {2}([a-z]\S*) {2}/gm)].map(([, name]) => name);
 }
 
 /** Every module that a program in `folder` can import, without the leading `crosscore/`; `.` is `crosscore` itself. */
@@ -39,7 +40,9 @@ export function modulesOf(folder: string): string[] {
   const { exports } = JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8')) as {
     exports: Record<string, { default?: string }>;
   };
-  const files = readdirSync(installed, { recursive: true, encoding: 'utf8' }).map((path) => `./${path}`);
+  const files = readdirSync(join(installed, 'dist'), { recursive: true, encoding: 'utf8' }).map(
+    (path) => `./dist/${path}`,
+  );
   return Object.entries(exports)
     .flatMap(([name, { default: target }]) => {
       const [start, end] = target?.split('*') ?? [];

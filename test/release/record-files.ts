@@ -53,6 +53,19 @@ export function recordCopiedAlgorithm(checkout: string, release: string): void {
   writeFileSync(join(release, 'mine.ts.txt'), copy.replace("name: 'mcs'", "name: 'mine'"));
 }
 
+/** A teacher's exercise and a replication protocol: the examples of the guides. */
+export function recordGuideExamples(checkout: string, release: string): void {
+  const examplesOf = (guide: string): string[] =>
+    [...readFileSync(join(checkout, 'docs/guide', guide), 'utf8').matchAll(/^```ts\n(.*?)^```/gms)].map(
+      ([, code]) => code,
+    );
+  const [solution, grader] = examplesOf('writing-exercises.md');
+  mkdirSync(join(release, 'own-exercise'));
+  writeFileSync(join(release, 'own-exercise/solution.ts.txt'), solution);
+  writeFileSync(join(release, 'own-exercise/exercise.ts.txt'), grader);
+  writeFileSync(join(release, 'protocol.ts.txt'), examplesOf('replication.md')[0]);
+}
+
 export function recordResults(checkout: string, release: string): void {
   const record = (command: string, out: string, target: (path: string) => string): void => {
     npmRun(checkout, `${command} --out reports/${out}`);
@@ -64,6 +77,8 @@ export function recordResults(checkout: string, release: string): void {
   };
   for (const lab of filesIn(checkout, 'labs/*/lab.ts').map((path) => basename(dirname(path))))
     record(`lab:${lab} --quick --budget 5`, `of-${lab}`, () => `results/${lab}.json`);
+  record('lab:function labs/function/primes.js --quick --budget 5', 'of-function', () => 'results/function.json');
+  record('suite --labs latency,counters --budget 10', 'of-suite', () => 'suite.json');
   record(`${SMALL_RUN} --threads 1,4 --machine xeon-2s`, 'simulated', () => 'results/simulated.json');
   for (const side of ['baseline', 'candidate'])
     record(`${SMALL_RUN} --threads 2 --runs 6`, side, (path) => `series/${side}/${basename(path)}`);

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readNativeResult } from '../../src/results/format/native-result.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
+import { readResult, readResults } from '../../src/results/format/read-result.ts';
 import { answerSentence, cellsOf, claimSentence, isTable } from '../../src/results/words.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { npmRun, PROJECT } from './checkout.ts';
@@ -20,6 +20,11 @@ test.each(results)('$name is read with every key and value', ({ text }) => {
 test.each(releasesWith('native.json.gz'))('the native-result of %s is read with every key and value', (release) => {
   const text = readRecorded(pathOf(release, 'native.json.gz'));
   expect(readNativeResult(text)).toEqual(JSON.parse(text));
+});
+
+test.each(releasesWith('suite.json.gz'))('the suite-result of %s is read with every key and value', (release) => {
+  const text = readRecorded(pathOf(release, 'suite.json.gz'));
+  expect(readResults(Buffer.from(text)).suite).toEqual(JSON.parse(text));
 });
 
 describe('npm run report', () => {

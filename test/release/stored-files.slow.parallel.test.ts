@@ -6,6 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { readTopology } from '../../src/machine/topology.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { ALLOWED_CPUS } from '../allowed-cpus.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
@@ -71,6 +72,35 @@ test.each(releasesWith('series'))('compare gives verdicts for the two series of 
       sides: [{ runs: runs.length }, { runs: runs.length }],
       against: [{ ratio: { low: expect.any(Number), high: expect.any(Number) }, verdict: expect.any(String) }],
     });
+});
+
+test.each(releasesWith('suite.json.gz'))('the suite of %s is rendered and compared', (release) => {
+  const text = readRecorded(pathOf(release, 'suite.json.gz'));
+  const labs: string[] = JSON.parse(text).runs.map(({ lab }: LabResult) => lab.name);
+  const folder = temporaryFolder({ 'suite.json': text });
+  const suite = join(folder, 'suite.json');
+  npmRun(PROJECT, ['report', suite]);
+  expect(readdirSync(folder)).toEqual(
+    expect.arrayContaining(['suite.html', ...labs.map((lab) => `suite.${lab}.html`)]),
+  );
+
+  const other = pathOf(release, `results/${labs[0]}.json.gz`);
+  const comparison = JSON.parse(npmRun(PROJECT, ['compare', suite, other, '--json', '--out', folder]));
+  expect(comparison.sides[0].inputs.map(({ lab }: { lab: string }) => lab)).toEqual(labs);
+  expect(comparison.labs).toMatchObject([{ lab: labs[0] }]);
+});
+
+test.each(releasesWith('own-exercise'))('an exercise that a teacher wrote for %s passes its selfcheck', (release) => {
+  const folder = join(temporaryFolder(), '20.1-quorum');
+  for (const path of filesOf(release, 'own-exercise')) write(join(folder, basename(path, '.txt')), readRecorded(path));
+  write(join(folder, 'README.md'), '# Commit index\n');
+  expect(npmRun(PROJECT, ['exercise', 'selfcheck', folder])).toContain('20.1');
+});
+
+test.each(releasesWith('protocol.ts.txt'))('a protocol written for %s passes nemesis', (release) => {
+  const folder = temporaryFolder({ 'mine.ts': readRecorded(pathOf(release, 'protocol.ts.txt')) });
+  const events = parseLines(npmRun(PROJECT, ['nemesis', join(folder, 'mine.ts'), '--seeds', '5', '--json']));
+  expect(events.at(-1).verdicts).toEqual(['pass']);
 });
 
 describe.each(releasesWith('source-programs'))('a program that imports source files of %s', (release) => {
