@@ -37,7 +37,7 @@ jobs:
         run: |
           code=0
           npm run --silent --prefix after compare -- results/before results/after \
-            --fail-on regression --threshold 15 --markdown --out results >> "$GITHUB_STEP_SUMMARY" || code=$?
+            --fail-on regression --strict --threshold 15 --markdown --out results >> "$GITHUB_STEP_SUMMARY" || code=$?
           if [ "$code" = 5 ]; then echo '::warning::The benchmark is inconclusive.'; else exit "$code"; fi
       - uses: actions/upload-artifact@v4
         if: always()

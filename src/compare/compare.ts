@@ -94,6 +94,12 @@ export function compareSides(
   };
 }
 
+/** Whether `compareSides` finds something to compare in these sides. */
+export function haveCommonCases(sides: readonly Side[]): boolean {
+  const matches = matchSides(sides, isOfOneMachine(sides, { isSameMachine: false }));
+  return placesOf(matches).length + compareOutcomes(matches).length > 0;
+}
+
 /** The sections behind a comparison of these sides. */
 export function sectionsOf(sides: readonly Side[], comparison: LabComparison): ComparedSection[] {
   return withResults(placesOf(matchSides(sides, isOfOneMachine(sides, comparison))), comparison.tables);
@@ -111,7 +117,12 @@ function isOfOneMachine(sides: readonly Side[], { isSameMachine }: Pick<CompareO
  * @param problems - the files that were left out, a sentence each.
  * @throws Incomparable if the times of the sides cannot be compared.
  */
-export function gateOf(sides: readonly Side[], comparison: LabComparison, problems: readonly string[]): Gate {
+export function gateOf(
+  sides: readonly Side[],
+  comparison: LabComparison,
+  problems: readonly string[],
+  { isStrict = false } = {},
+): Gate {
   if (!isOfOneMachine(sides, comparison))
     throw new Incomparable(
       'Expected runs of one machine for --fail-on regression, found several: if they are of one, add --same-machine.',
@@ -124,7 +135,7 @@ export function gateOf(sides: readonly Side[], comparison: LabComparison, proble
   const rows = new Map(cases.toReversed().map(({ occurrences, result }) => [occurrences[0].at(0)?.cell, result]));
   const speedups = comparison.tables.filter(({ quantity }) => quantity !== 'cost');
   const named = sides.map((side, at) => ({ ...side, name: sideName(at) }));
-  return checkGate({ sides: named, matches, rowOf: (cell) => rows.get(cell), speedups, problems });
+  return checkGate({ sides: named, matches, rowOf: (cell) => rows.get(cell), speedups, problems, isStrict });
 }
 
 function requireDistinct(sides: readonly Side[]): void {

@@ -1,7 +1,7 @@
 /** What the regression gate says: why it did not pass, and what to do. */
 import { commandLine } from '../io/command-line.ts';
 import { EXCLUDED_SLOWDOWN, FEWEST_RUNS } from '../stats/judge-runs.ts';
-import type { Gate } from './schema.ts';
+import type { Gate, GateRemark } from './schema.ts';
 
 type Words = Omit<Gate['findings'][number], 'items'>;
 
@@ -66,9 +66,29 @@ export const FINDINGS = {
 
 export type FindingKind = keyof typeof FINDINGS;
 
-export const GATE_HEADLINES: Readonly<Record<Gate['outcome'], string>> = {
+/** These limit what the gate covers, but suggest no slowdown. Alone, they stop only a strict gate. */
+export const WARNINGS: ReadonlySet<FindingKind> = new Set([
+  'skipped',
+  'interrupted',
+  'missing',
+  'failedBefore',
+  'setup',
+  'scenario',
+]);
+
+const HEADLINES: Readonly<Record<Gate['outcome'], string>> = {
   passed: `Gate passed: every case of the baseline was compared, none is clearly slower, and a ${EXCLUDED_SLOWDOWN}x slowdown is ruled out for each.`,
   failed: 'Gate failed: a case has a wrong result or none.',
   slower: 'Gate failed: a case is slower.',
   undecided: 'Gate inconclusive. No regression can be confirmed or excluded.',
 };
+
+export function gateHeadline({ outcome, warnings = [] }: Gate): string {
+  if (warnings.length === 0) return HEADLINES[outcome];
+  return `Gate passed with warnings: no compared case is clearly slower, and a ${EXCLUDED_SLOWDOWN}x slowdown is ruled out for each. With --strict, the gate would be inconclusive.`;
+}
+
+/** Why the gate did not pass, or what it warns of. */
+export function gateRemarks({ findings, warnings = [] }: Gate): GateRemark[] {
+  return [...findings, ...warnings];
+}

@@ -1,6 +1,6 @@
 /**
- * The regression gate. It passes only if every case of the baseline was compared with every other side, and none is or
- * may be much slower. It starts from the baseline's files, not from the tables, so that nothing left out of those escapes.
+ * The regression gate. It passes only if no compared case is or may be much slower, and reports every case of the baseline
+ * that was not compared. It starts from the baseline's files, not from the tables, so that nothing left out of those escapes.
  */
 import { counted } from '../io/counted.ts';
 import { percent, ratioText } from '../io/quantity.ts';
@@ -10,7 +10,7 @@ import { whyNoScore } from '../results/trial-score.ts';
 import { cpusOf } from '../results/usable-cpus.ts';
 import { failureOf } from '../results/value.ts';
 import { agreeInParams, setupOf } from './cases.ts';
-import { FINDINGS, type FindingKind } from './gate-words.ts';
+import { FINDINGS, type FindingKind, WARNINGS } from './gate-words.ts';
 import { distinctCells, type Match, type Occurrence } from './match-cells.ts';
 import type { Side } from './read-sides.ts';
 import type { Against, Gate, Row, Table } from './schema.ts';
@@ -30,12 +30,14 @@ export interface GateInput {
   readonly speedups: readonly Table[];
   /** The files that were left out, a sentence each. */
   readonly problems: readonly string[];
+  /** Whether the gate is inconclusive instead of passing with warnings. */
+  readonly isStrict: boolean;
 }
 
 type Found = readonly [kind: FindingKind, item: string];
 
 export function checkGate(input: GateInput): Gate {
-  const { sides, speedups, problems } = input;
+  const { sides, speedups, problems, isStrict } = input;
   const candidates = sides.slice(1);
   const interrupted = sides.flatMap(({ runs }) => runs.filter(({ record }) => !record.complete));
   const found = [
@@ -50,25 +52,56 @@ export function checkGate(input: GateInput): Gate {
   const findings = Object.entries(FINDINGS)
     .map(([kind, words]) => ({ ...words, items: found.filter(([one]) => one === kind).map(([, item]) => item) }))
     .filter(({ items }) => items.length > 0);
-  return { outcome: findings[0]?.outcome ?? 'passed', findings };
+  const passes =
+    found.length === 0 ||
+    (!isStrict &&
+      found.every(([kind]) => WARNINGS.has(kind)) &&
+      candidates.every((side) => hasPassingCase(side, input)));
+  if (!passes) return { outcome: findings[0].outcome, findings, warnings: [] };
+  return { outcome: 'passed', findings: [], warnings: findings.map(({ outcome: _, ...warning }) => warning) };
 }
 
-function* checkSide(side: NamedSide, { sides, matches, rowOf }: GateInput): Generator<Found> {
-  const missingLabs = labsOf(sides[0]).difference(labsOf(side));
-  for (const lab of missingLabs) yield ['missing', `the whole lab ${lab}`];
+interface Case {
+  readonly ours: readonly Occurrence[];
+  readonly theirs: readonly Occurrence[];
+  readonly against: Against | undefined;
+  readonly speed: number;
+}
+
+/** The cases of the baseline, each with its counterpart on this side. */
+function casesOf(side: NamedSide, { sides, matches, rowOf }: GateInput): Case[] {
   // As in the tables, the first section of a cell counts.
   const counterparts = new Map(
     matches.toReversed().map(({ occurrences }) => [occurrences[0].at(0)?.cell, occurrences[sides.indexOf(side)]]),
   );
-  const cases = distinctCells(sides[0]).map((ours) => {
+  return distinctCells(sides[0]).map((ours) => {
     const against = rowOf(ours[0].cell)?.against.find((one) => one.side === side.name);
     return { ours, theirs: counterparts.get(ours[0].cell) ?? [], against, speed: against?.ratio.estimate ?? 1 };
   });
+}
+
+/** Without one, warnings would be all that the gate has to show. */
+function hasPassingCase(side: NamedSide, input: GateInput): boolean {
+  const labs = labsOf(side);
+  return casesOf(side, input).some(
+    ({ ours, theirs, against }) =>
+      labs.has(ours[0].record.lab.name) &&
+      against?.excludesSlowdown &&
+      checkCase(ours, theirs, against).every(([kind]) => kind === 'scenario'),
+  );
+}
+
+function* checkSide(side: NamedSide, input: GateInput): Generator<Found> {
+  const { sides } = input;
+  const missingLabs = labsOf(sides[0]).difference(labsOf(side));
+  for (const lab of missingLabs) yield ['missing', `the whole lab ${lab}`];
+  const cases = casesOf(side, input);
   // The slowest first, as a long list is cut off.
   for (const { ours, theirs, against } of cases.sort((a, b) => a.speed - b.speed)) {
     const [{ cell, record }] = ours;
-    if (missingLabs.has(record.lab.name)) continue;
-    for (const [kind, detail] of checkCase(ours, theirs, against))
+    // Another lab may have the same case as a missing one.
+    const counts = ([kind]: Found): boolean => kind === 'slower' || !missingLabs.has(record.lab.name);
+    for (const [kind, detail] of checkCase(ours, theirs, against).filter(counts))
       yield [kind, detail === '' ? cell.id : `${cell.id}: ${detail}`];
   }
   const checked = new Set(cases.map(({ theirs }) => theirs.at(0)?.cell));

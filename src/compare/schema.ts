@@ -146,20 +146,21 @@ const comparedOutcome = z.looseObject({
 /** `failed`: a case failed that did not fail before. `undecided`: a regression can be neither confirmed nor excluded. */
 const gateFailure = z.enum(['failed', 'slower', 'undecided']);
 
+const gateRemark = z.looseObject({
+  /** What is wrong with the items. */
+  reason: z.string(),
+  /** Cases, labs or files. */
+  items: z.array(z.string()),
+  remedy: z.string(),
+});
+
 const gate = z.looseObject({
   /** That of the first finding. */
   outcome: z.enum(['passed', ...gateFailure.options]),
   /** Why it did not pass, the most serious first. */
-  findings: z.array(
-    z.looseObject({
-      outcome: gateFailure,
-      /** What is wrong with the items. */
-      reason: z.string(),
-      /** Cases, labs or files. */
-      items: z.array(z.string()),
-      remedy: z.string(),
-    }),
-  ),
+  findings: z.array(z.looseObject({ outcome: gateFailure, ...gateRemark.shape })),
+  /** Of a gate that passed: what it did not cover. */
+  warnings: z.array(gateRemark).optional(),
 });
 
 export const labComparison = z.looseObject({
@@ -202,6 +203,7 @@ export type LabOverview = Plain<z.infer<typeof labOverview>>;
 export type Ranking = Plain<z.infer<typeof ranking>>;
 export type ComparedOutcome = Plain<z.infer<typeof comparedOutcome>>;
 export type Gate = Plain<z.infer<typeof gate>>;
+export type GateRemark = Plain<z.infer<typeof gateRemark>>;
 export type Table = Plain<z.infer<typeof table>>;
 export type Row = Plain<z.infer<typeof row>>;
 export type Measured = Plain<z.infer<typeof measured>>;

@@ -44,8 +44,8 @@ const WRONG = { checks: { invariantsHeld: false, details: ['An item was lost.'] 
 const HUNG = { error: 'A thread hung.' };
 const COUNTING = { outcomes: [] };
 
-function gate(sides: readonly Side[], reference: string | null = null) {
-  return gateOf(sides, compareSides(sides, { reference, isSameMachine: false }), []);
+function gate(sides: readonly Side[], reference: string | null = null, isStrict = true) {
+  return gateOf(sides, compareSides(sides, { reference, isSameMachine: false }), [], { isStrict });
 }
 
 const CASES: Record<string, [() => Side[], ...FindingKind[]]> = {
@@ -86,6 +86,11 @@ const CASES: Record<string, [() => Side[], ...FindingKind[]]> = {
       joined(after(), inLab(more('y', { factor: cachedTakes(1.3) }), 'other')),
     ],
     'slower',
+  ],
+  'a slower case of a missing lab, which another lab has too': [
+    () => [joined(without(before()), inLab(more('x'), 'other')), after({ factor: cachedTakes(2) })],
+    'slower',
+    'missing',
   ],
   'a slower case with shorter trials': [() => [before(), after({ trialMs: 9, factor: cachedTakes(2) })], 'slower'],
   'a slower case on the third side': [() => [before(), after(), more('x', { factor: cachedTakes(2) })], 'slower'],
@@ -171,6 +176,28 @@ test.each(Object.entries(CASES))('%s', (_, [sides, ...kinds]) => {
   const { outcome, findings } = gate(sides());
   expect(findings.map(({ reason }) => reason)).toEqual(kinds.map((kind) => FINDINGS[kind].reason));
   expect(outcome).toBe(kinds.length === 0 ? 'passed' : FINDINGS[kinds[0]].outcome);
+});
+
+const COVERAGE: FindingKind[] = ['missing', 'failedBefore', 'setup', 'scenario', 'interrupted'];
+
+test.each(Object.entries(CASES))('without --strict: %s', (_, [sides, ...kinds]) => {
+  const reasons = kinds.map((kind) => ({ reason: FINDINGS[kind].reason }));
+  expect(gate(sides(), null, false)).toMatchObject(
+    kinds.every((kind) => COVERAGE.includes(kind))
+      ? { outcome: 'passed', findings: [], warnings: reasons }
+      : { outcome: FINDINGS[kinds[0]].outcome, findings: reasons, warnings: [] },
+  );
+});
+
+test('without --strict, a missing case hides no other finding, and a side needs a case that passes', () => {
+  const otherCpus = withCase(onlyCached(after()), ({ placement }) => ({ placement: { ...placement, cpus: [0, 0] } }));
+  const sides = [
+    [before(), without(after({ factor: () => 2 }))],
+    [before(), without(after({ runs: 1 }))],
+    [before(), otherCpus],
+    [before(), after(), inLab(more('x'), 'other')],
+  ];
+  expect(sides.map((one) => gate(one, null, false).outcome)).toEqual(['slower', 'undecided', 'undecided', 'undecided']);
 });
 
 test('a finding names the case, and the side if there are several', () => {

@@ -1,5 +1,5 @@
 /** The terminal output of `npm run compare`: the sides, the answer and a chart; then conclusions, tables and remarks. */
-import { GATE_HEADLINES } from '../../compare/gate-words.ts';
+import { gateHeadline, gateRemarks } from '../../compare/gate-words.ts';
 import { outcomeRows } from '../../compare/outcomes.ts';
 import type { Gate, LabComparison, Row, Table } from '../../compare/schema.ts';
 import {
@@ -49,12 +49,12 @@ export function printComparison(output: TextOutput, comparison: LabComparison, w
 }
 
 /** Why a gate did not pass goes to stderr, where scripts that keep stdout still show it. */
-export function printGate(output: TextOutput, { outcome, findings }: Gate): void {
+export function printGate(output: TextOutput, gate: Gate): void {
   const errors = { line: (text = '') => process.stderr.write(`${text}\n`), columns: output.columns, colour: false };
-  const target = outcome === 'passed' ? output : errors;
+  const target = gate.outcome === 'passed' ? output : errors;
   target.line();
-  paragraph(target, GATE_HEADLINES[outcome], 'bold');
-  for (const { reason, items, remedy } of findings) {
+  paragraph(target, gateHeadline(gate), 'bold');
+  for (const { reason, items, remedy } of gateRemarks(gate)) {
     target.line();
     paragraph(target, `${reason}:`);
     for (const item of items.slice(0, MAX_ITEMS)) printAfter(target, '  - ', item);

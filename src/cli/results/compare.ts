@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { renderMarkdown } from '../../compare/ci/markdown.ts';
-import { compareSides, gateOf } from '../../compare/compare.ts';
+import { compareSides, gateOf, haveCommonCases } from '../../compare/compare.ts';
 import { cellTable, trialTable } from '../../compare/csv.ts';
 import { isMatrixFile } from '../../compare/matrices/matrices.ts';
 import { readSides, type Side, splitByLabel } from '../../compare/read-sides.ts';
@@ -25,7 +25,11 @@ const FAIL_ON = 'regression';
 const FLAGS = {
   'fail-on': {
     type: 'string',
-    what: `${FAIL_ON}: exit code 0 only if all of the first side was compared and nothing is slower; 1: slower, 4: failed, 5: inconclusive`,
+    what: `${FAIL_ON}: exit code 0 only if no case is slower than on the first side; 1: slower, 4: failed, 5: inconclusive`,
+  },
+  strict: {
+    type: 'boolean',
+    what: 'with --fail-on: exit with code 5 also if a case or a file was not compared, or a benchmark loop has changed',
   },
   threshold: { type: 'string', what: 'the smallest difference that counts, in percent (default: the noise floor)' },
   reference: { type: 'string', what: 'compare speedups over this subject (default between machines: the baseline)' },
@@ -70,6 +74,8 @@ async function compare(args: Arguments): Promise<number> {
   const failOn = args.text('fail-on');
   if (failOn !== undefined && failOn !== FAIL_ON)
     throw new UsageError(`Expected --fail-on ${FAIL_ON}, found '${failOn}'.`);
+  if (args.has('strict') && failOn === undefined)
+    throw new UsageError(`--strict applies to the regression gate. Add --fail-on ${FAIL_ON}.`);
   if (words.length === 0)
     throw new UsageError(`Name the result files or folders to compare: ${commandLine('compare', 'A.json B.json')}.`);
   if (args.has('json') && args.has('markdown'))
@@ -89,11 +95,11 @@ async function compare(args: Arguments): Promise<number> {
   for (const problem of problems) process.stderr.write(`${printable(problem)}\n`);
   const all = [...own, ...chosenReferences(args, labsOf(own))];
   // Labels may be commits, so they split a folder only where there would be nothing to compare otherwise.
-  const sides = all.length === 1 && failOn === undefined ? splitByLabel(all[0]) : all;
+  const sides = all.length === 1 && failOn === undefined ? sidesByLabel(all[0]) : all;
   const out = folder === undefined ? null : writableFolder(fromCaller(folder));
   const tables = out === null ? [] : writeTables(out, sides);
-  if (sides.length === 1) printPaths(output, tables);
   if (sides.length === 1 && failOn === undefined) offerReferences(output, sides[0]);
+  if (sides.length === 1) printPaths(output, tables);
   if (out !== null && sides.length === 1 && failOn === undefined) return EXIT.done;
   const reference = args.text('reference');
   const compared = compareSides(sides, {
@@ -101,7 +107,7 @@ async function compare(args: Arguments): Promise<number> {
     isSameMachine: args.has('same-machine'),
     threshold,
   });
-  const gate = failOn === undefined ? undefined : gateOf(sides, compared, problems);
+  const gate = failOn === undefined ? undefined : gateOf(sides, compared, problems, { isStrict: args.has('strict') });
   const comparison = { ...compared, ...(gate && { gate }) };
   if (args.has('json')) process.stdout.write(`${JSON.stringify(comparison)}\n`);
   if (args.has('markdown')) process.stdout.write(renderMarkdown(comparison));
@@ -112,6 +118,12 @@ async function compare(args: Arguments): Promise<number> {
   if (gate) printGate(output, gate);
   await output.flush();
   return gate ? GATE_EXIT[gate.outcome] : EXIT.done;
+}
+
+/** A side for each label, unless these have nothing in common: then the folder is one side, which `--out` tabulates. */
+function sidesByLabel(side: Side): Side[] {
+  const sides = splitByLabel(side);
+  return haveCommonCases(sides) ? sides : [side];
 }
 
 /** `10` or `10%`, as a share. The gate rules out a 2x slowdown, which a threshold of 100 % would allow. */

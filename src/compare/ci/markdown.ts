@@ -2,8 +2,8 @@
 import { markdownTable } from '../../io/markdown-table.ts';
 import { duration, ratioText, times } from '../../io/quantity.ts';
 import { printable } from '../../io/text-width.ts';
-import { GATE_HEADLINES } from '../gate-words.ts';
-import type { Gate, LabComparison, Row } from '../schema.ts';
+import { gateHeadline, gateRemarks } from '../gate-words.ts';
+import type { GateRemark, LabComparison, Row } from '../schema.ts';
 import { caveats, isApart, largestChanges, remarks, runsText, titleOf } from '../words.ts';
 
 /** Keeps the text short enough for a comment, whatever the number of cases. */
@@ -19,11 +19,11 @@ export function renderMarkdown(comparison: LabComparison): string {
   const origins = sides.map((side) => `${side.title}: ${runsText(side)}, ${side.machine.summary}.`);
   const blocks = [
     `## ${escaped(titleOf(comparison))}`,
-    gate && `**${escaped(GATE_HEADLINES[gate.outcome])}**`,
+    gate && `**${escaped(gateHeadline(gate))}**`,
     escaped(headline),
     ...caveats(comparison).map(escaped),
     decided.length > 0 && caseTable(decided, comparison),
-    ...(gate?.findings.map(findingText) ?? []),
+    ...(gate ? gateRemarks(gate).map(findingText) : []),
     labTable(comparison),
     others.length > 0 && folded(decided.length > 0 ? 'Other cases' : 'Cases', caseTable(others, comparison)),
     folded('Runs and method', list([...origins, ...remarks(comparison)])),
@@ -62,7 +62,7 @@ function timeText(side: Row['sides'][number]): string {
   return side?.failure === undefined ? '–' : 'failed';
 }
 
-function findingText({ reason, items, remedy }: Gate['findings'][number]): string {
+function findingText({ reason, items, remedy }: GateRemark): string {
   const left = items.length - MAX_ITEMS;
   const shown = [...items.slice(0, MAX_ITEMS), ...(left > 0 ? [`and ${left} more`] : [])];
   return `**${escaped(reason)}.** ${escaped(remedy)}\n\n${list(shown)}`;

@@ -7,7 +7,7 @@ import { pageScripts } from '../../report/page/chart-scripts.ts';
 import { FRAME_SHEET, type Part, renderFrame } from '../../report/page/frame.ts';
 import { anchor, folded, scrolling } from '../../report/page/section.ts';
 import { sectionsOf } from '../compare.ts';
-import { GATE_HEADLINES } from '../gate-words.ts';
+import { gateHeadline, gateRemarks } from '../gate-words.ts';
 import { outcomeRows } from '../outcomes.ts';
 import type { Side } from '../read-sides.ts';
 import type { Gate, LabComparison } from '../schema.ts';
@@ -67,12 +67,12 @@ function labParts(comparison: LabComparison, sides: readonly Side[], figures: Fi
   });
 }
 
-function renderGate({ outcome, findings }: Gate): Html {
-  const lists = findings.map(
+function renderGate(gate: Gate): Html {
+  const lists = gateRemarks(gate).map(
     ({ reason, items, remedy }) =>
       html`<h3>${reason}</h3><ul>${items.map((item) => html`<li>${item}</li>`)}</ul><p>${remedy}</p>`,
   );
-  return html`<p>${GATE_HEADLINES[outcome]}</p>${lists}`;
+  return html`<p>${gateHeadline(gate)}</p>${lists}`;
 }
 
 /** A table with a column for each side. */

@@ -17,7 +17,7 @@ function writeSeries(folder: string, plan: SeriesPlan): string {
   return path;
 }
 
-test('the gate exits with 0 only if everything was read and compared, and says why not', () => {
+test('a strict gate exits with 0 only if everything was read and compared, and says why not', () => {
   const folder = temporaryFolder();
   const write = (name: string, files: Record<string, unknown> = {}, plan: Partial<SeriesPlan> = {}) => {
     const path = writeSeries(folder, { name, runs: 5, isIntact: true, ...plan });
@@ -50,7 +50,7 @@ test('the gate exits with 0 only if everything was read and compared, and says w
     [[old, '--out', join(folder, 'alone')], 3, /Expected two sides/],
     [[write('two', { 'other.json': elsewhere }), same], 3, /Expected runs of one machine/],
   ];
-  const ends = callAll(calls.map(([args]) => ['compare', ...args, '--fail-on', 'regression']));
+  const ends = callAll(calls.map(([args]) => ['compare', ...args, '--fail-on', 'regression', '--strict']));
   expect(ends.map(({ code }) => code)).toEqual(calls.map(([, code]) => code));
   for (const [at, { code, stdout, stderr }] of ends.entries())
     expect((code === 0 ? stdout : stderr).replaceAll(/\s+/g, ' ')).toMatch(calls[at][2]);
@@ -74,7 +74,7 @@ test('exit codes tell regressions, missing verdicts and files that cannot be com
   const failOn = ['--fail-on', 'regression'];
   const ends = callAll([
     ['compare', old, slow, ...failOn],
-    ['compare', slow, old, ...failOn],
+    ['compare', slow, old, ...failOn, '--strict'],
     ['compare', old, single, ...failOn],
     ['compare', old, other, ...failOn],
     ['compare', old, other],
