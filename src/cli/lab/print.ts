@@ -1,4 +1,4 @@
-/** What a lab run says in the terminal, before and after: the answer stands last, where the reader looks. */
+/** What a lab run says in the terminal, before and after. */
 
 import { counted } from '../../io/counted.ts';
 import { printable, wrapWidth } from '../../io/text-width.ts';
@@ -59,8 +59,16 @@ export function printResult(
   { saved, stopped }: { saved: Saved; stopped: boolean },
 ): void {
   printEvidence(output, record, sections, stopped);
-  printSaved(output, saved);
-  printAnswer(output, record);
+  printEnding(output, record, () => printSaved(output, saved));
+}
+
+/** In a terminal the answer comes last. In a pipe or a file the paths do, for scripts that take the last line. */
+export function printEnding(output: Output, record: LabResult | undefined, printPaths: () => void): void {
+  if (output.isTerminal) printPaths();
+  if (record !== undefined) printAnswer(output, record);
+  if (output.isTerminal) return;
+  output.line();
+  printPaths();
 }
 
 /** Tables, hypotheses and warnings. */
@@ -78,7 +86,7 @@ export function printEvidence(
 }
 
 /** Advice for other situations, then the main finding. */
-export function printAnswer(output: Output, record: LabResult): void {
+function printAnswer(output: Output, record: LabResult): void {
   const lead = leadOf(record);
   const cells = cellsOf(record);
   const others = (record.advice ?? []).filter((one) => one !== lead.advice);

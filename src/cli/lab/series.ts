@@ -19,7 +19,7 @@ import { openFile } from '../terminal/open-file.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
 import { expectedDuration } from './expected-duration.ts';
-import { printAnswer, printEvidence, printMachine } from './print.ts';
+import { printEnding, printEvidence, printMachine } from './print.ts';
 import type { LabRequest } from './request.ts';
 import { exitCode } from './run.ts';
 import type { RunOfSeries } from './turn.ts';
@@ -45,8 +45,11 @@ export async function runSeries(lab: LabSpec, request: LabRequest, argv: readonl
   const results = ended.flatMap(({ result }) => result ?? []);
   for (const { record } of results) output.event('result', { record });
   let code: number = stop.signal.aborted ? EXIT.interrupted : EXIT.incorrect;
-  let record: LabResult | undefined;
+  const printRuns = (): void => {
+    for (const [i, { saved }] of results.entries()) printRun(output, i + 1, saved);
+  };
   try {
+    let record: LabResult | undefined;
     if (results.length > 0) {
       const merged = mergeRuns(results.map(({ record }) => record));
       const subjects = request.registry.subjects.map(({ spec }) => spec);
@@ -56,10 +59,11 @@ export async function runSeries(lab: LabSpec, request: LabRequest, argv: readonl
     }
     if (results.length < FEWEST_BLOCKS)
       paragraph(output, `No intervals: those that hold for any run need ${FEWEST_BLOCKS} runs or more.`);
-  } finally {
-    for (const [i, { saved }] of results.entries()) printRun(output, i + 1, saved);
+    printEnding(output, record, printRuns);
+  } catch (error) {
+    printRuns();
+    throw error;
   }
-  if (record !== undefined) printAnswer(output, record);
   const index = join(dirname(request.out), 'index.html');
   if (request.open && results.length > 0) openFile(index);
   await output.flush();

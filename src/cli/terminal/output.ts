@@ -35,8 +35,13 @@ export class Output {
     return Math.max(40, this.#text.columns || 80);
   }
 
+  /** False if the text goes to a pipe or a file. */
+  get isTerminal(): boolean {
+    return this.#text.isTTY === true;
+  }
+
   get colour(): boolean {
-    return this.#text.isTTY === true && !process.env.NO_COLOR && process.env.TERM !== 'dumb';
+    return this.isTerminal && !process.env.NO_COLOR && process.env.TERM !== 'dumb';
   }
 
   line(text = ''): void {

@@ -7,20 +7,30 @@ import { MODEL_ERROR_SENTENCE } from '../../../src/results/model-error.ts';
 import { summarize } from '../../../src/results/summary.ts';
 import { advisedRecord, CODE, HEADLINE, HOST_WARNING, simulated } from '../../report/advised-record.ts';
 
-function printed(record: LabResult, columns = 200): string[] {
+function printed(record: LabResult, columns = 200, isTerminal = true): string[] {
   const lines: string[] = [];
-  const output = { columns, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
+  const output = {
+    columns,
+    isTerminal,
+    colour: false,
+    line: (text = '') => void lines.push(text),
+  } as unknown as Output;
   printResult(output, record, summarize(record), { saved: { report: 'run.html' }, stopped: false });
   return lines.join('\n').split('\n');
 }
 
 const record = advisedRecord();
 
-test('the output ends with the answer and its code, after the path of the report', () => {
+test('in a terminal, the output ends with the answer and its code, after the path of the report', () => {
   const lines = printed(record);
   expect(lines.slice(-2)).toEqual([`${HEADLINE}.`, `  ${CODE}`]);
   expect(lines.filter((line) => line.startsWith('Use fast'))).toHaveLength(1);
   expect(lines.join('\n')).toMatch(/^Report: .*run\.html\n\nOther situations\n.*Use middle with 8 threads/m);
+});
+
+test('in a pipe, the path of the report is the last line', () => {
+  const lines = printed(record, 200, false);
+  expect(lines.slice(-4)).toEqual([`${HEADLINE}.`, `  ${CODE}`, '', expect.stringMatching(/^Report: .*run\.html$/)]);
 });
 
 test.for([30, 40, 80])('all but the path fits %i columns', (columns) => {

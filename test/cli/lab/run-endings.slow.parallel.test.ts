@@ -36,7 +36,7 @@ test('Ctrl-C ends a series with 130; each run keeps its finished cells in a file
   });
   const { code, stdout, stderr } = await end;
   expect(stderr).toContain('finished cases of all runs are kept');
-  expect(stdout).toMatch(/Run 1: .*\.html\nRun 2: .*\.html\n\n\S/);
+  expect(stdout).toMatch(/Run 1: .*\.html\nRun 2: .*\.html\n$/);
   expect(code).toBe(130);
   const files = readdirSync(join(out, 'ringbuf')).filter((name) => name.endsWith('.json'));
   const records = files.map((name) => readResult(readFileSync(join(out, 'ringbuf', name), 'utf8')));

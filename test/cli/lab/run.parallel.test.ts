@@ -20,6 +20,6 @@ test('--json gives an event a line on stdout and all text on stderr, without esc
   expect(events.at(-1)?.record).toMatchObject({ runId: record.runId, complete: true, config: { seed: 42 } });
   expect(record.command).toContain('--seed 42');
   expect(record.cells.every(({ placement }) => placement.policy === 'none' && !placement.pinned)).toBe(true);
-  expect(stderr).toMatch(/^Report: .*\.html\n\n\S/m);
+  expect(stderr).toMatch(/\nReport: .*\.html\n$/);
   expect(stdout + stderr).not.toContain('\x1b');
 });
