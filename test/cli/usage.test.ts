@@ -57,7 +57,7 @@ const OTHERS: readonly Refused[] = [
   ['fleet --lab locks', /^Expected slurm or ssh, found neither: see npm run fleet -- --help\.$/],
   ['fleet slurm --lab ringbif', /^Expected a known lab, found 'ringbif': did you mean ringbuf\?$/],
   ['exercise 0.3', /^Expected a known exercise, found '0\.3': did you mean 0\.1\?$/],
-  ['exercise vector', /^'vector' is in the names of exercises 4\.3 and 4\.4\. Name one by its number\.$/],
+  ['exercise per', /^'per' is in the names of exercises 13\.1 and 16\.1\. Name one by its number\.$/],
   ['exercise 0.1 --strat', /^Expected a known flag, found '--strat': did you mean --start\?$/],
   ['exercise --hint', /^--hint needs an exercise\. Name it first, as in npm run exercise -- 0\.1\.$/],
   ['exercise 0.1 --start --hint', /^--start --hint cannot be combined\. Use --start alone\.$/],

@@ -14,6 +14,14 @@ export const EXERCISES_FLAG = {
   what: 'add your own exercises from this folder; those in exercises/ are found without it',
 } as const;
 
+/**
+ * The exercises of each release, oldest first, where later ones have similar names. A part of a name that identified an
+ * exercise in one release keeps its meaning.
+ */
+const RELEASED_IDS: readonly (readonly string[])[] = [
+  ['0.1', '1.2', '2.2', '3.1', '4.3', '5.1', '6.1', '7.1', '9.2', '10.1', '11.3', '13.1', '15.2', '16.1'],
+];
+
 /** The folders of all exercises, by number. An own exercise replaces one of the course with the same number. */
 export function knownFolders(args?: Arguments): string[] {
   const typed = args?.text('exercises');
@@ -40,7 +48,7 @@ function idOf(folder: string): string {
 }
 
 /**
- * By id, by name, by a part that only one name has, or by the path of its folder.
+ * By id, by name, by a part that only one name has or had, or by the path of its folder.
  *
  * @param others - words that are also valid in its place.
  */
@@ -49,10 +57,12 @@ export function folderOf(word: string, folders: readonly string[], others: reado
   const at = names.findIndex((name) => name.startsWith(`${word}-`));
   if (at >= 0) return folders[at];
   if (existsSync(join(fromCaller(word), 'exercise.ts'))) return realpathSync(fromCaller(word));
-  // A number is never a part of another: 0.3 is not 10.3.
-  const isPart = word.length > 2 && /\p{L}/u.test(word);
+  // An id is never a part of another: 0.3 is not 10.3.
+  const isPart = word.length > 2 && !/^\d+\.\d+$/.test(word);
   const having = folders.filter((_, i) => isPart && names[i].includes(word.toLowerCase()));
-  if (having.length === 1) return having[0];
+  const released = RELEASED_IDS.map((ids) => having.filter((folder) => ids.includes(idOf(folder))));
+  const unique = [having, ...released].find(({ length }) => length === 1);
+  if (unique) return unique[0];
   if (having.length > 1)
     throw new UsageError(`'${word}' is in the names of exercises ${listed(having.map(idOf))}. Name one by its number.`);
   if (/[/\\]/.test(word)) throw new UsageError(`${word} is no exercise: there is no exercise.ts in it.`);
