@@ -32,13 +32,13 @@ const SMALL: readonly Shape[] = [
   { name: 'two pushes, two pops', capacity: 2, threads: threadsOf([1, 2], [POP, POP]) },
   { name: 'two pushes, a pop, one inside', capacity: 2, inside: [9], threads: threadsOf([2], [3], [POP]) },
   { name: 'a push, two pops, two inside', capacity: 3, inside: [8, 9], threads: threadsOf([2], [POP], [POP]) },
-  {
-    name: 'two pushes, a pop, one inside, of a thousand threads',
+  ...Object.entries({ hundred: 100, thousand: 1000 }).map(([word, outOf]) => ({
+    name: `two pushes, a pop, one inside, of a ${word} threads`,
     capacity: 2,
     inside: [9],
     threads: threadsOf([2], [3], [POP]),
-    outOf: 1000,
-  },
+    outOf,
+  })),
 ];
 
 /** Two successive eliminations, where one thread of the first is still active during the second. */

@@ -1,0 +1,81 @@
+/** What the scripts of a release read from a command: its exit code, its output and its files. */
+import { cpSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { npmRun, PROJECT } from './checkout.ts';
+import { type Fields, outputOf } from './outputs.ts';
+import { filesOf, pathOf, readRecorded, readTable, releasesWith } from './releases.ts';
+
+const recorded = releasesWith('outputs.json').flatMap((release) =>
+  readTable<Fields>(release, 'outputs.json').map(([command, fields]) => ({ release, command, fields })),
+);
+
+test.each([...Map.groupBy(recorded, ({ command }) => command)])('%s keeps its files and fields', (command, outputs) => {
+  const now = outputOf(PROJECT, command);
+  for (const { release, fields } of outputs)
+    for (const [name, before] of Object.entries(fields)) {
+      const where = `${name} of ${release}`;
+      expect(now[name], where).toBeDefined();
+      // Scripts also find CSV columns by their position.
+      if (name.endsWith('.csv')) expect(now[name].slice(0, before.length), where).toEqual(before);
+      else expect([...new Set(before).difference(new Set(now[name]))], where).toEqual([]);
+    }
+});
+
+describe('a script written for 0.2.0', () => {
+  const [baseline, candidate] = ['baseline', 'candidate'].map((side) => pathOf('0.2.0', `series/${side}`));
+  const lastLine = (text: string) => text.trimEnd().split('\n').at(-1);
+
+  /** A folder with changed copies of these result files. */
+  function folderWith(paths: string[], change: (record: LabResult) => Partial<LabResult>): string {
+    const folder = temporaryFolder();
+    for (const [i, path] of paths.entries()) {
+      const record = JSON.parse(readRecorded(path));
+      writeFileSync(join(folder, `${i}.json`), JSON.stringify({ ...record, ...change(record) }));
+    }
+    return folder;
+  }
+
+  function expectWarning(before: string, after: string, reason: string): void {
+    const gate = ['compare', before, after, '--fail-on', 'regression', '--out', temporaryFolder()];
+    expect(npmRun(PROJECT, gate).replaceAll(/\s+/g, ' ')).toMatch(new RegExp(`Gate passed with warnings.*${reason}`));
+    npmRun(PROJECT, [...gate, '--strict'], { exitCode: 5 });
+  }
+
+  test('passes the gate with a candidate that measured fewer algorithms', () => {
+    const fewer = folderWith(filesOf('0.2.0', 'series/candidate'), ({ cells, sections }) => {
+      const kept = cells.filter(({ subject }) => subject === 'fetch-add');
+      const ids = kept.map(({ id }) => id);
+      const narrowed = sections.map((one) => ({ ...one, cells: one.cells.filter((id) => ids.includes(id)) }));
+      const conclusions = { answers: [], advice: [], claims: [], highlight: undefined };
+      return { ...conclusions, cells: kept, sections: narrowed.map((one) => ({ ...one, baseline: ids[0] })) };
+    });
+    expectWarning(baseline, fewer, 'not compared: - \\S*per-thread');
+  });
+
+  test('passes the gate with a baseline folder that has another lab too', () => {
+    const machine = JSON.parse(readRecorded(filesOf('0.2.0', 'series/baseline')[0])).machine;
+    const wider = folderWith([pathOf('0.2.0', 'results/locks.json.gz')], () => ({ machine }));
+    cpSync(baseline, wider, { recursive: true });
+    expectWarning(wider, candidate, 'the whole lab locks');
+  });
+
+  test('gets the tables of a folder whose labs have different labels', () => {
+    const labs = ['locks', 'barriers'].map((lab) => pathOf('0.2.0', `results/${lab}.json.gz`));
+    const labelled = folderWith(labs, ({ machine, lab }) => ({ machine: { ...machine, label: lab.name } }));
+    const out = temporaryFolder();
+    expect(lastLine(npmRun(PROJECT, ['compare', labelled, '--out', out]))).toMatch(/^Table: .*trials\.csv$/);
+    expect(readdirSync(out)).toEqual(['cells.csv', 'trials.csv']);
+  });
+
+  test('finds the path of a lab’s report in the last line', () => {
+    const lab = 'lab:counters --quick --subjects fetch-add --threads 1 --machine laptop'.split(' ');
+    expect(lastLine(npmRun(PROJECT, [...lab, '--out', temporaryFolder()]))).toMatch(/^Report: .*\.html$/);
+  });
+
+  test('selects a program of the model checker by its name', () => {
+    expect(npmRun(PROJECT, ['explore', 'treiber', '--program', 'a hundred threads'])).toContain('1 of 1');
+  });
+});
