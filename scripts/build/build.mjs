@@ -1,6 +1,7 @@
 /** `npm run build`: writes tsc's output to dist/, with the files that its modules read beside them. */
 import { execSync } from 'node:child_process';
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { documentTypes } from './document-types.mjs';
 
 for (const folder of ['src', 'labs', 'bench', 'handles']) rmSync(`dist/${folder}`, { recursive: true, force: true });
 execSync('tsc -p tsconfig.build.json', { stdio: 'inherit' });
@@ -8,4 +9,4 @@ cpSync('src', 'dist/src', { recursive: true, filter: (path) => !/\.(?:ts|mjs)$/.
 // Where 0.2.0 had its entry point, for programs that load it by path.
 mkdirSync('dist/handles');
 writeFileSync('dist/handles/index.js', "export * from '../src/handles/index.js';\n");
-await import('./document-types.mjs');
+documentTypes('dist/src');
