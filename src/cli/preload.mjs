@@ -5,9 +5,13 @@ import { homedir, tmpdir } from 'node:os';
 /** The package has no tsconfig.json. */
 export const IS_CHECKOUT = existsSync(new URL('../../tsconfig.json', import.meta.url));
 
+// The package `node` downloads Node.js in its install script, which npm may have been told to skip.
+const install = existsSync(new URL('../../node_modules/node', import.meta.url))
+  ? 'npm rebuild node --ignore-scripts=false'
+  : 'npm ci';
 // A checkout needs type stripping, the package `registerHooks`.
 const [oldest, cure] = IS_CHECKOUT
-  ? ['24', 'run npm rebuild node --ignore-scripts=false to install it in this folder']
+  ? ['24', `run ${install} to install it in this folder`]
   : ['22.15', 'install a newer one for the commands (the library runs on this one)'];
 const [major, minor] = process.versions.node.split('.').map(Number);
 const [oldestMajor, oldestMinor = 0] = oldest.split('.').map(Number);

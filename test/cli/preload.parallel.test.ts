@@ -1,6 +1,6 @@
 /** Commands start with any temporary folder, and an old Node.js gets an answer. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
+import { cpSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PROJECT } from '../../src/kernel/registry.ts';
@@ -11,6 +11,8 @@ import { mountDisk } from './mount-disk.ts';
 
 /** The commands. */
 const scripts = Object.entries(npmScripts()).filter(([, script]) => script.includes('src/cli/'));
+
+const OLD_NODE = 'data:text/javascript,Object.defineProperty(process, "versions", { value: { node: "20.20.2" } })';
 
 function call(name: string, env: Record<string, string>, ...first: string[]) {
   const [program, ...args] = commandOf(name);
@@ -50,10 +52,21 @@ test('a lab starts where the temporary folder is read-only', ({ skip }) => {
 });
 
 test.each(scripts)(`an old Node.js gets one sentence from npm run %s`, (name) => {
-  const old = 'data:text/javascript,Object.defineProperty(process, "versions", { value: { node: "20.20.2" } })';
-  expect(call(name, {}, '--import', old)).toEqual({
+  expect(call(name, {}, '--import', OLD_NODE)).toEqual({
     status: 2,
     stdout: '',
     stderr: expect.stringMatching(/^Expected Node\.js \d+ or newer, found 20\.20\.2: run npm rebuild node .*\.\n$/),
   });
+});
+
+test.each([
+  ['an old', ['--import', OLD_NODE]],
+  ['a current', []],
+])('in a clone without an install, %s Node.js is told to run npm ci', (_, flags) => {
+  const clone = temporaryFolder();
+  for (const name of ['src', 'package.json', 'tsconfig.json'])
+    cpSync(join(PROJECT, name), join(clone, name), { recursive: true });
+  const args = [...flags, 'src/cli/crosscore.mjs', 'lab', 'ringbuf'];
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: clone, encoding: 'utf8' });
+  expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringMatching(/^[^\n]*run npm ci\b.*\n$/i) });
 });
