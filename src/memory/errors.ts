@@ -10,8 +10,11 @@ export type ErrorCode =
   | 'ERR_CROSSCORE_MESSAGE_TOO_LONG'
   | 'ERR_CROSSCORE_OUT_OF_MEMORY'
   | 'ERR_CROSSCORE_OUT_OF_RANGE'
+  | 'ERR_CROSSCORE_QUEUE_FULL'
+  | 'ERR_CROSSCORE_TASK_FAILED'
   | 'ERR_CROSSCORE_THREAD_ENDED'
   | 'ERR_CROSSCORE_THREAD_LIMIT'
+  | 'ERR_CROSSCORE_THREAD_START_FAILED'
   | 'ERR_CROSSCORE_TIMEOUT';
 
 export function withCode<E extends Error>(code: ErrorCode, error: E): E & { code: ErrorCode } {

@@ -1,5 +1,7 @@
 /** One `broadcast` of a pool: the same call on each of its threads. */
+
 import type { i32 } from '../../contract.ts';
+import type { ErrorCode } from '../../memory/errors.ts';
 import { onAbort } from '../waiting/on-abort.ts';
 import { settle } from './pool-call.ts';
 import { failure } from './pool-errors.ts';
@@ -87,8 +89,8 @@ export abstract class PinnedCall implements Task {
     this.reject(cause);
   }
 
-  fail(cause: unknown, what = 'the broadcast'): void {
-    this.reject(failure(what, cause));
+  fail(code: ErrorCode, cause: unknown, what = 'the broadcast'): void {
+    this.reject(failure(code, what, cause));
   }
 }
 

@@ -1,5 +1,7 @@
 /** One `run` of a pool. */
+
 import type { i32 } from '../../contract.ts';
+import type { ErrorCode } from '../../memory/errors.ts';
 import { onAbort } from '../waiting/on-abort.ts';
 import type { Entry } from '../waiting/queue.ts';
 import { failure, type Packed, unpack } from './pool-errors.ts';
@@ -78,8 +80,8 @@ export class Call implements Task {
     this.reject(cause);
   }
 
-  fail(cause: unknown, what = 'the call'): void {
-    this.reject(failure(what, cause));
+  fail(code: ErrorCode, cause: unknown, what = 'the call'): void {
+    this.reject(failure(code, what, cause));
   }
 
   /** Does nothing if the call has settled. */

@@ -1,6 +1,7 @@
 /** How a thread of a pool runs one chunk of a map. */
 import type { Transferable } from 'node:worker_threads';
 import type { Words } from '../../contract.ts';
+import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { isThenable } from '../thenable.ts';
 import { isShared } from './pool-arrays.ts';
@@ -75,7 +76,7 @@ export class ChunkRun {
   #add(result: unknown): void {
     const { into } = this.#chunk;
     if (into && typeof result !== typeof into[0])
-      throw new TypeError(
+      throw typeError(
         `Expected a ${typeof into[0]} as result for the ${typeName(into)}, found ${result === null ? 'null' : typeof result}: return one, or leave out into.`,
       );
     if (isError(result)) this.#errors.push([this.#done, pack(result)]);

@@ -1,6 +1,7 @@
 /** Finds the file that the threads of a pool run. */
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
+import { codedError } from '../../memory/errors.ts';
 
 let workerFile: URL | undefined;
 
@@ -10,7 +11,8 @@ export function findWorkerFile(): URL {
   const url: string | undefined = import.meta.url; // undefined in a CommonJS bundle
   const file = url?.startsWith('file:') ? new URL(`./pool-worker${extname(new URL(url).pathname)}`, url) : undefined;
   if (!file || !existsSync(file))
-    throw new Error(
+    throw codedError(
+      'ERR_CROSSCORE_THREAD_START_FAILED',
       "pool() starts its threads from a file of the package, which this bundle lacks. Mark 'crosscore' as external: --external:crosscore for esbuild, ssr.external for Vite, externals for webpack.",
     );
   workerFile = file;

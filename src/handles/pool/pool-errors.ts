@@ -1,5 +1,6 @@
 /** Carries errors between threads. `structuredClone` alone drops an error's `code`, its fields and a custom `name`. */
 import { inspect, types } from 'node:util';
+import { codedError, type ErrorCode } from '../../memory/errors.ts';
 
 /** A value in a form that can be posted. It has the same cycles as the value. */
 export type Packed = { readonly value: unknown } | PackedObject;
@@ -33,7 +34,7 @@ export function pack(value: unknown): Packed {
   try {
     return packValue(value, new Map());
   } catch {
-    return { value: new Error(describe(value)) };
+    return packValue(codedError('ERR_CROSSCORE_TASK_FAILED', describe(value)), new Map());
   }
 }
 
@@ -88,8 +89,8 @@ export function describe(thrown: unknown): string {
 }
 
 /** @param what - `item 17`, `the call`. */
-export function failure(what: string, cause: unknown): Error {
-  return new Error(`${what} failed: ${describe(cause)}`, { cause });
+export function failure(code: ErrorCode, what: string, cause: unknown): Error {
+  return codedError(code, `${what} failed: ${describe(cause)}`, { cause });
 }
 
 /** Names the first of `values` that cannot be posted: `item 17`. `first` is the index of `values[0]` in its map. */

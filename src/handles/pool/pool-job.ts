@@ -2,6 +2,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../../memory/blocks.ts';
+import type { ErrorCode } from '../../memory/errors.ts';
 import { onAbort } from '../waiting/on-abort.ts';
 import { classOf, isShared, type NumericArray } from './pool-arrays.ts';
 import { failure, uncloneableItem, unpack } from './pool-errors.ts';
@@ -80,7 +81,8 @@ class Range implements Task {
   receive(header: i32, reply: unknown): void {
     if (this.isOver) return;
     try {
-      if (header === FAILED) this.fail(unpack((reply as Failure).cause), (reply as Failure).what ?? this.#name);
+      if (header === FAILED)
+        this.fail('ERR_CROSSCORE_TASK_FAILED', unpack((reply as Failure).cause), (reply as Failure).what ?? this.#name);
       // A shorter reply was stopped by a failure in another thread, whose reply or exit will reject the map.
       else if ((reply as Results).results.length === this.end - this.first)
         this.job.store(this.first, reply as Results);
@@ -92,12 +94,12 @@ class Range implements Task {
   failToSend(cause: unknown): void {
     const { items } = this.job;
     const item = Array.isArray(items) ? uncloneableItem(items.slice(this.first, this.end), this.first) : undefined;
-    this.fail(cause, item ?? this.#name);
+    this.fail('ERR_CROSSCORE_TASK_FAILED', cause, item ?? this.#name);
   }
 
   /** Rejects the map with an error that says what has failed: `item 17`, a module, or one of a range of items. */
-  fail(cause: unknown, what = this.target.module): void {
-    this.reject(failure(what, cause));
+  fail(code: ErrorCode, cause: unknown, what = this.target.module): void {
+    this.reject(failure(code, what, cause));
   }
 
   reject(reason: unknown): void {

@@ -1,8 +1,9 @@
 /** What a pool and one of its threads say to each other through their link (pool-link.ts). */
 import type { MessagePort } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
+import type { ErrorCode } from '../../memory/errors.ts';
 import type { NumericArray } from './pool-arrays.ts';
-import type { Packed } from './pool-errors.ts';
+import { type Packed, pack } from './pool-errors.ts';
 import type { LinkEnd } from './pool-link.ts';
 import type { Parcel } from './pool-values.ts';
 
@@ -55,7 +56,7 @@ export interface Task {
   /** Its parcel could not be cloned. */
   failToSend(cause: unknown): void;
   /** Its thread has ended or could not start. `what` says what was going on, if that is known. */
-  fail(cause: unknown, what?: string): void;
+  fail(code: ErrorCode, cause: unknown, what?: string): void;
   reject(reason: unknown): void;
 }
 
@@ -86,7 +87,7 @@ export interface Failure {
 
 /** The reply in place of a request or a reply that could not be deserialized. */
 export function unreadable(error: unknown): Failure {
-  return { what: undefined, cause: { value: error } };
+  return { what: undefined, cause: pack(error) };
 }
 
 /** Whether this thread is loading the module of a pool. */

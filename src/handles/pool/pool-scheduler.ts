@@ -236,7 +236,11 @@ export class Scheduler {
         this.#queue.remove(entry);
         this.#spread(work);
       } else if (canActivate) {
-        const thread = idle ?? this.#start([], (cause) => this.#take(entry).fail(cause, 'starting a thread'));
+        const thread =
+          idle ??
+          this.#start([], (cause) =>
+            this.#take(entry).fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'starting a thread'),
+          );
         if (thread?.isIdle) thread.send(this.#take(entry));
       } else if (busy && (work instanceof Job || work.isMovable)) busy.send(this.#take(entry));
       else return;
@@ -298,7 +302,7 @@ export class Scheduler {
     for (const thread of chosen) thread.pinned.push(broadcast.createPart());
     for (let count = chosen.length; count < this.#concurrency && this.#canGrow && !broadcast.isOver; count++) {
       const part = broadcast.createPart();
-      this.#start([part], (cause) => part.fail(cause, 'starting a thread'));
+      this.#start([part], (cause) => part.fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'starting a thread'));
     }
     if (broadcast.replays) this.#replayed.add(broadcast);
   }
@@ -310,7 +314,7 @@ export class Scheduler {
     if (!this.#canGrow) for (const { broadcast } of parts) broadcast.finishPart();
     else
       this.#start(parts, (cause) => {
-        for (const part of parts) part.fail(cause, 'starting a thread');
+        for (const part of parts) part.fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'starting a thread');
       });
   }
 
@@ -336,7 +340,8 @@ export class Scheduler {
     const failed: Task[] = thread.pinned.splice(0).filter((call) => call instanceof Part);
     const entry = this.#first;
     if (failed.length === 0 && entry && !(entry.value instanceof Broadcast)) failed.push(this.#take(entry));
-    for (const task of failed) task.fail(cause, 'replaying a broadcast on a new thread');
+    for (const task of failed)
+      task.fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'replaying a broadcast on a new thread');
   }
 
   readonly #onExit = (thread: PoolThread, unstarted: Task[]): void => {

@@ -2,6 +2,7 @@
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../../memory/blocks.ts';
+import { codedError } from '../../memory/errors.ts';
 import { nowMs } from '../threads/host.ts';
 import type { PinnedCall } from './pool-broadcast.ts';
 import { entryPoint } from './pool-entry.ts';
@@ -64,7 +65,10 @@ export class PoolThread {
       error = cause;
     });
     this.#worker.on('exit', (code) =>
-      onExit(this, this.#exited(error ?? new Error(`its thread ended with exit code ${code}`))),
+      onExit(
+        this,
+        this.#exited(error ?? codedError('ERR_CROSSCORE_THREAD_ENDED', `its thread ended with exit code ${code}`)),
+      ),
     );
   }
 
@@ -256,7 +260,7 @@ export class PoolThread {
     const losesFirst = !this.#hasReplied || unstarted[0]?.isMovable === false;
     const failed = this.#sent.find((task) => task) ?? (losesFirst ? unstarted.shift() : undefined);
     const [item] = this.#item; // plain: the thread has ended
-    if (failed) failed.fail(cause, item === 0 ? undefined : `item ${item - 1}`);
+    if (failed) failed.fail('ERR_CROSSCORE_THREAD_ENDED', cause, item === 0 ? undefined : `item ${item - 1}`);
     else if (!wasAsked) process.emitWarning(`A thread of the pool has ended after its work: ${describe(cause)}`);
     return unstarted;
   }

@@ -1,6 +1,7 @@
 /** What a thread of a pool runs: the thread's side of the protocol in pool-link.ts. */
 import { workerData } from 'node:worker_threads';
 import type { i32 } from '../../contract.ts';
+import { typeError } from '../../memory/errors.ts';
 import { isThenable } from '../thenable.ts';
 import { isTurnDue, takeTurn } from '../waiting/turns.ts';
 import { ChunkRun } from './pool-chunk.ts';
@@ -138,7 +139,7 @@ async function load(id: i32): Promise<Exported> {
   const exported =
     typeof exports[name] === 'function' ? exports[name] : ((isOwn ? commonJs[name] : undefined) ?? exports[name]);
   if (typeof exported !== 'function')
-    throw new TypeError(
+    throw typeError(
       name === 'default'
         ? `Expected a function as default export, found ${typeof exported}: write export default (item) => ….`
         : `Expected a function as export '${name}', found ${typeof exported}: write export function ${name}(…).`,

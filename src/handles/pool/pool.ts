@@ -1,5 +1,6 @@
 /** Threads that call the functions of a module: once, with each item of a list, or on every thread. */
 import { availableParallelism } from 'node:os';
+import { codedError, rangeError, typeError } from '../../memory/errors.ts';
 import { quoted, typeName } from '../../memory/quoted.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { requireOptions } from '../options.ts';
@@ -215,8 +216,11 @@ export class Pool implements AsyncDisposable {
     requireOptions('close', options, 'force');
     const { force = false } = options;
     if (typeof force !== 'boolean')
-      throw new TypeError(`Expected force to be a boolean, found ${quoted(force)}: write close({ force: true }).`);
-    if (force) this.#scheduler.terminate(new Error('The pool was closed with force before this work had finished.'));
+      throw typeError(`Expected force to be a boolean, found ${quoted(force)}: write close({ force: true }).`);
+    if (force)
+      this.#scheduler.terminate(
+        codedError('ERR_CROSSCORE_CLOSED', 'The pool was closed with force before this work had finished.'),
+      );
     await this.#scheduler.close();
   }
 
@@ -247,21 +251,19 @@ export class Pool implements AsyncDisposable {
     requireOptions('map', options, 'into', 'chunk', 'signal', 'onProgress');
     const { chunk = 1, signal, onProgress, into } = options;
     if (!(Number.isInteger(chunk) && chunk >= 1))
-      throw new RangeError(
+      throw rangeError(
         `Expected chunk to be a whole number from 1, found ${quoted(chunk)}: correct it, or leave it out.`,
       );
     const target = this.#targetOf(module, name);
     if (onProgress && typeof onProgress !== 'function')
-      throw new TypeError(
-        `Expected onProgress to be a function, found ${quoted(onProgress)}: pass (done, total) => ….`,
-      );
+      throw typeError(`Expected onProgress to be a function, found ${quoted(onProgress)}: pass (done, total) => ….`);
     if (into !== undefined && !isNumericArray(into))
-      throw new TypeError(`Expected into to be a typed array, found ${typeName(into)}: pass new Float64Array(length).`);
+      throw typeError(`Expected into to be a typed array, found ${typeName(into)}: pass new Float64Array(length).`);
     this.#requireUsable('map', signal);
     const all = listOf(items, into);
     this.#requireUsable('map', signal); // the iterator may have closed the pool or aborted the signal
     if (into && into.length !== all.length)
-      throw new RangeError(`Expected into to have ${all.length} elements, one for each item, found ${into.length}.`);
+      throw rangeError(`Expected into to have ${all.length} elements, one for each item, found ${into.length}.`);
     if (all.length === 0) return into ?? [];
     return await this.#scheduler.run(new Job(all, target, options));
   }
@@ -275,7 +277,7 @@ export class Pool implements AsyncDisposable {
     requireOptions('broadcast', options, 'signal', 'replay');
     const { replay = false } = options;
     if (typeof replay !== 'boolean')
-      throw new TypeError(`Expected replay to be a boolean, found ${quoted(replay)}: write { replay: true }.`);
+      throw typeError(`Expected replay to be a boolean, found ${quoted(replay)}: write { replay: true }.`);
     const target = this.#targetOf(module, name);
     const signal = this.#requireUsable('broadcast', options.signal);
     return await this.#scheduler.run(new Broadcast(target, argument, replay, signal));
@@ -291,12 +293,12 @@ export class Pool implements AsyncDisposable {
   #addTarget(module: URL | string, url: string, name: string): Target {
     if (!URL.canParse(url)) {
       const path = typeof module === 'string' ? module : './work.js';
-      throw new TypeError(
+      throw typeError(
         `Expected the URL of the module that exports the function, found ${quoted(module)}: pass new URL('${path}', import.meta.url).`,
       );
     }
     if (typeof name !== 'string')
-      throw new TypeError(
+      throw typeError(
         `Expected the name of an exported function, found ${typeName(name)}: pass it first, as a string.`,
       );
     const target = { id: this.#targetCount++, module: url, name };
@@ -306,11 +308,15 @@ export class Pool implements AsyncDisposable {
 
   #requireUsable(call: string, signal: AbortSignal | undefined): AbortSignal | undefined {
     if (loading.module)
-      throw new Error(
+      throw codedError(
+        'ERR_CROSSCORE_INVALID_STATE',
         `${call}() was called while a thread of a pool loads this module: call it only if (isMainThread).`,
       );
     if (this.#scheduler.isClosed)
-      throw new Error(`The pool is closed: call ${call}() before close(), or make another pool.`);
+      throw codedError(
+        'ERR_CROSSCORE_CLOSED',
+        `The pool is closed: call ${call}() before close(), or make another pool.`,
+      );
     const checked = signal === undefined ? undefined : signalOf({ signal });
     findWorkerFile();
     return checked;
@@ -319,5 +325,5 @@ export class Pool implements AsyncDisposable {
 
 function queueFull(maxQueue: number): Error {
   const message = `All threads of the pool are busy and its queue of ${maxQueue} calls is full: try again later, or raise maxQueue.`;
-  return Object.assign(new Error(message), { name: 'QueueFullError' });
+  return Object.assign(codedError('ERR_CROSSCORE_QUEUE_FULL', message), { name: 'QueueFullError' });
 }

@@ -1,5 +1,6 @@
 /** Transfer lists for the arguments and results of a pool's calls. */
 import type { Transferable } from 'node:worker_threads';
+import { typeError } from '../../memory/errors.ts';
 import { quoted, typeName } from '../../memory/quoted.ts';
 import { perThread } from '../threads/host.ts';
 
@@ -18,9 +19,9 @@ const lists = /* @__PURE__ */ perThread('transfers', () => new WeakMap<object, r
  */
 export function transfer<T extends object>(value: T, list: readonly Transferable[]): T {
   if (typeof value !== 'object' || value === null)
-    throw new TypeError(`Expected an object to transfer, found ${quoted(value)}: pass other values as they are.`);
+    throw typeError(`Expected an object to transfer, found ${quoted(value)}: pass other values as they are.`);
   if (!Array.isArray(list))
-    throw new TypeError(
+    throw typeError(
       `Expected an array as transfer list, found ${typeName(list)}: write transfer(bytes, [bytes.buffer]).`,
     );
   lists.set(value, [...list]);
