@@ -8,6 +8,7 @@ export {
   type CloseOptions,
   type MapIntoOptions,
   type MapOptions,
+  type NumericArray,
   type Pool,
   type PoolModule,
   type PoolOptions,

@@ -5,6 +5,7 @@ import type { SubjectSpec } from '../contract.ts';
 import { codedError, typeError } from '../memory/errors.ts';
 import { Channel } from './channels/channel.ts';
 import { LAYOUT_VERSION } from './control.ts';
+import { isPlain } from './options.ts';
 import { loading } from './pool/pool-messages.ts';
 import { Ring } from './rings/ring.ts';
 import { TypedRing } from './rings/typed-ring.ts';
@@ -55,7 +56,7 @@ export function open<T extends object>(data: T, algorithm?: SubjectSpec): T {
   if (loading.module)
     throw codedError(
       'ERR_CROSSCORE_INVALID_ARGUMENT',
-      'A thread of a pool has no workerData to open: keep the function for map() and the code of other workers in separate files.',
+      'This thread of a pool has no shared object to open: pass one with pool({ workerData }), or keep the function for the pool and the code of other workers in separate files.',
     );
   throw typeError(
     `Expected an object created by ${Object.keys(HANDLES).join(', ')}, or an object with such fields, found ${found(data)}.`,
@@ -75,12 +76,6 @@ function openOne(data: unknown, algorithm?: SubjectSpec): Shared | undefined {
     );
   const Handle: Handle = HANDLES[kind] === Ring && 'type' in (data as object) ? TypedRing : HANDLES[kind];
   return handleOf(id) ?? recovered(new Handle(data as never, algorithm as never));
-}
-
-/** Of any realm: under jest, what a worker posts has another `Object.prototype`. */
-function isPlain(data: unknown): data is object {
-  const prototype: object | null = typeof data === 'object' && data !== null ? Object.getPrototypeOf(data) : null;
-  return prototype !== null && Object.getPrototypeOf(prototype) === null;
 }
 
 function found(data: unknown): string {

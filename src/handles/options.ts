@@ -20,3 +20,9 @@ export function strayOption(options: object, known: readonly string[]): unknown 
   const type = typeName(options);
   return type === 'Object' ? Object.keys(options).find((name) => !known.includes(name)) : type;
 }
+
+/** Of any realm: under jest, what a worker posts has another `Object.prototype`. */
+export function isPlain(data: unknown): data is object {
+  const prototype: object | null = typeof data === 'object' && data !== null ? Object.getPrototypeOf(data) : null;
+  return prototype !== null && Object.getPrototypeOf(prototype) === null;
+}

@@ -230,7 +230,10 @@ test('a full queue rejects further calls, and leaves their buffers', async () =>
   const accepted = [one.run('held', slow.item), one.run('half', 2)];
   const aborted = one.run('half', 4, { signal: abort.signal });
   expect(workers.pending).toBe(3);
-  await expect(one.run('increment', transfer(bytes, [bytes.buffer]))).rejects.toHaveProperty('name', 'QueueFullError');
+  await expect(one.run('increment', transfer(bytes, [bytes.buffer]))).rejects.toMatchObject({
+    name: 'QueueFullError',
+    code: 'ERR_CROSSCORE_QUEUE_FULL',
+  });
   expect(bytes.length).toBe(1);
   abort.abort();
   await expect(aborted).rejects.toBe(abort.signal.reason);
@@ -239,8 +242,8 @@ test('a full queue rejects further calls, and leaves their buffers', async () =>
   expect([await Promise.all(accepted), workers.pending]).toEqual([['finished', 1, 3], 0]);
 });
 
-test('an aborted call that runs is rejected at once, and later calls do not wait for it', async () => {
-  const [one] = start({ threads: 1 });
+test('an aborted call that runs is rejected at once, and later calls do not wait for its end', async () => {
+  const [one] = start({ threads: 1, replaceAfterMs: 1 });
   const [slow, abort] = [held(), new AbortController()];
   const { signal } = abort;
   const aborted = [one.run('held', slow.item, { signal }), ...range(5).map((i) => one.run('note', i, { signal }))];
@@ -296,8 +299,8 @@ test('a broadcast runs once on each thread, before later calls, and holds up no 
   await expect(two.broadcast('note', () => {})).rejects.toHaveProperty('name', 'DataCloneError');
 });
 
-test('a broadcast does not wait for an aborted call, and a new thread replays those that ask for it', async () => {
-  const [one] = start({ threads: 1 });
+test('a broadcast does not wait for the end of an aborted call, and a new thread replays those that ask for it', async () => {
+  const [one] = start({ threads: 1, replaceAfterMs: 1 });
   const [slow, abort] = [held(), new AbortController()];
   await one.broadcast('note', 'first', { replay: true });
   await one.broadcast('note', 'not again');

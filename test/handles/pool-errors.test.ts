@@ -37,7 +37,7 @@ test.for([
   ["'text'", 'text', 'text'],
   ['undefined', 'undefined', undefined],
   ['null', 'null', null],
-  ["Symbol('odd')", 'Symbol(odd)', new Error('Symbol(odd)')],
+  ["Symbol('odd')", 'Symbol(odd)', Object.assign(new Error('Symbol(odd)'), { code: 'ERR_CROSSCORE_TASK_FAILED' })],
 ] as const)('throw %s is reported', async ([thrown, text, cause]) => {
   const error = await failureOf(`() => { throw ${thrown} }`);
   expect([error.message, error.cause]).toEqual([`item 0 failed: ${text}`, cause]);
@@ -98,4 +98,36 @@ test('an error of onProgress rejects the map, also after the last item', async (
     throw error;
   };
   await expect(workers.map([1], moduleOf('(item) => item'), { onProgress })).rejects.toBe(error);
+});
+
+test.for<[what: string, code: string, act: () => Promise<unknown>]>([
+  ['an item that throws', 'TASK_FAILED', () => workers.map([1], moduleOf(`() => { throw ${ERROR} }`))],
+  ['an item that cannot be cloned', 'TASK_FAILED', () => workers.map([() => {}], moduleOf('() => 1'))],
+  ['a map whose thread exits', 'THREAD_ENDED', () => workers.map([1], moduleOf('() => process.exit()'))],
+  ['a call whose thread exits', 'THREAD_ENDED', () => workers.run(1, moduleOf('() => process.exit()'))],
+  ['a broadcast whose thread exits', 'THREAD_ENDED', () => workers.broadcast(1, moduleOf('() => process.exit()'))],
+  [
+    'a thread that cannot start',
+    'THREAD_START_FAILED',
+    () => pool({ workerData: () => {} }).broadcast(1, moduleOf('1')),
+  ],
+  ['a module without a function', 'INVALID_ARGUMENT', () => workers.run(1, moduleOf('1'))],
+  ['a path instead of a URL', 'INVALID_ARGUMENT', () => workers.run(1, './work.js')],
+  ['an empty chunk', 'OUT_OF_RANGE', () => workers.map([1], moduleOf('1'), { chunk: 0 })],
+  [
+    'a map while its module loads',
+    'INVALID_STATE',
+    () => workers.run(1, new URL('pool/no-guard.mjs', import.meta.url)),
+  ],
+])('%s has the code %s', async ([, code, act]) => {
+  await expect(act()).rejects.toHaveProperty('code', `ERR_CROSSCORE_${code}`);
+});
+
+test('a signal that a getter of the argument aborts is honoured', async () => {
+  for (const method of ['run', 'broadcast', 'map'] as const) {
+    const abort = new AbortController();
+    const argument = [Object.defineProperty({}, 'field', { get: () => abort.abort(), enumerable: true })];
+    const call = (workers[method] as typeof workers.run)(argument, moduleOf('() => 1'), { signal: abort.signal });
+    expect(await call.catch((error) => error), method).toBe(abort.signal.reason);
+  }
 });

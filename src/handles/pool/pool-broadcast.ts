@@ -41,9 +41,8 @@ export class Broadcast {
     return new Part(this);
   }
 
-  /** A part has ended: with its result, or without one if no thread could take it. */
-  finishPart(...result: [unknown] | []): void {
-    this.#found.push(...result);
+  finishPart(result: unknown): void {
+    this.#found.push(result);
     if (--this.#partsLeft > 0) return;
     this.#end();
     this.#resolve(this.#found);

@@ -148,13 +148,14 @@ export class Job {
     this.#unsubscribe = onAbort(options.signal, () => this.reject(options.signal?.reason));
   }
 
-  get isSent(): boolean {
-    return this.isOver || this.#next === this.#total;
+  /** The number of items that are still to be sent. */
+  get unsent(): number {
+    return this.isOver ? 0 : this.#total - this.#next;
   }
 
   /** The next items for one of `threads`. */
   cut(threads: number): Task {
-    const left = this.#total - this.#next;
+    const left = this.unsent;
     const [least, most] = [SHORTEST_MS * this.#itemsPerMs, LONGEST_MS * this.#itemsPerMs];
     const count = this.#options.chunk ?? Math.min(most, Math.max(least, left / (PARTS * threads)));
     const first = this.#next;

@@ -7,8 +7,10 @@ import { type Packed, pack } from './pool-errors.ts';
 import type { LinkEnd } from './pool-link.ts';
 import type { Parcel } from './pool-values.ts';
 
-/** A thread's `workerData`. */
+/** What a thread is started with. */
 export interface Seat {
+  /** The user's, which takes the place of this object before the thread loads a module. */
+  readonly workerData: unknown;
   readonly link: LinkEnd;
   /** Of the link. `parentPort` is left to the user's module. */
   readonly port: MessagePort;
@@ -33,7 +35,11 @@ export const CALL = 0;
 export const CHUNK = 1;
 /** The value is a `Target`, which later requests name by its id. */
 export const DEFINE = 2;
+/** The value is one of the next two. */
 export const EXIT = 3;
+export const AT_ONCE = 0;
+/** As an ordinary worker does: when it has no timers or I/O left. */
+export const WHEN_DRAINED = 1;
 
 /** The headers of replies. This one answers a request that was withdrawn or has no result. */
 export const PASSED = 0;

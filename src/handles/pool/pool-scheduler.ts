@@ -1,9 +1,33 @@
 /**
  * Assigns the tasks of a pool to its threads: calls, and the chunks of maps.
  *
- * Every event (work arrives or settles, a thread replies or exits, the pool is closed or dropped) changes the state and
- * then calls `#update`, which derives all that must happen from the state alone. The two timers are timeouts for
- * abandoned tasks: no result waits for one.
+ * Every event (work arrives or settles, a thread replies or exits, a timer expires, the pool is closed or dropped) changes
+ * the state and then calls `#update`, which derives all that must happen from the state alone.
+ *
+ * The states of a thread. At most `threads` are in states other than "replaced". From each, the thread may also exit by
+ * itself, which fails the task that it runs.
+ *
+ * | state     | test                     | gets tasks   | next state                                                      |
+ * |-----------|--------------------------|--------------|-----------------------------------------------------------------|
+ * | replaying | isReplaying              | no           | idle; busy with a broadcast; ending if a replay fails           |
+ * | idle      | isIdle                   | first        | busy; ending after idleTimeoutMs, or when the pool is ending    |
+ * | busy      | none of the others       | if `hasRoom` | idle; abandoned if its task is aborted or its map fails         |
+ * | abandoned | isAbandoned              | no           | idle; stuck after replaceAfterMs                                |
+ * | stuck     | isStuck                  | no           | idle; replaced if a broadcast waits for it, or other work waits |
+ * |           |                          |              | and all `threads` are stuck                                     |
+ * | replaced  | isReplaced               | no           | exits when its task ends                                        |
+ * | ending    | isRetired && !isReplaced | no           | exits                                                           |
+ *
+ * The states of the pool. `terminate` rejects the pending work and interrupts all threads, in any state.
+ *
+ * | state    | test                            | next state                                                              |
+ * |----------|---------------------------------|-------------------------------------------------------------------------|
+ * | open     | !#isDraining                    | draining by `close`, or by `drain` when the Pool is garbage-collected   |
+ * | draining | #isDraining && #hasPendingWork  | ending when the last work has settled                                   |
+ * | ending   | #isDraining && !#hasPendingWork | ended when all threads have exited. After `close`, idle ones exit at    |
+ * |          |                                 | once, and the others are terminated after closeTimeoutMs. After `drain` |
+ * |          |                                 | alone, each exits when it has no task, timers or I/O left               |
+ * | ended    | ending, and no #threads         | none; `close` resolves                                                  |
  */
 import { AsyncResource } from 'node:async_hooks';
 import { availableParallelism } from 'node:os';
@@ -12,32 +36,29 @@ import { isTurnDue, takeTurn } from '../waiting/turns.ts';
 import { Broadcast, Part, type PinnedCall, Replay } from './pool-broadcast.ts';
 import { Call, type CallListener } from './pool-call.ts';
 import { Job } from './pool-job.ts';
-import type { Target, Task } from './pool-messages.ts';
-import { PoolThread } from './pool-thread.ts';
+import { AT_ONCE, type Target, type Task, WHEN_DRAINED } from './pool-messages.ts';
+import type { Settings } from './pool-options.ts';
+import { PoolThread, type ThreadListener } from './pool-thread.ts';
 import { type Parcel, Posted } from './pool-values.ts';
 import { createEvent, POOL_SPIN_MS, Waiter } from './pool-waiter.ts';
-
-/** A pool may have this many times its `threads`, so that it can replace those that run abandoned tasks. */
-const MAX_THREADS_FACTOR = 2;
-/** Work is rejected once all of these have run abandoned tasks for so long. */
-const STALL_TIMEOUT_MS = 3000;
 
 /** Threads start in this context. In that of a map, they would keep its AsyncLocalStorage stores, and the pool in them. */
 const neutral = /* @__PURE__ */ new AsyncResource('crosscore.pool');
 
 type Work = Task | Job | Broadcast;
 
-const isUsable = (thread: PoolThread): boolean => !thread.isRetired && !thread.isAbandoned;
+/** The number of tasks that it still needs a thread for, at most. */
+const tasksOf = (work: Work): number => (work instanceof Job ? work.unsent : Number(!work.isOver));
 
 export class Scheduler {
   /** The number of calls of `run` that have not settled. */
   pendingCalls = 0;
-  /** How many threads may do pending work at a time. */
-  readonly #concurrency: number;
-  readonly #closeTimeoutMs: number;
+  readonly #settings: Settings;
   readonly #cpus = availableParallelism();
   /** Oldest first, until they exit. */
   #threads: readonly PoolThread[] = [];
+  /** How many of them are replaced. */
+  #replacedCount = 0;
   readonly #pending = new Set<Job | Broadcast>();
   /** What no thread has yet. Maps take turns, one chunk each; tasks that were withdrawn from a thread go first. */
   readonly #queue = new Queue<Work>();
@@ -57,13 +78,10 @@ export class Scheduler {
   #closed: Promise<void> | undefined;
   #resolveClosed: (() => void) | undefined;
   #closeTimer: NodeJS.Timeout | undefined;
-  #stallTimer: NodeJS.Timeout | undefined;
-  #isStalled = false;
   #isUpdating = false;
 
-  constructor(concurrency: number, closeTimeoutMs: number) {
-    this.#concurrency = concurrency;
-    this.#closeTimeoutMs = closeTimeoutMs;
+  constructor(settings: Settings) {
+    this.#settings = settings;
     void neutral.runInAsyncScope(() => this.#listen());
   }
 
@@ -80,7 +98,7 @@ export class Scheduler {
     }
     const isFirst = this.#queue.first === undefined; // otherwise no thread has room
     call.entry = this.#queue.push(call) as Entry<Call>;
-    if (isFirst || this.#isStalled) this.#update();
+    if (isFirst || this.#canGrow) this.#update();
     if (call.entry && call.keepArgument()) this.#update();
     return call.result;
   }
@@ -102,13 +120,13 @@ export class Scheduler {
     }
   }
 
-  /** Ends each thread once it is idle and no work is pending. Interrupts nothing. */
+  /** Lets each thread end once no work is pending. Interrupts nothing, not even what a module does in the background. */
   drain(): void {
     this.#isDraining = true;
     this.#update();
   }
 
-  /** As `drain`, with the close timeout. Resolves when all threads have exited. */
+  /** Ends each thread once no work is pending, with the close timeout. Resolves when all threads have exited. */
   close(): Promise<void> {
     this.#closed ??= new Promise((resolve) => {
       this.#resolveClosed = resolve;
@@ -154,7 +172,7 @@ export class Scheduler {
       }
       this.#open = undefined;
       for (const thread of this.#threads) thread.receive();
-      if (this.#concurrency > 1)
+      if (this.#settings.threads > 1)
         for (const thread of this.#threads) if (thread.isBlocking) this.#requeue(thread.steal());
       this.#update();
     }
@@ -188,13 +206,14 @@ export class Scheduler {
   #update(): void {
     if (this.#isUpdating) return; // a getter of an item has called the pool
     this.#isUpdating = true;
-    this.#dispatch();
+    do this.#dispatch();
+    while (this.#replaceStuck());
     this.#isUpdating = false;
     if (this.#resumeListening && this.#isOwedReply) {
       this.#resumeListening();
       this.#resumeListening = undefined;
     }
-    this.#watchForStall();
+    this.#setTimers();
     this.#keepAlive();
     if (this.#isDraining && !this.#hasPendingWork) this.#endThreads();
   }
@@ -205,42 +224,36 @@ export class Scheduler {
     for (const thread of this.#threads) thread.keepAlive(isNeeded);
   }
 
-  /** Gives a first task to as many threads as may be active, then further ones to those with the fewest. */
+  /** Gives a first task to as many threads as the pool may have, then further ones to those with the fewest. */
   #dispatch(): void {
     this.#open = undefined;
     for (;;) {
-      let active = 0;
+      let replaying = 0;
       let idle: PoolThread | undefined;
       let busy: PoolThread | undefined;
       for (const thread of this.#threads) {
         if (thread.pinned.length > 0) thread.sendPinned();
         if (thread.isIdle) {
-          if (thread.hasRoom) idle ??= thread;
-          else if (thread.isRetired) thread.end();
-          else active++; // still skipping withdrawn tasks
-        } else if (!thread.isAbandoned) {
-          active++;
-          if (thread.hasRoom && !(busy && busy.load <= thread.load)) busy = thread;
-        }
+          if (thread.isRetired || thread.idleTimer.hasExpired) thread.end(AT_ONCE);
+          else if (thread.hasRoom) idle ??= thread; // the oldest, so that the others can time out
+        } else if (thread.hasRoom) {
+          if (!thread.isAbandoned && !(busy && busy.load <= thread.load)) busy = thread;
+        } else if (thread.isReplaying) replaying++;
       }
-      const canActivate = active < this.#concurrency && (idle !== undefined || this.#canGrow);
-      if (canActivate && !this.#first) this.#steal();
+      const hasVacancy = idle !== undefined || this.#canGrow;
+      if (hasVacancy && !this.#first) this.#steal();
       const entry = this.#first;
       if (!entry) {
-        if (!canActivate) this.#open = busy;
+        if (!hasVacancy) this.#open = busy;
         return;
       }
       const work = entry.value;
       if (work instanceof Broadcast) {
-        if (!this.#canGrow && !this.#threads.some(isUsable)) return;
         this.#queue.remove(entry);
         this.#spread(work);
-      } else if (canActivate) {
-        const thread =
-          idle ??
-          this.#start([], (cause) =>
-            this.#take(entry).fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'starting a thread'),
-          );
+      } else if (idle) idle.send(this.#take(entry));
+      else if (this.#canGrow && this.#hasMoreTasksThan(replaying)) {
+        const thread = this.#start([], () => [this.#take(entry)]);
         if (thread?.isIdle) thread.send(this.#take(entry));
       } else if (busy && (work instanceof Job || work.isMovable)) busy.send(this.#take(entry));
       else return;
@@ -248,13 +261,22 @@ export class Scheduler {
   }
 
   get #canGrow(): boolean {
-    return this.#threads.length < MAX_THREADS_FACTOR * this.#concurrency;
+    return this.#threads.length - this.#replacedCount < this.#settings.threads;
+  }
+
+  #hasMoreTasksThan(count: number): boolean {
+    let tasks = 0;
+    for (const work of this.#queue) {
+      tasks += tasksOf(work);
+      if (tasks > count) return true;
+    }
+    return false;
   }
 
   /** The oldest pending work that no thread has. */
   get #first(): Entry<Work> | undefined {
     for (let entry = this.#queue.first; entry; entry = this.#queue.first) {
-      if (!(entry.value instanceof Job ? entry.value.isSent : entry.value.isOver)) return entry;
+      if (tasksOf(entry.value) > 0) return entry;
       this.#queue.remove(entry);
     }
     return undefined;
@@ -265,7 +287,7 @@ export class Scheduler {
     const work = entry.value;
     if (work instanceof Job) {
       this.#queue.moveToBack(entry);
-      return work.cut(this.#concurrency);
+      return work.cut(this.#settings.threads);
     }
     this.#queue.remove(entry);
     if (work instanceof Call) work.entry = undefined;
@@ -283,47 +305,43 @@ export class Scheduler {
   /** After an abort or a failure: takes from each thread what would wait behind an abandoned task. */
   #reclaim(): void {
     this.#open = undefined;
-    for (const thread of this.#threads) {
-      this.#requeue(thread.reclaim());
-      if (thread.pinned.length === 0 || !thread.isAbandoned) continue;
-      thread.isRetired = true;
-      this.#replace(thread);
-    }
+    for (const thread of this.#threads) this.#requeue(thread.reclaim());
   }
 
-  /**
-   * Pins a call to as many threads as may be active. The others are retired, so that each thread that takes later tasks
-   * has either made the call or started after it.
-   */
+  /** Pins a call to each thread, and starts the missing ones. One that is ending hands its call on when it exits. */
   #spread(broadcast: Broadcast): void {
-    const usable = this.#threads.filter(isUsable);
-    const chosen = usable.sort((a, b) => Number(a.isIdle) - Number(b.isIdle)).slice(0, this.#concurrency);
-    for (const thread of this.#threads) if (!chosen.includes(thread)) thread.isRetired = true;
-    for (const thread of chosen) thread.pinned.push(broadcast.createPart());
-    for (let count = chosen.length; count < this.#concurrency && this.#canGrow && !broadcast.isOver; count++) {
-      const part = broadcast.createPart();
-      this.#start([part], (cause) => part.fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'starting a thread'));
-    }
+    for (const thread of this.#threads) if (!thread.isReplaced) thread.pinned.push(broadcast.createPart());
+    while (this.#canGrow && !broadcast.isOver) this.#start([broadcast.createPart()]);
     if (broadcast.replays) this.#replayed.add(broadcast);
   }
 
-  /** Moves the parts of broadcasts that a thread will not run to a new thread, if the pool may have one. */
-  #replace(thread: PoolThread): void {
-    const parts = thread.pinned.splice(0).filter((call) => call instanceof Part && !call.isOver);
-    if (parts.length === 0) return;
-    if (!this.#canGrow) for (const { broadcast } of parts) broadcast.finishPart();
-    else
-      this.#start(parts, (cause) => {
-        for (const part of parts) part.fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'starting a thread');
-      });
+  /** Replaces stuck threads if work waits that no other thread can ever take. Returns whether it did. */
+  #replaceStuck(): boolean {
+    if (!this.#threads.some((thread) => thread.isStuck)) return false;
+    const stuck = this.#threads.filter((thread) => thread.isStuck);
+    const isPoolStuck = stuck.length === this.#settings.threads && this.#first !== undefined;
+    const replaced = stuck.filter((thread) => isPoolStuck || thread.pinned.some((call) => !call.isOver));
+    for (const thread of replaced) {
+      thread.isRetired = thread.isReplaced = true;
+      this.#replacedCount++;
+      this.#handOnParts(thread);
+    }
+    return replaced.length > 0;
   }
 
-  #start(parts: readonly PinnedCall[], onFailure: (cause: unknown) => void): PoolThread | undefined {
+  /** Moves the parts of broadcasts that a thread will not run to a new thread. */
+  #handOnParts(thread: PoolThread): void {
+    const parts = thread.pinned.splice(0).filter((call) => call instanceof Part && !call.isOver);
+    if (parts.length > 0) this.#start(parts);
+  }
+
+  /** @param takeFailed - returns the tasks that fail if the thread cannot be created. */
+  #start(parts: readonly PinnedCall[], takeFailed = (): readonly Task[] => parts): PoolThread | undefined {
     let thread: PoolThread;
     try {
-      thread = neutral.runInAsyncScope(() => new PoolThread(this.#event, this.#waiter.wake, this.#onExit));
+      thread = neutral.runInAsyncScope(() => new PoolThread(this.#settings.worker, this.#event, this.#threadListener));
     } catch (cause) {
-      onFailure(cause);
+      for (const task of takeFailed()) task.fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'starting a thread');
       return undefined;
     }
     for (const broadcast of this.#replayed)
@@ -344,38 +362,38 @@ export class Scheduler {
       task.fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'replaying a broadcast on a new thread');
   }
 
-  readonly #onExit = (thread: PoolThread, unstarted: Task[]): void => {
-    this.#threads = this.#threads.filter((other) => other !== thread);
-    this.#requeue(unstarted);
-    this.#replace(thread);
-    this.#waiter.interrupt();
-    this.#update();
+  readonly #threadListener: ThreadListener = {
+    onArrival: this.#waiter.wake,
+    onTimer: () => this.#update(),
+    onExit: (thread, unstarted) => {
+      this.#threads = this.#threads.filter((other) => other !== thread);
+      if (thread.isReplaced) this.#replacedCount--;
+      this.#requeue(unstarted);
+      this.#handOnParts(thread);
+      this.#waiter.interrupt();
+      this.#update();
+    },
   };
 
-  /** While abandoned tasks occupy every thread that the pool may have, work waits, and after the timeout is rejected. */
-  #watchForStall(): void {
-    if (this.#canGrow || !this.#threads.every((thread) => thread.isAbandoned)) {
-      if (this.#stallTimer) clearTimeout(this.#stallTimer);
-      this.#stallTimer = undefined;
-      this.#isStalled = false;
-    } else if (this.#isStalled) {
-      const message = `All ${this.#threads.length} threads of the pool still run items or calls that were aborted or whose map has failed: try again later, or call close({ force: true }) and make another pool.`;
-      for (let entry = this.#first; entry; entry = this.#first) entry.value.reject(new Error(message));
-    } else {
-      this.#stallTimer ??= setTimeout(() => {
-        this.#isStalled = true;
-        this.#update();
-      }, STALL_TIMEOUT_MS).unref();
+  #setTimers(): void {
+    const { threads, idleTimeoutMs, replaceAfterMs } = this.#settings;
+    for (const thread of this.#threads) {
+      if (thread.isIdle) thread.idleTimer.start(idleTimeoutMs);
+      else thread.idleTimer.reset();
+      // Exponential backoff: if tasks never end, the number of threads grows only with the logarithm of the time.
+      if (thread.isAbandoned)
+        thread.abandonedTimer.start(replaceAfterMs * 2 ** Math.floor(this.#replacedCount / threads));
+      else thread.abandonedTimer.reset();
     }
   }
 
   #endThreads(): void {
-    for (const thread of this.#threads) if (thread.isIdle) thread.end();
+    for (const thread of this.#threads) if (thread.isIdle) thread.end(this.isClosed ? AT_ONCE : WHEN_DRAINED);
     if (this.#threads.length === 0) {
       clearTimeout(this.#closeTimer);
       this.#resolveClosed?.();
-    } else if (this.isClosed && this.#closeTimeoutMs !== Number.POSITIVE_INFINITY) {
-      this.#closeTimer ??= setTimeout(() => this.#closeTimedOut(), this.#closeTimeoutMs);
+    } else if (this.isClosed && this.#settings.closeTimeoutMs !== Number.POSITIVE_INFINITY) {
+      this.#closeTimer ??= setTimeout(() => this.#closeTimedOut(), this.#settings.closeTimeoutMs);
     }
   }
 
@@ -383,7 +401,7 @@ export class Scheduler {
     const interrupted = this.#threads.map((thread) => thread.terminate());
     if (interrupted.includes(true))
       process.emitWarning(
-        `close() has terminated abandoned items or calls that were still running after ${this.#closeTimeoutMs} ms: raise closeTimeoutMs to let them finish, or call close({ force: true }) to skip the wait.`,
+        `close() has terminated abandoned items or calls that were still running after ${this.#settings.closeTimeoutMs} ms: raise closeTimeoutMs to let them finish, or call close({ force: true }) to skip the wait.`,
       );
   }
 }

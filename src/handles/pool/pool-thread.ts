@@ -1,14 +1,26 @@
 /** One thread as its pool sees it: the pool's side of the protocol in pool-link.ts. */
-import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, Worker, type WorkerOptions } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../../memory/blocks.ts';
 import { codedError } from '../../memory/errors.ts';
 import { nowMs } from '../threads/host.ts';
-import type { PinnedCall } from './pool-broadcast.ts';
+import { type PinnedCall, Replay } from './pool-broadcast.ts';
 import { entryPoint } from './pool-entry.ts';
 import { describe } from './pool-errors.ts';
 import { createLink, Link, MAX_UNANSWERED, VOID } from './pool-link.ts';
-import { CHUNK, DEFINE, EXIT, FAILED, KIND_BITS, type Seat, type Task, unreadable } from './pool-messages.ts';
+import {
+  type AT_ONCE,
+  CHUNK,
+  DEFINE,
+  EXIT,
+  FAILED,
+  KIND_BITS,
+  type Seat,
+  type Task,
+  unreadable,
+  type WHEN_DRAINED,
+} from './pool-messages.ts';
+import { StateTimer } from './pool-timer.ts';
 import { type Parcel, Posted } from './pool-values.ts';
 
 /** A thread has one task to run and one to start next, so that it need not wait for the pool in between. */
@@ -22,6 +34,15 @@ const MAX_BLOCKED_MS = 10;
 /** The callers of so many go on before the next, or the thread would fall asleep for lack of new calls. */
 const MAX_REPLIES_AT_ONCE = 64;
 
+export interface ThreadListener {
+  /** A reply was posted, which does not signal the event. */
+  readonly onArrival: () => void;
+  /** One of its timers has expired. */
+  readonly onTimer: () => void;
+  /** `unstarted`: the tasks that other threads can run. */
+  readonly onExit: (thread: PoolThread, unstarted: Task[]) => void;
+}
+
 export class PoolThread {
   /** The calls of broadcasts that it has to make before it takes other tasks. */
   readonly pinned: PinnedCall[] = [];
@@ -29,6 +50,11 @@ export class PoolThread {
   load = 0;
   /** Whether it takes no more tasks, and is to end once it is idle. */
   isRetired = false;
+  /** Whether another thread may take its place. It is retired as well. */
+  isReplaced = false;
+  /** For how long it has been idle, or abandoned. The scheduler starts and resets both. */
+  readonly idleTimer: StateTimer;
+  readonly abandonedTimer: StateTimer;
   readonly #worker: Worker;
   readonly #port: MessagePort;
   readonly #link: Link;
@@ -47,29 +73,22 @@ export class PoolThread {
   #isEnding = false;
   #keepsAlive = true;
 
-  /**
-   * @param event - is signalled after each reply.
-   * @param onArrival - is called instead if the reply is posted.
-   * @param onExit - gets the tasks that other threads can run.
-   */
-  constructor(event: Words, onArrival: () => void, onExit: (thread: PoolThread, unstarted: Task[]) => void) {
+  /** @param event - is signalled after each reply. */
+  constructor(options: WorkerOptions, event: Words, listener: ThreadListener) {
     const { port1, port2 } = new MessageChannel();
     const [mine, link] = createLink(event);
-    const workerData: Seat = { link, port: port2, item: this.#item };
-    this.#worker = new Worker(entryPoint(), { workerData, transferList: [port2] });
+    const workerData: Seat = { workerData: options.workerData, link, port: port2, item: this.#item };
+    this.#worker = new Worker(entryPoint(), { ...options, workerData, transferList: [port2] });
+    this.idleTimer = new StateTimer(listener.onTimer);
+    this.abandonedTimer = new StateTimer(listener.onTimer);
     this.#port = port1;
-    this.#link = new Link(mine, port1, onArrival);
+    this.#link = new Link(mine, port1, listener.onArrival);
     port1.unref(); // after the listeners, which ref it
     let error: unknown;
     this.#worker.on('error', (cause) => {
       error = cause;
     });
-    this.#worker.on('exit', (code) =>
-      onExit(
-        this,
-        this.#exited(error ?? codedError('ERR_CROSSCORE_THREAD_ENDED', `its thread ended with exit code ${code}`)),
-      ),
-    );
+    this.#worker.on('exit', (code) => listener.onExit(this, this.#exited(code, error)));
   }
 
   get isIdle(): boolean {
@@ -79,9 +98,20 @@ export class PoolThread {
   /** Whether it runs a task whose result nobody waits for. The task may never end. */
   get isAbandoned(): boolean {
     if (this.load === 0) return false;
-    for (let ticket = this.#oldest; ticket !== this.#next; ticket = (ticket + 1) | 0)
-      if (this.#taskOf(ticket)?.isOver === false) return false;
-    return true;
+    // The newest: earlier ones may only await `receive`, and `reclaim` leaves none behind an abandoned one.
+    let ticket = (this.#next - 1) | 0;
+    while (!this.#taskOf(ticket)) ticket = (ticket - 1) | 0; // ends, as `load` counts them
+    return this.#taskOf(ticket)!.isOver;
+  }
+
+  /** Whether it has been abandoned for too long. A reply that the pool was too busy to read disproves that. */
+  get isStuck(): boolean {
+    return this.abandonedTimer.hasExpired && !this.isRetired && this.isAbandoned && !this.hasReply;
+  }
+
+  /** Whether it is new, and will take a task once it has repeated the pool's broadcasts. */
+  get isReplaying(): boolean {
+    return this.#taskOf(this.#next - 1) instanceof Replay;
   }
 
   /** Whether it takes another task, unless it is abandoned. */
@@ -178,11 +208,11 @@ export class PoolThread {
   }
 
   /** Asks an idle thread to exit; its `exit` listeners run. */
-  end(): void {
+  end(when: typeof AT_ONCE | typeof WHEN_DRAINED): void {
     this.isRetired = true;
     if (this.#isEnding) return;
     this.#isEnding = true;
-    this.#link.send(EXIT, 0); // gets no reply; the ring has room for it, as it is small
+    this.#link.send(EXIT, when); // gets no reply; the ring has room for it, as it is small
   }
 
   /** Rejects its tasks, which are over unless `reason` is given. Returns whether this call interrupts one. */
@@ -248,12 +278,15 @@ export class PoolThread {
   }
 
   /** Fails the task that the thread was running, and returns those for other threads. */
-  #exited(cause: unknown): Task[] {
+  #exited(code: number, error: unknown): Task[] {
+    const cause = error ?? codedError('ERR_CROSSCORE_THREAD_ENDED', `its thread ended with exit code ${code}`);
     this.isRetired = true;
     const wasAsked = this.#isEnding;
     this.#isEnding = true;
     while (this.hasReply) this.receive(); // the `exit` event may arrive before the thread's last replies
     this.#port.close();
+    this.idleTimer.reset();
+    this.abandonedTimer.reset();
     const unstarted = this.#withdrawWaiting(0);
     // At most one task is left, as the thread replies before it claims the next.
     // A thread that could not start fails its first task, or the pool would start new threads forever.
@@ -261,7 +294,8 @@ export class PoolThread {
     const failed = this.#sent.find((task) => task) ?? (losesFirst ? unstarted.shift() : undefined);
     const [item] = this.#item; // plain: the thread has ended
     if (failed) failed.fail('ERR_CROSSCORE_THREAD_ENDED', cause, item === 0 ? undefined : `item ${item - 1}`);
-    else if (!wasAsked) process.emitWarning(`A thread of the pool has ended after its work: ${describe(cause)}`);
+    else if (!wasAsked || error !== undefined)
+      process.emitWarning(`A thread of the pool has ended after its work: ${describe(cause)}`);
     return unstarted;
   }
 }

@@ -1,5 +1,6 @@
 /** What a thread of a pool runs: the thread's side of the protocol in pool-link.ts. */
-import { workerData } from 'node:worker_threads';
+import { syncBuiltinESMExports } from 'node:module';
+import workerThreads from 'node:worker_threads';
 import type { i32 } from '../../contract.ts';
 import { typeError } from '../../memory/errors.ts';
 import { isThenable } from '../thenable.ts';
@@ -8,6 +9,7 @@ import { ChunkRun } from './pool-chunk.ts';
 import { isError, pack } from './pool-errors.ts';
 import { Link, VOID } from './pool-link.ts';
 import {
+  AT_ONCE,
   CHUNK,
   type Chunk,
   DEFINE,
@@ -31,7 +33,11 @@ type Exported = (argument: unknown, index?: number) => unknown;
 type Replying = Promise<void> | undefined;
 
 const { stdout, stderr } = process;
-const seat = workerData as Seat;
+const seat = workerThreads.workerData as Seat;
+// The seat cannot come as a first message instead: a preloaded module that listens to `parentPort` would take it.
+Object.assign(workerThreads, { workerData: seat.workerData });
+syncBuiltinESMExports();
+
 const waiter = new Waiter(seat.link.event, THREAD_SPIN_MS, () => link.hasMessage);
 const link: Link = new Link(seat.link, seat.port, waiter.wake);
 
@@ -68,12 +74,17 @@ function handle(ticket: i32): Replying {
   }
   const kind = link.header & ((1 << KIND_BITS) - 1);
   const id = link.header >> KIND_BITS;
-  if (kind === EXIT) process.exit();
+  if (kind === EXIT) return exit(value === AT_ONCE);
   if (kind === DEFINE) targets.set((value as Target).id, value as Target);
   if (!link.claim(ticket) || kind === DEFINE) return reply(PASSED, 0);
   if (kind === CHUNK) return runChunk(id, value as Chunk);
   const exported = functions.get(id);
   return exported ? call(exported, value) : load(id).then((loaded) => call(loaded, value), replyThrown);
+}
+
+function exit(isAtOnce: boolean): undefined {
+  if (isAtOnce) process.exit();
+  seat.port.unref();
 }
 
 function call(exported: Exported, argument: unknown): Replying {

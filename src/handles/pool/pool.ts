@@ -1,38 +1,18 @@
 /** Threads that call the functions of a module: once, with each item of a list, or on every thread. */
-import { availableParallelism } from 'node:os';
 import { codedError, rangeError, typeError } from '../../memory/errors.ts';
 import { quoted, typeName } from '../../memory/quoted.ts';
-import { requireWhole } from '../../memory/whole-number.ts';
-import { requireOptions } from '../options.ts';
+import { isPlain, requireOptions } from '../options.ts';
 import { signalOf } from '../waiting/limits.ts';
 import { isNumericArray, listOf, type NumericArray } from './pool-arrays.ts';
 import { Broadcast } from './pool-broadcast.ts';
 import { findWorkerFile } from './pool-entry.ts';
 import { Job, type MapIntoOptions, type MapOptions } from './pool-job.ts';
 import { loading, type Target } from './pool-messages.ts';
+import { type PoolOptions, type Settings, settingsOf } from './pool-options.ts';
 import { Scheduler } from './pool-scheduler.ts';
 import { parcelOf } from './pool-values.ts';
 
-export type { MapIntoOptions, MapOptions };
-
-const DEFAULT_CLOSE_TIMEOUT_MS = 5000;
-/** The longest delay that a timer supports. */
-const MAX_TIMEOUT_MS = 2 ** 31 - 1;
-
-export interface PoolOptions {
-  /** How many calls and items of maps run at a time. Default: `os.availableParallelism()`. */
-  readonly threads?: number | undefined;
-  /**
-   * How many calls of `run` may wait for a thread. While `threads + maxQueue` are pending, further ones are rejected with
-   * an error named `QueueFullError`. Default: `Infinity`.
-   */
-  readonly maxQueue?: number | undefined;
-  /**
-   * How long `close()` waits for running items and calls that were aborted, or whose map has failed, before it terminates
-   * their threads. Default: 5,000. `Infinity` never terminates them. Pending work has no time limit.
-   */
-  readonly closeTimeoutMs?: number | undefined;
-}
+export type { MapIntoOptions, MapOptions, NumericArray, PoolOptions };
 
 export interface RunOptions {
   /** Rejects the call at once with the signal's reason. If it is waiting, it never starts; if it runs, it is not interrupted. */
@@ -42,7 +22,7 @@ export interface RunOptions {
 export interface BroadcastOptions extends RunOptions {
   /**
    * Make the call also on each thread that starts later, before its first task. Use it for set-up, as a pool replaces
-   * threads that end or run an aborted call. The pool keeps the argument.
+   * threads that have ended, timed out when idle, or are stuck in an aborted call. The pool keeps the argument.
    */
   readonly replay?: boolean | undefined;
 }
@@ -101,25 +81,14 @@ export interface CloseOptions {
  * Create a thread pool for CPU-bound functions. Threads start on demand, and end when the pool is closed or
  * garbage-collected. If an item takes less than a few microseconds, a plain loop is faster.
  *
- * Piscina is the better tool if you need priorities, to interrupt a task that has begun, or to limit each thread's memory.
+ * Piscina is the better tool if you need priorities, or to interrupt a task that has begun.
  *
  * @example
  * await using workers = pool();
  * const sizes = await workers.map(files, new URL('./resize.js', import.meta.url)); // export default (file) => …
  */
 export function pool(options: PoolOptions = {}): Pool {
-  requireOptions('pool', options, 'threads', 'maxQueue', 'closeTimeoutMs');
-  const {
-    threads = availableParallelism(),
-    maxQueue = Number.POSITIVE_INFINITY,
-    closeTimeoutMs = DEFAULT_CLOSE_TIMEOUT_MS,
-  } = options;
-  requireWhole('threads', threads, 1, 1024);
-  if (maxQueue !== Number.POSITIVE_INFINITY)
-    requireWhole('maxQueue', maxQueue, 0, 2 ** 32, 'correct it, or pass Infinity');
-  if (closeTimeoutMs !== Number.POSITIVE_INFINITY)
-    requireWhole('closeTimeoutMs', closeTimeoutMs, 0, MAX_TIMEOUT_MS, 'correct it, or pass Infinity');
-  return new Pool(threads, closeTimeoutMs, maxQueue);
+  return new Pool(settingsOf(options));
 }
 
 /** Threads refer to the scheduler and never to its Pool, so a Pool that the program has dropped can be collected. */
@@ -135,10 +104,10 @@ export class Pool implements AsyncDisposable {
   #targetCount = 0;
   #lastTarget: Target | undefined;
 
-  constructor(threads: number, closeTimeoutMs: number, maxQueue = Number.POSITIVE_INFINITY) {
-    this.threads = threads;
-    this.#maxQueue = maxQueue;
-    this.#scheduler = new Scheduler(threads, closeTimeoutMs);
+  constructor(settings: Settings) {
+    this.threads = settings.threads;
+    this.#maxQueue = settings.maxQueue;
+    this.#scheduler = new Scheduler(settings);
     dropped.register(this, this.#scheduler);
   }
 
@@ -168,9 +137,8 @@ export class Pool implements AsyncDisposable {
    * That error's `cause` is the original one, with its `name`, `code`, `stack`, `cause` and other fields. To get the other
    * results, catch the error in the function and return it.
    *
-   * After a failure or an abort no further item starts, and running items finish in the background. Later maps do not wait
-   * for them: the pool starts up to `threads` more threads. Once such items have occupied all threads for 3 s, maps are
-   * rejected until one of them finishes.
+   * After a failure or an abort no further item starts. Running items finish in the background, and later work waits for
+   * their threads; see `replaceAfterMs` for items that never end.
    *
    * @param module - `new URL('./resize.js', import.meta.url)`; a promise or thenable that the function returns is awaited.
    */
@@ -213,11 +181,7 @@ export class Pool implements AsyncDisposable {
    * with a process warning. `close({ force: true })` waits for no item, and also cuts an earlier `close()` short.
    */
   async close(options: CloseOptions = {}): Promise<void> {
-    requireOptions('close', options, 'force');
-    const { force = false } = options;
-    if (typeof force !== 'boolean')
-      throw typeError(`Expected force to be a boolean, found ${quoted(force)}: write close({ force: true }).`);
-    if (force)
+    if (isForced(options))
       this.#scheduler.terminate(
         codedError('ERR_CROSSCORE_CLOSED', 'The pool was closed with force before this work had finished.'),
       );
@@ -321,6 +285,16 @@ export class Pool implements AsyncDisposable {
     findWorkerFile();
     return checked;
   }
+}
+
+/** `close` may be a listener or a callback, so arguments such as a signal's name or an event are no options. */
+function isForced(options: CloseOptions): boolean {
+  if (typeof options !== 'boolean' && !(options?.force !== undefined || isPlain(options))) return false;
+  requireOptions('close', options, 'force');
+  const { force = false } = options;
+  if (typeof force !== 'boolean')
+    throw typeError(`Expected force to be a boolean, found ${quoted(force)}: write close({ force: true }).`);
+  return force;
 }
 
 function queueFull(maxQueue: number): Error {

@@ -5,6 +5,9 @@ import { pool } from '../../../src/handles/pool/pool.ts';
 
 const HELD = new URL('held.mjs', import.meta.url);
 const word = () => new Int32Array(new SharedArrayBuffer(4));
+/** From an empty stack: V8 may take a stale word on the stack for a reference. */
+const collect = () => globalThis.gc({ type: 'major', execution: 'async' });
+
 let exited = 0;
 process.on('worker', (worker) => worker.on('exit', () => exited++));
 
@@ -17,8 +20,8 @@ async function request() {
 const item = { begun: word(), gate: word(), finished: word() };
 const busy = pool({ threads: 1 }).map([item, 2, 3], HELD);
 await request();
-while (exited < 1) await sleep(10).then(globalThis.gc);
+while (exited < 1) await sleep(10).then(collect);
 Atomics.store(item.gate, 0, 1); // [relaxed] pairs with the wait in held.mjs
 Atomics.notify(item.gate, 0);
 console.log(String(await busy));
-while (exited < 2) await sleep(10).then(globalThis.gc);
+while (exited < 2) await sleep(10).then(collect);

@@ -1,0 +1,97 @@
+/** The options of `pool()`: their meanings, defaults and checks. */
+import { availableParallelism } from 'node:os';
+import { type ResourceLimits, SHARE_ENV, type WorkerOptions } from 'node:worker_threads';
+import { rangeError, typeError } from '../../memory/errors.ts';
+import { quoted, typeName } from '../../memory/quoted.ts';
+import { requireWhole } from '../../memory/whole-number.ts';
+import { requireOptions, strayOption } from '../options.ts';
+import { MAX_TIMEOUT_MS } from './pool-timer.ts';
+
+export interface PoolOptions {
+  /** How many threads take calls and items of maps, each one at a time. Default: `os.availableParallelism()`. */
+  readonly threads?: number | undefined;
+  /**
+   * How many calls of `run` may wait for a thread. While `threads + maxQueue` are pending, further ones are rejected with
+   * an error named `QueueFullError`. Default: `Infinity`.
+   */
+  readonly maxQueue?: number | undefined;
+  /**
+   * How long `close()` waits for running items and calls that were aborted, or whose map has failed, before it terminates
+   * their threads. Default: 5,000. `Infinity` never terminates them. Pending work has no time limit.
+   */
+  readonly closeTimeoutMs?: number | undefined;
+  /**
+   * How long items and calls that were aborted, or whose map has failed, may hold all threads before the pool replaces
+   * these threads for work that waits. Default: 3,000. With `Infinity`, the pool never has more than `threads`.
+   */
+  readonly replaceAfterMs?: number | undefined;
+  /**
+   * End a thread that has had no task for this long. Its module's state, timers and connections end with it; later work
+   * starts a new thread. Default: `Infinity`.
+   */
+  readonly idleTimeoutMs?: number | undefined;
+  /** The `workerData` of each thread, copied when the thread starts. Default: `undefined`. */
+  readonly workerData?: unknown;
+  /** The `process.env` of each thread, or `SHARE_ENV`, as for a `Worker`. Default: a copy of this thread's. */
+  readonly env?: WorkerOptions['env'] | undefined;
+  /** The Node.js options of each thread, as for a `Worker`. Default: those of this thread. */
+  readonly execArgv?: readonly string[] | undefined;
+  /** The heap and stack limits of each thread, as for a `Worker`. A thread that exceeds its heap ends, which fails its task. */
+  readonly resourceLimits?: ResourceLimits | undefined;
+}
+
+export interface Settings {
+  readonly threads: number;
+  readonly maxQueue: number;
+  readonly closeTimeoutMs: number;
+  readonly replaceAfterMs: number;
+  readonly idleTimeoutMs: number;
+  readonly worker: WorkerOptions;
+}
+
+const LIMITS = ['maxOldGenerationSizeMb', 'maxYoungGenerationSizeMb', 'codeRangeSizeMb', 'stackSizeMb'];
+
+export function settingsOf(options: PoolOptions): Settings {
+  const own = ['threads', 'maxQueue', 'closeTimeoutMs', 'replaceAfterMs', 'idleTimeoutMs'];
+  requireOptions('pool', options, ...own, 'workerData', 'env', 'execArgv', 'resourceLimits');
+  const {
+    threads = availableParallelism(),
+    maxQueue = Number.POSITIVE_INFINITY,
+    closeTimeoutMs = 5000,
+    replaceAfterMs = 3000,
+    idleTimeoutMs = Number.POSITIVE_INFINITY,
+  } = options;
+  requireWhole('threads', threads, 1, 1024);
+  requireLimit('maxQueue', maxQueue, 0, 2 ** 32);
+  requireLimit('closeTimeoutMs', closeTimeoutMs, 0, MAX_TIMEOUT_MS);
+  requireLimit('replaceAfterMs', replaceAfterMs, 1, MAX_TIMEOUT_MS); // from 1, as doubling it bounds the threads
+  requireLimit('idleTimeoutMs', idleTimeoutMs, 0, MAX_TIMEOUT_MS);
+  return { threads, maxQueue, closeTimeoutMs, replaceAfterMs, idleTimeoutMs, worker: workerOptionsOf(options) };
+}
+
+function requireLimit(name: string, value: number, least: number, most: number): void {
+  if (value !== Number.POSITIVE_INFINITY) requireWhole(name, value, least, most, 'correct it, or pass Infinity');
+}
+
+/** `Worker` would report a wrong type only when work arrives, and ignores a wrong limit. */
+function workerOptionsOf({ workerData, env, execArgv, resourceLimits }: PoolOptions): WorkerOptions {
+  if (env !== undefined && env !== SHARE_ENV && (typeof env !== 'object' || env === null || Array.isArray(env)))
+    throw typeError(
+      `Expected env to be an object or SHARE_ENV, found ${typeName(env)}: write { ...process.env, NAME: 'value' }.`,
+    );
+  if (execArgv !== undefined && !(Array.isArray(execArgv) && execArgv.every((flag) => typeof flag === 'string')))
+    throw typeError(`Expected execArgv to be an array of strings, found ${quoted(execArgv)}: write ['--no-warnings'].`);
+  if (resourceLimits !== undefined) requireResourceLimits(resourceLimits);
+  return { workerData, env, execArgv: execArgv?.slice(), resourceLimits: resourceLimits && { ...resourceLimits } };
+}
+
+function requireResourceLimits(limits: ResourceLimits): void {
+  const stray = strayOption(limits, LIMITS);
+  if (stray !== undefined)
+    throw typeError(
+      `Expected resourceLimits with ${LIMITS.join(', ')}; found ${stray}: write { maxOldGenerationSizeMb: 256 }.`,
+    );
+  for (const [name, sizeMb] of Object.entries(limits))
+    if (sizeMb !== undefined && !(Number.isFinite(sizeMb) && sizeMb >= 0))
+      throw rangeError(`Expected ${name} to be a number of megabytes, found ${quoted(sizeMb)}: correct it.`);
+}
