@@ -15,6 +15,7 @@ type Library = typeof Parts;
 type Links = [pool: LinkEnd, thread: LinkEnd][];
 
 const ENTRY = `${import.meta.dirname}/pool-parts.ts`;
+const TARGET = { id: 0, module: '', name: '', keepsBuffers: false };
 const PORT = { on() {} } as unknown as MessagePort;
 
 const setup =
@@ -45,7 +46,7 @@ const echo =
     const { links, receive } = connect(self, [all[thread][1]]);
     for (let ticket = 0; ticket < messages; ticket++) {
       const value = await receive();
-      links[0].send(0, self.library.parcelOf(links[0].claim(ticket) ? value : -1));
+      links[0].send(0, self.library.parcelOf(links[0].claim(ticket) ? value : -1, TARGET));
     }
   };
 
@@ -57,7 +58,7 @@ const SCENARIOS: Record<string, Scenario<Library, Links>> = {
       async main([[end]], self) {
         const { links, receive } = connect(self, [end]);
         for (const value of [0.5, 'a', [true]]) {
-          links[0].send(0, self.library.parcelOf(value));
+          links[0].send(0, self.library.parcelOf(value, TARGET));
           assert.deepEqual(await receive(), value);
         }
       },

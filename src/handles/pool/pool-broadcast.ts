@@ -7,6 +7,7 @@ import { settle } from './pool-call.ts';
 import { failure } from './pool-errors.ts';
 import { CALL, type Target, type Task } from './pool-messages.ts';
 import { type Parcel, Posted, parcelOf } from './pool-values.ts';
+import { takeTransfer } from './transfer.ts';
 
 export class Broadcast {
   readonly target: Target;
@@ -24,9 +25,11 @@ export class Broadcast {
 
   /** Throws if the argument cannot be cloned. */
   constructor(target: Target, argument: unknown, replays: boolean, signal: AbortSignal | undefined) {
-    const parcel = parcelOf(argument);
+    const [copied] = takeTransfer(argument) ?? [argument];
+    const parcel = parcelOf(copied, target);
     this.target = target;
-    this.argument = parcel instanceof Posted ? new Posted(argument).snapshot() : parcel;
+    this.argument = parcel instanceof Posted ? parcel.snapshot() : parcel;
+    signal?.throwIfAborted(); // by a getter of the argument
     this.replays = replays;
     this.results = new Promise((resolve, reject) => {
       this.#resolve = resolve;

@@ -6,9 +6,9 @@ import { typeName } from '../../memory/quoted.ts';
 import { isThenable } from '../thenable.ts';
 import { isShared } from './pool-arrays.ts';
 import { isError, type Packed, pack, uncloneableItem } from './pool-errors.ts';
-import type { Chunk, Failure, Results } from './pool-messages.ts';
-import { Posted } from './pool-values.ts';
-import { takeTransferList } from './transfer.ts';
+import type { Chunk, Failure, Results, Target } from './pool-messages.ts';
+import { type Posted, postedFor } from './pool-values.ts';
+import { takeTransfer } from './transfer.ts';
 
 type Call = (item: unknown, index: number) => unknown;
 
@@ -30,7 +30,7 @@ export class ChunkRun {
   }
 
   /** Rejects with what an item throws. */
-  async results(call: Call): Promise<Posted> {
+  async results(target: Target, call: Call): Promise<Posted> {
     const began = performance.now();
     // Ends with the chunk: each round adds a result at least.
     for (let pending = this.#callNext(call); pending; pending = this.#callNext(call)) this.#add(await pending);
@@ -38,7 +38,7 @@ export class ChunkRun {
     if (into && !isShared(into)) this.#transfer.add(into.buffer as ArrayBuffer);
     const results = into?.subarray(0, this.#done) ?? this.#results;
     const reply: Results = { results, errors: this.#errors, elapsedMs: performance.now() - began };
-    return new Posted(reply, [...this.#transfer]);
+    return postedFor(target, reply, [...this.#transfer]);
   }
 
   /** Stops the map in all threads now, as the pool may be busy for a long time before it reads the reply. */
@@ -80,8 +80,16 @@ export class ChunkRun {
         `Expected a ${typeof into[0]} as result for the ${typeName(into)}, found ${result === null ? 'null' : typeof result}: return one, or leave out into.`,
       );
     if (isError(result)) this.#errors.push([this.#done, pack(result)]);
-    else for (const moved of takeTransferList(result) ?? []) this.#transfer.add(moved);
-    this.#results[this.#done] = isError(result) ? undefined : result; // plain: as in #callNext
+    this.#results[this.#done] = isError(result) ? undefined : this.#unmarked(result); // plain: as in #callNext
     this.#done++;
+  }
+
+  /** Notes what `transfer` has marked in a result, and returns the value to post. */
+  #unmarked(result: unknown): unknown {
+    const moved = takeTransfer(result);
+    if (!moved) return result;
+    const [value, list] = moved;
+    for (const entry of list) this.#transfer.add(entry);
+    return value;
   }
 }

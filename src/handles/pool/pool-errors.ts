@@ -41,6 +41,7 @@ export function pack(value: unknown): Packed {
 function packValue(value: unknown, seen: Map<unknown, Packed>): Packed {
   const known = seen.get(value);
   if (known) return known;
+  if (Buffer.isBuffer(value)) return { value }; // still a Buffer for `buffersIn`
   const type = typeOf(value);
   if (type === undefined) return { value: structuredClone(value) };
   const object = value as Record<string, unknown>;

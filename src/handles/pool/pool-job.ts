@@ -7,7 +7,7 @@ import { onAbort } from '../waiting/on-abort.ts';
 import { classOf, isShared, type NumericArray } from './pool-arrays.ts';
 import { failure, uncloneableItem, unpack } from './pool-errors.ts';
 import { CHUNK, type Chunk, FAILED, type Failure, type Results, type Target, type Task } from './pool-messages.ts';
-import { Posted } from './pool-values.ts';
+import { type Posted, postedFor } from './pool-values.ts';
 
 /** A chunk's length, by the time that the last items took. The shortest takes longer than a message. */
 const [SHORTEST_MS, LONGEST_MS] = [0.25, 5];
@@ -75,7 +75,7 @@ class Range implements Task {
       if (isShared(job.into)) into = job.into.subarray(first, end);
       else into = items instanceof Class && !isShared(items) ? items : moved(new Class(end - first));
     }
-    return new Posted({ stop: job.stop, first, items, into } satisfies Chunk, buffers);
+    return postedFor(this.target, { stop: job.stop, first, items, into } satisfies Chunk, buffers);
   }
 
   receive(header: i32, reply: unknown): void {

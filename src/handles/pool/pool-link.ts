@@ -18,6 +18,7 @@ import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../../memory/blocks.ts';
 import spscBytes, { claim, commit, lengthBytes, peek, release, size } from '../../ringbuf/spsc-bytes.ts';
 import { isAwaited, signal } from '../waiting/event.ts';
+import { restoreBuffers } from './pool-buffers.ts';
 import {
   byteLengthOf,
   MAX_VALUE_BYTES,
@@ -46,6 +47,9 @@ const MAX_FILL_BYTES =
 
 /** The header of a message whose value could not be cloned. A number is posted in its place, which no value ever is. */
 export const VOID: i32 = -1;
+
+/** Set in a record's header word if the posted message is a pair: the value, and the list of its Buffers. */
+const WITH_BUFFERS: i32 = 1 << 30;
 
 /** A posted value, or why it could not be deserialized. */
 type Arrival = { readonly message: unknown } | { readonly error: unknown };
@@ -123,7 +127,8 @@ export class Link {
     const recordBytes = HEADER_BYTES + (isSmall ? byteLengthOf(parcel) : 0);
     const at = claim(outgoing, 0, recordBytes);
     this.#heldBytes += recordBytes + OVERHEAD_BYTES;
-    outgoing[at] = header; // plain: published by commit
+    const hasBuffers = parcel instanceof Posted && parcel.buffers.length > 0;
+    outgoing[at] = hasBuffers ? header | WITH_BUFFERS : header; // plain: published by commit
     if (isSmall) this.#writer.write(parcel, at + 1);
     if (this.#held++ === 0) this.#firstHeld = at;
     else commit(outgoing, 0, at);
@@ -140,14 +145,18 @@ export class Link {
     const at = this.#found;
     this.#found = -1;
     const valueBytes = lengthBytes(incoming, at) - HEADER_BYTES;
-    this.header = incoming[at]; // plain: ordered by peek
+    const word = incoming[at]; // plain: ordered by peek
+    this.header = word & ~WITH_BUFFERS;
     const small = valueBytes > 0 ? this.#reader.read(at + 1, valueBytes) : undefined;
     release(incoming, 0);
     if (valueBytes > 0) return small;
     const arrival = this.#arrivals.shift()!;
     if ('error' in arrival) throw arrival.error;
     if (typeof arrival.message === 'number') this.header = VOID;
-    return arrival.message;
+    if (this.header === VOID || (word & WITH_BUFFERS) === 0) return arrival.message;
+    const [value, buffers] = arrival.message as [unknown, Uint8Array[]];
+    restoreBuffers(buffers);
+    return value;
   }
 
   /** Returns whether the caller now owns the message. The first ticket is 0; the thread must try to claim each. */
@@ -169,9 +178,9 @@ export class Link {
     this.hasWoken = isAwaited(this.#end.peerEvent, EVENT);
   }
 
-  #post({ value, transfer }: Posted): void {
+  #post({ value, transfer, buffers }: Posted): void {
     try {
-      this.#port.postMessage(value, transfer as Transferable[]);
+      this.#port.postMessage(buffers.length > 0 ? [value, buffers] : value, transfer as Transferable[]);
     } catch (error) {
       this.#port.postMessage(VOID);
       throw error;

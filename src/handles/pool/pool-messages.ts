@@ -25,6 +25,8 @@ export interface Target {
   /** The URL of its module. */
   readonly module: string;
   readonly name: string;
+  /** Whether Buffers arrive as Buffers, as the types of `module()` say. Otherwise they arrive as Uint8Arrays. */
+  readonly keepsBuffers: boolean;
 }
 
 /** The header of a request is its kind, plus the id of a target above these bits. */

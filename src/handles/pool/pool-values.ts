@@ -8,7 +8,9 @@ import { types } from 'node:util';
 import type { Transferable } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import { typeName } from '../../memory/quoted.ts';
-import { takeTransferList } from './transfer.ts';
+import { buffersIn } from './pool-buffers.ts';
+import type { Target } from './pool-messages.ts';
+import { takeTransfer } from './transfer.ts';
 
 export type Parcel = number | Encoded | Posted;
 
@@ -16,17 +18,25 @@ export type Parcel = number | Encoded | Posted;
 export class Posted {
   readonly value: unknown;
   readonly transfer: readonly Transferable[];
+  /** The Buffers in the value that are to arrive as Buffers. */
+  readonly buffers: readonly Uint8Array[];
 
-  constructor(value: unknown, transfer: readonly Transferable[] = []) {
+  constructor(value: unknown, transfer: readonly Transferable[] = [], buffers: readonly Uint8Array[] = []) {
     this.value = value;
     this.transfer = transfer;
+    this.buffers = buffers;
   }
 
   /** The value as it is now, whatever its owner does with it later. */
   snapshot(): Posted {
-    const { value, transfer } = structuredClone({ ...this }, { transfer: this.transfer as never });
-    return new Posted(value, transfer);
+    const { value, transfer, buffers } = structuredClone({ ...this }, { transfer: this.transfer as never });
+    return new Posted(value, transfer, buffers);
   }
+}
+
+/** An argument, a result or a chunk of `target`. */
+export function postedFor(target: Target, value: unknown, transfer?: readonly Transferable[]): Posted {
+  return new Posted(value, transfer, target.keepsBuffers ? buffersIn(value) : undefined);
 }
 
 /** A token is a tag, plus a length above its bits. The two words of a number follow their token. */
@@ -99,12 +109,12 @@ class Encoded {
   }
 }
 
-export function parcelOf(value: unknown): Parcel {
+export function parcelOf(value: unknown, target: Target): Parcel {
   if (typeof value === 'number') return value;
-  const transfer = takeTransferList(value);
-  if (transfer) return new Posted(value, transfer);
+  const moved = takeTransfer(value);
+  if (moved) return postedFor(target, ...moved);
   const encoded = new Encoded();
-  return encoded.add(value, []) ? encoded : new Posted(value);
+  return encoded.add(value, []) ? encoded : postedFor(target, value);
 }
 
 /** In a ring, a value is the number of its token words, these words, and its text in UTF-16, which keeps any string. */

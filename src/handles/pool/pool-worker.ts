@@ -25,7 +25,7 @@ import {
   type Target,
   unreadable,
 } from './pool-messages.ts';
-import { type Parcel, Posted, parcelOf } from './pool-values.ts';
+import { type Parcel, Posted, parcelOf, postedFor } from './pool-values.ts';
 import { THREAD_SPIN_MS, Waiter } from './pool-waiter.ts';
 
 type Exported = (argument: unknown, index?: number) => unknown;
@@ -77,9 +77,12 @@ function handle(ticket: i32): Replying {
   if (kind === EXIT) return exit(value === AT_ONCE);
   if (kind === DEFINE) targets.set((value as Target).id, value as Target);
   if (!link.claim(ticket) || kind === DEFINE) return reply(PASSED, 0);
-  if (kind === CHUNK) return runChunk(id, value as Chunk);
+  const target = targets.get(id)!;
+  if (kind === CHUNK) return runChunk(target, value as Chunk);
   const exported = functions.get(id);
-  return exported ? call(exported, value) : load(id).then((loaded) => call(loaded, value), replyThrown);
+  return exported
+    ? call(target, exported, value)
+    : load(target).then((loaded) => call(target, loaded, value), replyThrown);
 }
 
 function exit(isAtOnce: boolean): undefined {
@@ -87,31 +90,35 @@ function exit(isAtOnce: boolean): undefined {
   seat.port.unref();
 }
 
-function call(exported: Exported, argument: unknown): Replying {
+function call(target: Target, exported: Exported, argument: unknown): Replying {
   try {
     const result = exported(argument);
-    return isThenable(result) ? Promise.resolve(result).then(replyReturned).catch(replyThrown) : replyReturned(result);
+    if (!isThenable(result)) return replyReturned(target, result);
+    return Promise.resolve(result)
+      .then((value) => replyReturned(target, value))
+      .catch(replyThrown);
   } catch (error) {
     return replyThrown(error);
   }
 }
 
-function replyReturned(result: unknown): Replying {
-  return isError(result) ? reply(RETURNED_ERROR, new Posted(pack(result))) : reply(RETURNED, parcelOf(result));
+function replyReturned(target: Target, result: unknown): Replying {
+  if (isError(result)) return reply(RETURNED_ERROR, postedFor(target, pack(result)));
+  return reply(RETURNED, parcelOf(result, target));
 }
 
 function replyThrown(error: unknown): Replying {
   return reply(FAILED, new Posted({ what: undefined, cause: pack(error) } satisfies Failure));
 }
 
-async function runChunk(id: i32, chunk: Chunk): Promise<void> {
+async function runChunk(target: Target, chunk: Chunk): Promise<void> {
   const run = new ChunkRun(chunk, seat.item);
   let exported: Exported | undefined;
   try {
-    exported = functions.get(id) ?? (await load(id));
-    await reply(RETURNED, await run.results(exported), (error) => run.failToSend(error));
+    exported = functions.get(target.id) ?? (await load(target));
+    await reply(RETURNED, await run.results(target, exported), (error) => run.failToSend(error));
   } catch (error) {
-    await reply(FAILED, new Posted(run.fail(error, exported ? undefined : targets.get(id)!.module)));
+    await reply(FAILED, new Posted(run.fail(error, exported ? undefined : target.module)));
   }
   seat.item[0] = 0; // plain: read by the pool after this thread has ended
 }
@@ -138,8 +145,7 @@ async function flushOutput(): Promise<void> {
     if (stream.writableLength > 0) await new Promise((resolve) => stream.write('', resolve));
 }
 
-async function load(id: i32): Promise<Exported> {
-  const { module, name } = targets.get(id)!;
+async function load({ id, module, name }: Target): Promise<Exported> {
   loading.module = true;
   const exports = await import(module).finally(() => {
     loading.module = false;

@@ -91,6 +91,10 @@ export function pool(options: PoolOptions = {}): Pool {
   return new Pool(settingsOf(options));
 }
 
+/** The default export, as the pool's own methods call it. Those of `module()` pass a string. */
+const DEFAULT = Symbol('default');
+type Name = string | typeof DEFAULT;
+
 /** Threads refer to the scheduler and never to its Pool, so a Pool that the program has dropped can be collected. */
 const dropped = /* @__PURE__ */ new FinalizationRegistry<Scheduler>((scheduler) => scheduler.drain());
 
@@ -100,9 +104,10 @@ export class Pool implements AsyncDisposable {
   readonly #scheduler: Scheduler;
   readonly #maxQueue: number;
   /** By the URL of the module and the name of the export. */
-  readonly #targets = new Map<string, Map<string, Target>>();
+  readonly #targets = new Map<string, Map<Name, Target>>();
   #targetCount = 0;
   #lastTarget: Target | undefined;
+  #lastName: Name | undefined;
 
   constructor(settings: Settings) {
     this.threads = settings.threads;
@@ -118,13 +123,13 @@ export class Pool implements AsyncDisposable {
 
   /**
    * Call the default export of `module` with `argument` on one of the threads, and return its result. Both are copied as
-   * by `structuredClone`, the argument before `run` returns; use `transfer` to move buffers instead. If the function throws,
-   * the call is rejected with a copy of that error.
+   * by `structuredClone`, the argument before `run` returns; use `transfer` to move buffers instead. A `Buffer` arrives as a
+   * `Uint8Array`, except with `module`. If the function throws, the call is rejected with a copy of that error.
    *
    * @example const digest = await workers.run<string>(password, new URL('./hash.js', import.meta.url));
    */
   run<R>(argument: unknown, module: URL | string, options?: RunOptions): Promise<R> {
-    return this.#run(module, 'default', argument, options) as Promise<R>;
+    return this.#run(module, DEFAULT, argument, options) as Promise<R>;
   }
 
   /** As the other `map`, with the results in the typed array `into`. Typed arrays over shared memory are read and written in place. */
@@ -144,7 +149,7 @@ export class Pool implements AsyncDisposable {
    */
   map<R>(items: Iterable<unknown>, module: URL | string, options?: MapOptions): Promise<R[]>;
   map(items: Iterable<unknown>, module: URL | string, options?: MapOptions): Promise<unknown> {
-    return this.#map(module, 'default', items, options);
+    return this.#map(module, DEFAULT, items, options);
   }
 
   /**
@@ -154,18 +159,19 @@ export class Pool implements AsyncDisposable {
    * @example await workers.broadcast(dictionary, new URL('./load.js', import.meta.url), { replay: true });
    */
   broadcast<R>(argument: unknown, module: URL | string, options?: BroadcastOptions): Promise<R[]> {
-    return this.#broadcast(module, 'default', argument, options) as Promise<R[]>;
+    return this.#broadcast(module, DEFAULT, argument, options) as Promise<R[]>;
   }
 
   /**
    * Return `run`, `map` and `broadcast` for the named exports of a module, with their types. `M` is not checked at run time.
+   * A `Buffer` in an argument or a result of these arrives as a `Buffer`.
    *
    * @example
    * const images = workers.module<typeof import('./images.ts')>(new URL('./images.ts', import.meta.url));
    * const thumbnail = await images.run('resize', { path, width: 200 });
    */
   module<M = AnyModule>(module: URL | string): PoolModule<M> {
-    const url = this.#targetOf(module, 'default').module;
+    const url = this.#targetOf(module, DEFAULT).module;
     return {
       run: (name: string, argument: unknown, options?: RunOptions) => this.#run(url, name, argument, options),
       map: (name: string, items: Iterable<unknown>, options?: MapOptions) => this.#map(url, name, items, options),
@@ -194,13 +200,13 @@ export class Pool implements AsyncDisposable {
   }
 
   /** Not async, which would take a second promise. */
-  #run(module: URL | string, name: string, argument: unknown, options: RunOptions | undefined): Promise<unknown> {
+  #run(module: URL | string, name: Name, argument: unknown, options: RunOptions | undefined): Promise<unknown> {
     try {
       const target = this.#targetOf(module, name);
       if (options !== undefined) requireOptions('run', options, 'signal');
       const signal = this.#requireUsable('run', options?.signal);
       if (this.pending >= this.threads + this.#maxQueue) throw queueFull(this.#maxQueue);
-      return this.#scheduler.call(target, parcelOf(argument), signal);
+      return this.#scheduler.call(target, parcelOf(argument, target), signal);
     } catch (error) {
       return Promise.reject(error);
     }
@@ -208,7 +214,7 @@ export class Pool implements AsyncDisposable {
 
   async #map(
     module: URL | string,
-    name: string,
+    name: Name,
     items: Iterable<unknown>,
     options: Partial<MapIntoOptions<NumericArray>> = {},
   ): Promise<unknown> {
@@ -234,7 +240,7 @@ export class Pool implements AsyncDisposable {
 
   async #broadcast(
     module: URL | string,
-    name: string,
+    name: Name,
     argument: unknown,
     options: BroadcastOptions = {},
   ): Promise<unknown> {
@@ -247,25 +253,28 @@ export class Pool implements AsyncDisposable {
     return await this.#scheduler.run(new Broadcast(target, argument, replay, signal));
   }
 
-  #targetOf(module: URL | string, name: string): Target {
+  #targetOf(module: URL | string, name: Name): Target {
     const url = module instanceof URL ? module.href : String(module);
-    if (this.#lastTarget?.module !== url || this.#lastTarget.name !== name)
+    if (this.#lastTarget?.module !== url || this.#lastName !== name) {
       this.#lastTarget = this.#targets.get(url)?.get(name) ?? this.#addTarget(module, url, name);
+      this.#lastName = name;
+    }
     return this.#lastTarget;
   }
 
-  #addTarget(module: URL | string, url: string, name: string): Target {
+  #addTarget(module: URL | string, url: string, name: Name): Target {
     if (!URL.canParse(url)) {
       const path = typeof module === 'string' ? module : './work.js';
       throw typeError(
         `Expected the URL of the module that exports the function, found ${quoted(module)}: pass new URL('${path}', import.meta.url).`,
       );
     }
-    if (typeof name !== 'string')
+    if (typeof name !== 'string' && name !== DEFAULT)
       throw typeError(
         `Expected the name of an exported function, found ${typeName(name)}: pass it first, as a string.`,
       );
-    const target = { id: this.#targetCount++, module: url, name };
+    const isNamed = name !== DEFAULT;
+    const target = { id: this.#targetCount++, module: url, name: isNamed ? name : 'default', keepsBuffers: isNamed };
     this.#targets.set(url, (this.#targets.get(url) ?? new Map()).set(name, target));
     return target;
   }
