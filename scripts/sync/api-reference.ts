@@ -7,7 +7,7 @@ import type { Declaration, Documented } from './declarations.ts';
 const COMMON = ['Shared', 'AwaitOptions', 'Guard'];
 
 /** Types that no function's last overload names. */
-const OVERLOADED = ['PoolModule', 'TypedRingOptions', 'TypedRing'];
+const OVERLOADED = ['PoolModule', 'TypedRingOptions', 'TypedRing', 'QueueOptions'];
 
 /** A block for each export of the package, so that a new export without a section fails `npm run sync`. */
 export function apiBlocks(declarations: ReadonlyMap<string, Declaration>): Record<string, string> {
@@ -60,7 +60,7 @@ function shortened(signature: string): string {
     .replace(/^get (\w+)\(\)/, '$1')
     .replace(/^(\w+\?: .*) \| undefined$/, '$1')
     .replace(/\bWords\b/g, 'Int32Array')
-    .replace(/\bOptionalGuard\b/g, 'Guard');
+    .replace(/<G = Guard>(.*)GuardPromise<G>/, '$1Promise<Guard>');
 }
 
 /** Examples are left out: the page has complete programs. */

@@ -6,7 +6,7 @@ import { LINE_WORDS } from '../atomics/layout.ts';
 import type { i32, Words } from '../contract.ts';
 
 /** Increment it with any change to the layout or the meaning of shared words, those of the algorithms included. */
-export const LAYOUT_VERSION: i32 = 2;
+export const LAYOUT_VERSION: i32 = 3;
 
 // The first cache line is read by every call and written only by calls that wait.
 
@@ -15,10 +15,10 @@ export const READY: i32 = 0;
 export const ROOM: i32 = 2;
 /** 1 once a queue is closed. */
 export const CLOSED: i32 = 4;
-/** 1 once a thread has died and left the object in a state that cannot be repaired. */
+/** Not 0 once a thread has died and left the object in a state that cannot be repaired. */
 export const BROKEN: i32 = 5;
-/** Bit `event` is set once a thread has ended that the waiters of that event may be waiting for. */
-export const PEER_LOST: i32 = 6;
+/** The ticket whose reservation has lapsed for the moment, or 0 (ticket.ts). */
+export const LAPSED: i32 = 6;
 /** The ticket that the object is reserved for, or 0, and when that reservation expires (ticket.ts). */
 export const RESERVED: i32 = 7;
 export const EXPIRES: i32 = 8;
@@ -29,6 +29,8 @@ export const BACKOFF_ENDS: i32 = 12;
 export const NEXT_TICKET: i32 = LINE_WORDS;
 /** When a receiver last made room while a sender was backing off. */
 export const LAST_RECEIVE: i32 = LINE_WORDS + 1;
+/** For `requireClose`: how many more producers must end for that to be an error. Without the option, it starts at 0. */
+export const PRODUCERS_LEFT: i32 = LINE_WORDS + 2;
 /** From here on, each kind of object has words of its own. */
 export const OWN: i32 = 2 * LINE_WORDS;
 

@@ -3,21 +3,39 @@
  * thread it arrives as plain data, which `open` turns into a handle of that thread.
  */
 
-import { availableParallelism } from 'node:os';
 import { scheduler } from 'node:timers/promises';
 import { isMainThread, threadId } from 'node:worker_threads';
 import type { i32, SubjectSpec, Words } from '../contract.ts';
 import { allocateWords, wordsAfter } from '../memory/blocks.ts';
 import { codedError, typeError } from '../memory/errors.ts';
-import { addMemoryPressure, knownMemory, memoryOf, type SharedMemory } from '../memory/memories.ts';
+import { knownMemory, memoryOf, type SharedMemory } from '../memory/memories.ts';
+import { addMemoryPressure } from '../memory/pressure.ts';
 import { uniqueId } from '../memory/unique-id.ts';
 import { WeakValues } from '../memory/weak-values.ts';
 import type { Algorithm } from './algorithm.ts';
 import { LAYOUT_VERSION, OWN, READY, RESERVED, ROOM } from './control.ts';
+import { defaultThreads } from './defaults.ts';
 import { isClosed } from './queues/in-flight.ts';
 import { perThread } from './threads/host.ts';
-import { createSeats, type Departure, holdsOf, seatedThreads, takeSeat, vacateSeats } from './threads/seats.ts';
-import { type Exit, exitCount, exitOf, onWorkersChange } from './threads/threads.ts';
+import { Recipients } from './threads/recipients.ts';
+import {
+  createSeats,
+  type Departure,
+  HOLD_WORDS,
+  holdsOf,
+  seatedThreads,
+  takeSeat,
+  vacateSeats,
+} from './threads/seats.ts';
+import {
+  type Exit,
+  exitCount,
+  exitOf,
+  hasWorkers,
+  isRunning,
+  markCommunicating,
+  onWorkersChange,
+} from './threads/threads.ts';
 import { EXCLUSIVE, SHARED, wakeAll } from './waiting/event.ts';
 import { publish } from './waiting/publish.ts';
 
@@ -43,10 +61,13 @@ export interface SharedData {
 export const MEMBERS = 0;
 
 /** Besides those with a role. Further threads can use an object too, but what they hold is not released if they die. */
-let maxMembers: number | undefined;
+const MIN_MEMBERS = 128;
 
 /** By id: one handle for each object, so that it knows all that the thread does with it. */
 const handles = perThread('handles', () => new WeakValues<number, Shared>());
+
+/** The first object of which this thread has had a handle. */
+let firstId: number | undefined;
 
 export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements SharedData {
   readonly kind: string;
@@ -60,6 +81,15 @@ export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements 
   readonly memory: SharedMemory | undefined;
   readonly #chosen: Algorithm<Spec> | undefined;
   #holds: Words;
+  readonly #recipients = new Recipients();
+
+  /** One descriptor for all handles, so that they keep sharing their hidden classes. */
+  static readonly #COPY_NOTICE: PropertyDescriptor = {
+    enumerable: true,
+    get(this: object): void {
+      if (#recipients in this) this.#recipients.noteCopy();
+    },
+  };
 
   /** @param chosen - the algorithm, if a handle of its kind can have several. */
   protected constructor(data: SharedData, chosen?: Algorithm<Spec>) {
@@ -77,10 +107,14 @@ export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements 
     this.control = data.control;
     this.seats = seats;
     this.memory = memory && knownMemory(memory);
-    addMemoryPressure(this, data.words);
+    Object.defineProperty(this, 'copy', Shared.#COPY_NOTICE);
+    if ('copy' in data) this.#recipients.addUntracked();
+    firstId ??= this.id;
+    if (this.id !== firstId) markCommunicating();
     const seat = takeSeat(seats[MEMBERS]);
-    this.#holds = seat < 0 ? new Int32Array(2) : holdsOf(seats[MEMBERS], seat);
+    this.#holds = seat < 0 ? new Int32Array(HOLD_WORDS) : holdsOf(seats[MEMBERS], seat);
     handles.set(this.id, this, leaveIdleSeats.bind(undefined, seats));
+    addMemoryPressure(this, data.words.byteLength);
     leaveAtExit();
   }
 
@@ -92,9 +126,15 @@ export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements 
     return this.#chosen!;
   }
 
-  /** What this thread holds: the two words of its seat among MEMBERS. */
+  /** What this thread holds: the words of its seat among MEMBERS. */
   protected get holds(): Words {
     return this.#holds;
+  }
+
+  /** Whether a worker that is still running has opened the object, or may have received it. For the main thread. */
+  protected isInWorker(): boolean {
+    const isWorker = (thread: number): boolean => thread !== threadId && isRunning(thread);
+    return hasWorkers() && (this.#recipients.isAnyRunning || seatedThreads(this.seats[MEMBERS]).some(isWorker));
   }
 
   /** Whether any thread has called `close`. */
@@ -137,12 +177,12 @@ export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements 
   }
 
   /** Releases what the owner of a seat holds, before the seat becomes vacant. `isOwn`: the owner is this thread. */
-  protected abstract vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void;
+  protected abstract vacate(role: number, seat: i32, departure: Departure, isOwn: boolean, thread: number): void;
 
   /** This thread is ending. */
   protected exit(exit: Exit): void {
     this.#vacateAll((owner) => (owner === threadId ? exit : undefined));
-    this.#holds = new Int32Array(2); // later `exit` listeners may still use the handle
+    this.#holds = new Int32Array(HOLD_WORDS); // later `exit` listeners may still use the handle
   }
 
   /** Releases what dead threads held. */
@@ -164,7 +204,12 @@ export abstract class Shared<Spec extends SubjectSpec = SubjectSpec> implements 
 }
 
 /** The protected methods that this module calls. */
-const internals = (handle: Shared) => handle as unknown as { exit(exit: Exit): void; reap(): void };
+const internals = (handle: Shared) =>
+  handle as unknown as { exit(exit: Exit): void; reap(): void; isInWorker(): boolean };
+
+export function isInWorker(handle: Shared): boolean {
+  return internals(handle).isInWorker();
+}
 
 /** The handle was collected. A seat with holds is kept: the thread may open the object again, or die. */
 function leaveIdleSeats(seats: readonly Words[]): void {
@@ -233,7 +278,7 @@ export function createData(kind: string, algorithm: string, layout: Layout): Sha
   const { roles = [], ownWords = 0, create = (spareWords) => allocateWords(0, spareWords) } = layout;
   const words = create(OWN + ownWords);
   const control = wordsAfter(words, OWN + ownWords);
-  maxMembers ??= Math.max(128, 4 * availableParallelism());
+  const maxMembers = Math.max(MIN_MEMBERS, defaultThreads());
   const seats = createSeats([maxMembers + roles.reduce((sum, seats) => sum + seats, 0), ...roles]);
   return { kind, algorithm, layout: LAYOUT_VERSION, id: uniqueId(), words, control, seats, memory: memoryOf(words) };
 }

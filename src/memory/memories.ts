@@ -67,21 +67,6 @@ export function knownMemory(arrived: SharedMemory): SharedMemory {
   return arrived;
 }
 
-const ballast = new WeakMap<object, ArrayBuffer>();
-const MIN_BALLAST_BYTES = 2 ** 14;
-const MAX_BALLAST_BYTES = 2 ** 24;
-
-/**
- * Makes the garbage collector count shared words for as long as `owner` lives. V8 ignores shared memory when it schedules a
- * collection, so a thread with a small heap would keep gigabytes of it. An ordinary buffer of the same size is counted
- * instead; it is resizable, so it gets fresh pages rather than malloc's, and these are never touched.
- */
-export function addMemoryPressure(owner: object, { byteLength }: Words): void {
-  if (byteLength < MIN_BALLAST_BYTES) return;
-  const bytes = Math.min(byteLength, MAX_BALLAST_BYTES);
-  ballast.set(owner, new ArrayBuffer(bytes, { maxByteLength: bytes }));
-}
-
 let limits: string | undefined;
 
 /** Under `ulimit -v`, as on some clusters, a program needs its addresses for itself. */

@@ -1,7 +1,5 @@
-/** A map that does not keep its values alive, even in a thread that never returns to its event loop. */
-import { type Context, createContext, Script } from 'node:vm';
+/** A map that does not keep its values alive. It also drops their entries in a thread that never returns to its event loop. */
 
-/** Programs with fewer values need none of the measures for such a thread. */
 const MIN_SWEEP_SIZE = 8;
 
 interface Entry<V extends object> {
@@ -26,7 +24,6 @@ export class WeakValues<K, V extends object> {
     this.#entries.set(key, entry);
     this.#finalizer.register(value, key, entry);
     if (this.#entries.size >= this.#sweepSize) this.#sweep();
-    if (this.#entries.size >= MIN_SWEEP_SIZE) clearKeptObjects();
   }
 
   values(): V[] {
@@ -46,16 +43,4 @@ export class WeakValues<K, V extends object> {
     this.#finalizer.unregister(entry);
     entry.onCollected?.();
   }
-}
-
-let checkpoint: { readonly script: Script; readonly context: Context } | undefined;
-
-/**
- * A WeakRef keeps its target alive until the next microtask checkpoint (ECMA-262, ClearKeptObjects). A worker of Piscina
- * reaches none while tasks keep arriving, nor does one that blocks in a loop. An empty script in a context with a microtask
- * queue of its own ends with a checkpoint, and runs none of the program's microtasks. It takes about 3 µs.
- */
-function clearKeptObjects(): void {
-  checkpoint ??= { script: new Script(''), context: createContext({}, { microtaskMode: 'afterEvaluate' }) };
-  checkpoint.script.runInContext(checkpoint.context);
 }

@@ -23,17 +23,7 @@ const OBJECTS = {
   pool: api.pool(),
 };
 
-const RING_STEPS = [
-  'pushOne',
-  'popOne',
-  'pushSome',
-  'popSome',
-  'countOf',
-  'requireRoom',
-  'newBatch',
-  'firstOf',
-  'hasSeat',
-];
+const RING_STEPS = ['pushOne', 'popOne', 'pushSome', 'popSome', 'countOf', 'requireRoom', 'newBatch', 'firstOf'];
 
 /** Protected methods are visible at run time. */
 const PROTECTED = [
@@ -41,6 +31,7 @@ const PROTECTED = [
   ...RING_STEPS,
   'constructor',
   'vacateEnd',
+  'source',
   ...Object.getOwnPropertyNames(Shared.prototype),
 ];
 

@@ -61,6 +61,7 @@ test('the page has its programs', () => {
     'mutex',
     'messages',
     'log-shipping',
+    'logger',
     'audio',
     'work-stealing',
     'http',
@@ -100,5 +101,28 @@ test('all programs are strict TypeScript, without the DOM library', async () => 
   };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }));
   const { stdout } = await tsc('-p', folder).catch((error) => error);
+  expect(stdout).toBe('');
+});
+
+test('a module can export what any call returns under `declaration`, and use a guard as a value', async () => {
+  const code = `
+    import * as api from 'crosscore';
+    export const log = api.channel({ type: { status: 'u16', path: 'string' } });
+    export const points = api.ring({ type: { x: 'f64' } });
+    export const blocks = api.ring({ type: Float32Array, blockLength: 4 });
+    export const results = [log.receive(), log.type, points.reserve(), points.type, blocks.peekAsync(), blocks.batches()];
+    export const withFields = <const F extends api.Fields>(type: F) => api.channel({ type });
+    export const slotOf = <T,>(queue: api.TypedRing<T>) => queue.reserve();
+    export const next = api.select([log, points]);
+    export const take = () => api.mutex().lockAsync();
+    export const permit = api.semaphore(1).acquireAsync();
+    const guard = Math.random() < 0.5 ? await take() : undefined;
+    if (guard) guard.release();
+    for (const each of await Promise.all([take(), permit])) each.release();
+    export const nothing: Promise<void> = permit;`;
+  writeFileSync(join(folder, 'exported.ts'), code);
+  const flags = '--ignoreConfig --strict --declaration --module nodenext --target esnext --types node'.split(' ');
+  const paths = ['--typeRoots', join(folder, 'node_modules/@types'), '--outDir', join(folder, 'out')];
+  const { stdout } = await tsc(...flags, ...paths, join(folder, 'exported.ts')).catch((error) => error);
   expect(stdout).toBe('');
 });

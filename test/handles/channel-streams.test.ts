@@ -195,3 +195,24 @@ test('a writer that is ended while it waits sends nothing more', async () => {
   await turns(2);
   expect(mine.size).toBe(0);
 });
+
+test.for([true, false])('what fits is in the channel when write() returns; objectMode: %s', (objectMode) => {
+  const mine = channel();
+  const stream = mine.createWriteStream({ objectMode });
+  for (const line of LINES) stream.write(line);
+  expect(mine.receiveMany(LINES.length + 1).length).toBe(LINES.length);
+});
+
+test('a source that never waits lets the event loop go on', async () => {
+  const mine = channel({ capacity: 2 ** 28 });
+  const stream = mine.createWriteStream();
+  let hasTurned = false;
+  function* source() {
+    setTimeout(() => {
+      hasTurned = true;
+    });
+    while (!hasTurned) yield 'line';
+  }
+  await pipeline(source, stream);
+  expect(mine.size).toBeLessThan(2 ** 27);
+});

@@ -62,14 +62,14 @@ describe.for(Object.entries(SITUATIONS))('%s', ([name, situation]) => {
       }
     };
 
-    test('takes nothing when it times out, or when its timeout is wrong although it need not wait', async () => {
+    test('takes nothing when it times out, or when its timeout is wrong', async () => {
       const { handle, unblock } = await obstructed(situation);
       for (const timeoutMs of [0, 0.5, 2]) expect(proceeds(handle, timeoutMs)).toBe(false);
-      await unblock();
       for (const wrong of [-1, Number.NaN, '5', null, 5n, { signal: AbortSignal.abort() }]) {
         expect(() => call(handle, wrong as never)).toThrow(RangeError);
         expect(() => call(handle, wrong as never)).toThrow(/^Expected a time-?out in milliseconds/);
       }
+      await unblock();
       expect(isUntouched(handle)).toBe(true);
     });
 
@@ -99,7 +99,7 @@ describe.for(Object.entries(SITUATIONS))('%s', ([name, situation]) => {
       await expect(call(handle, { signal: AbortSignal.abort(REASON) })).rejects.toBe(REASON);
       await expect(call(handle, null as never)).rejects.toThrow(TypeError);
       const controller = new AbortController();
-      for (const wrong of [100, controller.signal, { timeout: 100 }, { signal: controller }, { signal: false }]) {
+      for (const wrong of [100, controller.signal, { timeout: 100 }, { signal: controller }, { signal: true }]) {
         const error = await outcomeOf(call(handle, wrong as never));
         expect(String(error)).toMatch(/^TypeError: Expected \{ signal \} as options/);
       }
@@ -199,8 +199,8 @@ test('the table has every method that is async or takes a timeout or options', (
   const listed = Object.values(SITUATIONS).flatMap(({ create, blocking, async, iterators }) =>
     Object.keys({ ...blocking, ...async, ...iterators }).map((method) => `${handleIn(create()).kind}.${method}`),
   );
-  // The pool has tests of its own.
-  const { open, pool, transfer, Closed, ...makers } = crosscore;
+  // The pool and select have tests of their own.
+  const { open, pool, select, transfer, Closed, ...makers } = crosscore;
   const argumentOf: Record<string, unknown> = { semaphore: 1, latch: 1, barrier: 1, condition: mutex() };
   const waiting: string[] = [];
   const typed = ['ring', () => ring({ type: Uint8Array })] as const;

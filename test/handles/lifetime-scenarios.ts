@@ -1,15 +1,19 @@
 /** Scenarios for lifetimes.slow.parallel.test.ts: see in-process.ts. */
 import assert from 'node:assert/strict';
 import { once as event } from 'node:events';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { constants, PerformanceObserver } from 'node:perf_hooks';
+import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
+import { MessageChannel } from 'node:worker_threads';
 import {
   barrier,
   type Channel,
   channel,
   condition,
+  counter,
   latch,
   mutex,
   open,
+  pool,
   type Ring,
   ring,
   semaphore,
@@ -17,7 +21,7 @@ import {
 import { inWorker, start } from './in-worker.ts';
 
 const ALONE = /No other thread is left/;
-/** Longer than the library waits before it gives up, in a program that has other work. */
+/** Longer than any grace period of the library. */
 const LONG_MS = 6000;
 
 /** The event loop never empties. */
@@ -27,7 +31,7 @@ async function inServer(...waits: Promise<unknown>[]): Promise<void> {
   clearInterval(server);
 }
 
-export async function hopelessWaitsInServer(): Promise<void> {
+export async function pauseBetweenWorkersInServer(ending: 'finish' | 'throw' | 'terminate'): Promise<void> {
   const shared = {
     empty: ring(),
     full: ring({ capacity: 2 }),
@@ -35,32 +39,106 @@ export async function hopelessWaitsInServer(): Promise<void> {
     done: latch(2),
     ready: semaphore(0),
     changed: condition(mutex()),
-    step: barrier(2),
+    step: barrier(2, { replacementTimeoutMs: Number.POSITIVE_INFINITY }),
+    rounds: new Int32Array(new SharedArrayBuffer(4)),
   };
-  const worker = start(shared, (shared, { open }) => {
-    const { empty, full, silent, done } = open(shared);
-    empty.push(1);
-    full.tryPop();
-    silent.send(1);
-    done.countDown();
+  const work = (ending: string) => {
+    const worker = start({ ...shared, ending }, (shared, { open }) => {
+      const { empty, full, silent, done, ready, changed, step, rounds, ending } = open(shared);
+      empty.push(1);
+      full.pop();
+      silent.send(1);
+      done.countDown();
+      ready.release();
+      changed.mutex.run(() => rounds[0]++);
+      changed.notifyAll();
+      step.wait();
+      if (ending === 'throw') throw new Error('a bug');
+      if (ending === 'terminate') setInterval(() => {}, 1000);
+    });
+    if (ending === 'terminate') worker.on('message', () => worker.terminate());
+    return new Promise((resolve) => worker.on('error', () => {}).on('exit', resolve));
+  };
+  const twice = (wait: () => Promise<unknown>) => wait().then(wait);
+  const { empty, full, silent, done, ready, changed, step, rounds } = shared;
+  await inServer(
+    twice(() => empty.popAsync()),
+    full.pushManyAsync(new Int32Array(4)),
+    twice(() => silent.receiveAsync()),
+    done.waitAsync(),
+    twice(() => ready.acquireAsync()),
+    changed.mutex.runAsync(() => changed.waitAsync(() => rounds[0] === 2)),
+    twice(() => step.waitAsync()),
+    work(ending)
+      .then(() => sleep(LONG_MS))
+      .then(() => work('finish')),
+  );
+}
+
+export async function crashedPartyIsReported(): Promise<void> {
+  const step = barrier(2, { replacementTimeoutMs: 0 });
+  const crashes = inWorker(step, (step, { open }) => {
+    open(step).wait();
+    throw new Error('a bug');
+  });
+  await Promise.all([step.waitAsync(), assert.rejects(crashes, /a bug/)]);
+  await inServer(assert.rejects(step.waitAsync(), /no other has taken its place/));
+}
+
+export async function loaderIsNoParty(fails = false): Promise<void> {
+  const step = barrier(2, { replacementTimeoutMs: 0 });
+  const party = start(step, (step, { open }) => {
+    const mine = open(step);
+    process.getBuiltinModule('worker_threads').parentPort!.once('message', () => mine.wait());
+  });
+  await event(party, 'message');
+  const loader = start({ step, fails }, (data, { open }) => {
+    if (open(data).fails) throw new Error('a bug');
     setInterval(() => {}, 1000);
   });
-  await event(worker, 'message');
-  const { empty, full, silent, done, ready, changed, step } = shared;
-  const waits = [
-    Array.fromAsync(empty),
-    full.pushManyAsync(new Int32Array(3)),
-    full.pushAsync(1), // queued behind the last one
-    Array.fromAsync(silent),
-    done.waitAsync(),
-    ready.acquireAsync(),
-    changed.mutex.runAsync(() => changed.waitAsync(() => false)),
-  ];
-  await inServer(
-    ...waits.map((wait) => assert.rejects(wait, ALONE)),
-    assert.rejects(step.waitAsync(), /no other has taken its place/),
-    worker.terminate(),
-  );
+  loader.on('error', () => {}).on('message', () => loader.terminate());
+  await new Promise((resolve) => loader.on('exit', resolve));
+  await Promise.all([step.waitAsync(), sleep(500).then(() => party.postMessage('go'))]);
+}
+
+/** The producers fail before they open their channels. */
+export async function unrelatedWorkersHideNothing(): Promise<void> {
+  const [given, posted, log] = [channel(), channel(), channel()];
+  const workers = pool({ threads: 1 });
+  await workers.map([1], 'data:text/javascript,export default (x) => x');
+  start(log, (log, { open }) => void Array.fromAsync(open(log))).unref();
+  const fail = () => {
+    throw new Error('a bug');
+  };
+  start(given, fail).on('error', () => {});
+  start(undefined, fail)
+    .on('error', () => {})
+    .postMessage(posted);
+  await Promise.all([given, posted].map((results) => assert.rejects(results.receiveAsync(), ALONE)));
+  await workers.close();
+}
+
+export async function lateOpenerThroughPort(): Promise<void> {
+  const texts = channel();
+  const { port1, port2 } = new MessageChannel();
+  start(
+    { port2, LONG_MS },
+    ({ port2, LONG_MS }, { open }) => {
+      port2.on('message', (texts) => setTimeout(() => open<Channel>(texts).send('late'), LONG_MS));
+    },
+    [port2],
+  ).unref();
+  port1.postMessage(texts);
+  assert.equal(await texts.receiveAsync(), 'late');
+}
+
+export async function streamsWithSignalsWait(): Promise<void> {
+  const signal = AbortSignal.timeout(LONG_MS);
+  const [empty, full] = [channel(), channel({ capacity: 64 })];
+  const written = full.createWriteStream({ signal });
+  for (let i = 0; i < 20; i++) written.write('line');
+  const failures = [empty.createReadStream({ signal }).toArray(), event(written, 'finish')];
+  await Promise.all(failures.map((failure) => assert.rejects(failure, { name: 'AbortError' })));
 }
 
 export async function hopelessWaitsInIdleProgram(): Promise<void> {
@@ -144,7 +222,7 @@ export async function workerFinishesWithPermit(): Promise<void> {
     using _ = await open(permits).acquireAsync();
     process.exit();
   });
-  await inServer(assert.rejects(permits.acquireAsync(), ALONE));
+  await assert.rejects(permits.acquireAsync(), ALONE);
 }
 
 export async function listenersOfWorkerAreRemoved(): Promise<void> {
@@ -210,6 +288,31 @@ export function largeRingsAreCollected(): void {
     peak = Math.max(peak, process.memoryUsage.rss());
   }
   assert(peak - before < 400 * MIB, `80 dropped rings of 16 MiB have taken ${(peak - before) / MIB} MiB at once`);
+}
+
+export async function idleChannelsCauseNoCollections(): Promise<void> {
+  let collections = 0;
+  new PerformanceObserver((list) => {
+    for (const entry of list.getEntries())
+      if (Reflect.get(entry, 'detail').kind === constants.NODE_PERFORMANCE_GC_MAJOR) collections++;
+  }).observe({ entryTypes: ['gc'] });
+  for (let request = 0; request < 2000; request++, await turn()) channel().send('done');
+  assert(collections <= 10, `2,000 channels have caused ${collections} full collections`);
+}
+
+export function weakRefsOfTheProgramHold(): void {
+  const cached = (() => new WeakRef({}))();
+  for (let i = 0; i < 200; i++) [mutex(), channel()];
+  gc!();
+  assert(cached.deref(), 'the target of a WeakRef was collected within its job');
+}
+
+export async function defaultsServeEveryCpu(): Promise<void> {
+  const os = process.getBuiltinModule('os');
+  os.availableParallelism = () => 192;
+  process.getBuiltinModule('module').syncBuiltinESMExports();
+  const needed = 2 * pool().threads + 1;
+  assert(needed > 192 && mutex().threads >= needed && counter().threads >= needed);
 }
 
 export function callsWithoutYielding(): void {

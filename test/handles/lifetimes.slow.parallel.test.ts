@@ -10,7 +10,13 @@ vi.setConfig({ maxConcurrency: 10 }); // most of the programs only wait
 
 describe.concurrent('in a program', () => {
   test.for([
-    ['waits that a dead worker should have ended are rejected in a server', 'hopelessWaitsInServer'],
+    ['an idle pool and a logger do not keep hopeless waits alive', 'unrelatedWorkersHideNothing'],
+    ['a worker may open an object from a port much later', 'lateOpenerThroughPort'],
+    ['streams with a signal wait until it aborts', 'streamsWithSignalsWait'],
+    ['the crash of a party fails the others at a barrier', 'crashedPartyIsReported'],
+    ['channels that stay almost empty cause few full collections', 'idleChannelsCauseNoCollections'],
+    ['creating objects releases no WeakRef', 'weakRefsOfTheProgramHold'],
+    ['a default mutex and counter serve a default pool on 192 CPUs', 'defaultsServeEveryCpu'],
     ['waits that nothing can end are rejected once the event loop is empty', 'hopelessWaitsInIdleProgram'],
     ['the main thread may end its own waits much later', 'mainThreadEndsItsOwnWaits'],
     ['a beforeExit listener may end a wait much later', 'beforeExitListenerEndsWait'],
@@ -21,6 +27,15 @@ describe.concurrent('in a program', () => {
     ['memory stays level in a thread that never yields', 'callsWithoutYielding'],
     ['dropped objects cause a collection', 'largeRingsAreCollected'],
   ])('%s', ([, scenario]) => inProcess(LIFETIMES, scenario));
+
+  test.for(['finish', 'throw', 'terminate'])('a server waits for the next worker, however late, after %s', (ending) =>
+    inProcess(LIFETIMES, 'pauseBetweenWorkersInServer', [ending]),
+  );
+
+  test.for([true, false])(
+    'the end of a thread that takes no part in a barrier fails no party; it throws: %s',
+    (fails) => inProcess(LIFETIMES, 'loaderIsNoParty', [fails]),
+  );
 
   test.for([true, false])('memory stays level with a queue for each task of Piscina; leave(): %s', (leaves) =>
     inProcess(LIFETIMES, 'piscinaTasks', [leaves]),

@@ -1,9 +1,11 @@
 /** What is released when a block or a thread ends. */
 import { once as event } from 'node:events';
+import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import {
   barrier,
   channel,
+  condition,
   counter,
   mutex,
   once,
@@ -51,6 +53,37 @@ describe('using', () => {
       expect(isFree()).toBe(false);
     }
     expect(isFree()).toBe(true);
+  });
+
+  test.for([
+    ['mutex.guard', () => lock.guard(), () => lock.unlock(), isFree.lock],
+    ['mutex.lockAsync', () => lock.lockAsync(), () => lock.unlock(), isFree.lock],
+    ['semaphore.guard', () => permits.guard(), () => permits.release(), isFree.permits],
+    ['semaphore.acquireAsync', () => permits.acquireAsync(), () => permits.release(), isFree.permits],
+  ] as const)('after an early release, %s does not release for another task', async ([, acquire, release, isFree]) => {
+    const stale = await acquire();
+    release();
+    {
+      using _ = await acquire();
+      stale.release();
+      expect(isFree()).toBe(false);
+    }
+    expect(isFree()).toBe(true);
+  });
+
+  test('a guard holds its mutex again after a wait at a condition variable', async () => {
+    const changed = condition(lock);
+    {
+      using _ = lock.guard();
+      changed.wait(() => false, 1);
+      let isChanged = false;
+      const waiting = changed.waitAsync(() => isChanged);
+      lock.guard().release();
+      isChanged = true;
+      changed.notifyAll();
+      await waiting;
+    }
+    expect(lock.isHeld).toBe(false);
   });
 
   test("a handle gives up this thread's slots, closes nothing, and stays usable", async () => {
@@ -129,6 +162,53 @@ describe('permits', () => {
     permits.release();
     permits.acquire();
     await terminate();
+    expect(permits.available).toBe(0);
+  });
+
+  test.for(['a message', 'a ring'])('a permit that may have gone with %s is not returned', async (way) => {
+    const shared = { permits: semaphore(1), jobs: way === 'a ring' ? ring() : undefined };
+    await inWorker(shared, (shared, { open }) => {
+      const { permits, jobs } = open(shared);
+      permits.acquire();
+      if (jobs) jobs.push(1);
+      else process.getBuiltinModule('worker_threads').parentPort!.postMessage('job');
+      throw new Error('a bug');
+    }).catch(() => {});
+    await sleep(20);
+    expect(shared.permits.available).toBe(0);
+    shared.permits.release();
+    expect(shared.permits.available).toBe(1);
+  });
+
+  /** A worker that has released a permit itself, and holds the next one. */
+  async function habitualHolder(permits: Semaphore) {
+    const worker = start(permits, (permits, { open }) => {
+      const mine = open(permits);
+      mine.acquire();
+      mine.release();
+      mine.acquire();
+      setInterval(() => {}, 1000);
+    });
+    await event(worker, 'message');
+    return worker;
+  }
+
+  test('the permit of a worker that releases its own is returned, and every later release returns one', async () => {
+    const permits = semaphore(1);
+    const worker = await habitualHolder(permits);
+    await Promise.all([permits.acquireAsync(), worker.terminate()]);
+    await inWorker(permits, (permits, { open }) => open(permits).release());
+    expect(permits.available).toBe(1);
+  });
+
+  test("a supervisor that releases its dead worker's permit admits one waiter only", async () => {
+    const permits = semaphore(1);
+    const worker = await habitualHolder(permits);
+    const waiter = permits.acquireAsync();
+    await worker.terminate();
+    permits.release();
+    await waiter;
+    await turn();
     expect(permits.available).toBe(0);
   });
 

@@ -13,7 +13,7 @@ import {
   semaphore,
 } from '../../src/handles/index.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
-import { start } from './in-worker.ts';
+import { inWorker, start } from './in-worker.ts';
 
 type Lock = Mutex | Semaphore | RwLock;
 type Method = 'run' | 'read' | 'write';
@@ -181,6 +181,41 @@ describe('a read that is nested in a read does not wait for a writer that waits 
     }));
     expect(await Promise.all([inner, lock.writeAsync(() => 'written')])).toEqual(['read', 'written']);
   });
+});
+
+describe('a read that an earlier read waits for gets past a waiting writer', () => {
+  test('from another thread, many times over', async () => {
+    const lock = rwlock();
+    let written: Promise<unknown> | undefined;
+    const reads = await lock.readAsync(() => {
+      written = lock.writeAsync(() => 'written');
+      return inWorker(lock, (lock, { open }) => Array.from({ length: 100 }, () => open(lock).read(() => 1)).length);
+    });
+    expect([reads, await written]).toEqual([100, 'written']);
+  });
+
+  test('under a guard, with writers in two threads', async () => {
+    const lock = rwlock();
+    using guard = await lock.readGuardAsync();
+    const written = order(2, { lock, method: 'write', action: 'loop', ms: 1 })();
+    await sleep(50);
+    expect(await lock.readAsync(() => 'read')).toBe('read');
+    guard.release();
+    await written;
+  });
+});
+
+test('a writer gets its turn among overlapping reads that outlast its first reservation', async () => {
+  const lock = rwlock();
+  let isServed = false;
+  const loops = [0, 170, 340].map(async (delayMs) => {
+    await sleep(delayMs);
+    while (!isServed) await lock.readAsync(() => sleep(500));
+  });
+  await sleep(400);
+  isServed = await lock.writeAsync(() => true);
+  await Promise.all(loops);
+  expect(isServed).toBe(true);
 });
 
 test('an async writer gets its turn although its thread often blocks at another object', async () => {

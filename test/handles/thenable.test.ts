@@ -1,17 +1,15 @@
+import { once as event } from 'node:events';
 import { runInNewContext } from 'node:vm';
+import { Worker } from 'node:worker_threads';
 import { describe, expect, test } from 'vitest';
 import { condition, mutex, once, rwlock, semaphore } from '../../src/handles/index.ts';
 
 // biome-ignore-start lint/suspicious/noThenProperty: thenables are what is tested
-const THENABLES = {
-  'an object with then()': { then() {} },
-  'a function with then()': Object.assign(() => {}, { then() {} }),
-  'a promise of another realm': runInNewContext('Promise.resolve()'),
-};
-const OTHERS = [{ then: 'later' }, null, undefined, 'text'];
+const PROMISES = { 'a promise': Promise.resolve(), 'a promise of another realm': runInNewContext('Promise.resolve()') };
+const OTHERS = [{ then() {} }, Object.assign(() => {}, { then() {} }), { then: 'later' }, null, undefined, 'text'];
 // biome-ignore-end lint/suspicious/noThenProperty: thenables are what is tested
 
-describe.each(Object.entries(THENABLES))('%s is rejected', (_, thenable) => {
+describe.each(Object.entries(PROMISES))('%s is rejected', (_, thenable) => {
   const section = () => thenable as never;
 
   test('as the result of a blocking section, which releases what it held', () => {
@@ -26,11 +24,21 @@ describe.each(Object.entries(THENABLES))('%s is rejected', (_, thenable) => {
 
   test('as the result of a predicate', async () => {
     const changed = condition(mutex());
-    expect(() => changed.mutex.run(() => changed.wait(section))).toThrow('returns a thenable');
-    await expect(changed.mutex.runAsync(() => changed.waitAsync(section))).rejects.toThrow('returns a thenable');
+    expect(() => changed.mutex.run(() => changed.wait(section))).toThrow('returns a promise');
+    await expect(changed.mutex.runAsync(() => changed.waitAsync(section))).rejects.toThrow('returns a promise');
   });
 });
 
 test.each(OTHERS)('%o is an ordinary result', (result) => {
-  expect(mutex().run(() => result)).toBe(result);
+  expect(mutex().run(() => result as never)).toBe(result);
 });
+
+test.for(['mutex().run(() => ({ then() {} }))', 'ring().push(1, -1)', 'channel().send(1, null)'])(
+  'CROSSCORE_CHECK=1 rejects %s',
+  async (call) => {
+    const index = new URL('../../src/handles/index.ts', import.meta.url);
+    const code = `import('${index}').then((crosscore) => crosscore.${call})`;
+    const worker = new Worker(code, { eval: true, env: { CROSSCORE_CHECK: '1' } });
+    await expect(event(worker, 'exit')).rejects.toThrow(/returns a promise|Expected a timeout/);
+  },
+);

@@ -1,3 +1,4 @@
+import { setImmediate as turn } from 'node:timers/promises';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import { Closed, open, ring, type TypedRing } from '../../src/handles/index.ts';
@@ -262,3 +263,28 @@ test('two producers and two consumers deliver each record once, whole and in ord
     for (const own of Object.values(Object.groupBy(all, ({ id }) => Math.floor(id / 5000))))
       expect(own).toEqual(byId(own!));
 });
+
+test.for([false, true])(
+  'async calls of one end take turns with its slot; awaiting while it is held: %s',
+  async (awaits) => {
+    const events = ring({ type: { id: 'u32' }, capacity: 2 });
+    async function write(id: number) {
+      const slot = await events.reserveAsync();
+      if (awaits) await turn();
+      slot.id = id;
+      events.commit();
+    }
+    async function read() {
+      const slot = (await events.peekAsync())!;
+      if (awaits) await turn();
+      const { id } = slot;
+      events.release();
+      return id;
+    }
+    const writes = Promise.all([write(1), write(2), events.pushAsync({ id: 3 }), write(4), write(5)]);
+    const next = () => events.values().next();
+    const reads = [read(), read(), events.popAsync(), read(), next().then(({ value }) => value)];
+    expect(await Promise.all(reads)).toEqual([1, 2, { id: 3 }, 4, { id: 5 }]);
+    await writes;
+  },
+);

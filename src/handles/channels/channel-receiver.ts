@@ -47,10 +47,6 @@ export class Receiver {
     this.#takeSeat = takeSeat;
   }
 
-  get hasSeat(): boolean {
-    return this.#seat >= 0;
-  }
-
   takeOne(): Taken<unknown> {
     return this.#take(this.#readOne, undefined);
   }

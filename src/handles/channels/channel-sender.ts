@@ -27,10 +27,6 @@ export class Sender {
     this.#rejection = rejection;
   }
 
-  get hasSeat(): boolean {
-    return this.#seat >= 0;
-  }
-
   /** `false`: no room. */
   put(encoded: Encoded): boolean {
     const { control, controlCalls } = this.parts;

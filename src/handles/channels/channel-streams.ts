@@ -4,6 +4,10 @@ import { Readable, Writable } from 'node:stream';
 import { typeError } from '../../memory/errors.ts';
 import { requireOptions } from '../options.ts';
 import { describe } from '../queues/fields.ts';
+import { nowMs } from '../threads/host.ts';
+import type { AwaitOptions } from '../waiting/limits.ts';
+import { isTurnDue, takeTurn } from '../waiting/turns.ts';
+import type { Cancel } from '../waiting/waiters.ts';
 
 export interface WebStreamOptions {
   /**
@@ -19,22 +23,22 @@ export interface StreamOptions extends WebStreamOptions {
    * Default: true.
    */
   readonly objectMode?: boolean | undefined;
-  /** Destroys the stream. */
+  /** Destroys the stream. With a signal, the stream waits for any time, as an async call does. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /** What a readable stream needs of its channel. */
 interface Source<T> {
   readonly consumers: number;
-  batches(max: number): AsyncGenerator<T[], undefined, void>;
+  batches(max: number, options?: AwaitOptions): AsyncGenerator<T[], undefined, void>;
   abort(reason: unknown): void;
 }
 
 /** What a writable stream needs of its channel. */
 export interface Sink {
   readonly maxBytes: number;
-  /** Throws at once, and sends nothing, if a message is invalid. */
-  send(messages: readonly unknown[], stop: AbortSignal): Promise<void>;
+  /** Returns a promise unless all messages are sent. Throws at once, and sends nothing, if a message is invalid. */
+  send(messages: readonly unknown[], cancel: Cancel): Promise<void> | undefined;
   close(): void;
   abort(reason: unknown): void;
   throwIfAborted(): void;
@@ -46,7 +50,7 @@ const READ_AHEAD = 64;
 export function nodeReadable(source: Source<unknown>, options: StreamOptions): Readable {
   requireStreamOptions('createReadStream', options, 'objectMode', 'signal');
   const { objectMode = true, autoClose = true, signal } = options;
-  const batches = source.batches(objectMode && autoClose && source.consumers === 1 ? READ_AHEAD : 1);
+  const batches = source.batches(objectMode && autoClose && source.consumers === 1 ? READ_AHEAD : 1, { signal });
   let isPulling = false;
   /** The stream fails at its next read, when the messages before the null have left its buffer. */
   let hasMetNull = false;
@@ -84,25 +88,59 @@ export function nodeReadable(source: Source<unknown>, options: StreamOptions): R
   return stream;
 }
 
+/** How long a source may write without returning to the event loop. */
+const MAX_BURST_MS = 2;
+
+/** Writes that complete at once apply no backpressure, so a source that never waits would starve the event loop. */
+class YieldingWritable extends Writable {
+  #burstEndsMs: number | undefined;
+  #owesDrain = false;
+
+  override write(...args: unknown[]): boolean {
+    if (!super.write(...(args as Parameters<Writable['write']>))) return false;
+    if (this.#burstEndsMs === undefined) void this.#timeBurst();
+    else this.#owesDrain ||= nowMs() > this.#burstEndsMs;
+    return !this.#owesDrain;
+  }
+
+  async #timeBurst(): Promise<void> {
+    this.#burstEndsMs = nowMs() + MAX_BURST_MS;
+    await takeTurn();
+    const owesDrain = this.#owesDrain;
+    this.#burstEndsMs = undefined;
+    this.#owesDrain = false;
+    if (owesDrain && this.writable && !this.writableNeedDrain) this.emit('drain');
+  }
+}
+
 export function nodeWritable(sink: Sink, options: StreamOptions): Writable {
   requireStreamOptions('createWriteStream', options, 'objectMode', 'signal');
   const { objectMode = true, autoClose = true, signal } = options;
   const stop = new AbortController();
+  const cancel = { signal, stop: stop.signal };
 
-  async function send(messages: readonly unknown[]): Promise<void> {
+  function send(messages: readonly unknown[]): Promise<void> | undefined {
     try {
-      return sink.send(messages, stop.signal); // not awaited, so that only an invalid message is caught
+      return sink.send(messages, cancel);
     } catch {
-      for (const message of messages) await sink.send([message], stop.signal); // those before it are delivered
+      return sendEach(messages);
     }
   }
 
-  return new Writable({
+  /** The messages before an invalid one are delivered. */
+  async function sendEach(messages: readonly unknown[]): Promise<void> {
+    for (const message of messages) await sink.send([message], cancel);
+  }
+
+  return new YieldingWritable({
     objectMode,
     ...(signal && { signal }),
     writev(writes, done) {
       const chunks = writes.map(({ chunk }) => chunk);
-      send(objectMode ? chunks : chunks.flatMap((bytes) => split(bytes, sink.maxBytes))).then(() => done(), done);
+      const sending = send(objectMode ? chunks : chunks.flatMap((bytes) => split(bytes, sink.maxBytes)));
+      // At once if possible: the stream buffers later writes until then, and a process that exits would lose them.
+      if (sending) sending.then(() => done(), done);
+      else done();
     },
     final(done) {
       sink.throwIfAborted(); // the stream passes it to `done`
@@ -149,7 +187,8 @@ export function webWritable<T>(sink: Sink, options: WebStreamOptions): WritableS
   return new WritableStream<T>({
     async write(message, controller) {
       try {
-        await sink.send([message], controller.signal);
+        await sink.send([message], { signal: undefined, stop: controller.signal });
+        if (isTurnDue()) await takeTurn();
       } catch (error) {
         abort(error); // the stream calls `abort` only if no write has failed
         throw error;

@@ -9,12 +9,13 @@ import { requireWhole } from '../../memory/whole-number.ts';
 import { isReserved, READY, ROOM } from '../control.ts';
 import { requireOptions } from '../options.ts';
 import { drain, END, type End } from '../queues/drain.ts';
-import { CONSUMERS, PRODUCERS } from '../queues/endpoints.ts';
+import { CONSUMERS, PRODUCERS, type QueueOptions, withCloseRule } from '../queues/endpoints.ts';
 import { describe, type Fields, parseFields, type RecordOf } from '../queues/fields.ts';
+import type { Source } from '../queues/select.ts';
 import { createData } from '../shared.ts';
 import { nowMs } from '../threads/host.ts';
 import { Backoff } from '../waiting/backoff.ts';
-import { type AwaitOptions, progressOf, requireTimeout, signalOf } from '../waiting/limits.ts';
+import { type AwaitOptions, progressOf, requireTimeout, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
 import { MAX_BYPASSES } from '../waiting/ticket.ts';
 import type { Attempt } from '../waiting/wait.ts';
 import { type Cancel, Waiters } from '../waiting/waiters.ts';
@@ -37,7 +38,7 @@ import { Records } from './message-records.ts';
 import { fieldRows } from './message-rows.ts';
 import { type Encoded, encode, messageCount } from './messages.ts';
 
-export interface ChannelOptions {
+export interface ChannelOptions extends QueueOptions {
   /**
    * The size of the buffer in bytes, up to 2³⁰, rounded up to a power of two. A message can take up to an eighth of it.
    * Default: 1 MiB.
@@ -87,7 +88,7 @@ export function channel<const F extends Fields>(options: ChannelOptions & { read
  */
 export function channel<T = unknown>(options?: ChannelOptions): Channel<T>;
 export function channel(options: ChannelOptions = {}): Channel {
-  requireOptions('channel', options, 'capacity', 'producers', 'consumers', 'type');
+  requireOptions('channel', options, 'capacity', 'producers', 'consumers', 'type', 'requireClose');
   const { capacity = 2 ** 20, producers = 1, consumers = 1 } = options;
   requireWhole('producers', producers, 1, 2 ** 16);
   requireWhole('consumers', consumers, 1, 2 ** 16);
@@ -98,7 +99,7 @@ export function channel(options: ChannelOptions = {}): Channel {
     ...channelLayout(producers, consumers),
     create: (spare) => createRing(spec, Math.max(64, 2 ** Math.ceil(Math.log2(capacity))), 1, spare),
   });
-  return new Channel({ ...data, producers, consumers, type });
+  return new Channel(withCloseRule({ ...data, producers, consumers, type }, options));
 }
 
 /**
@@ -127,17 +128,15 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
   );
   readonly #receiver = new Receiver(this.#parts, this.#backoff, () => this.enter(CONSUMERS));
   // Senders are not exclusive waiters: they need different amounts of room.
-  readonly #sends = new Waiters(this.control, ROOM, {
+  readonly #sends = new Waiters(this, ROOM, {
     maxBypasses: MAX_BYPASSES,
     backoff: this.#backoff,
-    isSelfServed: () => this.#receiver.hasSeat,
   });
-  readonly #receives = new Waiters(this.control, READY, {
+  readonly #receives = new Waiters(this, READY, {
     ...(this.consumers > 1 && { mayOthersProceed: () => this.size > 0 || this.closed }),
-    isSelfServed: () => this.#sender.hasSeat,
   });
   /** Of calls that wait only for the receivers' lock. */
-  readonly #unlocks = new Waiters(this.control, READY);
+  readonly #unlocks = new Waiters(this, READY);
 
   /** Send a message without waiting. Returns false if there is no room. */
   trySend(message: T): boolean {
@@ -159,7 +158,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
    * @throws RangeError if the message is too long, TypeError if JSON cannot represent it, Closed if the channel is closed.
    */
   send(message: T, timeoutMs?: number): boolean {
-    requireTimeout(timeoutMs);
+    requireTimeoutIfChecked(timeoutMs);
     return this.#put(this.#encode(message), timeoutMs, 'send()');
   }
 
@@ -168,7 +167,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
    * closed and empty.
    */
   receive(timeoutMs?: number): T | undefined {
-    requireTimeout(timeoutMs);
+    requireTimeoutIfChecked(timeoutMs);
     return this.#take(this.#takeOne, timeoutMs, 'receive()');
   }
 
@@ -283,7 +282,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     return nodeReadable(this, options);
   }
 
-  /** A Node.js stream that sends its chunks as `sendMany` does, and applies backpressure while the channel is full. */
+  /** A Node.js stream that sends its chunks as `sendMany` does, and applies backpressure while the channel is full. A chunk that fits is in the channel when `write` returns. */
   createWriteStream(options: StreamOptions = {}): Writable {
     return nodeWritable(this.#sink(), options);
   }
@@ -302,6 +301,10 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     const end = role === PRODUCERS ? this.#sender : this.#receiver;
     if (end.isTorn(seat)) this.break(); // first: once the mark is cleared, a receiver may see the end
     end.vacate(seat, isOwn);
+  }
+
+  protected source(): Source<T> {
+    return { waiters: this.#receives, take: this.#orEnd(this.#takeOne) };
   }
 
   #encode(message: T): Encoded {
@@ -343,10 +346,27 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     });
   }
 
+  /** Sends what fits before it returns. Undefined: that was all. */
+  #putSoon(records: readonly Encoded[], cancel: Cancel): Promise<void> | undefined {
+    let sent = 0;
+    try {
+      while (
+        sent < records.length &&
+        this.#sends.isIdle &&
+        !isReserved(this.control) &&
+        this.#sender.put(records[sent])
+      )
+        sent++;
+    } catch (error) {
+      return Promise.reject(error);
+    }
+    return sent === records.length ? undefined : this.#putAsync(records.slice(sent), cancel);
+  }
+
   #sink(): Sink {
     return {
       maxBytes: this.#records.maxBytes,
-      send: (messages, stop) => this.#putAsync(this.#encodeMany(messages), { signal: undefined, stop }),
+      send: (messages, cancel) => this.#putSoon(this.#encodeMany(messages), cancel),
       close: () => this.close(),
       abort: (reason) => this.abort(reason),
       throwIfAborted: () => this.throwIfAborted(),

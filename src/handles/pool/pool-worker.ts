@@ -4,6 +4,7 @@ import workerThreads from 'node:worker_threads';
 import type { i32 } from '../../contract.ts';
 import { typeError } from '../../memory/errors.ts';
 import { isThenable } from '../thenable.ts';
+import { markCommunicating } from '../threads/threads.ts';
 import { isTurnDue, takeTurn } from '../waiting/turns.ts';
 import { ChunkRun } from './pool-chunk.ts';
 import { isError, pack } from './pool-errors.ts';
@@ -37,6 +38,7 @@ const seat = workerThreads.workerData as Seat;
 // The seat cannot come as a first message instead: a preloaded module that listens to `parentPort` would take it.
 Object.assign(workerThreads, { workerData: seat.workerData });
 syncBuiltinESMExports();
+markCommunicating(); // through its results
 
 const waiter = new Waiter(seat.link.event, THREAD_SPIN_MS, () => link.hasMessage);
 const link: Link = new Link(seat.link, seat.port, waiter.wake);

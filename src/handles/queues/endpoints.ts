@@ -2,19 +2,45 @@
 
 import { LINE_WORDS } from '../../atomics/layout.ts';
 import type { i32, SubjectSpec } from '../../contract.ts';
-import { codedError } from '../../memory/errors.ts';
-import { BROKEN, CLOSED, HALF_EMPTY, READY, ROOM } from '../control.ts';
-import { type Layout, MEMBERS, Shared } from '../shared.ts';
+import { codedError, typeError } from '../../memory/errors.ts';
+import { quoted } from '../../memory/quoted.ts';
+import { BROKEN, CLOSED, HALF_EMPTY, PRODUCERS_LEFT, READY, ROOM } from '../control.ts';
+import { type Layout, MEMBERS, Shared, type SharedData } from '../shared.ts';
 import { type Departure, holdsOf } from '../threads/seats.ts';
 import { signal } from '../waiting/event.ts';
 import { publish } from '../waiting/publish.ts';
-import { markPeerLost } from '../waiting/waiters.ts';
 import { Closed } from './closed.ts';
 import { END, type End } from './drain.ts';
 import { isFinal } from './in-flight.ts';
+import type { Source } from './select.ts';
 
-/** Roles. The words of a member's seat are 1 once it has had the first role, and the second. */
+/** Roles. */
 export const [PRODUCERS, CONSUMERS] = [1, 2];
+/** The word of a member's seat that is 1 while it is a producer. It outlasts a handle that is collected. */
+const IS_PRODUCER = 0;
+/** Values of BROKEN. */
+const [TORN, UNCLOSED] = [1, 2];
+
+export interface QueueOptions {
+  /**
+   * Treat it as an error if as many producers as `producers` have ended and the queue is still open: it closes, and consumers
+   * throw after the last item. A thread counts from its first item until it calls `leave`. Default: false, so that further
+   * producers can follow at any time.
+   */
+  readonly requireClose?: boolean | undefined;
+}
+
+/** Stores the option `requireClose` in a new queue. */
+export function withCloseRule<Data extends SharedData & { producers: number }>(
+  data: Data,
+  options: QueueOptions,
+): Data {
+  const { requireClose = false } = options;
+  if (typeof requireClose !== 'boolean')
+    throw typeError(`Expected requireClose to be true or false, found ${quoted(requireClose)}.`);
+  if (requireClose) data.control[PRODUCERS_LEFT] = data.producers; // plain: no other thread has the queue yet
+  return data;
+}
 
 /** Each thread has a cache line in the control block: see `lineOf`. */
 export function endpointLayout(producers: number, consumers: number): Layout {
@@ -35,20 +61,19 @@ export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
 
   protected override seat(role: number, full: (taken: readonly number[]) => string, keepsPosition?: boolean): i32 {
     const seat = super.seat(role, full, keepsPosition);
-    this.holds[role - PRODUCERS] = 1; // plain: this thread's own, until it has ended
+    if (role === PRODUCERS) this.holds[IS_PRODUCER] = 1; // plain: this thread's own, until it has ended
     return seat;
   }
 
-  protected vacate(role: number, seat: i32, _: Departure, isOwn: boolean): void {
-    if (role !== MEMBERS) {
-      this.vacateEnd(role, seat, isOwn);
-      return;
-    }
-    // A thread that has had no role yet may have been meant for either.
-    const [hasProduced, hasConsumed] = holdsOf(this.seats[MEMBERS], seat); // plain: its owner is this thread or has ended
-    if (hasProduced || !hasConsumed) markPeerLost(this.control, READY);
-    if (hasConsumed || !hasProduced) markPeerLost(this.control, ROOM);
+  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
+    if (role === PRODUCERS && departure === 'left') this.holds[IS_PRODUCER] = 0; // plain: as in seat
+    if (role !== MEMBERS) this.vacateEnd(role, seat, isOwn);
+    // plain: its owner is this thread or has ended
+    else if (holdsOf(this.seats[MEMBERS], seat)[IS_PRODUCER] !== 0) this.#countEndedProducer();
   }
+
+  /** For `select`. */
+  protected abstract source(): Source;
 
   /** `vacate` for a producer or a consumer. */
   protected abstract vacateEnd(role: number, seat: i32, isOwn: boolean): void;
@@ -69,9 +94,14 @@ export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
   }
 
   /** A thread was terminated with slots claimed, which would hide all later items. */
-  protected break(): void {
-    Atomics.store(this.control, BROKEN, 1); // [release] before CLOSED; pairs with isBroken's load
+  protected break(cause: i32 = TORN): void {
+    Atomics.store(this.control, BROKEN, cause); // [release] before CLOSED; pairs with isBroken's load
     this.close();
+  }
+
+  #countEndedProducer(): void {
+    // [relaxed] pairs with the subtractions of other threads; only the one that reaches 0 acts
+    if (Atomics.sub(this.control, PRODUCERS_LEFT, 1) === 1 && !this.closed) this.break(UNCLOSED);
   }
 
   #isBroken(): boolean {
@@ -79,9 +109,11 @@ export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
   }
 
   #brokenError(): Error {
-    return codedError(
-      'ERR_CROSSCORE_THREAD_ENDED',
-      `A thread was terminated in the middle of a call on this ${this.kind}, so items may be lost: make a new ${this.kind}.`,
-    );
+    const { kind } = this;
+    const message =
+      Atomics.load(this.control, BROKEN) === UNCLOSED // [acquire] as in isBroken
+        ? `The last producer of this ${kind} has ended without close(), which requireClose forbids. Items may be missing.`
+        : `A thread was terminated in the middle of a call on this ${kind}, so items may be lost: make a new ${kind}.`;
+    return codedError('ERR_CROSSCORE_THREAD_ENDED', message);
   }
 }

@@ -8,7 +8,7 @@ import { rangeError, typeError } from '../../memory/errors.ts';
 import { quoted, typeName } from '../../memory/quoted.ts';
 
 /** The JavaScript type of each field type. */
-interface FieldValues {
+export interface FieldValues {
   i8: number;
   u8: number;
   i16: number;

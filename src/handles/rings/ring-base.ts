@@ -6,8 +6,9 @@ import { requireWhole } from '../../memory/whole-number.ts';
 import type { Algorithm } from '../algorithm.ts';
 import { READY, ROOM } from '../control.ts';
 import { drain, END, type End } from '../queues/drain.ts';
-import { CONSUMERS, Endpoints, PRODUCERS } from '../queues/endpoints.ts';
-import { type AwaitOptions, progressOf, requireTimeout, signalOf } from '../waiting/limits.ts';
+import { Endpoints, PRODUCERS } from '../queues/endpoints.ts';
+import type { Source } from '../queues/select.ts';
+import { type AwaitOptions, progressOf, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
 import { Waiters } from '../waiting/waiters.ts';
 import type { RingData } from './ring-calls.ts';
 
@@ -32,16 +33,14 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
   /** How many threads may pop. */
   readonly consumers: number;
   readonly #isBroadcast = this.chosen?.spec.delivery === 'all';
-  readonly #pushes = new Waiters(this.control, ROOM, {
+  readonly #pushes = new Waiters(this, ROOM, {
     mayOthersProceed: () => this.producers > 1 && (this.size < this.capacity || this.closed),
-    isSelfServed: () => this.hasSeat(CONSUMERS),
   });
-  readonly #pops = new Waiters(this.control, READY, {
+  readonly #pops = new Waiters(this, READY, {
     // The consumers of a broadcast ring each wait for their own item.
     ...(!this.#isBroadcast && {
       mayOthersProceed: () => this.consumers > 1 && (this.size > 0 || this.closed),
     }),
-    isSelfServed: () => this.hasSeat(PRODUCERS),
   });
 
   protected constructor(data: RingData, algorithm?: Algorithm<RingSpec>) {
@@ -64,7 +63,7 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
    * @throws Closed if the ring is closed; its `pushed` says how many of the items were accepted before.
    */
   pushMany(items: Readonly<Batch>, timeoutMs?: number): number {
-    requireTimeout(timeoutMs);
+    requireTimeoutIfChecked(timeoutMs);
     const total = this.countOf(items);
     const pushed = this.pushSome(items, 0, true);
     return pushed === total ? pushed : this.#blockToPushMany({ items, total, pushed }, timeoutMs);
@@ -75,7 +74,7 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
    * ring is closed and empty.
    */
   popMany(into: Batch, timeoutMs?: number): number {
-    requireTimeout(timeoutMs);
+    requireTimeoutIfChecked(timeoutMs);
     this.requireRoom(into);
     return this.popSome(into, true) || this.#blockToPopMany(into, timeoutMs);
   }
@@ -163,7 +162,9 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
   /** A copy of the first items. */
   protected abstract firstOf(batch: Batch, count: number): Batch;
 
-  protected abstract hasSeat(role: number): boolean;
+  protected source(): Source<Item> {
+    return { waiters: this.#pops, take: this.#popOrEnd };
+  }
 
   protected waitersOf(role: number): Waiters {
     return role === PRODUCERS ? this.#pushes : this.#pops;

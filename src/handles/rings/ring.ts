@@ -7,18 +7,18 @@ import { quoted, typeName } from '../../memory/quoted.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { DEFAULT_ALGORITHMS } from '../defaults.ts';
 import { requireOptions } from '../options.ts';
-import { CONSUMERS, endpointLayout, PRODUCERS } from '../queues/endpoints.ts';
+import { CONSUMERS, endpointLayout, PRODUCERS, type QueueOptions, withCloseRule } from '../queues/endpoints.ts';
 import type { Fields, RecordOf, ScalarType } from '../queues/fields.ts';
 import { REJECTED } from '../queues/in-flight.ts';
 import { createData } from '../shared.ts';
-import { requireTimeout } from '../waiting/limits.ts';
+import { requireTimeoutIfChecked } from '../waiting/limits.ts';
 import { RingBase } from './ring-base.ts';
 import { type RingData, ringOf, stageWords } from './ring-calls.ts';
 import { Consumer, Producer } from './ring-ends.ts';
 import type { ArrayType } from './slots.ts';
 import { type TypedRing, type TypedRingOptions, typedRing } from './typed-ring.ts';
 
-export interface RingOptions {
+export interface RingOptions extends QueueOptions {
   /** The number of items that fit, up to 2²⁸, rounded up to a power of two. Default: 1024. */
   readonly capacity?: number | undefined;
   /** How many threads may push. Default: 1. */
@@ -75,7 +75,17 @@ export function ring<const F extends Fields<ScalarType>>(
  */
 export function ring(options?: RingOptions): Ring;
 export function ring(options: RingOptions & Partial<TypedRingOptions> = {}): object {
-  requireOptions('ring', options, 'capacity', 'producers', 'consumers', 'algorithm', 'type', 'blockLength');
+  requireOptions(
+    'ring',
+    options,
+    'capacity',
+    'producers',
+    'consumers',
+    'algorithm',
+    'type',
+    'blockLength',
+    'requireClose',
+  );
   if (options.type !== undefined || options.blockLength !== undefined) {
     if (options.algorithm !== undefined)
       throw typeError('A ring with a type has one algorithm only. Omit either the algorithm or the type.');
@@ -100,7 +110,7 @@ export function ring(options: RingOptions & Partial<TypedRingOptions> = {}): obj
     ...endpointLayout(producers, consumers),
     create: (spare) => createRing(spec, slots, consumers, spare + (producers + consumers) * stageWords(slots)),
   });
-  return new Ring({ ...data, capacity: slots, producers, consumers }, asked);
+  return new Ring(withCloseRule({ ...data, capacity: slots, producers, consumers }, options), asked);
 }
 
 /**
@@ -140,7 +150,7 @@ export class Ring extends RingBase<number, Words> {
 
   /** Append an item, blocking while the ring is full. Returns false on a timeout. */
   push(item: number, timeoutMs?: number): boolean {
-    if (timeoutMs !== undefined) requireTimeout(timeoutMs); // the test saves a tenth of the usual call
+    requireTimeoutIfChecked(timeoutMs);
     return this.tryPush(item) || this.blockToPush(item, timeoutMs);
   }
 
@@ -149,7 +159,7 @@ export class Ring extends RingBase<number, Words> {
    * and empty.
    */
   pop(timeoutMs?: number): number | undefined {
-    if (timeoutMs !== undefined) requireTimeout(timeoutMs); // as in push
+    requireTimeoutIfChecked(timeoutMs);
     return this.tryPop() ?? this.blockToPop(timeoutMs);
   }
 
@@ -208,10 +218,6 @@ export class Ring extends RingBase<number, Words> {
 
   protected firstOf(batch: Words, count: number): Words {
     return batch.slice(0, count);
-  }
-
-  protected hasSeat(role: number): boolean {
-    return (role === PRODUCERS ? this.#producer : this.#consumer).hasSeat;
   }
 }
 

@@ -14,6 +14,7 @@ import { type Calls, compiled } from '../algorithm.ts';
 import { SLOT_KERNEL } from '../compiled.ts';
 import { CLOSED, READY, ROOM } from '../control.ts';
 import { AWAITED, clearMark, lineOf, REJECTED } from '../queues/in-flight.ts';
+import type { Shared } from '../shared.ts';
 import { signal } from '../waiting/event.ts';
 import { Waiters } from '../waiting/waiters.ts';
 import type { RingData } from './ring-calls.ts';
@@ -58,7 +59,7 @@ abstract class SlotEnd {
   claimed: i32 = 0;
 
   /** @param takeSeat - returns -1 if the thread need not have one. */
-  constructor(data: RingData, isProducer: boolean, takeSeat: () => i32) {
+  constructor(data: RingData & Shared, isProducer: boolean, takeSeat: () => i32) {
     const { words, control } = data;
     this.calls = compiled(SLOT_KERNEL, data.memory) ?? {
       loadWord: (address, at) => loadWord(address === this.at ? words : control, at),
@@ -74,8 +75,7 @@ abstract class SlotEnd {
     this.lead = isProducer ? data.capacity : 0;
     this.mask = data.capacity - 1;
     this.event = isProducer ? ROOM : READY;
-    this.lockWaiters =
-      (isProducer ? data.producers : data.consumers) > 1 ? new Waiters(control, this.event) : undefined;
+    this.lockWaiters = (isProducer ? data.producers : data.consumers) > 1 ? new Waiters(data, this.event) : undefined;
     this.#takeSeat = takeSeat;
   }
 
@@ -196,7 +196,7 @@ abstract class SlotEnd {
 }
 
 export class SlotProducer extends SlotEnd {
-  constructor(data: RingData, takeSeat: () => i32) {
+  constructor(data: RingData & Shared, takeSeat: () => i32) {
     super(data, true, takeSeat);
   }
 
@@ -230,7 +230,7 @@ export class SlotProducer extends SlotEnd {
 }
 
 export class SlotConsumer extends SlotEnd {
-  constructor(data: RingData, takeSeat: () => i32) {
+  constructor(data: RingData & Shared, takeSeat: () => i32) {
     super(data, false, takeSeat);
   }
 

@@ -6,11 +6,12 @@ import { allocateWords } from '../../memory/blocks.ts';
 import { codedError, rangeError, typeError } from '../../memory/errors.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { END, type End } from '../queues/drain.ts';
-import { CONSUMERS, endpointLayout, PRODUCERS } from '../queues/endpoints.ts';
+import { CONSUMERS, endpointLayout, PRODUCERS, type QueueOptions, withCloseRule } from '../queues/endpoints.ts';
 import { type Fields, parseFields, type ScalarType } from '../queues/fields.ts';
 import { createData } from '../shared.ts';
 import type { Exit } from '../threads/threads.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from '../waiting/limits.ts';
+import type { Attempt } from '../waiting/wait.ts';
 import { RingBase, withPushed } from './ring-base.ts';
 import type { RingData } from './ring-calls.ts';
 import { SlotConsumer, SlotProducer } from './slot-ends.ts';
@@ -19,7 +20,7 @@ import type { ArrayType, Slots, TypedArray } from './slots.ts';
 import { arrayTypeOf, BlockSlots, ElementSlots } from './slots-arrays.ts';
 import { RecordSlots, recordBytes } from './slots-records.ts';
 
-export interface TypedRingOptions<Type = ArrayType | Fields<ScalarType>> {
+export interface TypedRingOptions<Type = ArrayType | Fields<ScalarType>> extends QueueOptions {
   /** A typed array's class, such as `Float32Array`, or the fields of a record: `{ id: 'u32', x: 'f64' }`. */
   readonly type: Type;
   /** With a typed array: each item is a block of this many elements. Default: each item is one element. */
@@ -64,7 +65,7 @@ export function typedRing(options: Partial<TypedRingOptions>): TypedRing<unknown
     ...endpointLayout(producers, consumers),
     create: (spare) => allocateWords(SLOTS + Math.ceil((capacity * slotBytes) / 4), spare),
   });
-  return new TypedRing({ ...data, capacity, producers, consumers, type, blockLength });
+  return new TypedRing(withCloseRule({ ...data, capacity, producers, consumers, type, blockLength }, options));
 }
 
 function scalarFields(declared: unknown): Fields<ScalarType> {
@@ -80,10 +81,10 @@ function slotsOf({ type, blockLength, words }: TypedRingData): Slots {
   return blockLength === undefined ? new ElementSlots(type, memory) : new BlockSlots(type, memory, blockLength);
 }
 
-type BatchOf<Item> = Item extends TypedArray ? Item : Item[];
+export type BatchOf<Item> = Item extends TypedArray ? Item : Item[];
 
 /** What `reserve` and `peek` return: a block, a record, or a run of elements. */
-type Slot<Item, Batch> = Item extends number | bigint ? Batch : Item;
+export type Slot<Item, Batch> = Item extends number | bigint ? Batch : Item;
 
 /**
  * A ring with a `type`: `TypedRing<Float32Array>` for blocks, `TypedRing<{ x: number }>` for records, and
@@ -127,7 +128,7 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
 
   /** Append a copy of an item, blocking while the ring is full. Returns false on a timeout. */
   push(item: Item, timeoutMs?: number): boolean {
-    if (timeoutMs !== undefined) requireTimeout(timeoutMs); // as in Ring
+    if (timeoutMs !== undefined) requireTimeout(timeoutMs); // the test saves a tenth of the usual call
     return this.pushOne(item, true) || this.blockToPush(item, timeoutMs);
   }
 
@@ -157,9 +158,9 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
     return this.#view(this.#producer, true);
   }
 
-  /** The async form of `reserve`. */
+  /** The async form of `reserve`. This thread's later async calls that push or reserve wait until the slot is committed. */
   async reserveAsync(options?: AwaitOptions): Promise<Slot<Item, Batch>> {
-    return this.waitersOf(PRODUCERS).wait(this.#tryReserve, { signal: signalOf(options) });
+    return this.#awaitSlot(PRODUCERS, this.#tryReserve, options);
   }
 
   /**
@@ -171,6 +172,7 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
     const producer = this.#producer;
     if (count !== producer.claimed || count === 0) requireClaimed(producer.claimed, count, 'commit()', 'reserve()');
     this.#slots.endView(true);
+    this.waitersOf(PRODUCERS).resume();
     if (count === 0) producer.endClaim();
     else if (!producer.commit(count)) throw this.rejection();
   }
@@ -192,9 +194,9 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
     return this.#view(this.#consumer, false);
   }
 
-  /** The async form of `peek`. */
+  /** The async form of `peek`. This thread's later async calls that pop or peek wait until the slot is released. */
   async peekAsync(options?: AwaitOptions): Promise<Slot<Item, Batch> | undefined> {
-    const slot = await this.waitersOf(CONSUMERS).wait(this.#peekOrEnd, { signal: signalOf(options) });
+    const slot = await this.#awaitSlot(CONSUMERS, this.#peekOrEnd, options);
     return slot === END ? undefined : (slot as Slot<Item, Batch>);
   }
 
@@ -204,6 +206,7 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
     if (count !== consumer.claimed || count === 0) requireClaimed(consumer.claimed, count, 'release()', 'peek()');
     this.#slots.endView(false);
     consumer.release(count);
+    this.waitersOf(CONSUMERS).resume();
   }
 
   /**
@@ -328,8 +331,15 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
     return this.#slots.firstOf(batch, count);
   }
 
-  protected hasSeat(role: number): boolean {
-    return (role === PRODUCERS ? this.#producer : this.#consumer).hasSeat;
+  /** A thread has one slot at each end, so its next async call must wait until the caller is done with this one. */
+  #awaitSlot<S>(role: number, trySlot: Attempt<S>, options: AwaitOptions | undefined): Promise<S> {
+    const waiters = this.waitersOf(role);
+    const attempt = (): S | undefined => {
+      const slot = trySlot();
+      if (slot !== undefined && slot !== END) waiters.pause();
+      return slot;
+    };
+    return waiters.wait(attempt, { signal: signalOf(options) });
   }
 
   #blockToReserve(timeoutMs?: number): Slot<Item, Batch> | undefined {

@@ -5,6 +5,7 @@ import type { i32, Words } from '../../contract.ts';
 import { codedError } from '../../memory/errors.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { OWN, READY } from '../control.ts';
+import { requireOptions } from '../options.ts';
 import { createData, MEMBERS, Shared, type SharedData } from '../shared.ts';
 import { nowMs } from '../threads/host.ts';
 import { type Departure, holdsOf, seatedThreads } from '../threads/seats.ts';
@@ -13,7 +14,7 @@ import { signal } from '../waiting/event.ts';
 import { type AwaitOptions, CHECKS_ALL, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { onAbort } from '../waiting/on-abort.ts';
 import { publish } from '../waiting/publish.ts';
-import { markPeerLost, Waiters } from '../waiting/waiters.ts';
+import { Waiters } from '../waiting/waiters.ts';
 
 /** The role of the threads that wait. */
 const PARTIES = 1;
@@ -27,14 +28,22 @@ const WAITS_IN = 0;
 const ARRIVALS = OWN;
 const COUNT_BITS = 17;
 const COUNT_MASK = 2 ** COUNT_BITS - 1;
-/** After a thread that had the barrier has crashed, the lowest id that a replacement can have; 0 once a round is complete. */
+/** After a party has crashed, the lowest id that a replacement can have; 0 once a round is complete. */
 const CRASHED = OWN + 1;
+/** 1 after a thread has failed that had opened the barrier but never waited there; 0 once a round is complete. */
+const FAILED_EARLY = OWN + 2;
 
-/** How long the others wait for a thread to replace one that has crashed: a new one that opens it, or one that waits. */
-const REPLACEMENT_TIMEOUT_MS = 3000;
+export interface BarrierOptions {
+  /**
+   * A party that crashes may have left its phase half done, so the others throw. This is how long they first wait for a thread
+   * to replace it. Default: 3,000. `Infinity` waits for a replacement however late it comes.
+   */
+  readonly replacementTimeoutMs?: number | undefined;
+}
 
 interface BarrierData extends SharedData {
   readonly threads: number;
+  readonly replacementTimeoutMs: number;
 }
 
 /**
@@ -47,17 +56,23 @@ interface BarrierData extends SharedData {
  *   step.wait(); // what all have written is now visible to all
  * }
  */
-export function barrier(threads: number): Barrier {
+export function barrier(threads: number, options: BarrierOptions = {}): Barrier {
   requireWhole('threads', threads, 1, 2 ** 16, 'pass the number of threads that will use it');
-  return new Barrier({ ...createData('barrier', 'parking', { roles: [threads], ownWords: 2 }), threads });
+  // Anything else is the index that `sizes.map(barrier)` passes.
+  if (typeof options === 'object') requireOptions('barrier', options, 'replacementTimeoutMs');
+  const { replacementTimeoutMs = 3000 } = options;
+  requireTimeout(replacementTimeoutMs);
+  const data = createData('barrier', 'parking', { roles: [threads], ownWords: 3 });
+  return new Barrier({ ...data, threads, replacementTimeoutMs });
 }
 
 export class Barrier extends Shared {
   /** The number of threads that must arrive. */
   readonly threads: number;
-  readonly #waiters = new Waiters(this.control, READY, {
+  /** How long the others wait for a thread to replace a party that has crashed. */
+  readonly replacementTimeoutMs: number;
+  readonly #waiters = new Waiters(this, READY, {
     check: () => this.#requireParties(),
-    isSelfServed: () => false,
   });
   /** The words of this thread's seat, if it has one. */
   #seat: Words | undefined;
@@ -67,13 +82,14 @@ export class Barrier extends Shared {
   constructor(data: BarrierData) {
     super(data);
     this.threads = data.threads;
+    this.replacementTimeoutMs = data.replacementTimeoutMs;
   }
 
   /**
    * Block until all threads have called `wait` or `waitAsync`. Returns false on a timeout. A call that times out or
    * throws withdraws its arrival, and the others keep waiting.
    *
-   * @throws Error if a thread has crashed and no other has taken its place within 3 s; on the main thread also if after 10 s
+   * @throws Error if a party has crashed and no other thread has taken its place in time; on the main thread also if after 10 s
    *   some thread has not opened the barrier yet, or has ended.
    */
   wait(timeoutMs?: number): boolean {
@@ -113,9 +129,12 @@ export class Barrier extends Shared {
   }
 
   protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
-    if (departure !== 'left') markPeerLost(this.control);
-    if (role === PARTIES) this.#withdraw(holdsOf(this.seats[role], seat));
-    // [relaxed] pairs with requireParties' load
+    // Only a thread that fails runs its own cleanup. If the program has terminated one that is no party, nothing is missing.
+    // [relaxed] pairs with isPartyMissing's load
+    if (departure === 'crashed' && isOwn) Atomics.store(this.control, FAILED_EARLY, 1);
+    if (role !== PARTIES) return;
+    this.#withdraw(holdsOf(this.seats[role], seat));
+    // [relaxed] pairs with isPartyMissing's load
     if (departure === 'crashed') Atomics.store(this.control, CRASHED, maxThreadId() + 1);
     if (isOwn) this.#seat = undefined;
   }
@@ -146,7 +165,8 @@ export class Barrier extends Shared {
 
   /** Any thread that finds all arrived may call it, as the last one may be terminated before it does. */
   #nextRound(arrivals: i32): void {
-    Atomics.store(this.control, CRASHED, 0); // [relaxed] pairs with requireParties' load
+    Atomics.store(this.control, CRASHED, 0); // [relaxed] pairs with isPartyMissing's load
+    Atomics.store(this.control, FAILED_EARLY, 0); // [relaxed] as above
     // [seq-cst] before the signal; pairs with tryPass's load. Failure: another thread has done it.
     Atomics.compareExchange(this.control, ARRIVALS, arrivals, (arrivals | COUNT_MASK) + 1);
   }
@@ -177,18 +197,23 @@ export class Barrier extends Shared {
     return false;
   }
 
-  #requireParties(): void {
-    // [relaxed] checked again at the next tick; pairs with the stores in vacate and nextRound
+  #isPartyMissing(): boolean {
+    const [members, parties] = [seatedThreads(this.seats[MEMBERS]), seatedThreads(this.seats[PARTIES])];
+    if (parties.length === this.threads) return false;
+    // [relaxed] both are checked again at the next tick; pair with the stores in vacate and nextRound
     const firstNew = Atomics.load(this.control, CRASHED);
-    const isMissing =
-      firstNew !== 0 &&
-      seatedThreads(this.seats[PARTIES]).length < this.threads &&
-      !seatedThreads(this.seats[MEMBERS]).some((thread) => thread >= firstNew);
-    this.#missingSince = isMissing ? (this.#missingSince ?? nowMs()) : undefined;
-    if (this.#missingSince !== undefined && nowMs() - this.#missingSince >= REPLACEMENT_TIMEOUT_MS)
+    const hasFailed = Atomics.load(this.control, FAILED_EARLY) !== 0;
+    if (firstNew !== 0) return !members.some((thread) => thread >= firstNew);
+    // The main thread has a handle whether or not it takes part.
+    return hasFailed && new Set([...parties, ...members.filter((thread) => thread !== 0)]).size < this.threads;
+  }
+
+  #requireParties(): void {
+    this.#missingSince = this.#isPartyMissing() ? (this.#missingSince ?? nowMs()) : undefined;
+    if (this.#missingSince !== undefined && nowMs() - this.#missingSince >= this.replacementTimeoutMs)
       throw codedError(
         'ERR_CROSSCORE_THREAD_ENDED',
-        `A thread that uses the barrier has crashed or was terminated, and no other has taken its place within ${REPLACEMENT_TIMEOUT_MS / 1000} s: start one, and wait again.`,
+        `A thread that uses the barrier has crashed or was terminated, and no other has taken its place within ${this.replacementTimeoutMs / 1000} s: start one, and wait again.`,
       );
   }
 

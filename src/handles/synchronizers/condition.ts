@@ -4,15 +4,14 @@ import type { i32 } from '../../contract.ts';
 import { codedError, typeError } from '../../memory/errors.ts';
 import { OWN, READY } from '../control.ts';
 import { createData, handleOf, isHandle, recovered, Shared, type SharedData } from '../shared.ts';
-import { isThenable } from '../thenable.ts';
 import { nowMs } from '../threads/host.ts';
-import type { Departure } from '../threads/seats.ts';
 import { signal } from '../waiting/event.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { publish } from '../waiting/publish.ts';
 import type { Attempt } from '../waiting/wait.ts';
-import { markPeerLost, Waiters } from '../waiting/waiters.ts';
+import { Waiters } from '../waiting/waiters.ts';
 import { Mutex } from './mutex.ts';
+import { isAsync } from './section.ts';
 
 /** In the control block: the number of notifications, which wraps. */
 const SEQUENCE = OWN;
@@ -44,8 +43,7 @@ export function condition(mutex: Mutex): Condition {
 export class Condition extends Shared {
   /** The mutex that protects the data. */
   readonly mutex: Mutex;
-  readonly #waiters = new Waiters(this.control, READY, { isSelfServed: () => this.#hasNotified });
-  #hasNotified = false;
+  readonly #waiters = new Waiters(this, READY);
 
   constructor(data: ConditionData) {
     // First: if the mutex cannot be opened, no handle of the condition must be left.
@@ -63,16 +61,15 @@ export class Condition extends Shared {
     const deadline = nowMs() + (timeoutMs ?? 0);
     // With a timeout, the main thread's default one must not apply to the mutex either.
     const lockTimeoutMs = timeoutMs === undefined ? undefined : Number.POSITIVE_INFINITY;
+    const { suspendBlocking } = this.mutex.constructor as typeof Mutex; // as in waitAsync
     let leftMs = timeoutMs;
     while (!this.#check(isTrue)) {
       const isNotified = this.#prepare();
-      let notified: true | undefined;
-      this.mutex.unlock();
-      try {
-        notified = this.#waiters.block(isNotified, leftMs, 'wait()');
-      } finally {
-        this.mutex.lock(lockTimeoutMs);
-      }
+      const notified = suspendBlocking(
+        this.mutex,
+        () => this.#waiters.block(isNotified, leftMs, 'wait()'),
+        lockTimeoutMs,
+      );
       if (timeoutMs !== undefined) leftMs = Math.max(0, deadline - nowMs());
       if (!notified || leftMs === 0) return this.#check(isTrue);
     }
@@ -96,7 +93,6 @@ export class Condition extends Shared {
    */
   notifyAll(): void {
     publish();
-    this.#hasNotified = true;
     Atomics.add(this.control, SEQUENCE, 1); // [seq-cst] before the signal; pairs with the loads in prepare
     signal(this.control, READY);
   }
@@ -109,9 +105,7 @@ export class Condition extends Shared {
     this.notifyAll();
   }
 
-  protected vacate(_role: number, _seat: i32, departure: Departure): void {
-    if (departure === 'crashed') markPeerLost(this.control);
-  }
+  protected vacate(): void {}
 
   #check(isTrue: () => boolean): boolean {
     if (typeof isTrue !== 'function')
@@ -122,8 +116,8 @@ export class Condition extends Shared {
         'This thread does not hold the mutex: wait inside mutex.run(), or waitAsync inside runAsync().',
       );
     const answer: unknown = isTrue();
-    if (isThenable(answer))
-      throw typeError('The predicate is an async function or returns a thenable. Pass a synchronous function.');
+    if (isAsync(answer))
+      throw typeError('The predicate is an async function or returns a promise. Pass a synchronous function.');
     return Boolean(answer);
   }
 

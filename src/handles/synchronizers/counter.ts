@@ -5,7 +5,7 @@ import type { CounterSpec, i32, Words } from '../../contract.ts';
 import { typeError } from '../../memory/errors.ts';
 import { quoted } from '../../memory/quoted.ts';
 import { type Algorithm, algorithmOf, callsOf } from '../algorithm.ts';
-import { DEFAULT_ALGORITHMS } from '../defaults.ts';
+import { DEFAULT_ALGORITHMS, defaultThreads } from '../defaults.ts';
 import { requireOptions } from '../options.ts';
 import { createData, Shared, type SharedData } from '../shared.ts';
 import type { Departure } from '../threads/seats.ts';
@@ -14,7 +14,7 @@ import type { Departure } from '../threads/seats.ts';
 const ADDERS = 1;
 
 export interface CounterOptions {
-  /** How many threads may add. Default: 64. */
+  /** How many threads may add. Default: 64, or four per CPU if that is more. */
   readonly threads?: number | undefined;
   /** A name from the catalogue, or an imported algorithm (your own runs in JavaScript). Default: `per-thread`. */
   readonly algorithm?: string | CounterSpec | undefined;
@@ -36,7 +36,7 @@ interface CounterData extends SharedData {
  */
 export function counter(options: CounterOptions = {}): Counter {
   requireOptions('counter', options, 'threads', 'algorithm');
-  const { threads = 64, algorithm = DEFAULT_ALGORITHMS.counter } = options;
+  const { threads = defaultThreads(), algorithm = DEFAULT_ALGORITHMS.counter } = options;
   const { spec } = counterOf(algorithm);
   const create = (spare: number): Words => createWithSpare(spec, [threads], spare);
   return new Counter({ ...createData('counter', spec.name, { roles: [threads], create }), threads }, algorithm);

@@ -2,19 +2,15 @@
 
 import { createWithSpare } from '../../arena.ts';
 import raw from '../../atomics/synchronizers/latch.ts';
-import type { i32, Words } from '../../contract.ts';
+import type { Words } from '../../contract.ts';
 import { codedError } from '../../memory/errors.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { READY } from '../control.ts';
 import { createData, Shared, type SharedData } from '../shared.ts';
-import { type Departure, holdsOf } from '../threads/seats.ts';
 import { signal } from '../waiting/event.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { publish } from '../waiting/publish.ts';
-import { markPeerLost, Waiters } from '../waiting/waiters.ts';
-
-/** The word of a member's seat that is 1 once it has counted down. Plain accesses: its own, until it has ended. */
-const HAS_COUNTED = 0;
+import { Waiters } from '../waiting/waiters.ts';
 
 interface LatchData extends SharedData {
   readonly count: number;
@@ -36,7 +32,7 @@ export function latch(count: number): Latch {
 export class Latch extends Shared {
   /** The initial count. */
   readonly count: number;
-  readonly #waiters = new Waiters(this.control, READY, { isSelfServed: () => this.holds[HAS_COUNTED] !== 0 });
+  readonly #waiters = new Waiters(this, READY);
 
   constructor(data: LatchData) {
     super(data);
@@ -64,7 +60,6 @@ export class Latch extends Shared {
       // [seq-cst] publishes the caller's writes, and precedes the signal; pairs with isOpen's load
       left = Atomics.compareExchange(words, raw.layout.COUNT, expected, expected - tasks);
     }
-    this.holds[HAS_COUNTED] = 1;
     if (left === tasks) signal(this.control, READY);
   }
 
@@ -79,10 +74,7 @@ export class Latch extends Shared {
     await this.#waiters.wait(this.#tryPass, { signal: signalOf(options) });
   }
 
-  protected vacate(role: number, seat: i32, departure: Departure): void {
-    const hasCounted = holdsOf(this.seats[role], seat)[HAS_COUNTED] !== 0; // plain: its owner is this thread or has ended
-    if (departure === 'crashed' || !hasCounted) markPeerLost(this.control);
-  }
+  protected vacate(): void {}
 
   readonly #tryPass = (): true | undefined => this.isOpen || undefined;
 

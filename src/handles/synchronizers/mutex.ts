@@ -6,7 +6,7 @@ import type { i32, LockSpec, Words } from '../../contract.ts';
 import { codedError } from '../../memory/errors.ts';
 import { type Algorithm, algorithmOf, type Calls, compiled } from '../algorithm.ts';
 import { BROKEN, isReserved, READY } from '../control.ts';
-import { DEFAULT_ALGORITHMS } from '../defaults.ts';
+import { DEFAULT_ALGORITHMS, defaultThreads } from '../defaults.ts';
 import { requireOptions } from '../options.ts';
 import { createData, recover, Shared, type SharedData } from '../shared.ts';
 import { type Departure, holdsOf } from '../threads/seats.ts';
@@ -15,13 +15,13 @@ import { signal } from '../waiting/event.ts';
 import { type AwaitOptions, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { MAX_BYPASSES } from '../waiting/ticket.ts';
 import { Waiters } from '../waiting/waiters.ts';
-import { during, duringAsync, Guard, type OptionalGuard, type Section, tooLate } from './section.ts';
+import { during, duringAsync, Guard, type GuardPromise, type Section, tooLate } from './section.ts';
 
 /** The role of the threads that lock. The words of a seat are 1 while its thread holds the mutex, and while it is in a lock's own queue. */
 const LOCKERS = 1;
 
 export interface MutexOptions {
-  /** How many threads may use the mutex. Default: 64. */
+  /** How many threads may use the mutex. Default: 64, or four per CPU if that is more. */
   readonly threads?: number | undefined;
   /**
    * A name from the catalogue, or an imported algorithm (your own runs in JavaScript). With `recoverable`, other
@@ -43,7 +43,7 @@ interface MutexData extends SharedData {
  */
 export function mutex(options: MutexOptions = {}): Mutex {
   requireOptions('mutex', options, 'threads', 'algorithm');
-  const { threads = 64, algorithm = DEFAULT_ALGORITHMS.mutex } = options;
+  const { threads = defaultThreads(), algorithm = DEFAULT_ALGORITHMS.mutex } = options;
   const { spec } = lockOf(algorithm);
   const create = (spare: number): Words => createWithSpare(spec, [threads], spare);
   return new Mutex({ ...createData('mutex', spec.name, { roles: [threads], create }), threads }, algorithm);
@@ -91,7 +91,7 @@ export class Mutex extends Shared<LockSpec> {
   readonly #calls = lockCalls(this.chosen, this);
   readonly #at = this.words.byteOffset;
   readonly #controlAt = this.control.byteOffset;
-  readonly #waiters = new Waiters(this.control, READY, {
+  readonly #waiters = new Waiters(this, READY, {
     mayOthersProceed: () => !this.isHeld,
     maxBypasses: MAX_BYPASSES,
   });
@@ -101,6 +101,8 @@ export class Mutex extends Shared<LockSpec> {
   #held: Words = new Int32Array(1);
   /** The section of `run` or `runAsync` that holds the mutex. */
   #section: Held | undefined;
+  /** The guard whose acquisition holds the mutex. */
+  #guard: Guard | undefined;
 
   constructor(data: MutexData, algorithm: string | LockSpec = data.algorithm) {
     super(data, lockOf(algorithm));
@@ -133,9 +135,10 @@ export class Mutex extends Shared<LockSpec> {
    *
    * @example using guard = await lock.lockAsync();
    */
-  async lockAsync(options?: AwaitOptions): Promise<OptionalGuard> {
+  lockAsync<G = Guard>(options?: AwaitOptions): GuardPromise<G>;
+  async lockAsync(options?: AwaitOptions): Promise<Guard> {
     await this.#lockAsync(signalOf(options));
-    return new Guard(() => this.unlock()) as OptionalGuard;
+    return this.#newGuard();
   }
 
   /**
@@ -146,7 +149,7 @@ export class Mutex extends Shared<LockSpec> {
    */
   guard(timeoutMs?: number): Guard {
     if (!this.lock(timeoutMs)) throw tooLate('guard()', timeoutMs);
-    return new Guard(() => this.unlock());
+    return this.#newGuard();
   }
 
   /** Release the mutex. Throws if this thread does not hold it. */
@@ -159,6 +162,7 @@ export class Mutex extends Shared<LockSpec> {
     const maySleep = this.#calls.release(this.#at, this.#controlAt, this.#self) !== 0;
     this.#held[0] = 0; // plain: see #held
     if (maySleep) signal(this.control, READY);
+    this.#guard = undefined;
     this.#unpin();
   }
 
@@ -186,15 +190,28 @@ export class Mutex extends Shared<LockSpec> {
     });
   }
 
+  /** Releases a mutex while `wait` blocks: for conditions. */
+  static suspendBlocking<T>(mutex: Mutex, wait: () => T, lockTimeoutMs: number | undefined): T {
+    const guard = mutex.#guard;
+    mutex.unlock();
+    try {
+      return wait();
+    } finally {
+      mutex.lock(lockTimeoutMs);
+      mutex.#guard = guard;
+    }
+  }
+
   /** Releases a mutex while `wait` runs: for conditions. */
   static async suspend(mutex: Mutex, wait: () => Promise<unknown>): Promise<void> {
-    const section = mutex.#section;
+    const [section, guard] = [mutex.#section, mutex.#guard];
     if (section === BLOCKING) throw codedError('ERR_CROSSCORE_INVALID_STATE', NOT_AWAITED);
     mutex.#section = undefined;
     mutex.unlock();
     await wait().finally(async () => {
       await mutex.#lockAsync(undefined);
       mutex.#section = section;
+      mutex.#guard = guard;
       if (!section?.isOver) return;
       mutex.#section = undefined;
       mutex.unlock();
@@ -240,8 +257,17 @@ export class Mutex extends Shared<LockSpec> {
     else if (holdsOf(this.seats[LOCKERS], seat).includes(1)) Atomics.store(this.control, BROKEN, 1);
     if (!isOwn) return;
     if (this.isHeld) this.#unpin();
+    this.#guard = undefined;
     this.#self = -1;
     this.#held = new Int32Array(1);
+  }
+
+  #newGuard(): Guard {
+    const guard = new Guard(() => {
+      if (this.#guard === guard) this.unlock();
+    });
+    this.#guard = guard;
+    return guard;
   }
 
   readonly #end = (): void => {

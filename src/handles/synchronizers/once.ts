@@ -5,7 +5,7 @@ import { codedError } from '../../memory/errors.ts';
 import { OWN, READY } from '../control.ts';
 import { createData, Shared, type SharedData } from '../shared.ts';
 import { findSeat, holdsOf, takeSeat } from '../threads/seats.ts';
-import { type AwaitOptions, requireTimeout, signalOf } from '../waiting/limits.ts';
+import { type AwaitOptions, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
 import { Waiters } from '../waiting/waiters.ts';
 import { during, type Section, tooLate } from './section.ts';
 
@@ -27,7 +27,7 @@ export function once(): Once {
 
 export class Once extends Shared {
   /** Vacating the seat wakes them. */
-  readonly #waiters = new Waiters(this.control, READY);
+  readonly #waiters = new Waiters(this, READY);
 
   constructor(data: SharedData) {
     super(data);
@@ -40,7 +40,7 @@ export class Once extends Shared {
    * @throws Error named TimeoutError if the other thread has not finished after `timeoutMs`.
    */
   run(initialize: Section<void>, timeoutMs?: number): boolean {
-    requireTimeout(timeoutMs);
+    requireTimeoutIfChecked(timeoutMs);
     const isMine = this.#begin() ?? this.#block(timeoutMs);
     if (isMine === undefined) throw tooLate('run()', timeoutMs);
     if (!isMine) return false;

@@ -38,6 +38,13 @@ const MAX_DEPTH = 3;
 
 /** The sections in which the current async call runs. */
 const outerReads = new AsyncLocalStorage<readonly OuterRead[]>();
+let trackedReads = 0;
+
+/**
+ * Before Node.js 24, an AsyncLocalStorage slows down every promise of the thread. There it tracks only the sections that begin
+ * while a writer waits, which is enough for that writer, and is disabled after the last of them.
+ */
+const HOOKS_PROMISES = Number.parseInt(process.versions.node, 10) < 24;
 
 /**
  * Create a reader-writer lock. Post it to workers, which call `open` to get their own handle.
@@ -54,13 +61,13 @@ export function rwlock(): RwLock {
 }
 
 /**
- * Neither writers nor readers starve: see ticket.ts. A waiting writer holds back all later readers, except those that are
- * nested in a read, which would wait for themselves.
+ * Neither writers nor readers starve: see ticket.ts. A waiting writer holds back later readers, except those that are nested
+ * in a read. Its reservation lapses now and then, for the reads that an earlier one waits for in another way.
  */
 export class RwLock extends Shared {
-  readonly #reads = new Waiters(this.control, READY, { maxBypasses: MAX_BYPASSES });
+  readonly #reads = new Waiters(this, READY, { maxBypasses: MAX_BYPASSES });
   /** Readers that overlap never free the lock, so a writer does not wait to be bypassed. */
-  readonly #writes = new Waiters(this.control, READY, { maxBypasses: 0 });
+  readonly #writes = new Waiters(this, READY, { maxBypasses: 0, lapses: true });
 
   constructor(data: SharedData) {
     super(data);
@@ -90,13 +97,15 @@ export class RwLock extends Shared {
   /** The async form of `read`, whose section may await. */
   async readAsync<T>(section: () => T | PromiseLike<T>, options?: AwaitOptions): Promise<T> {
     const depth = await this.#lockToReadAsync(options);
-    if (depth > MAX_DEPTH) return duringAsync(section, this.#endRead);
+    if (depth > MAX_DEPTH || (HOOKS_PROMISES && !isReserved(this.control))) return duringAsync(section, this.#endRead);
     const read = { lock: this, depth, isOver: false };
     const outer = (outerReads.getStore() ?? []).filter(({ isOver }) => !isOver);
+    trackedReads++;
     return duringAsync(
       () => outerReads.run([...outer, read], section),
       () => {
         read.isOver = true;
+        if (--trackedReads === 0 && HOOKS_PROMISES) outerReads.disable();
         this.#endRead();
       },
     );
@@ -120,10 +129,7 @@ export class RwLock extends Shared {
     return new Guard(this.#endWrite);
   }
 
-  /**
-   * The async form of `readGuard`. Do not await another read while you hold the guard: it would queue behind a waiting
-   * writer.
-   */
+  /** The async form of `readGuard`. A read that you await while you hold the guard is delayed by a waiting writer. */
   async readGuardAsync(options?: AwaitOptions): Promise<Guard> {
     await this.#lockToReadAsync(options);
     return new Guard(this.#endRead);
@@ -145,8 +151,8 @@ export class RwLock extends Shared {
   }
 
   #lockToRead(timeoutMs: number | undefined): void {
-    requireTimeout(timeoutMs);
     const { holds } = this;
+    if (holds[READERS] === 0) requireTimeout(timeoutMs); // a nested read ignores it
     if (holds[WRITERS] !== 0)
       throw codedError(
         'ERR_CROSSCORE_DEADLOCK',

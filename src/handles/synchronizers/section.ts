@@ -1,6 +1,8 @@
 /** Code that runs while a thread holds something. */
+import { types } from 'node:util';
 import { codedError, typeError } from '../../memory/errors.ts';
 import { isThenable } from '../thenable.ts';
+import { CHECKS_ALL } from '../waiting/limits.ts';
 
 /** An async function would go on after the release: the type excludes it, and so does `during`. */
 export type Section<T> = () => T extends PromiseLike<unknown> ? never : T;
@@ -14,16 +16,20 @@ export function during<T>(section: Section<T>, release: () => void, instead: str
   let result: T;
   try {
     result = section();
-    if (isThenable(result))
+    if (isAsync(result))
       throw typeError(
-        `The section is an async function or returns a thenable, so it would continue after the release. Use ${instead}.`,
+        `The section is an async function or returns a promise, so it would continue after the release. Use ${instead}.`,
       );
   } catch (error) {
     throw failed(error, release);
   }
-  /** Release the lock or the permit. Only the first call has an effect. */
   release();
   return result;
+}
+
+/** Whether a function that has returned this is still running. Another thenable, such as a query builder, may be just a value. */
+export function isAsync(result: unknown): boolean {
+  return isThenable(result) && (CHECKS_ALL || types.isPromise(result));
 }
 
 /** Releases, and returns the section's error: another one from `release` would only follow from it. */
@@ -52,7 +58,7 @@ export class Guard {
     this.#release = release;
   }
 
-  /** Release the lock or the permit. Only the first call has an effect. */
+  /** Release the lock or the permit. It has no effect if this acquisition was released before. */
   release(): void {
     const release = this.#release;
     this.#release = undefined;
@@ -65,9 +71,14 @@ export class Guard {
   }
 }
 
-/** What `lockAsync` and `acquireAsync` resolve to. `void` keeps their promises assignable to `Promise<void>`. */
-// biome-ignore lint/suspicious/noConfusingVoidType: as above
-export type OptionalGuard = Guard & void;
+/**
+ * What `lockAsync` and `acquireAsync` return: a promise of a Guard that programs may also use as a `Promise<void>`. `G` is
+ * inferred as void where that is expected, and the overloads that `await` cannot call keep the promise assignable elsewhere.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: no other overload fits those of every promise
+export type GuardPromise<G = Guard> = Record<'then' | 'catch' | 'finally', (this: never, ...args: any[]) => any> &
+  // biome-ignore lint/suspicious/noConfusingVoidType: as above
+  Promise<[G] extends [void] ? G : Guard>;
 
 /** As `during`, and waits for what `section` awaits. */
 export async function duringAsync<T>(section: () => T | PromiseLike<T>, release: () => void): Promise<T> {

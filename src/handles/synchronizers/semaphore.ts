@@ -1,5 +1,6 @@
 /** Permits that threads take and return: at most so many do something at once. */
 
+import { scheduler } from 'node:timers/promises';
 import { createWithSpare } from '../../arena.ts';
 import raw from '../../atomics/synchronizers/semaphore.ts';
 import type { i32, Words } from '../../contract.ts';
@@ -8,25 +9,27 @@ import { algorithmOf, callsOf } from '../algorithm.ts';
 import { isReserved, OWN, READY } from '../control.ts';
 import { createData, recover, Shared, type SharedData } from '../shared.ts';
 import { type Departure, holdsOf } from '../threads/seats.ts';
+import { type Exit, hasCommunicated, wasOwnWorker } from '../threads/threads.ts';
 import { signal } from '../waiting/event.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { publish } from '../waiting/publish.ts';
 import { MAX_BYPASSES } from '../waiting/ticket.ts';
-import { markPeerLost, Waiters } from '../waiting/waiters.ts';
-import { during, duringAsync, Guard, type OptionalGuard, type Section, tooLate } from './section.ts';
+import { Waiters } from '../waiting/waiters.ts';
+import { during, duringAsync, Guard, type GuardPromise, type Section, tooLate } from './section.ts';
 
 /**
- * The words of a member's seat: the permits that it holds for a section or for `guard()`, and those that it has acquired and that
- * any thread may release. Plain accesses: only this thread uses them, until it has ended.
+ * The words of a member's seat: the permits that it holds for a section or for `guard()`, those that it has acquired and that
+ * any thread may release, and 1 once it has released one of the latter itself. Plain accesses: only this thread uses them,
+ * until it has ended.
  */
-const [SCOPED, UNSCOPED] = [0, 1];
+const [SCOPED, UNSCOPED, RELEASES_OWN] = [0, 1, 2];
 
 /** In the control block. 1 once a thread has released a permit that it had not acquired: unscoped ones then have no owner. */
 const HANDED_OVER = OWN;
-/** Two words: the scoped and the unscoped permits of dead threads that were returned. See `#isForDeadThread`. */
+/** How many permits of dead threads were returned. See `#isRepeated`. */
 const RECLAIMED = OWN + 1;
 /** 1 once a thread has acquired an unscoped permit, which another thread might release. */
-const HAS_UNSCOPED = OWN + 3;
+const HAS_UNSCOPED = OWN + 2;
 
 interface SemaphoreData extends SharedData {
   readonly permits: number;
@@ -42,7 +45,7 @@ interface SemaphoreData extends SharedData {
  */
 export function semaphore(permits: number): Semaphore {
   const create = (spare: number): Words => createWithSpare(raw, [permits], spare);
-  return new Semaphore({ ...createData('semaphore', raw.name, { ownWords: 4, create }), permits });
+  return new Semaphore({ ...createData('semaphore', raw.name, { ownWords: 3, create }), permits });
 }
 
 /** No waiting call starves: see ticket.ts. `tryAcquire` and a timeout of 0 take a free permit even if calls wait. */
@@ -51,13 +54,14 @@ export class Semaphore extends Shared {
   readonly permits: number;
   readonly #calls = callsOf(algorithmOf('semaphore', raw), this, 'tryAcquire');
   readonly #at = this.words.byteOffset;
-  readonly #waiters = new Waiters(this.control, READY, {
-    mayOthersProceed: () => this.available > 0,
+  readonly #waiters = new Waiters(this, READY, {
+    mayOthersProceed: () => this.#free > 0,
     maxBypasses: MAX_BYPASSES,
-    isSelfServed: () => this.#hasSupplied || this.holds[SCOPED] > 0 || (this.holds[UNSCOPED] > 0 && this.#hasOwners()),
   });
-  /** This thread has released a permit that it had not acquired. */
-  #hasSupplied = false;
+  /** Permits of this thread's dead workers that it has yet to return: see `vacate`. */
+  #orphans = 0;
+  /** Advances when `release` returns the last permit in use. Earlier guards then hold nothing. */
+  #generation = 0;
   #hasUnscoped = false;
 
   constructor(data: SemaphoreData) {
@@ -67,7 +71,8 @@ export class Semaphore extends Shared {
 
   /** The number of permits that can be acquired now. */
   get available(): number {
-    return Atomics.load(this.words, raw.layout.PERMITS); // [seq-cst] pairs with the updates in acquire and release
+    this.#reclaimOrphans();
+    return this.#free;
   }
 
   /** Take a permit, blocking until there is one. Returns false on a timeout. */
@@ -77,7 +82,10 @@ export class Semaphore extends Shared {
 
   /** Take a permit without waiting. Returns false if there is none. */
   tryAcquire(): boolean {
-    return this.#try(UNSCOPED) ?? (recover() && this.#try(UNSCOPED) === true);
+    if (this.#try(UNSCOPED)) return true;
+    recover();
+    this.#reclaimOrphans();
+    return this.#try(UNSCOPED) ?? false;
   }
 
   /**
@@ -85,9 +93,13 @@ export class Semaphore extends Shared {
    *
    * @example using permit = await downloads.acquireAsync();
    */
-  async acquireAsync(options?: AwaitOptions): Promise<OptionalGuard> {
+  acquireAsync<G = Guard>(options?: AwaitOptions): GuardPromise<G>;
+  async acquireAsync(options?: AwaitOptions): Promise<Guard> {
     await this.#waiters.wait(() => this.#try(UNSCOPED), { signal: signalOf(options) });
-    return new Guard(() => this.release()) as OptionalGuard;
+    const generation = this.#generation;
+    return new Guard(() => {
+      if (generation === this.#generation) this.release();
+    });
   }
 
   /**
@@ -97,16 +109,22 @@ export class Semaphore extends Shared {
    */
   guard(timeoutMs?: number): Guard {
     if (!this.#acquire(SCOPED, timeoutMs)) throw tooLate('guard()', timeoutMs);
-    return new Guard(this.#endScope);
+    const generation = this.#generation;
+    return new Guard(() => {
+      if (generation === this.#generation) this.#endScope();
+      else if (this.holds[SCOPED] > 0) this.holds[SCOPED]--;
+    });
   }
 
   /** Return one permit. Any thread may do so, once for each `acquire`. */
   release(permits: 1 = 1): void {
     if (permits !== 1) throw typeError(`release() returns one permit, not ${permits}: call it once for each.`);
     const isOwn = this.holds[UNSCOPED] > 0;
-    if (!isOwn && this.#isForDeadThread()) return;
+    if (!isOwn && this.#isRepeated()) return;
+    const isLast = this.permits > 0 && this.#free === this.permits - 1;
     this.#release(isOwn ? UNSCOPED : undefined);
-    this.#hasSupplied ||= !isOwn;
+    if (isOwn) this.holds[RELEASES_OWN] = 1;
+    if (isLast) this.#generation++;
   }
 
   /**
@@ -126,25 +144,54 @@ export class Semaphore extends Shared {
     return duringAsync(section, this.#endScope);
   }
 
-  /** A thread that finishes with unscoped permits may have left them to another one; one that crashes has not. */
-  protected vacate(role: number, seat: i32, departure: Departure): void {
+  /** Only its parent knows whether a thread has posted a message, so the parent decides about unscoped permits. */
+  protected override exit(exit: Exit): void {
+    if (exit === 'finished' || this.holds[UNSCOPED] === 0) super.exit(exit);
+  }
+
+  /**
+   * Returns a dead thread's scoped permits. An unscoped one may have gone to another thread together with a job, unless the
+   * dead thread has released its own before, or has not communicated.
+   */
+  protected vacate(role: number, seat: i32, departure: Departure, _isOwn: boolean, thread: number): void {
     const holds = holdsOf(this.seats[role], seat);
-    const hasOwners = this.#hasOwners();
+    this.#reclaimScoped(holds);
+    // plain, as all here: the owner is this thread or has ended
+    if (departure !== 'crashed' || holds[UNSCOPED] === 0 || (!holds[RELEASES_OWN] && hasCommunicated(thread))) return;
+    this.#orphans += holds[UNSCOPED];
+    holds[UNSCOPED] = 0;
+    // The parent's `exit` listeners come first: they may release these permits themselves.
+    if (wasOwnWorker(thread)) void scheduler.yield().then(() => this.#reclaimOrphans());
+    else this.#reclaimOrphans();
+  }
+
+  get #free(): number {
+    return Atomics.load(this.words, raw.layout.PERMITS); // [seq-cst] pairs with the updates in acquire and release
+  }
+
+  #reclaimScoped(holds: Words): void {
     // plain: the owner is this thread or has ended
-    for (const kind of hasOwners && departure === 'crashed' ? [SCOPED, UNSCOPED] : [SCOPED])
-      while (holds[kind] > 0 && !this.#isFull()) {
-        this.#addPermit();
-        holds[kind]--;
-        if (hasOwners) Atomics.add(this.control, RECLAIMED + kind, 1); // [relaxed] pairs with takeReclaimed's exchange
-      }
-    // Others may wait for permits that this thread has left to another one, or for releases that it was to make.
-    const isMissed = departure === 'crashed' ? !hasOwners : this.permits > 0 && holds[UNSCOPED] > 0; // plain: as above
-    if (isMissed) markPeerLost(this.control);
+    while (holds[SCOPED] > 0 && !this.#isFull()) {
+      this.#addPermit();
+      holds[SCOPED]--;
+      if (this.#hasOwners()) Atomics.add(this.control, RECLAIMED, 1); // [relaxed] pairs with takeReclaimed's exchange
+    }
+  }
+
+  #reclaimOrphans(): void {
+    if (this.#orphans === 0) return;
+    for (; this.#orphans > 0 && this.#hasOwners() && !this.#isFull(); this.#orphans--) {
+      this.#addPermit();
+      Atomics.add(this.control, RECLAIMED, 1); // [relaxed] pairs with takeReclaimed's exchange
+    }
+    this.#orphans = 0;
+    signal(this.control, READY);
   }
 
   #acquire(kind: number, timeoutMs: number | undefined): boolean {
     requireTimeout(timeoutMs);
     if (!isReserved(this.control) && this.#try(kind)) return true;
+    this.#reclaimOrphans();
     return this.#waiters.block(() => this.#try(kind), timeoutMs, 'acquire()') ?? false;
   }
 
@@ -158,7 +205,7 @@ export class Semaphore extends Shared {
 
   #announceUnscoped(): void {
     this.#hasUnscoped = true;
-    Atomics.store(this.control, HAS_UNSCOPED, 1); // [relaxed] precedes any handover; pairs with isForDeadThread's load
+    Atomics.store(this.control, HAS_UNSCOPED, 1); // [relaxed] precedes any handover; pairs with isRepeated's load
   }
 
   readonly #endScope = (): void => {
@@ -168,7 +215,7 @@ export class Semaphore extends Shared {
   /** @param kind - of this thread's permit. Undefined: it has none. */
   #release(kind: number | undefined): void {
     const isSurplus = this.#isFull();
-    if (isSurplus && !this.#takeReclaimed(SCOPED))
+    if (isSurplus && !this.#takeReclaimed())
       throw codedError(
         'ERR_CROSSCORE_INVALID_STATE',
         `No permit of ${this.permits} is in use: call release() once after each acquire(), or begin with semaphore(0).`,
@@ -188,7 +235,7 @@ export class Semaphore extends Shared {
   }
 
   #isFull(): boolean {
-    return this.permits > 0 && this.available >= this.permits;
+    return this.permits > 0 && this.#free >= this.permits;
   }
 
   /** Whether every permit is released by the thread that acquired it, as far as that is known. */
@@ -197,21 +244,19 @@ export class Semaphore extends Shared {
   }
 
   /**
-   * A program may release a dead worker's permit itself, which must not return it twice. A release by a thread that holds none
-   * counts as that, unless the permit was scoped and the release may be a handover. If that guess is wrong, a later release
-   * finds the semaphore full, and is ignored instead.
+   * A program may release a dead worker's permit itself, which must not return it twice. A release is known to be that if no
+   * unscoped permit was ever acquired, or if none is in use (see `#release`). Any other returns a permit.
    */
-  #isForDeadThread(): boolean {
+  #isRepeated(): boolean {
     recover();
-    if (this.#takeReclaimed(UNSCOPED)) return true;
     // [relaxed] pairs with announceUnscoped's store
-    return Atomics.load(this.control, HAS_UNSCOPED) === 0 && this.#takeReclaimed(SCOPED);
+    return Atomics.load(this.control, HAS_UNSCOPED) === 0 && this.#takeReclaimed();
   }
 
-  #takeReclaimed(kind: number): boolean {
-    // [relaxed] pairs with vacate's add. Ends with one or without any; a failed exchange returns the new number.
-    for (let left = Atomics.load(this.control, RECLAIMED + kind); left > 0; ) {
-      const found = Atomics.compareExchange(this.control, RECLAIMED + kind, left, left - 1); // [relaxed] as above
+  #takeReclaimed(): boolean {
+    // [relaxed] pairs with the adds of the reclaim methods. Ends with one or without any; a failed exchange returns the new number.
+    for (let left = Atomics.load(this.control, RECLAIMED); left > 0; ) {
+      const found = Atomics.compareExchange(this.control, RECLAIMED, left, left - 1); // [relaxed] as above
       if (found === left) return true;
       left = found;
     }

@@ -1,7 +1,7 @@
 /**
  * Seats: which threads have a role in an object, and what each of them holds.
  *
- * A seat is its owner, then two words that only the owner writes. They record what it holds, so that another thread can
+ * A seat is its owner, then HOLD_WORDS words that only the owner writes. They record what it holds, so that another thread can
  * release that once the owner has died. V8 terminates a thread only in a loop, in a wait, or at the entry of a function,
  * built-in ones such as `Atomics.add` included. An owner therefore writes the record right after the atomic operation that
  * acquires or releases, with none of these in between. A WebAssembly function can also be terminated at its return, once,
@@ -14,7 +14,8 @@ import { type Exit, exitOf } from './threads.ts';
 /** Why a thread gives up a seat: it has ended, or it has `left` and runs on. */
 export type Departure = Exit | 'left';
 
-const SEAT_WORDS = 3;
+export const HOLD_WORDS = 3;
+const SEAT_WORDS = 1 + HOLD_WORDS;
 
 /** Owners. Positive: a thread's id + 1. Negative: vacant, and the last owner negated. UNUSED seats come last. */
 const UNUSED = 0;
@@ -99,7 +100,7 @@ function awaitVacancy(seats: Words, owners: readonly number[]): boolean {
 export function vacateSeats(
   seats: Words,
   departureOf: (thread: number, seat: number) => Departure | undefined,
-  release: (seat: number, departure: Departure, isOwn: boolean) => void,
+  release: (seat: number, departure: Departure, isOwn: boolean, thread: number) => void,
 ): boolean {
   let hasFreed = false;
   for (const [seat, owner] of ownersOf(seats).entries()) {
@@ -112,9 +113,9 @@ export function vacateSeats(
     const departure = owner < VACATING ? departureOf(thread, seat) : exitOf(thread) && 'finished';
     // [acquire] success: no other thread vacates this seat; pairs with takeSeat's exchange
     if (!departure || Atomics.compareExchange(seats, at, owner, VACATING + ME) !== owner) continue;
-    release(seat, departure, owner === ME);
+    release(seat, departure, owner === ME, thread);
     const holds = holdsOf(seats, seat);
-    holds[0] = holds[1] = 0; // plain: the owner is this thread or has ended; published by the store below
+    holds[0] = holds[1] = holds[2] = 0; // plain: the owner is this thread or has ended; published by the store below
     Atomics.store(seats, at, -(thread + 1)); // [release] pairs with takeSeat's exchange
     Atomics.notify(seats, at); // pairs with the wait in awaitVacancy
     hasFreed = true;

@@ -12,19 +12,29 @@ export type Exit = 'finished' | 'crashed';
 
 /** The table: the number of exits so far, the highest thread id, then a record for each thread. */
 const [EXITS, MAX_ID, RECORDS] = [0, 1, 2];
-/** A record: `4 * id` plus the index in STATES, then the parent's id. A later thread with the same place overwrites it. */
-const PARENT = 1;
+/**
+ * A record: `4 * id` plus the index in STATES, the parent's id, and 1 once the thread is known to communicate. A later thread
+ * with the same place overwrites it.
+ */
+const [PARENT, COMMUNICATES, RECORD_WORDS] = [1, 2, 3];
 const STATES = [undefined, 'running', 'finished', 'crashed'] as const;
 const MAX_RECORDS = 4096;
 
 const KEY = `crosscore.${LAYOUT_VERSION}.threads`;
 const table =
   (getEnvironmentData(KEY) as Words | undefined) ??
-  new Int32Array(new SharedArrayBuffer(4 * (RECORDS + 2 * MAX_RECORDS)));
+  new Int32Array(new SharedArrayBuffer(4 * (RECORDS + RECORD_WORDS * MAX_RECORDS)));
 setEnvironmentData(KEY, table);
 
 let running = 0;
 const listeners: (() => void)[] = [];
+
+/** Observes the calls that copy data to a worker. Of `new Worker`, only the end can be observed. */
+interface SendObserver {
+  before(): void;
+  after(worker: number): void;
+}
+let sendObserver: SendObserver | undefined;
 
 // Published by the constructor of Worker. It also works under jest, whose `process` is a copy that gets no 'worker' events.
 subscribe('worker_threads', (message) => {
@@ -35,13 +45,25 @@ subscribe('worker_threads', (message) => {
   // Not a listener: this must precede all of the program's, and survive its removeAllListeners().
   const emit: (event: string | symbol, ...args: unknown[]) => boolean = worker.emit.bind(worker);
   worker.emit = (event: string | symbol, ...args: unknown[]): boolean => {
-    if (event === 'exit') {
+    if (event === 'message') markCommunicating(id);
+    else if (event === 'exit') {
       recordExit(id, args[0] === 0 ? 'finished' : 'crashed');
       changeRunning(-1);
     }
     return emit(event, ...args);
   };
+  sendObserver?.after(id);
+  const post: (...args: Parameters<Worker['postMessage']>) => void = worker.postMessage.bind(worker);
+  worker.postMessage = (...args): void => {
+    sendObserver?.before();
+    post(...args);
+    sendObserver?.after(id);
+  };
 });
+
+export function onSendToWorker(observer: SendObserver): void {
+  sendObserver = observer;
+}
 
 function changeRunning(by: number): void {
   running += by;
@@ -74,6 +96,26 @@ export function exitOf(thread: number): Exit | undefined {
   return state === 'running' ? undefined : state;
 }
 
+/** Also true of a thread whose record was overwritten. */
+export function isRunning(thread: number): boolean {
+  return exitOf(thread) === undefined;
+}
+
+/** Whether this thread has started `thread`, which has ended. */
+export function wasOwnWorker(thread: number): boolean {
+  return Atomics.load(table, recordOf(thread) + PARENT) === threadId; // [relaxed] ordered by exitOf; pairs with recordStart's store
+}
+
+/** The thread can reach others: it has posted a message to its parent, has several objects, or belongs to a pool. */
+export function markCommunicating(thread: number = threadId): void {
+  Atomics.store(table, recordOf(thread) + COMMUNICATES, 1); // [relaxed] published by setState; pairs with hasCommunicated's load
+}
+
+/** Of a thread that has ended. Its parent has received all its messages by then. */
+export function hasCommunicated(thread: number): boolean {
+  return Atomics.load(table, recordOf(thread) + COMMUNICATES) !== 0; // [relaxed] ordered by exitOf; pairs with markCommunicating's store
+}
+
 function stateOf(thread: number): (typeof STATES)[number] {
   const word = Atomics.load(table, recordOf(thread)); // [acquire] pairs with setState's store
   return word >> 2 === thread ? STATES[word & 3] : undefined;
@@ -85,12 +127,13 @@ function setState(thread: number, state: (typeof STATES)[number]): void {
 }
 
 function recordOf(thread: number): number {
-  return RECORDS + 2 * (thread % MAX_RECORDS);
+  return RECORDS + RECORD_WORDS * (thread % MAX_RECORDS);
 }
 
 function recordStart(thread: number): void {
   setState(thread, undefined); // so that the record's last thread is not taken for a child of this one
   Atomics.store(table, recordOf(thread) + PARENT, threadId); // [relaxed] pairs with isChild's load
+  Atomics.store(table, recordOf(thread) + COMMUNICATES, 0); // [relaxed] pairs with hasCommunicated's load
   setState(thread, 'running');
   // [relaxed] a maximum; pairs with maxThreadId's load. A failed exchange returns the other thread's value.
   for (let max = 0; max < thread; ) max = Atomics.compareExchange(table, MAX_ID, max, thread);
@@ -106,7 +149,7 @@ function recordExit(thread: number, exit: Exit): void {
 }
 
 function isChild(thread: number, parent: number): boolean {
-  const isRunning = (): boolean => stateOf(thread) === 'running';
+  const isRecorded = (): boolean => stateOf(thread) === 'running';
   // [relaxed] the record was not overwritten if the thread is running before and after; pairs with recordStart's store
-  return isRunning() && Atomics.load(table, recordOf(thread) + PARENT) === parent && isRunning();
+  return isRecorded() && Atomics.load(table, recordOf(thread) + PARENT) === parent && isRecorded();
 }

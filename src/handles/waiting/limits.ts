@@ -20,9 +20,14 @@ export interface AwaitOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Every blocking method calls it first: otherwise a wrong timeout would be noticed only when a call has to wait. */
+/** Blocking methods call it first: otherwise a wrong timeout would be noticed only when a call has to wait. */
 export function requireTimeout(timeoutMs: number | undefined): void {
   if (timeoutMs !== undefined && !(typeof timeoutMs === 'number' && timeoutMs >= 0)) rejectTimeout(timeoutMs);
+}
+
+/** For the methods that released programs may call with any timeout, as long as they need not wait. */
+export function requireTimeoutIfChecked(timeoutMs: number | undefined): void {
+  if (CHECKS_ALL) requireTimeout(timeoutMs);
 }
 
 function rejectTimeout(timeoutMs: unknown): never {
@@ -32,14 +37,14 @@ function rejectTimeout(timeoutMs: unknown): never {
 /** The signal of a call that may wait. Throws its reason if it is aborted already. */
 export function signalOf(options: AwaitOptions = {}, ...otherOptions: readonly string[]): AbortSignal | undefined {
   const stray = strayOption(options, ['signal', ...otherOptions]);
-  const signal = options?.signal;
-  const isWrong = signal !== undefined && signal !== null && typeof signal.throwIfAborted !== 'function';
+  const signal = options?.signal || undefined; // null, as `fetch` allows, or the false of `isLimited && signal`
+  const isWrong = signal && typeof signal.throwIfAborted !== 'function';
   if (stray !== undefined || isWrong)
     throw typeError(
       `Expected { signal } as options, found ${isWrong ? `{ signal: ${typeName(signal)} }` : stray}: for a timeout, pass { signal: AbortSignal.timeout(100) }.`,
     );
   signal?.throwIfAborted();
-  return signal ?? undefined; // null, as `fetch` allows
+  return signal;
 }
 
 type OnProgress = (done: number, total: number) => void;

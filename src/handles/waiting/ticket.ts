@@ -8,6 +8,10 @@
  * A reservation is a lease that its waiter renews. An async call cannot use its turn while its thread is busy, and the
  * others must not wait for that. A waiter that has missed a renewal doubles its lease, so it does not starve either.
  *
+ * The holders of a read lock may wait for a later read, which would defer to a waiting writer forever. So a writer's
+ * reservation lapses: it holds for a period, lets others pass for as long, and then the period doubles. Such a read gets in,
+ * and some period outlasts the reads that wait for nothing.
+ *
  * Source: Fich, Luchangco, Moir & Shavit, "Obstruction-free algorithms can be practically wait-free", DISC 2005, for the
  * priority of the oldest timestamp with a failure detector; barging until a waiter is bypassed is the starvation mode of
  * Go's sync.Mutex and the handoff of Linux's mutex.
@@ -16,7 +20,7 @@
  * reservation signals, because the calls that deferred sleep on the same event.
  */
 import type { i32, Words } from '../../contract.ts';
-import { EXPIRES, NEXT_TICKET, RESERVED } from '../control.ts';
+import { EXPIRES, LAPSED, NEXT_TICKET, RESERVED } from '../control.ts';
 import { nowMs } from '../threads/host.ts';
 import { signal } from './event.ts';
 import { TICK_MS } from './watchdog.ts';
@@ -25,6 +29,7 @@ import { TICK_MS } from './watchdog.ts';
 export const MAX_BYPASSES = 4; // [explored as 1]
 
 const FIRST_LEASE_MS = 2 * TICK_MS;
+const FIRST_PERIOD_MS = 2 * TICK_MS;
 
 export class Ticket {
   readonly #control: Words;
@@ -34,8 +39,13 @@ export class Ticket {
   #leaseMs = FIRST_LEASE_MS;
   /** Of this ticket's last reservation. */
   #expiresMs = Number.POSITIVE_INFINITY;
+  /** When the reservation lapses or holds again, and the current period. */
+  #togglesMs: number | undefined;
+  #periodMs = FIRST_PERIOD_MS;
+  #hasLapsed = false;
 
-  constructor(control: Words, event: i32) {
+  constructor(control: Words, event: i32, lapses = false) {
+    this.#togglesMs = lapses ? undefined : Number.POSITIVE_INFINITY;
     this.#control = control;
     this.#event = event;
     this.#number = Atomics.add(control, NEXT_TICKET, 2) | 1; // [relaxed] pairs with the adds of other calls
@@ -50,7 +60,8 @@ export class Ticket {
     const reserved = this.#reserved();
     if (!this.#isOlder(reserved)) return false;
     // [relaxed] ordered by the load of RESERVED; pairs with reserve's store
-    if (((Atomics.load(this.#control, EXPIRES) - nowMs()) | 0) >= 0) return true;
+    if (((Atomics.load(this.#control, EXPIRES) - nowMs()) | 0) >= 0)
+      return Atomics.load(this.#control, LAPSED) !== reserved; // [seq-cst] after prepare; pairs with lapseIfDue's store
     if (this.#clear(reserved)) signal(this.#control, this.#event);
     return false;
   }
@@ -64,7 +75,9 @@ export class Ticket {
       this.#expiresMs = now + this.#leaseMs;
       Atomics.store(this.#control, EXPIRES, this.#expiresMs | 0); // [relaxed] pairs with mustDefer's load
       // [release] publishes EXPIRES; pairs with the loads of RESERVED
-      if (Atomics.compareExchange(this.#control, RESERVED, reserved, this.#number) === reserved) return;
+      if (Atomics.compareExchange(this.#control, RESERVED, reserved, this.#number) !== reserved) continue;
+      this.#lapseIfDue(now);
+      return;
     }
     this.#expiresMs = Number.POSITIVE_INFINITY;
   }
@@ -74,6 +87,17 @@ export class Ticket {
     if (this.#expiresMs === Number.POSITIVE_INFINITY) return false;
     this.#expiresMs = Number.POSITIVE_INFINITY;
     return this.#clear(this.#number);
+  }
+
+  #lapseIfDue(now: number): void {
+    this.#togglesMs ??= now + this.#periodMs;
+    if (now < this.#togglesMs) return;
+    if (this.#hasLapsed) this.#periodMs *= 2;
+    this.#hasLapsed = !this.#hasLapsed;
+    this.#togglesMs = now + this.#periodMs;
+    // [seq-cst] Dekker: before the signal's load of the waiter bit; pairs with mustDefer's load
+    Atomics.store(this.#control, LAPSED, this.#hasLapsed ? this.#number : 0);
+    if (this.#hasLapsed) signal(this.#control, this.#event);
   }
 
   #clear(reserved: i32): boolean {

@@ -20,8 +20,8 @@ export interface Policy {
   readonly maxBypasses?: number;
   /** Present if a call may back off. It needs `maxBypasses`: each backoff counts as a wake-up in vain. */
   readonly backoff?: Backoff;
-  /** Whether this thread is known to end such waits itself: see `Sleeper.isOrphaned`. Absent: a call is never orphaned. */
-  readonly isSelfServed?: () => boolean;
+  /** Whether a reservation lapses now and then: see ticket.ts. It needs `maxBypasses`. */
+  readonly lapses?: boolean;
   /** Called at every tick of a sleep; throws to end the wait. */
   readonly check?: () => void;
 }
@@ -47,10 +47,15 @@ export class Wait<T> {
     this.#event = event;
     this.#policy = policy;
     this.#attempt = attempt;
-    this.#ticket = policy.maxBypasses === undefined ? undefined : new Ticket(control, event);
+    this.#ticket = policy.maxBypasses === undefined ? undefined : new Ticket(control, event, policy.lapses);
   }
 
   readonly attempt: Attempt<T> = () => (this.#ticket?.mustDefer() ? undefined : this.#attempt());
+
+  /** Whether it waits for an older call, which proceeds or loses its reservation in time. */
+  get isDeferring(): boolean {
+    return this.#ticket?.mustDefer() ?? false;
+  }
 
   /** Whether the next sleep must end after BACKOFF_MS, which counts as being woken. */
   get isBackingOff(): boolean {

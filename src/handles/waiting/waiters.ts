@@ -1,11 +1,10 @@
 /** The calls of one thread that wait at one event of an object: they spin, then sleep, blocking or async. */
 import type { i32, Words } from '../../contract.ts';
-import { PEER_LOST, READY } from '../control.ts';
-import { recover } from '../shared.ts';
+import { isInWorker, recover, type Shared } from '../shared.ts';
 import { nowMs } from '../threads/host.ts';
 import { BACKOFF_MS } from './backoff.ts';
-import { wakeAll } from './event.ts';
-import { DEFAULT_TIMEOUT_MS, defaultTimeoutError } from './limits.ts';
+import { signal, wakeAll } from './event.ts';
+import { DEFAULT_TIMEOUT_MS, defaultTimeoutError, requireTimeout } from './limits.ts';
 import { onAbort } from './on-abort.ts';
 import { publish } from './publish.ts';
 import { poll } from './spin.ts';
@@ -20,20 +19,34 @@ export interface Cancel {
 }
 
 export class Waiters {
+  readonly #object: Shared;
   readonly #control: Words;
   readonly #event: i32;
   readonly #policy: Policy;
   readonly #turns = new Turns();
+  #isPaused = false;
 
-  constructor(control: Words, event: i32, policy: Policy = {}) {
-    this.#control = control;
+  constructor(object: Shared, event: i32, policy: Policy = {}) {
+    this.#object = object;
+    this.#control = object.control;
     this.#event = event;
     this.#policy = policy;
   }
 
-  /** Whether no async call is pending. */
+  /** Whether a new async call may attempt at once. */
   get isIdle(): boolean {
-    return this.#turns.isIdle;
+    return this.#turns.isIdle && !this.#isPaused;
+  }
+
+  /** Async calls make no attempts until `resume`: the last one has left something for its caller to finish. */
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  resume(): void {
+    if (!this.#isPaused) return;
+    this.#isPaused = false;
+    signal(this.#control, this.#event);
   }
 
   /**
@@ -42,6 +55,7 @@ export class Waiters {
    * @param call - the caller's name, for errors: `pop()`.
    */
   block<T>(attempt: Attempt<T>, timeoutMs: number | undefined, call: string): T | undefined {
+    requireTimeout(timeoutMs);
     publish();
     recover();
     if (timeoutMs === 0) return attempt();
@@ -83,9 +97,10 @@ export class Waiters {
   async wait<T>(attempt: Attempt<T>, cancel: Cancel, hasMore?: () => boolean): Promise<T> {
     const earlier = this.#turns.enter(cancel.signal, cancel.stop);
     if (earlier) await earlier;
+    const unlessPaused = (): T | undefined => (this.#isPaused ? undefined : attempt());
     try {
       for (;;) {
-        const wait = new Wait(this.#control, this.#event, this.#policy, attempt);
+        const wait = new Wait(this.#control, this.#event, this.#policy, unlessPaused);
         try {
           if (isTurnDue()) await takeTurn();
           throwIfCancelled(cancel);
@@ -104,14 +119,14 @@ export class Waiters {
   async #sleepAsync<T>(wait: Wait<T>, cancel: Cancel): Promise<T> {
     publish();
     recover();
-    const soon = hasSleepers() ? undefined : poll(wait.attempt);
+    const soon = hasSleepers() || this.#isPaused ? undefined : poll(wait.attempt);
     if (soon !== undefined) return soon;
     let failure: { readonly error: unknown } | undefined;
     // Atomics.waitAsync cannot be cancelled, and keeps its memory alive until it is woken.
     const interrupt = (): void => wakeAll(this.#control, wait.word);
     const sleeper: Sleeper = {
       hasSignal: cancel.signal !== undefined,
-      isOrphaned: () => isPeerLost(this.#control, this.#event) && this.#policy.isSelfServed?.() === false,
+      canEnd: () => wait.isDeferring || isInWorker(this.#object),
       suspend: (control) => wait.suspend(control === this.#control),
       tick() {
         try {
@@ -152,13 +167,4 @@ export class Waiters {
 function throwIfCancelled({ signal, stop }: Cancel): void {
   signal?.throwIfAborted();
   stop?.throwIfAborted();
-}
-
-/** For `vacate`: other threads may be waiting for the one that has ended. */
-export function markPeerLost(control: Words, event: i32 = READY): void {
-  Atomics.or(control, PEER_LOST, 1 << event); // [relaxed] pairs with isPeerLost's load
-}
-
-function isPeerLost(control: Words, event: i32): boolean {
-  return (Atomics.load(control, PEER_LOST) & (1 << event)) !== 0; // [relaxed] read at every tick; pairs with markPeerLost's or
 }

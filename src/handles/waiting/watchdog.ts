@@ -12,27 +12,22 @@ import { CHECKS_ALL, DEFAULT_TIMEOUT_MS } from './limits.ts';
 /** How often a sleeping call checks for dead or unresponsive threads. A tick is never needed to deliver a wake-up. */
 export const TICK_MS = 100;
 
-/**
- * How long a call on the main thread goes on waiting once no worker is left: with an empty event loop, and in a program that
- * has other work, which may still start a worker.
- */
+/** How long calls on the main thread go on waiting with an empty event loop. An unreferenced timer may still end them. */
 const IDLE_GRACE_MS = 3000;
-const BUSY_GRACE_MS = 5000;
 
 export interface Sleeper {
   /** The caller has a way to end the wait, so it may last for any time. */
   readonly hasSignal: boolean;
-  /** Whether a thread has ended that the call may be waiting for, and this thread is not known to do that work itself. */
-  isOrphaned(): boolean;
+  /** Whether a running worker, or a timer of this package, can end the wait without an event in this thread. */
+  canEnd(): boolean;
   tick(): void;
   /** This thread is about to block at the object with this control block, so the call cannot use a reservation. */
   suspend(control: Words): void;
   fail(error: unknown): void;
 }
 
-/** With the milliseconds that each has slept, in all and without a worker. */
-const sleepers = new Map<Sleeper, { totalMs: number; aloneMs: number }>();
-let withSignal = 0;
+/** With the milliseconds that each has slept. */
+const sleepers = new Map<Sleeper, number>();
 
 /** A pending `Atomics.waitAsync` does not keep the event loop alive, but a referenced port does. */
 let port: MessagePort | undefined;
@@ -52,24 +47,23 @@ export function suspendSleepers(control: Words): void {
 
 export function watch(sleeper: Sleeper): void {
   if (!port) setUp();
-  sleepers.set(sleeper, { totalMs: 0, aloneMs: 0 });
-  if (sleeper.hasSignal) withSignal++;
-  keepAlive();
+  sleepers.set(sleeper, 0);
+  // Until the next tick, which finds out whether it is needed.
+  if (!isMainThread || sleeper.hasSignal || hasWorkers()) port!.ref();
   scheduleTick();
 }
 
 export function unwatch(sleeper: Sleeper): void {
   sleepers.delete(sleeper);
-  if (sleeper.hasSignal) withSignal--;
   graceLeftMs = undefined;
-  if (sleepers.size === 0) keepAlive();
+  if (sleepers.size === 0) port?.unref();
 }
 
 function setUp(): void {
   port = new MessageChannel().port1;
   timer = new Int32Array(new SharedArrayBuffer(4));
-  // After the last worker the port stays referenced until the next tick, by which its last wake-up has arrived.
-  onWorkersChange(() => hasWorkers() && keepAlive());
+  // By the next tick, the last wake-up of a worker that has ended has arrived.
+  onWorkersChange(() => sleepers.size > 0 && port!.ref());
   if (!isMainThread) return;
   process.on('beforeExit', onIdle);
 }
@@ -80,13 +74,16 @@ function onIdle(): void {
   if (graceLeftMs === 0)
     for (const sleeper of sleepers.keys()) sleeper.fail(codedError('ERR_CROSSCORE_DEADLOCK', ALONE));
   graceLeftMs = IDLE_GRACE_MS;
-  keepAlive();
+  port!.ref();
 }
 
-/** Without workers, the main thread lets its event loop run empty: only that shows that no event can end a wait. */
+/** If no worker can end a wait, the main thread lets its event loop run empty: only that shows that no event can either. */
 function keepAlive(): void {
-  if (sleepers.size > 0 && (!isMainThread || withSignal > 0 || hasWorkers() || graceLeftMs)) port?.ref();
-  else port?.unref();
+  const canEnd = (sleeper: Sleeper): boolean => !isMainThread || sleeper.hasSignal || sleeper.canEnd();
+  const isNeeded = [...sleepers.keys()].some(canEnd);
+  if (isNeeded) graceLeftMs = undefined;
+  if (isNeeded || graceLeftMs) port!.ref();
+  else port!.unref();
 }
 
 function scheduleTick(): void {
@@ -97,16 +94,12 @@ function scheduleTick(): void {
 
 function tick(): void {
   isTicking = false;
-  const isAlone = isMainThread && !hasWorkers();
   if (graceLeftMs) graceLeftMs -= TICK_MS;
-  for (const [sleeper, slept] of sleepers) {
+  for (const [sleeper, sleptMs] of sleepers) {
     sleeper.tick();
-    if (sleeper.hasSignal) continue;
-    slept.totalMs += TICK_MS;
-    slept.aloneMs = isAlone && sleeper.isOrphaned() ? slept.aloneMs + TICK_MS : 0;
-    if (slept.aloneMs >= BUSY_GRACE_MS) sleeper.fail(codedError('ERR_CROSSCORE_DEADLOCK', ALONE));
-    else if (CHECKS_ALL && slept.totalMs >= DEFAULT_TIMEOUT_MS)
-      sleeper.fail(codedError('ERR_CROSSCORE_TIMEOUT', TOO_LONG));
+    if (!CHECKS_ALL || sleeper.hasSignal) continue;
+    sleepers.set(sleeper, sleptMs + TICK_MS);
+    if (sleptMs + TICK_MS >= DEFAULT_TIMEOUT_MS) sleeper.fail(codedError('ERR_CROSSCORE_TIMEOUT', TOO_LONG));
   }
   keepAlive();
   if (sleepers.size > 0) scheduleTick();

@@ -74,6 +74,8 @@ export class Host {
     this.environment = new Map(clone(environment));
     this.process = Object.assign(new EventEmitter(), {
       env: {},
+      versions: process.versions,
+      memoryUsage: { rss: () => 0 },
       uptime: () => 1 + nowUs() / 1e6,
       hrtime: { bigint: () => 1000n * BigInt(nowUs()) },
     });
@@ -114,7 +116,7 @@ export class Host {
 
   /** Tells this thread that it has started a worker, which keeps its event loop alive until the exit event. */
   announceWorker(threadId: number): void {
-    const worker = Object.assign(new EventEmitter(), { threadId });
+    const worker = Object.assign(new EventEmitter(), { threadId, postMessage: notModelled('postMessage') });
     this.#execution.refs.add(threadId);
     this.#exits[threadId] = new Promise((resolve) =>
       this.#execution.onTask(threadId, (code) => {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Barrier } from '../../../src/handles/index.ts';
+import { simulatedAtomics } from '../checker/shared-memory.ts';
 import {
   type Action,
   afterExit,
@@ -40,6 +41,19 @@ const read =
   ({ data }) =>
     assert.equal(data[at], 1);
 
+/** A terminated thread is missed only once it has waited at the barrier. */
+const join: Action<Barrier> = ({ object, data, note }) => {
+  object.wait(0);
+  simulatedAtomics.store(data, 3, 1);
+  note('joined');
+};
+const ifJoined =
+  (action: Action<Barrier>): Action<Barrier> =>
+  (context) => {
+    context.untilNoted('a');
+    return simulatedAtomics.load(context.data, 3) === 1 && orDeadThread(action)(context);
+  };
+
 /** The others wait 3 s for a replacement. */
 const REPLACED = { withinMs: 4000 };
 const IS_TOLD = { ...REPLACED, verify: ({ b }: Record<string, unknown>) => assert.deepEqual(b, [DEAD_THREAD]) };
@@ -71,6 +85,7 @@ export default {
       IS_TOLD,
     ],
     'a thread crashes between phases': [{ a: [wait, crash], b: [wait, orDeadThread(waitAsync)] }, IS_TOLD],
+    'a thread crashes before its first phase': [{ a: [crash], b: [orDeadThread(wait)] }, IS_TOLD],
     'a new thread replaces one that was terminated in its wait': [
       {
         a: [during(waitAsync, terminate)],
@@ -80,7 +95,7 @@ export default {
       },
     ],
     'a thread is terminated anywhere': [
-      { a: [wait], b: [orDeadThread(wait)] },
+      { a: [join, wait], b: [ifJoined(wait)] },
       { ...REPLACED, victim: 'a' },
     ],
   }),
@@ -88,7 +103,7 @@ export default {
     'all pass': [{ a: [write(0), wait], b: [write(1), wait, read(0)], c: [waitAsync, read(0), read(1)] }],
     'one times out': [{ a: [orAgain(waitTimed), read(0)], b: [write(0), wait], c: [wait, read(0)] }, TIMED],
     'one is terminated': [
-      { a: [wait], b: [orDeadThread(wait)], c: [orDeadThread(waitAsync)] },
+      { a: [join, wait], b: [ifJoined(wait)], c: [ifJoined(waitAsync)] },
       { ...REPLACED, victim: 'a' },
     ],
   }),

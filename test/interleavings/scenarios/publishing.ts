@@ -65,7 +65,7 @@ export default table('withheld items', objects, {
   ],
   'are published before a thread that crashes returns its permit': [
     {
-      producer: [call(({ gate }) => gate.acquire()), note('holds'), push, crash],
+      producer: [call(({ gate }) => gate.guard()), note('holds'), push, crash],
       consumer: [
         untilNoted('producer'),
         call(({ gate, items }) => gate.acquire() && assert.deepEqual([items.tryPop(), items.tryPop()], [1, 2])),

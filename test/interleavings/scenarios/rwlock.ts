@@ -95,6 +95,10 @@ export default {
         },
         WATCHED,
       ],
+      'a read that the holder waits for gets in when the reservation lapses': [
+        { holder: [reader.hold(untilDone('b'))], a: [later, write], b: [later, untilAsleep('a'), read] },
+        WATCHED,
+      ],
       'a thread reads while its own async writer waits': [
         { holder: [reader.hold(untilNoted('a'))], a: [later, during(writeAsync, read)] },
       ],

@@ -6,6 +6,7 @@ import {
   type Action,
   afterExit,
   crash,
+  note,
   type Row,
   type Scenarios,
   TIMED,
@@ -102,6 +103,9 @@ export default {
       'a thread is terminated with an acquired permit': [
         { a: [acquire, release], b: [acquire, release] },
         { victim: 'a' },
+      ],
+      'the parent returns an acquired permit to a waiter': [
+        { holder: [acquire, note('holds'), untilAsleep('a'), crash], a: [later, lock] },
       ],
       'a holder crashes': [{ a: [hold(untilAsleep('b'), crash)], b: [untilNoted('a'), lock] }],
     },

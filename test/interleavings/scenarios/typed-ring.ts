@@ -30,6 +30,7 @@ import {
   TIMEOUT_MS,
   table,
   terminate,
+  together,
   unlessAborted,
   untilDone,
   untilNoted,
@@ -74,6 +75,11 @@ function read(context: Parameters<Action<Queue>>[0], slot: Pair | undefined): bo
 const reserve = offering((queue, item) => write(queue, pairs(queue).reserve(), item));
 const reserveTimed = offering((queue, item) => write(queue, pairs(queue).reserve(TIMEOUT_MS), item));
 const reserveAsync = offeringAsync(async ({ object }, item) => write(object, await pairs(object).reserveAsync(), item));
+const reserveSlowly = offeringAsync(async ({ object, delay }, item) => {
+  const slot = await pairs(object).reserveAsync();
+  await delay(1);
+  return write(object, slot, item);
+});
 const reserveAborted = offeringAsync((context, item) =>
   unlessAborted(context, async (options) =>
     write(context.object, await pairs(context.object).reserveAsync(options), item),
@@ -100,6 +106,10 @@ const peekAborted: Action<Queue> = (context) =>
 const IN_PLACE: Rows<Ring> = {
   'reserve and peek wait': [{ producer: [reserve(1, 2, 3)], consumer: [peek(3)] }],
   'reserveAsync and peekAsync wait': [{ producer: [reserveAsync(1, 2, 3), close], consumer: [peekAsync] }],
+  'concurrent calls of reserveAsync take turns': [
+    { producer: [together(reserveSlowly(1), reserveAsync(2)), close], consumer: [untilDone('producer'), peek()] },
+    TIMED,
+  ],
   'close races with a commit': [{ producer: [reserve(1, 2, 3)], consumer: [close, peek()] }],
   'a third thread closes': [{ producer: [reserve(1)], consumer: [peekAsync], main: [close] }],
   'reserve times out': [{ producer: [reserveTimed(1, 2, 3), close], consumer: [peek()] }, TIMED],
@@ -128,6 +138,13 @@ const IN_PLACE: Rows<Ring> = {
   ],
 };
 
+const MUST_CLOSE: Rows<Ring> = {
+  'the producer closes and ends': [
+    { producer: [push(1), close], consumer: [untilNoted('main'), drain], main: [afterExit('producer')] },
+    { exits: ['producer'] },
+  ],
+};
+
 const SHARED_ENDS: Rows<Ring> = {
   'tryPush fails only if the ring is full': [
     { a: [tryPush(1)], b: [tryPush(11)] },
@@ -149,6 +166,7 @@ export default {
     { producers: 2 },
     { ...twoProducers(CAPACITY), ...BATCHES_OF_TWO_PRODUCERS },
   ),
+  ...rings('typed ring with requireClose', { requireClose: true }, MUST_CLOSE),
   ...rings('typed ring with two consumers', { consumers: 2 }, TWO_CONSUMERS),
   ...rings('typed ring with shared ends', { producers: 2, consumers: 2 }, SHARED_ENDS),
 } satisfies Scenarios;

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { type Channel, channel, type Ring, ring } from '../../src/handles/index.ts';
+import { inWorker } from './in-worker.ts';
+
+const UNCLOSED = { code: 'ERR_CROSSCORE_THREAD_ENDED', message: expect.stringContaining('without close()') };
+
+function produce(queue: Channel | Ring, item: number, ending?: 'close' | 'leave' | 'throw'): Promise<unknown> {
+  return inWorker({ queue, item, ending }, (data, { open }) => {
+    const { queue, item, ending } = open(data);
+    if ('send' in queue) queue.send(item);
+    else queue.push(item);
+    if (ending === 'throw') throw new Error('a bug');
+    if (ending) queue[ending]();
+  }).catch(() => {});
+}
+
+test.for([
+  ['a channel', () => channel({ requireClose: true }), undefined],
+  ['a ring that withholds items', () => ring({ algorithm: 'spsc-batched', requireClose: true }), undefined],
+  ['a typed ring', () => ring({ type: Float64Array, requireClose: true }) as unknown as Ring, 'throw'],
+] as const)(
+  'the consumer of %s throws after the last item of a producer that left it open',
+  async ([, make, ending]) => {
+    const queue = make();
+    const items = queue.values();
+    await produce(queue, 7, ending);
+    expect((await items.next()).value).toBe(7);
+    await expect(items.next()).rejects.toMatchObject(UNCLOSED);
+  },
+);
+
+test('only the last producer must close, and one that has left does not count', async () => {
+  const queue = channel({ producers: 2, requireClose: true });
+  await produce(queue, 1);
+  await produce(queue, 2, 'leave');
+  await inWorker(queue, (queue, { open }) => void open(queue));
+  await produce(queue, 3, 'close');
+  expect([...queue]).toEqual([1, 2, 3]);
+});
+
+test('the option is true or false', () => {
+  expect(() => channel({ requireClose: 1 as never })).toThrow('true or false');
+});
