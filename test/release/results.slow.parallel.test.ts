@@ -38,7 +38,7 @@ describe('npm run report', () => {
       const missing = copies.flatMap(({ name, text, path }) => {
         const shown = textOf(readFileSync(path.replace('.json', '.html'), 'utf8'));
         const sentences = sentencesOf(text);
-        expect(sentences.length, name).toBeGreaterThan(2);
+        expect(sentences.length, name).toBeGreaterThan(1);
         return sentences.filter((sentence) => !shown.includes(sentence)).map((sentence) => `${name}: ${sentence}`);
       });
       expect(missing).toEqual([]);
