@@ -35,6 +35,29 @@ test('a thread that is free takes over what waits for one that is busy', async (
   await map([{ spinsUntil }, 1, { fills: spinsUntil }], { chunk: 1 });
 });
 
+test('items that wait for their predecessors finish, also after short ones and a slow one', async () => {
+  await using three = pool({ threads: 3 });
+  const module = `data:text/javascript,export default (turn, index) => {
+    for (let now; (now = Atomics.load(turn, 0)) !== index; ) Atomics.wait(turn, 0, now);
+    if (index === 99) Atomics.wait(turn, 0, index, 5);
+    Atomics.store(turn, 0, index + 1);
+    Atomics.notify(turn, 0);
+  }`;
+  for (let round = 0; round < 20; round++) {
+    const turn = word();
+    await three.map(Array(110).fill(turn), module, { chunk: 1 });
+    expect(turn[0]).toBe(110);
+  }
+});
+
+test('a slow item holds up none of the many that were sent behind it', async () => {
+  const spinsUntil = word();
+  const items: Item[] = Array.from({ length: 2000 }, (_, i) => (i === 1900 ? { spinsUntil } : i));
+  // [relaxed] pairs with the load in work.ts
+  const onProgress = (done: number) => void (done === 1999 && Atomics.store(spinsUntil, 0, 1));
+  expect(await map(items, { chunk: 1, onProgress })).toHaveLength(2000);
+});
+
 test('maps of one pool run at the same time, and each item may have a pool of its own', async () => {
   const maps = [map([1, 2, 3]), map([4, 5]), map([{ squares: [6, 7] }])];
   expect(await Promise.all(maps)).toEqual([[1, 4, 9], [16, 25], [[36, 49]]]);

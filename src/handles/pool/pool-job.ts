@@ -58,6 +58,10 @@ class Range implements Task {
     return this.job.isOver;
   }
 
+  get series(): number | undefined {
+    return this.job.series;
+  }
+
   /** Parts of typed arrays are views if these are shared, and otherwise copies, which are transferred. */
   parcel(): Posted {
     const { job, first, end } = this;
@@ -111,11 +115,15 @@ class Range implements Task {
   }
 }
 
+let seriesCount = 0;
+
 export class Job {
   readonly target: Target;
   readonly items: unknown[] | NumericArray;
   readonly into: NumericArray | undefined;
   readonly results: Promise<unknown>;
+  /** See `Task`. */
+  readonly series: number | undefined;
   /** One word, which threads check before each item; 1: stop. */
   readonly stop: Words = allocateWords(1);
   /** Whether the promise is settled. */
@@ -138,6 +146,7 @@ export class Job {
     this.#total = items.length;
     this.target = target;
     this.into = options.into;
+    this.series = options.chunk === undefined ? undefined : seriesCount++;
     this.#options = options;
     this.#found = new Array(this.into ? 0 : items.length);
     this.results = new Promise((resolve, reject) => {

@@ -59,6 +59,8 @@ export interface Task {
   readonly isOver: boolean;
   /** Whether it can be withdrawn and sent to another thread. If not, it is sent only to an idle thread. */
   readonly isMovable: boolean;
+  /** The same for chunks of one map that have a fixed length: how long the last ones took predicts the next. */
+  readonly series?: number | undefined;
   parcel(): Parcel;
   receive(header: i32, value: unknown): void;
   /** Its parcel could not be cloned. */

@@ -25,8 +25,10 @@ import { type Parcel, Posted } from './pool-values.ts';
 
 /** A thread has one task to run and one to start next, so that it need not wait for the pool in between. */
 const MIN_WINDOW = 2;
-/** It has more if they are short calls: as many as take this long. */
+/** It has more if they are short calls, or short chunks of one series: as many as take this long. */
 const WINDOW_MS = 2;
+/** Few, as other maps wait behind them, and later items may take longer. */
+const MAX_CHUNK_WINDOW = 16;
 /** Behind so many, calls are sent in batches. */
 const MIN_BATCHED_LOAD = 16;
 /** Calls that have waited for this long behind one task go to other threads, even if these are not idle. */
@@ -69,6 +71,8 @@ export class PoolThread {
   #window = MIN_WINDOW;
   /** While tasks wait in it: when the first of them arrived or it last replied. */
   #progressAtMs = 0;
+  /** Of the chunk that it was sent last. */
+  #series: number | undefined;
   #hasReplied = false;
   #isEnding = false;
   #keepsAlive = true;
@@ -97,11 +101,8 @@ export class PoolThread {
 
   /** Whether it runs a task whose result nobody waits for. The task may never end. */
   get isAbandoned(): boolean {
-    if (this.load === 0) return false;
-    // The newest: earlier ones may only await `receive`, and `reclaim` leaves none behind an abandoned one.
-    let ticket = (this.#next - 1) | 0;
-    while (!this.#taskOf(ticket)) ticket = (ticket - 1) | 0; // ends, as `load` counts them
-    return this.#taskOf(ticket)!.isOver;
+    // Earlier tasks may only await `receive`, and `reclaim` leaves none behind an abandoned one.
+    return this.#newest?.isOver === true;
   }
 
   /** Whether it has been abandoned for too long. A reply that the pool was too busy to read disproves that. */
@@ -133,8 +134,15 @@ export class PoolThread {
 
   /** Whether calls have waited behind its task for too long. Chunks may: their map has to wait for that task anyway. */
   get isBlocking(): boolean {
-    const newest = this.load > 1 ? this.#taskOf(this.#next - 1) : undefined;
-    return this.load > 1 && newest?.kind !== CHUNK && nowMs() - this.#progressAtMs > MAX_BLOCKED_MS;
+    return this.load > 1 && this.#newest?.kind !== CHUNK && nowMs() - this.#progressAtMs > MAX_BLOCKED_MS;
+  }
+
+  /** The last of the tasks that `load` counts. */
+  get #newest(): Task | undefined {
+    if (this.load === 0) return undefined;
+    let ticket = (this.#next - 1) | 0;
+    while (!this.#taskOf(ticket)) ticket = (ticket - 1) | 0;
+    return this.#taskOf(ticket);
   }
 
   /** A task may take two messages. */
@@ -156,7 +164,10 @@ export class PoolThread {
       return;
     }
     if (++this.load === 2) this.#progressAtMs = nowMs();
-    if (kind === CHUNK) this.#window = MIN_WINDOW;
+    if (kind !== CHUNK) return;
+    const isSameSeries = task.series !== undefined && task.series === this.#series;
+    this.#window = isSameSeries ? Math.min(this.#window, MAX_CHUNK_WINDOW) : MIN_WINDOW;
+    this.#series = task.series;
   }
 
   /** Sends the next call of a broadcast, if the thread has finished all else. */
@@ -184,9 +195,13 @@ export class PoolThread {
     this.#progressAtMs = now;
   }
 
-  /** Withdraws the tasks that wait behind another one. The thread then gets no more until it has finished that. */
+  /**
+   * Withdraws the tasks that wait behind another one. The thread then gets no more until it has finished that.
+   *
+   * Of chunks it gives up only the newest, for an idle thread. Others could land behind a later item that waits for them.
+   */
   steal(): Task[] {
-    const tasks = this.#withdrawWaiting(1);
+    const tasks = this.#withdrawWaiting(this.#newest?.kind === CHUNK ? Math.max(1, this.load - 1) : 1);
     if (tasks.length > 0) this.#window = 1;
     return tasks;
   }
