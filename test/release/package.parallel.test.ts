@@ -46,6 +46,22 @@ test('an installed package has the commands of each release', () => {
   }
 });
 
+test('a module can export a pool and its methods under `declaration`', () => {
+  const folder = join(project, 'pool-declaration');
+  mkdirSync(folder);
+  const program = `import { pool, type PoolModule, transfer } from 'crosscore';
+    export const workers = pool();
+    export const untyped = { ...workers.module('x:'), transfer };
+    export const { run, map, broadcast } = workers.module<{ half(number: number): number }>('x:');
+    export const own = { run: workers.run, map: workers.map, broadcast: workers.broadcast, close: workers.close };
+    export const methodsOf = <M,>(module: PoolModule<M>) => ({ ...module });`;
+  writeFileSync(join(folder, 'main.mts'), program);
+  const types = { types: ['node'], typeRoots: [join(PROJECT, 'node_modules/@types')], skipLibCheck: true };
+  const compilerOptions = { ...types, strict: true, declaration: true, module: 'nodenext', target: 'esnext' };
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+  expect(tsc(folder)).toBe('');
+});
+
 test('a missing name, a changed type and a removed parameter are found', () => {
   const before = { f: 2, g: 1, x: 'number', y: 'number' };
   expect(lostFrom('crosscore/m', before, { f: 1, g: 2, x: 'string', z: 3 })).toEqual([
