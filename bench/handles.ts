@@ -1,6 +1,6 @@
 /**
  * `npm run bench:handles`: `ring()` and `mutex()` beside their algorithms' functions, `ring()` beside the package ringbuf.js,
- * and an event loop that takes items from a worker.
+ * the calls that wait beside their lower bounds, and an event loop that takes items from a worker.
  */
 
 import type { Arguments } from '../src/cli/terminal/arguments.ts';
@@ -12,6 +12,7 @@ import { median } from '../src/stats/median.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { whileItemsArrive } from './handles/event-loop.ts';
 import { BATCH, type Size, Stream, WAYS, type Way } from './handles/streams.ts';
+import { COMPARISONS, timeRoles } from './handles/waiting-calls.ts';
 import { interleave, pairedRatioText, SEED_FLAG, typicalOf } from './interleave.ts';
 import {
   batchByFunctions,
@@ -29,6 +30,7 @@ const PAIRS = 7;
 /** Runs of each pair, and those in which V8 still optimizes it. */
 const RUNS = 4;
 const FIRST_RUNS = 2;
+const WAITING_ROUNDS = 15;
 const EVENT_LOOP_ROUNDS = 5;
 
 /** Turns of both loops, and those in which V8 still optimizes them. */
@@ -64,6 +66,9 @@ async function run(args: Arguments): Promise<number> {
     ['', 'one at a time', '', `batches of ${BATCH}`],
     ...WAYS.map((way) => [way, ...single[way], ...batch[way]]),
   ]);
+
+  print('\nCalls that wait, between unpinned threads: ns per item, and times as long as their lower bound (95 % CI)');
+  printTable(await besideLowerBounds(seed));
 
   print('\nfor await, from a worker: the longest time between two turns of the event loop');
   const rounds = [['million items/s', 'longest, ms', 'on the CPU, ms']];
@@ -104,6 +109,16 @@ async function betweenThreads(size: Size, seed: number): Promise<Record<Way, str
     return [way, [(typicalOf(perSecond[at]) / 1e6).toFixed(0), ratio]];
   });
   return Object.fromEntries(figures);
+}
+
+async function besideLowerBounds(seed: number): Promise<string[][]> {
+  const random = createRandom(seed);
+  const rows = [['', 'ns', 'lower bound', 'ns', 'ratio']];
+  for (const { call, roles, bound, boundRoles } of COMPARISONS) {
+    const [own, lower] = await interleave([roles, boundRoles], WAITING_ROUNDS, random, timeRoles);
+    rows.push([call, typicalOf(own).toFixed(1), bound, typicalOf(lower).toFixed(1), pairedRatioText(own, lower)]);
+  }
+  return rows;
 }
 
 function printTable(rows: readonly (readonly string[])[]): void {

@@ -35,10 +35,12 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
   readonly #isBroadcast = this.chosen?.spec.delivery === 'all';
   readonly #pushes = new Waiters(this, ROOM, {
     mayOthersProceed: () => this.producers > 1 && (this.size < this.capacity || this.closed),
+    hasHeadroom: () => this.capacity - this.size >= this.capacity / 8,
   });
   readonly #pops = new Waiters(this, READY, {
     // The consumers of a broadcast ring each wait for their own item.
     ...(!this.#isBroadcast && {
+      backlog: () => this.size,
       mayOthersProceed: () => this.consumers > 1 && (this.size > 0 || this.closed),
     }),
   });

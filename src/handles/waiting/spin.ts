@@ -1,4 +1,9 @@
-/** Polling before a thread sleeps. */
+/**
+ * Polling before a thread sleeps.
+ *
+ * Two ends of a queue that poll eagerly fall into lockstep: each takes every item or slot as soon as it appears, and pays a
+ * cache-line transfer for it (labs/batching). A `Pace` keeps them apart.
+ */
 import { pause } from '../../atomics/pause.ts';
 
 /** Pauses before the first poll. They double from one poll to the next, up to `MAX_PAUSES`. */
@@ -16,21 +21,50 @@ const MAX_SKIPPED = 64;
 let skips = 1;
 let skipsLeft = 0;
 
-/** Attempts for some microseconds, unless that has failed lately. */
-export function poll<T>(attempt: () => T | undefined): T | undefined {
-  if (skipsLeft > 0) {
-    skipsLeft--;
+/** A consumer's first pause is this many times the backlog that its last wait has found, up to MAX_FIRST_PAUSES. */
+const PAUSES_PER_ITEM = 4;
+const MAX_FIRST_PAUSES = 128;
+
+export interface Pace {
+  /**
+   * For a consumer: how many items are left. In a stream, a longer pause finds a longer backlog, and so the pause grows. A
+   * request or a response has nothing behind it, and is polled for eagerly.
+   */
+  readonly backlog?: () => number;
+  /** For a producer: whether there is room for many items. It waits for that while it polls, as the consumer has enough to do. */
+  readonly hasHeadroom?: () => boolean;
+}
+
+export class Poller {
+  readonly #pace: Pace;
+  #firstPauses = FIRST_PAUSES;
+
+  constructor(pace: Pace) {
+    this.#pace = pace;
+  }
+
+  /** Attempts for some microseconds, unless that has failed lately. */
+  poll<T>(attempt: () => T | undefined): T | undefined {
+    if (skipsLeft > 0) {
+      skipsLeft--;
+      return undefined;
+    }
+    const { backlog, hasHeadroom } = this.#pace;
+    let pauses = hasHeadroom ? MAX_PAUSES : this.#firstPauses;
+    this.#firstPauses = FIRST_PAUSES;
+    for (let paused = 0; paused < SPIN; pauses = Math.min(2 * pauses, MAX_PAUSES)) {
+      for (let i = 0; i < pauses; i++) pause();
+      paused += pauses;
+      const result = hasHeadroom && paused < SPIN && !hasHeadroom() ? undefined : attempt();
+      if (result === undefined) continue;
+      skips = 1;
+      // In a stream the first poll succeeds. Other calls are spared the time to count.
+      if (backlog && paused === pauses)
+        this.#firstPauses = Math.max(FIRST_PAUSES, Math.min(PAUSES_PER_ITEM * backlog(), MAX_FIRST_PAUSES));
+      return result;
+    }
+    skipsLeft = skips;
+    skips = Math.min(2 * skips, MAX_SKIPPED);
     return undefined;
   }
-  for (let paused = 0, pauses = FIRST_PAUSES; paused < SPIN; pauses = Math.min(2 * pauses, MAX_PAUSES)) {
-    for (let i = 0; i < pauses; i++) pause();
-    paused += pauses;
-    const result = attempt();
-    if (result === undefined) continue;
-    skips = 1;
-    return result;
-  }
-  skipsLeft = skips;
-  skips = Math.min(2 * skips, MAX_SKIPPED);
-  return undefined;
 }

@@ -4,13 +4,14 @@ import { HALF_EMPTY } from '../control.ts';
 import { recover } from '../shared.ts';
 import type { Backoff } from './backoff.ts';
 import { EXCLUSIVE, prepare, SHARED, signal } from './event.ts';
+import type { Pace } from './spin.ts';
 import { Ticket } from './ticket.ts';
 
 /** Does what a call waits for, if it can. Undefined: not now. It may throw. */
 export type Attempt<T> = () => T | undefined;
 
 /** How the calls of one method wait. */
-export interface Policy {
+export interface Policy extends Pace {
   /**
    * Present if a signal wakes only one blocked thread. All calls must then wait for the same condition. Returns whether that
    * may still be true when a call has ended; a later change must signal.

@@ -7,7 +7,7 @@ import { signal, wakeAll } from './event.ts';
 import { DEFAULT_TIMEOUT_MS, defaultTimeoutError, requireTimeout } from './limits.ts';
 import { onAbort } from './on-abort.ts';
 import { publish } from './publish.ts';
-import { poll } from './spin.ts';
+import { Poller } from './spin.ts';
 import { isTurnDue, Turns, takeTurn } from './turns.ts';
 import { type Attempt, type Policy, Wait } from './wait.ts';
 import { hasSleepers, type Sleeper, suspendSleepers, TICK_MS, unwatch, watch } from './watchdog.ts';
@@ -24,6 +24,7 @@ export class Waiters {
   readonly #event: i32;
   readonly #policy: Policy;
   readonly #turns = new Turns();
+  readonly #poller: Poller;
   #isPaused = false;
 
   constructor(object: Shared, event: i32, policy: Policy = {}) {
@@ -31,6 +32,7 @@ export class Waiters {
     this.#control = object.control;
     this.#event = event;
     this.#policy = policy;
+    this.#poller = new Poller(policy);
   }
 
   /** Whether a new async call may attempt at once. */
@@ -62,7 +64,7 @@ export class Waiters {
     suspendSleepers(this.#control);
     const wait = new Wait(this.#control, this.#event, this.#policy, attempt);
     try {
-      const soon = poll(wait.attempt);
+      const soon = this.#poller.poll(wait.attempt);
       if (soon !== undefined) return soon;
       const deadline = nowMs() + (timeoutMs ?? DEFAULT_TIMEOUT_MS);
       do {
@@ -119,7 +121,7 @@ export class Waiters {
   async #sleepAsync<T>(wait: Wait<T>, cancel: Cancel): Promise<T> {
     publish();
     recover();
-    const soon = hasSleepers() || this.#isPaused ? undefined : poll(wait.attempt);
+    const soon = hasSleepers() || this.#isPaused ? undefined : this.#poller.poll(wait.attempt);
     if (soon !== undefined) return soon;
     let failure: { readonly error: unknown } | undefined;
     // Atomics.waitAsync cannot be cancelled, and keeps its memory alive until it is woken.
