@@ -14,7 +14,11 @@ function threadWith(options: PoolOptions): (expression: string) => Promise<unkno
     workers.run(0, `data:text/javascript,${encodeURIComponent(`${imports} export default () => ${expression}`)}`);
 }
 
-test.for([undefined, null, 0, { name: 'x' }])('workerData is %j in ES modules and in CommonJS', async (workerData) => {
+test('workerData is an empty object by default, so a file that other workers share can read its fields', async () => {
+  expect(await threadWith({})('workerData')).toStrictEqual({});
+});
+
+test.for([null, 0, { name: 'x' }])('workerData is %j in ES modules and in CommonJS', async (workerData) => {
   const both = "[workerData, process.getBuiltinModule('worker_threads').workerData]";
   expect(await threadWith({ workerData })(both)).toStrictEqual([workerData, workerData]);
 });

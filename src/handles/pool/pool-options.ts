@@ -30,7 +30,7 @@ export interface PoolOptions {
    * starts a new thread. Default: `Infinity`.
    */
   readonly idleTimeoutMs?: number | undefined;
-  /** The `workerData` of each thread, copied when the thread starts. Default: `undefined`. */
+  /** The `workerData` of each thread, copied when the thread starts. Default: an empty object. */
   readonly workerData?: unknown;
   /** The `process.env` of each thread, or `SHARE_ENV`, as for a `Worker`. Default: a copy of this thread's. */
   readonly env?: WorkerOptions['env'] | undefined;
@@ -74,7 +74,7 @@ function requireLimit(name: string, value: number, least: number, most: number):
 }
 
 /** `Worker` would report a wrong type only when work arrives, and ignores a wrong limit. */
-function workerOptionsOf({ workerData, env, execArgv, resourceLimits }: PoolOptions): WorkerOptions {
+function workerOptionsOf({ workerData = {}, env, execArgv, resourceLimits }: PoolOptions): WorkerOptions {
   if (env !== undefined && env !== SHARE_ENV && (typeof env !== 'object' || env === null || Array.isArray(env)))
     throw typeError(
       `Expected env to be an object or SHARE_ENV, found ${typeName(env)}: write { ...process.env, NAME: 'value' }.`,
