@@ -5,7 +5,7 @@ import type { ErrorCode } from '../../memory/errors.ts';
 import type { NumericArray } from './pool-arrays.ts';
 import { type Packed, pack } from './pool-errors.ts';
 import type { LinkEnd } from './pool-link.ts';
-import type { Parcel } from './pool-values.ts';
+import type { Encoding, Parcel } from './pool-values.ts';
 
 /** What a thread is started with. */
 export interface Seat {
@@ -19,14 +19,12 @@ export interface Seat {
 }
 
 /** An exported function. */
-export interface Target {
+export interface Target extends Encoding {
   /** Unique in its pool. */
   readonly id: i32;
   /** The URL of its module. */
   readonly module: string;
   readonly name: string;
-  /** Whether Buffers arrive as Buffers, as the types of `module()` say. Otherwise they arrive as Uint8Arrays. */
-  readonly keepsBuffers: boolean;
 }
 
 /** The header of a request is its kind, plus the id of a target above these bits. */

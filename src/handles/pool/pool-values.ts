@@ -9,7 +9,6 @@ import type { Transferable } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { buffersIn } from './pool-buffers.ts';
-import type { Target } from './pool-messages.ts';
 import { takeTransfer } from './transfer.ts';
 
 export type Parcel = number | Encoded | Posted;
@@ -34,8 +33,14 @@ export class Posted {
   }
 }
 
+/** How a function's values travel. */
+export interface Encoding {
+  /** Whether Buffers arrive as Buffers, as the types of `module()` say. Otherwise they arrive as Uint8Arrays. */
+  readonly keepsBuffers: boolean;
+}
+
 /** An argument, a result or a chunk of `target`. */
-export function postedFor(target: Target, value: unknown, transfer?: readonly Transferable[]): Posted {
+export function postedFor(target: Encoding, value: unknown, transfer?: readonly Transferable[]): Posted {
   return new Posted(value, transfer, target.keepsBuffers ? buffersIn(value) : undefined);
 }
 
@@ -109,7 +114,7 @@ class Encoded {
   }
 }
 
-export function parcelOf(value: unknown, target: Target): Parcel {
+export function parcelOf(value: unknown, target: Encoding): Parcel {
   if (typeof value === 'number') return value;
   const moved = takeTransfer(value);
   if (moved) return postedFor(target, ...moved);
