@@ -4,6 +4,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { parse } from 'acorn';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as api from '../../src/handles/index.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
@@ -72,6 +73,11 @@ test('the page has its programs', () => {
 test('the reference has an example of every object', () => {
   const objects = Object.keys(api).filter((name) => name !== 'open' && name !== 'Closed');
   expect(objects.filter((name) => !PROGRAMS.get(`api-${name}`)?.includes(`${name}(`))).toEqual([]);
+});
+
+test('no program uses syntax that Node.js 20 lacks', () => {
+  for (const code of PROGRAMS.values())
+    expect(() => parse(code, { ecmaVersion: 2023, sourceType: 'module' })).not.toThrow();
 });
 
 test.concurrent.each([...PROGRAMS])('%s.mjs prints what the page says', async (name, code) => {
