@@ -45,6 +45,7 @@ export default {
   title: 'From a function call to a network',
   question: 'How do the latencies of a function call, a message to another core and a network round trip compare?',
   threads: () => [2],
+  sizedToMachine: ['poolMB'],
   sections: [
     sectionFor('call', {
       id: 'calls',

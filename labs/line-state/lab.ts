@@ -83,6 +83,7 @@ export default {
   title: 'Cache-line state',
   question: 'What do load, store, add, exchange and compare-and-swap cost in each state of the cache line?',
   threads: () => [2],
+  sizedToMachine: ['poolMB'],
   sections: [
     sectionFor('operation', {
       id: 'own',
@@ -199,6 +200,7 @@ export default {
       question: 'Does the CPU fetch several cache lines at a time when no operation has to wait for the one before?',
       law: 'loads overlap, as many as there are buffers for misses; an atomic read-modify-write blocks instruction-level parallelism (Schweizer, Besta & Hoefler, PACT 2015, abstract)',
       scenario: 'line-state',
+      notModelled: 'overlapping cache misses',
       effort: 'default',
       subjects: isPicked,
       backends: { js: false },

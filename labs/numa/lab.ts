@@ -10,5 +10,6 @@ export default {
   title: 'NUMA nodes',
   question: 'What does it cost when a thread’s memory, or the other user of its lock, is on another NUMA node?',
   threads: (cpus) => COUNTS.filter((count) => count <= cpus),
+  sizedToMachine: ['lines', 'linesEach'],
   sections: SECTIONS,
 } satisfies LabSpec;

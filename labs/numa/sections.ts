@@ -100,6 +100,8 @@ export const SECTIONS: readonly SectionSpec[] = [
     question: 'What is the read bandwidth from the memory of this node and of others?',
     law: 'the link between nodes carries less than a node’s own memory; one thread alone may not fill either',
     scenario: 'bandwidth',
+    isIndependent: () => true,
+    notModelled: 'memory bandwidth',
     subjects: (walk) => walk.does === 'read' || (walk.does !== 'chase' && 'default'),
     backends: { js: 'thorough' },
     sites: bandwidthSites,

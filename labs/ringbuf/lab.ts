@@ -43,6 +43,7 @@ export default {
   question: 'Which ring buffer is fastest here, and what does batching gain?',
   threads: (cpus, range) => ascending([4, Math.max(4, curveEnd(cpus, range))]),
   maxThreads: 16, // the order check tells no more producers apart
+  sizedToMachine: ['producers', 'consumers', 'seesAll'],
   sections: [
     sectionFor('ring', {
       id: 'one-at-a-time',

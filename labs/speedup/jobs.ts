@@ -102,6 +102,7 @@ export const JOB_SECTIONS: readonly SectionSpec[] = JOBS.map(
       question,
       law,
       scenario,
+      isIndependent: () => true,
       effort: isSpare ? 'thorough' : 'default',
       subjects: (dispatch) => isUnitByUnit(dispatch) || isControl(dispatch) || 'thorough',
       backends: { js: 'thorough' },

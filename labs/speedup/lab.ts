@@ -35,6 +35,9 @@ const MOST_ROWS = 4096;
 
 const SHORT_UNIT_NS = 10;
 const LONG_UNIT_NS = 100_000;
+/** With shorter units, threads spend much of their time contending for the next one. */
+const MIN_INDEPENDENT_UNIT_NS = 10_000;
+const hasLongUnits = (_: CallSpec | DispatchSpec, { unitNs }: Params): boolean => unitNs >= MIN_INDEPENDENT_UNIT_NS;
 const UNIT_LENGTHS_NS = [SHORT_UNIT_NS, 100, 1_000, 10_000, LONG_UNIT_NS];
 /** With shorter units, messages only lose. */
 const PORT_LENGTHS_NS = [1_000, 10_000];
@@ -56,6 +59,7 @@ export default {
   question: 'How much faster is a job on several threads, and how should its work be divided?',
   threads: scalingCounts(1, [2]),
   maxThreads: 64, // the jobs have a result slot for no more
+  sizedToMachine: ['units', 'rows', 'blocks', 'chunks', 'runs'],
   sections: [
     sectionFor('dispatch', {
       id: 'picture',
@@ -63,6 +67,7 @@ export default {
       question: 'How many times as fast do several threads compute the Mandelbrot set?',
       law: 'speedup = all work / work of the busiest thread; rows differ by a factor of 30, so equal numbers of rows are not equal work',
       scenario: 'mandelbrot',
+      isIndependent: () => true,
       subjects: isShownWithThreads,
       backends,
       sweep: (context, dispatch) =>
@@ -101,6 +106,7 @@ export default {
       title: 'Choosing a way to divide work',
       question: 'Which way of dividing the rows computes the picture fastest in JavaScript, with one thread per CPU?',
       scenario: 'mandelbrot',
+      isIndependent: () => true,
       subjects: (dispatch) => isStatic(dispatch) || isUnitByUnit(dispatch) || (isDynamic(dispatch) && 'default'),
       ...FOR_MODULES,
       sweep: (context) => onePerCpu(context, [{ rows: rowsOf(context) }]),
@@ -113,6 +119,7 @@ export default {
       question: 'Does it matter how units are dispatched if all take the same time?',
       law: 'equal shares are equal work, so every CPU is busy until the end, however units are dispatched',
       scenario: 'units',
+      isIndependent: hasLongUnits,
       effort: 'default',
       subjects: isShownWithThreads,
       backends,
@@ -129,6 +136,7 @@ export default {
       question: 'How long must a unit be for several threads to beat one?',
       law: 'time per unit = length / threads + a cache-line transfer per claimed unit, and nothing is gained while the second is as long as the first',
       scenario: 'units',
+      isIndependent: hasLongUnits,
       subjects: (dispatch) =>
         isSequential(dispatch) ||
         isUnitByUnit(dispatch) ||
@@ -171,6 +179,7 @@ export default {
       question: 'What does a unit cost if each is a Piscina task?',
       law: 'one thread posts each task and receives each result, which takes it several microseconds',
       scenario: 'jobs',
+      isIndependent: hasLongUnits,
       effort: 'default',
       subjects: isPool,
       // A pinned thread would keep the threads that it starts on its own CPU.
@@ -220,6 +229,7 @@ export default {
       question: 'Into how many units should a job be divided?',
       law: 'few units leave threads idle at the end, for up to the length of a unit; each further unit must be claimed',
       scenario: 'units',
+      isIndependent: hasLongUnits,
       effort: 'default',
       subjects: (dispatch) => isOnDemand(dispatch) || (isStealing(dispatch) && 'thorough'),
       backends,

@@ -131,6 +131,7 @@ export default {
   question: 'What does it cost to share a stack, a queue, a deque or a map, and which one is fastest?',
   threads: scalingCounts(1),
   maxThreads: MOST_THREADS,
+  sizedToMachine: ['producers', 'consumers', 'seesAll'],
   sections: [
     sectionFor('stack', {
       id: 'stack',

@@ -27,6 +27,7 @@ export default {
   question: 'When should a thread spin, when should it park, and what does it cost to wake it?',
   threads: (cpus, range) => scalingCounts(2, cpus <= 2 ? [2, 4] : [4])(cpus, range),
   maxThreads: MAX_THREADS,
+  sizedToMachine: ['waiters'],
   sections: [
     sectionFor('eventcount', {
       id: 'wake-up',

@@ -1,8 +1,9 @@
 /** What the labs concluded on one side and not on the other. */
 import type { Cell, LabResult } from '../results/format/schema.ts';
 import { BACKEND_NAMES } from '../results/series-style.ts';
+import { worded } from '../results/thread-wording.ts';
 import { VERDICT_WORDS, verdictWord } from '../results/words.ts';
-import { wordedFor } from './cases.ts';
+import { cpuUseOf } from './cases.ts';
 import { pairAdvice, whenOf } from './pair-advice.ts';
 import type { Side } from './read-sides.ts';
 import type { Conclusion } from './schema.ts';
@@ -67,7 +68,7 @@ function differingClaims(lab: string, sides: Records): Conclusion[] {
       verdicts[a] === VERDICT_WORDS.held && verdicts[b] === VERDICT_WORDS['did not hold'];
     if (!isContradicted(sides, decidedBy, differ)) return [];
     const all = sides.flat().flatMap((record) => decidedBy(record).map((cell) => ({ cell, record })));
-    return [{ lab, question: wordedFor(question, all), answers: verdicts }];
+    return [{ lab, question: worded(question, cpuUseOf(all)), answers: verdicts }];
   });
 }
 

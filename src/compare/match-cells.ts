@@ -1,14 +1,6 @@
 /** Which cells of several sides measure the same. */
 import type { Cell, LabResult } from '../results/format/schema.ts';
-import {
-  agreeInParams,
-  type Case,
-  casesOf,
-  isOversubscribed,
-  keyOf,
-  type Occurrence,
-  SIZED_TO_MACHINE,
-} from './cases.ts';
+import { agreeInParams, type Case, casesOf, isOversubscribed, keyOf, type Occurrence } from './cases.ts';
 import type { Side } from './read-sides.ts';
 
 export type { Occurrence };
@@ -76,13 +68,13 @@ function identical({ exactKey, record: { lab } }: Entry, { by, labs }: SideIndex
 }
 
 /** With a parameter that only one side has, or with other values, only if that leaves no choice. */
-function inSameRole({ key, looseKey, cell }: Entry, own: SideIndex, other: SideIndex): readonly Entry[] {
+function inSameRole({ key, looseKey, cell, plan }: Entry, own: SideIndex, other: SideIndex): readonly Entry[] {
   const equal = other.by.key.get(key);
   if (equal) return equal;
   const [ours, theirs] = [own, other].map(({ by }) => by.looseKey.get(looseKey) ?? []);
   if (ours.length === 1 && theirs.length === 1) return theirs;
   const agreeing = (entries: readonly Entry[], to: Cell) =>
-    entries.filter((one) => agreeInParams(one.cell, to, SIZED_TO_MACHINE));
+    entries.filter((one) => agreeInParams(one.cell, to, [...plan.sizedToMachine, ...one.plan.sizedToMachine]));
   const found = agreeing(theirs, cell);
   return found.length === 1 && agreeing(ours, found[0].cell).length === 1 ? found : [];
 }

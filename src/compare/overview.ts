@@ -1,7 +1,8 @@
 /** Each lab in brief: the geometric mean of its speed ratios, and who is fastest in its main section. */
-import { ONE_PER_CPU } from '../results/idle-cpus.ts';
+
+import { threadsOf } from '../results/case-roles.ts';
 import { partsOf } from '../results/row-label.ts';
-import { threadsOf } from './cases.ts';
+import { ONE_PER_CPU } from '../results/thread-wording.ts';
 import type { Candidate } from './plan-tables.ts';
 import type { LabOverview, Ranking } from './schema.ts';
 import { type ComparedCase, type ComparedSection, isControl, meanSpeed, situationOf } from './sections.ts';

@@ -1,16 +1,19 @@
 /** Which advice of several runs is for the same situation. Its wording depends on the version and on the thread count. */
 import type { LabResult } from '../results/format/schema.ts';
-import { ONE_PER_CPU } from '../results/idle-cpus.ts';
-import { agreeInParams, isOversubscribed, type Occurrence, SIZED_TO_MACHINE, wordedFor } from './cases.ts';
+import { worded } from '../results/thread-wording.ts';
+import { declaredWhenOf, planOf } from '../results/upgrade.ts';
+import { agreeInParams, cpuUseOf, isOversubscribed, type Occurrence } from './cases.ts';
 
 /** A run's advice, with the recommended cell. */
 export interface Advised extends Occurrence {
   readonly when: string;
+  /** Without the run's thread count. */
+  readonly declaredWhen: string;
   readonly use: readonly string[];
   /** Kind, scenario and whether it is oversubscribed. Not the section, as advice has moved between sections. */
   readonly workload: string;
   /** Parameters that are no part of the situation: those sized to the machine, and those of the algorithm. */
-  readonly ignored: ReadonlySet<string>;
+  readonly ignored: readonly string[];
 }
 
 /**
@@ -34,17 +37,18 @@ export function pairAdvice(records: readonly LabResult[]): Advised[][] {
 
 /** As the first run words the situation, without a thread count that others did not use. */
 export function whenOf(paired: readonly Advised[]): string {
-  const [{ when }] = paired;
+  const [{ when, declaredWhen }] = paired;
   const isShared = paired.every((other) => other.when === when);
-  return wordedFor(isShared ? when : when.replace(/\b\d+ threads\b/, ONE_PER_CPU), paired);
+  return worded(isShared ? when : declaredWhen, cpuUseOf(paired));
 }
 
 function isAlike(one: Advised, other: Advised): boolean {
-  return one.workload === other.workload && agreeInParams(one.cell, other.cell, one.ignored.union(other.ignored));
+  return one.workload === other.workload && agreeInParams(one.cell, other.cell, [...one.ignored, ...other.ignored]);
 }
 
 function adviceOf(record: LabResult): Advised[] {
-  return (record.advice ?? []).flatMap(({ when = '', use }) => {
+  return (record.advice ?? []).flatMap((advice) => {
+    const { when = '', use } = advice;
     const cell = record.cells.find(({ id }) => id === use[0]);
     if (!cell) return [];
     // An algorithm may have a variant of the section's scenario.
@@ -52,6 +56,7 @@ function adviceOf(record: LabResult): Advised[] {
     const workload = JSON.stringify([cell.kind, section?.scenario, isOversubscribed(cell, record)]);
     const rivals = record.cells.filter(({ id }) => section?.cells.includes(id));
     const tunables = Object.keys(cell.params).filter((name) => rivals.some(({ params }) => !(name in params)));
-    return [{ cell, record, when, use, workload, ignored: SIZED_TO_MACHINE.union(new Set(tunables)) }];
+    const ignored = [...(section ? planOf(section, record).sizedToMachine : []), ...tunables];
+    return [{ cell, record, when, declaredWhen: declaredWhenOf(advice, record), use, workload, ignored }];
   });
 }

@@ -1,11 +1,13 @@
 /** Which cells stand in which table, and what is computed from them. */
 
-import { crowdedId } from '../results/crowded-section.ts';
+import { threadsOf } from '../results/case-roles.ts';
 import type { Cell, LabResult, Section } from '../results/format/schema.ts';
 import { paramText } from '../results/param-text.ts';
 import { labelMarks } from '../results/placement-doubts.ts';
 import { rowLabels, sweepValue, withBackend, withDetails } from '../results/row-label.ts';
-import { isOversubscribed, sectionFor, threadsOf, wordedFor } from './cases.ts';
+import { worded, wordedSection } from '../results/thread-wording.ts';
+import { planOf } from '../results/upgrade.ts';
+import { cpuUseOf, isOversubscribed } from './cases.ts';
 import type { Match, Occurrence } from './match-cells.ts';
 import { costsOf, type Sample, speedupsOf } from './samples.ts';
 import type { Table } from './schema.ts';
@@ -132,13 +134,17 @@ export function pointOf({ section, x, role, occurrences }: Candidate): string | 
   if (x === null || section.x === null) return null;
   const all = occurrences.flat();
   const isByRole = section.x === 'threads' && (differInThreads(occurrences) || !all.every((one) => isIn(section, one)));
-  return isByRole ? wordedFor(role, all) : paramText(section.x, x);
+  return isByRole ? worded(role, cpuUseOf(all)) : paramText(section.x, x);
 }
 
 /** False for a cell that its run keeps apart from the section's curve, because it ran on two CPUs only. */
 export function isIn(section: Section, { cell, record }: Occurrence): boolean {
-  const apart = crowdedId(section.id);
-  return !record.sections.some(({ id, cells }) => id === apart && cells.includes(cell.id));
+  return !partOf(section, record)?.cells.includes(cell.id);
+}
+
+/** The section in which a run keeps the oversubscribed cells of another one. */
+function partOf(section: Section, record: LabResult): Section | undefined {
+  return record.sections.find((one) => planOf(one, record).partOf === section.id);
 }
 
 /** A section for cells on two CPUs stays only if all sides have the case there. */
@@ -162,7 +168,9 @@ export function placesOf(matches: readonly Match[]): Place[] {
       );
       if (rows === undefined) return [];
       const all = rows.flatMap(({ occurrences }) => occurrences.flat());
-      return [{ record: rows[0].record, section: sectionFor(rows[0].section, all), rows, unmatched }];
+      const [{ record, section }] = rows;
+      const wording = wordedSection(planOf(section, record), cpuUseOf(all));
+      return [{ record, section: { ...section, ...wording }, rows, unmatched }];
     }),
   );
 }
@@ -177,8 +185,9 @@ export function candidateOf(match: Match): Candidate {
 }
 
 function labelOf({ cell, record }: Occurrence, section: Section): string {
-  const ownId = isIn(section, { cell, record }) ? section.id : crowdedId(section.id);
-  const own = record.sections.find(({ id }) => id === ownId);
+  const own = isIn(section, { cell, record })
+    ? record.sections.find(({ id }) => id === section.id)
+    : partOf(section, record);
   return (own && labelled(record, own, section.x).labels.get(cell.id)) ?? cell.subject;
 }
 

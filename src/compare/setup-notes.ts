@@ -3,7 +3,7 @@ import { listed } from '../io/counted.ts';
 import type { LabResult } from '../results/format/schema.ts';
 import { isSimulated } from '../results/model-error.ts';
 import { paramText } from '../results/param-text.ts';
-import { SIZED_TO_MACHINE, setupOf } from './cases.ts';
+import { setupOf } from './cases.ts';
 import { hostKey } from './machines.ts';
 import { type Occurrence, recordsByLab } from './match-cells.ts';
 import type { Place } from './plan-tables.ts';
@@ -50,13 +50,13 @@ function isSliced({ cells }: LabResult): boolean {
 /** One sentence for each way in which matching cases differ, with the sections that it applies to. */
 function caseNotes(places: readonly Place[]): string[] {
   const found = places.flatMap(({ section, rows }) =>
-    rows.flatMap(({ occurrences }) => {
+    rows.flatMap(({ occurrences, plan }) => {
       const firsts = occurrences.flatMap((side) => side.slice(0, 1));
       const bySide = (text: (one: Occurrence) => string) =>
         occurrences.map(([one]) => (one ? text(one) : '–')).join(' against ');
       const setup = ({ cell, record }: Occurrence) => setupOf(cell, record);
       const params = differingParams(firsts)
-        .filter((name) => !SIZED_TO_MACHINE.has(name))
+        .filter((name) => !plan.sizedToMachine.includes(name))
         .map((name) => bySide(({ cell: { params } }) => (name in params ? paramText(name, params[name]) : 'not set')));
       const texts = new Set(firsts.map(setup)).size > 1 ? [bySide(setup), ...params] : params;
       return texts.map((text) => ({ title: `“${section.title}”`, text }));

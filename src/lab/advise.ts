@@ -3,6 +3,7 @@ import type { Backend } from '../contract.ts';
 import type { Advice, Figure } from '../results/format/schema.ts';
 import { BACKEND_NAMES } from '../results/series-style.ts';
 import type { SummaryRow } from '../results/summary.ts';
+import { worded } from '../results/thread-wording.ts';
 import { isEmpty } from '../results/value.ts';
 import type { AdviceSpec } from './claims.ts';
 import type { Findings } from './findings.ts';
@@ -37,7 +38,7 @@ export function advise(found: Findings, section: SectionSpec, spec: AdviceSpec):
         use: use.map(({ cell }) => cell.id),
         gain: gainOf(found, chosen, rivals, ranked),
         ...(inconclusive.length > 0 && { inconclusive: inconclusive.map(({ cell }) => cell.id) }),
-        ...(when && { when: situation(found, when, chosen) }),
+        ...(when && situation(found, when, chosen)),
         ...(usage && { code: usage.code }),
         ...(notes.length > 0 && { note: notes.join(' ') }),
       },
@@ -81,8 +82,13 @@ function gainOf(
 }
 
 /** A quick run, a lab's limit or --threads may leave CPUs idle. */
-function situation({ cpus }: Findings, when: string, { cell: { threads } }: SummaryRow): string {
-  return threads < cpus ? when.replace('one thread per CPU', `${threads} threads`) : when;
+function situation(
+  { cpus }: Findings,
+  declaredWhen: string,
+  { cell }: SummaryRow,
+): Pick<Advice, 'when' | 'declaredWhen'> {
+  const when = worded(declaredWhen, { hasIdleCpus: cell.threads < cpus }, `${cell.threads} threads`);
+  return when === declaredWhen ? { when } : { when, declaredWhen };
 }
 
 /** A simulation has no backend to choose. */

@@ -20,7 +20,7 @@ export function recordCells(plan: Plan, runs: readonly CellRun[]): Pick<LabResul
   const ids = new Set(kept.map((run) => run.cell.id));
   const sections = plan.sections
     .map(
-      ({ spec, cells, baseline }): Section => ({
+      ({ spec, cells, baseline, plan }): Section => ({
         id: spec.id,
         title: spec.title,
         question: spec.question,
@@ -30,6 +30,7 @@ export function recordCells(plan: Plan, runs: readonly CellRun[]): Pick<LabResul
         cells: cells.map((cell) => cell.id).filter((id) => ids.has(id)),
         baseline: baseline && ids.has(baseline.id) ? baseline.id : null,
         x: spec.x ?? null,
+        plan,
       }),
     )
     .filter((section) => section.cells.length > 0);

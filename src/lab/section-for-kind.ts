@@ -5,13 +5,23 @@ import type { MeasuredFrom, SectionSpec, Site, SweepContext } from './spec.ts';
 
 type OfKind<K extends Kind> = Extract<AnySubject, { kind: K }>;
 
-type Asked = 'subjects' | 'sweep' | 'baseline' | 'label' | 'scenarioFor' | 'advice' | 'answers' | 'claims';
+type Asked =
+  | 'subjects'
+  | 'sweep'
+  | 'baseline'
+  | 'label'
+  | 'isIndependent'
+  | 'scenarioFor'
+  | 'advice'
+  | 'answers'
+  | 'claims';
 
 export type SectionFor<K extends Kind> = Omit<SectionSpec, 'kind' | Asked> & {
   subjects(subject: OfKind<K>): MeasuredFrom;
   sweep?(context: SweepContext, subject: OfKind<K>): readonly Params[];
   baseline?(subject: OfKind<K>, backend: Backend, params: Params, site: Site): boolean;
   label?(params: Params, subject: OfKind<K>, site: Site): string;
+  isIndependent?(subject: OfKind<K>, params: Params): boolean;
   scenarioFor?(subject: OfKind<K>): string;
   advice?: readonly AdviceSpec<NoInfer<OfKind<K>>>[];
   answers?: readonly AnswerSpec<NoInfer<OfKind<K>>>[];

@@ -1,7 +1,7 @@
 import type { AnySubject, Backend, Kind, Params } from '../contract.ts';
 import type { Registry } from '../kernel/registry.ts';
 import type { Topology } from '../machine/types.ts';
-import type { AdviceSpec, AnswerSpec, ClaimSpec } from './claims.ts';
+import type { AdviceSpec, AnswerSpec, ClaimSpec, Unmodelled } from './claims.ts';
 import type { DrivenScenario } from './driver.ts';
 
 /** How much time a run may take: `quick` 15 s, `default` 90 s, `thorough` as long as good intervals need. */
@@ -90,6 +90,10 @@ export interface SectionSpec {
    * Absent: one set, all defaults.
    */
   sweep?(context: SweepContext, subject: AnySubject): readonly Params[];
+  /** Whether the threads of a case work on data of their own, so that more CPUs should give more throughput. Absent: they contend. */
+  isIndependent?(subject: AnySubject, params: Params): boolean;
+  /** What it measures that simulated machines lack. Comparisons with one leave the section out of their means. */
+  readonly notModelled?: Unmodelled;
   /** The cell that ratios refer to; the first that fits. Absent: no ratios. */
   baseline?(subject: AnySubject, backend: Backend, params: Params, site: Site): boolean;
   /** What readers call a cell where subject, backend and swept parameter do not say it. */
@@ -117,6 +121,8 @@ export interface LabSpec {
    * sockets, half on each. Absent: threads always fill the CPUs in the order of `--pin`.
    */
   readonly maxThreads?: number;
+  /** Parameters besides `threads` that its sweeps derive from the thread count or the cache size. Cases match without them. */
+  readonly sizedToMachine?: readonly string[];
   /** It leaves its threads to the scheduler, as a program would, so that is no reason for a warning. */
   readonly isUnpinned?: true;
   /** What it has left out before the run is planned. */

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { discover, type FoundSubject } from '../../src/kernel/registry.ts';
 import type { PlannedCell } from '../../src/lab/plan.ts';
+import { planCases } from '../../src/lab/plan-cases.ts';
 import { recordCells } from '../../src/lab/record.ts';
 import { runPlan } from '../../src/lab/run.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
@@ -32,7 +33,8 @@ test('a closed connection ends its cell, a wrong reply breaks its cell, and the 
     subjects: () => true,
   };
   const lab = { name: 'test', title: '', question: '', threads: () => [1], sections: [spec] };
-  const plan = { lab, cpus: 2, places: [], sections: [{ spec, cells, baseline: null }], cells, notMeasured: [] };
+  const section = { spec, cells, baseline: null, plan: planCases(lab, spec, { cells, sites: [] }, 2) };
+  const plan = { lab, cpus: 2, places: [], sections: [section], cells, notMeasured: [] };
   const quiet = { visit: () => {}, trial: () => {} };
   const runs = await runPlan(plan, new Map(), SETTINGS, 1, quiet, new AbortController().signal);
   const [healthy, closed, wrong] = recordCells(plan, runs).cells;

@@ -3,6 +3,7 @@ import { CannotMeasure, type CellSetup, type MeasuredCell, type ThreadTrial } fr
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
 import { measured, sumOfSlices } from '../../src/lab/measured.ts';
 import type { Plan, PlannedCell } from '../../src/lab/plan.ts';
+import { planCases } from '../../src/lab/plan-cases.ts';
 import { recordCells } from '../../src/lab/record.ts';
 import { type RunProgress, runPlan } from '../../src/lab/run.ts';
 import type { Settings } from '../../src/lab/settings.ts';
@@ -29,7 +30,7 @@ function planOf(cells: readonly PlannedCell[]): Plan {
   return {
     lab,
     places: [],
-    sections: [{ spec, cells, baseline: cells[0] }],
+    sections: [{ spec, cells, baseline: cells[0], plan: planCases(lab, spec, { cells, sites: [] }, 2) }],
     cells,
     cpus: 2,
     notMeasured: [],

@@ -59,8 +59,11 @@ export async function readSuiteRequest(args: Arguments): Promise<SuiteRequest> {
   const seed = seedOf(args);
   const labArgs = readArguments([...labFlags(args, names.length), `--seed=${seed}`], LAB_FLAGS);
   const labs = [];
-  for (const lab of names.flatMap((name) => known.get(name) ?? []))
-    labs.push({ lab, request: await readRunRequest(lab, labArgs) });
+  for (const lab of names.flatMap((name) => known.get(name) ?? [])) {
+    const request = await readRunRequest(lab, labArgs);
+    // A simulation takes no --budget, but plans the cases of a real suite, which uses all CPUs.
+    labs.push({ lab, request: { ...request, budgetS: request.budgetS ?? LAB_BUDGET_S } });
+  }
   const out = writableFolder(join(fromCaller(args.text('out') ?? REPORTS), SUITE_FOLDER));
   return { labs, seed, command: commandText('suite', FLAGS, args, seed), out };
 }

@@ -2,11 +2,13 @@
 import { createHash } from 'node:crypto';
 import type { Ratio } from '../../results/compare-cells.ts';
 import { CELL_HEADER, cellLine, csvLine } from '../../results/csv.ts';
-import type { Cell, LabResult, Section } from '../../results/format/schema.ts';
+import type { Cell, LabResult, Section, SectionPlan } from '../../results/format/schema.ts';
 import { reorderedOf, type SeenOutcome } from '../../results/outcomes.ts';
 import { labelMarks } from '../../results/placement-doubts.ts';
 import { resamplingOf } from '../../results/resampling.ts';
-import { type Case, casesOf, type Occurrence, sectionFor } from '../cases.ts';
+import { type CpuUse, wordedSection } from '../../results/thread-wording.ts';
+import { planOf } from '../../results/upgrade.ts';
+import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
 import { machineIdentity, machineNames } from '../machines.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
 import { chosenName, type Origin } from './origin.ts';
@@ -55,6 +57,9 @@ export interface Comparison {
   readonly lab: string;
   /** Worded for all machines so far. */
   section: Section;
+  /** The first machine's. */
+  readonly plan: SectionPlan;
+  use: CpuUse;
   readonly baseline: SharedCase | null;
   /** Speedups over the baseline. */
   readonly ratios: Map<string, Row>;
@@ -135,10 +140,11 @@ export class Collection {
   #addSection({ section, baseline, rows }: MeasuredSection, record: LabResult, machine: Machine): boolean {
     const comparison = this.#comparisonOf(record, section, baseline, rows[0].cell.metric.unit);
     const cells = rows.map(({ cell }) => cell);
-    comparison.section = sectionFor(
-      comparison.section,
+    comparison.use = cpuUseOf(
       cells.map((cell) => ({ cell, record })),
+      comparison.use,
     );
+    comparison.section = { ...comparison.section, ...wordedSection(comparison.plan, comparison.use) };
     let hasFigure = false;
     for (const row of rows) {
       const { cell, median, low, high, ratio } = row;
@@ -180,6 +186,8 @@ export class Collection {
     const comparison = known(this.comparisons, JSON.stringify([lab, section.id, unit, baseline?.key]), () => ({
       lab,
       section,
+      plan: planOf(section, record),
+      use: cpuUseOf([]),
       baseline: baseline && new SharedCase(baseline),
       ratios: new Map(),
       medians: new Map(),

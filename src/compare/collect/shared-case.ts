@@ -1,13 +1,16 @@
 /** What the machines have in common in one case: they match by role, so threads and sizes may differ. */
 import { counted } from '../../io/counted.ts';
+import { threadsOf } from '../../results/case-roles.ts';
 import type { Cell } from '../../results/format/schema.ts';
+import { type CpuUse, worded } from '../../results/thread-wording.ts';
 import { cpusOf } from '../../results/usable-cpus.ts';
-import { type Case, isOversubscribed, type Occurrence, threadsOf, wordedFor } from '../cases.ts';
+import { type Case, cpuUseOf, isOversubscribed, type Occurrence } from '../cases.ts';
 
 export class SharedCase {
   /** Without trials, and without the label and the parameters in which machines differ. */
   cell: Cell;
-  #role: string;
+  readonly #role: string;
+  #use: CpuUse = cpuUseOf([]);
   readonly #threads = new Set<number>();
   /** Of oversubscribed cells. */
   readonly #cpus = new Set<number>();
@@ -25,7 +28,7 @@ export class SharedCase {
     this.#threads.add(threadsOf(other));
     if (isOversubscribed(other, record)) this.#cpus.add(cpusOf(other, record));
     this.#isOffCurve ||= section !== home;
-    this.#role = wordedFor(this.#role, [{ cell: other, record }]);
+    this.#use = cpuUseOf([{ cell: other, record }], this.#use);
     const { label, params, ...rest } = this.cell;
     const common = Object.entries(params).filter(([name, value]) => other.params[name] === value);
     this.cell = { ...rest, params: Object.fromEntries(common), ...(label === other.label && label && { label }) };
@@ -39,7 +42,7 @@ export class SharedCase {
   get threadsText(): string {
     const threads = spanOf(this.#threads, 'thread');
     const cpus = this.#cpus.size > 0 ? ` on ${spanOf(this.#cpus, 'CPU')}` : '';
-    return this.isNamedByRole ? `${this.#role}: ${threads}${cpus}` : threads;
+    return this.isNamedByRole ? `${worded(this.#role, this.#use)}: ${threads}${cpus}` : threads;
   }
 }
 

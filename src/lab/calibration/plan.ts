@@ -97,7 +97,7 @@ export function planCalibration(
   const once = single.sections.flatMap(({ cells }) => cells.filter(({ subject }) => subject === cells[0].subject));
   const pairs = once.map((cell): Pair => [cell, { ...cell, id: `${cell.id}/again` }]);
   const cells = pairs.flat();
-  const sections = single.sections.slice(0, 1).map(({ spec }) => ({ spec, cells, baseline: null }));
+  const sections = single.sections.slice(0, 1).map((section) => ({ ...section, cells, baseline: null }));
   return {
     plan: { ...single, sections, cells },
     pairs,

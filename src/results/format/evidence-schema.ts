@@ -24,6 +24,8 @@ export const figure = z.looseObject({
 export const advice = z.looseObject({
   /** Completes "Use X": `for a stack`. */
   when: z.string().optional(),
+  /** `when` as the lab declares it, if this run words it differently because it left CPUs idle. Since 1.3. */
+  declaredWhen: z.string().optional(),
   /** The section that it was measured in. Since 1.2. */
   section: z.string().optional(),
   /** The recommended cell, then those that are not significantly slower than the fastest. */

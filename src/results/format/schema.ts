@@ -1,5 +1,5 @@
 /**
- * The result file `lab-result` 1.2: one file per run. This definition gives the types, the validation and the JSON Schema.
+ * The result file `lab-result` 1.3: one file per run. This definition gives the types, the validation and the JSON Schema.
  *
  * Within 1.x keys are only added, and unknown keys survive. Every number in a report is computed from the raw trials here.
  */
@@ -7,9 +7,10 @@ import { z } from 'zod';
 import { cell, type trial } from './cell-schema.ts';
 import { advice, figure } from './evidence-schema.ts';
 import { environment, machine } from './machine-schema.ts';
+import { sectionPlan } from './plan-schema.ts';
 
 export const SCHEMA_NAME = 'lab-result';
-export const SCHEMA_VERSION = '1.2';
+export const SCHEMA_VERSION = '1.3';
 
 /** A plot with its question: the cells it compares and the views that show them. */
 const section = z.looseObject({
@@ -27,6 +28,8 @@ const section = z.looseObject({
   baseline: z.string().nullable(),
   /** The swept parameter, or `threads`. */
   x: z.string().nullable(),
+  /** Since 1.3. */
+  plan: sectionPlan.optional(),
 });
 
 /** What a reader needs to know of a subject. */
@@ -166,11 +169,13 @@ function* inconsistencies(record: z.infer<typeof shape>): Generator<[path: (stri
   }
   const missing = (ids: readonly string[]) => ids.find((id) => !metrics.has(id));
   const seen = new Set<string>();
-  for (const [at, { id, cells, baseline }] of sections.entries()) {
+  for (const [at, { id, cells, baseline, plan }] of sections.entries()) {
     if (seen.has(id)) yield [['sections', at, 'id'], `id ${id} occurs twice`];
     seen.add(id);
     const named = baseline === null ? cells : [...cells, baseline];
     if (missing(named) !== undefined) yield [['sections', at], `there is no cell ${missing(named)}`];
+    const unplanned = cells.find((cell) => plan && !Object.hasOwn(plan.cases, cell));
+    if (unplanned !== undefined) yield [['sections', at, 'plan', 'cases'], `cell ${unplanned} has no role`];
     const [metric, other] = new Set(named.map((cell) => metrics.get(cell)));
     if (missing(named) === undefined && other !== undefined)
       yield [['sections', at], `cells mix metrics (${metric}; ${other})`];
@@ -210,6 +215,8 @@ export type LabResult = Plain<z.infer<typeof labResult>>;
 export type Cell = Plain<z.infer<typeof cell>>;
 export type Trial = Plain<z.infer<typeof trial>>;
 export type Section = Plain<z.infer<typeof section>>;
+export type SectionPlan = Plain<z.infer<typeof sectionPlan>>;
+export type Role = SectionPlan['cases'][string]['role'];
 export type Subject = Plain<z.infer<typeof subject>>;
 export type Claim = Plain<z.infer<typeof claim>>;
 export type Answer = Plain<z.infer<typeof answer>>;
