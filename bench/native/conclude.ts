@@ -1,4 +1,5 @@
 /** From visits to figures: the machine's phases, the best peer of each row, and how our subjects compare with it. */
+import { quotientOf } from '../../src/results/case-value.ts';
 import type { Phase, Ratio, RowResult } from '../../src/results/format/native-result.ts';
 import { bimodal } from '../../src/stats/bimodal.ts';
 import { median } from '../../src/stats/median.ts';
@@ -50,7 +51,7 @@ function concludeRow({ row, entries }: RowEntries, visits: readonly Visit[]): Ro
     subjects: [...Map.groupBy(ours, ({ name }) => name)].map(([name, costs]) => ({
       name,
       costs: Object.fromEntries(
-        costs.map(({ backend, ns, own }) => [backend, { ns, ratio: ratioOf(own, peers[0]?.own ?? []) }]),
+        costs.map((one) => [one.backend, { ns: one.ns, ratio: peers.length > 0 ? ratioOf(one, peers[0]) : null }]),
       ),
     })),
     peers: peers
@@ -59,13 +60,19 @@ function concludeRow({ row, entries }: RowEntries, visits: readonly Visit[]): Ro
   };
 }
 
-function ratioOf(ours: readonly Visit[], theirs: readonly Visit[]): Ratio | null {
-  const peerNs = new Map(theirs.map(({ round, ns }) => [round, ns]));
-  const paired = ours.filter(({ round }) => peerNs.has(round));
+interface Timed {
+  readonly ns: number;
+  readonly own: readonly Visit[];
+}
+
+/** The quotient of the two times; its confidence interval comes from the rounds that measured both. */
+function ratioOf(ours: Timed, theirs: Timed): Ratio | null {
+  const peerNs = new Map(theirs.own.map(({ round, ns }) => [round, ns]));
+  const paired = ours.own.filter(({ round }) => peerNs.has(round));
   if (paired.length === 0) return null;
   const interval = pairedRatio(
     paired.map(({ ns }) => [ns]),
     paired.map(({ round }) => [peerNs.get(round) as number]),
   );
-  return paired.length < FEWEST_PAIRS ? { estimate: interval.estimate, low: null, high: null } : interval;
+  return quotientOf(ours.ns, theirs.ns, paired.length < FEWEST_PAIRS ? null : interval);
 }

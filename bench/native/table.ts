@@ -35,7 +35,11 @@ function rowText({ title, subjects, peers, notes = [] }: RowResult): string {
     ...table(
       [
         ['', 'JavaScript', '/ C++', 'WebAssembly', '/ C++'],
-        ...subjects.map(({ name, costs }) => [name, ...costTexts(costs.js), ...costTexts(costs.wasm)]),
+        ...subjects.map(({ name, costs }) => [
+          name,
+          ...costTexts(costs.js, peers[0]),
+          ...costTexts(costs.wasm, peers[0]),
+        ]),
       ],
       { columns: COLUMNS, indent: 2 },
     ),

@@ -40,6 +40,6 @@ function renderRow({ title, subjects, peers: [best], notes = [] }: RowResult): s
   const peer = best ? `${best.name} ${significant(best.ns)}` : '–';
   return subjects.map(({ name, costs }, i) => {
     const [first, ...last] = [title, peer, notes.join(' ')].map((text) => (i === 0 ? text : ''));
-    return markdownRow([first, name, ...costTexts(costs.js), ...costTexts(costs.wasm), ...last]);
+    return markdownRow([first, name, ...costTexts(costs.js, best), ...costTexts(costs.wasm, best), ...last]);
   });
 }

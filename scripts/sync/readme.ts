@@ -80,7 +80,7 @@ export function renderNativeHeadlines({ path, record }: GalleryRecord<NativeResu
     const best = row?.peers[0];
     if (!costs || !best)
       throw new UsageError(`The README shows ${subject} in the row "${title}", which ${path} lacks. Measure it again.`);
-    const ratios = [costs.wasm, costs.js].map((cost) => costTexts(cost)[1] || '–');
+    const ratios = [costs.wasm, costs.js].map((cost) => costTexts(cost, best)[1] || '–');
     return [`${task} (\`${subject}\`)`, `${best.name}, ${significant(best.ns)} ns`, ...ratios];
   });
   return markdownTable(['task', 'fastest in C++', 'WebAssembly ÷ C++', 'JavaScript ÷ C++'], body);

@@ -4,11 +4,13 @@ import { basename } from 'node:path';
 import { commandLine } from '../io/command-line.ts';
 import { counted } from '../io/counted.ts';
 import { percent } from '../io/quantity.ts';
+import { quotientOf } from '../results/case-value.ts';
 import { isFunctionLab } from '../results/function-lab.ts';
 import { isSimulated } from '../results/model-error.ts';
 import { ASSUMED_FLOOR } from '../results/noise-floor.ts';
 import { compareRuns, type RunsCompared } from '../stats/compare-runs.ts';
 import { type Judged, judgeRuns } from '../stats/judge-runs.ts';
+import { welch } from '../stats/welch.ts';
 import { setupOf } from './cases.ts';
 import { mixedHardware } from './ci/read-history.ts';
 import { differingConclusions } from './conclusions.ts';
@@ -291,12 +293,13 @@ function measuredOf(sample: Sample, occurrences: readonly Occurrence[]): Measure
 
 function againstFirst({ row, at, compared, ...judged }: Pair & Judged, isCost: boolean, hasControls: boolean): Against {
   const { test, drift } = judged.evidence;
-  const [first, other] = [row.samples[0], row.samples[at]].map(({ figure }) => figure?.estimate ?? 1);
-  // With a single run on a side nothing is tested, and the ratio is that of the values beside it.
-  const estimate = test?.ratio.estimate ?? (isCost ? first / other : other / first);
+  const [over, under] = isCost ? [row.samples[0], row.samples[at]] : [row.samples[at], row.samples[0]];
+  // With a single run on a side nothing is tested.
+  const interval = test && welch(over.values, under.values).ratio;
   return {
     side: sideName(at),
-    ratio: { estimate, low: test?.ratio.low ?? null, high: test?.ratio.high ?? null },
+    ratio: quotientOf(over.figure?.estimate ?? 1, under.figure?.estimate ?? 1, interval),
+    tested: test?.ratio ?? null,
     verdict: judged.verdict,
     obstacle: judged.obstacle,
     moreRuns: judged.moreRuns,

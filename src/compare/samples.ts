@@ -1,4 +1,5 @@
 /** From the cells of a side to what the statistics take: for each run, its blocks. */
+import { acrossRuns } from '../results/case-value.ts';
 import { compareCells } from '../results/compare-cells.ts';
 import type { Cell, LabResult } from '../results/format/schema.ts';
 import { roundTripsOf } from '../results/phases.ts';
@@ -8,7 +9,6 @@ import { scoreOf, whyNoScore } from '../results/trial-score.ts';
 import { nsPerOp } from '../results/value.ts';
 import type { Block, Run } from '../stats/compare-runs.ts';
 import { median } from '../stats/median.ts';
-import { geometricMean } from '../stats/welch.ts';
 import type { Occurrence } from './match-cells.ts';
 import type { FigureWithin } from './schema.ts';
 
@@ -16,13 +16,12 @@ import type { FigureWithin } from './schema.ts';
 export interface Sample {
   /** Those with a score; none if a check failed in one of them: wrong results have no speed. */
   readonly runs: readonly Run[];
+  /** The value of each of them. */
+  readonly values: readonly number[];
   readonly trials: number;
   /** Why a run has no score, a failed check first; `null` if all have one. */
   readonly failure: string | null;
-  /**
-   * Of a single run what its report shows, with the interval that holds within it; of several runs the geometric mean of
-   * those values, with the interval that holds for any run. `null` without a score.
-   */
+  /** Across those runs; `null` without a score. */
   readonly figure: FigureWithin | null;
 }
 
@@ -102,25 +101,23 @@ function sampleOf(occurrences: readonly Occurrence[], measure: (one: Occurrence)
   const failures = [...wrong, ...occurrences].flatMap(({ cell }) => whyNoScore(cell) ?? []);
   const scored = wrong.length > 0 ? [] : occurrences.filter(({ cell }) => whyNoScore(cell) === null);
   const measured = scored.map(measure).filter(({ blocks }) => blocks.length > 0);
-  const figure = figureOf(measured);
+  const values = measured.map(valueIn);
+  const figure = values.length > 0 ? acrossRuns(values) : null;
   // The uncertainty of a simulation is the model's error.
   const isSimulated = scored.some(({ cell }) => cell.simulated);
   return {
     runs: measured.map(({ blocks }) => blocks),
+    values: values.map(({ estimate }) => estimate),
     trials: scored.reduce((sum, { cell }) => sum + cell.trials.length, 0),
     failure: failures[0] ?? null,
     figure: figure && isSimulated ? { ...figure, low: null, high: null } : figure,
   };
 }
 
-function figureOf(runs: readonly Measurement[]): FigureWithin | null {
-  // A report has no ratio, and may have no finite time, where a trial finished no operation.
-  const figures = runs.map(({ blocks, reported }) =>
-    reported !== null && isPositive(reported.estimate)
-      ? reported
-      : { estimate: median(blocks.flatMap(({ values }) => values)), low: null, high: null },
-  );
-  return figures.length > 1 ? geometricMean(figures.map(({ estimate }) => estimate)) : (figures[0] ?? null);
+/** A report has no ratio, and may have no finite time, where a trial finished no operation. */
+function valueIn({ blocks, reported }: Measurement): FigureWithin {
+  if (reported !== null && isPositive(reported.estimate)) return reported;
+  return { estimate: median(blocks.flatMap(({ values }) => values)), low: null, high: null };
 }
 
 function blocksOf({ cell, record }: Occurrence, withControl: boolean): Map<number, Block> {

@@ -1,12 +1,12 @@
 /**
- * The document `lab-comparison` 1.0 that `npm run compare -- --json` prints. Within 1.x keys are only added. It follows
+ * The document `lab-comparison` 1.1 that `npm run compare -- --json` prints. Within 1.x keys are only added. It follows
  * from its inputs alone: the same files give the same document.
  */
 import { z } from 'zod';
 import type { Plain } from '../results/format/schema.ts';
 
 export const COMPARISON_SCHEMA = 'lab-comparison';
-export const COMPARISON_VERSION = '1.0';
+export const COMPARISON_VERSION = '1.1';
 
 /** `low` and `high`: a 95 % interval, or `null` without one. */
 const figure = z.looseObject({
@@ -58,8 +58,10 @@ const measured = z.looseObject({
 /** A side against the first one. */
 const against = z.looseObject({
   side: z.string(),
-  /** Above 1 is better than the first side. */
+  /** The quotient of the two sides' figures; above 1 is better than the first side. */
   ratio: figure,
+  /** What the verdict rests on: the same ratio of the runs' medians, within `phase` if there is one. Since 1.1. */
+  tested: figure.nullable().optional(),
   verdict: z.enum(['faster', 'slower', 'same', 'inconclusive']),
   /** Of an inconclusive verdict: what widened the threshold beyond the noise floor. */
   obstacle: z.enum(['runs', 'control', 'phase', 'machine']).nullable(),

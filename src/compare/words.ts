@@ -54,6 +54,14 @@ export function isApart({ against }: Row): boolean {
   return against.some(({ verdict }) => verdict === 'faster' || verdict === 'slower');
 }
 
+/** The verdict; with the ratio that it rests on, where the printed speed would suggest another one. */
+export function verdictText({ verdict, ratio, tested }: Against, { noiseFloor }: LabComparison): string {
+  if (!tested || verdict === 'inconclusive') return verdict;
+  const reading = ({ estimate }: Against['ratio']) =>
+    Math.abs(Math.log(estimate)) > Math.log1p(noiseFloor.ratio) ? Math.sign(estimate - 1) : 0;
+  return reading(ratio) === reading(tested) ? verdict : `${verdict} (like for like: ${times(tested.estimate)})`;
+}
+
 /** Not with a single run on each side. */
 export function hasVerdicts(comparison: LabComparison): boolean {
   return costRows(comparison).some(({ against }) => against.some(({ ratio }) => ratio.low !== null));
@@ -115,9 +123,13 @@ export function remarks(comparison: LabComparison): string[] {
     ...notes,
     ...notCompared,
     ...(isSameMachine || hasVerdicts(comparison) ? openText(against) : [SINGLE_RUNS]),
+    ...(against.some((one) => verdictText(one, comparison) !== one.verdict) ? [LIKE_FOR_LIKE] : []),
     `Differences below ${percent(noiseFloor.ratio)} count as none (${noiseFloor.from}).`,
   ];
 }
+
+const LIKE_FOR_LIKE =
+  'Times and speeds are of all trials. A verdict rests on the “like for like” ratio: that of the runs’ medians, in the phase of the machine that both sides share.';
 
 const SINGLE_RUNS = `Confidence intervals hold within each run. For verdicts, record each side with --runs ${FEWEST_RUNS}.`;
 

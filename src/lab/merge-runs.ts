@@ -5,6 +5,7 @@
 import * as hdr from 'hdr-histogram-js';
 import type { Cell, LabResult } from '../results/format/schema.ts';
 import { isMisplaced } from '../results/placement-doubts.ts';
+import type { SeriesTrial } from '../results/series-trial.ts';
 
 /** @param runs - at least one. Cells that an interrupted run has not reached are merged from the others. */
 export function mergeRuns(runs: readonly LabResult[]): LabResult {
@@ -33,7 +34,9 @@ function mergeCell(ofRuns: readonly (Cell | null)[]): Cell {
     ...cells[0],
     placement: worstPlacement(cells),
     trials: ofRuns
-      .flatMap((cell, block) => (cell?.trials ?? []).map((trial) => ({ ...trial, block })))
+      .flatMap((cell, block) =>
+        (cell?.trials ?? []).map((trial): SeriesTrial => ({ ...trial, block, blockInRun: trial.block })),
+      )
       .map((trial, i) => ({ ...trial, i })),
     warmup: { ...cells[0].warmup, steady: cells.every(({ warmup }) => warmup.steady) },
     ...(pairs.size > 0 && {

@@ -2,18 +2,16 @@ import type { Interval } from '../stats/interval.ts';
 import type { IntervalOptions } from '../stats/paired-blocks.ts';
 import { pairedRatio } from '../stats/ratio.ts';
 import { judge, moreRunsNeeded, type Verdict } from '../stats/verdict.ts';
+import { caseValue, type Value } from './case-value.ts';
 import { FEWEST_BLOCKS } from './doubts.ts';
 import type { Cell, LabResult } from './format/schema.ts';
 import { noiseFloor } from './noise-floor.ts';
 import { resamplingOf } from './resampling.ts';
+import { isSeries, runsOf } from './series-trial.ts';
 import { failureOf, isEmpty, valuesByBlock } from './value.ts';
 
 /** The quotient of two cells' typical values in their common blocks. The ends are `null` with too few blocks for an interval. */
-export interface Ratio {
-  readonly estimate: number;
-  readonly low: number | null;
-  readonly high: number | null;
-}
+export type Ratio = Value;
 
 export interface Comparison {
   /** How many times better; above 1 is better whatever the metric. `null` where there is nothing to compare. */
@@ -43,14 +41,22 @@ export function compareCells(cell: Cell, other: Cell, record: LabResult): Compar
 export function ratioTo(cell: Cell, other: Cell, options: IntervalOptions): Ratio | null {
   if (failureOf(cell) !== null || failureOf(other) !== null) return null;
   if ([...cell.trials, ...other.trials].some(isEmpty)) return null;
-  const ours = valuesByBlock(cell);
-  const theirs = valuesByBlock(other);
+  const ours = unitsOf(cell);
+  const theirs = unitsOf(other);
   const common = [...ours.keys()].filter((block) => theirs.has(block));
   if (common.length === 0) return null;
   const a = common.map((block) => ours.get(block) ?? []);
   const b = common.map((block) => theirs.get(block) ?? []);
-  const better = cell.metric.better === 'higher' ? pairedRatio(a, b, options) : pairedRatio(b, a, options);
+  const method = { ...options, trims: !isSeries(cell) }; // as in `acrossRuns`
+  const better = cell.metric.better === 'higher' ? pairedRatio(a, b, method) : pairedRatio(b, a, method);
   return common.length >= FEWEST_BLOCKS ? better : { estimate: better.estimate, low: null, high: null };
+}
+
+/** The independent units of a cell: the values of each block, or in a series the one value of each run. */
+function unitsOf(cell: Cell): Map<number, number[]> {
+  const blocks = valuesByBlock(cell);
+  const runs = runsOf(cell);
+  return runs === null ? blocks : new Map([...blocks.keys()].map((run, at) => [run, [caseValue(runs[at]).estimate]]));
 }
 
 function hasInterval(ratio: Ratio | null): ratio is Interval {

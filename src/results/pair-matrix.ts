@@ -1,6 +1,7 @@
 /** What a tour over pairs of CPUs found: each pair's figure, and what pairs at one distance have in common. */
 import { mad } from '../stats/mad.ts';
 import { median } from '../stats/median.ts';
+import { acrossRuns, caseValue } from './case-value.ts';
 import { DISTANCES, distanceOf } from './cpu-distance.ts';
 import { type CpuPlace, placesByCpu } from './cpu-order.ts';
 import type { Cell } from './format/schema.ts';
@@ -8,7 +9,7 @@ import type { Cell } from './format/schema.ts';
 export interface Pair {
   /** The smaller number first. */
   readonly cpus: readonly [number, number];
-  /** Median of the passes. */
+  /** If every trial visited the pair, its value as a case of its own would have it; else the median of the passes. */
   readonly ns: number;
   /** Half of what the passes range over, as a share of the median; `null` with one pass. */
   readonly spread: number | null;
@@ -53,10 +54,24 @@ export function pairsOf(cell: Cell, places: readonly CpuPlace[]): Pair[] {
     const [a, b] = [...visits[0].cpus].sort((one, other) => one - other);
     const passes = visits.flatMap(({ ns }) => ns).filter((ns) => ns > 0);
     if (a === b || passes.length === 0) return [];
-    const ns = median(passes);
+    const ns = passes.length === cell.trials.length ? valueOfPasses(cell, passes) : median(passes);
     const spread = passes.length < 2 ? null : (Math.max(...passes) - Math.min(...passes)) / 2 / ns;
     return [{ cpus: [a, b], ns, spread, distance: distanceOf(placeOf.get(a), placeOf.get(b)) }];
   });
+}
+
+/** @param passes - one for each trial. */
+function valueOfPasses(cell: Cell, passes: readonly number[]): number {
+  return caseValue({ ...cell, trials: cell.trials.map((trial, at) => ({ ...trial, value: passes[at] })) }).estimate;
+}
+
+/** Each pair that any of the runs visited, with its value across those. */
+export function pairsAcrossRuns(runs: readonly Cell[], places: readonly CpuPlace[]): Pair[] {
+  const all = runs.flatMap((cell) => pairsOf(cell, places));
+  return [...Map.groupBy(all, ({ cpus }) => cpus.join()).values()].map((same) => ({
+    ...same[0],
+    ns: acrossRuns(same.map(({ ns }) => ({ estimate: ns, low: null, high: null }))).estimate,
+  }));
 }
 
 /** Nearest first. */

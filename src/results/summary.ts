@@ -1,17 +1,18 @@
 /**
  * Raw trials to the figures of a section: what the terminal's table, the page and the charts all show.
  */
-import { median } from '../stats/median.ts';
-import { type IntervalOptions, typicalValue } from '../stats/paired-blocks.ts';
+import type { IntervalOptions } from '../stats/paired-blocks.ts';
 import type { Verdict } from '../stats/verdict.ts';
+import { caseValue } from './case-value.ts';
 import { compareCells, type Ratio } from './compare-cells.ts';
-import { type Doubt, FEWEST_BLOCKS, findDoubts } from './doubts.ts';
+import { type Doubt, findDoubts } from './doubts.ts';
 import type { Cell, LabResult, Section } from './format/schema.ts';
 import { type NoiseFloor, noiseFloor } from './noise-floor.ts';
 import { labelMarks } from './placement-doubts.ts';
 import { resamplingOf } from './resampling.ts';
 import { rowLabels, sweepValue, withDetails } from './row-label.ts';
-import { cellValues, failureOf, isEmpty, nsPerOp, valuesByBlock } from './value.ts';
+import { isSeries } from './series-trial.ts';
+import { cellValues, failureOf, nsPerOp } from './value.ts';
 
 export { type Ratio, ratioTo } from './compare-cells.ts';
 export { noiseFloor } from './noise-floor.ts';
@@ -131,15 +132,12 @@ export function estimateBeside(
   options: IntervalOptions,
 ): Estimate {
   const own = estimateOf(cell, options);
-  return baseline && ratio ? anchored(own, cell, estimateOf(baseline, options), ratio) : own;
+  return baseline && ratio && !isSeries(cell) ? anchored(own, cell, estimateOf(baseline, options), ratio) : own;
 }
 
-/** A trial without progress has no logarithm, so such a cell has a plain median and no interval. */
 function estimateOf(cell: Cell, options: IntervalOptions): Estimate {
-  if (cell.trials.some(isEmpty)) return { median: median(cellValues(cell)), low: null, high: null };
-  const blocks = [...valuesByBlock(cell).values()];
-  const { estimate, low, high } = typicalValue(blocks, options);
-  return blocks.length < FEWEST_BLOCKS ? { median: estimate, low: null, high: null } : { median: estimate, low, high };
+  const { estimate, low, high } = caseValue(cell, options);
+  return { median: estimate, low, high };
 }
 
 /**

@@ -21,6 +21,8 @@ export interface Factor {
 export interface IntervalOptions {
   /** The confidence level; default 0.95. */
   readonly level?: number;
+  /** `false`: the plain geometric mean of all blocks. */
+  readonly trims?: boolean;
 }
 
 /** One block in so many is trimmed at each end. */
@@ -42,7 +44,10 @@ export function typicalValue(blocks: Blocks, options: IntervalOptions = {}): Int
  *
  * @param factors - all with the same number of blocks, in the same order.
  */
-export function productOverBlocks(factors: readonly Factor[], { level = 0.95 }: IntervalOptions): Interval {
+export function productOverBlocks(
+  factors: readonly Factor[],
+  { level = 0.95, trims = true }: IntervalOptions,
+): Interval {
   const lengths = factors.map(({ blocks }) => blocks.length);
   const [length] = lengths;
   if (length === 0 || lengths.some((one) => one !== length))
@@ -50,8 +55,8 @@ export function productOverBlocks(factors: readonly Factor[], { level = 0.95 }: 
       `expected the same number of blocks, at least one, got ${lengths.join(' and ')}; keep only common blocks`,
     );
   const samples = factors.map(({ blocks, power }) => logMedians(blocks).map((log) => power * log));
-  const trimmed = Math.floor(length / BLOCKS_PER_TRIM);
-  const estimate = sumOfTrimmedMeans(samples, length < MIN_BLOCKS_TO_TRIM ? 0 : Math.max(1, trimmed));
+  const trimmed = trims ? Math.floor(length / BLOCKS_PER_TRIM) : 0;
+  const estimate = sumOfTrimmedMeans(samples, !trims || length < MIN_BLOCKS_TO_TRIM ? 0 : Math.max(1, trimmed));
   const centre = sumOfTrimmedMeans(samples, trimmed);
   const margin = marginOf(samples, trimmed, level);
   return {

@@ -85,7 +85,7 @@ test('the README compares with C++ in the longest phase, and does not drop a row
   const short = { ...empty, rows: longest.rows.map((row) => ({ ...row, peers: [{ name: 'other', ns: 1 }] })) };
   const { peers, subjects } = longest.rows.find(({ title }) => title === 'Counter')!;
   const table = renderNativeHeadlines({ path, record: { ...record, phases: [short, longest] } });
-  const [wasm, js] = [subjects[0].costs.wasm, subjects[0].costs.js].map((cost) => costTexts(cost)[1]);
+  const [wasm, js] = [subjects[0].costs.wasm, subjects[0].costs.js].map((cost) => costTexts(cost, peers[0])[1]);
   expect(table).toContain(`| ${peers[0].name}, ${significant(peers[0].ns)} ns | ${wasm} | ${js} |`);
   expect(() => renderNativeHeadlines({ path, record: { ...record, phases: [empty] } })).toThrow(`${path} lacks`);
 });

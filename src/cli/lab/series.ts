@@ -58,7 +58,7 @@ export async function runSeries(lab: LabSpec, request: LabRequest, argv: readonl
       code = exitCode(record, request);
     }
     if (results.length < FEWEST_BLOCKS)
-      paragraph(output, `No intervals: those that hold for any run need ${FEWEST_BLOCKS} runs or more.`);
+      paragraph(output, `No verdicts: the confidence interval of a ratio needs ${FEWEST_BLOCKS} runs or more.`);
     printEnding(output, record, printRuns);
   } catch (error) {
     printRuns();

@@ -11,6 +11,7 @@ import {
   remarks,
   runsText,
   tableNote,
+  verdictText,
 } from '../../compare/words.ts';
 import { counted } from '../../io/counted.ts';
 import { duration, ratioText, times } from '../../io/quantity.ts';
@@ -132,7 +133,7 @@ function printTable(output: TextOutput, table: Table, rows: readonly Row[], comp
     ...rows.map((row) => [
       `  ${row.label}, ${row.backend}`,
       ...(withFigures ? row.sides.map((side) => figureText(side, isCost)) : []),
-      ...others.flatMap(({ name }) => speedOf(row, name, withVerdicts, withFigures)),
+      ...others.flatMap(({ name }) => speedOf(row, name, comparison, withFigures).slice(0, withVerdicts ? 2 : 1)),
     ]),
   ];
   const letters = comparison.sides.map(({ name }) => name);
@@ -161,10 +162,15 @@ function figureText(side: Row['sides'][number], isCost: boolean): string {
   return side?.failure === undefined ? '–' : 'failed';
 }
 
-function speedOf({ against }: Row, name: string, withVerdict: boolean, withInterval: boolean): string[] {
+function speedOf(
+  { against }: Row,
+  name: string,
+  comparison: LabComparison,
+  withInterval: boolean,
+): [speed: string, verdict: string] {
   const found = against.find(({ side }) => side === name);
   const ratio = found ? (withInterval ? ratioText(found.ratio) : times(found.ratio.estimate)) : '';
-  return withVerdict ? [ratio, found?.verdict ?? ''] : [ratio];
+  return [ratio, found ? verdictText(found, comparison) : ''];
 }
 
 /** With the names of the sides where they fit, else with their letters. */

@@ -4,7 +4,7 @@ import { duration, ratioText, times } from '../../io/quantity.ts';
 import { printable } from '../../io/text-width.ts';
 import { gateHeadline, gateRemarks } from '../gate-words.ts';
 import type { GateRemark, LabComparison, Row } from '../schema.ts';
-import { caveats, isApart, largestChanges, remarks, runsText, titleOf } from '../words.ts';
+import { caveats, isApart, largestChanges, remarks, runsText, titleOf, verdictText } from '../words.ts';
 
 /** Keeps the text short enough for a comment, whatever the number of cases. */
 const MAX_ROWS = 40;
@@ -42,15 +42,19 @@ function labTable({ labs, sides: [first, ...others] }: LabComparison): string {
 }
 
 /** The largest changes first. */
-function caseTable(changes: ReturnType<typeof largestChanges>, { sides }: LabComparison): string {
-  const [first, ...others] = sides;
+function caseTable(changes: ReturnType<typeof largestChanges>, comparison: LabComparison): string {
+  const [first, ...others] = comparison.sides;
   const head = ['case', first.title, ...others.flatMap(({ title }) => [title, 'speed (95 % CI)', 'verdict'])];
   const rows = changes.slice(0, MAX_ROWS).map(({ name, row }) => [
     name,
     timeText(row.sides[0]),
     ...others.flatMap((side, at) => {
       const against = row.against.find((one) => one.side === side.name);
-      return [timeText(row.sides[at + 1]), against ? ratioText(against.ratio) : '–', against?.verdict ?? '–'];
+      return [
+        timeText(row.sides[at + 1]),
+        against ? ratioText(against.ratio) : '–',
+        against ? verdictText(against, comparison) : '–',
+      ];
     }),
   ]);
   const left = changes.length - rows.length;

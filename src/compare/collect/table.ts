@@ -1,4 +1,5 @@
 /** What a page and a terminal show of a collection: a line for each cell, with a figure for each machine. */
+import { acrossRuns } from '../../results/case-value.ts';
 import { sweptLabel } from '../../results/cell-name.ts';
 import type { Ratio } from '../../results/compare-cells.ts';
 import type { Cell, Section } from '../../results/format/schema.ts';
@@ -11,7 +12,7 @@ export interface Line {
   readonly backend: Cell['backend'];
   readonly metric: Cell['metric'];
   readonly median: number;
-  /** Of several runs of a machine, the median; `low` and `high` contain the intervals of all of them. */
+  /** Across the runs of each machine. */
   readonly figures: ReadonlyMap<Machine, Ratio>;
 }
 
@@ -78,22 +79,12 @@ function namesOf(rows: readonly Row[], section: Section): string[] {
 }
 
 function lineOf({ shared: { cell }, figures }: Row, name: string): Line {
-  const combined = new Map([...figures].map(([machine, runs]) => [machine, combine(runs)] as const));
+  const combined = new Map([...figures].map(([machine, runs]) => [machine, acrossRuns(runs)] as const));
   return {
     name,
     backend: cell.backend,
     metric: cell.metric,
     median: median([...combined.values()].map(({ estimate }) => estimate)),
     figures: combined,
-  };
-}
-
-function combine(runs: readonly Ratio[]): Ratio {
-  const ends = (pick: (run: Ratio) => number | null) => runs.flatMap((run) => pick(run) ?? []);
-  const [lows, highs] = [ends(({ low }) => low), ends(({ high }) => high)];
-  return {
-    estimate: median(runs.map(({ estimate }) => estimate)),
-    low: lows.length > 0 ? Math.min(...lows) : null,
-    high: highs.length > 0 ? Math.max(...highs) : null,
   };
 }

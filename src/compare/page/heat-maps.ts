@@ -3,7 +3,7 @@ import { duration } from '../../io/quantity.ts';
 import { heatChart, stepsOf } from '../../report/charts/heat-chart.ts';
 import type { ViewResult } from '../../report/charts/view.ts';
 import { orderCpus } from '../../results/cpu-order.ts';
-import { classesOf, pairsOf } from '../../results/pair-matrix.ts';
+import { classesOf, pairsAcrossRuns } from '../../results/pair-matrix.ts';
 import type { LabComparison } from '../schema.ts';
 import type { ComparedSection } from '../sections.ts';
 
@@ -14,12 +14,15 @@ export interface HeatMap extends ViewResult {
   readonly side: number;
 }
 
-/** Of the first case that all sides toured, in each side's last run. Empty without one. */
+/** Of the first case that all sides toured, across each side's runs. Empty without one. */
 export function heatMapsOf({ rows }: ComparedSection, { sides }: LabComparison): HeatMap[] {
   const row = rows.find(({ cell, result }) => cell.pairs !== undefined && result.against.length > 0);
   const tours = (row?.occurrences ?? []).flatMap((own, side) => {
     const places = own.at(-1)?.record.machine.topology.places ?? [];
-    const pairs = own.slice(-1).flatMap(({ cell }) => pairsOf(cell, places));
+    const pairs = pairsAcrossRuns(
+      own.map(({ cell }) => cell),
+      places,
+    );
     return pairs.length === 0 ? [] : [{ side, places, name: row?.label ?? '', pairs, classes: classesOf(pairs) }];
   });
   if (tours.length === 0) return [];

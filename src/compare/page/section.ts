@@ -10,7 +10,7 @@ import { sweptName } from '../plan-tables.ts';
 import type { Against, LabComparison, Row } from '../schema.ts';
 import { type ComparedCase, type ComparedSection, situationOf } from '../sections.ts';
 import { scaledText, scaleOf } from '../values.ts';
-import { hasVerdicts, meanText, tableNote } from '../words.ts';
+import { hasVerdicts, meanText, tableNote, verdictText } from '../words.ts';
 import { axisTitle, ratioBars, speedDots, timeBars } from './charts.ts';
 import { absoluteCurves, curvesOf, relativeCurves, startOf } from './curves.ts';
 import { type Figures, sideHeads, sideName } from './figures.ts';
@@ -134,7 +134,7 @@ function renderTable({ section, rows }: ComparedSection, comparison: LabComparis
   const body = rows.map((row) => {
     const ratios = others.map(({ name }) => {
       const against = row.result.against.find(({ side }) => side === name);
-      return html`<td class="number">${against ? ratioText(against.ratio) : '–'}</td>${withVerdicts && html`<td class="word">${against && verdictOf(against)}</td>`}`;
+      return html`<td class="number">${against ? ratioText(against.ratio) : '–'}</td>${withVerdicts && html`<td class="word">${against && verdictOf(against, comparison)}</td>`}`;
     });
     return html`<tr><th scope="row">${sweptName(row)}</th><td>${BACKEND_NAMES[row.cell.backend]}</td>${row.result.sides.map((side) => html`<td class="number">${textOf(side)}</td>`)}${ratios}</tr>`;
   });
@@ -149,8 +149,9 @@ const TONES: Readonly<Record<Against['verdict'], string>> = {
   inconclusive: 'quiet',
 };
 
-function verdictOf({ verdict, isSameCode }: Against): Html {
+function verdictOf(against: Against, comparison: LabComparison): Html {
+  const { verdict, isSameCode } = against;
   const isFound = verdict === 'faster' || verdict === 'slower';
   const code = isFound && isSameCode !== null && (isSameCode ? ', same code' : ', other code');
-  return html`<span class="${TONES[verdict]}">${verdict}</span><span class="small">${code}</span>`;
+  return html`<span class="${TONES[verdict]}">${verdictText(against, comparison)}</span><span class="small">${code}</span>`;
 }

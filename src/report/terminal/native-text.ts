@@ -1,13 +1,20 @@
 /** What the terminal and docs/results.md write alike about a `native-result`. */
 
 import { range, significant } from '../../io/quantity.ts';
+import { quotientOf } from '../../results/case-value.ts';
 import type { Cost, NativeResult } from '../../results/format/native-result.ts';
 
-/** `9.75` and `0.825 (0.610–1.21)`; a dash for what was not measured. */
-export function costTexts(cost: Cost | undefined): [ns: string, ratio: string] {
+/**
+ * `9.75` and `0.825 (0.610–1.21)`; a dash for what was not measured. The ratio is the quotient of the printed times, also
+ * for older files, which store that of the rounds in common.
+ *
+ * @param best - the fastest peer of the row.
+ */
+export function costTexts(cost: Cost | undefined, best: Pick<Cost, 'ns'> | undefined): [ns: string, ratio: string] {
   if (!cost) return ['–', ''];
-  const { ns, ratio } = cost;
-  if (!ratio) return [significant(ns), ''];
+  const { ns } = cost;
+  if (!cost.ratio || !best) return [significant(ns), ''];
+  const ratio = quotientOf(ns, best.ns, cost.ratio);
   const interval = range(ratio.low, ratio.high);
   return [significant(ns), `${significant(ratio.estimate)}${interval && ` (${interval})`}`];
 }

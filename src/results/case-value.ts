@@ -1,0 +1,47 @@
+/**
+ * The value of a case with its confidence interval: in one run, and across runs. Every command takes them from here, so
+ * that the same runs give the same value everywhere.
+ */
+import { median } from '../stats/median.ts';
+import { type IntervalOptions, typicalValue } from '../stats/paired-blocks.ts';
+import { geometricMean } from '../stats/welch.ts';
+import { FEWEST_BLOCKS } from './doubts.ts';
+import type { Cell } from './format/schema.ts';
+import { runsOf } from './series-trial.ts';
+import { cellValues, isEmpty, valuesByBlock } from './value.ts';
+
+/** The ends are `null` without a confidence interval. */
+export interface Value {
+  readonly estimate: number;
+  readonly low: number | null;
+  readonly high: number | null;
+}
+
+/**
+ * A single run's own value, whose interval holds within that run. Of several, the geometric mean, with an interval that
+ * includes the variation between processes. It is the same for times, rates and speedups: inverses stay inverses, and
+ * quotients stay quotients.
+ *
+ * @param runs - at least one, each positive.
+ */
+export function acrossRuns(runs: readonly Value[]): Value {
+  return runs.length === 1 ? runs[0] : geometricMean(runs.map(({ estimate }) => estimate));
+}
+
+/** In the unit of the metric, for a cell with a score: that of a run, or of a merged series. */
+export function caseValue(cell: Cell, options: IntervalOptions = {}): Value {
+  const runs = runsOf(cell)?.map((run) => caseValue(run, options));
+  if (runs?.every(({ estimate }) => estimate > 0)) return acrossRuns(runs);
+  // A trial without progress has no logarithm.
+  if (cell.trials.some(isEmpty)) return { estimate: median(cellValues(cell)), low: null, high: null };
+  const blocks = [...valuesByBlock(cell).values()];
+  const value = typicalValue(blocks, options);
+  return blocks.length < FEWEST_BLOCKS ? { estimate: value.estimate, low: null, high: null } : value;
+}
+
+/** The quotient of two printed values, with the interval of a test of that ratio, widened if it does not contain the quotient. */
+export function quotientOf(over: number, under: number, tested: Pick<Value, 'low' | 'high'> | null): Value {
+  const estimate = over / under;
+  if (tested?.low == null || tested.high === null) return { estimate, low: null, high: null };
+  return { estimate, low: Math.min(tested.low, estimate), high: Math.max(tested.high, estimate) };
+}
