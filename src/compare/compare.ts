@@ -8,6 +8,7 @@ import { quotientOf } from '../results/case-value.ts';
 import { isFunctionLab } from '../results/function-lab.ts';
 import { isSimulated } from '../results/model-error.ts';
 import { ASSUMED_FLOOR } from '../results/noise-floor.ts';
+import { usableCpus } from '../results/usable-cpus.ts';
 import { compareRuns, type RunsCompared } from '../stats/compare-runs.ts';
 import { type Judged, judgeRuns } from '../stats/judge-runs.ts';
 import { welch } from '../stats/welch.ts';
@@ -19,6 +20,7 @@ import { headlineOf } from './headline.ts';
 import { differingFacts, factsThatSplit } from './machine-facts.ts';
 import { isOneHost, machineNames, machineSummary } from './machines.ts';
 import { distinctCells, type Match, matchSides, type Occurrence } from './match-cells.ts';
+import { meansOf } from './means.ts';
 import { compareOutcomes } from './outcomes.ts';
 import { overviewOf } from './overview.ts';
 import { type PlannedRow, type PlannedTable, placesOf, planCosts, planRatios } from './plan-tables.ts';
@@ -35,7 +37,7 @@ import {
   type Measured,
 } from './schema.ts';
 import { type ComparedSection, withResults } from './sections.ts';
-import { setupNotes } from './setup-notes.ts';
+import { notModelledNotes, setupNotes } from './setup-notes.ts';
 
 /** Sides that cannot be compared. The message is one sentence. */
 export class Incomparable extends Error {
@@ -75,16 +77,27 @@ export function compareSides(
   const ranksOnce = [...Map.groupBy(ranks, ({ lab, answers }) => `${lab} ${answers}`).values()].map(([one]) => one);
   const conclusions = [...differingConclusions(sides), ...ranksOnce];
   const described = sides.map((side, at) => describeSide(side, at, titles[at]));
-  const labs = overviewOf(
-    withResults(places, tables),
-    described.map(({ name }) => name),
+  const sections = withResults(places, tables);
+  const labs = overviewOf(sections, sides.length);
+  const means = meansOf(
+    sections.flatMap(({ rows }) => rows),
+    sides.length,
   );
   return {
     schema: COMPARISON_SCHEMA,
     schemaVersion: COMPARISON_VERSION,
     isSameMachine: isOneMachine,
-    headline: headlineOf({ sides: described, labs, tables, outcomes, noiseFloor, isSameMachine: isOneMachine }),
+    headline: headlineOf({
+      sides: described,
+      means,
+      labs,
+      tables,
+      outcomes,
+      noiseFloor,
+      isSameMachine: isOneMachine,
+    }).join(' '),
     sides: described,
+    means,
     labs,
     facts,
     noiseFloor,
@@ -92,7 +105,11 @@ export function compareSides(
     tables,
     outcomes,
     notCompared: notCompared(sides, matches, titles),
-    notes: [...sides.flatMap((side) => mixedHardware(side) ?? []), ...setupNotes(sides, places, isOneMachine)],
+    notes: [
+      ...notModelledNotes(sections),
+      ...sides.flatMap((side) => mixedHardware(side) ?? []),
+      ...setupNotes(sides, places, isOneMachine),
+    ],
   };
 }
 
@@ -222,6 +239,7 @@ function describeSide({ from, runs }: Side, at: number, title: string): Compared
       profile,
       model: cpu.model,
       summary: machineSummary(machine, title),
+      cpus: Math.max(...runs.map(({ record }) => usableCpus(record))),
       isSimulated: runs.some(({ record }) => isSimulated(record)),
     },
     inputs: runs.map(({ path, sha256, record }) => ({

@@ -1,24 +1,51 @@
-/** The one sentence with which a comparison opens. */
-import { counted } from '../io/counted.ts';
+/** The answer with which a comparison opens. */
+import { counted, listed } from '../io/counted.ts';
 import { singular, times } from '../io/quantity.ts';
+import {
+  basisText,
+  extremes,
+  hasSingleScore,
+  mainWorkloads,
+  ratioOf,
+  spreadText,
+  workloadSentence,
+} from './mean-words.ts';
 import { outcomesText } from './outcomes.ts';
-import type { FigureWithin, LabComparison, LabOverview, Ranking } from './schema.ts';
-import { meanOf } from './sections.ts';
+import type { LabComparison, Ranking } from './schema.ts';
 
-type Compared = Pick<LabComparison, 'sides' | 'labs' | 'tables' | 'outcomes' | 'isSameMachine' | 'noiseFloor'>;
+type Compared = Pick<
+  LabComparison,
+  'sides' | 'means' | 'labs' | 'tables' | 'outcomes' | 'isSameMachine' | 'noiseFloor'
+>;
 
-export function headlineOf(comparison: Compared): string {
-  if (comparison.labs.length === 0) return outcomesText(comparison);
-  if (comparison.isSameMachine) return changeText(comparison);
-  return (comparison.labs.length === 1 ? labText(comparison) : labsText(comparison)) ?? NOTHING_TIMED;
+/** One sentence; for several labs on several machines, it is followed by one for each workload. */
+export function headlineOf(comparison: Compared): string[] {
+  const { labs, means, isSameMachine } = comparison;
+  if (labs.length === 0) return [outcomesText(comparison)];
+  if (isSameMachine) return [changeText(comparison)];
+  if (labs.length === 1) return [labText(comparison) ?? NOTHING_IN_COMMON];
+  if (means.cases === 0) return [NOTHING_IN_COMMON];
+  const workloads = mainWorkloads(means).flatMap((mean) => {
+    const pair = extremes(mean.speed);
+    const byLab = labs.flatMap(({ lab, workloads }) =>
+      workloads.flatMap(({ workload, speed }) => (workload === mean.workload ? { lab, speed } : [])),
+    );
+    return pair ? workloadSentence(mean, pair, comparison, byLab) : [];
+  });
+  return [hasSingleScore(comparison) ? labsText(comparison) : sizesText(comparison), ...workloads];
 }
 
 const NOTHING_TIMED = 'No case has a result on two sides.';
+const NOTHING_IN_COMMON = 'No case can be compared on all sides.';
 
-/** A side's fastest case of a ranking; `null` if it has no result there. */
-export function fastestOn({ rows }: Ranking, side: number): { label: string; time: FigureWithin } | null {
-  const timed = rows.flatMap(({ label, times }) => (times[side] ? [{ label, time: times[side] }] : []));
-  return timed.sort((a, b) => a.time.estimate - b.time.estimate)[0] ?? null;
+/** Each side's highest speed among the algorithms that all sides with a result have. */
+function speedsIn({ rows }: Ranking): (number | null)[] {
+  const present = rows[0].times.map((_, side) => rows.some(({ times }) => times[side] !== null));
+  const common = rows.filter(({ times }) => times.every((time, side) => time !== null || !present[side]));
+  return present.map((_, side) => {
+    const speeds = common.flatMap(({ times }) => (times[side] ? 1 / times[side].estimate : []));
+    return speeds.length === 0 ? null : Math.max(...speeds);
+  });
 }
 
 /** The rows for a chart: the fastest on each side, in the order of the first side. */
@@ -28,50 +55,43 @@ export function leadersOf({ rows }: Ranking, count: number): Ranking['rows'] {
 }
 
 /** `after against before, 20 cases: 3 slower, 17 same.`; with single runs, the mean ratio. */
-function changeText({ sides, tables, labs }: Compared): string {
+function changeText({ sides, tables, means }: Compared): string {
   const costs = tables.flatMap(({ quantity, rows }) => (quantity === 'cost' ? rows : []));
   const sentences = sides.flatMap(({ name, title }, at) => {
     const against = costs.flatMap((row) => row.against.filter(({ side }) => side === name));
     if (against.length === 0) return [];
     const cases = counted(against.length, 'case');
-    const inLabs = labs.reduce((sum, lab) => sum + lab.cases, 0); // without those on a simulated network
-    if (against.every(({ ratio }) => ratio.low === null))
-      return `${title} is ${times(speedOverLabs(labs, at) ?? 1)} as fast as ${sides[0].title} (geometric mean of ${counted(Math.min(against.length, inLabs), 'case')}; a verdict needs repeated runs).`;
+    if (against.every(({ ratio }) => ratio.low === null)) {
+      const speed = means.speed[at];
+      if (speed === null) return NOTHING_IN_COMMON;
+      return `${title} is ${times(speed)} as fast as ${sides[0].title} (${basisText(means)}; a verdict needs repeated runs).`;
+    }
     const counts = (['slower', 'faster', 'same', 'inconclusive'] as const).flatMap((word) => {
       const found = against.filter(({ verdict }) => verdict === word).length;
       return found > 0 ? `${found} ${word}` : [];
     });
     return `${title} against ${sides[0].title}, ${cases}: ${counts.join(', ')}.`;
   });
-  return sentences.join(' ') || NOTHING_TIMED;
+  return [...new Set(sentences)].join(' ') || NOTHING_TIMED;
 }
 
-/** Each lab has the same weight, however many cases it has. */
-function speedOverLabs(labs: readonly LabOverview[], side: number): number | null {
-  return meanOf(labs.flatMap(({ speed }) => speed[side] ?? []));
+/** `epyc is 1.32x as fast as laptop (geometric mean of 90 cases in 7 labs), from 0.70x in latency to 2.10x in barriers.` */
+function labsText(comparison: Compared): string {
+  const { sides, means, labs, noiseFloor } = comparison;
+  const pair = extremes(means.speed) ?? [0, 0];
+  const [fast, slow] = pair.map((side) => sides[side].title);
+  const ratio = ratioOf(means.speed, pair);
+  const factor = ratio <= 1 + noiseFloor.ratio ? 'about' : times(ratio);
+  return `${ofSeveral(sides.length)}${fast} is ${factor} as fast as ${slow} (${basisText(means)})${spreadText(means, labs, pair, comparison)}.`;
 }
 
-/** The sides with the highest and the lowest value; `null` unless two have one. */
-function extremes(values: readonly (number | null)[]): [highest: number, lowest: number] | null {
-  const ranked = values.flatMap((value, side) => (value === null ? [] : [{ value, side }]));
-  ranked.sort((a, b) => b.value - a.value);
-  return ranked.length < 2 ? null : [ranked[0].side, ranked[ranked.length - 1].side];
-}
-
-/** `epyc is 1.32x as fast as laptop over 7 labs (geometric mean), from 0.70x in latency to 2.10x in barriers.` */
-function labsText({ sides, labs }: Compared): string | null {
-  const [fast, slow] = extremes(sides.map((_, side) => speedOverLabs(labs, side))) ?? [];
-  if (fast === undefined || slow === undefined) return null;
-  const ratios = labs.flatMap(({ lab, speed }) =>
-    speed[fast] && speed[slow] ? [{ lab, ratio: speed[fast] / speed[slow] }] : [],
-  );
-  const mean = meanOf(ratios.map(({ ratio }) => ratio));
-  if (mean === null) return null;
-  const [least, ...others] = ratios
-    .sort((a, b) => a.ratio - b.ratio)
-    .map(({ lab, ratio }) => `${times(ratio)} in ${lab}`);
-  const span = others.length === 0 ? '' : `, from ${least} to ${others.at(-1)}`;
-  return `${ofSeveral(sides.length)}${sides[fast].title} is ${times(mean)} as fast as ${sides[slow].title} over ${counted(ratios.length, 'lab')} (geometric mean)${span}.`;
+function sizesText({ sides }: Compared): string {
+  const cpus = sides.map(({ machine }) => machine.cpus);
+  const reason =
+    new Set(cpus).size === 1
+      ? 'The machines ran different numbers of threads'
+      : `The machines have ${listed(cpus.map(String))} CPUs`;
+  return `${reason}, so each workload has its own answer${sides.length > 2 ? ': its fastest against its slowest machine' : ''}.`;
 }
 
 function ofSeveral(machines: number): string {
@@ -79,13 +99,11 @@ function ofSeveral(machines: number): string {
 }
 
 /**
- * Each machine with its fastest algorithm:
+ * Each machine with its fastest of the algorithms that all have:
  * `epyc completes 1.80x as many items per second as laptop (one item at a time); its round trips take 2.40x as long.`
  */
 function labText({ sides, labs: [{ rankings }], noiseFloor }: Compared): string | null {
   const [main, second] = rankings;
-  const speedsIn = (ranking: Ranking) =>
-    sides.map((_, side) => fastestOn(ranking, side)).map((best) => best && 1 / best.time.estimate);
   const pair = extremes(speedsIn(main));
   if (pair === null) return null;
   const [fast, slow] = pair.map((side) => sides[side].title);
@@ -103,7 +121,9 @@ function labText({ sides, labs: [{ rankings }], noiseFloor }: Compared): string 
   const ratio = second && ratioIn(second);
   const change = ratio && (ratio > 1 ? `are ${factor(ratio)} as fast` : `take ${factor(1 / ratio)} as long`);
   const rest = change ? `; its ${second.metric.ops} ${change}${contextOf(second, pair)}` : '';
-  return `${ofSeveral(sides.length)}${first}${contextOf(main, pair)}${rest}.`;
+  const omitsFastest = pair.some((side) => 1 / (main.fastest[side]?.time.estimate ?? 0) !== speedsIn(main)[side]);
+  const scope = omitsFastest ? ', among the algorithms that all sides measured' : '';
+  return `${ofSeveral(sides.length)}${first}${contextOf(main, pair)}${scope}${rest}.`;
 }
 
 /** ` (contended, one thread per CPU: 4 against 88 threads)`; without a title that only repeats the operation. */

@@ -3,17 +3,13 @@
 import { threadsOf } from '../results/case-roles.ts';
 import { partsOf } from '../results/row-label.ts';
 import { ONE_PER_CPU } from '../results/thread-wording.ts';
-import type { Candidate } from './plan-tables.ts';
+import { meansOf } from './means.ts';
 import type { LabOverview, Ranking } from './schema.ts';
-import { type ComparedCase, type ComparedSection, isControl, meanSpeed, situationOf } from './sections.ts';
+import { type ComparedCase, type ComparedSection, fastestOn, isControl, rivalsOf, situationOf } from './sections.ts';
 
-/** @param names - of the sides. */
-export function overviewOf(sections: readonly ComparedSection[], names: readonly string[]): LabOverview[] {
+/** @param sides - their number. */
+export function overviewOf(sections: readonly ComparedSection[], sides: number): LabOverview[] {
   return [...Map.groupBy(sections, ({ record }) => record.lab.name)].map(([lab, own]) => {
-    const all = own.flatMap(({ rows }) => rows);
-    // A simulated network is the same on every machine, and would pull the mean towards 1.
-    const measured = all.filter(({ cell }) => !cell.simulatedNetwork);
-    const rows = [...new Set((measured.length > 0 ? measured : all).map(({ result }) => result))];
     const timed = own.filter(({ rows }) => rows.some(({ result }) => result.against.length > 0));
     const main = mainSection(timed.length > 0 ? timed : own);
     // The second one is a latency, of another operation.
@@ -22,8 +18,10 @@ export function overviewOf(sections: readonly ComparedSection[], names: readonly
     return {
       lab,
       title: own.find(({ record }) => record.lab.title)?.record.lab.title ?? `${lab} lab`,
-      cases: rows.length,
-      speed: names.map((name, at) => (at === 0 ? 1 : meanSpeed(rows, name))),
+      ...meansOf(
+        own.flatMap(({ rows }) => rows),
+        sides,
+      ),
       rankings: [main, second ?? []].flat().map(rankingOf),
     };
   });
@@ -59,9 +57,7 @@ export function competitorsOf(section: ComparedSection): ComparedCase[] {
 function rankingOf(compared: ComparedSection): Ranking {
   const rows = fastestFirst(competitorsOf(compared));
   const [first] = rows;
-  const traits = ({ cell, role, label, section, x }: Candidate) =>
-    [cell.backend, role, partsOf(label)[1], section.x === 'threads' || x].join();
-  const isRival = (row: Candidate) => traits(row) === traits(first) && isControl(row) === isControl(first);
+  const rivals = [...new Set([...rows, ...rivalsOf(first, compared)])];
   const { unit, ops = 'operations' } = first.cell.metric;
   return {
     section: compared.section.id,
@@ -70,7 +66,11 @@ function rankingOf(compared: ComparedSection): Ranking {
     backend: first.cell.backend,
     metric: { unit, ops },
     threads: first.occurrences.map(([one]) => (one ? threadsOf(one.cell) : null)),
-    unmatched: compared.unmatched.filter(isRival).length,
+    unmatched: rivals.filter((row) => compared.unmatched.includes(row)).length,
+    fastest: first.occurrences.map((_, side) => {
+      const best = fastestOn(side, rivals);
+      return best && { label: partsOf(best.row.label)[0], time: best.time };
+    }),
     rows: rows.map(({ label, result }) => ({
       label: partsOf(label)[0],
       times: result.sides.map((side) => side?.figure ?? null),

@@ -4,21 +4,23 @@ import { range, times } from '../io/quantity.ts';
 import { MODEL_ERROR } from '../results/model-error.ts';
 import { BACKEND_NAMES } from '../results/series-style.ts';
 import type { Candidate, Place } from './plan-tables.ts';
-import { costsOf, speedupsOf } from './samples.ts';
+import { speedupsOf } from './samples.ts';
 import type { Conclusion, FigureWithin } from './schema.ts';
-import { isControl, situationOf } from './sections.ts';
+import { fastestOn, isControl, rivalsOf, situationOf } from './sections.ts';
 
 /**
  * Only where two sides are sure: each one's fastest subject is ahead of the other's by more than the noise floor, with
  * its whole interval. Controls take no part.
  */
-export function differingRanks({ record, section, rows }: Place, floor: number): Conclusion[] {
+export function differingRanks(place: Place, floor: number): Conclusion[] {
+  const { record, section, rows } = place;
   const groups = Map.groupBy(
     rows.filter((row) => !isControl(row)),
     (row) => [section.title, BACKEND_NAMES[row.cell.backend], ...situationOf(row)].join(', '),
   );
   return [...groups].flatMap(([situation, group]) => {
-    const fastest = group[0].occurrences.map((_, side) => fastestOn(side, group));
+    const rivals = [...group, ...rivalsOf(group[0], place)];
+    const fastest = group[0].occurrences.map((_, side) => fastestOn(side, rivals)?.row ?? null);
     const [first, ...others] = fastest;
     const rival = others.find(
       (other, nth) => first && other && isAhead(first, other, 0, floor) && isAhead(other, first, nth + 1, floor),
@@ -27,14 +29,6 @@ export function differingRanks({ record, section, rows }: Place, floor: number):
     const answers = fastest.map((one, side) => one && lead(one, one === first ? rival : first, side));
     return [{ lab: record.lab.name, question: `Fastest: ${situation}`, answers }];
   });
-}
-
-function fastestOn(side: number, group: readonly Candidate[]): Candidate | null {
-  const costs = group.flatMap((row) => {
-    const { figure } = costsOf(row.occurrences[side], false);
-    return figure ? [{ row, ns: figure.estimate }] : [];
-  });
-  return costs.sort((a, b) => a.ns - b.ns)[0]?.row ?? null;
 }
 
 function speedup(one: Candidate, other: Candidate, side: number): FigureWithin | null {

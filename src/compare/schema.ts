@@ -29,6 +29,8 @@ const side = z.looseObject({
     model: z.string().nullable(),
     /** `AMD EPYC, 2 cores, virtualized (kvm)` */
     summary: z.string(),
+    /** How many its runs could use. Since 1.1. */
+    cpus: z.number().int().positive(),
     isSimulated: z.boolean(),
   }),
   inputs: z.array(
@@ -119,17 +121,40 @@ const ranking = z.looseObject({
   threads: z.array(z.number().nullable()),
   /** Further algorithms, which only one side measured. */
   unmatched: z.number().int().nonnegative(),
+  /** Of each side, among all algorithms that it measured in this situation. Since 1.1. */
+  fastest: z.array(z.looseObject({ label: z.string(), time: figure }).nullable()),
   /** `times`: nanoseconds per operation on each side. */
   rows: z.array(z.looseObject({ label: z.string(), times: z.array(figure.nullable()) })),
 });
 
-const labOverview = z.looseObject({
-  lab: z.string(),
-  title: z.string(),
-  /** Those that two sides have, without those on a simulated network. */
-  cases: z.number().int().positive(),
+/** `independent` and `contended` are the whole machine: each side with as many threads as have a CPU each. */
+export const WORKLOADS = ['one-thread', 'equal-threads', 'independent', 'contended', 'oversubscribed'] as const;
+
+const mean = z.looseObject({
+  /** Those that every side with a result has, without those on a simulated network and those that are not modelled. */
+  cases: z.number().int().nonnegative(),
+  /** That these cases are from; each has the same weight. Since 1.1. */
+  labs: z.number().int().nonnegative(),
   /** Of each side: the geometric mean of its speed over the first side's. */
   speed: z.array(z.number().nullable()),
+});
+
+const means = mean.extend({
+  /** `false`: `speed` mixes cases in which the sides used different thread counts; read `workloads`. Since 1.1. */
+  hasEqualThreads: z.boolean(),
+  /** The same cases, by workload. Since 1.1. */
+  workloads: z.array(
+    mean.extend({
+      workload: z.enum(WORKLOADS),
+      /** Of each side. */
+      threads: z.array(z.looseObject({ min: z.number(), max: z.number() }).nullable()),
+    }),
+  ),
+});
+
+const labOverview = means.extend({
+  lab: z.string(),
+  title: z.string(),
   /** The lab's main section and, if it has one, a latency. */
   rankings: z.array(ranking),
 });
@@ -169,9 +194,11 @@ export const labComparison = z.looseObject({
   schema: z.literal(COMPARISON_SCHEMA),
   schemaVersion: z.string().regex(/^1\.\d+$/),
   isSameMachine: z.boolean(),
-  /** The answer, in a sentence. */
+  /** The answer: a sentence and, for several labs on several machines, one more for each workload. */
   headline: z.string(),
   sides: z.array(side),
+  /** Over all labs. Since 1.1. */
+  means,
   labs: z.array(labOverview),
   /** Facts that differ, with the value of each side. */
   facts: z.array(z.looseObject({ name: z.string(), values: z.array(z.string().nullable()) })),
@@ -202,6 +229,10 @@ export type LabComparison = Plain<z.infer<typeof labComparison>>;
 export type Conclusion = Omit<LabComparison['conclusions'][number], 'goesWith'>;
 export type ComparedSide = Plain<z.infer<typeof side>>;
 export type LabOverview = Plain<z.infer<typeof labOverview>>;
+export type Mean = Plain<z.infer<typeof mean>>;
+export type Means = Plain<z.infer<typeof means>>;
+export type WorkloadMean = Means['workloads'][number];
+export type Workload = (typeof WORKLOADS)[number];
 export type Ranking = Plain<z.infer<typeof ranking>>;
 export type ComparedOutcome = Plain<z.infer<typeof comparedOutcome>>;
 export type Gate = Plain<z.infer<typeof gate>>;

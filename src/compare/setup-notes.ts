@@ -1,14 +1,16 @@
 /** How the sides were measured differently. None of it prevents a comparison, so each gets a sentence. */
-import { listed } from '../io/counted.ts';
+import { counted, listed } from '../io/counted.ts';
 import type { LabResult } from '../results/format/schema.ts';
 import { isSimulated } from '../results/model-error.ts';
 import { paramText } from '../results/param-text.ts';
 import { setupOf } from './cases.ts';
 import { hostKey } from './machines.ts';
 import { type Occurrence, recordsByLab } from './match-cells.ts';
+import { notModelledIn } from './means.ts';
 import type { Place } from './plan-tables.ts';
 import type { Side } from './read-sides.ts';
 import { canMeasureDrift } from './samples.ts';
+import type { ComparedSection } from './sections.ts';
 
 /** Values are listed in the order of the sides. */
 export function setupNotes(sides: readonly Side[], places: readonly Place[], isOneMachine: boolean): string[] {
@@ -41,6 +43,15 @@ export function setupNotes(sides: readonly Side[], places: readonly Place[], isO
       ? ['This system cannot pin threads, so its drift is not measured: alternate the runs of the sides.']
       : []),
   ];
+}
+
+/** A sentence for each section with cases that a simulated side cannot time. */
+export function notModelledNotes(sections: readonly ComparedSection[]): string[] {
+  return sections.flatMap(({ section, rows }) => {
+    const lacking = rows.flatMap((row) => notModelledIn(row) ?? []);
+    if (lacking.length === 0) return [];
+    return `The simulation does not model ${lacking[0]}, so the means leave out ${counted(lacking.length, 'case')} of “${section.title}”.`;
+  });
 }
 
 function isSliced({ cells }: LabResult): boolean {

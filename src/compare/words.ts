@@ -4,8 +4,8 @@ import { day } from '../io/moment.ts';
 import { percent, times } from '../io/quantity.ts';
 import { MODEL_ERROR_SENTENCE } from '../results/model-error.ts';
 import { FEWEST_RUNS, type Obstacle } from '../stats/judge-runs.ts';
+import { meanSentences } from './mean-words.ts';
 import type { Against, ComparedSide, LabComparison, Ranking, Row, Table } from './schema.ts';
-import { meanSpeed } from './sections.ts';
 
 /** `Ring buffers: epyc vs. laptop` */
 export function titleOf({ labs, sides }: LabComparison): string {
@@ -18,23 +18,12 @@ export function rankingText({ title, situation }: Ranking): string {
   return [title, ...situation].join(', ');
 }
 
-/** `epyc is 1.32x as fast as laptop (geometric mean of 12 cases).` Of two machines, the faster one is named first. */
-export function meanText(rows: readonly Row[], { sides: [first, ...others], isSameMachine }: LabComparison): string {
-  const sentences = others.flatMap(({ name, title }) => {
-    const mean = meanSpeed(rows, name);
-    const cases = rows.filter(({ against }) => against.some(({ side }) => side === name)).length;
-    const basis = cases > 1 ? ` (geometric mean of ${cases} cases)` : '';
-    if (mean === null) return [];
-    const [fast, slow] = mean >= 1 || isSameMachine ? [title, first.title] : [first.title, title];
-    return `${fast} is ${times(fast === title ? mean : 1 / mean)} as fast as ${slow}${basis}.`;
-  });
-  return sentences.join(' ');
-}
-
-/** Empty where the headline says the same, or no case has a ratio. */
-export function wholeLabText(comparison: LabComparison): string {
-  const mean = meanText(costRows(comparison), comparison);
-  return mean === '' || (comparison.isSameMachine && !hasVerdicts(comparison)) ? '' : `Whole lab: ${mean}`;
+/** The means of a single lab; none where the headline says the same. */
+export function wholeLabSentences(comparison: LabComparison): string[] {
+  const { means, isSameMachine } = comparison;
+  if (isSameMachine && !hasVerdicts(comparison)) return [];
+  const sentences = meanSentences(means, comparison);
+  return means.hasEqualThreads && sentences.length > 0 ? [`Whole lab: ${sentences.join(' ')}`] : sentences;
 }
 
 /** `5 runs of locks, 23 December 2026` */
@@ -106,7 +95,7 @@ export function caveats(comparison: LabComparison): string[] {
     failed > 0 && `${counted(failed, 'case')} failed on another side, but not on ${sides[0].title}.`,
     unmatched > 0 &&
       !comparison.isSameMachine &&
-      `“Fastest” leaves out ${counted(unmatched, 'algorithm')} that only one side measured.`,
+      `Only one side measured ${counted(unmatched, 'further algorithm')}. “Fastest” considers those too; the ratios do not.`,
     sides.some(({ machine }) => machine.isSimulated) && MODEL_ERROR_SENTENCE,
     conditions.length > 0 && `The conditions differ too. ${conditions.join(' ')}`,
   ].filter((text) => text !== false);

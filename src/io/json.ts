@@ -52,3 +52,8 @@ function placeOf(text: string, offset: number): string {
   const lines = text.slice(0, offset).split('\n');
   return `line ${lines.length}, column ${lines[lines.length - 1].length + 1}`;
 }
+
+/** Windows and some upload forms change the case of an extension. */
+export function isJsonName(name: string): boolean {
+  return /\.json$/i.test(name);
+}

@@ -1,8 +1,9 @@
 /** The chart with which `npm run compare` opens in a terminal. */
-import { fastestOn, leadersOf } from '../../compare/headline.ts';
+import { leadersOf } from '../../compare/headline.ts';
+import { hasSingleScore, MEANS_NOTE, workloadTable, workloadTableTitle } from '../../compare/mean-words.ts';
 import type { LabComparison, LabOverview } from '../../compare/schema.ts';
 import { inUnit, scaleOf, valueText } from '../../compare/values.ts';
-import { rankingText, wholeLabText } from '../../compare/words.ts';
+import { rankingText, wholeLabSentences } from '../../compare/words.ts';
 import { counted } from '../../io/counted.ts';
 import { significant, singular, times } from '../../io/quantity.ts';
 import { table } from '../../io/table.ts';
@@ -33,15 +34,15 @@ export function printChart(output: TextOutput, comparison: LabComparison): void 
   if (labs.length === 0) return;
   if (labs.length > 1) printLabs(output, comparison);
   else if (!isSameMachine) printRanking(output, labs[0], comparison);
-  const mean = labs.length === 1 ? wholeLabText(comparison) : '';
-  if (mean !== '') paragraph(output, mean);
-  if (labs.length > 1 || mean !== '') output.line();
+  const means = labs.length === 1 ? wholeLabSentences(comparison) : [];
+  for (const text of means) paragraph(output, text);
+  if (labs.length > 1 || means.length > 0) output.line();
 }
 
 function printRanking(output: TextOutput, { rankings: [ranking] }: LabOverview, { sides }: LabComparison): void {
   const { metric, threads } = ranking;
   for (const [side, { title }] of sides.entries()) {
-    const best = fastestOn(ranking, side);
+    const best = ranking.fastest[side];
     const using = counted(threads[side] ?? 0, 'thread');
     if (best) paragraph(output, `Fastest on ${title}: ${best.label}, ${valueText(best.time, metric)} with ${using}`);
   }
@@ -66,18 +67,31 @@ function printRanking(output: TextOutput, { rankings: [ranking] }: LabOverview, 
   printBars(output, groups, sides);
 }
 
-function printLabs(output: TextOutput, { labs, sides }: LabComparison): void {
+function printWorkloads(output: TextOutput, comparison: LabComparison): void {
+  const { head, rows } = workloadTable(comparison);
+  paragraph(output, workloadTableTitle(comparison), 'bold');
+  for (const line of table([head, ...rows], { columns: output.columns, indent: 2 })) output.line(line);
+  paragraph(output, MEANS_NOTE, 'dim');
+}
+
+function printSpeeds(output: TextOutput, { labs, sides }: LabComparison): void {
   const groups = labs.map(({ lab, speed }) => ({
     name: lab,
     bars: speed.map((value, side) => (value === null || side === 0 ? null : { value, text: times(value) })),
   }));
   paragraph(output, `Speed relative to ${sides[0].title}, geometric mean`, 'bold');
   printBars(output, groups, sides);
+}
+
+function printLabs(output: TextOutput, comparison: LabComparison): void {
+  const { labs, sides } = comparison;
+  if (hasSingleScore(comparison)) printSpeeds(output, comparison);
+  else printWorkloads(output, comparison);
   output.line();
   paragraph(output, 'Fastest in each lab’s main section', 'bold');
   const rows = labs
-    .filter(({ rankings: [main] }) => main.rows.length > 1)
-    .map(({ lab, rankings: [main] }) => [lab, ...sides.map((_, side) => fastestOn(main, side)?.label ?? '–')]);
+    .filter(({ rankings: [main] }) => main.rows.length + main.unmatched > 1)
+    .map(({ lab, rankings: [main] }) => [lab, ...sides.map((_, side) => main.fastest[side]?.label ?? '–')]);
   const head = ['', ...shortNames(sides, output.columns * (2 / sides.length))];
   for (const line of table([head, ...rows], { columns: output.columns, align: 'left', indent: 2 })) output.line(line);
 }

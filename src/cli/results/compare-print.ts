@@ -1,5 +1,6 @@
 /** The terminal output of `npm run compare`: the sides, the answer and a chart; then conclusions, tables and remarks. */
 import { gateHeadline, gateRemarks } from '../../compare/gate-words.ts';
+import { headlineOf } from '../../compare/headline.ts';
 import { outcomeRows } from '../../compare/outcomes.ts';
 import type { Gate, LabComparison, Row, Table } from '../../compare/schema.ts';
 import {
@@ -31,7 +32,9 @@ export function printComparison(output: TextOutput, comparison: LabComparison, w
   for (const side of comparison.sides)
     printAfter(output, `${side.name}  `, `${side.title}: ${side.machine.summary}; ${runsText(side)}`);
   output.line();
-  paragraph(output, comparison.headline, 'bold');
+  const [lead, ...workloads] = headlineOf(comparison);
+  paragraph(output, lead, 'bold');
+  for (const text of workloads) printAfter(output, '- ', text);
   output.line();
   printChart(output, comparison);
   for (const text of caveats(comparison)) paragraph(output, text);

@@ -3,6 +3,8 @@ import { markdownTable } from '../../io/markdown-table.ts';
 import { duration, ratioText, times } from '../../io/quantity.ts';
 import { printable } from '../../io/text-width.ts';
 import { gateHeadline, gateRemarks } from '../gate-words.ts';
+import { headlineOf } from '../headline.ts';
+import { hasSingleScore, workloadTable, workloadTableTitle } from '../mean-words.ts';
 import type { GateRemark, LabComparison, Row } from '../schema.ts';
 import { caveats, isApart, largestChanges, remarks, runsText, titleOf, verdictText } from '../words.ts';
 
@@ -12,7 +14,8 @@ const MAX_ROWS = 40;
 const MAX_ITEMS = 10;
 
 export function renderMarkdown(comparison: LabComparison): string {
-  const { headline, gate, sides } = comparison;
+  const { gate, sides } = comparison;
+  const [lead, ...workloads] = headlineOf(comparison);
   const changes = largestChanges(comparison);
   const decided = changes.filter(({ row }) => isApart(row));
   const others = changes.filter(({ row }) => !isApart(row));
@@ -20,11 +23,12 @@ export function renderMarkdown(comparison: LabComparison): string {
   const blocks = [
     `## ${escaped(titleOf(comparison))}`,
     gate && `**${escaped(gateHeadline(gate))}**`,
-    escaped(headline),
+    escaped(lead),
+    list(workloads),
     ...caveats(comparison).map(escaped),
     decided.length > 0 && caseTable(decided, comparison),
     ...(gate ? gateRemarks(gate).map(findingText) : []),
-    labTable(comparison),
+    hasSingleScore(comparison) ? labTable(comparison) : workloadsText(comparison),
     others.length > 0 && folded(decided.length > 0 ? 'Other cases' : 'Cases', caseTable(others, comparison)),
     folded('Runs and method', list([...origins, ...remarks(comparison)])),
   ];
@@ -39,6 +43,11 @@ function labTable({ labs, sides: [first, ...others] }: LabComparison): string {
     ...speed.slice(1).map((ratio) => (ratio === null ? '–' : times(ratio))),
   ]);
   return table(head, rows);
+}
+
+function workloadsText(comparison: LabComparison): string {
+  const { head, rows } = workloadTable(comparison);
+  return `${escaped(workloadTableTitle(comparison))}:\n\n${table(head, rows)}`;
 }
 
 /** The largest changes first. */

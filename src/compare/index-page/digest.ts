@@ -1,6 +1,7 @@
 /** What the index keeps of a run: the texts of its row, and what two runs are compared by. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import { threadsOf } from '../../results/case-roles.ts';
 import { sweptLabel } from '../../results/cell-name.ts';
 import { compareCells } from '../../results/compare-cells.ts';
 import type { LabResult } from '../../results/format/schema.ts';
@@ -96,10 +97,10 @@ function timedRows(record: LabResult) {
 
 type TimedRow = ReturnType<typeof timedRows>[number];
 
-/** A cell of several sections counts once. */
+/** A cell of several sections counts once. Times with different thread counts have different keys: no mean may mix them. */
 function timesOf(rows: readonly TimedRow[]): { key: string; ns: number }[] {
   const firsts = [...Map.groupBy(rows, ({ cell }) => cell).values()];
-  return firsts.map(([{ key, perOpNs }]) => ({ key: hashOf(`${key}`), ns: perOpNs }));
+  return firsts.map(([{ key, cell, perOpNs }]) => ({ key: hashOf(`${key} ${threadsOf(cell)}`), ns: perOpNs }));
 }
 
 function ratiosOf(rows: readonly TimedRow[], record: LabResult) {

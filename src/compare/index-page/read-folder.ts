@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { isJsonName } from '../../io/json.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { readResults } from '../../results/format/read-result.ts';
 import { readResultFile } from '../../results/format/result-file.ts';
@@ -24,7 +25,7 @@ const file = z.object({
 });
 
 /** Raise it when a digest gets other contents: older ones are then made again. */
-const VERSION = 4;
+const VERSION = 5;
 
 const contents = z.object({
   version: z.literal(VERSION),
@@ -92,7 +93,7 @@ function contentsOf(index: string): Contents {
 function listLab(folder: string, lab: string): (string | IndexedFile)[] {
   try {
     return readdirSync(join(folder, lab))
-      .filter((name) => name.endsWith('.json') && !name.startsWith('calibration-'))
+      .filter((name) => isJsonName(name) && !name.startsWith('calibration-'))
       .map((name) => `${lab}/${name}`);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

@@ -83,7 +83,7 @@ function compare(a: Run, b: Run): Node[] {
   const overall = timesText(a, b);
   const note = 'Two runs of the same code also differ. For charts and the time of each case:';
   return [
-    element('p', { class: 'answer' }, overall ?? 'The two runs have no timed case in common.'),
+    element('p', { class: 'answer' }, overall ?? 'The two runs have no timed case with equal thread counts.'),
     element('p', {}, answerOf(apart.length, pairs.length, floor)),
     ...factsOf(a, b, heads),
     ...(apart.length > 0 ? [ratioTable('Speedups that differ', heads, apart)] : []),
@@ -102,7 +102,8 @@ function timesText(a: Run, b: Run): string | null {
   if (logs.length === 0) return null;
   const ratio = Math.exp(logs.reduce((sum, log) => sum + log, 0) / logs.length);
   const [older, newer] = a.identity === b.identity ? ['the older one', 'The newer run'] : [a.machine, b.machine];
-  return `${newer} takes ${times(ratio)} as long as ${older} (geometric mean of ${counted(logs.length, 'case')}).`;
+  const scope = a.identity === b.identity ? '' : ' with equal thread counts';
+  return `${newer} takes ${times(ratio)} as long as ${older} (geometric mean of ${counted(logs.length, 'case')}${scope}).`;
 }
 
 function isBelow([, , high]: Ratio, [, low]: Ratio, floor: number): boolean {

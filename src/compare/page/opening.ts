@@ -1,12 +1,20 @@
 /** The first screen: the machines, the answer in one sentence, the fastest algorithm on each, and a chart. */
 import { counted } from '../../io/counted.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
-import { scrolling } from '../../report/page/section.ts';
+import { renderTwin, scrolling } from '../../report/page/section.ts';
 import { BACKEND_NAMES } from '../../results/series-style.ts';
-import { fastestOn, leadersOf } from '../headline.ts';
+import { headlineOf, leadersOf } from '../headline.ts';
+import {
+  hasSingleScore,
+  MEANS_NOTE,
+  mainWorkloads,
+  WORKLOAD_NAMES,
+  workloadTable,
+  workloadTableTitle,
+} from '../mean-words.ts';
 import type { LabComparison, Ranking } from '../schema.ts';
 import { valueText } from '../values.ts';
-import { caveats, largestChanges, rankingText, runsText, titleOf, wholeLabText } from '../words.ts';
+import { caveats, largestChanges, rankingText, runsText, titleOf, wholeLabSentences } from '../words.ts';
 import { ratioBars, speedDots, timeBars } from './charts.ts';
 import { type Figures, sideHeads, sideName } from './figures.ts';
 
@@ -15,15 +23,24 @@ const MAX_BARS = 14;
 const MAX_CHANGES = 10;
 
 export function renderOpening(comparison: LabComparison, figures: Figures): Html {
-  const { headline, sides, labs, isSameMachine } = comparison;
+  const { sides, labs, isSameMachine } = comparison;
+  const [lead, ...workloads] = headlineOf(comparison);
   const main = labs.length === 1 ? labs[0].rankings[0] : null;
-  const chart = isSameMachine ? renderChanges : main === null ? renderLabs : renderRanking;
+  const ofLabs = hasSingleScore(comparison) ? renderLabs : renderWorkloads;
+  const chart = isSameMachine ? renderChanges : main === null ? ofLabs : renderRanking;
   return html`<h1>${titleOf(comparison)}</h1>
-<p class="lead">${headline}</p>
+<p class="lead">${lead}</p>
+${workloads.length > 0 && html`<ul class="workloads">${workloads.map(renderWorkload)}</ul>`}
 <ul class="sides">${sides.map((_, side) => renderSide(comparison, side, main))}</ul>
 ${labs.length > 0 && chart(comparison, figures)}
-${main !== null && html`<p class="note">${wholeLabText(comparison)}</p>`}
+${main !== null && wholeLabSentences(comparison).map((text) => html`<p class="note">${text}</p>`)}
 ${caveats(comparison).map((text) => html`<p class="notice">${text}</p>`)}`;
+}
+
+/** @param sentence - begins with the name of its workload and a colon. */
+function renderWorkload(sentence: string): Html {
+  const end = sentence.indexOf(':') + 1;
+  return html`<li><b>${sentence.slice(0, end)}</b>${sentence.slice(end)}</li>`;
 }
 
 function renderSide(comparison: LabComparison, side: number, main: Ranking | null): Html {
@@ -34,7 +51,7 @@ ${fastest !== null && !comparison.isSameMachine && html`<p>Fastest: ${fastest}</
 }
 
 function fastestIn(ranking: Ranking, side: number): Content {
-  const best = fastestOn(ranking, side);
+  const best = ranking.fastest[side];
   const threads = counted(ranking.threads[side] ?? 0, 'thread');
   return (
     best &&
@@ -45,7 +62,7 @@ function fastestIn(ranking: Ranking, side: number): Content {
 /** Of the labs in which algorithms compete. */
 function fastestByLab({ labs }: LabComparison, side: number): Content {
   const found = labs.flatMap(({ lab, rankings: [main] }) => {
-    const best = main.rows.length > 1 ? fastestOn(main, side) : null;
+    const best = main.rows.length + main.unmatched > 1 ? main.fastest[side] : null;
     return best ? html`<span class="word"><b>${best.label}</b> <span class="small">(${lab})</span></span>` : [];
   });
   return found.length === 0 ? null : found.map((one, at) => [at > 0 && ', ', one]);
@@ -81,7 +98,23 @@ function renderLabs({ labs, sides, headline }: LabComparison, figures: Figures):
     sides: speed.map((estimate) => (estimate === null ? null : { figure: { estimate, low: null, high: null } })),
   }));
   const chart = ratioBars(rows, `speed relative to ${sides[0].title}, higher is better`, sides);
-  return [caption('Speed by lab', 'geometric mean of all its cases'), figures.add(headline, chart)];
+  return [caption('Speed by lab', 'geometric mean of the cases that all its sides have'), figures.add(headline, chart)];
+}
+
+function renderWorkloads(comparison: LabComparison, figures: Figures): Content {
+  const { means, headline } = comparison;
+  const rows = mainWorkloads(means).map(({ workload, speed }) => ({
+    name: WORKLOAD_NAMES[workload],
+    speeds: speed.map((estimate) => (estimate === null ? null : { estimate, low: null, high: null })),
+  }));
+  return [caption('Speed by workload', 'band: noise floor'), figures.add(headline, speedDots(rows, comparison))];
+}
+
+/** The mean of each lab in each workload. */
+export function renderMeans(comparison: LabComparison): Html {
+  return html`<p class="question">${workloadTableTitle(comparison)}.</p>
+${renderTwin('Speed by workload and lab', workloadTable(comparison))}
+<p class="note">${MEANS_NOTE}</p>`;
 }
 
 function renderChanges(comparison: LabComparison, figures: Figures): Content {

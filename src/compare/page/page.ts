@@ -11,10 +11,10 @@ import { gateHeadline, gateRemarks } from '../gate-words.ts';
 import { outcomeRows } from '../outcomes.ts';
 import type { Side } from '../read-sides.ts';
 import type { Gate, LabComparison } from '../schema.ts';
-import { meanText, remarks, titleOf } from '../words.ts';
+import { remarks, titleOf } from '../words.ts';
 import { Figures, sideHeads, sideName } from './figures.ts';
-import { renderOpening, renderOverview } from './opening.ts';
-import { renderSection } from './section.ts';
+import { renderMeans, renderOpening, renderOverview } from './opening.ts';
+import { renderMeanSentences, renderSection } from './section.ts';
 
 /** Further ones are folded. */
 const MAX_CONCLUSIONS = 8;
@@ -26,6 +26,7 @@ export function renderComparison(comparison: LabComparison, sides: readonly Side
   const opening = renderOpening(comparison, figures);
   const parts: Part[] = [
     { id: 'gate', title: 'Regression gate', content: gate !== undefined && renderGate(gate) },
+    { id: 'means', title: 'Speed by workload', content: labs.length > 1 && !isSameMachine && renderMeans(comparison) },
     {
       id: 'conclusions',
       title: 'Different conclusions',
@@ -59,11 +60,11 @@ function labParts(comparison: LabComparison, sides: readonly Side[], figures: Fi
       title: one.section.title,
       content: renderSection(one, comparison, figures),
     }));
-  return labs.map(({ lab, title }) => {
+  return labs.map((overview) => {
+    const { lab, title } = overview;
     const own = sections.filter(({ record }) => record.lab.name === lab);
     const content = own.map((one) => html`<h3>${one.section.title}</h3>${renderSection(one, comparison, figures)}`);
-    const results = new Set(own.flatMap(({ rows }) => rows.map(({ result }) => result)));
-    return { id: anchor(lab), title, content: html`<p>${meanText([...results], comparison)}</p>${content}` };
+    return { id: anchor(lab), title, content: [renderMeanSentences(overview, comparison), content] };
   });
 }
 

@@ -5,12 +5,15 @@ import { ratioText } from '../../io/quantity.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
 import { folded, scrolling } from '../../report/page/section.ts';
 import { BACKEND_NAMES } from '../../results/series-style.ts';
+import { meanSentences } from '../mean-words.ts';
+import { meansOf } from '../means.ts';
 import { competitorsOf } from '../overview.ts';
 import { sweptName } from '../plan-tables.ts';
-import type { Against, LabComparison, Row } from '../schema.ts';
+import type { Against, LabComparison, Means, Row } from '../schema.ts';
 import { type ComparedCase, type ComparedSection, situationOf } from '../sections.ts';
+import { notModelledNotes } from '../setup-notes.ts';
 import { scaledText, scaleOf } from '../values.ts';
-import { hasVerdicts, meanText, tableNote, verdictText } from '../words.ts';
+import { hasVerdicts, tableNote, verdictText } from '../words.ts';
 import { axisTitle, ratioBars, speedDots, timeBars } from './charts.ts';
 import { absoluteCurves, curvesOf, relativeCurves, startOf } from './curves.ts';
 import { type Figures, sideHeads, sideName } from './figures.ts';
@@ -35,13 +38,18 @@ export function renderSection(compared: ComparedSection, comparison: LabComparis
   const table = renderTable(compared, comparison);
   const hasFailure = results.some(({ sides }) => sides.some((side) => side?.failure !== undefined));
   return html`<p class="question">${section.question}</p>
-<p>${meanText(results, comparison)}</p>
+${renderMeanSentences(meansOf(rows, comparison.sides.length), comparison)}
+${notModelledNotes([compared]).map((text) => html`<p class="notice">${text}</p>`)}
 ${renderSetups(compared, comparison)}
 ${heatMaps.length > 0 && html`<div class="heat-maps">${heatMaps}</div>`}
 ${open.map((chart) => [html`<p class="caption"><b>${chart[0]}</b></p>`, figure(chart)])}
 ${hasFailure && table}
 <div class="folds">${charts.map((chart) => folded(chart[0], figure(chart)))}
 ${!hasFailure && folded(`All ${counted(rows.length, 'case')}, as a table`, table)}</div>`;
+}
+
+export function renderMeanSentences(means: Means, comparison: LabComparison): Html[] {
+  return meanSentences(means, comparison).map((text) => html`<p>${text}</p>`);
 }
 
 /** What each side used, where that differs. */
