@@ -12,7 +12,10 @@ import { repeatSimulated } from './repeat-simulated.ts';
 
 const FLAGS = {
   check: { type: 'boolean', what: 'write nothing, and fail if a file is stale' },
-  simulate: { type: 'boolean', what: 'first repeat the simulated runs in reports/gallery (about 7 minutes)' },
+  simulate: {
+    type: 'boolean',
+    what: 'first repeat the simulated runs and suites in reports/gallery (about 20 minutes)',
+  },
   picture: { type: 'boolean', what: 'also take the README’s picture of a report anew (needs Chromium)' },
 } as const satisfies Flags;
 

@@ -1,35 +1,38 @@
-/** Repeats the simulated runs of the gallery, each by the command in its record. */
+/** Repeats the simulated runs and suites of the gallery, each by the command in its record. */
 import { spawnSync } from 'node:child_process';
 import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { readSimulated } from '../../src/cli/lab/gallery.ts';
+import { simulatedPaths } from '../../src/cli/lab/gallery.ts';
 import { EXIT, UsageError } from '../../src/cli/terminal/failure.ts';
 import { writeWhole } from '../../src/io/write.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
-import type { LabResult } from '../../src/results/format/schema.ts';
+import { type ResultFile, readResults } from '../../src/results/format/read-result.ts';
+import { readResultFile } from '../../src/results/format/result-file.ts';
+import { SUITE_FOLDER } from '../../src/results/format/suite-result.ts';
 
 /** What a seed repeats, unless the model, an algorithm or the lab has changed. */
-const repeated = ({ cells, sections, claims }: LabResult) => ({ cells, sections, claims });
+const repeated = ({ runs }: ResultFile) => runs.map(({ cells, sections, claims }) => ({ cells, sections, claims }));
 
-/** Records with the same figures stay as they are. Returns the paths of the others. */
+/** Files with the same figures stay as they are. Returns the paths of the others. */
 export function repeatSimulated(): string[] {
-  return readSimulated().flatMap(({ path, record }) => {
+  return simulatedPaths().flatMap((path) => {
+    const stored = readResults(readResultFile(join(PROJECT, path)));
+    const [{ lab }] = stored.runs;
+    const { command } = stored.suite ?? stored.runs[0];
+    const [script, results] = stored.suite ? ['suite', SUITE_FOLDER] : [`lab:${lab.name}`, lab.name];
     const folder = mkdtempSync(join(tmpdir(), 'crosscore-'));
     try {
       // Only the flags, and no shell: a record is data.
-      const words = ['run', `lab:${record.lab.name}`, ...record.command.split(' ').slice(3), '--out', folder];
+      const words = ['run', script, ...command.split(' ').slice(3), '--out', folder];
       const { status } = spawnSync('npm', words, { cwd: PROJECT, stdio: ['ignore', process.stderr, 'inherit'] });
       if (status !== EXIT.done)
-        throw new UsageError(
-          `Expected the run of ${path} to succeed, but it failed (above): repeat ${record.command}.`,
-        );
-      const [file] = globSync(join(folder, record.lab.name, '*.json'));
+        throw new UsageError(`Expected the run of ${path} to succeed, but it failed (above): repeat ${command}.`);
+      const [file] = globSync(join(folder, results, '*.json'));
       const text = readFileSync(file);
-      if (isDeepStrictEqual(repeated(readResult(text)), repeated(record))) return [];
+      if (isDeepStrictEqual(repeated(readResults(text)), repeated(stored))) return [];
       writeWhole(join(PROJECT, path), gzipSync(text, { level: 9 }));
       return [path];
     } finally {

@@ -38,7 +38,7 @@ export const COMMANDS: readonly CommandEntry[] = [
   {
     name: 'fleet',
     group: MEASURE,
-    summary: 'run one lab on many machines, with Slurm or ssh',
+    summary: 'run a lab or the suite on many machines (Slurm, ssh)',
     load: () => import('./results/fleet.ts'),
   },
   {
@@ -147,6 +147,11 @@ export const COMMANDS: readonly CommandEntry[] = [
     name: 'lab-turn',
     summary: 'one run of a series; lab --runs starts it',
     load: () => import('./lab/turn.ts'),
+  },
+  {
+    name: 'suite-turn',
+    summary: 'one run of a series; suite --runs starts it',
+    load: () => import('./suite/turn.ts'),
   },
   {
     name: 'calibrate-turn',

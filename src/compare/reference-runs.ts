@@ -1,11 +1,12 @@
-/** The runs that come with crosscore: a folder for each machine in reports/gallery, with a file named after each lab. */
+/** The runs that come with crosscore: a folder for each machine in reports/gallery, with its suite or a file named after each lab. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { PROJECT } from '../io/paths.mjs';
+import { SUITE_FOLDER } from '../results/format/suite-result.ts';
 import { readNamed, type Side } from './read-sides.ts';
 
 const GALLERY = join(PROJECT, 'reports/gallery');
-const LAB_FILE = /^(.+)\.json(?:\.gz)?$/;
+const RESULT_FILE = /^(.+)\.json(?:\.gz)?$/;
 
 export function referenceNames(): string[] {
   if (!existsSync(GALLERY)) return [];
@@ -13,10 +14,13 @@ export function referenceNames(): string[] {
   return folders.map(({ name }) => name).sort();
 }
 
-/** A reference machine's runs of these labs; `null` if it has none. */
+/** A reference machine's runs of these labs; `null` if it has none. The suite's run of a lab goes before that lab's own file. */
 export function referenceSide(name: string, labs: ReadonlySet<string>): Side | null {
-  const files = readdirSync(join(GALLERY, name)).filter((file) => labs.has(LAB_FILE.exec(file)?.[1] ?? ''));
-  const runs = files.flatMap((file) => readNamed(join(GALLERY, name, file), `${name}/${file}`));
+  const files = Map.groupBy(readdirSync(join(GALLERY, name)), (file) => RESULT_FILE.exec(file)?.[1]);
+  const read = (stem: string) =>
+    (files.get(stem) ?? []).flatMap((file) => readNamed(join(GALLERY, name, file), `${name}/${file}`));
+  const suite = Map.groupBy(read(SUITE_FOLDER), ({ record }) => record.lab.name);
+  const runs = [...labs].flatMap((lab) => suite.get(lab) ?? read(lab));
   runs.sort((a, b) => a.record.startedAt.localeCompare(b.record.startedAt));
   return runs.length === 0 ? null : { from: name, runs };
 }

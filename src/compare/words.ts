@@ -31,7 +31,8 @@ export function runsText({ inputs }: ComparedSide): string {
   const labs = [...new Set(inputs.map(({ lab }) => lab))];
   const [first, last] = [inputs[0], inputs[inputs.length - 1]].map(({ startedAt }) => day(startedAt));
   const what = labs.length > 3 ? `${labs.length} labs` : labs.join(', ');
-  return `${counted(inputs.length === labs.length ? 1 : inputs.length, 'run')} of ${what}, ${first === last ? first : `${first} to ${last}`}`;
+  const counts = new Set(labs.map((name) => inputs.filter(({ lab }) => lab === name).length));
+  return `${counted(counts.size === 1 ? inputs.length / labs.length : inputs.length, 'run')} of ${what}, ${first === last ? first : `${first} to ${last}`}`;
 }
 
 export function costRows({ tables }: LabComparison): Row[] {
@@ -107,11 +108,12 @@ export function remarks(comparison: LabComparison): string[] {
   const rows = costRows(comparison);
   if (rows.length === 0) return [...notes, ...notCompared];
   const against = rows.flatMap((row) => row.against);
+  const isSimulated = comparison.sides.some(({ machine }) => machine.isSimulated);
   return [
     ...(isSameMachine ? sameCodeText(rows) : []),
     ...notes,
     ...notCompared,
-    ...(isSameMachine || hasVerdicts(comparison) ? openText(against) : [SINGLE_RUNS]),
+    ...(isSameMachine || hasVerdicts(comparison) ? openText(against) : [isSimulated ? SIMULATED : SINGLE_RUNS]),
     ...(against.some((one) => verdictText(one, comparison) !== one.verdict) ? [LIKE_FOR_LIKE] : []),
     `Differences below ${percent(noiseFloor.ratio)} count as none (${noiseFloor.from}).`,
   ];
@@ -120,6 +122,7 @@ export function remarks(comparison: LabComparison): string[] {
 const LIKE_FOR_LIKE =
   'Times and speeds are of all trials. A verdict rests on the “like for like” ratio: that of the runs’ medians, in the phase of the machine that both sides share.';
 
+const SIMULATED = 'A simulated machine has no confidence intervals, so there are no verdicts.';
 const SINGLE_RUNS = `Confidence intervals hold within each run. For verdicts, record each side with --runs ${FEWEST_RUNS}.`;
 
 function sameCodeText(rows: readonly Row[]): string[] {

@@ -1,7 +1,7 @@
 /**
  * The records in reports/gallery: a folder for each machine, with a file for each lab and one of `npm run bench:native`.
  * Folders in it hold further runs of a lab, to compare: the docs do not show them. `<machine>.simulated` has runs on a
- * simulated machine, compressed, as records of hundreds of threads are large.
+ * simulated machine and its suite, compressed, as records of hundreds of threads are large.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
@@ -13,6 +13,7 @@ import type { LabResult } from '../../results/format/schema.ts';
 
 const FOLDER = 'reports/gallery';
 const NATIVE_FILE = 'native.json';
+const SUITE_FILE = 'suite.json.gz';
 
 export interface GalleryRecord<T = LabResult> {
   /** Relative to the project, with `/`. */
@@ -25,9 +26,14 @@ export function labPaths(): string[] {
   return runPaths().filter((path) => dirname(dirname(path)) === FOLDER && !isSimulated(path));
 }
 
-/** Those of simulated machines. */
+/** Those of single labs on simulated machines. */
 export function readSimulated(): GalleryRecord[] {
   return runPaths().filter(isSimulated).sort().map(read);
+}
+
+/** The files of single labs and of suites that were simulated. Relative to the project, with `/`. */
+export function simulatedPaths(): string[] {
+  return paths().filter(isSimulated).sort();
 }
 
 function isSimulated(path: string): boolean {
@@ -45,7 +51,7 @@ export function samplesIn(results: string): string[] {
 }
 
 function runPaths(): string[] {
-  return paths().filter((path) => basename(path) !== NATIVE_FILE);
+  return paths().filter((path) => ![NATIVE_FILE, SUITE_FILE].includes(basename(path)));
 }
 
 /** The newest record of each lab on a real machine, by the name of the lab. */

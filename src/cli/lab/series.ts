@@ -6,7 +6,7 @@ import { planLab } from '../../lab/measure.ts';
 import { mergeRuns } from '../../lab/merge-runs.ts';
 import { createRunId } from '../../lab/run-id.ts';
 import type { LabSpec } from '../../lab/spec.ts';
-import { takeTurns } from '../../lab/turns.ts';
+import { type EndedRun, takeTurns } from '../../lab/turns.ts';
 import { FEWEST_BLOCKS } from '../../results/doubts.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { summarize } from '../../results/summary.ts';
@@ -57,8 +57,7 @@ export async function runSeries(lab: LabSpec, request: LabRequest, argv: readonl
       printEvidence(output, record, summarize(record), !record.complete);
       code = exitCode(record, request);
     }
-    if (results.length < FEWEST_BLOCKS)
-      paragraph(output, `No verdicts: the confidence interval of a ratio needs ${FEWEST_BLOCKS} runs or more.`);
+    printTooFewRuns(output, results.length);
     printEnding(output, record, printRuns);
   } catch (error) {
     printRuns();
@@ -69,17 +68,30 @@ export async function runSeries(lab: LabSpec, request: LabRequest, argv: readonl
   await output.flush();
 
   // An interrupted run that had not begun has no result either.
-  const lost = stop.signal.aborted ? [] : ended.filter(({ result }) => result === null);
-  for (const { exitCode, stderr } of lost)
-    process.stderr.write(`A run ended without a result (exit code ${exitCode ?? 'none'}). ${stderr}`);
-  if (lost.length > 0 || code === EXIT.incorrect) return EXIT.incorrect;
+  if ((!stop.signal.aborted && printLostRuns(ended)) || code === EXIT.incorrect) return EXIT.incorrect;
   const unanalysed = results.filter(({ record }) => hasFailedAnalysis(record));
   for (const { record } of unanalysed)
     process.stderr.write(`Run ${record.runId} has no conclusions: its report says why.\n`);
   return unanalysed.length > 0 || results.some(({ saved }) => saved.error !== undefined) ? EXIT.usage : code;
 }
 
-function printRun(output: Output, run: number, { result, report, notice, error }: RunOfSeries['saved']): void {
+export function printTooFewRuns(output: Output, runs: number): void {
+  if (runs < FEWEST_BLOCKS)
+    paragraph(
+      output,
+      `No verdicts within this series: the confidence interval of a ratio needs ${FEWEST_BLOCKS} runs or more.`,
+    );
+}
+
+/** @returns whether a run ended without a result. */
+export function printLostRuns(ended: readonly EndedRun<unknown>[]): boolean {
+  const lost = ended.filter(({ result }) => result === null);
+  for (const { exitCode, stderr } of lost)
+    process.stderr.write(`A run ended without a result (exit code ${exitCode ?? 'none'}). ${stderr}`);
+  return lost.length > 0;
+}
+
+export function printRun(output: Output, run: number, { result, report, notice, error }: RunOfSeries['saved']): void {
   const path = report ?? result;
   if (path) output.line(`Run ${run}: ${toCaller(path)}`);
   if (notice) paragraph(output, notice);

@@ -62,7 +62,7 @@ export default {
   notes: ['A .csv file is read as a latency matrix of core-to-core-latency.'],
   examples: [
     'laptop.json server.json',
-    'laptop.json --with xeon-4s.simulated',
+    'laptop.json --with xeon-2s.simulated',
     'before/ after/',
     'before/ after/ --fail-on regression',
   ],

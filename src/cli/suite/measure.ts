@@ -1,7 +1,7 @@
 /** Plans and measures the labs of a suite, one after another. A lab that fails costs only its own result. */
 import { dirname } from 'node:path';
 import { durationS, measureSlowdown } from '../../lab/duration.ts';
-import { measureLab, type PlannedLab, planLab } from '../../lab/measure.ts';
+import { type MeasureOptions, measureLab, type PlannedLab, planLab } from '../../lab/measure.ts';
 import { calibratedFloor } from '../lab/calibrated-floor.ts';
 import type { Output } from '../terminal/output.ts';
 import type { SuiteRequest } from './request.ts';
@@ -45,11 +45,13 @@ export async function prepareLabs(
   return prepared;
 }
 
+/** @param series - for a run of a series, which takes turns with the others. */
 export async function measureLabs(
   labs: readonly PlannedLab[],
   file: SuiteFile,
   output: Output,
   signal: AbortSignal,
+  series?: Pick<MeasureOptions, 'seriesId' | 'progress'>,
 ): Promise<void> {
   for (const [at, planned] of labs.entries()) {
     if (signal.aborted) return;
@@ -73,6 +75,7 @@ export async function measureLabs(
           trial: ({ id }, { block, durationNs, ops }) => output.event('trial', { cell: id, block, durationNs, ops }),
         },
         onMeasured: (trials) => file.add(trials),
+        ...series,
       });
       file.add(record);
       output.event('result', { record });

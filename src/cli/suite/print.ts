@@ -12,14 +12,16 @@ import { toCaller } from '../terminal/caller-folder.ts';
 import type { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
 import type { PreparedLab } from './measure.ts';
+import type { SuiteRequest } from './request.ts';
 
 export function secondsOf(labs: readonly PreparedLab[]): number {
   return Math.round(labs.reduce((sum, { seconds }) => sum + seconds, 0));
 }
 
-export function printPlan(output: Output, labs: readonly PreparedLab[], seed: number): void {
+export function printPlan(output: Output, labs: readonly PreparedLab[], { seed, runs }: SuiteRequest): void {
   printTitle(output, 'Suite', labs[0]);
-  paragraph(output, `${counted(labs.length, 'lab')}, about ${roughly(secondsOf(labs))}, seed ${seed}`, 'dim');
+  const what = `${runs > 1 ? `${runs} runs of ` : ''}${counted(labs.length, 'lab')}`;
+  paragraph(output, `${what}, about ${roughly(runs * secondsOf(labs))}, seed ${seed}`, 'dim');
   output.line();
 }
 

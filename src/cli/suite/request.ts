@@ -8,7 +8,7 @@ import type { RunRequest } from '../../lab/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { SUITE_FOLDER } from '../../results/format/suite-result.ts';
 import { commandText } from '../lab/command-text.ts';
-import { FLAGS as LAB_FLAGS, readRunRequest } from '../lab/request.ts';
+import { FLAGS as LAB_FLAGS, MOST_RUNS, readRunRequest } from '../lab/request.ts';
 import { type Arguments, type Flags, nameList, readArguments, seedOf, wholeNumber } from '../terminal/arguments.ts';
 import { fromCaller, REPORTS } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
@@ -33,6 +33,10 @@ export const FLAGS = {
     type: 'string',
     what: `time budget in seconds, shared equally by the labs (default ${LAB_BUDGET_S} for each)`,
   },
+  runs: {
+    type: 'string',
+    what: `measure the suite up to ${MOST_RUNS} times, each in its own process and with its own file (default 1); compare needs 5 for verdicts`,
+  },
   seed: LAB_FLAGS.seed,
   out: LAB_FLAGS.out,
   json: LAB_FLAGS.json,
@@ -42,6 +46,7 @@ export const FLAGS = {
 export interface SuiteRequest {
   readonly labs: readonly { readonly lab: LabSpec; readonly request: RunRequest }[];
   readonly seed: number;
+  readonly runs: number;
   /** Reproduces the suite. */
   readonly command: string;
   /** The folder for suites' files; it exists and is writable. */
@@ -57,6 +62,7 @@ export async function readSuiteRequest(args: Arguments): Promise<SuiteRequest> {
   const known = await findLabs();
   const names = nameList('labs', args.text('labs') ?? (await standardLabs()).join(','), [...known.keys()]);
   const seed = seedOf(args);
+  const runs = wholeNumber('runs', args.text('runs') ?? '1', 1, MOST_RUNS);
   const labArgs = readArguments([...labFlags(args, names.length), `--seed=${seed}`], LAB_FLAGS);
   const labs = [];
   for (const lab of names.flatMap((name) => known.get(name) ?? [])) {
@@ -65,7 +71,7 @@ export async function readSuiteRequest(args: Arguments): Promise<SuiteRequest> {
     labs.push({ lab, request: { ...request, budgetS: request.budgetS ?? LAB_BUDGET_S } });
   }
   const out = writableFolder(join(fromCaller(args.text('out') ?? REPORTS), SUITE_FOLDER));
-  return { labs, seed, command: commandText('suite', FLAGS, args, seed), out };
+  return { labs, seed, runs, command: commandText('suite', FLAGS, args, seed), out };
 }
 
 async function standardLabs(): Promise<readonly string[]> {

@@ -50,10 +50,12 @@ export function trendOf(machines: readonly Side[]): Trend {
   };
 }
 
-/** The runs of a suite share a file. */
+/** The runs of a suite share a file, and those of a series its id. */
 function stepsOf(runs: readonly LoadedRun[]): LoadedRun[][] {
   const files = [...Map.groupBy(runs, ({ path }) => path).values()];
-  const steps = Map.groupBy(files, ([{ path, record }, other]) => (other ? path : record.seriesId));
+  const steps = Map.groupBy(files, ([{ path, record }, ...others]) =>
+    others.every((other) => other.record.seriesId === record.seriesId) ? record.seriesId : path,
+  );
   return [...steps.values()].map((own) => own.flat());
 }
 

@@ -1,0 +1,37 @@
+/** The end of a suite: its file, its pages and its exit code. */
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { writeIndex } from '../../compare/index-page/write-index.ts';
+import { ForeignPage } from '../../io/write-page.ts';
+import { writeReport } from '../../report/page/write-report.ts';
+import type { SuiteResult } from '../../results/format/suite-result.ts';
+import { samplesIn } from '../lab/gallery.ts';
+import { exitCode } from '../lab/run.ts';
+import type { Saved } from '../lab/save.ts';
+import { EXIT } from '../terminal/failure.ts';
+import type { SuiteFile } from './suite-file.ts';
+
+/** Never rejects: the answers are still to be printed. */
+export async function saveSuite(file: SuiteFile): Promise<Saved> {
+  if (file.content.runs.length === 0) return {};
+  const saved: { -readonly [key in keyof Saved]: Saved[key] } = {};
+  const results = dirname(dirname(file.path));
+  try {
+    file.write();
+    saved.report = await writeReport(file.path, file.content);
+    writeIndex(results, samplesIn(results));
+  } catch (error) {
+    if (error instanceof ForeignPage) saved.notice = error.message;
+    else saved.error = error as Error;
+  }
+  return existsSync(file.path) ? { result: file.path, ...saved } : saved;
+}
+
+/** The most serious of the labs' exit codes. */
+export function exitCodeOf({ runs, notMeasured }: Pick<SuiteResult, 'runs' | 'notMeasured'>): number {
+  const codes = [
+    ...runs.map((record) => exitCode(record, { strict: false })),
+    ...notMeasured.map(({ lacks, failed }) => (lacks ? EXIT.done : failed ? EXIT.incorrect : EXIT.interrupted)),
+  ];
+  return [EXIT.incorrect, EXIT.usage, EXIT.interrupted].find((code) => codes.includes(code)) ?? EXIT.done;
+}

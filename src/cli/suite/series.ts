@@ -1,0 +1,71 @@
+/** `suite --runs`: several suites as one series. Each writes its own file; the answers hold for any of them. */
+import { dirname, join } from 'node:path';
+import { commandLine } from '../../io/command-line.ts';
+import { shellWord } from '../../io/shell-word.ts';
+import { concluded } from '../../lab/concluded.ts';
+import { mergeRuns } from '../../lab/merge-runs.ts';
+import { createRunId } from '../../lab/run-id.ts';
+import { takeTurns } from '../../lab/turns.ts';
+import type { SuiteResult } from '../../results/format/suite-result.ts';
+import { createRandom } from '../../stats/random.ts';
+import { printLostRuns, printRun, printTooFewRuns } from '../lab/series.ts';
+import { type Arguments, argumentsOfRuns } from '../terminal/arguments.ts';
+import { toCaller } from '../terminal/caller-folder.ts';
+import { EXIT } from '../terminal/failure.ts';
+import { LAUNCHER } from '../terminal/launcher.ts';
+import { openFile } from '../terminal/open-file.ts';
+import type { Output } from '../terminal/output.ts';
+import { printAnswers } from './print.ts';
+import type { SuiteRequest } from './request.ts';
+import { exitCodeOf } from './save.ts';
+import type { SuiteOfSeries } from './turn.ts';
+
+export async function runSeries(
+  request: SuiteRequest,
+  args: Arguments,
+  output: Output,
+  signal: AbortSignal,
+): Promise<number> {
+  const { seed, runs, out } = request;
+  const calls = argumentsOfRuns(['suite-turn', '--series', createRunId(), ...args.argv], seed, runs);
+  const ended = await output.interruptible(
+    () => takeTurns<SuiteOfSeries>(LAUNCHER, calls, output.progress, createRandom(seed), signal),
+    'finished labs and cases of all runs',
+  );
+  output.progress.end();
+  const results = ended.flatMap(({ result }) => result ?? []);
+  for (const { suite, saved } of results) {
+    for (const record of suite.runs) output.event('result', { record });
+    output.event('suite', { file: saved.result ?? null, notMeasured: suite.notMeasured, suite });
+  }
+  const merged =
+    results.length > 0
+      ? mergeSuites(
+          results.map(({ suite }) => suite),
+          request,
+        )
+      : null;
+  try {
+    if (merged) printAnswers(output, merged);
+    printTooFewRuns(output, results.length);
+  } finally {
+    for (const [at, { saved }] of results.entries()) printRun(output, at + 1, saved);
+  }
+  if (merged) output.line(`Compare: ${commandLine('compare', `${shellWord(toCaller(out))} OTHER`)}`);
+  if (merged && args.has('open')) openFile(join(dirname(out), 'index.html'));
+  await output.flush();
+  if (!signal.aborted && printLostRuns(ended)) return EXIT.incorrect;
+  const code = merged ? exitCodeOf(merged) : EXIT.interrupted;
+  return code !== EXIT.incorrect && results.some(({ saved }) => saved.error !== undefined) ? EXIT.usage : code;
+}
+
+/** A lab that any of them lacks is named as not measured. */
+function mergeSuites(suites: readonly SuiteResult[], { labs }: SuiteRequest): SuiteResult {
+  const runs = labs.flatMap(({ lab, request }) => {
+    const own = suites.flatMap(({ runs }) => runs.filter((record) => record.lab.name === lab.name));
+    const subjects = request.registry.subjects.map(({ spec }) => spec);
+    return own.length > 0 ? concluded(lab, mergeRuns(own), subjects) : [];
+  });
+  const missing = new Map(suites.flatMap(({ notMeasured }) => notMeasured).map((one) => [one.lab, one]));
+  return { ...suites[0], runs, notMeasured: [...missing.values()] };
+}
