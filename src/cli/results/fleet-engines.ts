@@ -1,5 +1,6 @@
 /** The engines that start a lab on many machines, by the name that the user types. */
 
+import { Arrivals } from '../../compare/fleet/arrivals.ts';
 import { readHosts } from '../../compare/fleet/hosts.ts';
 import type { Listener } from '../../compare/fleet/machine-end.ts';
 import type { Measurement } from '../../compare/fleet/machine-script.ts';
@@ -40,12 +41,13 @@ function onSlurm(measurement: Measurement, args: Arguments): Engine {
     commands: [slurmCommand(measurement, nodes)],
     kept: 'jobs in the queue',
     async start(listener, signal) {
+      const arrivals = new Arrivals(measurement);
       const jobs = await submitJobs(measurement, nodes, listener, signal);
       if (jobs.length > 0)
         listener.say(
           `Submitted: ${jobs.map(({ id }) => id).join(' ')}. Ctrl-C ends only the waiting; scancel ends a job, which keeps its finished cases.`,
         );
-      await waitForJobs(measurement, jobs, listener, signal);
+      await waitForJobs(measurement, jobs, arrivals, listener, signal);
     },
   };
 }

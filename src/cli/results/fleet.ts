@@ -1,4 +1,4 @@
-/** `npm run fleet -- slurm|ssh …`: one lab on many machines, started by an engine that they already have. */
+/** `npm run fleet -- slurm|ssh …`: a lab or the suite on many machines, started by an engine that they already have. */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,6 +6,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { MachineEnd } from '../../compare/fleet/machine-end.ts';
 import { type Measurement, machineScript, scriptPath } from '../../compare/fleet/machine-script.ts';
+import { hasMemoryVariable } from '../../compare/fleet/slurm.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { printable } from '../../io/text-width.ts';
@@ -22,11 +23,15 @@ import { ENGINES, type Engine } from './fleet-engines.ts';
 import { FLAGS, readMeasurement } from './fleet-request.ts';
 
 export default {
-  usage: 'slurm|ssh [HOSTS.txt] --lab NAME [flags]',
+  usage: 'slurm|ssh [HOSTS.txt] --lab NAME|--suite [flags]',
   flags: FLAGS,
-  examples: ["slurm --lab ringbuf --nodes 'n[1-4]' --submit", 'ssh hosts.txt --lab locks --quick --submit'],
+  examples: [
+    "slurm --lab ringbuf --nodes 'n[1-4]' --submit",
+    'ssh hosts.txt --lab locks --quick --submit',
+    'ssh hosts.txt --suite --submit',
+  ],
   notes: [
-    'Every machine needs crosscore at the same path, or at --checkout. With --submit, ssh needs no shared folder. sbatch also reads SBATCH_PARTITION, SBATCH_ACCOUNT and SBATCH_TIMELIMIT.',
+    'Every machine needs crosscore at the same path, or at --checkout. With --submit, ssh needs no shared folder. sbatch also reads SBATCH_PARTITION, SBATCH_ACCOUNT, SBATCH_TIMELIMIT and SBATCH_MEM_PER_CPU.',
   ],
   run,
 } satisfies Command;
@@ -38,7 +43,7 @@ async function run(args: Arguments): Promise<number> {
   const engineFor = ENGINES.get(knownName('engine', name, [...ENGINES.keys()]))!;
   const measurement = await readMeasurement(args);
   const engine = engineFor(measurement, args);
-  writeWhole(scriptPath(measurement), machineScript(measurement));
+  writeWhole(scriptPath(measurement), machineScript(measurement, !hasMemoryVariable()));
   const stop = new AbortController();
   const output = new Output(false, stop);
   output.line(`Script: ${toCaller(scriptPath(measurement))}`);

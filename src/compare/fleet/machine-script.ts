@@ -2,9 +2,12 @@
 import { join } from 'node:path';
 import { shellWord } from '../../io/shell-word.ts';
 
-/** One lab, to be measured on many machines. */
+/** A lab or the suite, to be measured on many machines. */
 export interface Measurement {
+  /** Its name, which is also that of the folder of its results. */
   readonly lab: string;
+  /** Each writes a result file. */
+  readonly runs: number;
   /** Starts the lab, for a shell in the `checkout`. */
   readonly command: string;
   /** On the machines. */
@@ -32,12 +35,14 @@ export function enterCheckout({ checkout }: Measurement): string[] {
 /**
  * The machine's name is the first argument, or that of the Slurm node. Slurm's own log goes nowhere: a job that cannot open it
  * ends without a word. The lab replaces the shell, so that a signal reaches it, and it keeps the finished cells.
+ *
+ * @param wantsAllMemory - `--exclusive` gives a job all CPUs of its node, but only the site's default of memory.
  */
-export function machineScript(measurement: Measurement): string {
+export function machineScript(measurement: Measurement, wantsAllMemory: boolean): string {
   const { lab, command, out, id } = measurement;
   return `#!/bin/sh
 #SBATCH --job-name=crosscore-${lab}
-#SBATCH --nodes=1 --ntasks=1 --exclusive --mem=0
+#SBATCH --nodes=1 --ntasks=1 --exclusive${wantsAllMemory ? ' --mem=0' : ''}
 #SBATCH --output=/dev/null
 machine=\${1:-$SLURMD_NODENAME}
 [ -e ${shellWord(join(out, `${id}.sh`))} ] || exit

@@ -2,8 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { shellWord } from '../../io/shell-word.ts';
+import { writeWhole } from '../../io/write.ts';
+import type { Arrivals } from './arrivals.ts';
 import { errorLine, type Listener, type MachineEnd, unfinished } from './machine-end.ts';
-import { logPath, type Measurement, scriptPath } from './machine-script.ts';
+import { logPath, type Measurement, machineScript, scriptPath } from './machine-script.ts';
 import { hostNames, type Job, type JobStatus, SlurmFailed, statusOf, submit } from './slurm-commands.ts';
 
 /** The jobs' states after which nothing follows. */
@@ -12,6 +14,14 @@ const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 30_000;
 /** In a row: two to ten minutes, in which a controller can restart. */
 const MAX_FAILED_QUERIES = 20;
+
+/** How sites word it when they refuse a job for its memory. */
+const REFUSED_MEMORY = /mem|policy|node configuration/i;
+
+/** Whether the user has told sbatch how much memory a job needs. */
+export function hasMemoryVariable(): boolean {
+  return ['CPU', 'GPU', 'NODE'].some((unit) => process.env[`SBATCH_MEM_PER_${unit}`]);
+}
 
 /** What a person would type. @param nodes - in Slurm's notation, such as `n[1-4],n7`; `null`: Slurm chooses one. */
 export function slurmCommand(measurement: Measurement, nodes: string | null): string {
@@ -24,7 +34,7 @@ export function slurmCommand(measurement: Measurement, nodes: string | null): st
 export async function submitJobs(
   measurement: Measurement,
   nodes: string | null,
-  { onEnd }: Listener,
+  { say, onEnd }: Listener,
   signal: AbortSignal,
 ): Promise<Job[]> {
   const refused = (what: string) => (error: unknown) => {
@@ -33,22 +43,60 @@ export async function submitJobs(
     return [];
   };
   const names = nodes === null ? null : await hostNames(nodes).catch(refused(`scontrol show hostnames ${nodes}`));
+  let wantsAllMemory = !hasMemoryVariable();
+  const submitOne = (args: readonly string[]): Promise<Job> =>
+    submit(args).catch((error: unknown) => {
+      if (!wantsAllMemory || !(error instanceof SlurmFailed) || !REFUSED_MEMORY.test(error.message)) throw error;
+      wantsAllMemory = false;
+      say(`Slurm refused a job with all memory of its node (${error.message}). Trying without --mem=0.`);
+      writeWhole(scriptPath(measurement), machineScript(measurement, wantsAllMemory));
+      return submit(args);
+    });
   const jobs: Job[] = [];
   for (const choice of names?.map((node) => [`--nodelist=${node}`]) ?? [[]]) {
     if (signal.aborted) break;
     const args = [...choice, scriptPath(measurement)];
-    jobs.push(...(await submit(args).then((job) => [job], refused(`sbatch ${args.join(' ')}`))));
+    jobs.push(...(await submitOne(args).then((job) => [job], refused(`sbatch ${args.join(' ')}`))));
   }
   return jobs;
 }
 
-/** Resolves when all jobs have ended, or when squeue keeps failing. @param signal - ends the waiting, not the jobs. */
+/**
+ * Resolves when all jobs have ended and their results are here, or when squeue keeps failing.
+ *
+ * @param signal - ends the waiting, not the jobs.
+ */
 export async function waitForJobs(
+  measurement: Measurement,
+  jobs: readonly Job[],
+  arrivals: Arrivals,
+  listener: Listener,
+  signal: AbortSignal,
+  firstPauseMs: number = FIRST_PAUSE_MS,
+): Promise<void> {
+  const late: Promise<void>[] = [];
+  // Without a problem, a job has only ended once its results can be read.
+  const onEnd = (end: MachineEnd) => {
+    const { machine, problem } = end;
+    if (problem !== null || arrivals.has(machine)) return listener.onEnd(end);
+    listener.say(`The job on ${machine} has ended; waiting for its results to appear in ${measurement.out}.`);
+    const missing = `The results of ${machine} did not appear in ${measurement.out} within ${Math.round(arrivals.maxDelayMs / 1000)} s. Check that all machines share that folder, then run collect.`;
+    late.push(
+      arrivals.waitFor(machine, signal).then((hasCome) => {
+        if (hasCome || !signal.aborted) listener.onEnd({ machine, problem: hasCome ? null : missing });
+      }),
+    );
+  };
+  await pollJobs(measurement, jobs, { say: listener.say, onEnd }, signal, firstPauseMs);
+  await Promise.all(late);
+}
+
+async function pollJobs(
   measurement: Measurement,
   jobs: readonly Job[],
   listener: Listener,
   signal: AbortSignal,
-  firstPauseMs = FIRST_PAUSE_MS,
+  firstPauseMs: number,
 ): Promise<void> {
   const open = new Map<Job, JobStatus>(jobs.map((job) => [job, { state: 'PENDING', node: '', reason: 'None' }]));
   let failures = 0;
@@ -108,8 +156,8 @@ function endOfJob(measurement: Measurement, { id }: Job, { state, node }: JobSta
   const hasLog = existsSync(log);
   if (hasEnded && state !== 'COMPLETED' && state !== 'FAILED')
     return end(unfinished(node, state, hasLog ? log : null, null));
+  if (state !== 'FAILED') return end(null);
   if (!hasLog)
     return end(`${node} has written nothing to ${measurement.out}. Choose a folder for --out that all machines share.`);
-  if (state !== 'FAILED') return end(null);
   return end(unfinished(node, state, log, errorLine(readFileSync(log, 'utf8').split('\n'))));
 }

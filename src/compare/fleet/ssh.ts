@@ -6,11 +6,14 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { shellWord } from '../../io/shell-word.ts';
 import { writeWhole } from '../../io/write.ts';
-import { readResult } from '../../results/format/read-result.ts';
+import { readResults } from '../../results/format/read-result.ts';
+import { SUITE_FOLDER } from '../../results/format/suite-result.ts';
 import { errorLine, type MachineEnd, unfinished } from './machine-end.ts';
 import { enterCheckout, logPath, type Measurement, scriptPath } from './machine-script.ts';
 
-const SSH_OPTIONS = ['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=10', '-o', 'ServerAliveInterval=15', '--'];
+/** ssh refuses a command of ours if the user's configuration has a `RemoteCommand` for the host. */
+const SSH_SETTINGS = ['BatchMode=yes', 'ConnectTimeout=10', 'ServerAliveInterval=15', 'RemoteCommand=none'];
+const SSH_OPTIONS = [...SSH_SETTINGS.flatMap((setting) => ['-o', setting]), '--'];
 /** The exit code of ssh itself. */
 const NO_CONNECTION = 255;
 /** Where a host that does not see `--out` keeps its own copy of the results, relative to its checkout. */
@@ -94,17 +97,20 @@ class Received {
   /** Why a result or the log could not be saved. */
   failure: string | null = null;
   readonly #folder: string;
+  /** A suite's file holds the results of its labs. */
+  readonly #fileEvent: 'result' | 'suite';
 
   constructor(measurement: Measurement, machine: string) {
     this.log = logPath(measurement, machine);
     this.#folder = join(measurement.out, measurement.lab);
+    this.#fileEvent = measurement.lab === SUITE_FOLDER ? 'suite' : 'result';
   }
 
   add(line: string): void {
     const [, event] = EVENT.exec(line) ?? [];
     this.hasStarted ||= event !== undefined;
     try {
-      if (event === 'result') this.#save(line);
+      if (event === this.#fileEvent) this.#save(line);
       else if (event === undefined) this.#note(line);
     } catch (error) {
       this.failure ??= (error as Error).message;
@@ -117,8 +123,11 @@ class Received {
   }
 
   #save(line: string): void {
-    const text = JSON.stringify(JSON.parse(line).record);
-    writeWhole(join(this.#folder, `${encodeURIComponent(readResult(text).runId)}.json`), `${text}\n`);
+    const event = JSON.parse(line);
+    if (event.file === null) return; // a suite without a finished lab
+    const text = JSON.stringify(event.suite ?? event.record);
+    const { runs, suite } = readResults(text);
+    writeWhole(join(this.#folder, `${encodeURIComponent(suite?.suiteId ?? runs[0].runId)}.json`), `${text}\n`);
     this.results++;
   }
 }

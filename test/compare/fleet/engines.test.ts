@@ -1,12 +1,15 @@
 /** What the engines make of the output of ssh and Slurm, with scripts in their place. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { Arrivals } from '../../../src/compare/fleet/arrivals.ts';
 import { readHosts } from '../../../src/compare/fleet/hosts.ts';
 import type { MachineEnd } from '../../../src/compare/fleet/machine-end.ts';
-import { submitJobs, waitForJobs } from '../../../src/compare/fleet/slurm.ts';
+import { machineScript, scriptPath } from '../../../src/compare/fleet/machine-script.ts';
+import { hasMemoryVariable, submitJobs, waitForJobs } from '../../../src/compare/fleet/slurm.ts';
 import { runOnHosts } from '../../../src/compare/fleet/ssh.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
+import { TIMEOUT_MS } from '../../timeout.ts';
 import { runOf } from '../class.ts';
 
 const hasShell = process.platform !== 'win32';
@@ -22,15 +25,21 @@ function fleetWith(programs: Readonly<Record<string, string>>) {
   onTestFinished(() => void vi.unstubAllEnvs());
   const [said, problems]: (string | null)[][] = [[], []];
   const listener = { say: (text: string) => said.push(text), onEnd: (end: MachineEnd) => problems.push(end.problem) };
-  const measurement = { lab: 'ringbuf', command: 'lab', checkout: '.', out, id: 'x' };
+  const measurement = { lab: 'ringbuf', runs: 1, command: 'lab', checkout: '.', out, id: 'x' };
   return { measurement, listener, said, problems, out };
 }
 
-async function onSlurm(programs: Readonly<Record<string, string>>) {
+/** `$OUT/result` is a result of n1, and the folder already has an earlier one. */
+async function onSlurm(programs: Readonly<Record<string, string>>, maxDelayMs = 0) {
   const fleet = fleetWith({ sbatch: 'echo "no kernel" > "$OUT/x.n1.log"; echo 7', ...programs });
   const { signal } = new AbortController();
+  mkdirSync(join(fleet.out, 'ringbuf'));
+  for (const name of ['result', 'ringbuf/earlier.json'])
+    writeFileSync(join(fleet.out, name), JSON.stringify(runOf('n1')));
+  writeFileSync(scriptPath(fleet.measurement), machineScript(fleet.measurement, !hasMemoryVariable()));
+  const arrivals = new Arrivals(fleet.measurement, maxDelayMs);
   const jobs = await submitJobs(fleet.measurement, null, fleet.listener, signal);
-  await waitForJobs(fleet.measurement, jobs, fleet.listener, signal, 0);
+  await waitForJobs(fleet.measurement, jobs, arrivals, fleet.listener, signal, 0);
   return { ...fleet, jobs };
 }
 
@@ -42,7 +51,7 @@ describe.skipIf(!hasShell)('Slurm', () => {
   test("a site's greeting is no job, and a job on another cluster is looked for there", async () => {
     vi.stubEnv('SQUEUE_PARTITION', 'other');
     const { jobs, problems } = await onSlurm({
-      sbatch: ': > "$OUT/x.n1.log"; printf "Quota: 80 %%\\n7;far\\n2 days left\\n"',
+      sbatch: 'cp "$OUT/result" "$OUT/ringbuf/new.json"; printf "Quota: 80 %%\\n7;far\\n2 days left\\n"',
       squeue: `[ -z "$SQUEUE_PARTITION" ] && case "$*" in *--clusters=far*) printf 'CLUSTER: far\\n7 COMPLETED n1 None\\n';; esac`,
     });
     expect(jobs).toEqual([{ id: '7', cluster: 'far' }]);
@@ -64,6 +73,35 @@ describe.skipIf(!hasShell)('Slurm', () => {
     expect(said).toEqual(['squeue failed (No controller); retrying.', 'Job 7 is waiting (Nodes are DOWN).']);
     expect(problems).toEqual([expect.stringMatching(/^n1 did not finish \(FAILED\): see .* It said: no kernel$/)]);
   });
+
+  test('a result that appears after its job has ended is waited for', async () => {
+    const late = '(sleep 0.3; cp "$OUT/result" "$OUT/ringbuf/new.json") >/dev/null 2>&1 &';
+    const { problems, out } = await onSlurm(
+      { sbatch: 'echo 7', squeue: `${late}\necho "7 COMPLETED n1 None"` },
+      TIMEOUT_MS,
+    );
+    expect(problems).toEqual([null]);
+    expect(readdirSync(join(out, 'ringbuf'))).toContain('new.json');
+  });
+
+  test('a result that never appears is a problem, whatever earlier runs left', async () => {
+    const { problems } = await onSlurm({ squeue: 'echo "7 COMPLETED n1 None"' });
+    expect(problems).toEqual([expect.stringMatching(/^The results of n1 did not appear/)]);
+  });
+
+  test.for([
+    ['', 1],
+    ['500', 0],
+  ] as const)(
+    'a site that refuses --mem=0 gets a job without it; SBATCH_MEM_PER_CPU=%s',
+    async ([memory, refusals]) => {
+      vi.stubEnv('SBATCH_MEM_PER_CPU', memory);
+      const sbatch = 'if grep -q -- --mem= "$OUT/x.sh"; then echo "Use --mem-per-cpu" >&2; exit 1; fi; echo 7';
+      const { jobs, said } = await onSlurm({ sbatch, squeue: 'echo "7 CANCELLED  None"' });
+      expect(jobs).toEqual([{ id: '7', cluster: null }]);
+      expect(said.filter((text) => text?.includes('without --mem=0'))).toHaveLength(refusals);
+    },
+  );
 
   test('the waiting ends when squeue keeps failing', async () => {
     const { problems } = await onSlurm({ squeue: 'echo "squeue: error: Invalid job id: x" >&2; exit 1' });
@@ -101,6 +139,32 @@ describe.skipIf(!hasShell)('ssh', () => {
     [`echo '{"type":"result","record":{}}'`, /could not be saved: Expected a result file/],
   ] as const)('a failure is reported: %s', async ([ssh, problem]) => {
     expect((await overSsh(ssh)).problems).toEqual([expect.stringMatching(problem)]);
+  });
+
+  test("a RemoteCommand in the user's configuration is overridden", async () => {
+    const { problems } = await overSsh('case "$*" in *"-o RemoteCommand=none"*) cat "$OUT/event";; *) exit 255;; esac');
+    expect(problems).toEqual([null]);
+  });
+
+  test('a suite is saved as one file', async () => {
+    const { measurement, listener, problems, out } = fleetWith({ ssh: 'cat "$OUT/events"' });
+    const record = runOf('n1');
+    const suite = {
+      schema: 'suite-result',
+      schemaVersion: '1.0',
+      suiteId: 's',
+      command: '',
+      notMeasured: [],
+      runs: [record],
+    };
+    const events = [
+      { type: 'result', record },
+      { type: 'suite', file: 's.json', suite },
+    ];
+    writeFileSync(join(out, 'events'), events.map((event) => `${JSON.stringify(event)}\n`).join(''));
+    await runOnHosts({ ...measurement, lab: 'suite' }, ['n1'], 1, listener.onEnd, new AbortController().signal);
+    expect(problems).toEqual([null]);
+    expect(readdirSync(join(out, 'suite'))).toEqual(['s.json']);
   });
 
   test('no more connections are open than allowed, and every host has its turn', async () => {
