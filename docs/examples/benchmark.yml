@@ -57,14 +57,25 @@ jobs:
       - run: npm ci
       - run: npm run lab:ringbuf -- --quick --runs 6 --out results
       - run: npm run --silent export -- results --format github-action-benchmark > benchmark.json
-      - uses: actions/cache@v4
+      # Runners differ in their CPU, and times are only comparable on one type of machine.
+      - name: Identify the type of machine
+        id: machine
+        run: echo "type=$({ lscpu | grep -E '^(Model name|CPU family|Model):'; nproc; } | sha256sum | cut -c1-12)" >> "$GITHUB_OUTPUT"
+      - uses: actions/cache/restore@v4
+        id: history
         with:
           path: history
-          key: benchmark-${{ github.run_id }}
-          restore-keys: benchmark-
+          key: benchmark-${{ steps.machine.outputs.type }}-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: benchmark-${{ steps.machine.outputs.type }}-
       - uses: benchmark-action/github-action-benchmark@v1
         with:
           tool: customSmallerIsBetter
           output-file-path: benchmark.json
           external-data-json-path: history/data.json
           fail-on-alert: true
+      # Also after an alert: otherwise every later push would be compared with the same old run.
+      - uses: actions/cache/save@v4
+        if: ${{ !cancelled() && steps.history.outcome == 'success' }}
+        with:
+          path: history
+          key: ${{ steps.history.outputs.cache-primary-key }}

@@ -60,6 +60,16 @@ export function differingFacts(sides: readonly Side[], isSameMachine: boolean): 
   ];
 }
 
+/** What may change a time although the code is the same: `Kernel 6.1 → 6.8`. Not the commit, which a trend follows. */
+export function changedConditions(before: LabResult, after: LabResult): string[] {
+  const version: Fact = ({ lab }) => lab.version;
+  const ofHost = isSimulated(before) || isSimulated(after) ? {} : HOST_FACTS;
+  return Object.entries({ ...FACTS, crosscore: version, ...ofHost }).flatMap(([name, fact]) => {
+    const [old, now] = [before, after].map((record) => joined([fact(record)]));
+    return old === null || now === null || old === now ? [] : [`${name} ${old} → ${now}`];
+  });
+}
+
 /** The facts that divide the sides as the answers do. Two sides differ in all of them alike, so it takes three. */
 export function factsThatSplit(facts: LabComparison['facts'], answers: readonly (string | null)[]): string[] {
   const division = (values: readonly (string | null)[]) => values.map((value) => values.indexOf(value)).join(' ');

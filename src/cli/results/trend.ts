@@ -1,7 +1,7 @@
 /** `npm run trend -- DIR`: charts of the times of a folder's runs, in the order in which they were measured. */
 import { join } from 'node:path';
 import { trendOf } from '../../compare/ci/trend.ts';
-import { renderTrend, trendSentence } from '../../compare/ci/trend-page.ts';
+import { changeSentences, renderTrend, trendSentence } from '../../compare/ci/trend-page.ts';
 import { Incomparable } from '../../compare/compare.ts';
 import { writePage } from '../../io/write-page.ts';
 import type { Arguments } from '../terminal/arguments.ts';
@@ -32,6 +32,7 @@ async function run(args: Arguments): Promise<number> {
   writePage(page, renderTrend(trend));
   const output = new Output(false, new AbortController());
   for (const lab of trend.labs) paragraph(output, trendSentence(lab));
+  for (const text of changeSentences(trend)) paragraph(output, text);
   output.line(`Page: ${toCaller(page)}`);
   await output.flush();
   return EXIT.done;

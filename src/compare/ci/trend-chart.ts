@@ -1,6 +1,6 @@
 /** Lines over the steps of a trend. */
 import { day, moment } from '../../io/moment.ts';
-import { chartOptions } from '../../report/charts/options.ts';
+import { chartOptions, verticalLine } from '../../report/charts/options.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
 import { lineStyle } from '../../results/series.ts';
 import type { FigureWithin } from '../schema.ts';
@@ -15,7 +15,7 @@ export interface TrendLine {
 /** @param yAxis - gets all values and the ends of their intervals. */
 export function trendChart(
   lines: readonly TrendLine[],
-  steps: Trend['steps'],
+  { steps, changes }: Trend,
   yAxis: (values: readonly number[]) => Record<string, unknown>,
 ): ChartSpec {
   const datasets = lines.map(({ name, points }, at) => ({
@@ -25,15 +25,18 @@ export function trendChart(
       y: estimate,
       yMin: low ?? estimate,
       yMax: high ?? estimate,
-      text: `${name}: ${text}, ${stepText(steps[step])}`,
+      text: `${name}: ${text}, ${[stepText(steps[step]), ...changes[step]].join('; ')}`,
     })),
   }));
   const values = datasets.flatMap(({ data }) => data.flatMap(({ yMin, yMax }) => [yMin, yMax]));
+  const marks = changes.flatMap(({ length }, step) =>
+    length > 0 ? [[`change-${step}`, verticalLine(step + 0.5)]] : [],
+  );
   return {
     type: 'scatterWithErrorBars',
     heightPx: 360,
     data: { datasets },
-    options: chartOptions(stepAxis(steps), yAxis(values), {}, true),
+    options: chartOptions(stepAxis(steps), yAxis(values), Object.fromEntries(marks), true),
   };
 }
 

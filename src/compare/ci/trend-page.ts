@@ -19,15 +19,18 @@ import { type TrendLine, trendChart } from './trend-chart.ts';
 const MAX_LINES = 7;
 /** The overview reaches at least this factor above and below 1, so that noise does not fill it. */
 const MIN_SPAN = 1.5;
+const MAX_CHANGES = 3;
 
 export function renderTrend(trend: Trend): string {
   const { steps, labs } = trend;
   const overview = overviewOf(trend);
-  const charts = labs.map((lab, at) => caseCharts(lab, steps, `lab-${at}`));
+  const charts = labs.map((lab, at) => caseCharts(lab, trend, `lab-${at}`));
   const opening = html`<h1>Trend over ${counted(steps.length, 'measurement')}</h1>
 <p class="meta">${[...new Set(steps.map(({ machine }) => machine.cpu.model ?? 'unknown CPU'))].join(' · ')}</p>
 ${labs.map((lab) => html`<p${labs.length === 1 && html` class="lead"`}>${trendSentence(lab)}</p>`)}
+${changeSentences(trend).map((text) => html`<p class="notice">${text}</p>`)}
 ${renderFigure(overview)}
+${trend.changes.flat().length > 0 && html`<p class="note">A vertical line marks each change of the conditions.</p>`}
 <p class="note">Identical code also differs between runs, so a trend gives no verdicts. The error bars below are 95 % confidence intervals, within the run for a single run and between runs for a series.</p>`;
   const parts: Part[] = [
     ...labs.map((lab, at) => ({ id: `lab-${at}`, title: lab.name, content: charts[at].map(renderChart) })),
@@ -53,8 +56,21 @@ export function trendSentence({ name, points }: LabTrend): string {
   return `${name} takes ${times(change.ratio)} as long as in its first measurement on ${since} (geometric mean of ${counted(change.cases, 'case')}).${failures}`;
 }
 
-function overviewOf({ labs, steps }: Trend): Shown {
-  const lines = labs.map(
+/** The latest changes of the conditions, which may explain a jump as well as the code. */
+export function changeSentences({ steps, changes }: Trend): string[] {
+  const all = changes.flatMap((own, at) =>
+    own.length === 0
+      ? []
+      : `The conditions changed with measurement ${at + 1} on ${day(steps[at].startedAt)}: ${own.join('; ')}.`,
+  );
+  const earlier = all.length - MAX_CHANGES;
+  return earlier > 0
+    ? [...all.slice(earlier), `The page’s table of measurements has ${counted(earlier, 'earlier change')}.`]
+    : all;
+}
+
+function overviewOf(trend: Trend): Shown {
+  const lines = trend.labs.map(
     ({ name, points }): TrendLine => ({
       name,
       points: points.flatMap((point) => {
@@ -66,7 +82,7 @@ function overviewOf({ labs, steps }: Trend): Shown {
     }),
   );
   const title = 'time relative to the first measurement';
-  const chart = trendChart(lines, steps, (values) =>
+  const chart = trendChart(lines, trend, (values) =>
     logAxis(Math.min(1 / MIN_SPAN, ...values), Math.max(MIN_SPAN, ...values), { title }),
   );
   return drawView('overview', { title }, { sentence: `Each lab's ${title}; lower is faster.`, chart, table: null });
@@ -98,7 +114,7 @@ function namedCases(points: readonly TrendPoint[]): NamedCase[] {
 }
 
 /** Of the cases that were timed twice or more. Without pictures, as there may be hundreds; each has its table. */
-function caseCharts({ points }: LabTrend, steps: Trend['steps'], id: string): Shown[] {
+function caseCharts({ points }: LabTrend, trend: Trend, id: string): Shown[] {
   const groups = [...Map.groupBy(namedCases(points), ({ group }) => group)].flatMap(([title, cases]) => {
     const lines = cases.map((one) => lineOf(one, points)).filter(({ points }) => points.length > 1);
     const count = Math.ceil(lines.length / MAX_LINES);
@@ -108,7 +124,7 @@ function caseCharts({ points }: LabTrend, steps: Trend['steps'], id: string): Sh
     }));
   });
   return groups.map(({ title, lines }, at) => {
-    const chart = trendChart(lines, steps, (values) => costAxis(values, { title: 'per operation' }));
+    const chart = trendChart(lines, trend, (values) => costAxis(values, { title: 'per operation' }));
     const rows = lines.map(({ name, points }) => {
       const [first, last] = [points[0], points[points.length - 1]];
       return [name, first.text, last.text, times(last.figure.estimate / first.figure.estimate)];
@@ -139,15 +155,16 @@ function renderChart(shown: Shown): Html {
 ${result.table !== null && folded('First and latest values', renderTwin(`${title}, ${id}`, result.table))}`;
 }
 
-function renderSteps({ steps }: Trend): Html {
+function renderSteps({ steps, changes }: Trend): Html {
   return renderTwin('Measurements', {
-    head: ['', 'started', 'label', 'commit', 'Node.js'],
+    head: ['', 'started', 'label', 'commit', 'Node.js', 'changed'],
     rows: steps.map(({ startedAt, machine, lab }, at) => [
       String(at + 1),
       moment(startedAt),
       machine.label ?? '–',
       lab.commit?.slice(0, 7) ?? '–',
       machine.runtime.node,
+      changes[at].join('; ') || '–',
     ]),
   });
 }

@@ -1,6 +1,7 @@
 /** How the times of a machine's runs develop. */
 import type { LabResult } from '../../results/format/schema.ts';
 import { keyOf } from '../cases.ts';
+import { changedConditions } from '../machine-facts.ts';
 import { machineNames } from '../machines.ts';
 import type { LoadedRun, Side } from '../read-sides.ts';
 import { type CaseTime, caseTimes } from './case-times.ts';
@@ -24,6 +25,8 @@ export interface LabTrend {
 export interface Trend {
   /** The first run of each step, oldest first. A step is a run, a series (`--runs`) or a suite. */
   readonly steps: readonly LabResult[];
+  /** For each step, the conditions that changed since the previous measurement of its labs. */
+  readonly changes: readonly (readonly string[])[];
   readonly labs: readonly LabTrend[];
 }
 
@@ -44,10 +47,25 @@ export function trendOf(machines: readonly Side[]): Trend {
     })),
   );
   const timed = points.filter(({ times }) => times.size > 0);
+  const labs = [...Map.groupBy(timed, ({ name }) => name)].map(([name, own]) => ({ name, points: own }));
   return {
     steps: steps.map(({ runs }) => runs[0].record),
-    labs: [...Map.groupBy(timed, ({ name }) => name)].map(([name, own]) => ({ name, points: own })),
+    changes: steps.map((_, step) => changesAt(step, labs)),
+    labs,
   };
+}
+
+function changesAt(step: number, labs: readonly LabTrend[]): string[] {
+  const changes = labs.flatMap(({ points }) => {
+    const at = points.findIndex((point) => point.step === step);
+    return at > 0 ? changesBetween(points[at - 1], points[at]) : [];
+  });
+  return [...new Set(changes)];
+}
+
+/** Of the version, the system and the hardware. */
+function changesBetween(before: TrendPoint, after: TrendPoint): string[] {
+  return [...new Set(after.records.flatMap((record) => changedConditions(before.records[0], record)))];
 }
 
 /** The runs of a suite share a file, and those of a series its id. */
