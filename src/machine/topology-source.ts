@@ -35,7 +35,7 @@ export function openSource(from: string | undefined): MachineSource {
     return { read, source: 'case', title: `Recorded machine ${from}` };
   }
   if (stats?.isFile()) {
-    const name = basename(from).replace(/\.json\.gz$/, '');
+    const name = basename(from).replace(/\.json\.gz$/i, '');
     return { read: readRecording(from), source: 'case', title: `Recorded machine ${name}` };
   }
   if (stats) throw new SourceRefused(`Expected a folder or a file, found neither at ${from}: name another.`);

@@ -13,7 +13,7 @@ const KEYS: readonly Key[] = ['core', 'l2', 'cluster', 'l3', 'die', 'numa', 'pac
 const KINDS: Readonly<Record<Level['kind'], { readonly name: string; readonly key: Key; readonly unit: string }>> = {
   smt: { name: 'SMT pair', key: 'core', unit: 'core' },
   l3: { name: 'L3 group', key: 'l3', unit: 'L3 cache' },
-  socket: { name: 'socket', key: 'package', unit: 'socket' },
+  socket: { name: 'distant group', key: 'package', unit: 'socket' },
   cluster: { name: 'cluster', key: 'cluster', unit: 'cluster' },
 };
 
@@ -48,7 +48,7 @@ export function levelName({ kind, groups }: Level): string {
   if (kind === 'smt') return counted(groups.filter(({ length }) => length > 1).length, KINDS.smt.name);
   const sizes = groups.map(({ length }) => length);
   const size = [...new Set([Math.min(...sizes), Math.max(...sizes)])].join(' to ');
-  return `${counted(groups.length, KINDS[kind].name)}${kind === 'socket' ? ' or NUMA nodes' : ''} of ${size} CPUs`;
+  return `${counted(groups.length, KINDS[kind].name)} of ${size} CPUs${kind === 'socket' ? ' (sockets, NUMA nodes or dies)' : ''}`;
 }
 
 /** The groups, and whether the machine reports the same. @param topology - `null`: only the matrix is known. */

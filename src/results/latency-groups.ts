@@ -1,13 +1,14 @@
 /** Infers SMT siblings, L3 groups and sockets from a latency matrix alone. */
 import { averageLinkage, type Link } from '../stats/average-linkage.ts';
 import { median } from '../stats/median.ts';
+import type { LabResult } from './format/schema.ts';
 import type { Pair } from './pair-matrix.ts';
 
 export type Latency = Pick<Pair, 'cpus' | 'ns'>;
 
 /** A partition of the CPUs whose groups are clearly nearer within than to each other. */
 export interface Level {
-  /** `socket` may also be a NUMA node. `cluster`: a level that fits none of the others. */
+  /** `socket` may also be a NUMA node or a die. `cluster`: a level that fits none of the others. */
   readonly kind: 'smt' | 'l3' | 'socket' | 'cluster';
   /** CPU numbers, ascending. A CPU without a partner is a group of its own. */
   readonly groups: readonly (readonly number[])[];
@@ -26,6 +27,10 @@ const MAX_SMT_NS = 30;
 const MIN_WITHIN_SOCKET_NS = 30;
 const MIN_BETWEEN_SOCKETS_NS = 100;
 const MAX_SOCKETS = 8;
+/** The clusters of a laptop can be as far apart as sockets, but are smaller. */
+const MIN_SOCKET_CPUS = 8;
+
+type Topology = LabResult['machine']['topology'];
 
 export function cpusOf(pairs: readonly Latency[]): number[] {
   return [...new Set(pairs.flatMap(({ cpus }) => cpus))].sort((a, b) => a - b);
@@ -34,9 +39,10 @@ export function cpusOf(pairs: readonly Latency[]): number[] {
 /**
  * Clusters the CPUs by the logarithm of their latency, and cuts the tree wherever the latency jumps.
  *
+ * @param topology - what the machine reports, if that is known. It may rule out sockets, but never changes a group.
  * @returns the levels, innermost first; none if all pairs are about equally far apart.
  */
-export function inferLevels(pairs: readonly Latency[]): Level[] {
+export function inferLevels(pairs: readonly Latency[], topology: Topology | null = null): Level[] {
   const cpus = cpusOf(pairs);
   if (cpus.length < MIN_CPUS) return [];
   const index = new Map(cpus.map((cpu, at) => [cpu, at]));
@@ -50,7 +56,13 @@ export function inferLevels(pairs: readonly Latency[]): Level[] {
   const tests = partitions.map(sharesGroup);
   const byLevel = Map.groupBy(pairs, (pair) => tests.findIndex((shares) => shares(pair)));
   const medianAt = (at: number) => median((byLevel.get(at < tests.length ? at : -1) ?? []).map(({ ns }) => ns));
-  return named(partitions.map((groups, at) => ({ groups, withinNs: medianAt(at), betweenNs: medianAt(at + 1) })));
+  const levels = partitions.map((groups, at) => ({ groups, withinNs: medianAt(at), betweenNs: medianAt(at + 1) }));
+  return named(levels, topology === null || mayHaveSockets(topology));
+}
+
+/** A hypervisor may hide them. */
+function mayHaveSockets({ trust, packages, numa }: Topology): boolean {
+  return trust === 'virtual' || packages !== 1 || numa.length > 1;
 }
 
 /** Tests whether both CPUs of a pair are in one of the groups. */
@@ -83,11 +95,11 @@ function withSlowHalf(groups: number[][], inner: readonly (readonly number[])[])
   return [half, others.flat().sort((a, b) => a - b)].sort(([a], [b]) => a - b);
 }
 
-function named(levels: readonly Omit<Level, 'kind'>[]): Level[] {
+function named(levels: readonly Omit<Level, 'kind'>[], allowsSockets: boolean): Level[] {
   const l3 = levels.find((level) => !isPaired(level));
   return levels.map((level, at): Level => {
     if (isPaired(level)) return { ...level, kind: level.withinNs <= MAX_SMT_NS ? 'smt' : 'cluster' };
-    if (at === levels.length - 1 && looksLikeSockets(level)) return { ...level, kind: 'socket' };
+    if (allowsSockets && at === levels.length - 1 && looksLikeSockets(level)) return { ...level, kind: 'socket' };
     return { ...level, kind: level === l3 ? 'l3' : 'cluster' };
   });
 }
@@ -97,7 +109,7 @@ function isPaired({ groups }: Pick<Level, 'groups'>): boolean {
 }
 
 function looksLikeSockets({ groups, withinNs, betweenNs }: Omit<Level, 'kind'>): boolean {
-  const areEqual = groups.every(({ length }) => length === groups[0].length);
+  const areEqual = groups.every(({ length }) => length === groups[0].length && length >= MIN_SOCKET_CPUS);
   return (
     areEqual && groups.length <= MAX_SOCKETS && withinNs >= MIN_WITHIN_SOCKET_NS && betweenNs >= MIN_BETWEEN_SOCKETS_NS
   );

@@ -1,7 +1,7 @@
 /** Finds and reads the machine that `--machine` names. */
 import { readdirSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { parseJson } from '../io/json.ts';
+import { basename, extname, join } from 'node:path';
+import { isJsonName, parseJson } from '../io/json.ts';
 import { decodeText, readUserFile, UnreadableFile } from '../io/user-file.ts';
 import { DISTANCES } from '../machine/distance.ts';
 import { nearestName } from '../machine/nearest-name.ts';
@@ -38,7 +38,7 @@ export function presetNames(): string[] {
  * @throws SourceRefused in one sentence.
  */
 export function simulatedMachine(asked: string): SimulatedMachine {
-  if (/^\s*\w+:/.test(asked) && !asked.endsWith('.json')) {
+  if (/^\s*\w+:/.test(asked) && !isJsonName(asked)) {
     const usual = readProfile(presetPath(USUAL));
     const costs = { ...usual.costs, transfer: interpolated(usual.costs.transfer) };
     return build(asked.trim(), { ...usual, costs, title: asked.trim(), topology: asked });
@@ -46,7 +46,7 @@ export function simulatedMachine(asked: string): SimulatedMachine {
   const names = presetNames();
   if (names.includes(asked.toLowerCase()))
     return build(asked.toLowerCase(), readProfile(presetPath(asked.toLowerCase())));
-  if (asked.endsWith('.json')) return build(basename(asked, '.json'), readProfile(asked));
+  if (isJsonName(asked)) return build(basename(asked, extname(asked)), readProfile(asked));
   const near = nearestName(asked, names);
   throw new SourceRefused(
     `Expected a simulated machine, found '${asked}': ${near ? `did you mean ${near}?` : `use one of ${names.join(', ')}, a profile (.json), or levels such as 'node:4 core:16 pu:2'.`}`,

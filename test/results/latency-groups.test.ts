@@ -22,7 +22,7 @@ test('SMT siblings, L3 groups and sockets are found in the latencies alone', () 
   ]);
   expect(levels.map(({ withinNs }) => Math.round(withinNs / 5) * 5)).toEqual([10, 25, 45]);
   expect(sentenceOf(pairs, TWO_SOCKETS)).toBe(
-    'The latencies suggest 16 SMT pairs, 4 L3 groups of 8 CPUs and 2 sockets or NUMA nodes of 16 CPUs. The reported topology agrees with the latencies.',
+    'The latencies suggest 16 SMT pairs, 4 L3 groups of 8 CPUs and 2 distant groups of 16 CPUs (sockets, NUMA nodes or dies). The reported topology agrees with the latencies.',
   );
 });
 

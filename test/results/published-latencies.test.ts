@@ -14,7 +14,7 @@ test('the latency report places the fastest matrix among the published machines'
   const record = recordOf(cells, { x: null, views: ['published'] }, { machine: machineWith(places) });
   const { sentence, table } = await build('published', record);
   expect(sentence).toMatch(
-    /^This machine has a median latency of (?:59|6[01])\.\d ns .* lower than 23 of 37 published/,
+    /^This machine has a median latency of (?:59|6[01])\.\d ns .* lower than 23 of 36 published/,
   );
   expect(sentence).toMatch(/native code, one-way/);
   expect(table?.rows.findIndex(([name]) => name === 'This machine')).toBe(14);
@@ -62,7 +62,6 @@ const HARDWARE: Readonly<Record<string, string>> = {
 const KNOWN_MISSES: Readonly<Record<string, string>> = {
   'Ryzen 9 7950X': '9 smt, 2 l3', // 16 cores; the values come in steps of 5 ns
   '2× Xeon X5650': '12 smt, 2 l3', // the two groups are sockets, only 74 ns apart
-  'Apple M1 Ultra': '', // its clusters and dies do not show in this matrix
 };
 
 const folder = process.env.CORE_TO_CORE_RESULTS;

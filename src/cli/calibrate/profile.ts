@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
+import { isJsonName } from '../../io/json.ts';
 import { writeWhole } from '../../io/write.ts';
 import { findLabs } from '../../lab/find.ts';
 import { planLab } from '../../lab/measure.ts';
@@ -23,7 +24,7 @@ import { writableFolder } from '../terminal/writable-folder.ts';
 export const MEASURED = { latency: 'cas-one-line,add,swap,compare-exchange', 'line-state': 'load' } as const;
 
 export async function calibrateProfile(file: string): Promise<number> {
-  if (!file.endsWith('.json'))
+  if (!isJsonName(file))
     throw new UsageError(`Expected a .json file for --profile, found '${file}': name one, such as mine.json.`);
   const path = fromCaller(file);
   writableFolder(dirname(path), 'profile');

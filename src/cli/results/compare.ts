@@ -59,7 +59,7 @@ const GATE_EXIT: Readonly<Record<Gate['outcome'], number>> = {
 export default {
   usage: 'A B… [flags]',
   flags: FLAGS,
-  notes: ['A .csv file is read as a latency matrix of core-to-core-latency.'],
+  notes: ['A .csv file of core-to-core-latency, or a table of c2clat, is read as a latency matrix.'],
   examples: [
     'laptop.json server.json',
     'laptop.json --with xeon-2s.simulated',
@@ -83,7 +83,7 @@ async function compare(args: Arguments): Promise<number> {
   const threshold = thresholdOf(args);
   const output = new Output(args.has('json') || args.has('markdown'), new AbortController());
   const folder = args.text('out');
-  if (words.some(isMatrixFile)) {
+  if (words.some((word) => isMatrixFile(fromCaller(word)))) {
     const matrices = await compareMatrices(args, output);
     const { renderMatrices } = await import('../../compare/matrices/page.ts');
     writeComparison(output, folder === undefined ? null : writableFolder(fromCaller(folder)), renderMatrices(matrices));

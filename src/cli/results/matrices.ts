@@ -33,7 +33,7 @@ export async function compareMatrices(args: Arguments, output: Output): Promise<
   if (flag !== undefined) throw new Incomparable(`${flag} needs trials, which a CSV file does not have: leave it out.`);
   const read: Matrix[] = [];
   for (const word of args.words) {
-    if (isMatrixFile(word)) read.push(readMatrix(fromCaller(word), word));
+    if (isMatrixFile(fromCaller(word))) read.push(readMatrix(fromCaller(word), word));
     else {
       const { sides, problems } = await readSides([[word, fromCaller(word)]]);
       for (const problem of problems) process.stderr.write(`${printable(problem)}\n`);
@@ -57,7 +57,7 @@ export async function compareMatrices(args: Arguments, output: Output): Promise<
 function documentOf(matrices: readonly Matrix[]): object {
   const machines = matrices.map(({ pairs, topology, ...range }) => ({
     ...range,
-    levels: canCountGroups(pairs) ? inferLevels(pairs) : null,
+    levels: canCountGroups(pairs) ? inferLevels(pairs, topology) : null,
   }));
   return { schema: 'latency-comparison', schemaVersion: '1.0', headline: matricesHeadline(matrices), machines };
 }

@@ -96,7 +96,13 @@ function folded(summary: string, content: string): string {
   return `<details><summary>${summary}</summary>\n\n${content}\n\n</details>`;
 }
 
-/** Labels and names come from files, and must stay text on one line. */
+/** Labels and names come from files, and must stay text on one line: no markup, no list, no link and no mention. */
 function escaped(text: string): string {
-  return printable(text).replaceAll(/[\\`*_[\]<>&~#$]/g, '\\$&');
+  return (
+    printable(text)
+      .trim()
+      .replaceAll(/[\\`*_[\]<>&~#$]|^[-+=]|(?<=^\d+)[.)](?= |$)|(?<=www)\.|:(?=\/\/|[\w+-]+:)/gi, '\\$&')
+      // Addresses and mentions are found after escapes are resolved, so only a node between their parts stops them.
+      .replaceAll(/@(?=\S)/g, '@<!-- -->')
+  );
 }

@@ -1,9 +1,11 @@
-/** Latency matrices of several machines, from crosscore's latency lab or from the CSV files of core-to-core-latency. */
+/** Latency matrices of several machines, from crosscore's latency lab or from the output of core-to-core-latency or c2clat. */
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
+import { counted } from '../../io/counted.ts';
 import { duration, times } from '../../io/quantity.ts';
-import { readUserFile, UnreadableFile } from '../../io/user-file.ts';
+import { decodeText, readUserFile, UnreadableFile } from '../../io/user-file.ts';
 import { bestMatrix } from '../../results/best-matrix.ts';
-import { readLatencyCsv } from '../../results/format/latency-csv.ts';
+import { isLatencyMatrix, readLatencyCsv } from '../../results/format/latency-csv.ts';
 import { InvalidResult } from '../../results/format/result-file.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import type { Latency } from '../../results/latency-groups.ts';
@@ -21,16 +23,29 @@ export interface Matrix extends LatencyRange {
 }
 
 const CSV = /\.[ct]sv(?:\.gz)?$/i;
+const RESULTS = /\.(?:json|json\.gz|zip)$/i;
 
+/** By its name or, as a pasted table may have any name, by its contents. */
 export function isMatrixFile(path: string): boolean {
-  return CSV.test(path);
+  if (CSV.test(path)) return true;
+  try {
+    // Reading a pipe would use it up.
+    return !RESULTS.test(path) && statSync(path).isFile() && isLatencyMatrix(decodeText(readUserFile(path)));
+  } catch {
+    return false; // the reader of results says why it cannot be read
+  }
 }
 
 /** @throws InvalidResult that begins with what was typed. */
 export function readMatrix(path: string, from: string): Matrix {
   try {
     const pairs = readLatencyCsv(readUserFile(path));
-    return { ...rangeOf(basename(path).replace(CSV, ''), pairs), from, pairs, topology: null };
+    return {
+      ...rangeOf(basename(path).replace(/\.(?:[ct]sv|txt)(?:\.gz)?$/i, ''), pairs),
+      from,
+      pairs,
+      topology: null,
+    };
   } catch (cause) {
     if (!(cause instanceof UnreadableFile)) throw cause;
     const fix = cause.fix === null ? '' : `: ${cause.fix}`;
@@ -70,6 +85,12 @@ export function matricesHeadline(matrices: readonly Matrix[]): string {
 /** What the values are. */
 export function matricesNote(matrices: readonly Matrix[]): string {
   const isMixed = matrices.some(({ topology }) => topology !== null);
-  const methods = isMixed ? ' The CSV files measure native code, and crosscore WebAssembly.' : '';
-  return `Latencies are one-way. The median is over all pairs of CPUs, so it grows with the size of a machine.${methods}`;
+  const methods = isMixed ? ' The other tools measure native code, and crosscore WebAssembly.' : '';
+  const zeros = matrices.map(({ name, cpus, pairs, topology }) => {
+    const missing = (cpus * (cpus - 1)) / 2 - pairs.length;
+    return topology === null && missing > 0
+      ? ` Left out of ${name}: ${counted(missing, 'pair')} with 0 ns. Measure with more iterations to include all.`
+      : '';
+  });
+  return `Latencies are one-way. The median is over all pairs of CPUs, so it grows with the size of a machine.${methods}${zeros.join('')}`;
 }

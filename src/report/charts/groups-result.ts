@@ -13,7 +13,7 @@ const MAX_GROUPS_LISTED = 16;
 export function groupsResult(pairs: readonly Latency[], topology: LabResult['machine']['topology'] | null): ViewResult {
   const why = whyNoGroups(pairs);
   if (why !== null) return { sentence: why, chart: null, table: null };
-  const levels = inferLevels(pairs);
+  const levels = inferLevels(pairs, topology);
   const sentence = topologyText(pairs, levels, topology);
   const isComplete = canCountGroups(pairs);
   const rows = levels.map((level, at) => [
