@@ -20,7 +20,7 @@ export function medianPairOfGroups(found: Findings): Figure[] {
 
 export function structureSentence(_: readonly Figure[], { record }: Findings): string {
   const pairs = bestMatrix(record.cells);
-  return topologyText(pairs, inferLevels(pairs), record.machine.topology).slice(0, -1);
+  return topologyText(pairs, inferLevels(pairs, record.machine.topology), record.machine.topology).slice(0, -1);
 }
 
 export function standingSentence(_: readonly Figure[], { record }: Findings): string {

@@ -61,8 +61,8 @@ export function inferLevels(pairs: readonly Latency[], topology: Topology | null
 }
 
 /** A hypervisor may hide them. */
-function mayHaveSockets({ trust, packages, numa }: Topology): boolean {
-  return trust === 'virtual' || packages !== 1 || numa.length > 1;
+function mayHaveSockets({ trust, places = [] }: Topology): boolean {
+  return trust === 'virtual' || new Set(places.map((place) => `${place.package} ${place.numa}`)).size !== 1;
 }
 
 /** Tests whether both CPUs of a pair are in one of the groups. */

@@ -31,7 +31,7 @@ test('the headline sets each machine’s fastest algorithm against the other’s
   expect(labs).toMatchObject([{ cases: 4, speed: [1, expect.closeTo((1 / 32) ** (1 / 4))] }]);
 });
 
-test('an algorithm that only one side measured is left out of the ranking, with a notice', () => {
+test('an algorithm that only one side measured may be its fastest, but enters no ratio', () => {
   const [small, large] = smallAndLarge();
   const [{ record }] = large.runs;
   const comparison = compare([
@@ -39,7 +39,9 @@ test('an algorithm that only one side measured is left out of the ranking, with 
     sideOf([{ ...record, cells: record.cells.filter(({ subject }) => subject === 'mcs') }]),
   ]);
   expect(comparison.headline).toContain('2.00x as many');
-  expect(caveats(comparison)).toEqual(['“Fastest” leaves out 1 algorithm that only one side measured.']);
+  expect(comparison.headline).toContain('among the algorithms that all sides measured');
+  expect(comparison.labs[0].rankings[0].fastest.map((best) => best?.label)).toEqual(['ticket', 'mcs']);
+  expect(caveats(comparison)).toEqual([expect.stringContaining('Only one side measured 1 further algorithm')]);
 });
 
 test('where the main section failed on a side, the headline is about the next one', () => {
@@ -92,8 +94,8 @@ test('with several labs, each has the same weight, and a part of the page', () =
       }),
     );
   const sides = [suite('old', 800, 100), suite('new', 100, 200)];
-  expect(compare(sides).headline).toBe(
-    'new is 2.00x as fast as old over 2 labs (geometric mean), from 0.500x in lab1 to 8.00x in lab0.',
+  expect(compare(sides).headline).toContain(
+    'new is 2.00x as fast as old (geometric mean of 8 cases in 2 labs), from 0.500x in lab1 to 8.00x in lab0.',
   );
   expect(pageOf(sides).match(/<h2[^>]*>lab\d/g)).toHaveLength(2);
 });

@@ -26,6 +26,20 @@ test('SMT siblings, L3 groups and sockets are found in the latencies alone', () 
   );
 });
 
+test('distant groups are no sockets if they are small, or if the machine reports one socket', () => {
+  const clusters = (size: number) =>
+    Array.from({ length: 2 * size }, (_, b) =>
+      Array.from({ length: b }, (_, a) => ({ cpus: [a, b] as const, ns: a < size === b < size ? 45 : 170 })),
+    ).flat();
+  const oneSocket = placesOf({ packages: 1, coresPerPackage: 16, coresPerL3: 8, smt: 1 });
+  const kinds = [
+    inferLevels(clusters(4)),
+    inferLevels(clusters(8)),
+    inferLevels(clusters(8), machineWith(oneSocket, 'physical').topology),
+  ];
+  expect(kinds.map(([{ kind }]) => kind)).toEqual(['l3', 'socket', 'l3']);
+});
+
 test('neither a gradual mesh nor one slow pair makes a level', () => {
   const mesh = placesOf({ packages: 1, coresPerPackage: 24, coresPerL3: 24, smt: 1 });
   expect(inferLevels(matrixOf(mesh, (a, b) => 30 + 1.5 * Math.abs(a.cpu - b.cpu)))).toEqual([]);

@@ -17,7 +17,7 @@ test('the latency report places the fastest matrix among the published machines'
     /^This machine has a median latency of (?:59|6[01])\.\d ns .* lower than 23 of 36 published/,
   );
   expect(sentence).toMatch(/native code, one-way/);
-  expect(table?.rows.findIndex(([name]) => name === 'This machine')).toBe(14);
+  expect(table?.rows.findIndex(([name]) => name === 'This machine')).toBe(13);
 });
 
 /** The hardware, as groups of each kind: `8 smt` is eight cores with two threads. */

@@ -55,8 +55,8 @@ function tourOf({ name, pairs: latencies, topology }: Matrix): Tour {
 }
 
 /** Puts the CPUs of a group side by side in the heat map, however they are numbered. */
-function inferredPlaces({ pairs }: Matrix): CpuPlace[] {
-  const levels = inferLevels(pairs);
+function inferredPlaces({ pairs, topology }: Matrix): CpuPlace[] {
+  const levels = inferLevels(pairs, topology);
   return cpusOf(pairs).map((cpu) => {
     const groupOf = (kind: string) =>
       levels.find((level) => level.kind === kind)?.groups.findIndex((group) => group.includes(cpu));

@@ -25,7 +25,7 @@ test('one file is offered the reference machines that ran its lab, and --with co
     ['compare', mine, '--with', 'cray-1'],
   ]);
   expect(offer.stdout).toContain(`npm run compare -- ${mine} --with ${reference.from}\n`);
-  expect(offer.stdout).toMatch(/of\s+37\s+published/);
+  expect(offer.stdout).toMatch(/of\s+36\s+published/);
   expect([offer.code, chosen.code, unknown.code]).toEqual([3, 0, 2]);
   expect(JSON.parse(chosen.stdout).sides.map(({ from }: { from: string }) => from)).toEqual([mine, reference.from]);
   expect(unknown.stderr).toContain(reference.from);

@@ -48,3 +48,14 @@ test('Ctrl-C keeps the finished labs and names those that are missing', async ()
   expect(notMeasured).toEqual([{ lab: 'numa', reason: 'The suite was stopped before this lab.' }]);
   expect(JSON.parse(stdout.trim().split('\n').at(-1)!)).toMatchObject({ type: 'suite', notMeasured });
 });
+
+test('--runs writes a file for each run, with one series id and seeds of their own', async () => {
+  const out = temporaryFolder();
+  const { code, stdout, stderr } = await ended(start('suite', ...SMALL, '--labs', 'numa', '--runs', '2', '--out', out));
+  expect(code, stderr).toBe(0);
+  const files = readdirSync(join(out, 'suite')).filter((file) => file.endsWith('.json'));
+  const runs = files.flatMap((file) => readResults(readFileSync(join(out, 'suite', file))).runs);
+  expect(runs.map(({ config }) => config.seed).sort()).toEqual([1, 2]);
+  expect(runs[0].seriesId).toBe(runs[1].seriesId);
+  expect(stdout).toMatch(/^2 runs of 1 lab, .*^Run 2: /ms);
+});

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { renderMarkdown } from '../../../src/compare/ci/markdown.ts';
 import { trendOf } from '../../../src/compare/ci/trend.ts';
-import { renderTrend, trendSentence } from '../../../src/compare/ci/trend-page.ts';
+import { changeSentences, renderTrend, trendSentence } from '../../../src/compare/ci/trend-page.ts';
 import { compareSides } from '../../../src/compare/compare.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
 import { summarize } from '../../../src/results/summary.ts';
@@ -80,6 +80,34 @@ test('a trend has a point for each series or suite, in the order of time', () =>
   ]);
 });
 
+test('a trend marks each change of the version, the system and the hardware, but not of the commit', () => {
+  const [a, b, c] = jobs('one');
+  const { cpu, os, runtime } = c.machine;
+  const machine = {
+    ...c.machine,
+    cpu: { ...cpu, model: 'Other' },
+    os: { ...os, release: '9.9' },
+    runtime: { ...runtime, node: '99.0.0' },
+  };
+  const records = [
+    a,
+    { ...b, lab: { ...b.lab, commit: 'next' } },
+    { ...c, machine, lab: { ...c.lab, version: '9.0.0' } },
+  ];
+  const trend = trendOf([{ from: '', runs: records.map((record) => ({ path: record.runId, sha256: '', record })) }]);
+  const changes = [
+    `Processor ${cpu.model} → Other`,
+    `crosscore ${c.lab.version} → 9.0.0`,
+    `Kernel ${os.release} → 9.9`,
+    `Node.js ${runtime.node} → 99.0.0`,
+  ];
+  expect(trend.changes).toEqual([[], [], changes]);
+  expect(changeSentences(trend)).toEqual([
+    `The conditions changed with measurement 3 on 3 December 2026: ${changes.join('; ')}.`,
+  ]);
+  expect(renderTrend(trend)).toContain('"change-2"');
+});
+
 test('a trend names cases that now fail, and puts no text of a file into the page as markup', () => {
   const runs = [
     ...series({ name: 'a', runs: 1, isIntact: true }).runs,
@@ -148,4 +176,20 @@ test('texts of the files stay text in Markdown', () => {
   const text = renderMarkdown(compareSides(sides, { reference: null, isSameMachine: false }));
   expect(text).toContain('| case | \\[a\\](b) \\| \\<b\\>');
   expect(text).not.toMatch(/<b>|^# c/m);
+});
+
+test.for([
+  ['- a', '\\- a'],
+  ['1. a', '1\\. a'],
+  ['www.example.org', 'www\\.example.org'],
+  ['https://example.org', 'https\\://example.org'],
+  ['me@example.org', 'me@<!-- -->example.org'],
+])('the label %j becomes no list and no link in Markdown', ([label, expected]) => {
+  const sides = [
+    series({ name: 'a', runs: 1, machine: { label } }),
+    series({ name: 'bb', runs: 1, machine: { id: 'b' } }),
+  ];
+  expect(renderMarkdown(compareSides(sides, { reference: null, isSameMachine: false }))).toContain(
+    `\n- ${expected}: 1 run`,
+  );
 });

@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import SUITE from '../../labs/suite.ts';
+import { compareSides } from '../../src/compare/compare.ts';
+import { headlineOf } from '../../src/compare/headline.ts';
+import type { Side } from '../../src/compare/read-sides.ts';
+import { referenceSide } from '../../src/compare/reference-runs.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { planOf } from '../../src/results/upgrade.ts';
+import { type MachinePlan, runOn, sideOf } from './series.ts';
+
+const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });
+
+function labOn(name: string, plan: MachinePlan): LabResult {
+  const run = runOn(plan);
+  return { ...run, lab: { ...run.lab, name } };
+}
+
+function independent(record: LabResult): LabResult {
+  const sections = record.sections.map((section) => {
+    const plan = planOf(section, record);
+    const cases = Object.entries(plan.cases).map(([id, one]) => [id, { ...one, independent: true }]);
+    return { ...section, plan: { ...plan, cases: Object.fromEntries(cases) } };
+  });
+  return { ...record, sections };
+}
+
+/** Identical cores: contention costs in proportion to the threads, and independent work scales. */
+function machineOf(label: string, cpus: number): Side {
+  const plan = { label, cpus, sweep: [1, 2, cpus] };
+  return sideOf([
+    labOn('shared', { ...plan, costNs: (_, threads) => 10 * threads }),
+    independent(labOn('own', { ...plan, costNs: (_, threads) => 320 / threads })),
+  ]);
+}
+
+test('machines of different size get an answer for each workload, and no winner', () => {
+  expect(headlineOf(compare([machineOf('small', 4), machineOf('large', 32)]))).toEqual([
+    'The machines have 4 and 32 CPUs, so each workload has its own answer.',
+    'One thread: small and large are about equally fast (geometric mean of 4 cases in 2 labs).',
+    'Equal thread counts (2 threads): small and large are about equally fast (geometric mean of 4 cases in 2 labs).',
+    'Whole machine, independent work: large with 32 threads is 8.00x as fast as small with 4 threads (geometric mean of 2 cases).',
+    'Whole machine, contention: an operation takes 8.00x as long on large with 32 threads as on small with 4 threads (geometric mean of 2 cases).',
+  ]);
+});
+
+test('a lab or a case that one side lacks is in no mean over all sides', () => {
+  const lab = (name: string, label: string, ns: number, sweep = [1, 4]) =>
+    labOn(name, { label, cpus: 4, sweep, costNs: (_, threads) => (threads === 1 ? 100 : ns) });
+  const { means, headline } = compare([
+    sideOf([lab('a', 'old', 100), lab('b', 'old', 100, [3])]),
+    sideOf([lab('a', 'fast', 50), lab('b', 'fast', 400, [3])]),
+    sideOf([lab('a', 'partial', 60, [4])]),
+  ]);
+  expect(means).toMatchObject({ cases: 2, labs: 1, speed: [1, expect.closeTo(2), expect.closeTo(100 / 60)] });
+  expect(headline).toMatch(
+    /^Fastest against slowest of 3 machines: fast is 2\.00x as fast as old \(geometric mean of 2 cases\)/,
+  );
+});
+
+test('what the simulation does not model is shown, but is in no mean', () => {
+  const sides = ['epyc-kvm-2c', 'laptop.simulated'].flatMap((name) => referenceSide(name, new Set(['numa'])) ?? []);
+  const { tables, means, notes } = compare(sides);
+  const rows = (isBandwidth: boolean) =>
+    tables.flatMap(({ quantity, section, rows }) =>
+      quantity === 'cost' && (section === 'bandwidth') === isBandwidth ? rows : [],
+    );
+  expect(rows(true).length).toBeGreaterThan(0);
+  expect(means.cases).toBe(rows(false).length);
+  expect(notes[0]).toMatch(/^The simulation does not model memory bandwidth/);
+});
+
+test.for(['laptop.simulated', 'desktop.simulated', 'xeon-2s.simulated'])(
+  '%s has the whole suite, on all its CPUs',
+  (name) => {
+    const records = referenceSide(name, new Set(SUITE))?.runs.map(({ record }) => record) ?? [];
+    expect(records.map(({ lab }) => lab.name)).toEqual(SUITE);
+    const locks = records[SUITE.indexOf('locks')];
+    expect(locks.cells.map(({ threads }) => threads)).toContain(locks.machine.topology.cpus);
+  },
+);
