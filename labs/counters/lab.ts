@@ -41,7 +41,7 @@ export default {
       question: 'How does the total rate of additions change with the number of threads?',
       law: 'a shared word costs one cache-line transfer per operation, so more threads are slower; shards scale with the CPUs',
       scenario: 'add',
-      isIndependent: (counter) => isYardstick(counter) || counter.cells === 'per-thread',
+      isIndependent: (counter) => isYardstick(counter) || isSharded(counter),
       subjects: (counter) => isSharedAdd(counter) || isYardstick(counter) || isSharded(counter),
       crowds: true,
       sweep: (context, counter) =>

@@ -3,9 +3,10 @@
 import { threadsOf } from '../results/case-roles.ts';
 import { partsOf } from '../results/row-label.ts';
 import { ONE_PER_CPU } from '../results/thread-wording.ts';
+import { contendersOf } from './fastest.ts';
 import { meansOf } from './means.ts';
 import type { LabOverview, Ranking } from './schema.ts';
-import { type ComparedCase, type ComparedSection, fastestOn, isControl, rivalsOf, situationOf } from './sections.ts';
+import { type ComparedCase, type ComparedSection, isControl, situationOf } from './sections.ts';
 
 /** @param sides - their number. */
 export function overviewOf(sections: readonly ComparedSection[], sides: number): LabOverview[] {
@@ -57,7 +58,8 @@ export function competitorsOf(section: ComparedSection): ComparedCase[] {
 function rankingOf(compared: ComparedSection): Ranking {
   const rows = fastestFirst(competitorsOf(compared));
   const [first] = rows;
-  const rivals = [...new Set([...rows, ...rivalsOf(first, compared)])];
+  const contenders = contendersOf(first, compared);
+  const sidesOf = Map.groupBy(contenders.flat(), ({ label }) => label);
   const { unit, ops = 'operations' } = first.cell.metric;
   return {
     section: compared.section.id,
@@ -66,11 +68,8 @@ function rankingOf(compared: ComparedSection): Ranking {
     backend: first.cell.backend,
     metric: { unit, ops },
     threads: first.occurrences.map(([one]) => (one ? threadsOf(one.cell) : null)),
-    unmatched: rivals.filter((row) => compared.unmatched.includes(row)).length,
-    fastest: first.occurrences.map((_, side) => {
-      const best = fastestOn(side, rivals);
-      return best && { label: partsOf(best.row.label)[0], time: best.time };
-    }),
+    unmatched: [...sidesOf.values()].filter(({ length }) => length === 1).length,
+    fastest: contenders.map(([best]) => (best ? { label: best.label, time: best.time } : null)),
     rows: rows.map(({ label, result }) => ({
       label: partsOf(label)[0],
       times: result.sides.map((side) => side?.figure ?? null),

@@ -2,11 +2,13 @@
 
 import { range, times } from '../io/quantity.ts';
 import { MODEL_ERROR } from '../results/model-error.ts';
+import { partsOf } from '../results/row-label.ts';
 import { BACKEND_NAMES } from '../results/series-style.ts';
+import { contendersOf } from './fastest.ts';
 import type { Candidate, Place } from './plan-tables.ts';
 import { speedupsOf } from './samples.ts';
 import type { Conclusion, FigureWithin } from './schema.ts';
-import { fastestOn, isControl, rivalsOf, situationOf } from './sections.ts';
+import { isControl, situationOf } from './sections.ts';
 
 /**
  * Only where two sides are sure: each one's fastest subject is ahead of the other's by more than the noise floor, with
@@ -19,8 +21,11 @@ export function differingRanks(place: Place, floor: number): Conclusion[] {
     (row) => [section.title, BACKEND_NAMES[row.cell.backend], ...situationOf(row)].join(', '),
   );
   return [...groups].flatMap(([situation, group]) => {
-    const rivals = [...group, ...rivalsOf(group[0], place)];
-    const fastest = group[0].occurrences.map((_, side) => fastestOn(side, rivals)?.row ?? null);
+    // A side whose fastest algorithm no other side measured contradicts none of them.
+    const fastest = contendersOf(group[0], place).map(
+      ([best]) =>
+        group.find(({ cell, label }) => cell.subject === best?.subject && partsOf(label)[0] === best.label) ?? null,
+    );
     const [first, ...others] = fastest;
     const rival = others.find(
       (other, nth) => first && other && isAhead(first, other, 0, floor) && isAhead(other, first, nth + 1, floor),

@@ -100,6 +100,6 @@ function followsPin(cells: readonly Cell[], record: LabResult): boolean {
 
 function isIndependent({ scenario, subject, params }: Cell, { lab }: LabResult): boolean {
   if (lab.name === 'speedup') return scenario !== 'takes' && (params.unitNs ?? Infinity) >= MIN_INDEPENDENT_UNIT_NS;
-  if (lab.name === 'counters') return scenario === 'add' && ['per-thread', 'register'].includes(subject);
+  if (lab.name === 'counters') return scenario === 'add' && ['per-thread', 'striped', 'register'].includes(subject);
   return lab.name === 'numa' && scenario === 'bandwidth';
 }

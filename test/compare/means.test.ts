@@ -6,7 +6,7 @@ import type { Side } from '../../src/compare/read-sides.ts';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { planOf } from '../../src/results/upgrade.ts';
-import { type MachinePlan, runOn, sideOf } from './series.ts';
+import { type MachinePlan, runOn, sideOf, smallAndLarge } from './series.ts';
 
 const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });
 
@@ -78,3 +78,15 @@ test.for(['laptop.simulated', 'desktop.simulated', 'xeon-2s.simulated'])(
     expect(locks.cells.map(({ threads }) => threads)).toContain(locks.machine.topology.cpus);
   },
 );
+
+test("a machine's fastest algorithm may stand in a section that the other side lacks", () => {
+  const [small, large] = smallAndLarge();
+  const [{ record }] = large.runs;
+  const [main] = record.sections;
+  const [model] = record.cells;
+  const trials = model.trials.map((trial) => ({ ...trial, durationNs: trial.ops }));
+  const best = { ...model, id: 'best', subject: 'best', trials };
+  const sections = [...record.sections, { ...main, id: 'more', cells: [best.id], baseline: null }];
+  const [{ rankings }] = compare([small, sideOf([{ ...record, sections, cells: [...record.cells, best] }])]).labs;
+  expect(rankings[0]).toMatchObject({ unmatched: 1, fastest: [{ label: 'ticket' }, { label: 'best' }] });
+});
