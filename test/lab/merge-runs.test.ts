@@ -28,9 +28,10 @@ const widthOf = (of: LabResult) => {
   return row === undefined ? null : Math.log((row.high ?? 0) / (row.low ?? 0));
 };
 
-test('intervals over a series are as wide as its runs are apart, and need six of them', () => {
+test('intervals over a series are as wide as its runs are apart, and need two of them', () => {
   expect(widthOf(mergeRuns(runs))).toBeGreaterThan(2 * (widthOf(record) ?? 0));
-  expect(widthOf(mergeRuns(runs.slice(1)))).toBeNull();
+  expect(widthOf(mergeRuns(runs.slice(0, 2)))).not.toBeNull();
+  expect(widthOf(mergeRuns([record]))).toBeCloseTo(widthOf(record) ?? 0);
 });
 
 test('the error of one run and the broken invariant of another are those of the series; percentiles cover all runs', () => {
