@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { channel, latch, mutex, ring, semaphore } from '../../src/handles/index.ts';
+import { channel, latch, mutex, pool, ring, semaphore } from '../../src/handles/index.ts';
 import { sourceFiles } from '../architecture/source-files.ts';
 
 const files = sourceFiles('src/handles', 'src/memory');
@@ -17,6 +17,12 @@ test('the reference explains exactly the codes that are in use', () => {
   expect(codesIn(reference)).toEqual(codesIn(files.map(({ text }) => text).join()));
 });
 
+test('a map without items is rejected with a code', async () => {
+  await expect(pool().map(null as never, import.meta.url)).rejects.toMatchObject({
+    code: 'ERR_CROSSCORE_INVALID_ARGUMENT',
+  });
+});
+
 function after<T>(object: T, prepare: (object: T) => unknown): T {
   prepare(object);
   return object;
@@ -27,6 +33,7 @@ test.for([
   ['ABORTED', 'Error', () => after(channel(), (jobs) => jobs.abort()).receive()],
   ['DEADLOCK', 'Error', () => after(mutex({ algorithm: 'recoverable' }), (lock) => lock.lock()).lock()],
   ['INVALID_ARGUMENT', 'TypeError', () => channel().send(undefined)],
+  ['INVALID_ARGUMENT', 'TypeError', () => mutex().run(3 as never)],
   ['INVALID_STATE', 'Error', () => latch(0).countDown()],
   ['MESSAGE_TOO_LONG', 'RangeError', () => channel({ capacity: 64 }).send('x'.repeat(64))],
   ['OUT_OF_RANGE', 'RangeError', () => ring({ capacity: 0 })],

@@ -212,6 +212,24 @@ describe('permits', () => {
     expect(permits.available).toBe(0);
   });
 
+  test('a supervisor may release that permit later, while another is in use', async () => {
+    const permits = semaphore(2);
+    const [living, dying] = [await habitualHolder(permits), await habitualHolder(permits)];
+    await dying.terminate();
+    await sleep(20);
+    permits.release();
+    expect(permits.available).toBe(1);
+    await living.terminate();
+  });
+
+  test("after a crash, the parent's release for a new worker's job returns a permit", async () => {
+    const permits = semaphore(1);
+    await (await habitualHolder(permits)).terminate();
+    await inWorker(permits, (permits, { open }) => open(permits).acquire());
+    permits.release();
+    expect(permits.available).toBe(1);
+  });
+
   test('permits that serve as signals are not returned', async () => {
     const items = semaphore(0);
     items.release();

@@ -29,6 +29,18 @@ test.for([
   },
 );
 
+test('a producer that fails before its first item counts too', async () => {
+  const queue = channel({ requireClose: true });
+  const fails = inWorker(queue, (queue, { open }) => {
+    open(queue);
+    throw new Error('a bug');
+  });
+  await Promise.all([
+    expect(fails).rejects.toThrow('a bug'),
+    expect(queue.receiveAsync()).rejects.toMatchObject(UNCLOSED),
+  ]);
+});
+
 test('only the last producer must close, and one that has left does not count', async () => {
   const queue = channel({ producers: 2, requireClose: true });
   await produce(queue, 1);

@@ -1,5 +1,6 @@
 /** Typed arrays as the items and results of a map. */
 import { types } from 'node:util';
+import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 
 /** Any typed array. */
@@ -32,6 +33,8 @@ export function classOf(array: NumericArray): NumericArrayClass {
  * than their own.
  */
 export function listOf(items: Iterable<unknown>, into: NumericArray | undefined): unknown[] | NumericArray {
+  if (typeof items?.[Symbol.iterator] !== 'function')
+    throw typeError(`Expected an array or another iterable of items, found ${typeName(items)}.`);
   if (!isNumericArray(items) || items[Symbol.iterator] !== Int8Array.prototype[Symbol.iterator]) return [...items];
   const Class = classOf(items);
   const isInPlace = into !== undefined && (into === items || into.buffer !== items.buffer);

@@ -16,15 +16,16 @@ import type { Source } from './select.ts';
 
 /** Roles. */
 export const [PRODUCERS, CONSUMERS] = [1, 2];
-/** The word of a member's seat that is 1 while it is a producer. It outlasts a handle that is collected. */
-const IS_PRODUCER = 0;
+/** The words of a member's seat: 1 while it is a producer, and 1 once it has had any role. They outlast a collected handle. */
+const [IS_PRODUCER, HAS_TAKEN_PART] = [0, 1];
 /** Values of BROKEN. */
 const [TORN, UNCLOSED] = [1, 2];
 
 export interface QueueOptions {
   /**
    * Treat it as an error if as many producers as `producers` have ended and the queue is still open: it closes, and consumers
-   * throw after the last item. A thread counts from its first item until it calls `leave`. Default: false, so that further
+   * throw after the last item. A thread counts from its first item until it calls `leave`, and also if it fails before it
+   * has used the queue that it has opened. Default: false, so that further
    * producers can follow at any time.
    */
   readonly requireClose?: boolean | undefined;
@@ -62,14 +63,20 @@ export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
   protected override seat(role: number, full: (taken: readonly number[]) => string, keepsPosition?: boolean): i32 {
     const seat = super.seat(role, full, keepsPosition);
     if (role === PRODUCERS) this.holds[IS_PRODUCER] = 1; // plain: this thread's own, until it has ended
+    this.holds[HAS_TAKEN_PART] = 1; // plain: as above
     return seat;
   }
 
   protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
     if (role === PRODUCERS && departure === 'left') this.holds[IS_PRODUCER] = 0; // plain: as in seat
-    if (role !== MEMBERS) this.vacateEnd(role, seat, isOwn);
-    // plain: its owner is this thread or has ended
-    else if (holdsOf(this.seats[MEMBERS], seat)[IS_PRODUCER] !== 0) this.#countEndedProducer();
+    if (role !== MEMBERS) {
+      this.vacateEnd(role, seat, isOwn);
+      return;
+    }
+    const holds = holdsOf(this.seats[MEMBERS], seat); // plain: its owner is this thread or has ended
+    // Only a thread that fails runs its own cleanup.
+    const hasFailedEarly = departure === 'crashed' && isOwn && holds[HAS_TAKEN_PART] === 0;
+    if (holds[IS_PRODUCER] !== 0 || hasFailedEarly) this.#countEndedProducer();
   }
 
   /** For `select`. */

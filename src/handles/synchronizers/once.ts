@@ -7,7 +7,7 @@ import { createData, Shared, type SharedData } from '../shared.ts';
 import { findSeat, holdsOf, takeSeat } from '../threads/seats.ts';
 import { type AwaitOptions, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
 import { Waiters } from '../waiting/waiters.ts';
-import { during, type Section, tooLate } from './section.ts';
+import { callSection, during, type Section, tooLate } from './section.ts';
 
 /** The role of the thread that runs the initialization. Its one seat is the lock, which a thread that ends thus releases. */
 const RUNNER = 1;
@@ -60,7 +60,7 @@ export class Once extends Shared {
     if (!(this.#begin() ?? (await this.#waiters.wait(this.#begin, { signal })))) return false;
     let isDone = false;
     try {
-      await initialize();
+      await callSection(initialize);
       isDone = true;
     } finally {
       this.#end(isDone);

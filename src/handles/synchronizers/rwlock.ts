@@ -10,7 +10,7 @@ import { signal } from '../waiting/event.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { MAX_BYPASSES } from '../waiting/ticket.ts';
 import { Waiters } from '../waiting/waiters.ts';
-import { during, duringAsync, Guard, type Section, tooLate } from './section.ts';
+import { callSection, during, duringAsync, Guard, type Section, tooLate } from './section.ts';
 
 /** In the control block: the number of threads that read, or WRITING. The order of calls is up to their tickets. */
 const STATE = OWN;
@@ -102,7 +102,7 @@ export class RwLock extends Shared {
     const outer = (outerReads.getStore() ?? []).filter(({ isOver }) => !isOver);
     trackedReads++;
     return duringAsync(
-      () => outerReads.run([...outer, read], section),
+      () => outerReads.run([...outer, read], callSection<T | PromiseLike<T>>, section),
       () => {
         read.isOver = true;
         if (--trackedReads === 0 && HOOKS_PROMISES) outerReads.disable();

@@ -1,6 +1,7 @@
 /** Code that runs while a thread holds something. */
 import { types } from 'node:util';
 import { codedError, typeError } from '../../memory/errors.ts';
+import { typeName } from '../../memory/quoted.ts';
 import { isThenable } from '../thenable.ts';
 import { CHECKS_ALL } from '../waiting/limits.ts';
 
@@ -15,7 +16,7 @@ export type Section<T> = () => T extends PromiseLike<unknown> ? never : T;
 export function during<T>(section: Section<T>, release: () => void, instead: string): T {
   let result: T;
   try {
-    result = section();
+    result = callSection(section);
     if (isAsync(result))
       throw typeError(
         `The section is an async function or returns a promise, so it would continue after the release. Use ${instead}.`,
@@ -25,6 +26,11 @@ export function during<T>(section: Section<T>, release: () => void, instead: str
   }
   release();
   return result;
+}
+
+export function callSection<T>(section: () => T): T {
+  if (typeof section !== 'function') throw typeError(`Expected a function to run, found ${typeName(section)}.`);
+  return section();
 }
 
 /** Whether a function that has returned this is still running. Another thenable, such as a query builder, may be just a value. */
@@ -84,7 +90,7 @@ export type GuardPromise<G = Guard> = Record<'then' | 'catch' | 'finally', (this
 export async function duringAsync<T>(section: () => T | PromiseLike<T>, release: () => void): Promise<T> {
   let result: T;
   try {
-    result = await section();
+    result = await callSection(section);
   } catch (error) {
     throw failed(error, release);
   }

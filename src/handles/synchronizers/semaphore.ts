@@ -28,8 +28,8 @@ const [SCOPED, UNSCOPED, RELEASES_OWN] = [0, 1, 2];
 const HANDED_OVER = OWN;
 /** How many permits of dead threads were returned. See `#isRepeated`. */
 const RECLAIMED = OWN + 1;
-/** 1 once a thread has acquired an unscoped permit, which another thread might release. */
-const HAS_UNSCOPED = OWN + 2;
+/** How many threads have asked for an unscoped permit, which another thread might release. */
+const ACQUIRERS = OWN + 2;
 
 interface SemaphoreData extends SharedData {
   readonly permits: number;
@@ -60,9 +60,12 @@ export class Semaphore extends Shared {
   });
   /** Permits of this thread's dead workers that it has yet to return: see `vacate`. */
   #orphans = 0;
+  /** How many of them it has returned, and ACQUIRERS at that time: see `#isRepeated`. */
+  #returned = 0;
+  #acquirersAtReturn = 0;
   /** Advances when `release` returns the last permit in use. Earlier guards then hold nothing. */
   #generation = 0;
-  #hasUnscoped = false;
+  #isAcquirer = false;
 
   constructor(data: SemaphoreData) {
     super(data);
@@ -180,8 +183,11 @@ export class Semaphore extends Shared {
 
   #reclaimOrphans(): void {
     if (this.#orphans === 0) return;
+    if (this.#acquirersAtReturn !== this.#acquirers) this.#returned = 0;
+    this.#acquirersAtReturn = this.#acquirers;
     for (; this.#orphans > 0 && this.#hasOwners() && !this.#isFull(); this.#orphans--) {
       this.#addPermit();
+      this.#returned++;
       Atomics.add(this.control, RECLAIMED, 1); // [relaxed] pairs with takeReclaimed's exchange
     }
     this.#orphans = 0;
@@ -197,15 +203,19 @@ export class Semaphore extends Shared {
 
   #try(kind: number): true | undefined {
     const { holds } = this;
+    if (kind === UNSCOPED && !this.#isAcquirer) this.#announce();
     if (this.#calls.tryAcquire(this.#at, 0) === 0) return undefined;
     holds[kind]++;
-    if (kind === UNSCOPED && !this.#hasUnscoped) this.#announceUnscoped();
     return true;
   }
 
-  #announceUnscoped(): void {
-    this.#hasUnscoped = true;
-    Atomics.store(this.control, HAS_UNSCOPED, 1); // [relaxed] precedes any handover; pairs with isRepeated's load
+  #announce(): void {
+    this.#isAcquirer = true;
+    Atomics.add(this.control, ACQUIRERS, 1); // [relaxed] precedes any handover; pairs with the load of #acquirers
+  }
+
+  get #acquirers(): number {
+    return Atomics.load(this.control, ACQUIRERS); // [relaxed] pairs with announce's add
   }
 
   readonly #endScope = (): void => {
@@ -244,13 +254,17 @@ export class Semaphore extends Shared {
   }
 
   /**
-   * A program may release a dead worker's permit itself, which must not return it twice. A release is known to be that if no
-   * unscoped permit was ever acquired, or if none is in use (see `#release`). Any other returns a permit.
+   * A supervisor may release its dead worker's permit itself, which must not return it twice. A release is that if no unscoped
+   * permit was ever acquired, or if none is in use (see `#release`). It also is if this thread has returned the permit, and
+   * no thread has begun to acquire since, which might hand its permits over.
    */
   #isRepeated(): boolean {
     recover();
-    // [relaxed] pairs with announceUnscoped's store
-    return Atomics.load(this.control, HAS_UNSCOPED) === 0 && this.#takeReclaimed();
+    const acquirers = this.#acquirers;
+    if (acquirers === 0) return this.#takeReclaimed();
+    if (this.#returned === 0 || acquirers !== this.#acquirersAtReturn) return false;
+    this.#returned--;
+    return this.#takeReclaimed();
   }
 
   #takeReclaimed(): boolean {
