@@ -7,7 +7,8 @@ import { canonicalText } from '../net/plain.ts';
 import type { Call, History } from './history.ts';
 import { execute, type Operation, type Result } from './kv.ts';
 
-const MAX_STATES = 200_000;
+/** The most states of one search, by round. */
+const ROUNDS = [5000, 200_000];
 
 class OutOfBudget extends Error {}
 
@@ -17,12 +18,24 @@ class OutOfBudget extends Error {}
  * @param history - without calls that failed.
  */
 export function hasSequentialOrder(history: History): boolean | undefined {
+  const keys = [...Map.groupBy(history, ({ operation }) => operation.key).values()];
+  for (const maxStates of ROUNDS) {
+    const verdict = hasAnyOrder(history, maxStates);
+    if (verdict !== undefined) return verdict;
+    // An order of all operations is also one of each key, so a hard key need not hide a violation on another.
+    const share = maxStates / keys.length;
+    if (keys.length > 1 && keys.some((calls) => hasAnyOrder(calls, share) === false)) return false;
+  }
+  return undefined;
+}
+
+function hasAnyOrder(history: History, maxStates: number): boolean | undefined {
   // Most protocols order their updates in real time, and there are far fewer such orders to try.
-  return hasOrder(history, true) || hasOrder(history, false);
+  return hasOrder(history, true, maxStates) || hasOrder(history, false, maxStates);
 }
 
 /** @param isRealTime - try only orders in which no update precedes one that returned before it was called. */
-function hasOrder(history: History, isRealTime: boolean): boolean | undefined {
+function hasOrder(history: History, isRealTime: boolean, maxStates: number): boolean | undefined {
   const completed = history.filter(({ outcome }) => outcome === 'ok').sort((a, b) => a.calledAt - b.calledAt);
   const required = [...Map.groupBy(completed, ({ client }) => client).values()];
   // Equal calls with an unknown outcome are interchangeable, so they share a queue.
@@ -61,7 +74,7 @@ function hasOrder(history: History, isRealTime: boolean): boolean | undefined {
     if (required.every((calls, queue) => taken[queue] === calls.length)) return true;
     const state = `${taken} ${unobserved} ${[...values].filter(([, value]) => value !== undefined).sort()}`;
     if (visited.has(state)) return false;
-    if (visited.add(state).size > MAX_STATES) throw new OutOfBudget();
+    if (visited.add(state).size > maxStates) throw new OutOfBudget();
     const isUseful = ({ type, key }: Operation): boolean =>
       unobserved === undefined || (key === unobserved && type !== 'write');
     const ready = queues
@@ -117,12 +130,14 @@ function changesValue({ operation, result }: Call): boolean {
 function mayReach(wanted: number | undefined, current: number | undefined, calls: History): boolean {
   if (wanted === undefined) return false;
   const written = [current ?? 0];
-  let slack = 0;
+  /** What additions with an unknown outcome can add and subtract. */
+  let [up, down] = [0, 0];
   for (const { operation, result } of calls.filter(changesValue)) {
     if (operation.type === 'write') written.push(operation.value);
     else if (operation.type === 'cas') written.push(operation.to);
     else if (result?.type === 'add_ok') written.push(result.value);
-    else if (operation.type === 'add') slack += Math.abs(operation.delta);
+    else if (operation.type === 'add')
+      [up, down] = [up + Math.max(operation.delta, 0), down + Math.max(-operation.delta, 0)];
   }
-  return written.some((value) => Math.abs(wanted - value) <= slack);
+  return written.some((value) => value - down <= wanted && wanted <= value + up);
 }

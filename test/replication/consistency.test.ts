@@ -110,3 +110,13 @@ test('both searches agree with trying every order', () => {
   fc.assert(property, { numRuns: 5000 });
   expect([...seen]).toEqual(expect.arrayContaining(['true true', 'false true', 'false false']));
 });
+
+test.each(['linearizable', 'sequential'] as const)('a hard key does not hide that another one is not %s', (model) => {
+  // No order explains both readers, but a search tries the subsets of the other writes before it knows.
+  const hard = [
+    ...Array.from({ length: 30 }, (_, nth) => write(`writer${nth}`, 0, nth, 10, 100)),
+    ...[read('a', 0, 28, 101), read('a', 0, 29, 103), read('b', 0, 29, 101), read('b', 0, 28, 103)],
+  ];
+  const stale = [write('c', 1, 1, 0), read('c', 1, undefined, 2)];
+  expect(violationOf([...hard, ...stale], model)).toMatchObject({ verdict: 'fail', atMs: 3 });
+});

@@ -19,6 +19,8 @@ export interface Linearization {
    * Indexes into the history: an order that explains it, or, with `illegal` and `unknown`, the longest prefix found.
    */
   readonly order: readonly number[];
+  /** With `illegal` and `unknown`: the indexes of all operations on the object that has this verdict. */
+  readonly failing?: readonly number[];
   /** Number of operations tried. */
   readonly steps: number;
 }
@@ -26,22 +28,38 @@ export interface Linearization {
 /** The default maximum number of operations tried: about ten seconds, and 100 bytes each. */
 const BUDGET = 1_000_000;
 
+/** The steps of each object in the first round. */
+const FIRST_TURN = 1000;
+
 /** @throws RangeError if an operation returns before its call, or the model does not support an operation. */
 export function linearize<S>(history: History, model: Model<S>, { budget = BUDGET } = {}): Linearization {
   const overlapped = overlappedOf(history);
   const calls = history.map(({ name, args }, index): ModelCall => ({ name, args, overlapped: overlapped[index] }));
-  const objects = Map.groupBy(history.keys(), (index) => model.partition?.(calls[index]) ?? '');
+  const objects = [...Map.groupBy(history.keys(), (index) => model.partition?.(calls[index]) ?? '').values()];
+  const searches = objects.map((operations) => searchObject(history, operations, calls, model));
+  const results = searches.map((): Linearization => ({ verdict: 'unknown', order: [], steps: 0 }));
   let steps = 0;
-  let verdict: HistoryVerdict = 'ok';
-  const orders: (readonly number[])[] = [];
-  for (const operations of objects.values()) {
-    const one = linearizeObject(history, operations, calls, model, budget - steps);
-    steps += one.steps;
-    orders.push(one.order);
-    if (one.verdict === 'illegal' || verdict === 'ok') verdict = one.verdict;
-    if (verdict === 'illegal') break;
+  const resultWith = (verdict: HistoryVerdict): Linearization => ({
+    verdict,
+    order: merge(
+      history,
+      results.map(({ order }) => order),
+    ),
+    steps,
+  });
+  // The objects share the budget in rounds, so that a hard one cannot hide a plain violation in another.
+  for (let open = [...searches.keys()], turn = FIRST_TURN; open.length > 0; turn *= 2) {
+    const share = Math.min(turn, Math.ceil((budget - steps) / open.length));
+    for (const nth of open) {
+      const result = searches[nth](Math.min(share, budget - steps));
+      steps += result.steps - results[nth].steps;
+      results[nth] = result;
+      if (result.verdict === 'illegal') return { ...resultWith('illegal'), failing: objects[nth] };
+    }
+    open = open.filter((nth) => results[nth].verdict === 'unknown');
+    if (open.length > 0 && steps >= budget) return { ...resultWith('unknown'), failing: objects[open[0]] };
   }
-  return { verdict, order: merge(history, orders), steps };
+  return resultWith('ok');
 }
 
 /**
@@ -65,13 +83,13 @@ function merge(history: History, orders: readonly (readonly number[])[]): number
  */
 const ENDS = 0;
 
-function linearizeObject<S>(
+/** @returns a function that continues the search for at most so many steps. `unknown`: it can be continued again. */
+function searchObject<S>(
   history: History,
   operations: readonly number[],
   calls: readonly ModelCall[],
   model: Model<S>,
-  budget: number,
-): Linearization {
+): (maxSteps: number) => Linearization {
   const count = operations.length;
   const { next, previous } = listOf(history, operations);
   const done = new DoneSet(history, operations);
@@ -107,46 +125,49 @@ function linearizeObject<S>(
   let entry = next[ENDS];
   let outcomes: readonly Outcome<S>[] | null = null;
   let at = 0;
-  // Ends: every pair is added to `tried` at most once, and between two additions the list is traversed at most once.
-  while (entry !== ENDS) {
-    if (entry <= count) {
-      outcomes ??= outcomesOf(entry);
-      if (at === outcomes.length) {
-        entry = next[entry];
+  return (maxSteps) => {
+    const budget = steps + maxSteps;
+    // Ends: every pair is added to `tried` at most once, and between two additions the list is traversed at most once.
+    while (entry !== ENDS) {
+      if (entry <= count) {
+        outcomes ??= outcomesOf(entry);
+        if (at === outcomes.length) {
+          entry = next[entry];
+          outcomes = null;
+          at = 0;
+          continue;
+        }
+        if (steps >= budget)
+          return { verdict: 'unknown', order: chosen.length > longest.length ? order() : longest, steps };
+        steps++;
+        const outcome = outcomes[at++];
+        done.add(entry - 1);
+        const key = `${idOf(outcome.state)},${done.key()}`;
+        if (tried.has(key)) {
+          done.remove(entry - 1);
+          continue;
+        }
+        tried.add(key);
+        chosen.push({ entry, state, others: outcomes, at });
+        state = outcome.state;
+        unlink(entry);
+        unlink(entry + count);
+        entry = next[ENDS];
         outcomes = null;
         at = 0;
-        continue;
-      }
-      if (steps === budget)
-        return { verdict: 'unknown', order: chosen.length > longest.length ? order() : longest, steps };
-      steps++;
-      const outcome = outcomes[at++];
-      done.add(entry - 1);
-      const key = `${idOf(outcome.state)},${done.key()}`;
-      if (tried.has(key)) {
+      } else {
+        // The return of an operation that has not been placed: backtrack.
+        if (chosen.length > longest.length) longest = order();
+        const last = chosen.pop();
+        if (!last) return { verdict: 'illegal', order: longest, steps };
+        ({ entry, state, others: outcomes, at } = last);
+        relink(entry + count);
+        relink(entry);
         done.remove(entry - 1);
-        continue;
       }
-      tried.add(key);
-      chosen.push({ entry, state, others: outcomes, at });
-      state = outcome.state;
-      unlink(entry);
-      unlink(entry + count);
-      entry = next[ENDS];
-      outcomes = null;
-      at = 0;
-    } else {
-      // The return of an operation that has not been placed: backtrack.
-      if (chosen.length > longest.length) longest = order();
-      const last = chosen.pop();
-      if (!last) return { verdict: 'illegal', order: longest, steps };
-      ({ entry, state, others: outcomes, at } = last);
-      relink(entry + count);
-      relink(entry);
-      done.remove(entry - 1);
     }
-  }
-  return { verdict: 'ok', order: order(), steps };
+    return { verdict: 'ok', order: order(), steps };
+  };
 }
 
 /**

@@ -75,9 +75,14 @@ function judgeRecorded(spec: MapSpec, keys: number, { logs, words }: FinalState)
     return { thread: logs.length, name: 'get', args: [i + 1], result: valueAfterwards(spec, words, i + 1) };
   });
   const history = withLastCalls(readLogs(logs, NAMES).map(withKey), gets);
-  const { verdict, order, steps } = linearize(history, map({ capacity: Number.POSITIVE_INFINITY, refusals: 'exact' }));
+  const {
+    verdict,
+    order,
+    failing = [],
+    steps,
+  } = linearize(history, map({ capacity: Number.POSITIVE_INFINITY, refusals: 'exact' }));
   const reason = verdict === 'unknown' ? `no linearization found in ${steps} steps` : 'the history is not linearizable';
-  return judgeHistory(history, { verdict, reason, culprits: firstUnexplained(history, order) });
+  return judgeHistory(history, { verdict, reason, culprits: firstUnexplained(history, failing, order) });
 }
 
 function withKey(operation: Operation): Operation {
@@ -85,10 +90,14 @@ function withKey(operation: Operation): Operation {
   return operation.name === 'put' ? { ...operation, args: [(argument & KEY_MASK) + 1, argument] } : operation;
 }
 
-/** The first operation, by return time, that is missing from the longest partial order. */
-function firstUnexplained(history: readonly Operation[], order: readonly number[]): readonly number[] {
+/** The first operation on the failing key, by return time, that is missing from the longest partial order. */
+function firstUnexplained(
+  history: readonly Operation[],
+  failing: readonly number[],
+  order: readonly number[],
+): readonly number[] {
   const explained = new Set(order);
-  const left = [...history.keys()].filter((index) => !explained.has(index));
+  const left = failing.filter((index) => !explained.has(index));
   return left.sort((a, b) => history[a].returnedAt - history[b].returnedAt).slice(0, 1);
 }
 
