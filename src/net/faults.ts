@@ -15,12 +15,13 @@ interface Period {
   readonly endMs: number;
 }
 
-/** Some of the messages, by default all; `from` and `to` limit it to senders and receivers. */
+/** Some of the messages, by default all; `from`, `to` and `type` limit it to a sender, a receiver and a message type. */
 interface OfMessages extends Period {
   /** From 0 to 1; default 1. */
   readonly chance?: number;
   readonly from?: string;
   readonly to?: string;
+  readonly type?: string;
 }
 
 interface OfNodes extends Period {
@@ -29,7 +30,8 @@ interface OfNodes extends Period {
 
 export type Fault =
   | (OfMessages & { readonly kind: 'drop' })
-  | (OfMessages & { readonly kind: 'duplicate' })
+  /** With `byMs`, the copy arrives up to that much later than the original. */
+  | (OfMessages & { readonly kind: 'duplicate'; readonly byMs?: number })
   /** Messages take up to `byMs` longer, so that later ones overtake them. */
   | (OfMessages & { readonly kind: 'delay'; readonly byMs: number })
   /**
@@ -87,16 +89,21 @@ export function healed(faults: readonly Fault[], atMs: number): Fault[] {
   });
 }
 
-/** What faults do to a message that is sent at `sentMs`: how many copies arrive, and how much later. */
+/**
+ * What faults do to a message of that `type` that is sent at `sentMs`: how many copies arrive, and how much later. All
+ * copies but the first take another `copyLateMs`.
+ */
 export function fateOf(
   faults: readonly Fault[],
   from: string,
   to: string,
   sentMs: number,
   random: Random,
-): { readonly copies: number; readonly lateMs: number } {
+  type?: string,
+): { readonly copies: number; readonly lateMs: number; readonly copyLateMs?: number } {
   let copies = 1;
   let lateMs = 0;
+  let copyLateMs = 0;
   for (const fault of faults) {
     if (!isActive(fault, sentMs)) continue;
     if (fault.kind === 'partition') {
@@ -104,14 +111,17 @@ export function fateOf(
       const isAcross = isFrom !== isTo && (fault.others?.includes(isFrom ? to : from) ?? true);
       if (isAcross && (fault.lost === undefined || (fault.lost === 'out') === isFrom)) copies = 0;
     } else if (fault.kind === 'drop' || fault.kind === 'duplicate' || fault.kind === 'delay') {
-      if ((fault.from ?? from) !== from || (fault.to ?? to) !== to) continue;
+      if ((fault.from ?? from) !== from || (fault.to ?? to) !== to || (fault.type ?? type) !== type) continue;
       if (random.next() >= (fault.chance ?? 1)) continue;
       if (fault.kind === 'drop') copies = 0;
-      else if (fault.kind === 'duplicate') copies *= 2;
-      else lateMs += fault.byMs * random.next();
+      else if (fault.kind === 'delay') lateMs += fault.byMs * random.next();
+      else {
+        copies *= 2;
+        if (fault.byMs) copyLateMs += fault.byMs * random.next();
+      }
     }
   }
-  return { copies, lateMs };
+  return copyLateMs > 0 ? { copies, lateMs, copyLateMs } : { copies, lateMs };
 }
 
 /** How wrong the node's wall clock is. */

@@ -1,7 +1,7 @@
 /** A simulated network: all nodes in one thread, in virtual time. Equal arguments give equal runs. */
 import { createRandom, type Random } from '../stats/random.ts';
 import { EventQueue } from './event-queue.ts';
-import { boundariesOf, checkFaults, type Fault, fateOf, healed, skewOf } from './faults.ts';
+import { boundariesOf, checkFaults, endMsOf, type Fault, fateOf, healed, skewOf } from './faults.ts';
 import { constant, type LinkLatency } from './latency.ts';
 import { type Arrival, Lifecycle } from './lifecycle.ts';
 import { frozenCopy } from './plain.ts';
@@ -84,6 +84,10 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
   readonly #tracesClients: boolean;
   readonly #requests = new Map<number, Request<Message>>();
   #faults: readonly Fault[];
+  /** Those that can still affect a message. Each message is checked against them, so the list must stay short. */
+  #pendingFaults: readonly Fault[];
+  /** The latest partition of `cut`. */
+  #cut: Fault | undefined;
   #nowMs = 0;
   /** Steps of nodes so far. */
   #steps = 0;
@@ -103,6 +107,7 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
     this.#queue = new EventQueue(this.#random);
     this.#latency = latency;
     this.#faults = faults;
+    this.#pendingFaults = faults;
     this.#isTraced = isTraced;
     this.#isFifo = options.isFifo === true;
     this.#tracesClients = options.tracesClients === true;
@@ -141,8 +146,18 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
     if (!(fault.startMs >= this.#nowMs))
       throw new RangeError(`Expected a fault that begins at ${this.#nowMs} ms or later, found ${fault.startMs}.`);
     this.#faults = [...this.#faults, fault];
+    this.#pendingFaults = [...this.#pendingFaults, fault];
     for (const atMs of boundariesOf([fault])) this.#queue.push(atMs, 0, { kind: 'fault' });
     for (const { lifecycle } of this.#hosts.values()) lifecycle.inject(fault, this.#nowMs);
+  }
+
+  /** Begins a partition that also loses the messages that are on their way across it. It ends the one of the last call. */
+  cut(partition: Extract<Fault, { kind: 'partition' }>): void {
+    const last = this.#cut;
+    this.inject(partition);
+    this.#faults = this.#faults.flatMap((fault) => (fault === last ? healed([fault], this.#nowMs) : fault));
+    this.#pendingFaults = this.#pendingFaults.filter((fault) => fault !== last);
+    this.#cut = partition;
   }
 
   /** The node crashes in its next step that sends: its disk is written, but only some of the messages, or none, leave. */
@@ -175,6 +190,7 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
       this.#nowMs = nextMs;
       this.counts.events++;
       if (next.kind === 'fault') this.#advance();
+      else if (next.kind === 'message' && this.#isCut(next)) next.fate = 'lost';
       else this.#arrive(next);
     }
     this.#nowMs = Math.max(this.#nowMs, untilMs);
@@ -183,6 +199,8 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
   /** Ends all faults, so that the last reads judge the program and not the network. */
   heal(): void {
     this.#faults = healed(this.#faults, this.#nowMs);
+    this.#pendingFaults = [];
+    this.#cut = undefined;
     for (const host of this.#hosts.values()) {
       host.crashMs = undefined;
       host.lifecycle.heal(this.#nowMs);
@@ -208,7 +226,12 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
   }
 
   #advance(): void {
+    this.#pendingFaults = this.#pendingFaults.filter((fault) => endMsOf(fault) > this.#nowMs);
     for (const { lifecycle } of this.#hosts.values()) lifecycle.advance(this.#nowMs);
+  }
+
+  #isCut({ from, to }: Flight<Message>): boolean {
+    return this.#cut !== undefined && fateOf([this.#cut], from, to, this.#nowMs, this.#random).copies === 0;
   }
 
   #arrive(event: Arrival<Message>): void {
@@ -255,7 +278,11 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
     const from = host.self;
     nodeNamed(this.#hosts, to);
     this.counts.messages++;
-    const { copies, lateMs } = fateOf(this.#faults, from, to, this.#nowMs, this.#random);
+    const {
+      copies,
+      lateMs,
+      copyLateMs = 0,
+    } = fateOf(this.#pendingFaults, from, to, this.#nowMs, this.#random, message.type);
     if (host.sentMs !== this.#nowMs) {
       host.sentMs = this.#nowMs;
       host.group = ++this.#groups;
@@ -265,7 +292,8 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
       const flight = this.#flight(from, to, message, nth > 0);
       if (isLost) flight.fate = 'lost';
       if (this.#isTraced) this.trace.flights.push(flight);
-      if (!isLost) this.#queue.push(this.#arrivalMs(host, to, lateMs), host.group, flight);
+      if (!isLost)
+        this.#queue.push(this.#arrivalMs(host, to, nth > 0 ? lateMs + copyLateMs : lateMs), host.group, flight);
     }
   }
 

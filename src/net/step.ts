@@ -21,6 +21,8 @@ export interface Surroundings {
   now(): number;
   wallClock(): number;
   choose(count: number): number;
+  /** Stands in for `frozenCopy` of a message that is sent, to time it. */
+  copyMessage?<Message>(message: Message): Message;
 }
 
 export interface Sending<Message extends Body = Body> {
@@ -98,7 +100,7 @@ class StepContext<State, Message extends Body, Disk> implements Context<State, M
   }
   send(to: string, message: Message): void {
     if (typeof to !== 'string') throw new TypeError(`Expected the name of a node to send to, found ${valueText(to)}.`);
-    const sent = frozenCopy(message);
+    const sent = (this.#surroundings.copyMessage ?? frozenCopy)(message);
     if (typeof sent?.type !== 'string')
       throw new TypeError(`Expected a message with a type, such as { type: 'ack' }, found ${valueText(sent)}.`);
     this.sent.push({ to, message: sent });

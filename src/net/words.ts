@@ -52,8 +52,9 @@ type LinkFault = Extract<Fault, { kind: 'drop' | 'duplicate' | 'delay' }>;
 
 /** `30 % of messages from a to b are lost`. */
 function linkText(fault: LinkFault): string {
-  const { kind, chance = 1, from, to } = fault;
-  const share = chance < 1 ? `${Math.round(100 * chance)} % of messages` : 'messages';
+  const { kind, chance = 1, from, to, type } = fault;
+  const messages = type === undefined ? 'messages' : `'${valueText(type)}' messages`;
+  const share = chance < 1 ? `${Math.round(100 * chance)} % of ${messages}` : messages;
   const fate = { drop: 'are lost', duplicate: 'come twice', delay: 'are late' }[kind];
   return `${share}${from ? ` from ${from}` : ''}${to ? ` to ${to}` : ''} ${fate}`;
 }

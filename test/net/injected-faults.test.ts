@@ -102,3 +102,31 @@ test('a node gets its program at each start, and every step can be checked', () 
   network.run(100);
   expect(stepped).toEqual(['n1 sent 0', 'n0 sent 1', 'n1 sent 0']);
 });
+
+test('a cut loses messages on their way, and ends the cut before it', () => {
+  const network = new Network(teller, topology('total', 3), { latency: () => 5 });
+  network.request('n0', { type: 'tell' });
+  for (const [atMs, node] of [
+    [0, 'n1'],
+    [10, 'n2'],
+  ] as const) {
+    network.run(atMs);
+    network.cut({ kind: 'partition', nodes: [node], startMs: atMs, endMs: 100 });
+  }
+  network.request('n0', { type: 'tell' });
+  network.run(100);
+  expect([network.stateOf('n1'), network.stateOf('n2')]).toEqual([['n0 at 15'], ['n0 at 5']]);
+  expect(network.faults.map(({ endMs }) => endMs)).toEqual([10, 100]);
+});
+
+test('a fault can be limited to a message type, and a duplicate can be late', () => {
+  const network = new Network(teller, topology('total', 2), { latency: () => 5, isTraced: true });
+  network.request('n0', { type: 'tell' });
+  const [{ type }] = network.trace.flights.map(({ message }) => message);
+  network.inject({ kind: 'drop', type: 'other', startMs: 0, endMs: 100 });
+  network.inject({ kind: 'duplicate', type, byMs: 50, startMs: 0, endMs: 100 });
+  network.request('n0', { type: 'tell' });
+  network.run(100);
+  const [, original, copy] = network.trace.flights.map(({ arrivedMs }) => arrivedMs);
+  expect([original, copy! > 5]).toEqual([5, true]);
+});

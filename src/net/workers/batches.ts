@@ -6,6 +6,7 @@ import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { signal } from '../../atomics/eventcount.ts';
 import type { Words } from '../../contract.ts';
 import { Inbox, Outbox } from './link.ts';
+import { enter, timed } from './stopwatch.ts';
 import type { Wire } from './task.ts';
 
 /** Few enough that the receiver parses one batch while the sender fills the next. */
@@ -29,7 +30,9 @@ export class BatchOutbox<Item> {
   /** `false`: some items still wait for room. @throws RangeError if the receiver is too far behind. */
   flush(): boolean {
     if (this.#batch.length > 0) {
+      const last = enter('link');
       this.#link.send(this.#batch);
+      enter(last);
       this.#batch = [];
     }
     return this.#link.flush();
@@ -56,7 +59,7 @@ export class BatchInbox<Item> {
 function portOutbox(port: MessagePort, bell: Words): Pick<Outbox, 'send' | 'flush'> {
   return {
     send(batch) {
-      port.postMessage(JSON.stringify(batch));
+      port.postMessage(timed('json', JSON.stringify, batch));
       signal(bell, 0);
     },
     flush: () => true,
@@ -80,6 +83,6 @@ class PortInbox {
   receive(): unknown {
     const text = this.#taken ?? receiveMessageOnPort(this.#port)?.message;
     this.#taken = undefined;
-    return text === undefined ? undefined : JSON.parse(text);
+    return text === undefined ? undefined : timed('json', JSON.parse, text);
   }
 }

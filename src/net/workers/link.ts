@@ -10,6 +10,7 @@ import { cancelWait, prepareWait, signal } from '../../atomics/eventcount.ts';
 import { parkFor } from '../../atomics/wait.ts';
 import type { Words } from '../../contract.ts';
 import spscBytes, { claim, commit, init, lengthBytes, peek, release } from '../../ringbuf/spsc-bytes.ts';
+import { timed } from './stopwatch.ts';
 
 const CAPACITY_BYTES = 2 ** 16;
 export const LINK_WORDS = spscBytes.sizeWords(CAPACITY_BYTES);
@@ -45,7 +46,7 @@ export class Outbox {
 
   /** @throws RangeError if the receiver is too far behind. */
   send(content: unknown): void {
-    const text = JSON.stringify(content);
+    const text = timed('json', JSON.stringify, content);
     if (this.#waitingBytes === 0 && this.#tryWrite(text)) return;
     const message = Buffer.from(text);
     this.#later.push(message);
@@ -120,7 +121,7 @@ export class Inbox {
       if (!isLast) continue;
       const text = this.#text;
       this.#text = '';
-      return JSON.parse(text);
+      return timed('json', JSON.parse, text);
     }
     return undefined;
   }

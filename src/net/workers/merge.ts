@@ -2,6 +2,7 @@
 import type { Counts } from '../network.ts';
 import type { Body } from '../program.ts';
 import type { Trace } from '../trace.ts';
+import { type Profile, profileOf } from './stopwatch.ts';
 import type { NodeReport, TimedDelivery } from './task.ts';
 
 export interface Merged<State = unknown, Message extends Body = Body> {
@@ -10,6 +11,8 @@ export interface Merged<State = unknown, Message extends Body = Body> {
   readonly counts: Counts;
   /** Messages that no node has looked at are missing. */
   readonly trace: Trace<Message>;
+  /** With `profileFromMs`: where all threads together spent their time, apart from polling and sleeping. */
+  readonly profile?: Profile;
   /** All steps, in the order of time. */
   readonly deliveries: readonly TimedDelivery<Message>[];
 }
@@ -25,7 +28,9 @@ export function merge<State, Message extends Body>(
   const numberOf = (node: string, step: number): number => numbers.get(node)?.[step] as number;
   const flights = all.flatMap(({ trace }) => trace.flights);
   const notes = all.flatMap(({ trace }) => trace.notes);
+  const profiles = all.flatMap(({ profile }) => profile ?? []);
   return {
+    ...(profiles.length > 0 && { profile: profileOf((part) => profiles.reduce((sum, one) => sum + one[part], 0)) }),
     states: Object.fromEntries([...reports].map(([node, { state }]) => [node, state])),
     counts: {
       messages: all.reduce((sum, { counts }) => sum + counts.messages, 0),

@@ -48,6 +48,8 @@ export interface ThreadNetworkOptions {
   readonly hangMs?: number;
   /** What carries the messages. `postMessage` is there for comparison, and has no limit on queued messages. Default: `rings`. */
   readonly transport?: 'rings' | 'postMessage';
+  /** From then on, the threads time the parts of their work for the run's `profile`. That slows them a little. */
+  readonly profileFromMs?: number;
   /** JavaScript by file URL, which the threads run in place of those files. */
   readonly sources?: ReadonlyMap<string, string>;
 }
@@ -157,6 +159,7 @@ export class ThreadNetwork<State = unknown, Message extends Body = Body> {
         seed,
         faults,
         isTraced,
+        profileFromMs: options.profileFromMs,
         pollMs: oversubscribed ? 0 : POLL_MS,
         programUrl: pathToFileURL(files[nth].path).href,
         programField: files[nth].field,

@@ -12,13 +12,14 @@ import { EventQueue } from '../event-queue.ts';
 import { boundariesOf, type Fault, fateOf, healed, skewOf } from '../faults.ts';
 import { type Arrival, Lifecycle } from '../lifecycle.ts';
 import { CLIENT, type Counts } from '../network.ts';
-import { frozen } from '../plain.ts';
+import { frozen, frozenCopy } from '../plain.ts';
 import type { Body, NodeProgram } from '../program.ts';
 import { type NodeEvent, type Surroundings, step } from '../step.ts';
 import { nodeNamed } from '../topologies.ts';
 import type { Flight, Trace } from '../trace.ts';
 import { BatchInbox, BatchOutbox } from './batches.ts';
 import { sleepOn } from './link.ts';
+import { discard, enter, type Profile, startStopwatch, timed } from './stopwatch.ts';
 import { type Answer, CALLS, type Call, type NodeReport, type NodeTask, type TimedDelivery } from './task.ts';
 
 /** `fault`: one begins or ends. */
@@ -74,6 +75,8 @@ class Node<State, Message extends Body, Disk> implements Surroundings {
   readonly #lifecycle: Lifecycle<State, Message, Disk>;
   readonly #isTraced: boolean;
   readonly #pollMs: number;
+  readonly #profileFromMs: number;
+  #profile: Profile | undefined;
   readonly #trace: Trace<Message> = { flights: [], notes: [] };
   readonly #deliveries: TimedDelivery<Message>[] = [];
   readonly #counts: Counts = { messages: 0, events: 0 };
@@ -103,6 +106,7 @@ class Node<State, Message extends Body, Disk> implements Surroundings {
     this.#queue = new EventQueue(this.#random);
     this.#isTraced = task.isTraced;
     this.#pollMs = task.pollMs;
+    this.#profileFromMs = task.profileFromMs ?? Number.POSITIVE_INFINITY;
     this.#faults = faults;
     this.#lifecycle = new Lifecycle(self, faults, (event) => this.#step(event));
     for (const atMs of boundariesOf(faults)) this.#queue.push(atMs, 0, { kind: 'fault' });
@@ -119,11 +123,15 @@ class Node<State, Message extends Body, Disk> implements Surroundings {
     this.#picks.push(pick);
     return pick;
   }
+  copyMessage<Copied>(message: Copied): Copied {
+    return timed('copying', frozenCopy, message);
+  }
 
   run(): NodeReport<State, Message> {
     this.#lifecycle.advance(0);
     let busyMs = 0;
     while (!this.#isStopped) {
+      if (this.#nowMs >= this.#profileFromMs) this.#profile ??= startStopwatch();
       const isBusy = this.#work();
       const mostMs = this.#flush() ? Number.POSITIVE_INFINITY : RETRY_MS;
       if (isBusy) busyMs = this.#nowMs;
@@ -136,6 +144,7 @@ class Node<State, Message extends Body, Disk> implements Surroundings {
       counts: this.#counts,
       trace: this.#trace,
       deliveries: this.#deliveries,
+      profile: this.#profile,
     };
   }
 
@@ -150,6 +159,7 @@ class Node<State, Message extends Body, Disk> implements Surroundings {
   #work(): boolean {
     let isIdle = true;
     for (this.#readClock(); this.#queue.nextMs <= this.#nowMs; this.#readClock()) {
+      enter('runtime');
       const event = this.#queue.pop();
       if (event.kind === 'fault') this.#lifecycle.advance(this.#nowMs);
       else this.#lifecycle.arrive(event.arrival, this.#nowMs, event.dueMs);
@@ -157,12 +167,17 @@ class Node<State, Message extends Body, Disk> implements Surroundings {
     }
     if (this.#obey()) isIdle = false;
     for (const [from, inbox] of this.#inboxes) {
-      for (const received of inbox.receive()) {
+      enter('link');
+      const batch = inbox.receive();
+      if (batch.length === 0) discard();
+      else enter('runtime');
+      for (const received of batch) {
         this.#readClock();
         this.#receive(from, received);
         isIdle = false;
       }
     }
+    enter(null);
     return !isIdle;
   }
 
@@ -200,12 +215,17 @@ class Node<State, Message extends Body, Disk> implements Surroundings {
   #receive(from: string, [message, sentNs, sentStep, healedMs]: Sent<Message>): void {
     const sentMs = sentNs / 1e6;
     if (healedMs !== undefined) this.#heal(healedMs);
-    const { copies, lateMs } = fateOf(this.#faults, from, this.self, sentMs, this.#random);
+    const {
+      copies,
+      lateMs,
+      copyLateMs = 0,
+    } = fateOf(this.#faults, from, this.self, sentMs, this.#random, message.type);
     for (let nth = 0; nth < Math.max(copies, 1); nth++) {
       const flight = this.#flight(from, message, sentMs, sentStep, nth > 0);
       if (this.#isTraced) this.#trace.flights.push(flight);
+      const delayMs = nth > 0 ? lateMs + copyLateMs : lateMs;
       if (copies === 0) flight.fate = 'lost';
-      else if (lateMs > 0) this.#schedule(flight, sentMs + lateMs);
+      else if (delayMs > 0) this.#schedule(flight, sentMs + delayMs);
       else this.#lifecycle.arrive(flight, this.#nowMs, sentMs);
     }
   }
@@ -215,7 +235,7 @@ class Node<State, Message extends Body, Disk> implements Surroundings {
       kind: 'message',
       from,
       to: this.self,
-      message: frozen(message),
+      message: timed('copying', frozen, message),
       sentMs,
       sentStep,
       arrivedMs: null,
@@ -234,7 +254,9 @@ class Node<State, Message extends Body, Disk> implements Surroundings {
     this.#picks = [];
     const nth = this.#counts.events++;
     const atMs = this.#nowMs;
+    const last = enter('program');
     const { sent, cancelled, timers, notes } = step(this.#program, this.#lifecycle.node, event, this);
+    enter(last);
     for (const { to, message } of sent) {
       if (to === CLIENT) {
         this.#flush(); // a client that has the reply may rely on what was sent before it

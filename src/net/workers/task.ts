@@ -8,6 +8,7 @@ import type { Fault } from '../faults.ts';
 import type { Counts } from '../network.ts';
 import type { Body } from '../program.ts';
 import type { Trace } from '../trace.ts';
+import type { Profile } from './stopwatch.ts';
 
 /**
  * A node's bell: an eventcount (src/atomics/eventcount.ts) at word 0, and CALLS, which the main thread increments after
@@ -34,6 +35,7 @@ export interface NodeTask {
   readonly seed: number;
   readonly faults: readonly Fault[];
   readonly isTraced: boolean;
+  readonly profileFromMs?: number | undefined;
   /** How long an idle node polls before it sleeps. */
   readonly pollMs: number;
   readonly bell: Words;
@@ -64,6 +66,7 @@ export interface NodeReport<State = unknown, Message extends Body = Body> {
   readonly counts: Counts;
   /** What this node has received and noted. Each node numbers its own steps. */
   readonly trace: Trace<Message>;
+  readonly profile?: Profile | undefined;
   /** Its steps. */
   readonly deliveries: readonly TimedDelivery<Message>[];
 }
