@@ -5,11 +5,11 @@ import '../kernel/loader/hooks.mjs';
 import type { NodeProgram } from '../net/program.ts';
 import { valueText } from '../net/words.ts';
 import type { Consistency } from '../replication/consistency.ts';
-import { CRASH_RECOVERY, type FaultKind } from '../replication/nemesis.ts';
+import { FAULT_KINDS } from '../replication/nemesis.ts';
+import { OUTAGES } from '../replication/outage.ts';
 import type { Protocol } from '../replication/protocol.ts';
 
 const CONSISTENCIES: readonly Consistency[] = ['linearizable', 'sequential', 'eventual'];
-const FAULT_KINDS: readonly FaultKind[] = [...CRASH_RECOVERY, 'amnesia', 'administer'];
 
 export async function defaultExportOf(path: string): Promise<unknown> {
   return (await import(pathToFileURL(path).href)).default;
@@ -22,7 +22,14 @@ export function isNodeProgram(exported: unknown): exported is NodeProgram {
 
 /** @throws FaultyFile if a field that a run needs is missing or wrong. */
 export function asProtocol(path: string, exported: unknown): Protocol {
-  const { program, consistency, tolerates, workload } = (exported ?? {}) as Partial<Protocol>;
+  const {
+    program,
+    consistency,
+    tolerates,
+    availableDuring = [],
+    maxDown,
+    workload,
+  } = (exported ?? {}) as Partial<Protocol>;
   const reject = (sentence: string): never => {
     throw new FaultyFile(path, null, sentence);
   };
@@ -32,6 +39,10 @@ export function asProtocol(path: string, exported: unknown): Protocol {
     reject(`expected consistency to be one of ${CONSISTENCIES.join(', ')}, found ${valueText(consistency)}.`);
   if (!Array.isArray(tolerates) || !tolerates.every((kind) => FAULT_KINDS.includes(kind)))
     reject(`expected tolerates to be a list of ${FAULT_KINDS.join(', ')}, found ${valueText(tolerates)}.`);
+  if (!Array.isArray(availableDuring) || !availableDuring.every((kind) => OUTAGES.includes(kind)))
+    reject(`expected availableDuring to be a list of ${OUTAGES.join(', ')}, found ${valueText(availableDuring)}.`);
+  if (maxDown !== undefined && typeof maxDown !== 'function')
+    reject(`expected maxDown to be a function, such as (replicas) => 1, found ${valueText(maxDown)}.`);
   if (consistency === 'eventual' && !workload?.operations?.every((type) => type === 'read' || type === 'write'))
     reject(
       "eventual consistency is checked for reads and writes only. Add workload: { operations: ['read', 'write'] }.",

@@ -2,9 +2,10 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { capturePrinted } from '../course/printed.ts';
 import { withProtocolBug } from '../replication/find.ts';
+import { mixedScenarioOf } from '../replication/mix.ts';
 import type { Protocol } from '../replication/protocol.ts';
 import { shrink } from '../replication/shrink.ts';
-import { runTrial, type Scenario, scenarioOf } from '../replication/trial.ts';
+import { runTrial, type Scenario } from '../replication/trial.ts';
 import { asProtocol, defaultExportOf, errorText } from './load.ts';
 import type { SearchReport, SearchRequest } from './search.ts';
 
@@ -15,8 +16,11 @@ const output = capturePrinted();
 /** Whether the search goes on. */
 function passes(protocol: Protocol, scenario: Scenario): boolean {
   const { seed } = scenario;
-  const { failure, history } = runTrial(protocol, scenario);
-  report({ kind: 'seed', operations: history.length });
+  const { failure, history, struck, outage } = runTrial(protocol, scenario);
+  const faults = [...new Set(struck.map(({ kind }) => kind))].filter(
+    (kind) => kind !== 'administer' || protocol.administer,
+  );
+  report({ kind: 'seed', operations: history.length, exercised: { replicas: scenario.replicas, faults, outage } });
   if (failure === null) return true;
   const finding = { seed, property: failure.property, sentence: failure.sentence };
   report({ kind: failure.verdict === 'fail' ? 'failure' : 'inconclusive', finding });
@@ -38,7 +42,7 @@ try {
   for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
     current = { seed };
     output.begin(current);
-    if (!passes(protocol, scenarioOf(protocol, seed, replicas))) break;
+    if (!passes(protocol, mixedScenarioOf(protocol, seed, replicas))) break;
   }
 } catch (error) {
   const sentence = errorText(path, error);

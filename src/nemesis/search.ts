@@ -10,12 +10,14 @@ import type { Consistency } from '../replication/consistency.ts';
 import type { ProtocolBug } from '../replication/find.ts';
 import type { Counterexample } from '../replication/shrink.ts';
 import type { Failure } from '../replication/trial.ts';
+import { type Coverage, type Exercised, extended, NO_COVERAGE } from './coverage.ts';
 import { errorText } from './load.ts';
 
 export interface SearchRequest {
   readonly path: string;
   readonly bug: ProtocolBug | undefined;
-  readonly replicas: number;
+  /** `undefined`: it varies by seed. */
+  readonly replicas: number | undefined;
   readonly firstSeed: number;
   readonly seeds: number;
 }
@@ -35,6 +37,7 @@ export interface Search {
   /** Seeds that have run to their end. */
   seeds: number;
   operations: number;
+  coverage: Coverage;
   /** The search ends at the first one. */
   failure: Finding | null;
   /** Seeds without a verdict. */
@@ -45,7 +48,7 @@ export interface Search {
 export type SearchReport =
   | { readonly kind: 'loading' | 'done' }
   | { readonly kind: 'loaded'; readonly consistency: Consistency }
-  | { readonly kind: 'seed'; readonly operations: number }
+  | { readonly kind: 'seed'; readonly operations: number; readonly exercised: Exercised }
   | { readonly kind: 'failure' | 'inconclusive'; readonly finding: Finding };
 
 const POLL_MS = 100;
@@ -62,7 +65,14 @@ export async function search(
   onProgress: (sofar: Search) => void,
 ): Promise<Search> {
   const { path, firstSeed } = request;
-  const result: Search = { consistency: null, seeds: 0, operations: 0, failure: null, inconclusive: [] };
+  const result: Search = {
+    consistency: null,
+    seeds: 0,
+    operations: 0,
+    coverage: NO_COVERAGE,
+    failure: null,
+    inconclusive: [],
+  };
   const worker = new Worker(moduleUrl(new URL('./search-worker.ts', import.meta.url)), {
     workerData: request,
     execArgv: ['--no-warnings'],
@@ -110,6 +120,7 @@ export async function search(
     else if (report.kind === 'seed') {
       result.seeds++;
       result.operations += report.operations;
+      result.coverage = extended(result.coverage, report.exercised);
       onProgress(result);
     }
   });

@@ -57,12 +57,14 @@ type ClientContext = Context<ClientState, Request | Reply>;
 /** Client 2 writes 2000001, 2000002 … */
 const VALUES_PER_CLIENT = 1_000_000;
 
+export const REPEAT_FINAL: Body = { type: 'repeat_final' };
+
 export function isFinished({ sessions }: ClientState, { keys }: Workload): boolean {
   return sessions.every(({ finished }) => finished > keys);
 }
 
 /**
- * Its peers are the nodes that it asks.
+ * Its peers are the nodes that it asks. Once it has finished, `REPEAT_FINAL` makes it repeat its final operations.
  *
  * @param order - the time in the history's real-time order. Default: the node's clock.
  */
@@ -161,6 +163,13 @@ export default function client(
     },
 
     onMessage(context, from, message) {
+      if (message.type === REPEAT_FINAL.type) {
+        for (const [nth, session] of context.state.sessions.entries()) {
+          session.finished = 0;
+          context.resetTimer(`${nth}`, 0, maxPauseMs);
+        }
+        return;
+      }
       const { in_reply_to, position = 0, ...result } = message as Reply;
       const nth = context.state.waiting.get(in_reply_to);
       if (nth === undefined) return; // a duplicate, or too late

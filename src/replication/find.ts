@@ -12,7 +12,7 @@ import type { Protocol } from './protocol.ts';
 export interface ProtocolBug extends Omit<SeededBug, 'of'> {
   /** Where the bug, or the rule that it breaks, is published. */
   readonly source: string;
-  /** A cluster of this size shows it soonest. */
+  /** Among the scenarios of `scenarioOf`, those of this size show it soonest. `nemesis` does not use this hint. */
   readonly replicas: number;
 }
 

@@ -21,7 +21,7 @@ export interface ProtocolFile {
   readonly services?: Readonly<Record<string, URL>>;
 }
 
-export interface ThreadTrial extends Pick<ThreadRun, 'counts' | 'pinnings'> {
+export interface ThreadTrial extends Pick<ThreadRun, 'counts' | 'pinnings' | 'profile'> {
   /** Of all clients. `violationOf` checks it. Operations that are under way at the end have an unknown outcome. */
   readonly history: History;
   readonly isOversubscribed: boolean;
@@ -50,7 +50,7 @@ export async function runOnThreads(
   const sources = options.sources ?? threadSources([path]);
   const network = await ThreadNetwork.start(fileOf, topology, { ...options, seed, sources });
   await network.run(workload.untilMs).catch(() => {}); // close throws the same error
-  const { states, counts, pinnings } = await network.close();
+  const { states, counts, pinnings, profile } = await network.close();
   const history = clients.flatMap((node) => (states[node] as ClientState).history);
-  return { history, counts, pinnings, isOversubscribed: network.isOversubscribed };
+  return { history, counts, pinnings, ...(profile && { profile }), isOversubscribed: network.isOversubscribed };
 }

@@ -5,6 +5,7 @@ import type { Random } from '../stats/random.ts';
 import type { Workload } from './client.ts';
 import type { Consistency } from './consistency.ts';
 import type { FaultKind } from './nemesis.ts';
+import type { OutageKind } from './outage.ts';
 
 /** Plain data, so that it can be sent to a thread. */
 export interface Setting {
@@ -39,6 +40,10 @@ export interface Protocol<State = unknown, Message extends Body = Body, Disk = u
   readonly workload?: Partial<Workload>;
   /** The faults under which it keeps its consistency, and after which it recovers. */
   readonly tolerates: readonly FaultKind[];
+  /** The outages during which clients must succeed. The others are tried too, but only reported. */
+  readonly availableDuring?: readonly OutageKind[];
+  /** How many replicas an outage may affect, given their states after all other faults. Default: the largest minority. */
+  maxDown?(replicas: readonly Replica<State, Disk>[]): number;
   /** Nodes that hold no replica and never fail, such as a configuration service. Clients do not ask them. */
   readonly services?: Readonly<Record<string, (setting: Setting) => NodeProgram<unknown, Message>>>;
   /** The program of a replica. */

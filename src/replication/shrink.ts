@@ -20,7 +20,8 @@ const MAX_SHOWN_MESSAGES = 60;
 /** @param failing - a scenario in which the protocol fails. The result violates the same property. */
 export function shrink(protocol: Protocol, failing: Scenario, options: TrialOptions = {}): Counterexample {
   let scenario = failing;
-  let failure = runTrial(protocol, failing, options).failure;
+  const first = runTrial(protocol, failing, options);
+  let { failure } = first;
   if (failure?.verdict !== 'fail') throw new RangeError('This scenario does not fail, so there is nothing to shrink.');
   const { property } = failure;
   let events = 0;
@@ -28,7 +29,7 @@ export function shrink(protocol: Protocol, failing: Scenario, options: TrialOpti
   const accepts = (change: Partial<Scenario>): boolean => {
     for (let nth = 0; nth < SEEDS_PER_CHANGE && events < MAX_EVENTS; nth++) {
       const smaller = { ...scenario, ...change, seed: scenario.seed + nth };
-      const { failure: found, counts } = runTrial(protocol, smaller, options);
+      const { failure: found, counts } = runTrial(protocol, smaller, { ...options, maxMs: failure!.atMs });
       events += counts.events;
       if (found?.verdict !== 'fail' || found.property !== property || found.atMs > failure!.atMs) continue;
       [scenario, failure] = [smaller, found];
@@ -38,12 +39,15 @@ export function shrink(protocol: Protocol, failing: Scenario, options: TrialOpti
   };
   const begunFaults = (): Scenario['faults'] => scenario.faults.filter(({ atMs }) => atMs <= failure!.atMs);
 
+  // What triggers have caused can be left out one by one only as plain faults.
+  if (scenario.triggers?.length) accepts({ faults: first.struck, triggers: [] });
   accepts({ faults: begunFaults() });
   if (scenario.replicas > 3) accepts({ replicas: 3 });
   if (!accepts({ faults: [] })) fewestEvents(scenario.faults, (faults) => accepts({ faults }));
   while (scenario.clients > 1 && accepts({ clients: scenario.clients - 1 }));
   if (scenario.workload.keys > 1) accepts({ workload: { ...scenario.workload, keys: 1 } });
-  const { run } = runTrial(protocol, scenario, { ...options, isTraced: true });
+  const { run, failure: last } = runTrial(protocol, scenario, { ...options, isTraced: true });
+  failure = last?.verdict === 'fail' ? last : failure;
   return { scenario: { ...scenario, faults: begunFaults() }, failure, run: upTo(run, failure.atMs) };
 }
 

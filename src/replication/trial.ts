@@ -1,36 +1,42 @@
 /** One simulated run of a protocol with clients and faults, and its verdict. Equal scenarios give equal runs. */
+import { listed } from '../io/counted.ts';
 import { type LinkLatency, uniform } from '../net/latency.ts';
 import { type Counts, Network } from '../net/network.ts';
-import type { Body, NodeProgram } from '../net/program.ts';
-import type { Sending } from '../net/step.ts';
+import type { NodeProgram } from '../net/program.ts';
 import type { Topology } from '../net/topologies.ts';
 import type { Run } from '../net/trace.ts';
 import { createRandom } from '../stats/random.ts';
-import client, { type ClientState, InvalidReply, isFinished, type Workload } from './client.ts';
+import client, { type ClientState, InvalidReply, isFinished, REPEAT_FINAL, type Workload } from './client.ts';
 import { type Violation, violationOf } from './consistency.ts';
 import type { History } from './history.ts';
-import { type PlannedFault, planFaults, strike } from './nemesis.ts';
-import type { Protocol, Setting } from './protocol.ts';
+import { type FaultPlan, injectFaults } from './inject.ts';
+import { type PlannedFault, planFaults } from './nemesis.ts';
+import { Observer } from './observer.ts';
+import { type OutageKind, outageFault, type PlannedOutage } from './outage.ts';
+import type { Protocol, Replica, Setting } from './protocol.ts';
 
-export interface Scenario {
+/** All its faults end at the workload's `untilMs`, when the network heals. */
+export interface Scenario extends FaultPlan {
   readonly seed: number;
   readonly replicas: number;
   readonly clients: number;
   readonly roundTripMs: number;
   readonly maxBatch: number;
   readonly workload: Workload;
-  /** All end at the workload's `untilMs`, when the network heals. */
-  readonly faults: readonly PlannedFault[];
+  /** It begins once the final operations have succeeded, and the clients then repeat them. */
+  readonly outage?: PlannedOutage | undefined;
 }
 
 export interface TrialOptions {
   /** Default: from 5 to 50 % of the scenario's round trip. */
   readonly latency?: LinkLatency;
   readonly isTraced?: boolean;
+  /** A run that has not ended by then fails. */
+  readonly maxMs?: number;
 }
 
 export interface Failure extends Violation {
-  /** `liveness`: the final operations did not succeed after the network had healed. */
+  /** `liveness`: the final operations did not succeed after the network had healed, or during an outage. */
   readonly property: 'invariant' | 'consistency' | 'liveness' | 'interface';
 }
 
@@ -40,6 +46,10 @@ export interface Trial {
   readonly counts: Counts;
   /** Its trace is empty unless `isTraced`. */
   readonly run: Run;
+  /** The faults that began, those of triggers too. As the faults of a scenario without triggers, they repeat the run. */
+  readonly struck: readonly PlannedFault[];
+  /** `null`: the run had none. `down`: the number of replicas that it affected. */
+  readonly outage: { readonly kind: OutageKind; readonly down: number; readonly isAvailable: boolean } | null;
 }
 
 /** In round trips. */
@@ -48,7 +58,7 @@ const [DURATION, TIMEOUT, SETTLING, RECOVERY] = [100, 6, 30, 500];
 /** A run with more messages per replica and round trip is a message storm. */
 const MAX_MESSAGE_RATE = 200;
 
-/** The scenario that a seed stands for, with the faults that the protocol tolerates. */
+/** A scenario with the faults that the protocol tolerates, as exercises are graded with. mix.ts builds harder ones on it. */
 export function scenarioOf(protocol: Protocol, seed: number, replicas = 5, roundTripMs = 20): Scenario {
   const random = createRandom(seed);
   const untilMs = DURATION * roundTripMs;
@@ -106,12 +116,18 @@ class Stop extends Error {
 /** @throws whatever the protocol's program throws. */
 export function runTrial(protocol: Protocol, scenario: Scenario, options: TrialOptions = {}): Trial {
   const { seed, roundTripMs, maxBatch, workload } = scenario;
-  const { latency = uniform(roundTripMs / 20, roundTripMs / 2), isTraced = false } = options;
+  const {
+    latency = uniform(roundTripMs / 20, roundTripMs / 2),
+    isTraced = false,
+    maxMs = Number.POSITIVE_INFINITY,
+  } = options;
   const { replicas, servers, clients, topology } = clusterOf(protocol, scenario);
   const setting: Setting = { replicas, roundTripMs, maxBatch };
   const invariant = protocol.invariant?.(setting);
   const victims = { ...setting, servers, administer: protocol.administer?.bind(protocol, setting) };
-  let leader: string | undefined;
+  const observer = new Observer(replicas, roundTripMs);
+  const struck: PlannedFault[] = [];
+  let outage: Trial['outage'] = null;
   let ticks = 0;
 
   const programOf = (node: string): NodeProgram =>
@@ -119,52 +135,72 @@ export function runTrial(protocol: Protocol, scenario: Scenario, options: TrialO
       ? client({ ...workload, number: clients.indexOf(node) + 1 }, () => ++ticks)
       : (protocol.services?.[node] ?? protocol.program)(setting);
   const network: Network = new Network(programOf, topology, { seed, latency, isTraced });
-  const maxMessages =
+  const replicaOf = (name: string): Replica<unknown, unknown> => ({
+    name,
+    state: network.stateOf(name),
+    disk: network.diskOf(name),
+  });
+  let maxMessages =
     MAX_MESSAGE_RATE * replicas.length * (workload.untilMs / roundTripMs + SETTLING) * workload.sessions;
   network.afterStep = (name, sent) => {
+    if (network.nowMs > maxMs) throw new Stop('liveness', `The run has not ended after ${Math.round(maxMs)} ms.`);
     if (!replicas.includes(name)) return;
-    if (leads(sent, replicas)) leader = name;
-    const sentence = invariant?.({ name, state: network.stateOf(name), disk: network.diskOf(name) }, sent);
+    observer.see(name, sent, network.nowMs);
+    const sentence = invariant?.(replicaOf(name), sent);
     if (sentence !== undefined) throw new Stop('invariant', sentence);
     if (network.counts.messages > maxMessages)
       throw new Stop('liveness', `The nodes sent more than ${maxMessages.toLocaleString('en')} messages.`);
   };
   const states = (): ClientState[] => clients.map((node) => network.stateOf(node) as ClientState);
 
-  function runFaults(): void {
-    for (const planned of scenario.faults) {
-      if (Math.max(planned.atMs, network.nowMs) >= workload.untilMs) break;
-      network.run(planned.atMs);
-      if (planned.target === 'next leader') {
-        const [last, untilMs] = [leader, Math.min(network.nowMs + TIMEOUT * 2 * roundTripMs, workload.untilMs)];
-        while (leader === last && network.nowMs < untilMs) network.run(network.nowMs + roundTripMs / 10);
-        network.run(network.nowMs + 2 * roundTripMs * (planned.seed / 2 ** 32));
-      }
-      strike(network, planned, leader, victims);
-    }
-    network.run(workload.untilMs);
-    network.heal();
-  }
-
-  function runFinalOperations(): void {
-    if (workload.finalFromMs === undefined) return;
-    const deadlineMs = workload.finalFromMs + RECOVERY * roundTripMs;
+  /** @param since - what has happened, for the sentence if the operations do not succeed in time. */
+  function runFinalOperations(fromMs: number, since: string): void {
+    const deadlineMs = fromMs + RECOVERY * roundTripMs;
     while (!states().every((state) => isFinished(state, workload))) {
-      if (network.nowMs >= deadlineMs) {
-        const healed = `All faults ended at ${Math.round(workload.untilMs)} ms`;
+      if (network.nowMs >= deadlineMs)
         throw new Stop(
           'liveness',
-          `${healed}, but at ${Math.round(deadlineMs)} ms the clients still cannot write and read.`,
+          `${since}, but at ${Math.round(deadlineMs)} ms the clients still cannot write and read.`,
         );
-      }
       network.run(network.nowMs + roundTripMs);
+    }
+  }
+
+  function runOutage(planned: PlannedOutage): void {
+    const down = protocol.maxDown?.(replicas.map(replicaOf)) ?? (replicas.length - 1) >> 1;
+    if (!(Number.isInteger(down) && down >= 0 && down < replicas.length))
+      throw new RangeError(
+        `Expected maxDown to return a whole number from 0 to ${replicas.length - 1}, found ${down}.`,
+      );
+    if (down === 0) return;
+    const { kind } = planned;
+    const period = { startMs: network.nowMs, endMs: network.nowMs + (RECOVERY + 1) * roundTripMs };
+    const fault = outageFault(planned, victims, observer.leader, down, period);
+    network.inject(fault);
+    maxMessages += MAX_MESSAGE_RATE * replicas.length * RECOVERY * workload.sessions;
+    for (const node of clients) network.request(node, REPEAT_FINAL);
+    outage = { kind, down, isAvailable: false };
+    try {
+      const since = `Since ${Math.round(period.startMs)} ms the only fault is an outage of ${listed(fault.nodes)} (${kind}), and ${replicas.length - down} of ${replicas.length} replicas are healthy`;
+      runFinalOperations(period.startMs, since);
+      outage = { kind, down, isAvailable: true };
+    } catch (error) {
+      const isStall = error instanceof Stop && error.property === 'liveness';
+      if (!isStall || protocol.availableDuring?.includes(kind)) throw error;
     }
   }
 
   let stop: Failure | null = null;
   try {
-    runFaults();
-    runFinalOperations();
+    injectFaults(network, scenario, workload.untilMs, observer, victims, (fault) => struck.push(fault));
+    network.heal();
+    if (workload.finalFromMs !== undefined) {
+      runFinalOperations(
+        workload.finalFromMs,
+        `All faults ended at ${Math.round(Math.min(network.nowMs, workload.untilMs))} ms`,
+      );
+      if (scenario.outage) runOutage(scenario.outage);
+    }
   } catch (error) {
     if (!(error instanceof Stop || error instanceof InvalidReply)) throw error;
     const property = error instanceof Stop ? error.property : 'interface';
@@ -176,12 +212,5 @@ export function runTrial(protocol: Protocol, scenario: Scenario, options: TrialO
   const failure =
     violation?.verdict === 'fail' || (violation && !stop) ? { ...violation, property: 'consistency' as const } : stop;
   const run = { nodes: [...clients, ...servers], trace: network.trace, faults: network.faults };
-  return { failure, history, counts: network.counts, run };
-}
-
-/** Judged from outside, so that it works for any program: a node that addresses all other replicas in one step. */
-function leads(sent: readonly Sending<Body>[], replicas: readonly string[]): boolean {
-  return (
-    sent.length > 1 && new Set(sent.map(({ to }) => to)).intersection(new Set(replicas)).size > replicas.length >> 1
-  );
+  return { failure, history, counts: network.counts, run, struck, outage };
 }

@@ -1,6 +1,7 @@
 /** The terminal output of `nemesis`. */
 import { counted } from '../../io/counted.ts';
 import { printable } from '../../io/text-width.ts';
+import { coverageText } from '../../nemesis/coverage.ts';
 import { faultLines, shrunkText } from '../../nemesis/page.ts';
 import type { Finding, Search } from '../../nemesis/search.ts';
 import { runColumns } from '../../net/columns.ts';
@@ -24,15 +25,10 @@ const MAX_COLUMNS = 120;
 /** The page has more. */
 const MAX_EVENTS = 24;
 
-export function printVerdict(
-  output: TextOutput,
-  name: string,
-  replicas: number,
-  verdict: Verdict,
-  found: Search,
-): void {
-  const { consistency, seeds, operations, failure, inconclusive } = found;
-  const amount = `${counted(seeds, 'seed')} (${replicas} replicas, ${counted(operations, 'operation')})`;
+export function printVerdict(output: TextOutput, name: string, verdict: Verdict, found: Search): void {
+  const { consistency, seeds, operations, coverage, failure, inconclusive } = found;
+  const sizes = [...new Set([coverage.replicas[0] ?? 0, coverage.replicas.at(-1) ?? 0])].join(' to ');
+  const amount = `${counted(seeds, 'seed')} (${sizes} replicas, ${counted(operations, 'operation')})`;
   const texts: Record<Verdict, string> = {
     pass: `${consistency && CONSISTENT[consistency]} in ${amount}`,
     fail: `seed ${failure?.seed} fails`,
@@ -41,6 +37,8 @@ export function printVerdict(
   };
   const [colour, mark] = MARKS[verdict];
   output.line(`${paint(output, colour, mark)} ${printable(name)}: ${texts[verdict]}`);
+  if (verdict !== 'fail' && seeds > 0)
+    paragraph(output, coverageText(coverage), coverage.unavailableDuring.length > 0 ? 'yellow' : 'dim');
 }
 
 export function printFinding(output: TextOutput, { sentence, shrunk, printed }: Finding): void {

@@ -6,6 +6,7 @@ import { writePage } from '../../io/write-page.ts';
 import { failurePage, faultLines } from '../../nemesis/page.ts';
 import { type Finding, type Search, type SearchRequest, search } from '../../nemesis/search.ts';
 import { findProtocols } from '../../replication/find.ts';
+import { SIZES } from '../../replication/mix.ts';
 import { type Arguments, type Flags, knownName, seedOf, wholeNumber } from '../terminal/arguments.ts';
 import { fromCaller, REPORTS, toCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -16,16 +17,16 @@ import { writableFolder } from '../terminal/writable-folder.ts';
 import { printFinding, printVerdict, type Verdict } from './nemesis-print.ts';
 import { type NamedProtocol, protocolNamed } from './protocol-named.ts';
 
-const [SEEDS, SEEDS_PER_BUG, REPLICAS, TIMEOUT_S] = [200, 3000, 5, 10];
+const [SEEDS, TIMEOUT_S] = [1500, 10];
+const [MIN_SIZE, MAX_SIZE] = [Math.min(...SIZES), Math.max(...SIZES)];
+/** Fewer seeds take so little time that a log needs no progress. */
+const MIN_SEEDS_FOR_PROGRESS = 200;
 
 const FLAGS = {
-  seeds: {
-    type: 'string',
-    what: `the number of seeds (default: ${SEEDS}; ${SEEDS_PER_BUG} with --bug, 1 with --seed)`,
-  },
+  seeds: { type: 'string', what: `the number of seeds (default: ${SEEDS}; 1 with --seed)` },
   seed: { type: 'string', what: 'repeat this seed, or start from it with --seeds (default: 1)' },
   bug: { type: 'string', what: 'run the protocol with this seeded bug' },
-  replicas: { type: 'string', what: `from 3 to 9 (default: ${REPLICAS}, or what shows the --bug soonest)` },
+  replicas: { type: 'string', what: `from 3 to 9 (default: ${MIN_SIZE} to ${MAX_SIZE}, by seed)` },
   timeout: { type: 'string', what: `seconds of CPU time that one seed may take (default: ${TIMEOUT_S})` },
   out: { type: 'string', what: 'the folder for the page of a failure (default: reports/nemesis)' },
   json: { type: 'boolean', what: 'print events as NDJSON on stdout, everything else on stderr' },
@@ -34,9 +35,9 @@ const FLAGS = {
 export default {
   usage: '[PROTOCOL|FILE…] [flags]',
   flags: FLAGS,
-  examples: ['raft --seeds 1000', 'raft --bug leader-reads-locally', 'mine.ts'],
+  examples: ['raft --seeds 10000', 'raft --bug leader-reads-locally', 'mine.ts'],
   notes: [
-    'Each seed is one simulated run with its own clients and faults. Without a PROTOCOL, all protocols are tested. ' +
+    'Each seed is one simulated run with its own cluster size, clients and faults. Without a PROTOCOL, all protocols are tested. ' +
       'The test of a protocol stops at its first failure, which is shrunk. See docs/guide/replication.md.',
     'Exit codes: 0 all passed, 2 invalid command line or file, 4 failure found, 5 inconclusive, 130 interrupted.',
   ],
@@ -53,7 +54,7 @@ async function run(args: Arguments): Promise<number> {
   const stop = new AbortController();
   const output = new Output(args.has('json'), stop);
   output.handleInterrupts('finished seeds');
-  const [{ firstSeed, seeds, replicas, bug }] = tasks;
+  const [{ firstSeed, seeds, replicas = MAX_SIZE, bug }] = tasks;
   output.event('start', { protocols: tasks.map(({ word }) => word), seed: firstSeed, seeds, replicas, bug: bug?.name });
   if (bug) paragraph(output, `The bug ${bug.name} is from ${bug.source}.`);
 
@@ -62,7 +63,10 @@ async function run(args: Arguments): Promise<number> {
     if (stop.signal.aborted) break;
     const found = await search(task, maxSeconds, stop.signal, (sofar) => {
       // Without a line that can be redrawn, the verdicts of several protocols show the progress.
-      if (output.progress.isRedrawn || (tasks.length === 1 && sofar.seeds >= seeds / 10 && seeds >= SEEDS))
+      if (
+        output.progress.isRedrawn ||
+        (tasks.length === 1 && sofar.seeds >= seeds / 10 && seeds >= MIN_SEEDS_FOR_PROGRESS)
+      )
         output.progress.step(sofar.seeds, seeds, task.word, 'seeds');
     });
     output.progress.end();
@@ -88,14 +92,15 @@ async function tasksOf(args: Arguments): Promise<Task[]> {
   const names = bugs.map(({ name }) => name);
   const bug = typed === undefined ? undefined : bugs[names.indexOf(knownName(`bug of ${word}`, typed, names))];
   const isReplay = args.text('seed') !== undefined;
-  const seeds = wholeNumber('seeds', args.text('seeds') ?? `${isReplay ? 1 : bug ? SEEDS_PER_BUG : SEEDS}`, 1, 1e9);
-  const replicas = wholeNumber('replicas', args.text('replicas') ?? `${bug?.replicas ?? REPLICAS}`, 3, 9);
+  const seeds = wholeNumber('seeds', args.text('seeds') ?? `${isReplay ? 1 : SEEDS}`, 1, 1e9);
+  const size = args.text('replicas');
+  const replicas = size === undefined ? undefined : wholeNumber('replicas', size, 3, 9);
   return named.map((one) => ({ ...one, bug, replicas, seeds, firstSeed: isReplay ? seedOf(args) : 1 }));
 }
 
 function report(output: Output, task: Task, found: Search, folder: string): Verdict {
   const { word, name, bug, replicas } = task;
-  const { failure, inconclusive, seeds, operations } = found;
+  const { failure, inconclusive, seeds, operations, coverage } = found;
   const verdict = failure
     ? 'fail'
     : inconclusive.length > 0
@@ -106,9 +111,9 @@ function report(output: Output, task: Task, found: Search, folder: string): Verd
   const commandOf = ({ seed }: Finding): string =>
     commandLine(
       'nemesis',
-      `${shellWord(word)}${bug ? ` --bug ${bug.name}` : ''} --replicas ${replicas} --seed ${seed}`,
+      `${shellWord(word)}${bug ? ` --bug ${bug.name}` : ''}${replicas ? ` --replicas ${replicas}` : ''} --seed ${seed}`,
     );
-  printVerdict(output, word, replicas, verdict, found);
+  printVerdict(output, word, verdict, found);
   if (bug && verdict === 'pass') output.line('These seeds did not show the bug. Try more with --seeds.');
   const shown = failure ?? inconclusive.at(-1);
   let page: string | null = null;
@@ -123,7 +128,7 @@ function report(output: Output, task: Task, found: Search, folder: string): Verd
     output.line(`Diagram: ${toCaller(page)}`);
   }
   output.event('protocol', {
-    ...{ protocol: word, verdict, seeds, operations, inconclusive: inconclusive.map(({ seed }) => seed) },
+    ...{ protocol: word, verdict, seeds, operations, coverage, inconclusive: inconclusive.map(({ seed }) => seed) },
     failure: failure && {
       ...{ seed: failure.seed, property: failure.property, sentence: failure.sentence },
       ...{ faults: failure.shrunk ? faultLines(failure.shrunk) : null, command: commandOf(failure), page },

@@ -8,10 +8,15 @@ export class Progress {
   next: number;
   /** The receiver has acknowledged the log up to here. */
   stored = 0;
+  /** The receiver has answered since the last `checkQuorum`. */
+  isActive = false;
   #isBusy = false;
+  /** Where the latest batch began. */
+  #sentFrom: number;
 
   constructor(next: number) {
     this.next = next;
+    this.#sentFrom = next;
   }
 
   /** Is there something to send, and nothing under way? */
@@ -22,12 +27,14 @@ export class Progress {
   /** The entries from `next` on. A heartbeat takes them too, which retransmits what was lost. */
   batchOf<Entry>(log: readonly Entry[], maxBatch: number): Entry[] {
     this.#isBusy = this.next < log.length;
+    this.#sentFrom = this.next;
     return log.slice(this.next, this.next + maxBatch);
   }
 
-  /** Only progress ends the wait: a duplicate must not start a second stream of batches. */
+  /** Only progress with the latest batch ends the wait: a late or duplicate answer must not start a second stream of batches. */
   acknowledge(position: number): void {
-    if (position > this.next) this.#isBusy = false;
+    if (position > this.#sentFrom) this.#isBusy = false;
+    this.isActive = true;
     this.next = position;
     this.stored = Math.max(this.stored, position);
   }
@@ -36,6 +43,16 @@ export class Progress {
 /** The position up to which `quorum` nodes store the log: the leader, and its followers. */
 export function storedBy(quorum: number, own: number, followers: ReadonlyMap<string, Progress>): number {
   return [own, ...followers.values().map(({ stored }) => stored)].sort((a, b) => b - a)[quorum - 1];
+}
+
+/**
+ * Have `quorum` nodes, the leader included, answered since the last call? If not, the leader must step down: if it can still
+ * send, its heartbeats keep the others from replacing it (Ongaro, Consensus: Bridging Theory and Practice, 2014, §6.2).
+ */
+export function checkQuorum(quorum: number, followers: ReadonlyMap<string, Progress>): boolean {
+  const active = [...followers.values()].filter(({ isActive }) => isActive);
+  for (const progress of active) progress.isActive = false;
+  return 1 + active.length >= quorum;
 }
 
 export function majorityOf(nodes: readonly string[]): number {

@@ -6,6 +6,7 @@
 import type { Context, NodeProgram } from '../../net/program.ts';
 import { type Command, isRequest, type Reply, type Request } from '../kv.ts';
 import { CRASH_RECOVERY } from '../nemesis.ts';
+import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
 import { majorityOf } from './_log.ts';
 import { isNewer, newestOf, notSupported, replyWith, UNWRITTEN, type Version, type Versions } from './_versions.ts';
@@ -110,5 +111,6 @@ export default {
   consistency: 'linearizable',
   workload: { operations: ['read', 'write'], retriesWrites: false },
   tolerates: CRASH_RECOVERY,
+  availableDuring: OUTAGES,
   program,
 } satisfies Protocol<State, Message, Disk>;

@@ -8,6 +8,7 @@
 import type { Context, NodeProgram } from '../../net/program.ts';
 import { type Command, isRequest, type Reply, type Request, Store } from '../kv.ts';
 import { CRASH_RECOVERY } from '../nemesis.ts';
+import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
 import { appliedAlike, majorityOf } from './_log.ts';
 
@@ -179,6 +180,7 @@ export default {
   omits: ['the Byzantine protocol B', "Rabia's common coin", 'batching (a slot holds one command)', 'log compaction'],
   consistency: 'linearizable',
   tolerates: CRASH_RECOVERY,
+  availableDuring: OUTAGES,
   program,
   invariant: () => appliedAlike(({ log }, slot) => log[slot]),
 } satisfies Protocol<State, Message, Disk>;

@@ -8,6 +8,7 @@
 import type { Context, NodeProgram } from '../../net/program.ts';
 import { type Command, isRequest, type Reply, type Request, Store, unavailable } from '../kv.ts';
 import { CRASH_RECOVERY } from '../nemesis.ts';
+import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
 import { appliedAlike, Progress } from './_log.ts';
 
@@ -24,9 +25,10 @@ interface Configuration {
 }
 
 type Rpc =
-  /** `synced`: the sender has caught up after joining in this epoch. */
-  | { readonly type: 'ping'; readonly sentMs: number; readonly synced: number }
-  | { readonly type: 'lease'; readonly sentMs: number; readonly configuration: Configuration }
+  /** `synced`: the sender has caught up after joining in this epoch. `hears`: the service's answers reach it. */
+  | { readonly type: 'ping'; readonly sentMs: number; readonly synced: number; readonly hears: boolean }
+  /** `sentMs`: that of the ping, or null if it grants no lease. */
+  | { readonly type: 'lease'; readonly sentMs: number | null; readonly configuration: Configuration }
   | {
       readonly type: 'forward';
       readonly epoch: number;
@@ -50,6 +52,8 @@ export interface Disk {
 export interface State {
   successor: Progress;
   leaseUntilMs: number;
+  /** When the service last answered, or the replica started. */
+  answeredMs: number;
   applied: number;
   readonly store: Store;
 }
@@ -94,11 +98,12 @@ function replica({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
     node.send(predecessor, { type: 'ack', epoch, position: disk.log.length, committed: disk.committed });
   }
 
-  function onLease(node: Link, sentMs: number, configuration: Configuration): void {
+  function onLease(node: Link, sentMs: number | null, configuration: Configuration): void {
     const { state, disk, self } = node;
+    state.answeredMs = node.now();
     if (configuration.epoch < disk.configuration.epoch) return;
     // It counts from the ping, so it ends before the service stops waiting for this node.
-    state.leaseUntilMs = Math.max(state.leaseUntilMs, sentMs + LEASE * roundTripMs);
+    if (sentMs !== null) state.leaseUntilMs = Math.max(state.leaseUntilMs, sentMs + LEASE * roundTripMs);
     if (configuration.epoch === disk.configuration.epoch) return;
     // The chain has gone on without this node, and may have put other commands after the committed ones.
     if (configuration.joined[self] !== disk.configuration.joined[self]) disk.log.length = disk.committed;
@@ -118,7 +123,8 @@ function replica({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
   }
 
   function tick(node: Link): void {
-    node.send(SERVICE, { type: 'ping', sentMs: node.now(), synced: node.disk.synced });
+    const hears = node.now() - node.state.answeredMs <= LEASE * roundTripMs;
+    node.send(SERVICE, { type: 'ping', sentMs: node.now(), synced: node.disk.synced, hears });
     propagate(node, node.disk.log.length, true);
     node.setTimer('tick', roundTripMs);
   }
@@ -126,7 +132,13 @@ function replica({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
   return {
     init(node) {
       node.disk ??= { configuration: firstConfiguration(replicas), synced: 0, log: [], committed: 0 };
-      node.state = { successor: new Progress(node.disk.committed), leaseUntilMs: 0, applied: 0, store: new Store() };
+      node.state = {
+        successor: new Progress(node.disk.committed),
+        leaseUntilMs: 0,
+        answeredMs: node.now(),
+        applied: 0,
+        store: new Store(),
+      };
       tick(node as Link);
     },
 
@@ -172,6 +184,11 @@ function service({ replicas, roundTripMs }: Setting): NodeProgram<ServiceState, 
     onMessage(node, from, message) {
       if (message.type !== 'ping') return;
       const { state } = node;
+      // A replica that sends but does not receive would block the chain, so it counts as silent.
+      if (!message.hears) {
+        node.send(from, { type: 'lease', sentMs: null, configuration: state.configuration });
+        return;
+      }
       state.heardMs.set(from, node.now());
       if (from === state.joiner && message.synced === state.configuration.joined[from]) state.joiner = null;
       const { chain } = state.configuration;
@@ -196,6 +213,12 @@ export default {
   omits: ['replication of the configuration service', 'several chains', 'serving while a new tail catches up'],
   consistency: 'linearizable',
   tolerates: CRASH_RECOVERY,
+  availableDuring: OUTAGES,
+  // One member that has caught up must remain.
+  maxDown(replicas) {
+    const [{ joined }] = replicas.map(({ disk }) => disk!.configuration).sort((a, b) => b.epoch - a.epoch);
+    return replicas.filter(({ name, disk }) => disk!.synced === joined[name]).length - 1;
+  },
   services: { [SERVICE]: service },
   program: replica,
   invariant: () => appliedAlike(({ log }, index) => log[index]),

@@ -6,8 +6,9 @@
 import type { Context, NodeProgram } from '../../net/program.ts';
 import { type Command, isRequest, type Reply, type Request, Store, unavailable } from '../kv.ts';
 import { CRASH_RECOVERY } from '../nemesis.ts';
+import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
-import { appliedAlike, Progress, storedBy } from './_log.ts';
+import { appliedAlike, checkQuorum, Progress, storedBy } from './_log.ts';
 
 interface Accepted {
   readonly ballot: number;
@@ -41,6 +42,8 @@ export interface Disk {
 
 export interface State {
   role: 'follower' | 'candidate' | 'leader';
+  /** Until then, the leader that this node has last heard counts as alive. */
+  leaderAliveUntilMs: number;
   /** Of a candidate, by acceptor. */
   readonly promises: Map<string, readonly (Accepted | null)[]>;
   readonly followers: Map<string, Progress>;
@@ -50,15 +53,20 @@ export interface State {
 
 type Paxos = Context<State, Message, Disk> & { readonly disk: Disk };
 
+function defaultQuorumOf(replicas: number): number {
+  return Math.min(replicas, Math.max(2, replicas >> 1));
+}
+
 /** @param replicationQuorum - from 1 to all replicas. Default: half of them, but at least two. */
 export function multiPaxos(
   { replicas, roundTripMs, maxBatch }: Setting,
-  replicationQuorum: number = Math.min(replicas.length, Math.max(2, replicas.length >> 1)),
+  replicationQuorum: number = defaultQuorumOf(replicas.length),
 ): NodeProgram<State, Message, Disk> {
   const electionQuorum = replicas.length - replicationQuorum + 1;
   /** No two nodes share a ballot. */
   const ownerOf = (ballot: number): string => replicas[ballot % replicas.length];
-  const awaitLeader = (node: Paxos): void => node.resetTimer('election', 3 * roundTripMs, 6 * roundTripMs);
+  const electionMs = 3 * roundTripMs;
+  const awaitLeader = (node: Paxos): void => node.resetTimer('election', electionMs, 2 * electionMs);
 
   // Phase 1
 
@@ -90,6 +98,7 @@ export function multiPaxos(
     state.role = 'leader';
     for (const peer of node.peers) state.followers.set(peer, new Progress(state.applied));
     node.cancelTimer('election');
+    node.resetTimer('quorum', 2 * electionMs);
     sendHeartbeat(node);
   }
 
@@ -110,9 +119,18 @@ export function multiPaxos(
     node.resetTimer('heartbeat', roundTripMs);
   }
 
+  function onQuorumTimer(node: Paxos): void {
+    if (checkQuorum(replicationQuorum, node.state.followers)) node.setTimer('quorum', 2 * electionMs);
+    else {
+      node.state.role = 'follower';
+      awaitLeader(node);
+    }
+  }
+
   function onAccept(node: Paxos, { ballot, from, commands, chosen }: Extract<Rpc, { type: 'accept' }>): void {
     const { state, disk } = node;
     awaitLeader(node);
+    state.leaderAliveUntilMs = node.now() + electionMs;
     for (const [nth, command] of commands.entries()) disk.log[from + nth] = { ballot, command };
     // A slot with an older ballot may hold another command than the one that was chosen.
     let position = state.applied;
@@ -137,6 +155,8 @@ export function multiPaxos(
         node.send(from, { type: 'preempted', ballot: disk.promised });
       return;
     }
+    // While a leader is alive, a candidate that cannot hear it must not preempt it again and again.
+    if (message.type === 'prepare' && (state.role === 'leader' || node.now() < state.leaderAliveUntilMs)) return;
     if (message.ballot > disk.promised) {
       disk.promised = message.ballot;
       state.role = 'follower';
@@ -155,7 +175,14 @@ export function multiPaxos(
   return {
     init(node) {
       node.disk ??= { promised: 0, log: [] };
-      node.state = { role: 'follower', promises: new Map(), followers: new Map(), applied: 0, store: new Store() };
+      node.state = {
+        role: 'follower',
+        leaderAliveUntilMs: 0,
+        promises: new Map(),
+        followers: new Map(),
+        applied: 0,
+        store: new Store(),
+      };
       awaitLeader(node as Paxos);
     },
 
@@ -171,6 +198,7 @@ export function multiPaxos(
 
     onTimer(node, name) {
       if (name === 'election') campaign(node as Paxos);
+      else if (name === 'quorum' && node.state.role === 'leader') onQuorumTimer(node as Paxos);
       else if (node.state.role === 'leader') sendHeartbeat(node as Paxos);
     },
   };
@@ -183,6 +211,9 @@ export default {
   omits: ['reconfiguration', 'snapshots', 'choosing slots out of order', 'grid quorums', 'sending only to a quorum'],
   consistency: 'linearizable',
   tolerates: CRASH_RECOVERY,
+  availableDuring: OUTAGES,
+  // An election quorum must remain.
+  maxDown: (replicas) => defaultQuorumOf(replicas.length) - 1,
   program: (setting) => multiPaxos(setting),
   invariant: () => appliedAlike(({ log }, slot) => log[slot].command),
 } satisfies Protocol<State, Message, Disk>;

@@ -5,6 +5,7 @@
 import type { Body, Context, NodeProgram } from '../../net/program.ts';
 import { type Command, isRequest, type Reply, type Request, Store, unavailable } from '../kv.ts';
 import { CRASH_RECOVERY } from '../nemesis.ts';
+import { OUTAGES } from '../outage.ts';
 import type { Invariant, Protocol, Setting } from '../protocol.ts';
 
 /** With neither a command nor members, it is the no-op with which a leader begins its term. */
@@ -61,6 +62,8 @@ export interface State {
   readonly votes: Set<string>;
   /** Of a leader. */
   readonly followers: Map<string, Follower>;
+  /** Of a leader: the nodes that have answered since it last checked its quorum. */
+  readonly active: Set<string>;
   /** The latest entry with members, committed or not (§4.1). */
   configurationIndex: number;
   commitIndex: number;
@@ -121,7 +124,19 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
     for (const peer of node.peers) state.followers.set(peer, { next: disk.log.length, match: 0, isBusy: false });
     node.cancelTimer('election');
     node.resetTimer('heartbeat', heartbeatMs);
+    awaitQuorum(node);
     propose(node, { term: disk.term });
+  }
+
+  function awaitQuorum(node: Raft): void {
+    node.state.active.clear();
+    node.resetTimer('quorum', 2 * electionMs);
+  }
+
+  /** A leader that hears no majority steps down, or its heartbeats could keep the others from replacing it (§6.2). */
+  function checkQuorum(node: Raft): void {
+    if (isMajority(node, (member) => member === node.self || node.state.active.has(member))) awaitQuorum(node);
+    else stepDown(node, node.disk.term);
   }
 
   // Log replication (§3.5)
@@ -179,6 +194,7 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
 
   function onAppendResult(node: Raft, peer: string, success: boolean, index: number): void {
     const follower = node.state.followers.get(peer)!;
+    node.state.active.add(peer);
     if (success) follower.match = Math.max(follower.match, index);
     const next = Math.max(follower.match, success ? index : Math.min(index, follower.next - 1)) + 1;
     // A result without news may be a duplicate, and must not start a second stream of appends.
@@ -221,9 +237,9 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
 
   function onRpc(node: Raft, from: string, message: Rpc): void {
     const { state, disk } = node;
-    // A node that hears its leader ignores candidates, so that a removed node cannot depose it (§4.2.3).
+    // A leader and the nodes that hear it ignore candidates, so that a removed node cannot depose it (§4.2.3).
     const hasLeader = state.role === 'follower' && state.leader !== null && node.now() - state.heardMs < electionMs;
-    if (message.type === 'request_vote' && hasLeader) return;
+    if (message.type === 'request_vote' && (hasLeader || state.role === 'leader')) return;
     if (message.term > disk.term) stepDown(node, message.term);
     if (message.term < disk.term) {
       if (message.type === 'append')
@@ -238,7 +254,7 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
     init(node) {
       node.disk ??= { term: 0, votedFor: null, log: [{ term: 0, members: replicas }] };
       node.state = {
-        ...{ role: 'follower', leader: null, heardMs: 0, votes: new Set(), followers: new Map() },
+        ...{ role: 'follower', leader: null, heardMs: 0, votes: new Set(), followers: new Map(), active: new Set() },
         ...{
           configurationIndex: node.disk.log.findLastIndex(({ members }) => members),
           commitIndex: 0,
@@ -261,6 +277,7 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
     onTimer(context, name) {
       const node = context as Raft;
       if (name === 'election') startElection(node);
+      else if (name === 'quorum' && node.state.role === 'leader') checkQuorum(node);
       else if (node.state.role === 'leader') {
         for (const peer of node.peers) replicate(node, peer);
         node.setTimer('heartbeat', heartbeatMs);
@@ -310,6 +327,10 @@ export default {
   ],
   consistency: 'linearizable',
   tolerates: [...CRASH_RECOVERY, 'administer'],
+  availableDuring: OUTAGES,
+  // A minority of the members, who may be fewer than the replicas.
+  maxDown: (replicas) =>
+    Math.min(...replicas.map(({ state, disk }) => (disk!.log[state!.configurationIndex].members!.length - 1) >> 1)),
   program,
   invariant,
   administer: ({ replicas }, random): Reconfigure => ({

@@ -5,8 +5,9 @@
 import type { Context, NodeProgram } from '../../net/program.ts';
 import { type Command, isRequest, type Reply, type Request, Store, unavailable } from '../kv.ts';
 import { CRASH_RECOVERY } from '../nemesis.ts';
+import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
-import { appliedAlike, majorityOf, Progress, storedBy } from './_log.ts';
+import { appliedAlike, checkQuorum, majorityOf, Progress, storedBy } from './_log.ts';
 
 /** A replica's log, and the last view in which its status was normal. */
 interface Candidate {
@@ -22,6 +23,8 @@ type Rpc = { readonly view: number } & (
   | { readonly type: 'start_view'; readonly log: readonly Command[] }
   /** The sender has missed the start of this view. */
   | { readonly type: 'get_state' }
+  /** To the primary of an earlier view: the sender has left that view, and can rejoin only through a view change. */
+  | { readonly type: 'left_view' }
 );
 
 type Message = Rpc | Request | Reply;
@@ -34,6 +37,8 @@ export interface Disk {
 }
 
 export interface State {
+  /** Until then, the primary that this replica has last heard counts as alive. */
+  primaryAliveUntilMs: number;
   /** The replicas that have started the change to this view. */
   readonly starters: Set<string>;
   /** Of the next primary. */
@@ -50,7 +55,10 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
   const primaryOf = ({ view }: Disk): string => replicas[view % replicas.length];
   const isNormal = ({ view, normalView }: Disk): boolean => view === normalView;
   const isPrimary = ({ disk, self }: Replica): boolean => isNormal(disk) && primaryOf(disk) === self;
-  const awaitPrimary = (node: Replica): void => node.resetTimer('timeout', 3 * roundTripMs, 4 * roundTripMs);
+  const timeoutMs = 3 * roundTripMs;
+  const awaitPrimary = (node: Replica): void => node.resetTimer('timeout', timeoutMs, timeoutMs + roundTripMs);
+  const hasPrimary = (node: Replica): boolean =>
+    isPrimary(node) || (isNormal(node.disk) && node.now() < node.state.primaryAliveUntilMs);
 
   // Normal operation (§4.1)
 
@@ -70,6 +78,7 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
     if (from <= disk.log.length) disk.log.push(...commands.slice(disk.log.length - from));
     apply(node, Math.min(commit, disk.log.length));
     awaitPrimary(node);
+    node.state.primaryAliveUntilMs = node.now() + timeoutMs;
     node.send(primaryOf(disk), { type: 'prepare_ok', view: disk.view, position: disk.log.length });
   }
 
@@ -85,6 +94,7 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
   function lead(node: Replica): void {
     node.note(`primary of view ${node.disk.view}`);
     for (const peer of node.peers) node.state.backups.set(peer, new Progress(node.disk.log.length));
+    node.resetTimer('quorum', 2 * timeoutMs);
     replicate(node, true);
   }
 
@@ -93,6 +103,7 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
   /** From here on, the replica accepts nothing from an earlier view. */
   function enterView(node: Replica, view: number): void {
     node.disk.view = view;
+    node.cancelTimer('quorum');
     node.state.starters.clear();
     node.state.candidates.clear();
     awaitPrimary(node);
@@ -125,10 +136,15 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
 
   function onRpc(node: Replica, from: string, message: Rpc): void {
     const { state, disk } = node;
+    // While a primary is alive, a backup that cannot hear it must not force one view change after another.
+    if (message.type === 'start_view_change' && hasPrimary(node) && from !== primaryOf(disk)) return;
+    if (message.type === 'prepare' && message.view < disk.view && !isNormal(disk))
+      node.send(from, { type: 'left_view', view: disk.view });
     if (message.view < disk.view) return;
     if (message.view > disk.view) {
       enterView(node, message.view);
-      if (message.type === 'start_view_change' || message.type === 'do_view_change') startViewChange(node);
+      if (message.type === 'start_view_change' || message.type === 'do_view_change' || message.type === 'left_view')
+        startViewChange(node);
     }
     if (isNormal(disk)) {
       if (message.type === 'prepare') onPrepare(node, message.from, message.commands, message.commit);
@@ -151,6 +167,7 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
     init(context) {
       context.disk ??= { view: 0, normalView: 0, log: [] };
       context.state = {
+        primaryAliveUntilMs: 0,
         starters: new Set(),
         candidates: new Map(),
         backups: new Map(),
@@ -171,9 +188,10 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
       } else node.send(from, unavailable(message, isNormal(node.disk) ? primaryOf(node.disk) : null));
     },
 
-    onTimer(context) {
+    onTimer(context, name) {
       const node = context as Replica;
-      if (isPrimary(node)) replicate(node, true);
+      if (name === 'quorum' && checkQuorum(majority, node.state.backups)) node.setTimer('quorum', 2 * timeoutMs);
+      else if (name === 'timeout' && isPrimary(node)) replicate(node, true);
       else {
         enterView(node, node.disk.view + 1);
         startViewChange(node);
@@ -193,6 +211,7 @@ export default {
   ],
   consistency: 'linearizable',
   tolerates: CRASH_RECOVERY,
+  availableDuring: OUTAGES,
   program,
   invariant: () => appliedAlike(({ log }, index) => log[index]),
 } satisfies Protocol<State, Message, Disk>;

@@ -6,8 +6,9 @@
 import type { Context, NodeProgram } from '../../net/program.ts';
 import { type Command, isRequest, type Reply, type Request, Store, unavailable } from '../kv.ts';
 import { CRASH_RECOVERY } from '../nemesis.ts';
+import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
-import { appliedAlike, majorityOf, Progress, storedBy } from './_log.ts';
+import { appliedAlike, checkQuorum, majorityOf, Progress, storedBy } from './_log.ts';
 
 /** A follower's history, and the epoch of the last leader that it has synchronized with. */
 interface Report {
@@ -37,6 +38,8 @@ export interface Disk {
 export interface State {
   role: 'following' | 'discovering' | 'leading';
   leader: string | null;
+  /** Until then, the leader that this node has last heard counts as alive. */
+  leaderAliveUntilMs: number;
   readonly reports: Map<string, Report>;
   readonly followers: Map<string, Progress>;
   applied: number;
@@ -47,7 +50,8 @@ type Zab = Context<State, Message, Disk> & { readonly disk: Disk };
 
 function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<State, Message, Disk> {
   const majority = majorityOf(replicas);
-  const awaitLeader = (node: Zab): void => node.resetTimer('timeout', 3 * roundTripMs, 6 * roundTripMs);
+  const timeoutMs = 3 * roundTripMs;
+  const awaitLeader = (node: Zab): void => node.resetTimer('timeout', timeoutMs, 2 * timeoutMs);
 
   function acceptEpoch(node: Zab, epoch: number, role: State['role']): void {
     node.disk.acceptedEpoch = epoch;
@@ -81,6 +85,13 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
       node.send(peer, { type: 'new_leader', epoch: disk.currentEpoch, history });
     }
     node.resetTimer('timeout', roundTripMs);
+    node.resetTimer('quorum', 2 * timeoutMs);
+  }
+
+  function onQuorumTimer(node: Zab): void {
+    if (node.state.role !== 'leading') return;
+    if (checkQuorum(majority, node.state.followers)) node.setTimer('quorum', 2 * timeoutMs);
+    else discover(node);
   }
 
   function onNewLeader(node: Zab, leader: string, epoch: number, history: readonly Command[]): void {
@@ -114,7 +125,7 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
     { epoch, from, commands, commit }: Extract<Rpc, { type: 'propose' }>,
   ): void {
     const { history, currentEpoch } = node.disk;
-    Object.assign(node.state, { role: 'following', leader });
+    Object.assign(node.state, { role: 'following', leader, leaderAliveUntilMs: node.now() + timeoutMs });
     awaitLeader(node);
     if (currentEpoch === epoch) {
       if (from <= history.length) history.push(...commands.slice(history.length - from));
@@ -144,6 +155,11 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
   function onRpc(node: Zab, from: string, message: Rpc): void {
     const { state, disk } = node;
     const { acceptedEpoch, currentEpoch, history } = disk;
+    // While a leader is alive, a node that cannot hear it must not depose it again and again.
+    if (message.type === 'new_epoch' && (state.role === 'leading' || node.now() < state.leaderAliveUntilMs)) return;
+    // Once that node hears the leader, it can rejoin only in a new epoch, so it makes the leader step down.
+    if (message.type === 'propose' && message.epoch < acceptedEpoch)
+      node.send(from, { type: 'ack', epoch: acceptedEpoch, position: null });
     if (message.epoch < acceptedEpoch) return;
     if (message.epoch > acceptedEpoch) acceptEpoch(node, message.epoch, 'following');
     if (message.type === 'new_epoch' && message.epoch > acceptedEpoch)
@@ -172,6 +188,7 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
       node.state = {
         role: 'following',
         leader: null,
+        leaderAliveUntilMs: 0,
         reports: new Map(),
         followers: new Map(),
         applied: 0,
@@ -185,8 +202,9 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
       else onRpc(node as Zab, from, message as Rpc);
     },
 
-    onTimer(node) {
-      if (node.state.role === 'leading') broadcast(node as Zab, true);
+    onTimer(node, name) {
+      if (name === 'quorum') onQuorumTimer(node as Zab);
+      else if (node.state.role === 'leading') broadcast(node as Zab, true);
       else discover(node as Zab);
     },
   };
@@ -205,6 +223,7 @@ export default {
   ],
   consistency: 'sequential',
   tolerates: CRASH_RECOVERY,
+  availableDuring: OUTAGES,
   program,
   invariant: () => appliedAlike(({ history }, index) => history[index]),
 } satisfies Protocol<State, Message, Disk>;

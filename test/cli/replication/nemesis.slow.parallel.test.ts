@@ -35,9 +35,17 @@ const handling = (name: string, code: string) =>
 test('protocols pass, by name and from a file with the example of the guide', async () => {
   const guide = readFileSync(join(PROJECT, 'docs/guide/replication.md'), 'utf8');
   const mine = fileWith('mine.ts', guide.split('```ts\n')[1].split('```')[0]);
-  const { code, stdout, stderr } = await ended(started('raft', mine, '--seeds', '3', '--json'));
+  const { code, stdout, stderr } = await ended(started('raft', mine, '--seeds', '30', '--json'));
   expect(code, stderr).toBe(0);
-  expect(stderr).toMatch(/^ok {3}raft: linearizable in 3 seeds \(5 replicas, \d+ operations\)$/m);
+  expect(stderr).toMatch(/^ok {3}raft: linearizable in 30 seeds \(3 to 5 replicas, [\d,]+ operations\)$/m);
+  const [ofRaft, ofMine] = stderr
+    .replace(/\s+/g, ' ')
+    .split(/ok \S+:/)
+    .slice(1);
+  expect(ofRaft).toMatch(
+    /Available during outages \(crash, partition, send-only, receive-only\).* Not exercised: amnesia, disk/,
+  );
+  expect(ofMine).toMatch(/NOT available during outages \(crash\).* Not exercised: amnesia, administer/);
   expect(eventsOf(stdout).at(-1)).toEqual({ type: 'result', verdicts: ['pass', 'pass'], interrupted: false });
 });
 
@@ -86,6 +94,13 @@ test('a file that is no protocol is a usage error', async () => {
   const wrong = fileWith('wrong.ts', "export default { program() {}, consistency: 'strong' };");
   for (const [path, sentence] of [
     [wrong, /^wrong\.ts: expected consistency to be one of .*, found strong\.\n$/],
+    [
+      fileWith(
+        'outage.ts',
+        "export default { program() {}, consistency: 'sequential', tolerates: [], availableDuring: ['fire'] };",
+      ),
+      /^outage\.ts: expected availableDuring to be a list of crash, /,
+    ],
     [fileWith('syntax.ts', '\nexport default {{'), /^syntax\.ts:2: /],
   ] as const)
     expect(await ended(started(path))).toMatchObject({ code: 2, stderr: expect.stringMatching(sentence) });
@@ -100,6 +115,7 @@ test('invalid command lines say what to do', () => {
     [['nemesis', '--seeds', '0'], 'a whole number from 1'],
     [['maelstrom', 'lin-kv'], 'Give a workload and the command'],
     [['maelstrom', 'linkv', 'x'], 'did you mean lin-kv?'],
+    [['maelstrom', 'g-counter', 'x'], 'g-counter is not supported. crosscore has echo'],
     [['maelstrom', 'node'], 'Give one protocol or file'],
   ] as const;
   expect(callAll(cases.map(([call]) => call))).toMatchObject(
