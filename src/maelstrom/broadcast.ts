@@ -29,7 +29,7 @@ export const broadcast: Workload = async (network, timing) => {
 
   /** @throws NodeFailure if a value is invented. */
   function valuesIn(node: string, reply: Fields): Set<number> {
-    const messages = reply.type === 'read_ok' ? (reply.messages as number[]) : [];
+    const messages = reply.type === 'read_ok' ? ((reply.messages as number[] | null) ?? []) : [];
     const invented = messages.find((value) => !(Number.isInteger(value) && value >= 0 && value < values));
     if (invented === undefined) return new Set(messages);
     throw new NodeFailure(

@@ -2,8 +2,9 @@
 import type { Body, NodeProgram } from '../net/program.ts';
 import client, { type ClientState, type Workload as ClientWorkload, isFinished } from '../replication/client.ts';
 import { violationOf } from '../replication/consistency.ts';
+import type { History } from '../replication/history.ts';
 import { ERROR } from '../replication/kv.ts';
-import { ABORT, excerpt, type Fields } from './messages.ts';
+import { ABORT, excerpt, type Fields, TIMEOUT } from './messages.ts';
 import { NodeFailure } from './node-process.ts';
 import type { ProcessNetwork } from './process-network.ts';
 import { RealTimeNode } from './real-time-node.ts';
@@ -24,6 +25,8 @@ const WORKLOAD: ClientWorkload = {
   untilMs: Number.POSITIVE_INFINITY,
 };
 const PROBE = { type: 'read', key: 0 };
+/** Reads that an isolated node must get of keys that the others have changed. */
+const MIN_STALE_READS = 3;
 
 export const linKv: Workload = async (network, timing) => {
   await readEverywhere(network, PROBE, timing.timeoutMs);
@@ -34,7 +37,13 @@ export const linKv: Workload = async (network, timing) => {
   const historyNow = () => clients.flatMap(({ state }) => state.history);
   let hasRecovered: boolean;
   try {
-    await runPhases(network, timing, () => historyNow().filter(({ endMs }) => Number.isFinite(endMs)).length);
+    const ended = (): History => historyNow().filter(({ endMs }) => Number.isFinite(endMs));
+    await runPhases(
+      network,
+      timing,
+      () => ended().length,
+      (startMs) => couldReadStale(ended(), network.isolated, startMs),
+    );
     const timeoutMs = Math.max(CLIENT_TIMEOUT_MS, timing.recoveryMs / 10);
     const final = { ...WORKLOAD, timeoutMs, untilMs: 0, finalFromMs: 0 };
     for (const [nth, one] of clients.entries()) one.program = programOf(final, nth);
@@ -58,6 +67,17 @@ export const linKv: Workload = async (network, timing) => {
   return { outcomes: history.map(({ operation: { type }, outcome }) => ({ type, outcome })), judge };
 };
 
+/** Have the connected nodes written since `sinceMs`, and has each isolated node then been asked for what they wrote? */
+function couldReadStale(ended: History, isolated: readonly string[], sinceMs: number): boolean {
+  const writes = ended.filter(
+    ({ result, node, startMs }) => result?.type === 'write_ok' && startMs >= sinceMs && !isolated.includes(node),
+  );
+  const isLateRead = ({ operation, startMs }: History[number]): boolean =>
+    operation.type === 'read' && writes.some((write) => write.operation.key === operation.key && write.endMs < startMs);
+  const lateReadsAt = (node: string): number => ended.filter((call) => call.node === node && isLateRead(call)).length;
+  return writes.length > 0 && isolated.every((node) => lateReadsAt(node) >= MIN_STALE_READS);
+}
+
 function startClient(network: ProcessNetwork, program: NodeProgram<ClientState>): RealTimeNode<ClientState> {
   const self = network.addClient((reply, request) => {
     // Any node may answer for the one that was asked.
@@ -75,12 +95,15 @@ function startClient(network: ProcessNetwork, program: NodeProgram<ClientState>)
   return node;
 }
 
-/** A read of null has found no key. An error that says nothing about the key of this operation is a plain rejection. */
+/**
+ * A read of null has found no key. An error that says nothing about the key of this operation is a plain rejection.
+ * One without a code leaves the outcome unknown.
+ */
 function resultOf(request: Body, { type, in_reply_to, code, value }: Fields): Fields {
   if (type === 'read_ok' && value === null) return { type: 'error', in_reply_to, code: ERROR.keyMissing };
   if (type !== 'error') return { type, in_reply_to, ...(type === 'read_ok' && { value }) };
   const isRejection =
     (code === ERROR.keyMissing && request.type === 'write') ||
     (code === ERROR.preconditionFailed && request.type !== 'cas');
-  return { type, in_reply_to, code: isRejection ? ABORT : code };
+  return { type, in_reply_to, code: isRejection ? ABORT : Number.isInteger(code) ? code : TIMEOUT };
 }

@@ -11,7 +11,7 @@ export interface Envelope {
 }
 
 /** Beside those of the key-value interface. */
-export const [MALFORMED_REQUEST, ABORT] = [12, 14];
+export const [TIMEOUT, MALFORMED_REQUEST, ABORT] = [0, 12, 14];
 
 const MAX_QUOTED = 200;
 
@@ -33,13 +33,24 @@ export function parseEnvelope(line: string): Envelope | string {
   return parsed as Envelope;
 }
 
-/** What is wrong with a reply. As in Maelstrom, only an error may have further fields. */
+/** The field that the reply to a request must have. */
+function fieldFor(request: Body): string | undefined {
+  if (request.type === 'echo') return 'echo';
+  return request.type !== 'read' ? undefined : 'key' in request ? 'value' : 'messages';
+}
+
+/**
+ * What is wrong with a reply. As in Maelstrom, an error and `init_ok` may have any fields, and null is an empty list, which
+ * is how Go encodes one.
+ */
 export function flawOfReply(request: Body, { type, msg_id, in_reply_to, ...fields }: Fields): string | undefined {
-  if (type === 'error') return Number.isInteger(fields.code) ? undefined : "An error needs an integer as its 'code'.";
+  if (type === 'error') return undefined;
   if (type !== `${request.type}_ok`) return `Its type must be '${request.type}_ok' or 'error'.`;
-  const needed = request.type !== 'read' ? undefined : 'key' in request ? 'value' : 'messages';
-  if (needed === 'value' && !('value' in fields)) return "It needs a 'value'.";
-  if (needed === 'messages' && !Array.isArray(fields.messages)) return "It needs a list of 'messages'.";
+  if (request.type === 'init') return undefined;
+  const needed = fieldFor(request);
+  if (needed === 'messages' && fields.messages !== null && !Array.isArray(fields.messages))
+    return "It needs a list of 'messages'.";
+  if (needed !== undefined && !(needed in fields)) return `It needs the field '${needed}'.`;
   const extra = Object.keys(fields).find((name) => name !== needed);
   return extra === undefined ? undefined : `The workload has no field '${excerpt(extra)}' in this reply.`;
 }

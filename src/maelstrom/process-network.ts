@@ -8,9 +8,17 @@ import { NodeFailure, NodeProcess } from './node-process.ts';
 const [MAX_MESSAGES, MAX_MESSAGES_PER_REQUEST] = [50_000, 500];
 const POLL_MS = 10;
 
+/** Maelstrom runs these beside the nodes. */
+const SERVICES: readonly string[] = ['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso'];
+
+/** The node needs a part of Maelstrom that does not exist here, which is no fault of its own. */
+export class NotSupported extends Error {
+  override name = 'NotSupported';
+}
+
 interface Client {
-  /** By `msg_id`. A reply may come late or twice. */
-  readonly requests: Map<unknown, Body>;
+  /** The latest request, until it is answered. As in Maelstrom, a client skips every other message. */
+  pending: Body | null;
   readonly onReply: (reply: Fields, request: Body) => void;
 }
 
@@ -21,9 +29,13 @@ export class ProcessNetwork {
   isolated: readonly string[] = [];
   /** Between nodes, including those that were lost. */
   messages = 0;
+  /** By node: how many of those it has sent since this was last cleared. */
+  readonly messagesFrom: Map<string, number> = new Map();
   readonly #processes = new Map<string, NodeProcess>();
   readonly #clients = new Map<string, Client>();
   readonly #sent = new Map<string, number>();
+  /** By node: its latest message to a client that has no `in_reply_to`. */
+  readonly #strays = new Map<string, string>();
   readonly #stop = new AbortController();
   readonly #signal: AbortSignal;
   readonly #startMs = performance.now();
@@ -52,7 +64,7 @@ export class ProcessNetwork {
     const tell = async (node: string): Promise<void> => {
       const request = requestFor(node);
       const reply = await this.caller()(node, request, timeoutMs);
-      if (reply === null) throw silent(node, request, timeoutMs);
+      if (reply === null) throw this.silent(node, request, timeoutMs);
       if (reply.type === 'error')
         throw new NodeFailure(node, `${node} rejected '${request.type}': ${excerpt(JSON.stringify(reply))}`);
     };
@@ -62,13 +74,13 @@ export class ProcessNetwork {
   /** Adds a client, c1, c2 …, and returns its name. */
   addClient(onReply: Client['onReply']): string {
     const name = `c${this.#clients.size + 1}`;
-    this.#clients.set(name, { requests: new Map(), onReply });
+    this.#clients.set(name, { pending: null, onReply });
     return name;
   }
 
   request(src: string, dest: string, body: Body): void {
     this.#requests++;
-    this.#clients.get(src)!.requests.set(body.msg_id, body);
+    this.#clients.get(src)!.pending = body;
     this.#processes.get(dest)!.write(JSON.stringify({ src, dest, body }));
   }
 
@@ -76,7 +88,7 @@ export class ProcessNetwork {
   caller(): (node: string, request: Fields, timeoutMs: number) => Promise<Fields | null> {
     let [msg_id, reply] = [0, null as Fields | null];
     const name = this.addClient((body) => {
-      if (body.in_reply_to === msg_id) reply ??= body;
+      reply = body;
     });
     return async (node, request, timeoutMs) => {
       reply = null;
@@ -94,6 +106,16 @@ export class ProcessNetwork {
       if (condition()) return true;
       if (this.now() >= deadlineMs) return false;
     }
+  }
+
+  /** The failure of a node that has not answered a request. */
+  silent(node: string, { type }: Body, timeoutMs: number): NodeFailure {
+    const stray = this.#strays.get(node);
+    const advice =
+      stray === undefined
+        ? 'Does it flush standard output after each line? If it is only slow, raise --timeout.'
+        : `A reply needs the request's msg_id as its 'in_reply_to', which this line lacks: ${excerpt(stray)}`;
+    return new NodeFailure(node, `${node} did not answer '${type}' within ${timeoutMs / 1000} s. ${advice}`);
   }
 
   /** Ends all processes. @returns by node, the end of what it has written to stderr. */
@@ -119,26 +141,28 @@ export class ProcessNetwork {
     this.#sent.set(node, sent);
     if (sent > MAX_MESSAGES + MAX_MESSAGES_PER_REQUEST * this.#requests)
       return `floods the network: it has sent ${sent.toLocaleString('en')} messages. Does it send in a loop, or reply to replies?`;
-    // A node may pass on a client's request as it is.
-    if (src !== node && !this.#clients.has(src)) return `sent a message whose 'src' is not its node_id.`;
+    // A node may pass on a message as it is.
+    if (!this.#processes.has(src) && !this.#clients.has(src)) return `sent a message whose 'src' is not its node_id.`;
     const [receiver, client] = [this.#processes.get(dest), this.#clients.get(dest)];
     if (receiver) {
       this.messages++;
+      this.messagesFrom.set(node, (this.messagesFrom.get(node) ?? 0) + 1);
       if (this.isolated.includes(node) === this.isolated.includes(dest)) receiver.write(line);
       return undefined;
     }
-    if (!client)
-      return "sent a message to neither a node nor a client. Maelstrom's services, such as lin-kv, do not exist here.";
-    const request = client.requests.get(body.in_reply_to);
-    if (!request) return `sent ${dest} a message that answers no request. Set 'in_reply_to' to the request's msg_id.`;
+    if (SERVICES.includes(dest)) {
+      const sentence = `${node} uses Maelstrom's service ${dest}, and crosscore has none of its services. Test this node with Maelstrom itself.`;
+      this.fail(new NotSupported(sentence));
+      return undefined;
+    }
+    if (!client) return 'sent a message to neither a node nor a client.';
+    const request = client.pending;
+    if (typeof body.in_reply_to !== 'number') this.#strays.set(node, line);
+    if (request === null || request.msg_id !== body.in_reply_to) return undefined;
+    client.pending = null;
     const flaw = flawOfReply(request, body);
     if (flaw !== undefined) return `sent an invalid reply to '${request.type}'. ${flaw}`;
     client.onReply(body, request);
     return undefined;
   }
-}
-
-export function silent(node: string, { type }: Body, timeoutMs: number): NodeFailure {
-  const advice = 'Does it flush standard output after each line? If it is only slow, raise --timeout.';
-  return new NodeFailure(node, `${node} did not answer '${type}' within ${timeoutMs / 1000} s. ${advice}`);
 }

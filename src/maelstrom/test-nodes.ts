@@ -1,11 +1,23 @@
 /** Tests a node in any language on one of Maelstrom's workloads. No process outlives the test. */
 import { broadcast } from './broadcast.ts';
+import { echo } from './echo.ts';
 import { linKv } from './lin-kv.ts';
 import { NodeFailure } from './node-process.ts';
-import { ProcessNetwork } from './process-network.ts';
+import { NotSupported, ProcessNetwork } from './process-network.ts';
 import type { Judged, Outcome, Timing, Workload } from './workload.ts';
 
-export const WORKLOADS: Readonly<Record<string, Workload>> = { broadcast, 'lin-kv': linKv };
+export const WORKLOADS: Readonly<Record<string, Workload>> = { echo, broadcast, 'lin-kv': linKv };
+
+/** Maelstrom's other workloads. */
+export const UNSUPPORTED_WORKLOADS: readonly string[] = [
+  'g-counter',
+  'g-set',
+  'kafka',
+  'pn-counter',
+  'txn-list-append',
+  'txn-rw-register',
+  'unique-ids',
+];
 
 export interface NodeTest extends Timing {
   readonly workload: Workload;
@@ -16,7 +28,7 @@ export interface NodeTest extends Timing {
 }
 
 export interface Tested {
-  readonly verdict: Judged['verdict'] | 'interrupted';
+  readonly verdict: Judged['verdict'] | 'unsupported' | 'interrupted';
   readonly sentence: string;
   /** The node that broke the protocol or stopped. */
   readonly node: string | null;
@@ -38,6 +50,7 @@ export async function testNodes(test: NodeTest, signal: AbortSignal): Promise<Te
   if ('judge' in run) return { ...ending, outcomes: run.outcomes, ...run.judge() };
   const { error } = run;
   if (error instanceof NodeFailure) return { ...ending, verdict: 'fail', sentence: error.message, node: error.node };
+  if (error instanceof NotSupported) return { ...ending, verdict: 'unsupported', sentence: error.message };
   if (error !== signal.reason) throw error;
   return { ...ending, verdict: 'interrupted', sentence: 'The test was interrupted, so there is no verdict.' };
 }

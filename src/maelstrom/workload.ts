@@ -1,7 +1,7 @@
 /** What the workloads share: their interface, and the course of a test. */
 import { createRandom } from '../stats/random.ts';
 import type { Fields } from './messages.ts';
-import { type ProcessNetwork, silent } from './process-network.ts';
+import type { ProcessNetwork } from './process-network.ts';
 
 export interface Timing {
   /** Clients issue operations for at least this long. */
@@ -36,15 +36,32 @@ const PHASES = 5;
 /** On a slow machine a phase lasts longer, so that it still tests something. */
 const MIN_OPERATIONS_PER_PHASE = 3 * CLIENTS;
 
-/** Partitions and heals the network while clients work. @param ended - counts their operations that have ended. */
-export async function runPhases(network: ProcessNetwork, timing: Timing, ended: () => number): Promise<void> {
-  const order = createRandom(Math.floor(Math.random() * 2 ** 31)).shuffled(network.nodes);
-  const minority = Math.max(1, (order.length - 1) >> 1);
+/**
+ * Partitions and heals the network while clients work. A partition cuts off the node that has sent the most in the phase
+ * before, which is the leader if there is one.
+ *
+ * @param ended - counts the clients' operations that have ended.
+ * @param isExercised - has the phase that began at that time shown what it can? It may take `recoveryMs` for that, so that
+ * it outlasts the nodes' election timeouts.
+ */
+export async function runPhases(
+  network: ProcessNetwork,
+  timing: Timing,
+  ended: () => number,
+  isExercised: (startMs: number) => boolean = () => true,
+): Promise<void> {
+  const random = createRandom(Math.floor(Math.random() * 2 ** 31));
+  const minority = Math.min(network.nodes.length - 1, Math.max(1, (network.nodes.length - 1) >> 1));
+  const sentBy = (node: string): number => network.messagesFrom.get(node) ?? 0;
   for (let phase = 0; phase < PHASES; phase++) {
-    const isPartitioned = timing.hasPartitions && phase % 2 === 1;
-    network.isolated = isPartitioned ? order.splice(0, minority) : [];
-    const [endMs, enough] = [network.now() + timing.durationMs / PHASES, ended() + MIN_OPERATIONS_PER_PHASE];
-    await network.until(() => network.now() >= endMs && ended() >= enough);
+    const [busiest] = random.shuffled(network.nodes).sort((a, b) => sentBy(b) - sentBy(a));
+    const others = random.shuffled(network.nodes.filter((node) => node !== busiest));
+    network.isolated = timing.hasPartitions && phase % 2 === 1 ? [busiest, ...others].slice(0, minority) : [];
+    network.messagesFrom.clear();
+    const [startMs, enough] = [network.now(), ended() + MIN_OPERATIONS_PER_PHASE];
+    await network.until(() => network.now() >= startMs + timing.durationMs / PHASES && ended() >= enough);
+    if (timing.hasPartitions && phase < PHASES - 1)
+      await network.until(() => isExercised(startMs), startMs + timing.recoveryMs - network.now());
   }
 }
 
@@ -58,7 +75,7 @@ export function readEverywhere(network: ProcessNetwork, read: Fields, timeoutMs:
         const reply = await call(node, read, Math.min(waitMs, deadlineMs - network.now()));
         if (reply) return reply;
       }
-      throw silent(node, read, timeoutMs);
+      throw network.silent(node, read, timeoutMs);
     }),
   );
 }

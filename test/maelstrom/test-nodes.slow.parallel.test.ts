@@ -1,13 +1,15 @@
-/** Real processes on both workloads. A short timeout stands only where the node never answers, however long one waits. */
+/** Real processes on all workloads. A short timeout stands only where the node never answers, however long one waits. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { withReplacements } from '../../src/check/seeded-bug.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
 import { ProcessNetwork } from '../../src/maelstrom/process-network.ts';
 import { type NodeTest, testNodes, WORKLOADS } from '../../src/maelstrom/test-nodes.ts';
 import { readEverywhere } from '../../src/maelstrom/workload.ts';
+import { findProtocols } from '../../src/replication/find.ts';
 import { commandOf, ended, start } from '../cli/lab-process.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 
@@ -36,6 +38,29 @@ test.for([
   expect(messages).toBeGreaterThan(0);
 });
 
+test('a partition outlasts a slow election, and so catches a leader that reads locally', {
+  timeout: 4 * TIMEOUT_MS,
+}, async () => {
+  const { path, bugs } = (await findProtocols()).find(({ protocol }) => protocol.name === 'raft')!;
+  const { name, replace } = bugs.find((bug) => bug.name === 'leader-reads-locally')!;
+  const file = join(newFolder(), 'stale.ts');
+  writeFileSync(
+    file,
+    withReplacements(path, readFileSync(path, 'utf8'), name, [
+      ...replace,
+      ['else stepDown(node, node.disk.term);', ''],
+    ]),
+  );
+  const { verdict, sentence } = await tested('lin-kv', [
+    ...commandOf('maelstrom'),
+    'node',
+    file,
+    '--round-trip',
+    '100',
+  ]);
+  expect([verdict, sentence]).toEqual(['fail', expect.stringContaining('not linearizable')]);
+});
+
 test('a command that cannot be started is a usage error', async () => {
   await expect(tested('lin-kv', ['./absent'])).rejects.toThrow('Cannot start ./absent: it was not found.');
   const { code, stderr } = await ended(start('maelstrom', 'broadcast', '--out', newFolder(), '--', './LICENSE'));
@@ -46,6 +71,11 @@ describe('nodes in Python', { timeout: 2 * TIMEOUT_MS }, () => {
   beforeEach(({ skip }) => skip(!HAS_PYTHON, 'python3 is not installed'));
 
   test.for([
+    ['echo', 'echoes', {}, 'pass', /^The nodes echoed all \d+ requests/],
+    ['echo', 'invents', {}, 'fail', /^Expected n\d to echo "Please echo \d+", found/],
+    ['broadcast', 'sloppy', { nodes: 1 }, 'pass', /^Every node has all/],
+    ['lin-kv', 'sloppy', { nodes: 1 }, 'pass', /^The history is linearizable/],
+    ['lin-kv', 'prints {"src":"n0","dest":"seq-kv","body":{}}', { nodes: 1 }, 'unsupported', /service seq-kv/],
     ['broadcast', 'gossips', {}, 'pass', /^Every node has all \d+ acknowledged values/],
     ['broadcast', 'sends-once', { hasPartitions: false }, 'pass', /^Every node has all/],
     ['broadcast', 'sends-once', { recoveryMs: 1 }, 'fail', /did not reach every node: .* n\d still lacks \d+/],
@@ -67,11 +97,9 @@ describe('nodes in Python', { timeout: 2 * TIMEOUT_MS }, () => {
     ['prints null', /lacks the strings 'src' and 'dest'/],
     [line('n0', []), /lacks the object 'body'/],
     [line('n0', {}, 'n9'), /'src' is not its node_id/],
-    [line('seq-kv', {}), /neither a node nor a client/],
-    [line('c1', { type: 'init_ok' }), /answers no request/],
+    [line('n7', {}), /neither a node nor a client/],
     [line('c1', { type: 'ok', in_reply_to: 1 }), /type must be 'init_ok' or 'error'/],
-    [line('c1', { type: 'init_ok', in_reply_to: 1, id: 0 }), /no field 'id'/],
-    [line('c1', { type: 'error', in_reply_to: 1 }), /needs an integer as its 'code'/],
+    ['adds-field', /no field 'id'/],
     [line('c1', { type: 'error', in_reply_to: 1, code: 13 }), /^n0 rejected 'init'/],
     ['floods', /^n0 floods the network/],
     ['never-ends-line', /^n0 printed 16 MiB without a newline/],
@@ -89,7 +117,9 @@ describe('nodes in Python', { timeout: 2 * TIMEOUT_MS }, () => {
     const network = new ProcessNetwork(1, NEVER);
     onTestFinished(async () => void (await network.close()));
     await network.start(python('ignores-clients'), PROJECT, TIMEOUT_MS);
-    await expect(readEverywhere(network, { type: 'read' }, 100)).rejects.toThrow("n0 did not answer 'read'");
+    await expect(readEverywhere(network, { type: 'read' }, 100)).rejects.toThrow(
+      /n0 did not answer 'read'.*'in_reply_to', which this line lacks/,
+    );
   });
 
   /** A zombie has ended, and only waits for a parent. */

@@ -1,11 +1,11 @@
 /** `npm run maelstrom`: tests a node in any language, or with `node`, runs one of ours for such a test. */
 import { join } from 'node:path';
-import { counted } from '../../io/counted.ts';
+import { counted, listed } from '../../io/counted.ts';
 import { table } from '../../io/table.ts';
 import { printable } from '../../io/text-width.ts';
 import { writeWhole } from '../../io/write.ts';
 import { excerpt } from '../../maelstrom/messages.ts';
-import { type Tested, testNodes, WORKLOADS } from '../../maelstrom/test-nodes.ts';
+import { type Tested, testNodes, UNSUPPORTED_WORKLOADS, WORKLOADS } from '../../maelstrom/test-nodes.ts';
 import { type Arguments, type Flags, knownName, wholeNumber } from '../terminal/arguments.ts';
 import { fromCaller, REPORTS, toCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -20,23 +20,40 @@ const FLAGS = {
   seconds: { type: 'string', what: 'how long the clients work, at least (default: 10)' },
   'no-partitions': { type: 'boolean', what: 'never partition the network' },
   timeout: { type: 'string', what: 'seconds that a node may take to start, or to answer at all (default: 10)' },
-  recovery: { type: 'string', what: 'seconds that the nodes may take to recover after the workload (default: 10)' },
+  recovery: {
+    type: 'string',
+    what: 'seconds that the nodes may take to elect a leader, and to recover at the end (default: 10)',
+  },
   out: { type: 'string', what: 'the folder for the standard error of each node (default: reports/maelstrom)' },
   json: { type: 'boolean', what: 'print the result as JSON on stdout, everything else on stderr' },
 } as const satisfies Flags;
 
-const CODES = { pass: EXIT.done, fail: EXIT.incorrect, inconclusive: EXIT.inconclusive, interrupted: EXIT.interrupted };
+const CODES = {
+  pass: EXIT.done,
+  fail: EXIT.incorrect,
+  inconclusive: EXIT.inconclusive,
+  unsupported: EXIT.inconclusive,
+  interrupted: EXIT.interrupted,
+};
+const HEADINGS = {
+  pass: ['Passed.', 'green'],
+  fail: ['Failed.', 'red'],
+  unsupported: ['Not supported.', 'yellow'],
+  inconclusive: null,
+  interrupted: null,
+} as const;
+const NAMES = Object.keys(WORKLOADS);
 const OUTCOMES = ['ok', 'fail', 'unknown'] as const;
 const MAX_LOG_LINES = 10;
 
 export default {
   usage: 'WORKLOAD [flags] -- COMMAND…',
   flags: FLAGS,
-  examples: ['broadcast --nodes 5 -- python3 gossip.py', 'lin-kv -- ./my-raft', 'node --help'],
+  examples: ['echo -- ./echo', 'broadcast --nodes 5 -- python3 gossip.py', 'lin-kv -- ./my-raft', 'node --help'],
   notes: [
-    `WORKLOAD is ${Object.keys(WORKLOADS).join(' or ')}. COMMAND starts one node, which speaks Maelstrom's protocol on ` +
+    `WORKLOAD is one of ${NAMES.join(', ')}. COMMAND starts one node, which speaks Maelstrom's protocol on ` +
       'standard input and output. The test runs in real time and cannot be replayed. See docs/guide/replication.md.',
-    'Exit codes: 0 passed, 2 invalid command line or COMMAND cannot be started, 4 failed, 5 inconclusive, 130 interrupted.',
+    'Exit codes: 0 passed, 2 invalid command line or COMMAND cannot be started, 4 failed, 5 inconclusive or the node needs a service, 130 interrupted.',
   ],
   subcommands: new Map([['node', node]]),
   run,
@@ -44,7 +61,9 @@ export default {
 
 async function run(args: Arguments): Promise<number> {
   const [typed, ...command] = args.words;
-  const workload = typed === undefined ? undefined : knownName('workload', typed, Object.keys(WORKLOADS));
+  if (UNSUPPORTED_WORKLOADS.includes(typed))
+    throw new UsageError(`Maelstrom's workload ${typed} is not supported. crosscore has ${listed(NAMES)}.`);
+  const workload = typed === undefined ? undefined : knownName('workload', typed, NAMES);
   if (workload === undefined || !command[0])
     throw new UsageError('Give a workload and the command that starts a node, such as: broadcast -- python3 gossip.py');
   const msOf = (flag: string, most: number): number => 1000 * wholeNumber(flag, args.text(flag) ?? '10', 1, most);
@@ -60,15 +79,17 @@ async function run(args: Arguments): Promise<number> {
   const output = new Output(args.has('json'), stop);
   output.handleInterrupts('the logs');
   const faults = hasPartitions ? 'with two partitions' : 'without partitions';
-  output.line(`Testing ${counted(nodes, 'node')} on ${workload} for ${timing.durationMs / 1000} s, ${faults}.`);
+  output.line(
+    `Testing ${counted(nodes, 'node')} on ${workload} for at least ${timing.durationMs / 1000} s, ${faults}.`,
+  );
 
   const test = { workload: WORKLOADS[workload], command, cwd: fromCaller('.'), nodes, hasPartitions, ...timing };
   const tested = await testNodes(test, stop.signal);
   const { verdict, sentence, node, messages, logs } = tested;
   const operations = operationsOf(tested);
   output.line();
-  if (verdict === 'pass' || verdict === 'fail')
-    paragraph(output, verdict === 'pass' ? 'Passed.' : 'Failed.', verdict === 'pass' ? 'green' : 'red');
+  const heading = HEADINGS[verdict];
+  if (heading) paragraph(output, heading[0], heading[1]);
   paragraph(output, sentence);
   if (operations.length > 0) {
     const rows = operations.map((counts) => [counts.operation, ...OUTCOMES.map((outcome) => `${counts[outcome]}`)]);
