@@ -143,8 +143,36 @@ const ONE_BACK: [string, string] = [
   'nextIndex.set(follower, nextIndex.get(follower) - 1)',
 ];
 
+const RPC = '  if (message.term > disk.term) stepDown';
+/** Until the election timer expires. */
+const STICKY: [string, string] = [
+  RPC,
+  "  if (message.type === 'request_vote' && (state.role === 'leader' || state.leader)) return;\n$&",
+];
+/** By the clock, also after a start, and with an answer. */
+const REFUSING: [string, string] = [
+  RPC,
+  `if (message.type === 'append_entries' && message.term >= disk.term) state.heardMs = context.now();
+  if (message.type === 'request_vote' && (state.role === 'leader' || context.now() - (state.heardMs ?? 0) < ELECTION_MS))
+    return context.send(from, { type: 'vote', term: disk.term, granted: false });\n$&`,
+];
+const CHECK_QUORUM: [string, string][] = [
+  ["  context.cancelTimer('election');", "$& state.active = new Set(); context.resetTimer('quorum', 120);"],
+  ['  const { nextIndex, matchIndex } = context.state;', '$& context.state.active.add(follower);'],
+  [
+    "    else if (context.state.role === 'leader') sendHeartbeats",
+    `else if (name === 'quorum' && context.state.role === 'leader') {
+      if (isMajority(context, 1 + context.state.active.size)) context.setTimer('quorum', 120);
+      else { Object.assign(context.state, { role: 'follower', leader: null }); resetElectionTimer(context); }
+      context.state.active.clear();
+    }\n$&`,
+  ],
+];
+
 test.each<[string, Variant]>([
   ['another design', raft()],
+  ['leader stickiness and CheckQuorum', changed(STICKY, ...CHECK_QUORUM)],
+  ['the same with refusals and a no-op', changed(REFUSING, ...CHECK_QUORUM, NO_OP)],
   ['a no-op', changed(NO_OP)],
   ['entries only with heartbeats, and backtracking by one', changed(ONLY_ON_HEARTBEATS, ONE_BACK)],
 ])('12.1 accepts %s', async (_, variant) => {
@@ -156,6 +184,12 @@ const FIGURE_8 = /^(leader|commit rule): .*figure 8/;
 test.each<[string, Variant, RegExp]>([
   ['an old term, despite a no-op in the same batch', changed(NO_OP, OLD_TERM), FIGURE_8],
   ['an old term, with entries only in heartbeats', changed(ONLY_ON_HEARTBEATS, OLD_TERM), FIGURE_8],
+  ['an old term, with CheckQuorum', changed(...CHECK_QUORUM, OLD_TERM), FIGURE_8],
+  [
+    'no election restriction, with stickiness',
+    changed(STICKY, [' && isUpToDate', '']),
+    /^follower: .*election restriction/,
+  ],
   ['an old term, in another design', raft(['this.termAt(n) === this.term && ', '']), FIGURE_8],
   [
     "a check of the last entry's term",

@@ -89,6 +89,12 @@ export class ScriptedNode<Message extends Body> {
     return this.#step({ kind: 'timer', name: next.name });
   }
 
+  /** Lets time pass in which the node stands still. Its timers are late afterwards. */
+  pause(ms: number): void {
+    this.#faults.push({ kind: 'pause', nodes: [this.self], startMs: this.#nowMs, endMs: this.#nowMs + ms });
+    this.#nowMs += ms;
+  }
+
   /** Crashes and restarts the node, which keeps only its disk. */
   restart(): void {
     const startMs = this.#nowMs + STEP_MS;

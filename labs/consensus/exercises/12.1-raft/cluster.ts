@@ -1,7 +1,7 @@
 /** The other nodes and the clients, as the scripts play them against the learner's node n1. */
 import { ERROR, messageText, type Reply, type Request, type ScriptedNode } from 'crosscore/exercise';
 import { Referee } from './referee.ts';
-import type { AppendEntries, Entry, Message, Rpc } from './solution.ts';
+import type { AppendEntries, Entry, Message, RequestVote, Rpc } from './solution.ts';
 
 /** The handout states these limits. */
 export const MAX_ELECTION_MS = 1000;
@@ -9,6 +9,12 @@ const MAX_ANSWER_MS = 3000;
 
 /** Below every election timeout, because the limit on idle messages puts heartbeats at least 20 ms apart. */
 const REPEAT_MS = 15;
+
+/** Well below the 100 ms of silence after which the handout lets a leader step down. */
+const KEEP_ALIVE_MS = 30;
+
+/** A leader has given up without seeing a higher term, as it may if its followers are silent (CheckQuorum). */
+export class SteppedDown extends Error {}
 
 /** Most requests of the scripts add to one key, so its value shows which of them were executed, and how often. */
 export function add(delta: number, msg_id = 1): Request {
@@ -56,12 +62,24 @@ export class Cluster {
   /** How much of `sent` the followers have seen. */
   #served = 0;
   #checks = 0;
+  /** When n1 last started, or heard from a leader or a follower. */
+  #contactMs = 0;
+  /** By follower: when it last answered. */
+  readonly #answeredMs = new Map<string, number>();
+  #keepsAlive: boolean;
 
-  constructor(node: ScriptedNode<Message>) {
+  /**
+   * @param keepsAlive - followers that a script leaves silent repeat their last acknowledgement, so that a leader has no
+   * reason to step down. Without it, the script ends with `SteppedDown` if the leader does.
+   */
+  constructor(node: ScriptedNode<Message>, keepsAlive: boolean) {
     this.#node = node;
+    this.#keepsAlive = keepsAlive;
     this.referee = new Referee(node);
     this.logs = new Map(node.peers.map((peer) => [peer, []]));
     node.onSend = (sending) => {
+      const givesUp = sending.message.type === 'request_vote' || isRejection(sending.message as Reply);
+      if (givesUp && this.referee.isLeader && !keepsAlive) throw new SteppedDown();
       this.referee.onSend(sending.to, sending.message);
       this.sent.push(sending);
     };
@@ -83,11 +101,18 @@ export class Cluster {
   restart(): void {
     this.referee.onRestart();
     this.#node.restart();
+    this.#contactMs = this.#node.nowMs;
   }
 
   /** @returns what n1 sends back in that step. */
   tell(from: string, message: Rpc): Message[] {
     this.referee.onReceive(from, message);
+    if (message.type === 'append_result') this.#answeredMs.set(from, this.#node.nowMs);
+    if (message.type === 'append_result' || message.type === 'append_entries') this.#contactMs = this.#node.nowMs;
+    return this.#deliver(from, message);
+  }
+
+  #deliver(from: string, message: Rpc): Message[] {
     return this.#node.receive(from, message).flatMap((sending) => (sending.to === from ? [sending.message] : []));
   }
 
@@ -98,8 +123,8 @@ export class Cluster {
     const [ownIndex, ownTerm] = [referee.log.length, referee.log.at(-1)?.term ?? 0];
     const isUpToDate = lastLogTerm > ownTerm || (lastLogTerm === ownTerm && lastLogIndex >= ownIndex);
     const [isStale, isFree] = [term < referee.term, !referee.votedFor.has(term)];
-    const answers = this.tell(from, { type: 'request_vote', term, lastLogIndex, lastLogTerm });
-    const isGranted = answers.some((answer) => answer.type === 'vote' && answer.granted);
+    const isDue = !isStale && isFree && isUpToDate && !(term === referee.term && referee.knowsLeader);
+    const isGranted = this.#isGranted(from, { type: 'request_vote', term, lastLogIndex, lastLogTerm }, isDue);
     const logs = `${from}'s log ends at index ${lastLogIndex} with term ${lastLogTerm}, and n1's at index ${ownIndex} with term ${ownTerm}`;
     if (isGranted && isStale) this.fail(`n1 is in term ${referee.term}, but granted a request_vote of term ${term}.`);
     if (isGranted && !isUpToDate)
@@ -107,8 +132,23 @@ export class Cluster {
         `n1 voted for a candidate that may lack committed entries (the election restriction): ${logs}.`,
         'the log',
       );
-    if (!isGranted && !isStale && isFree && isUpToDate)
+    if (!isGranted && isDue)
       this.fail(`n1 did not vote for ${from}, although it has not voted in term ${term}. ${logs}.`, 'the log');
+  }
+
+  /** A node may ignore candidates while its leader seems alive. It is then asked again when that is over. */
+  #isGranted(from: string, request: RequestVote, isDue: boolean): boolean {
+    const { referee } = this;
+    const { term } = request;
+    const grants = (answers: Message[]): boolean => answers.some((answer) => answer.type === 'vote' && answer.granted);
+    if (referee.knowsLeader || this.#node.nowMs - this.#contactMs < MAX_ELECTION_MS) {
+      referee.offeredTerm = term;
+      const isGranted = grants(this.#deliver(from, request));
+      if (isGranted || (referee.term >= term && !isDue)) return isGranted;
+      if (referee.knowsLeader) this.tell(from, { type: 'vote', term, granted: false });
+      this.#node.pause(MAX_ELECTION_MS);
+    }
+    return grants(this.tell(from, request));
   }
 
   /**
@@ -223,7 +263,8 @@ export class Cluster {
     const full = new Set<string>();
     while (this.#node.nowMs < endMs && !until?.()) {
       if (this.#served === this.sent.length) {
-        this.#node.fireTimer(endMs);
+        if (this.#keepsAlive && this.referee.isLeader) this.#keepAlive(endMs);
+        else this.#node.fireTimer(endMs);
         continue;
       }
       const { to, message } = this.sent[this.#served++];
@@ -236,8 +277,33 @@ export class Cluster {
     }
   }
 
-  /** Waits for n1's next append_entries to all followers. @returns their answers, which are still on their way. */
+  /** Lets the silent followers answer without news, and a little time pass. */
+  #keepAlive(endMs: number): void {
+    const { term } = this.referee;
+    const { nowMs } = this.#node;
+    const silent = this.peers.filter((peer) => nowMs - (this.#answeredMs.get(peer) ?? 0) >= KEEP_ALIVE_MS);
+    for (const peer of silent) {
+      const last = this.sent.findLast(({ to }) => to === peer)?.message;
+      if (last?.type !== 'append_entries') continue;
+      const reply = last.msg_id !== undefined && { in_reply_to: last.msg_id };
+      this.tell(peer, {
+        type: 'append_result',
+        term,
+        success: true,
+        index: this.referee.acknowledgedBy(peer),
+        ...reply,
+      });
+    }
+    this.#node.fireTimer(Math.min(endMs, this.#node.nowMs + KEEP_ALIVE_MS));
+  }
+
+  /**
+   * Waits for n1's next append_entries to all followers, who are silent from then on.
+   *
+   * @returns their answers, which are still on their way.
+   */
   delayAnswers(): [from: string, answer: Rpc][] {
+    this.#keepsAlive = false;
     const start = this.sent.length;
     const appends = () =>
       this.sent.slice(start).flatMap(({ to, message }) => (message.type === 'append_entries' ? [{ to, message }] : []));
@@ -290,7 +356,7 @@ export class Cluster {
       this.fail(`n1 leads and a majority answers it, but after ${MAX_ANSWER_MS} ms it has not replied to ${what}.`);
     if (isRejection(reply))
       this.fail(
-        `n1 has won an election, but rejected ${what}. A leader steps down only when it sees a higher term, even if its followers are silent.`,
+        `n1 has won an election, but rejected ${what}. A leader that a majority answers steps down only when it sees a higher term.`,
       );
     if (Object.entries(expected).some(([field, value]) => Reflect.get(reply, field) !== value))
       this.fail(`Expected '${messageText(expected)}' for ${what}, found '${messageText(reply)}'. ${why}`);

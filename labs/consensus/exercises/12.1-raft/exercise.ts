@@ -1,19 +1,36 @@
-import { defineExercise, scriptStage, storeOnThreads } from 'crosscore/exercise';
-import { Cluster } from './cluster.ts';
+import { defineExercise, type Random, type ScriptedNode, scriptStage, storeOnThreads } from 'crosscore/exercise';
+import { Cluster, SteppedDown } from './cluster.ts';
 import { MISTAKES } from './mistakes.ts';
 import { COMMIT, DEDUPLICATION, ELECTIONS, FOLLOWER, LEADER, PERSISTENCE, type Script, VOTES } from './scripts.ts';
 import type { Message } from './solution.ts';
 import { faults, keyValueStore, messagesPerWrite, oneLeader, type Raft } from './whole-cluster.ts';
 
+type Attempt = (node: ScriptedNode<Message>, trial: { readonly random: Random }) => void;
+
+/** If a leader steps down because the script leaves its followers silent, a new node gets followers that are not. */
+function attemptsAt(script: Script): Attempt[] {
+  let hasSteppedDown = false;
+  return [
+    (node, { random }) => {
+      hasSteppedDown = false;
+      try {
+        script(new Cluster(node, false), random);
+      } catch (error) {
+        if (!(error instanceof SteppedDown)) throw error;
+        hasSteppedDown = true;
+      }
+    },
+    (node, { random }) => {
+      if (hasSteppedDown) script(new Cluster(node, true), random);
+    },
+  ];
+}
+
 const scripted = (name: string, sizes: readonly number[], scripts: readonly Script[], property: string) =>
   scriptStage<Message>({
     ...{ name, property, sizes, seeds: 1 },
     nodes: ({ size }) => Array.from({ length: size }, (_, i) => `n${i + 1}`),
-    scripts: scripts.map(
-      (script) =>
-        (node, { random }) =>
-          script(new Cluster(node), random),
-    ),
+    scripts: scripts.flatMap(attemptsAt),
   });
 
 export default defineExercise<Raft>({

@@ -38,11 +38,14 @@ export class Referee {
   commitIndex = 0;
   /** By term. */
   readonly votedFor = new Map<number, string>();
+  /** The term of a request_vote that the node may ignore. It has seen that term only if it uses it. */
+  offeredTerm = 0;
   readonly #node: ScriptedNode<Message>;
   /** Of the current term: who has voted for the node, who else leads, and what each follower has acknowledged. */
   #voters = new Set<string>();
   #rival: string | undefined;
   #acknowledged = new Map<string, number>();
+  #hasResigned = false;
   #hasRestarted = false;
 
   constructor(node: ScriptedNode<Message>) {
@@ -53,7 +56,23 @@ export class Referee {
     return ((this.#node.peers.length + 1) >> 1) + 1;
   }
 
+  /** The node has won the current term, and has not restarted since. */
+  get isLeader(): boolean {
+    return !this.#rival && !this.#hasResigned && this.#voters.size + 1 >= this.majority;
+  }
+
+  /** The node leads the current term, or has heard who does. */
+  get knowsLeader(): boolean {
+    return this.isLeader || this.#rival !== undefined;
+  }
+
+  /** The last index that a follower has acknowledged in the current term. */
+  acknowledgedBy(follower: string): number {
+    return this.#acknowledged.get(follower) ?? 0;
+  }
+
   onRestart(): void {
+    this.#hasResigned = true;
     this.#hasRestarted = true;
   }
 
@@ -82,6 +101,7 @@ export class Referee {
     const sentence = malformed(message);
     if (sentence) this.fail(sentence);
     const rpc = message as Rpc;
+    if (rpc.term === this.offeredTerm) this.#enter(rpc.term);
     if (rpc.term < this.term)
       this.fail(`n1 sent ${rpc.type} with term ${rpc.term}, although it has seen term ${this.term}.`, 'the term');
     if (rpc.type === 'request_vote') this.#onRequestVote(rpc);
@@ -96,6 +116,7 @@ export class Referee {
     this.term = term;
     this.#voters = new Set();
     this.#rival = undefined;
+    this.#hasResigned = false;
     this.#acknowledged = new Map();
   }
 

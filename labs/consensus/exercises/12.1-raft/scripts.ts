@@ -255,7 +255,7 @@ export const COMMIT: readonly Script[] = [
       const term = cluster.elect();
       const index = cluster.propose('client1', add(1));
       // n5 wins the next term without n1, and stores an entry that it does not replicate.
-      cluster.tell('n5', { type: 'request_vote', term: term + 1, lastLogIndex: 0, lastLogTerm: 0 });
+      cluster.tell('n4', { type: 'append_result', term: term + 1, success: false, index: 0 });
       cluster.elect();
       if (hasNewEntry) cluster.request('client2', add(2));
       cluster.serve(WATCH_MS, { by: ['n2', 'n3', 'n4'], upTo: Math.max(index, 1) });
