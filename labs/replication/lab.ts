@@ -1,7 +1,7 @@
 import type { AnySubject, CounterSpec, DelegationSpec, Params } from '../../src/contract.ts';
 import { ADD } from '../../src/delegation/_object.ts';
 import type { Rows } from '../../src/lab/findings.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import { COST, medianOf, type Quantity } from '../../src/lab/quantities.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, MeasuredFrom } from '../../src/lab/spec.ts';
 import raft from '../../src/replication/protocols/raft.ts';
@@ -37,8 +37,13 @@ const label = ({ postMessage }: Params, { name, family }: AnySubject) =>
 const CAS: Rows = { section: 'instruction', backend };
 const OWNER: Rows<DelegationSpec> = { section: 'one-copy', subjects: isOwner, backend };
 const THREADS: Rows = { section: 'threads', subjects: isRaft, backend };
-const LOADED: Rows = { section: 'throughput', subjects: isRaft, backend };
+const PROFILED: Rows = { section: 'profile', params: { postMessage: 0 }, backend };
 const CONTINENTS: Rows = { section: 'links', subjects: isRaft, params: { continents: 3 }, backend };
+
+const shareIn = (id: string, ...names: string[]): Quantity =>
+  medianOf(id, 'share', ({ figures }) => names.reduce((sum, name) => sum + (figures?.[name] ?? Number.NaN), 0));
+const ENCODING = shareIn('encoding', 'jsonShare', 'copyingShare');
+const LINK = shareIn('link', 'linkShare');
 
 export default {
   name: 'replication',
@@ -63,7 +68,7 @@ export default {
         {
           question: 'What does agreement cost?',
           sentence: ([threads, cas, continents]) =>
-            `An update takes ${figureValue(cas)} with a compare-and-swap, ${statedValue(threads)} with Raft on threads, and ${statedValue(continents)} with Raft on three simulated continents`,
+            `An update takes ${figureValue(cas)} with a compare-and-swap, ${statedValue(threads)} with Raft on threads in JavaScript, and ${statedValue(continents)} with Raft on three simulated continents`,
           notModelled: 'JavaScript',
           figures(found) {
             const figures = [THREADS, CAS, CONTINENTS].flatMap((rows) =>
@@ -128,12 +133,28 @@ export default {
       baseline: (_subject, _backend, { postMessage }) => postMessage === 1,
       label,
       views: ['strategies'],
-      claims: [
+    }),
+    sectionFor('call', {
+      id: 'profile',
+      title: 'Where the time on threads goes',
+      question: `What do the threads of Raft and its client spend their time on, with ${SESSIONS} operations in flight?`,
+      law: 'every message is copied, frozen, encoded and decoded; the link moves a whole batch at once',
+      scenario: 'cluster-throughput',
+      subjects: isRaft,
+      backends,
+      sweep: () => [0, 1].map((postMessage) => ({ sessions: SESSIONS, postMessage, profiled: 1 })),
+      label: (params, subject) => `${label(params, subject)}, profiled`,
+      views: ['message-costs'],
+      answers: [
         {
-          id: 'rings-twice',
-          title: 'Raft is at least twice as fast over rings as over postMessage',
-          law: 'this holds only if moving a batch costs more than encoding it and running the protocol',
-          holds: [{ rows: LOADED, is: { above: 2 }, than: { section: 'transport', params: { postMessage: 1 } } }],
+          question: 'Is the time on threads the cost of the hardware?',
+          sentence: ([encoding, link]) =>
+            `With Raft on threads under load, JSON, copying and freezing take ${figureValue(encoding)} of the working time, and the rings with their wake-ups ${figureValue(link)}`,
+          notModelled: 'JavaScript',
+          figures(found) {
+            const [row] = found.select(PROFILED, '', backend);
+            return [ENCODING, LINK].flatMap((quantity) => found.figure(row, undefined, {}, quantity));
+          },
         },
       ],
     }),

@@ -4,6 +4,7 @@ import type { Params } from '../../src/contract.ts';
 import { sourcePath } from '../../src/io/paths.mjs';
 import type { DrivenScenario, Driver } from '../../src/lab/driver.ts';
 import { CannotMeasure } from '../../src/lab/harness/cell.ts';
+import type { Profile } from '../../src/net/workers/stopwatch.ts';
 import { violationOf } from '../../src/replication/consistency.ts';
 import { runOnThreads } from '../../src/replication/on-threads.ts';
 import { median } from '../../src/stats/median.ts';
@@ -26,6 +27,12 @@ function phasesOf(durationMs: number): { warmupMs: number; measuredMs: number } 
   return { warmupMs: Math.max(350, 4 * durationMs), measuredMs: Math.max(150, 2 * durationMs) };
 }
 
+/** The figures `jsonShare`, `linkShare` … */
+function sharesOf(profile: Profile): Record<string, number> {
+  const totalMs = Object.values(profile).reduce((sum, ms) => sum + ms, 0);
+  return Object.fromEntries(Object.entries(profile).map(([part, ms]) => [`${part}Share`, ms / totalMs]));
+}
+
 const driver: Driver = {
   expectedMs(durationMs, slowdown) {
     const { warmupMs, measuredMs } = phasesOf(durationMs);
@@ -43,12 +50,13 @@ const driver: Driver = {
       timeoutMs: 10 * ROUND_TRIP_MS,
       untilMs,
     });
-    const { history, counts, pinnings } = await runOnThreads(
+    const { history, counts, pinnings, profile } = await runOnThreads(
       { path: subject.path, protocol },
       { seed, replicas: REPLICAS, clients: 1, roundTripMs: ROUND_TRIP_MS, maxBatch: MAX_BATCH, workload },
       {
         pin: cpus.includes(null) ? 'none' : [...new Set(cpus)].join(),
         transport: params.postMessage ? 'postMessage' : 'rings',
+        ...(params.profiled === 1 && { profileFromMs: warmupMs }),
       },
     );
     const all = succeeded(history);
@@ -62,6 +70,7 @@ const driver: Driver = {
       figures: {
         messagesPerOp: counts.messages / all.length,
         ...(reads.length > 0 && { readNs: 1e6 * median(reads) }),
+        ...(profile && sharesOf(profile)),
       },
       violation: violationOf(checked, protocol.consistency),
     });
@@ -75,6 +84,7 @@ const CLUSTER = {
     sessions: { default: 1, what: 'operations that the client keeps in flight' },
     services: { default: 0, what: 'threads that hold no replica, such as a configuration service' },
     postMessage: { default: 0, what: '1: messages travel by postMessage instead of rings' },
+    profiled: { default: 0, what: '1: the threads time the parts of their work' },
   },
   roles: ({ services }: Params) => [...Array(REPLICAS).fill('replica'), ...Array(services).fill('service'), 'client'],
 };

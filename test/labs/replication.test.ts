@@ -12,6 +12,7 @@ import { runPlan } from '../../src/lab/run.ts';
 import { SETTINGS } from '../../src/lab/settings.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import type { NodeProgram } from '../../src/net/program.ts';
+import { PARTS } from '../../src/net/workers/stopwatch.ts';
 import raft from '../../src/replication/protocols/raft.ts';
 import agreement from '../../src/report/views/agreement.ts';
 import { failureOf } from '../../src/results/value.ts';
@@ -75,6 +76,16 @@ test('Raft runs over rings and over postMessage, with its messages counted and i
   for (const { trials, latency, simulatedNetwork } of cells) {
     expect(trials[0].figures?.messagesPerOp).toBeGreaterThan(2);
     expect([latency?.unit, simulatedNetwork]).toEqual(['ns', undefined]);
+  }
+});
+
+test('a profiled run splits the working time into parts, over rings and over postMessage', async () => {
+  const cells = await onThreads('profile');
+  expect(cells.map(failureOf)).toEqual([null, null]);
+  for (const { trials } of cells) {
+    const shares = PARTS.map((part) => trials[0].figures?.[`${part}Share`] ?? 0);
+    expect(Math.min(...shares)).toBeGreaterThan(0);
+    expect(shares.reduce((sum, share) => sum + share)).toBeCloseTo(1, 2);
   }
 });
 
