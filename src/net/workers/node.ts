@@ -129,6 +129,8 @@ class Node<State, Message extends Body, Disk> implements Surroundings {
 
   run(): NodeReport<State, Message> {
     this.#lifecycle.advance(0);
+    // It starts again at `profileFromMs`. Code that first runs then would be timed before V8 has optimized it.
+    if (Number.isFinite(this.#profileFromMs)) startStopwatch();
     let busyMs = 0;
     while (!this.#isStopped) {
       if (this.#nowMs >= this.#profileFromMs) this.#profile ??= startStopwatch();

@@ -20,7 +20,7 @@ let profile: Profile | undefined;
 let current: Part | null = null;
 let sinceMs = 0;
 
-/** Until then, `enter` reads no clock. @returns the times so far, which go on growing. */
+/** Starts from zero. Before the first call, `enter` reads no clock. @returns the times so far, which go on growing. */
 export function startStopwatch(): Profile {
   profile = profileOf(() => 0);
   current = null;
