@@ -67,14 +67,19 @@ export default {
       answers: [
         {
           question: 'What does agreement cost?',
-          sentence: ([threads, cas, continents]) =>
-            `An update takes ${figureValue(cas)} with a compare-and-swap, ${statedValue(threads)} with Raft on threads in JavaScript, and ${statedValue(continents)} with Raft on three simulated continents`,
+          sentence: ([threads, cas, continents, encoding, link]) =>
+            `An update takes ${figureValue(cas)} with a compare-and-swap, ${statedValue(threads)} with Raft on threads, and ${statedValue(continents)} with Raft on three simulated continents` +
+            (link
+              ? `. The time on threads is not the cost of the hardware: under load, the link takes ${figureValue(link)} of it, JSON, copying and freezing ${figureValue(encoding)}, and the protocol and its runtime the rest`
+              : ''),
           notModelled: 'JavaScript',
           figures(found) {
             const figures = [THREADS, CAS, CONTINENTS].flatMap((rows) =>
               found.figure(found.select(rows, '', backend)[0]),
             );
-            return figures.length === 3 ? figures : [];
+            const [profiled] = found.select(PROFILED, '', backend);
+            const shares = [ENCODING, LINK].flatMap((quantity) => found.figure(profiled, undefined, {}, quantity));
+            return figures.length === 3 ? [...figures, ...shares] : [];
           },
         },
       ],
@@ -145,18 +150,6 @@ export default {
       sweep: () => [0, 1].map((postMessage) => ({ sessions: SESSIONS, postMessage, profiled: 1 })),
       label: (params, subject) => `${label(params, subject)}, profiled`,
       views: ['message-costs'],
-      answers: [
-        {
-          question: 'Is the time on threads the cost of the hardware?',
-          sentence: ([encoding, link]) =>
-            `With Raft on threads under load, JSON, copying and freezing take ${figureValue(encoding)} of the working time, and the rings with their wake-ups ${figureValue(link)}`,
-          notModelled: 'JavaScript',
-          figures(found) {
-            const [row] = found.select(PROFILED, '', backend);
-            return [ENCODING, LINK].flatMap((quantity) => found.figure(row, undefined, {}, quantity));
-          },
-        },
-      ],
     }),
     sectionFor('call', {
       id: 'links',
