@@ -117,9 +117,9 @@ describe('nodes in Python', { timeout: 2 * TIMEOUT_MS }, () => {
     const network = new ProcessNetwork(1, NEVER);
     onTestFinished(async () => void (await network.close()));
     await network.start(python('ignores-clients'), PROJECT, TIMEOUT_MS);
-    await expect(readEverywhere(network, { type: 'read' }, 100)).rejects.toThrow(
-      /n0 did not answer 'read'.*'in_reply_to', which this line lacks/,
-    );
+    await expect(readEverywhere(network, { type: 'read' }, 100)).rejects.toThrow("n0 did not answer 'read'");
+    const advice = (): string => network.silent('n0', { type: 'read' }, 100).message;
+    await expect.poll(advice, { timeout: TIMEOUT_MS }).toContain("'in_reply_to', which this line lacks");
   });
 
   /** A zombie has ended, and only waits for a parent. */

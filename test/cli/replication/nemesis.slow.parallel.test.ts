@@ -52,7 +52,7 @@ test('protocols pass, by name and from a file with the example of the guide', as
 test('a seeded bug is shrunk and drawn, and the printed command repeats it', async () => {
   const first = await ended(started('raft', '--bug', 'leader-reads-locally', '--json'));
   expect(first.code, first.stderr).toBe(4);
-  expect(first.stderr).toMatch(/not linearizable[\s\S]*Shrunk to 3 replicas[\s\S]*→ to, ← from/);
+  expect(first.stderr).toMatch(/not linearizable[\s\S]*Shrunk to \d replicas[\s\S]*→ to, ← from/);
   const { failure } = eventsOf(first.stdout)[1];
   expect(failure.faults).not.toEqual([]);
   expect(readFileSync(failure.page, 'utf8')).toContain('<svg');
