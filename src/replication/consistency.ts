@@ -95,36 +95,73 @@ interface Register {
   readonly isUnobserved: boolean;
   /** Increments with an unknown outcome that have taken effect. */
   readonly increments: number;
+  /** The same for `unseenWrites`. */
+  readonly writes: number;
 }
 
 /**
  * A call's only argument is its index in the history. Calls with an unknown outcome may be left out, so the model rejects
- * those whose effect nobody would see. Equal increments are interchangeable, so it takes them in the order of their
- * calls. Otherwise the search would try all their subsets.
+ * those whose effect nobody would see. Equal increments are interchangeable, and so are writes of values that nobody
+ * sees, so it takes them in the order of their calls. Otherwise the search would try all their subsets.
  */
 function registersOf(history: History): Model<Register> {
-  const increments = history
-    .filter(({ operation, outcome }) => outcome === 'unknown' && operation.type === 'add' && operation.delta === 1)
-    .sort((a, b) => a.calledAt - b.calledAt);
-  const ofKeys = [...Map.groupBy(increments, ({ operation }) => operation.key).values()];
-  const ranks = new Map(ofKeys.flatMap((calls) => calls.map((call, rank) => [call, rank] as const)));
+  const keys = [...Map.groupBy(history, ({ operation }) => operation.key).values()];
+  const ranksOf = (alike: (calls: History) => History): Map<Call, number> =>
+    new Map(
+      keys.flatMap((calls) =>
+        alike(calls)
+          .toSorted((a, b) => a.calledAt - b.calledAt)
+          .map((call, rank) => [call, rank] as const),
+      ),
+    );
+  const [incrementRanks, writeRanks] = [ranksOf(unknownIncrements), ranksOf(unseenWrites)];
   return {
     name: 'key-value store',
-    initial: { value: undefined, isUnobserved: false, increments: 0 },
+    initial: { value: undefined, isUnobserved: false, increments: 0, writes: 0 },
     outcomes(state, { args: [nth] }) {
       const { operation, outcome } = history[nth];
       const { value, result } = execute(operation, state.value);
       const isUnknown = outcome === 'unknown';
       if ((isUnknown && value === state.value) || (state.isUnobserved && operation.type === 'write')) return [];
-      const rank = ranks.get(history[nth]);
-      if (rank !== undefined && rank !== state.increments) return [];
-      const increments = state.increments + Number(rank !== undefined);
-      return [{ state: { value, isUnobserved: isUnknown, increments }, result: numberOf(result) }];
+      const [increment, write] = [incrementRanks.get(history[nth]), writeRanks.get(history[nth])];
+      if ((increment ?? state.increments) !== state.increments || (write ?? state.writes) !== state.writes) return [];
+      const increments = state.increments + Number(increment !== undefined);
+      const writes = state.writes + Number(write !== undefined);
+      return [{ state: { value, isUnobserved: isUnknown, increments, writes }, result: numberOf(result) }];
     },
     key: (state) => `${Object.values(state)}`,
     partition: ({ args: [nth] }) => String(history[nth].operation.key),
     ignoresOverlap: true,
   };
+}
+
+function unknownIncrements(calls: History): History {
+  return calls.filter(
+    ({ operation, outcome }) => outcome === 'unknown' && operation.type === 'add' && operation.delta === 1,
+  );
+}
+
+/** Of one key: the writes with an unknown outcome whose value, even after additions, no call returns or compares with. */
+function unseenWrites(calls: History): History {
+  const isExact = ({ operation }: Call): boolean =>
+    Number.isInteger(operation.type === 'add' ? operation.delta : operation.type === 'write' ? operation.value : 0);
+  if (!calls.every(isExact)) return []; // rounding would blur what an addition has seen
+  // An addition that succeeded has seen the value itself.
+  const deltas = calls.flatMap(({ operation, outcome }) =>
+    operation.type === 'add' && outcome === 'unknown' ? operation.delta : [],
+  );
+  const [down, up] = [Math.min, Math.max].map((bound) => deltas.reduce((sum, delta) => sum + bound(delta, 0), 0));
+  const seen = calls.flatMap(({ operation, result }) => {
+    if (operation.type === 'cas') return operation.from;
+    if (result?.type === 'add_ok' && operation.type === 'add') return result.value - operation.delta;
+    return result?.type === 'read_ok' ? result.value : [];
+  });
+  return calls.filter(
+    ({ operation, outcome }) =>
+      outcome === 'unknown' &&
+      operation.type === 'write' &&
+      !seen.some((value) => operation.value + down <= value && value <= operation.value + up),
+  );
 }
 
 /** The checker compares results as numbers. No operation returns an infinite value. */

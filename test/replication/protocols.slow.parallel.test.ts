@@ -112,3 +112,13 @@ test.for([
   };
   expect(!Array.from({ length: 100 }, (_, i) => i + 1).some(isStale)).toBe(expected);
 });
+
+test.for([
+  ['multi-paxos', 4292],
+  ['zab', 2310],
+] as const)('the checker decides a history of %s in which many outcomes are unknown', async ([name, seed]) => {
+  const { protocol } = (await findProtocols()).find((found) => found.protocol.name === name)!;
+  const { failure, history } = runTrial(protocol, mixedScenarioOf(protocol, seed));
+  expect(history.filter(({ outcome }) => outcome === 'unknown').length).toBeGreaterThan(10);
+  expect(failure).toBeNull();
+});
