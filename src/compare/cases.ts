@@ -94,6 +94,15 @@ export function agreeInParams(one: Cell, other: Cell, ignored: readonly string[]
   );
 }
 
+/** Not where different placement policies pinned the threads to the same CPUs. @param sides - the runs of a case on each. */
+export function differInSetup(sides: readonly (readonly Occurrence[])[]): boolean {
+  const firsts = sides.flatMap((side) => side.slice(0, 1));
+  const isAlike = (text: (one: Occurrence) => string) => new Set(firsts.map(text)).size === 1;
+  const isPinned = firsts.every(({ cell: { placement } }) => placement.pinned && !placement.cpus.includes(null));
+  if (isPinned && isAlike(({ cell }) => `${threadsOf(cell)} ${cell.placement.cpus}`)) return false;
+  return !isAlike(({ cell, record }) => setupOf(cell, record));
+}
+
 /** `8 threads on 2 CPUs, pinned`: what matching cases may differ in, besides parameters. */
 export function setupOf(cell: Cell, record: LabResult): string {
   const threads = counted(threadsOf(cell), 'thread');

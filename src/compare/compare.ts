@@ -37,7 +37,7 @@ import {
   type Measured,
 } from './schema.ts';
 import { type ComparedSection, withResults } from './sections.ts';
-import { notModelledNotes, setupNotes } from './setup-notes.ts';
+import { leftOutNotes, setupNotes } from './setup-notes.ts';
 
 /** Sides that cannot be compared. The message is one sentence. */
 export class Incomparable extends Error {
@@ -78,7 +78,7 @@ export function compareSides(
   const conclusions = [...differingConclusions(sides), ...ranksOnce];
   const described = sides.map((side, at) => describeSide(side, at, titles[at]));
   const sections = withResults(places, tables);
-  const labs = overviewOf(sections, sides.length);
+  const labs = overviewOf(sections, sides.length, noiseFloor.ratio);
   const means = meansOf(
     sections.flatMap(({ rows }) => rows),
     sides.length,
@@ -106,7 +106,7 @@ export function compareSides(
     outcomes,
     notCompared: notCompared(sides, matches, titles),
     notes: [
-      ...notModelledNotes(sections),
+      ...leftOutNotes(sections),
       ...sides.flatMap((side) => mixedHardware(side) ?? []),
       ...setupNotes(sides, places, isOneMachine),
     ],

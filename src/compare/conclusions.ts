@@ -1,8 +1,10 @@
 /** What the labs concluded on one side and not on the other. */
+import { listed } from '../io/counted.ts';
+import { threadsOf } from '../results/case-roles.ts';
 import type { Cell, LabResult } from '../results/format/schema.ts';
 import { BACKEND_NAMES } from '../results/series-style.ts';
 import { worded } from '../results/thread-wording.ts';
-import { VERDICT_WORDS, verdictWord } from '../results/words.ts';
+import { cellsOf, claimSentence, VERDICT_WORDS, verdictWord } from '../results/words.ts';
 import { cpuUseOf } from './cases.ts';
 import { pairAdvice, whenOf } from './pair-advice.ts';
 import type { Side } from './read-sides.ts';
@@ -68,8 +70,30 @@ function differingClaims(lab: string, sides: Records): Conclusion[] {
       verdicts[a] === VERDICT_WORDS.held && verdicts[b] === VERDICT_WORDS['did not hold'];
     if (!isContradicted(sides, decidedBy, differ)) return [];
     const all = sides.flat().flatMap((record) => decidedBy(record).map((cell) => ({ cell, record })));
-    return [{ lab, question: worded(question, cpuUseOf(all)), answers: verdicts }];
+    const evidence = sides.map((records, side) => evidenceOf(id, verdicts[side], records, decidedBy));
+    return [{ lab, question: worded(question, cpuUseOf(all)), answers: verdicts, evidence }];
   });
+}
+
+/** The measurement, criterion and thread counts of the first run with this verdict. */
+function evidenceOf(
+  id: string,
+  verdict: string | null,
+  records: readonly LabResult[],
+  decidedBy: (record: LabResult) => readonly Cell[],
+): string | null {
+  for (const record of records) {
+    const claim = record.claims.find((one) => one.id === id && verdictWord(one) === verdict);
+    if (!claim) continue;
+    const counts = [...new Set(decidedBy(record).map(threadsOf))].sort((a, b) => a - b);
+    const parts = [
+      claimSentence(claim, cellsOf(record)),
+      counts.length > 0 && `Threads: ${listed(counts.map(String))}.`,
+      records.length > 1 && `From one of ${records.length} runs.`,
+    ];
+    return parts.filter(Boolean).join(' ') || null;
+  }
+  return null;
 }
 
 /**

@@ -11,25 +11,35 @@ export interface Contender {
   readonly label: string;
   readonly subject: string;
   readonly time: FigureWithin;
+  /** The title of the section that has it, if that is another one. */
+  readonly from: string | null;
 }
 
 /** For each side, the algorithms that compete with this case, itself included; the fastest first. */
 export function contendersOf(row: Candidate, place: Place): Contender[][] {
   const rivals = rivalsOf(row, place);
   return row.occurrences.map((_, side) => {
-    const inSection = rivals.map(({ label, occurrences }) => ({ label: partsOf(label)[0], runs: occurrences[side] }));
+    const inSection = rivals.map(({ label, occurrences }) => ({
+      label: partsOf(label)[0],
+      runs: occurrences[side],
+      from: null,
+    }));
     const measured = inSection.filter(({ runs }) => runs.length > 0);
     const known = new Set(measured.map(({ runs }) => runs[0].cell.subject));
     const elsewhere = alikeInLab(measured.at(0)?.runs ?? [])
       .filter(([{ cell }]) => !known.has(cell.subject))
-      .map((runs) => ({ label: runs[0].cell.subject, runs }));
+      .map((runs) => ({ label: runs[0].cell.subject, runs, from: sectionTitleOf(runs[0]) }));
     return [...measured, ...elsewhere]
-      .flatMap(({ label, runs }) => {
+      .flatMap(({ label, runs, from }) => {
         const { figure } = costsOf(runs, false);
-        return figure ? [{ label, subject: runs[0].cell.subject, time: figure }] : [];
+        return figure ? [{ label, subject: runs[0].cell.subject, time: figure, from }] : [];
       })
       .sort((a, b) => a.time.estimate - b.time.estimate);
   });
+}
+
+function sectionTitleOf({ cell, record }: Occurrence): string | null {
+  return record.sections.find(({ cells }) => cells.includes(cell.id))?.title ?? null;
 }
 
 /** The cases of the same runs that differ from this one only in their algorithm, each with its repeats. */

@@ -75,7 +75,7 @@ function changeText({ sides, tables, means }: Compared): string {
   return [...new Set(sentences)].join(' ') || NOTHING_TIMED;
 }
 
-/** `epyc is 1.32x as fast as laptop (geometric mean of 90 cases in 7 labs), from 0.70x in latency to 2.10x in barriers.` */
+/** `epyc is 1.32x as fast as laptop (geometric mean of 90 cases in 7 labs), from 0.70x in the latency lab to 2.10x in the barriers lab.` */
 function labsText(comparison: Compared): string {
   const { sides, means, labs, noiseFloor } = comparison;
   const pair = extremes(means.speed) ?? [0, 0];

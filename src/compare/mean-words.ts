@@ -59,13 +59,47 @@ export function workloadSentence(
 ): string {
   const threads = mean.threads.map(threadsText);
   const areEqual = threads[pair[0]] === threads[pair[1]];
-  const names = context.sides.map(({ title }, side) => (areEqual ? title : `${title} with ${threads[side]}`));
+  const names = context.sides.map(({ title, machine }, side) =>
+    areEqual ? title : `${title} with ${threads[side]}${idleText(mean, side, machine.cpus)}`,
+  );
   const count = areEqual && mean.workload !== 'one-thread' ? ` (${threads[pair[0]]})` : '';
   const text = speedText(mean, pair, names, context, mean.workload === 'contended' && !areEqual);
-  return `${WORKLOAD_NAMES[mean.workload]}${count}: ${text} (${basisText(mean)})${spreadText(mean, labs, pair, context)}.`;
+  return `${WORKLOAD_NAMES[mean.workload]}${count}: ${text} (${basisText(mean)}${rangeText(mean, pair, context)})${spreadText(mean, labs, pair, context)}.`;
 }
 
-/** `, from 0.70x in latency to 2.10x in barriers`: how far the labs are from their mean. @param pair - the faster side first. */
+/** How many CPUs a side left idle, at most, in a workload of the whole machine. */
+function idleCpus({ workload, threads }: WorkloadMean, side: number, cpus: number): number {
+  const isWholeMachine = workload === 'independent' || workload === 'contended';
+  return isWholeMachine ? Math.max(0, cpus - (threads[side]?.min ?? cpus)) : 0;
+}
+
+/** ` (24 of its 88 CPUs idle)` */
+function idleText(mean: WorkloadMean, side: number, cpus: number): string {
+  const idle = idleCpus(mean, side, cpus);
+  const varies = mean.threads[side]?.min !== mean.threads[side]?.max;
+  return idle === 0 ? '' : ` (${varies ? 'up to ' : ''}${idle} of its ${cpus} CPUs idle)`;
+}
+
+/** `; single cases 5.30x to 69.0x`, in the direction of the sentence. Ranges are known only against the first side. */
+function rangeText({ speed, range }: WorkloadMean, pair: SidePair, context: Context): string {
+  const [one, other] = inSentenceOrder(speed, pair, context);
+  const own = pair.includes(0) ? range[Math.max(one, other)] : null;
+  if (!own || own.max / own.min <= 1 + context.noiseFloor.ratio) return '';
+  const [min, max] = other === 0 ? [own.min, own.max] : [1 / own.max, 1 / own.min];
+  if (isAboutEqual(ratioOf(speed, [one, other]), context))
+    return `; single cases up to ${times(Math.max(max, 1 / min))} apart`;
+  return `; single cases ${times(min)} to ${times(max)}`;
+}
+
+function inSentenceOrder(speed: Mean['speed'], pair: SidePair, { isSameMachine }: Context): SidePair {
+  return isSameMachine || ratioOf(speed, pair) >= 1 ? pair : [pair[1], pair[0]];
+}
+
+function isAboutEqual(ratio: number, { isSameMachine, noiseFloor }: Context): boolean {
+  return !isSameMachine && ratio <= 1 + noiseFloor.ratio;
+}
+
+/** `, from 0.70x in the latency lab to 2.10x in the barriers lab`: how far the labs are from their mean. @param pair - the faster side first. */
 export function spreadText(mean: Mean, labs: readonly LabSpeed[], pair: SidePair, { noiseFloor }: Context): string {
   const ratios = labs
     .filter(({ speed }) => speed.every((own, side) => own !== null || mean.speed[side] === null))
@@ -74,9 +108,9 @@ export function spreadText(mean: Mean, labs: readonly LabSpeed[], pair: SidePair
   if (ratios.length < 2) return '';
   const [least, most] = [ratios[0], ratios[ratios.length - 1]];
   if (ratioOf(mean.speed, pair) > 1 + noiseFloor.ratio)
-    return `, from ${times(least.ratio)} in ${least.lab} to ${times(most.ratio)} in ${most.lab}`;
+    return `, from ${times(least.ratio)} in the ${least.lab} lab to ${times(most.ratio)} in the ${most.lab} lab`;
   const apart = 1 / least.ratio > most.ratio ? { lab: least.lab, ratio: 1 / least.ratio } : most;
-  return apart.ratio > 1 + noiseFloor.ratio ? `, but ${times(apart.ratio)} apart in ${apart.lab}` : '';
+  return apart.ratio > 1 + noiseFloor.ratio ? `, but ${times(apart.ratio)} apart in the ${apart.lab} lab` : '';
 }
 
 export function ratioOf(speed: Mean['speed'], [one, other]: SidePair): number {
@@ -86,26 +120,26 @@ export function ratioOf(speed: Mean['speed'], [one, other]: SidePair): number {
 /**
  * Of two machines, the faster one is named first.
  *
- * @param isCost - say what an operation costs instead: more threads in contention do not make a machine slow.
+ * @param isContended - speak of the throughput of all threads instead: more threads in contention do not make a machine slow.
  */
 function speedText(
   { speed }: Mean,
   pair: SidePair,
   names: readonly string[],
   context: Context,
-  isCost: boolean = false,
+  isContended: boolean = false,
 ): string {
-  const { sides, isSameMachine, noiseFloor } = context;
-  const [one, other] = isSameMachine || ratioOf(speed, pair) >= 1 ? pair : [pair[1], pair[0]];
+  const { sides, isSameMachine } = context;
+  const [one, other] = inSentenceOrder(speed, pair, context);
   const ratio = ratioOf(speed, [one, other]);
-  if (!isSameMachine && ratio <= 1 + noiseFloor.ratio) {
+  if (isAboutEqual(ratio, context)) {
     const [first, second] = pair.toSorted((a, b) => a - b);
     return `${names[first]} and ${names[second]} are about equally fast`;
   }
   const isUncertain =
     !isSameMachine && ratio < MODEL_ERROR.typical && pair.some((side) => sides[side].machine.isSimulated);
-  const text = isCost
-    ? `an operation takes ${times(ratio)} as long on ${names[other]} as on ${names[one]}`
+  const text = isContended
+    ? `total throughput is ${times(ratio)} as high on ${names[one]} as on ${names[other]}`
     : `${names[one]} is ${times(ratio)} as fast as ${names[other]}`;
   return isUncertain ? `${text}, which is within the simulation’s error` : text;
 }
@@ -129,21 +163,31 @@ export function mainWorkloads({ workloads }: Means): WorkloadMean[] {
 }
 
 /** The mean of each lab in each workload, relative to the first side. */
-export function workloadTable({ labs, sides }: LabComparison): { head: string[]; rows: string[][] } {
+export function workloadTable(
+  { labs, sides }: LabComparison,
+  { withRanges = false } = {},
+): { head: string[]; rows: string[][] } {
   const all = labs.flatMap(({ lab, workloads }) => workloads.map((mean) => ({ lab, ...mean })));
   const rows = Object.keys(WORKLOAD_NAMES)
     .flatMap((workload) => all.filter((mean) => mean.workload === workload))
-    .map(({ workload, lab, threads, cases, speed }) => {
-      const counts = threads.map((range) => threadsText(range).replace(/ threads?$/, ''));
+    .map((mean) => {
+      const { workload, lab, threads, cases, speed, range } = mean;
+      const counts = sides.map(({ machine: { cpus } }, side) => {
+        const count = threadsText(threads[side]).replace(/ threads?$/, '');
+        return idleCpus(mean, side, cpus) > 0 ? `${count} (${cpus} CPUs)` : count;
+      });
+      const ranges = range.map((own) => (own && cases > 1 ? `${times(own.min)} to ${times(own.max)}` : '–'));
       return [
         `${WORKLOAD_NAMES[workload]}: ${lab}`,
         ...speed.slice(1).map((ratio) => (ratio === null ? '–' : times(ratio))),
         new Set(counts).size === 1 ? counts[0] : counts.join(' vs. '),
         String(cases),
+        ...(withRanges ? ranges.slice(1) : []),
       ];
     });
   const speeds = sides.slice(1).map(({ title }) => (sides.length > 2 ? title : 'speed'));
-  return { head: ['', ...speeds, 'threads', 'cases'], rows };
+  const ranges = sides.slice(1).map(({ title }) => (sides.length > 2 ? `range of ${title}` : 'range of the cases'));
+  return { head: ['', ...speeds, 'threads', 'cases', ...(withRanges ? ranges : [])], rows };
 }
 
 /** Says what `workloadTable` shows. */

@@ -3,10 +3,11 @@
  * within a workload: one thread, equal thread counts, or the whole machine.
  */
 import { threadsOf } from '../results/case-roles.ts';
-import { cpusOf, usableCpus } from '../results/usable-cpus.ts';
+import { usableCpus } from '../results/usable-cpus.ts';
 import { isOversubscribed, type Occurrence } from './cases.ts';
-import { type Mean, type Means, WORKLOADS, type Workload } from './schema.ts';
+import { type Mean, type Means, WORKLOADS, type Workload, type WorkloadMean } from './schema.ts';
 import type { ComparedCase } from './sections.ts';
+import { unequalWorkIn } from './unequal-work.ts';
 
 /**
  * Over the cases that every side has measured. A side without any result among the rows takes no part.
@@ -20,7 +21,7 @@ export function meansOf(rows: readonly ComparedCase[], sides: number): Means {
     (row) =>
       row.result.against.length > 0 &&
       present.every((isPresent, side) => !isPresent || hasTime(row, side)) &&
-      notModelledIn(row) === undefined,
+      whyLeftOut(row) === undefined,
   );
   // A simulated network is the same on every machine, and would pull a mean towards 1.
   const onHardware = common.filter(({ cell }) => !cell.simulatedNetwork);
@@ -33,13 +34,21 @@ export function meansOf(rows: readonly ComparedCase[], sides: number): Means {
     hasEqualThreads: cases.every(hasEqualThreads),
     workloads: WORKLOADS.flatMap((workload) => {
       const own = byWorkload.get(workload);
-      return own ? [{ workload, ...meanOver(own, present), threads: threadRanges(own) }] : [];
+      return own
+        ? [{ workload, ...meanOver(own, present), threads: threadRanges(own), range: speedRanges(own, present) }]
+        : [];
     }),
   };
 }
 
+/** Why no mean includes this case, as the beginning of a sentence. */
+export function whyLeftOut(row: ComparedCase): string | undefined {
+  const lacking = notModelledIn(row);
+  return lacking === undefined ? unequalWorkIn(row) : `The simulation does not model ${lacking}`;
+}
+
 /** What a simulated side lacks to time this case. */
-export function notModelledIn({ plan, occurrences }: ComparedCase): string | undefined {
+function notModelledIn({ plan, occurrences }: ComparedCase): string | undefined {
   const simulated = occurrences.flat().filter(({ cell }) => cell.simulated);
   if (simulated.length === 0) return undefined;
   const studiesUnpinned = plan.comparesPlacements && simulated.some(({ cell }) => cell.placement.policy === 'none');
@@ -50,12 +59,8 @@ function firstsOf({ occurrences }: ComparedCase): Occurrence[] {
   return occurrences.flatMap((side) => side.slice(0, 1));
 }
 
-/** Oversubscribed threads must also share as many CPUs. */
 function hasEqualThreads(row: ComparedCase): boolean {
-  const extents = firstsOf(row).map(({ cell, record }) =>
-    isOversubscribed(cell, record) ? `${threadsOf(cell)} on ${cpusOf(cell, record)}` : threadsOf(cell),
-  );
-  return new Set(extents).size === 1;
+  return new Set(firstsOf(row).map(({ cell }) => threadsOf(cell))).size === 1;
 }
 
 function workloadOf(row: ComparedCase): Workload {
@@ -70,9 +75,8 @@ function workloadOf(row: ComparedCase): Workload {
 /** Each lab has the same weight, however many cases it has. */
 function meanOver(cases: readonly ComparedCase[], present: readonly boolean[]): Mean {
   const labs = [...Map.groupBy(cases, ({ record }) => record.lab.name).values()];
-  const timeOf = ({ result }: ComparedCase, side: number) => result.sides[side]?.figure?.estimate ?? Number.NaN;
   const logSpeed = (side: number) =>
-    average(labs.map((own) => average(own.map((row) => Math.log(timeOf(row, 0) / timeOf(row, side))))));
+    average(labs.map((own) => average(own.map((row) => Math.log(speedOf(row, side))))));
   return {
     cases: cases.length,
     labs: labs.length,
@@ -83,11 +87,23 @@ function meanOver(cases: readonly ComparedCase[], present: readonly boolean[]): 
   };
 }
 
+function speedOf({ result }: ComparedCase, side: number): number {
+  const timeOn = (at: number) => result.sides[at]?.figure?.estimate ?? Number.NaN;
+  return timeOn(0) / timeOn(side);
+}
+
+function speedRanges(cases: readonly ComparedCase[], present: readonly boolean[]): WorkloadMean['range'] {
+  return present.map((isPresent, side) => {
+    const speeds = cases.map((row) => speedOf(row, side));
+    return isPresent ? { min: Math.min(...speeds), max: Math.max(...speeds) } : null;
+  });
+}
+
 function average(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-function threadRanges(cases: readonly ComparedCase[]): Means['workloads'][number]['threads'] {
+function threadRanges(cases: readonly ComparedCase[]): WorkloadMean['threads'] {
   return cases[0].occurrences.map((_, side) => {
     const counts = cases.flatMap(({ occurrences }) => occurrences[side].map(({ cell }) => threadsOf(cell)));
     return counts.length === 0 ? null : { min: Math.min(...counts), max: Math.max(...counts) };

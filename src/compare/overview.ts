@@ -3,19 +3,24 @@
 import { threadsOf } from '../results/case-roles.ts';
 import { partsOf } from '../results/row-label.ts';
 import { ONE_PER_CPU } from '../results/thread-wording.ts';
-import { contendersOf } from './fastest.ts';
+import { type Contender, contendersOf } from './fastest.ts';
 import { meansOf } from './means.ts';
 import type { LabOverview, Ranking } from './schema.ts';
 import { type ComparedCase, type ComparedSection, isControl, situationOf } from './sections.ts';
+import { unequalWorkIn } from './unequal-work.ts';
 
-/** @param sides - their number. */
-export function overviewOf(sections: readonly ComparedSection[], sides: number): LabOverview[] {
+/**
+ * @param sides - their number.
+ * @param floor - the noise floor: algorithms that differ by less are tied.
+ */
+export function overviewOf(sections: readonly ComparedSection[], sides: number, floor: number): LabOverview[] {
   return [...Map.groupBy(sections, ({ record }) => record.lab.name)].map(([lab, own]) => {
     const timed = own.filter(({ rows }) => rows.some(({ result }) => result.against.length > 0));
-    const main = mainSection(timed.length > 0 ? timed : own);
+    const fair = timed.filter(({ rows }) => rows.some((row) => unequalWorkIn(row) === undefined));
+    const main = mainSection([fair, timed].find(({ length }) => length > 0) ?? own);
     // The second one is a latency, of another operation.
     const { ops } = main.rows[0].cell.metric;
-    const second = timed.find(({ rows: [{ cell }] }) => cell.metric.unit === 'ns' && cell.metric.ops !== ops);
+    const second = fair.find(({ rows: [{ cell }] }) => cell.metric.unit === 'ns' && cell.metric.ops !== ops);
     return {
       lab,
       title: own.find(({ record }) => record.lab.title)?.record.lab.title ?? `${lab} lab`,
@@ -23,7 +28,7 @@ export function overviewOf(sections: readonly ComparedSection[], sides: number):
         own.flatMap(({ rows }) => rows),
         sides,
       ),
-      rankings: [main, second ?? []].flat().map(rankingOf),
+      rankings: [main, second ?? []].flat().map((section) => rankingOf(section, floor)),
     };
   });
 }
@@ -55,11 +60,13 @@ export function competitorsOf(section: ComparedSection): ComparedCase[] {
   return rows.filter((row) => row.cell.backend === anchor.cell.backend && situationOf(row).join() === situation);
 }
 
-function rankingOf(compared: ComparedSection): Ranking {
+function rankingOf(compared: ComparedSection, floor: number): Ranking {
   const rows = fastestFirst(competitorsOf(compared));
   const [first] = rows;
   const contenders = contendersOf(first, compared);
   const sidesOf = Map.groupBy(contenders.flat(), ({ label }) => label);
+  const unmatchedLabels = [...sidesOf].flatMap(([label, { length }]) => (length === 1 ? label : []));
+  const controls = isControl(first) ? [] : compared.rows.filter(isControl);
   const { unit, ops = 'operations' } = first.cell.metric;
   return {
     section: compared.section.id,
@@ -68,13 +75,23 @@ function rankingOf(compared: ComparedSection): Ranking {
     backend: first.cell.backend,
     metric: { unit, ops },
     threads: first.occurrences.map(([one]) => (one ? threadsOf(one.cell) : null)),
-    unmatched: [...sidesOf.values()].filter(({ length }) => length === 1).length,
-    fastest: contenders.map(([best]) => (best ? { label: best.label, time: best.time } : null)),
+    unmatched: unmatchedLabels.length,
+    unmatchedLabels,
+    controls: [...new Set(controls.map(({ label }) => partsOf(label)[0]))],
+    fastest: contenders.map((own) => fastestOf(own, floor)),
     rows: rows.map(({ label, result }) => ({
       label: partsOf(label)[0],
       times: result.sides.map((side) => side?.figure ?? null),
     })),
   };
+}
+
+function fastestOf([best, ...others]: readonly Contender[], floor: number): Ranking['fastest'][number] {
+  if (!best) return null;
+  const tied = others.filter(
+    ({ label, time }) => label !== best.label && time.estimate <= best.time.estimate * (1 + floor),
+  );
+  return { label: best.label, time: best.time, from: best.from, ties: [...new Set(tied.map(({ label }) => label))] };
 }
 
 /** By their best rank on any side, so that the first few include each side's fastest. */

@@ -5,6 +5,7 @@ import type { Cell, LabResult, Section } from '../results/format/schema.ts';
 import { paramText } from '../results/param-text.ts';
 import { labelMarks } from '../results/placement-doubts.ts';
 import { rowLabels, sweepValue, withBackend, withDetails } from '../results/row-label.ts';
+import { BACKEND_NAMES } from '../results/series-style.ts';
 import { worded, wordedSection } from '../results/thread-wording.ts';
 import { planOf } from '../results/upgrade.ts';
 import { cpuUseOf, isOversubscribed } from './cases.ts';
@@ -170,9 +171,16 @@ export function placesOf(matches: readonly Match[]): Place[] {
       const all = rows.flatMap(({ occurrences }) => occurrences.flat());
       const [{ record, section }] = rows;
       const wording = wordedSection(planOf(section, record), cpuUseOf(all));
-      return [{ record, section: { ...section, ...wording }, rows, unmatched }];
+      const question = askedOf(wording.question, rows);
+      return [{ record, section: { ...section, ...wording, question }, rows, unmatched }];
     }),
   );
+}
+
+/** A question about JavaScript names the backend that ran instead, as on a simulated machine. */
+function askedOf(question: string, rows: readonly Candidate[]): string {
+  if (rows.some(({ cell }) => cell.backend === 'js')) return question;
+  return question.replace(`in ${BACKEND_NAMES.js}`, `in ${BACKEND_NAMES.wasm}`);
 }
 
 export function candidateOf(match: Match): Candidate {

@@ -119,10 +119,25 @@ const ranking = z.looseObject({
   metric: z.looseObject({ unit: z.enum(['ops/s', 'ns']), ops: z.string() }),
   /** Of each side. */
   threads: z.array(z.number().nullable()),
-  /** Further algorithms, which only one side measured. */
+  /** Further algorithms, which only one side measured in this situation and backend. */
   unmatched: z.number().int().nonnegative(),
+  /** Their names. Since 1.1. */
+  unmatchedLabels: z.array(z.string()),
+  /** The section's algorithms that do not compete, such as lower bounds. Since 1.1. */
+  controls: z.array(z.string()),
   /** Of each side, among all algorithms that it measured in this situation. Since 1.1. */
-  fastest: z.array(z.looseObject({ label: z.string(), time: figure }).nullable()),
+  fastest: z.array(
+    z
+      .looseObject({
+        label: z.string(),
+        time: figure,
+        /** The title of the section that has its value, if that is another one. */
+        from: z.string().nullable(),
+        /** The algorithms that are within the noise floor of it. */
+        ties: z.array(z.string()),
+      })
+      .nullable(),
+  ),
   /** `times`: nanoseconds per operation on each side. */
   rows: z.array(z.looseObject({ label: z.string(), times: z.array(figure.nullable()) })),
 });
@@ -131,7 +146,7 @@ const ranking = z.looseObject({
 export const WORKLOADS = ['one-thread', 'equal-threads', 'independent', 'contended', 'oversubscribed'] as const;
 
 const mean = z.looseObject({
-  /** Those that every side with a result has, without those on a simulated network and those that are not modelled. */
+  /** Those that every side with a result has, without those on a simulated network, not modelled, or with unequal work. */
   cases: z.number().int().nonnegative(),
   /** That these cases are from; each has the same weight. Since 1.1. */
   labs: z.number().int().nonnegative(),
@@ -148,6 +163,8 @@ const means = mean.extend({
       workload: z.enum(WORKLOADS),
       /** Of each side. */
       threads: z.array(z.looseObject({ min: z.number(), max: z.number() }).nullable()),
+      /** Of each side: the lowest and the highest `speed` of a single case. */
+      range: z.array(z.looseObject({ min: z.number(), max: z.number() }).nullable()),
     }),
   ),
 });
@@ -211,6 +228,8 @@ export const labComparison = z.looseObject({
       question: z.string(),
       /** One for each side; `null`: it does not say. */
       answers: z.array(z.string().nullable()),
+      /** Of a hypothesis: each side's measurement and the criterion, as a sentence. Since 1.1. */
+      evidence: z.array(z.string().nullable()).optional(),
       /** The facts that divide three or more sides in the same way: a possible reason. */
       goesWith: z.array(z.string()),
     }),

@@ -3,10 +3,10 @@ import { counted, listed } from '../io/counted.ts';
 import type { LabResult } from '../results/format/schema.ts';
 import { isSimulated } from '../results/model-error.ts';
 import { paramText } from '../results/param-text.ts';
-import { setupOf } from './cases.ts';
+import { differInSetup, setupOf } from './cases.ts';
 import { hostKey } from './machines.ts';
 import { type Occurrence, recordsByLab } from './match-cells.ts';
-import { notModelledIn } from './means.ts';
+import { whyLeftOut } from './means.ts';
 import type { Place } from './plan-tables.ts';
 import type { Side } from './read-sides.ts';
 import { canMeasureDrift } from './samples.ts';
@@ -45,12 +45,19 @@ export function setupNotes(sides: readonly Side[], places: readonly Place[], isO
   ];
 }
 
-/** A sentence for each section with cases that a simulated side cannot time. */
-export function notModelledNotes(sections: readonly ComparedSection[]): string[] {
-  return sections.flatMap(({ section, rows }) => {
-    const lacking = rows.flatMap((row) => notModelledIn(row) ?? []);
-    if (lacking.length === 0) return [];
-    return `The simulation does not model ${lacking[0]}, so the means leave out ${counted(lacking.length, 'case')} of “${section.title}”.`;
+/** A sentence for each reason why no mean includes some cases. */
+export function leftOutNotes(sections: readonly ComparedSection[]): string[] {
+  const found = sections.flatMap(({ section, rows }) =>
+    rows.flatMap((row) => {
+      const reason = whyLeftOut(row);
+      return reason === undefined ? [] : { reason, title: `“${section.title}”`, result: row.result };
+    }),
+  );
+  return [...Map.groupBy(found, ({ reason }) => reason)].map(([reason, where]) => {
+    // Sections share cells.
+    const cases = new Set(where.map(({ result }) => result)).size;
+    const titles = new Set(where.map(({ title }) => title));
+    return `${reason}, so the means leave out ${counted(cases, 'case')} of ${listed([...titles])}.`;
   });
 }
 
@@ -69,7 +76,7 @@ function caseNotes(places: readonly Place[]): string[] {
       const params = differingParams(firsts)
         .filter((name) => !plan.sizedToMachine.includes(name))
         .map((name) => bySide(({ cell: { params } }) => (name in params ? paramText(name, params[name]) : 'not set')));
-      const texts = new Set(firsts.map(setup)).size > 1 ? [bySide(setup), ...params] : params;
+      const texts = differInSetup(occurrences) ? [bySide(setup), ...params] : params;
       return texts.map((text) => ({ title: `“${section.title}”`, text }));
     }),
   );

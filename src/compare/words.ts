@@ -1,8 +1,9 @@
 /** What a comparison says, in sentences: for the terminal and the page. */
-import { counted } from '../io/counted.ts';
+import { counted, listed } from '../io/counted.ts';
 import { day } from '../io/moment.ts';
 import { percent, times } from '../io/quantity.ts';
 import { MODEL_ERROR_SENTENCE } from '../results/model-error.ts';
+import { BACKEND_NAMES } from '../results/series-style.ts';
 import { FEWEST_RUNS, type Obstacle } from '../stats/judge-runs.ts';
 import { meanSentences } from './mean-words.ts';
 import type { Against, ComparedSide, LabComparison, Ranking, Row, Table } from './schema.ts';
@@ -16,6 +17,17 @@ export function titleOf({ labs, sides }: LabComparison): string {
 /** `Read/write ratio, 99 % reads` */
 export function rankingText({ title, situation }: Ranking): string {
   return [title, ...situation].join(', ');
+}
+
+/** What qualifies a side's fastest algorithm: `tied with mcs`, `from “Choosing a lock”`. */
+export function fastestDetails({ fastest, unmatchedLabels }: Ranking, side: number): string[] {
+  const best = fastest[side];
+  if (!best) return [];
+  return [
+    best.ties.length > 0 && `tied with ${listed(best.ties)}`,
+    best.from !== null && `from the section “${best.from}” of its run`,
+    unmatchedLabels.includes(best.label) && 'no other side has this case, so it is in no table of cases',
+  ].filter((text) => text !== false);
 }
 
 /** The means of a single lab; none where the headline says the same. */
@@ -82,10 +94,17 @@ export function tableNote({ quantity, reference }: Table): string {
 /** The facts that change results although the hardware is the same. */
 const CONDITIONS: readonly string[] = ['Node.js', 'Pinning', 'Hypervisor', 'System', 'Governor'];
 
+/** docs/guide/simulated.md, "The model", has the details. */
+const MODEL_LIMITS =
+  'The built-in simulated machines share one set of instruction costs, so their one-thread results, apart from memory latency, say nothing about the processors that they are named after. With SMT, atomic operations and work of a fixed duration keep their full speed in the model, so in such cases each hardware thread counts as a full core.';
+
 /** What limits the answer so much that it stands beside it. */
 export function caveats(comparison: LabComparison): string[] {
   const { sides, facts, labs } = comparison;
-  const unmatched = labs.reduce((sum, { rankings: [main] }) => sum + main.unmatched, 0);
+  const unmatched = labs.flatMap(({ lab, rankings: [{ unmatchedLabels, backend }] }) =>
+    unmatchedLabels.length > 0 ? `${listed(unmatchedLabels)} in ${BACKEND_NAMES[backend]} (${lab})` : [],
+  );
+  const isSimulated = sides.some(({ machine }) => machine.isSimulated);
   const failed = costRows(comparison).filter(hasFailed).length;
   const conditions = facts
     .filter(
@@ -94,10 +113,10 @@ export function caveats(comparison: LabComparison): string[] {
     .map(({ name, values }) => `${name}: ${values.map((value) => value ?? '–').join(' against ')}.`);
   return [
     failed > 0 && `${counted(failed, 'case')} failed on another side, but not on ${sides[0].title}.`,
-    unmatched > 0 &&
+    unmatched.length > 0 &&
       !comparison.isSameMachine &&
-      `Only one side measured ${counted(unmatched, 'further algorithm')}. “Fastest” considers those too; the ratios do not.`,
-    sides.some(({ machine }) => machine.isSimulated) && MODEL_ERROR_SENTENCE,
+      `“Fastest” also considers cases that only one side measured, and that no ratio includes: ${unmatched.join('; ')}.`,
+    isSimulated && `${MODEL_ERROR_SENTENCE} ${MODEL_LIMITS}`,
     conditions.length > 0 && `The conditions differ too. ${conditions.join(' ')}`,
   ].filter((text) => text !== false);
 }

@@ -4,6 +4,7 @@ import { compareSides } from '../../src/compare/compare.ts';
 import { headlineOf } from '../../src/compare/headline.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
+import { fastestDetails } from '../../src/compare/words.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { planOf } from '../../src/results/upgrade.ts';
 import { type MachinePlan, runOn, sideOf, smallAndLarge } from './series.ts';
@@ -39,7 +40,7 @@ test('machines of different size get an answer for each workload, and no winner'
     'One thread: small and large are about equally fast (geometric mean of 4 cases in 2 labs).',
     'Equal thread counts (2 threads): small and large are about equally fast (geometric mean of 4 cases in 2 labs).',
     'Whole machine, independent work: large with 32 threads is 8.00x as fast as small with 4 threads (geometric mean of 2 cases).',
-    'Whole machine, contention: an operation takes 8.00x as long on large with 32 threads as on small with 4 threads (geometric mean of 2 cases).',
+    'Whole machine, contention: total throughput is 8.00x as high on small with 4 threads as on large with 32 threads (geometric mean of 2 cases).',
   ]);
 });
 
@@ -86,7 +87,11 @@ test("a machine's fastest algorithm may stand in a section that the other side l
   const [model] = record.cells;
   const trials = model.trials.map((trial) => ({ ...trial, durationNs: trial.ops }));
   const best = { ...model, id: 'best', subject: 'best', trials };
-  const sections = [...record.sections, { ...main, id: 'more', cells: [best.id], baseline: null }];
+  const sections = [...record.sections, { ...main, id: 'more', title: 'More', cells: [best.id], baseline: null }];
   const [{ rankings }] = compare([small, sideOf([{ ...record, sections, cells: [...record.cells, best] }])]).labs;
   expect(rankings[0]).toMatchObject({ unmatched: 1, fastest: [{ label: 'ticket' }, { label: 'best' }] });
+  expect(fastestDetails(rankings[0], 1)).toEqual([
+    'from the section “More” of its run',
+    'no other side has this case, so it is in no table of cases',
+  ]);
 });

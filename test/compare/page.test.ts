@@ -41,7 +41,9 @@ test('an algorithm that only one side measured may be its fastest, but enters no
   expect(comparison.headline).toContain('2.00x as many');
   expect(comparison.headline).toContain('among the algorithms that all sides measured');
   expect(comparison.labs[0].rankings[0].fastest.map((best) => best?.label)).toEqual(['ticket', 'mcs']);
-  expect(caveats(comparison)).toEqual([expect.stringContaining('Only one side measured 1 further algorithm')]);
+  expect(caveats(comparison)).toEqual([
+    expect.stringContaining('only one side measured, and that no ratio includes: ticket in'),
+  ]);
 });
 
 test('where the main section failed on a side, the headline is about the next one', () => {
@@ -95,7 +97,7 @@ test('with several labs, each has the same weight, and a part of the page', () =
     );
   const sides = [suite('old', 800, 100), suite('new', 100, 200)];
   expect(compare(sides).headline).toContain(
-    'new is 2.00x as fast as old (geometric mean of 8 cases in 2 labs), from 0.500x in lab1 to 8.00x in lab0.',
+    'new is 2.00x as fast as old (geometric mean of 8 cases in 2 labs), from 0.500x in the lab1 lab to 8.00x in the lab0 lab.',
   );
   expect(pageOf(sides).match(/<h2[^>]*>lab\d/g)).toHaveLength(2);
 });

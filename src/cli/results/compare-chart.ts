@@ -3,7 +3,7 @@ import { leadersOf } from '../../compare/headline.ts';
 import { hasSingleScore, MEANS_NOTE, workloadTable, workloadTableTitle } from '../../compare/mean-words.ts';
 import type { LabComparison, LabOverview } from '../../compare/schema.ts';
 import { inUnit, scaleOf, valueText } from '../../compare/values.ts';
-import { rankingText, wholeLabSentences } from '../../compare/words.ts';
+import { fastestDetails, rankingText, wholeLabSentences } from '../../compare/words.ts';
 import { counted } from '../../io/counted.ts';
 import { significant, singular, times } from '../../io/quantity.ts';
 import { table } from '../../io/table.ts';
@@ -44,7 +44,9 @@ function printRanking(output: TextOutput, { rankings: [ranking] }: LabOverview, 
   for (const [side, { title }] of sides.entries()) {
     const best = ranking.fastest[side];
     const using = counted(threads[side] ?? 0, 'thread');
-    if (best) paragraph(output, `Fastest on ${title}: ${best.label}, ${valueText(best.time, metric)} with ${using}`);
+    if (!best) continue;
+    const text = `Fastest on ${title}: ${best.label}, ${valueText(best.time, metric)} with ${using}`;
+    paragraph(output, [text, ...fastestDetails(ranking, side)].join('; '));
   }
   const rows = leadersOf(ranking, Math.max(2, MAX_BARS / sides.length));
   const { unit, divisor } = scaleOf(
@@ -89,11 +91,18 @@ function printLabs(output: TextOutput, comparison: LabComparison): void {
   else printWorkloads(output, comparison);
   output.line();
   paragraph(output, 'Fastest in each lab’s main section', 'bold');
-  const rows = labs
-    .filter(({ rankings: [main] }) => main.rows.length + main.unmatched > 1)
-    .map(({ lab, rankings: [main] }) => [lab, ...sides.map((_, side) => main.fastest[side]?.label ?? '–')]);
+  const contested = labs.filter(({ rankings: [main] }) => main.rows.length + main.unmatched > 1);
+  const rows = contested.map(({ lab, rankings: [main] }) => [
+    lab,
+    ...main.fastest.map((best) => (best ? `${best.label}${best.ties.length > 0 ? ' (tied)' : ''}` : '–')),
+  ]);
   const head = ['', ...shortNames(sides, output.columns * (2 / sides.length))];
   for (const line of table([head, ...rows], { columns: output.columns, align: 'left', indent: 2 })) output.line(line);
+  for (const { lab, rankings } of contested)
+    for (const [side, { title }] of sides.entries()) {
+      const details = fastestDetails(rankings[0], side).join('; ');
+      if (details) paragraph(output, `${rankings[0].fastest[side]?.label} (${lab}) on ${title}: ${details}.`, 'dim');
+    }
 }
 
 /** A line for each bar: the group's name, the side, the bar and its value. */

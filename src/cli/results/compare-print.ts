@@ -27,6 +27,9 @@ const MAX_CONCLUSIONS = 5;
 /** Of each finding of the gate. */
 const MAX_ITEMS = 10;
 
+const TIME_NOTE =
+  'Where a lab measures throughput, the time per operation is the inverse of the total throughput of all threads, not the time that one thread waits.';
+
 /** @param withSpeedups - print the tables of ratios too. */
 export function printComparison(output: TextOutput, comparison: LabComparison, withSpeedups = false): void {
   for (const side of comparison.sides)
@@ -41,10 +44,16 @@ export function printComparison(output: TextOutput, comparison: LabComparison, w
   if (caveats(comparison).length > 0) output.line();
   printConclusions(output, comparison);
   const isLong = costRows(comparison).length > MAX_ROWS;
+  let hasSharedTimes = false;
   for (const table of comparison.tables) {
     const isCost = table.quantity === 'cost';
     const rows = table.rows.filter((row) => (isCost ? !isLong || isApart(row) || hasFailed(row) : withSpeedups));
     if (rows.length > 0) printTable(output, table, rows, comparison);
+    hasSharedTimes ||= isCost && rows.some(({ threads }) => threads > 1);
+  }
+  if (hasSharedTimes) {
+    paragraph(output, TIME_NOTE, 'dim');
+    output.line();
   }
   printOutcomes(output, comparison);
   printFacts(output, comparison);
@@ -93,11 +102,12 @@ const MIN_GRID_COLUMNS = 60;
 
 function printConclusions(output: TextOutput, { sides, conclusions, labs }: LabComparison): void {
   if (conclusions.length === 0) return;
-  const shown = conclusions.slice(0, MAX_CONCLUSIONS).map(({ lab, question, answers, goesWith }) => {
+  const shown = conclusions.slice(0, MAX_CONCLUSIONS).map(({ lab, question, answers, evidence, goesWith }) => {
     const notes = [labs.length > 1 && lab, goesWith.length > 0 && `correlates with: ${goesWith.join(', ')}`].filter(
       Boolean,
     );
-    return [notes.length > 0 ? `${question} (${notes.join('; ')})` : question, answers] as const;
+    const explained = answers.map((answer, side) => (evidence?.[side] ? `${answer}: ${evidence[side]}` : answer));
+    return [notes.length > 0 ? `${question} (${notes.join('; ')})` : question, explained] as const;
   });
   printAnswers(output, 'Different conclusions', shown, sides);
   if (conclusions.length > shown.length) paragraph(output, `  The page has ${conclusions.length - shown.length} more.`);

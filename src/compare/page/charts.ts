@@ -84,7 +84,11 @@ export function speedDots(rows: readonly SpeedRow[], { sides, noiseFloor }: LabC
   }));
   const ends = datasets.flatMap(({ data }) => data.flatMap(({ xMin, xMax }) => [xMin, xMax]));
   if (ends.length === 0) return null;
-  const title = `speed${others === 1 ? ` of ${sides[1].title}` : ''} relative to ${sides[0].title}, higher is faster`;
+  // Short lines fit a narrow screen.
+  const title = [
+    `speed${others === 1 ? ` of ${sides[1].title}` : ''}`,
+    `relative to ${sides[0].title}, higher is faster`,
+  ];
   const shown = ends.filter((end) => end > 0 && Number.isFinite(end));
   return dotRows({
     names: rows.map(({ name }) => name),

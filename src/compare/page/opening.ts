@@ -1,6 +1,8 @@
 /** The first screen: the machines, the answer in one sentence, the fastest algorithm on each, and a chart. */
-import { counted } from '../../io/counted.ts';
+
+import { counted, listed } from '../../io/counted.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
+import { percent } from '../../io/quantity.ts';
 import { renderTwin, scrolling } from '../../report/page/section.ts';
 import { BACKEND_NAMES } from '../../results/series-style.ts';
 import { headlineOf, leadersOf } from '../headline.ts';
@@ -14,7 +16,15 @@ import {
 } from '../mean-words.ts';
 import type { LabComparison, Ranking } from '../schema.ts';
 import { valueText } from '../values.ts';
-import { caveats, largestChanges, rankingText, runsText, titleOf, wholeLabSentences } from '../words.ts';
+import {
+  caveats,
+  fastestDetails,
+  largestChanges,
+  rankingText,
+  runsText,
+  titleOf,
+  wholeLabSentences,
+} from '../words.ts';
 import { ratioBars, speedDots, timeBars } from './charts.ts';
 import { type Figures, sideHeads, sideName } from './figures.ts';
 
@@ -53,9 +63,10 @@ ${fastest !== null && !comparison.isSameMachine && html`<p>Fastest: ${fastest}</
 function fastestIn(ranking: Ranking, side: number): Content {
   const best = ranking.fastest[side];
   const threads = counted(ranking.threads[side] ?? 0, 'thread');
+  const details = fastestDetails(ranking, side).join('; ');
   return (
     best &&
-    html`<b>${best.label}</b>, <span class="word">${valueText(best.time, ranking.metric)}</span> <span class="small word">(${threads})</span>`
+    html`<b>${best.label}</b>, <span class="word">${valueText(best.time, ranking.metric)}</span> <span class="small word">(${threads})</span>${details && html`<br><span class="small">${details}</span>`}`
   );
 }
 
@@ -63,7 +74,9 @@ function fastestIn(ranking: Ranking, side: number): Content {
 function fastestByLab({ labs }: LabComparison, side: number): Content {
   const found = labs.flatMap(({ lab, rankings: [main] }) => {
     const best = main.rows.length + main.unmatched > 1 ? main.fastest[side] : null;
-    return best ? html`<span class="word"><b>${best.label}</b> <span class="small">(${lab})</span></span>` : [];
+    if (!best) return [];
+    const names = [best.label, ...best.ties].map((name, at) => [at > 0 && ' or ', html`<b class="word">${name}</b>`]);
+    return html`${names} <span class="small word">(${lab}${best.ties.length > 0 && ', tied'})</span>`;
   });
   return found.length === 0 ? null : found.map((one, at) => [at > 0 && ', ', one]);
 }
@@ -113,7 +126,7 @@ function renderWorkloads(comparison: LabComparison, figures: Figures): Content {
 /** The mean of each lab in each workload. */
 export function renderMeans(comparison: LabComparison): Html {
   return html`<p class="question">${workloadTableTitle(comparison)}.</p>
-${renderTwin('Speed by workload and lab', workloadTable(comparison))}
+${renderTwin('Speed by workload and lab', workloadTable(comparison, { withRanges: true }))}
 <p class="note">${MEANS_NOTE}</p>`;
 }
 
@@ -136,8 +149,13 @@ export function renderOverview(comparison: LabComparison): Html {
     const cells = comparison.sides.map((_, side) => html`<td class="text">${fastestIn(main, side) ?? '–'}</td>`);
     return html`<tr><th scope="row">${title}<br><span class="small">${rankingText(main)}</span></th>${cells}</tr>`;
   });
-  return scrolling(
+  const controls = comparison.labs.flatMap(({ lab, rankings: [main] }) =>
+    main.controls.length > 0 ? `${listed(main.controls)} (${lab})` : [],
+  );
+  const table = scrolling(
     'Labs',
     html`<table class="wrapping"><thead><tr><td></td>${sideHeads(comparison)}</tr></thead><tbody>${rows}</tbody></table>`,
   );
+  return html`${table}
+<p class="note">Algorithms within the noise floor of ${percent(comparison.noiseFloor.ratio)} are tied.${controls.length > 0 && ` Measured only for reference, and not ranked: ${controls.join('; ')}.`}</p>`;
 }

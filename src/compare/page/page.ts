@@ -80,7 +80,7 @@ function renderGate(gate: Gate): Html {
 function bySide(
   label: string,
   comparison: LabComparison,
-  rows: readonly (readonly [head: Content, values: readonly (string | null)[]])[],
+  rows: readonly (readonly [head: Content, values: readonly Content[]])[],
 ): Html {
   const body = rows.map(
     ([head, values]) =>
@@ -92,11 +92,16 @@ function bySide(
   );
 }
 
+function withNote(text: string, note?: string | null): Html {
+  return html`${text}${note && html`<br><span class="small">${note}</span>`}`;
+}
+
 function renderConclusions(comparison: LabComparison): Content {
-  const rows = comparison.conclusions.map(({ lab, question, answers, goesWith }) => {
+  const rows = comparison.conclusions.map(({ lab, question, answers, evidence, goesWith }) => {
     const notes = [comparison.labs.length > 1 && lab, goesWith.length > 0 && `correlates with: ${goesWith.join(', ')}`];
     const note = notes.filter(Boolean).join(', ');
-    return [html`${question}${note && html`<br><span class="small">${note}</span>`}`, answers] as const;
+    const cells = answers.map((answer, side) => answer && withNote(answer, evidence?.[side]));
+    return [withNote(question, note), cells] as const;
   });
   const more = rows.slice(MAX_CONCLUSIONS);
   return [

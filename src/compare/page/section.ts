@@ -1,17 +1,17 @@
 /** A section of a lab: one chart with a series for each side is open; other scales and the table are folded. */
-import { counted } from '../../io/counted.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import { ratioText } from '../../io/quantity.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
 import { folded, scrolling } from '../../report/page/section.ts';
 import { BACKEND_NAMES } from '../../results/series-style.ts';
+import { differInSetup } from '../cases.ts';
 import { meanSentences } from '../mean-words.ts';
 import { meansOf } from '../means.ts';
 import { competitorsOf } from '../overview.ts';
 import { sweptName } from '../plan-tables.ts';
 import type { Against, LabComparison, Means, Row } from '../schema.ts';
 import { type ComparedCase, type ComparedSection, situationOf } from '../sections.ts';
-import { notModelledNotes } from '../setup-notes.ts';
+import { leftOutNotes } from '../setup-notes.ts';
 import { scaledText, scaleOf } from '../values.ts';
 import { hasVerdicts, tableNote, verdictText } from '../words.ts';
 import { axisTitle, ratioBars, speedDots, timeBars } from './charts.ts';
@@ -39,13 +39,13 @@ export function renderSection(compared: ComparedSection, comparison: LabComparis
   const hasFailure = results.some(({ sides }) => sides.some((side) => side?.failure !== undefined));
   return html`<p class="question">${section.question}</p>
 ${renderMeanSentences(meansOf(rows, comparison.sides.length), comparison)}
-${notModelledNotes([compared]).map((text) => html`<p class="notice">${text}</p>`)}
+${leftOutNotes([compared]).map((text) => html`<p class="notice">${text}</p>`)}
 ${renderSetups(compared, comparison)}
 ${heatMaps.length > 0 && html`<div class="heat-maps">${heatMaps}</div>`}
 ${open.map((chart) => [html`<p class="caption"><b>${chart[0]}</b></p>`, figure(chart)])}
 ${hasFailure && table}
 <div class="folds">${charts.map((chart) => folded(chart[0], figure(chart)))}
-${!hasFailure && folded(`All ${counted(rows.length, 'case')}, as a table`, table)}</div>`;
+${!hasFailure && folded(`${rows.length === 1 ? 'The case' : `All ${rows.length} cases`}, as a table`, table)}</div>`;
 }
 
 export function renderMeanSentences(means: Means, comparison: LabComparison): Html[] {
@@ -54,7 +54,7 @@ export function renderMeanSentences(means: Means, comparison: LabComparison): Ht
 
 /** What each side used, where that differs. */
 function renderSetups({ rows }: ComparedSection, comparison: LabComparison): Content {
-  const differing = rows.filter(({ result }) => new Set(result.sides.flatMap((side) => side?.setup ?? [])).size > 1);
+  const differing = rows.filter(({ occurrences }) => differInSetup(occurrences));
   if (differing.length === 0) return null;
   const setups = comparison.sides.map((_, side) =>
     [...new Set(differing.flatMap(({ result }) => result.sides[side]?.setup ?? []))].join('; '),
@@ -146,7 +146,8 @@ function renderTable({ section, rows }: ComparedSection, comparison: LabComparis
     });
     return html`<tr><th scope="row">${sweptName(row)}</th><td>${BACKEND_NAMES[row.cell.backend]}</td>${row.result.sides.map((side) => html`<td class="number">${textOf(side)}</td>`)}${ratios}</tr>`;
   });
-  return html`<p class="note">${axisTitle(metric, scale)}; in brackets, 95 % confidence intervals. Speed is relative to ${first.title}.</p>
+  const hasIntervals = rows.some(({ result }) => result.sides.some((side) => side?.figure?.low != null));
+  return html`<p class="note">${axisTitle(metric, scale)}${hasIntervals && '; in brackets, 95 % confidence intervals'}. Speed is relative to ${first.title}.</p>
 ${scrolling(`${rows[0].record.lab.name}, ${section.title}`, html`<table><thead><tr><th scope="col">case</th><th scope="col">backend</th>${sideHeads(comparison, 'number')}${heads}</tr></thead><tbody>${body}</tbody></table>`)}`;
 }
 

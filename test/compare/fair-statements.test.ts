@@ -1,0 +1,86 @@
+/** A comparison says nothing that its own tables refute. */
+import { expect, test } from 'vitest';
+import { compareSides, sectionsOf } from '../../src/compare/compare.ts';
+import { meanSentences, workloadTable } from '../../src/compare/mean-words.ts';
+import { renderComparison } from '../../src/compare/page/page.ts';
+import type { Side } from '../../src/compare/read-sides.ts';
+import { referenceSide } from '../../src/compare/reference-runs.ts';
+import { caveats, fastestDetails } from '../../src/compare/words.ts';
+import { withoutLibraries } from './page-text.ts';
+import { type MachinePlan, runOn, sideOf } from './series.ts';
+
+const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });
+const machines = (...plans: MachinePlan[]) => plans.map((plan) => sideOf([runOn(plan)]));
+const references = (lab: string, ...names: string[]) =>
+  names.flatMap((name) => referenceSide(`${name}.simulated`, new Set([lab])) ?? []);
+
+test('oversubscribed cases have a mean only on equal numbers of CPUs', () => {
+  const small = { cpus: 4, contended: [4], crowded: [16] };
+  const against = (crowdedCpus: number) =>
+    compare(machines(small, { cpus: 32, contended: [32], crowded: [8], crowdedCpus }));
+  expect(against(4).means.workloads.map(({ workload }) => workload)).toEqual(['contended', 'oversubscribed']);
+  expect(against(2).means.workloads.map(({ workload }) => workload)).toEqual(['contended']);
+  expect(against(2).notes).toContain(
+    'The oversubscribed threads ran on different numbers of CPUs (4 against 2), so the means leave out 2 cases of “crowded”.',
+  );
+});
+
+test('all-pairs latencies at different distances are in no mean and no ranking', () => {
+  const { notes, labs, means, tables } = compare(references('latency', 'laptop', 'xeon-2s'));
+  expect(notes[0]).toMatch(/^The median pair of CPUs is at different distances \(same L3 against other package\)/);
+  expect(labs[0].rankings[0].section).not.toBe('matrix');
+  const others = tables.filter(({ quantity, section }) => quantity === 'cost' && section !== 'matrix');
+  expect(means.cases).toBe(others.flatMap(({ rows }) => rows).length);
+});
+
+test('a question does not name JavaScript above rows of WebAssembly', () => {
+  const sides = references('locks', 'laptop', 'desktop');
+  const [{ section }] = sectionsOf(sides, compare(sides));
+  expect(section.question).toMatch(/^Which lock is fastest in WebAssembly/);
+});
+
+test('an answer about the whole machine names idle CPUs and the range of its cases', () => {
+  const costNs = (subject: string) => (subject === 'mcs' ? 200 : 800);
+  const comparison = compare(
+    machines({ label: 'small', cpus: 2, contended: [2] }, { label: 'large', cpus: 88, contended: [64], costNs }),
+  );
+  expect(meanSentences(comparison.means, comparison)).toEqual([
+    'Whole machine, contention: total throughput is 4.00x as high on small with 2 threads as on large with 64 threads (24 of its 88 CPUs idle) (geometric mean of 2 cases; single cases 2.00x to 8.00x).',
+  ]);
+  expect(workloadTable(comparison, { withRanges: true }).rows).toEqual([
+    ['Whole machine, contention: locks', '0.250x', '2 vs. 64 (88 CPUs)', '2', '0.125x to 0.500x'],
+  ]);
+});
+
+test('algorithms within the noise floor of the fastest are tied', () => {
+  const plans = [103, 110].map((ns) => ({
+    label: `${ns}`,
+    cpus: 2,
+    contended: [2],
+    costNs: (subject: string) => (subject === 'mcs' ? ns : 100),
+  }));
+  const [ranking] = compare(machines(...plans)).labs[0].rankings;
+  expect([0, 1].map((side) => fastestDetails(ranking, side))).toEqual([['tied with mcs'], []]);
+});
+
+test('differing verdicts come with each side’s measurement, criterion and threads', () => {
+  const sides = references('latency', 'laptop', 'xeon-2s');
+  const comparison = compare(sides);
+  const evidence = comparison.conclusions.flatMap((one) => one.evidence ?? []);
+  expect(evidence.length).toBeGreaterThan(0);
+  for (const text of evidence) expect(text).toMatch(/\dx .*required: .* Threads: \d/);
+  expect(withoutLibraries(renderComparison(comparison, sides))).toMatch(/refuted<br>.*required: /);
+});
+
+test('simulated sides come with the limits of the model, and without confidence intervals', () => {
+  const sides = references('locks', 'desktop', 'xeon-2s');
+  const comparison = compare(sides);
+  expect(caveats(comparison).join(' ')).toMatch(/one set of instruction costs.*counts as a full core/);
+  expect(withoutLibraries(renderComparison(comparison, sides))).not.toContain('in brackets');
+});
+
+test('two placement policies that chose the same CPUs are no difference', () => {
+  const [one, other] = ['one', 'other'].map((label) => runOn({ label, cpus: 2, crowded: [8] }));
+  const cells = other.cells.map((cell) => ({ ...cell, placement: { ...cell.placement, policy: '0,1' } }));
+  expect(compare([sideOf([one]), sideOf([{ ...other, cells }])]).notes).toEqual([]);
+});
