@@ -58,9 +58,9 @@ export function range(low: number | null, high: number | null, divisor = 1): str
   return low === null || high === null ? '' : `${significant(low / divisor)}–${significant(high / divisor)}`;
 }
 
-/** A ratio: `14.3x`, `0.95x`, `0.0002x`, `24,100x` */
+/** A ratio: `14.3x`, `0.95x`, `0.000168x`, `24,100x` */
 export function times(ratio: number): string {
-  if (ratio !== 0 && Math.abs(ratio) < 0.01) return `${Number(ratio.toPrecision(1))}x`;
+  if (ratio !== 0 && Math.abs(ratio) < 0.01) return `${Number(ratio.toPrecision(3))}x`;
   return `${significant(ratio >= 1000 ? Number(ratio.toPrecision(3)) : ratio)}x`;
 }
 

@@ -84,3 +84,10 @@ test('two placement policies that chose the same CPUs are no difference', () => 
   const cells = other.cells.map((cell) => ({ ...cell, placement: { ...cell.placement, policy: '0,1' } }));
   expect(compare([sideOf([one]), sideOf([{ ...other, cells }])]).notes).toEqual([]);
 });
+
+test('a very small ratio has three significant digits too', () => {
+  const comparison = compare(
+    machines({ label: 'small', cpus: 2, contended: [2] }, { cpus: 88, contended: [88], costNs: () => 28_700 }),
+  );
+  expect(workloadTable(comparison).rows[0][1]).toBe('0.00348x');
+});
