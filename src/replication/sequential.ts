@@ -38,8 +38,8 @@ function hasAnyOrder(history: History, maxStates: number): boolean | undefined {
 function hasOrder(history: History, isRealTime: boolean, maxStates: number): boolean | undefined {
   const completed = history.filter(({ outcome }) => outcome === 'ok').sort((a, b) => a.calledAt - b.calledAt);
   const required = [...Map.groupBy(completed, ({ client }) => client).values()];
-  // Equal calls with an unknown outcome are interchangeable, so they share a queue.
-  const unknown = history.filter(({ outcome }) => outcome !== 'ok');
+  // Equal calls with an unknown outcome are interchangeable, so they share a queue. The earliest may be taken soonest.
+  const unknown = history.filter(({ outcome }) => outcome !== 'ok').sort((a, b) => a.calledAt - b.calledAt);
   const queues = [...required, ...Map.groupBy(unknown, ({ operation }) => canonicalText(operation)).values()];
   const taken = queues.map(() => 0);
   const updates = completed.filter(changesValue).sort((a, b) => a.returnedAt - b.returnedAt);

@@ -116,6 +116,7 @@ test.for([
 test.for([
   ['multi-paxos', 4292],
   ['zab', 2310],
+  ['zab', 9445],
 ] as const)('the checker decides a history of %s in which many outcomes are unknown', async ([name, seed]) => {
   const { protocol } = (await findProtocols()).find((found) => found.protocol.name === name)!;
   const { failure, history } = runTrial(protocol, mixedScenarioOf(protocol, seed));
