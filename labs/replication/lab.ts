@@ -145,6 +145,7 @@ export default {
       question: `What do the threads of Raft and its client spend their time on, with ${SESSIONS} operations in flight?`,
       law: 'every message is copied, frozen, encoded and decoded; the link moves a whole batch at once',
       scenario: 'cluster-throughput',
+      effort: 'default',
       subjects: isRaft,
       backends,
       sweep: () => [0, 1].map((postMessage) => ({ sessions: SESSIONS, postMessage, profiled: 1 })),

@@ -41,8 +41,9 @@ test('env and execArgv are those of the threads', async () => {
 });
 
 test('a task that exceeds the heap limit fails alone', async () => {
-  const evaluate = threadWith({ resourceLimits: { maxOldGenerationSizeMb: 48 } });
-  const failed = evaluate('{ for (globalThis.kept = []; ; ) kept.push(new Array(1e4).fill(0)) }');
+  // Node.js aborts the process if one collection promotes more than the few megabytes that it allows beyond the limit.
+  const evaluate = threadWith({ resourceLimits: { maxOldGenerationSizeMb: 48, maxYoungGenerationSizeMb: 2 } });
+  const failed = evaluate('{ for (globalThis.kept = {}; ; ) kept = { kept } }');
   const next = evaluate('resourceLimits.maxOldGenerationSizeMb');
   const cause = { code: 'ERR_WORKER_OUT_OF_MEMORY' };
   await expect(failed).rejects.toMatchObject({ code: 'ERR_CROSSCORE_THREAD_ENDED', cause });

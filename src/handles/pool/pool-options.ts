@@ -36,7 +36,10 @@ export interface PoolOptions {
   readonly env?: WorkerOptions['env'] | undefined;
   /** The Node.js options of each thread, as for a `Worker`. Default: those of this thread. */
   readonly execArgv?: readonly string[] | undefined;
-  /** The heap and stack limits of each thread, as for a `Worker`. A thread that exceeds its heap ends, which fails its task. */
+  /**
+   * The heap and stack limits of each thread, as for a `Worker`. A thread that exceeds its heap ends, which fails its task;
+   * if it overshoots by much at once, Node.js aborts the process.
+   */
   readonly resourceLimits?: ResourceLimits | undefined;
 }
 

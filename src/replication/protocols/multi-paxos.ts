@@ -53,14 +53,10 @@ export interface State {
 
 type Paxos = Context<State, Message, Disk> & { readonly disk: Disk };
 
-function defaultQuorumOf(replicas: number): number {
-  return Math.min(replicas, Math.max(2, replicas >> 1));
-}
-
 /** @param replicationQuorum - from 1 to all replicas. Default: half of them, but at least two. */
 export function multiPaxos(
   { replicas, roundTripMs, maxBatch }: Setting,
-  replicationQuorum: number = defaultQuorumOf(replicas.length),
+  replicationQuorum: number = Math.min(replicas.length, Math.max(2, replicas.length >> 1)),
 ): NodeProgram<State, Message, Disk> {
   const electionQuorum = replicas.length - replicationQuorum + 1;
   /** No two nodes share a ballot. */
@@ -213,7 +209,7 @@ export default {
   tolerates: CRASH_RECOVERY,
   availableDuring: OUTAGES,
   // An election quorum must remain.
-  maxDown: (replicas) => defaultQuorumOf(replicas.length) - 1,
+  maxDown: (replicas) => Math.min(replicas.length, Math.max(2, replicas.length >> 1)) - 1, // the default replication quorum, less one
   program: (setting) => multiPaxos(setting),
   invariant: () => appliedAlike(({ log }, slot) => log[slot].command),
 } satisfies Protocol<State, Message, Disk>;
