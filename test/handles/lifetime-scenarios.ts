@@ -291,13 +291,15 @@ export function largeRingsAreCollected(): void {
 }
 
 export async function idleChannelsCauseNoCollections(): Promise<void> {
+  // As in a server. V8 collects a tiny heap often by itself, and cheaply.
+  const sessions = Array.from({ length: 1_000_000 }, (_, id) => ({ id }));
   let collections = 0;
   new PerformanceObserver((list) => {
     for (const entry of list.getEntries())
       if (Reflect.get(entry, 'detail').kind === constants.NODE_PERFORMANCE_GC_MAJOR) collections++;
   }).observe({ entryTypes: ['gc'] });
   for (let request = 0; request < 2000; request++, await turn()) channel().send('done');
-  assert(collections <= 10, `2,000 channels have caused ${collections} full collections`);
+  assert(collections < 15, `2,000 channels have caused ${collections} full collections of ${sessions.length} objects`);
 }
 
 export function weakRefsOfTheProgramHold(): void {

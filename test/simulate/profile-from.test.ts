@@ -9,7 +9,9 @@ import { machineProfile } from '../../src/simulate/profile.ts';
 import { profileFrom } from '../../src/simulate/profile-from.ts';
 
 const gallery = join(PROJECT, 'reports/gallery');
-const [folder] = readdirSync(gallery, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+const [folder] = readdirSync(gallery, { withFileTypes: true }).filter(
+  (entry) => entry.isDirectory() && !entry.name.endsWith('.simulated'),
+);
 const recorded = (lab: string): LabResult =>
   JSON.parse(readFileSync(join(gallery, folder.name, `${lab}.json`), 'utf8'));
 const usual = simulatedMachine('xeon-2s').profile;
