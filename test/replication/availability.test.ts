@@ -22,7 +22,9 @@ function started(protocol: Protocol) {
   network.run(1000);
   const leader = observer.leader ?? replicas[0];
   return {
-    ...{ network, leader, follower: replicas.findLast((node) => node !== leader)! },
+    network,
+    leader,
+    follower: replicas.findLast((node) => node !== leader)!,
     deafen: (node: string, endMs = 1e6) =>
       network.inject({ kind: 'partition', nodes: [node], lost: 'in', startMs: 1000, endMs }),
     /** The protocols note each new leader, and chain replication each new chain. */

@@ -128,7 +128,12 @@ function report(output: Output, task: Task, found: Search, folder: string): Verd
     output.line(`Diagram: ${toCaller(page)}`);
   }
   output.event('protocol', {
-    ...{ protocol: word, verdict, seeds, operations, coverage, inconclusive: inconclusive.map(({ seed }) => seed) },
+    protocol: word,
+    verdict,
+    seeds,
+    operations,
+    coverage,
+    inconclusive: inconclusive.map(({ seed }) => seed),
     failure: failure && {
       ...{ seed: failure.seed, property: failure.property, sentence: failure.sentence },
       ...{ faults: failure.shrunk ? faultLines(failure.shrunk) : null, command: commandOf(failure), page },

@@ -254,7 +254,12 @@ function program({ replicas, roundTripMs, maxBatch }: Setting): NodeProgram<Stat
     init(node) {
       node.disk ??= { term: 0, votedFor: null, log: [{ term: 0, members: replicas }] };
       node.state = {
-        ...{ role: 'follower', leader: null, heardMs: 0, votes: new Set(), followers: new Map(), active: new Set() },
+        role: 'follower',
+        leader: null,
+        heardMs: 0,
+        votes: new Set(),
+        followers: new Map(),
+        active: new Set(),
         ...{
           configurationIndex: node.disk.log.findLastIndex(({ members }) => members),
           commitIndex: 0,
