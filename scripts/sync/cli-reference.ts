@@ -57,6 +57,7 @@ function link(command: string): string {
 /** Help is plain text: flags become code, and the paths of documents become links. */
 function asMarkdown(text: string): string {
   return text
+    .replaceAll(' "--" ', ' -- ') // as `commandLine` prints it on Windows
     .replace(/[<*]/g, '\\$&')
     .replace(/(?<=^|[ (])--[a-z][\w-]*/g, '`$&`')
     .replace(/\bdocs\/([\w/-]+\.md(?:#[\w-]+)?)/g, '[$&](../$1)');

@@ -84,7 +84,7 @@ test('a cache that cannot be written is done without', async () => {
 
 test('what leaves the dialect is refused with file, line, column and rule', async () => {
   const message = await failureOf('broken.ts', TWICE.replace('(words[at] + words[at]) | 0', 'words[at] / 2'));
-  expect(message).toMatch(/\/broken\.ts:3:\d+ \S+: /);
+  expect(message).toMatch(/[\\/]broken\.ts:3:\d+ \S+: /);
 });
 
 test('what AssemblyScript refuses is told with file, line and column', async () => {
@@ -92,12 +92,12 @@ test('what AssemblyScript refuses is told with file, line and column', async () 
     'broken.ts',
     `${TWICE}export function four(words: Words): i32 {\n  return twice(words);\n}\n`,
   );
-  expect(message).toMatch(/\/broken\.ts:6:\d+ .*argument.* \(AssemblyScript TS\d+\)$/);
+  expect(message).toMatch(/[\\/]broken\.ts:6:\d+ .*argument.* \(AssemblyScript TS\d+\)$/);
 });
 
 test('an import of a file that is not there is refused with its path', async () => {
   const message = await failureOf('broken.ts', `import { f } from './missing.ts';\n${TWICE}`);
-  expect(message).toMatch(/\/missing\.ts: this kernel source cannot be read\. Correct the import\.$/);
+  expect(message).toMatch(/[\\/]missing\.ts: this kernel source cannot be read\. Correct the import\.$/);
 });
 
 test('a scenario is built around the subject that it is asked for, and not without one', async () => {

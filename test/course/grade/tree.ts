@@ -1,9 +1,11 @@
 /** Folders and zip files of submissions. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { create } from 'tar';
 import { ZipFile } from 'yazl';
+import { IS_WINDOWS } from '../../on-this-system.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 
 export type Tree = Readonly<Record<string, string | Buffer>>;
@@ -25,7 +27,11 @@ export function zipOf(tree: Tree): Promise<Buffer> {
   return buffer(zip.outputStream);
 }
 
-/** Written by the system's tar. */
+/** Written by the system's tar, which is independent of the package that reads it; on Windows, which may lack it, by that package. */
 export function tarOf(tree: Tree, flags = '-cz'): Buffer {
-  return execFileSync('tar', [`${flags}f`, '-', '-C', folderWith(tree), '.']);
+  const cwd = folderWith(tree);
+  if (!IS_WINDOWS) return execFileSync('tar', [`${flags}f`, '-', '.'], { cwd });
+  const file = join(temporaryFolder(), 'archive');
+  create({ cwd, file, gzip: flags.includes('z'), sync: true }, ['.']);
+  return readFileSync(file);
 }
