@@ -32,3 +32,12 @@ export function linkOrSkip(skip: TestContext['skip'], target: string, path: stri
   }
   skip(!lstatSync(path, { throwIfNoEntry: false }), 'this system or user cannot create symbolic links');
 }
+
+/** On Windows a junction, which needs no privilege. Wine 10 has none, so there the test runs without the link. */
+export function linkFolder(target: string, path: string): void {
+  try {
+    symlinkSync(target, path, 'junction');
+  } catch (error) {
+    if (!IS_WINDOWS || (error as NodeJS.ErrnoException).code !== 'ENOTSUP') throw error;
+  }
+}

@@ -1,13 +1,15 @@
 /** Users' modules for tests, as source text. */
-import { readFileSync, realpathSync, symlinkSync } from 'node:fs';
+
+import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { PROJECT } from '../../../src/io/paths.mjs';
+import { linkFolder } from '../../on-this-system.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 
 /** A file outside the project that can import the project's packages. Call it inside a test. */
 export function moduleFile(source: string, name = 'mine.js', others: Record<string, string> = {}): string {
   const folder = temporaryFolder({ [name]: source, ...others });
-  symlinkSync(realpathSync(join(PROJECT, 'node_modules')), join(folder, 'node_modules'));
+  linkFolder(realpathSync(join(PROJECT, 'node_modules')), join(folder, 'node_modules'));
   return join(folder, name);
 }
 

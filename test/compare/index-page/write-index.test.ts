@@ -1,11 +1,11 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { writeIndex } from '../../../src/compare/index-page/write-index.ts';
 import { ForeignPage } from '../../../src/io/write-page.ts';
 import { writeReport } from '../../../src/report/page/write-report.ts';
-import { linkOrSkip } from '../../on-this-system.ts';
+import { linkFolder, linkOrSkip } from '../../on-this-system.ts';
 import { sampleRecord } from '../../results/sample.ts';
 
 let folder = '';
@@ -97,7 +97,7 @@ test('a stored noise floor is no run, and not a bad file', () => {
 test('only the folders of labs are read: no other folder, no file beside them, and nothing below them', () => {
   const run = JSON.stringify(sampleRecord());
   for (const path of ['run.json', 'src/run.json', 'ringbuf/below/run.json']) put(path, run);
-  symlinkSync(folder, join(folder, 'ringbuf/loop'), 'junction');
+  linkFolder(folder, join(folder, 'ringbuf/loop'));
   expect(readFileSync(writeIndex(folder), 'utf8')).not.toContain('run.json');
 });
 

@@ -1,7 +1,8 @@
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { PROJECT } from '../../../src/io/paths.mjs';
+import { linkFolder } from '../../on-this-system.ts';
 
 /** Lets programs in the folder import `piscina`, `tsx`, and `crosscore` from the sources. */
 export function installPackages(folder: string): void {
@@ -10,5 +11,5 @@ export function installPackages(folder: string): void {
   writeFileSync(join(own, 'package.json'), '{ "type": "module", "exports": "./index.js" }');
   writeFileSync(join(own, 'index.js'), `export * from '${pathToFileURL(join(PROJECT, 'src/handles/index.ts'))}';`);
   for (const name of ['piscina', 'tsx'])
-    symlinkSync(join(PROJECT, 'node_modules', name), join(folder, 'node_modules', name));
+    linkFolder(join(PROJECT, 'node_modules', name), join(folder, 'node_modules', name));
 }
