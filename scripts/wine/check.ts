@@ -19,7 +19,7 @@ export async function checkAll(wine: Wine, clone: string, signal: AbortSignal): 
   };
   const script = (name: string): string[] => ['npm', 'run', '--silent', name, '--'];
 
-  await step('the suite runs', ...script('suite'), '--quick', '--label', 'wine', '--out', OUT);
+  await step('the suite runs', ...script('suite'), '--label', 'wine', '--out', OUT);
   const [suite] = globSync(`${OUT}/suite/*.json`, { cwd: clone });
   const runs = suite === undefined ? [] : readResults(readFileSync(join(clone, suite))).runs;
   const cells = runs.flatMap((run) => run.cells);
