@@ -8,7 +8,7 @@ import { outcomeOfGain } from './contest.ts';
 import type { Doubt } from './doubts.ts';
 import { isInside, isOutside } from './figure-text.ts';
 import type { Figure, LabResult, Warning } from './format/schema.ts';
-import { type SummaryRow, summarize } from './summary.ts';
+import { noiseFloor, type SummaryRow, summarize } from './summary.ts';
 
 /** Noise that can shift all trials of a case alike, so that its confidence interval does not show it. */
 const BIASES: ReadonlySet<string> = new Set([
@@ -81,8 +81,13 @@ function findExposure(record: LabResult): Exposure {
     if (one.gain && isNarrow(one.gain)) narrow.push(...one.gain.cells);
     if (one.use.length > 1) narrow.push(...one.use);
   }
-  for (const figure of takeaways.flatMap(({ figures = [] }) => figures))
-    if (figure.comparisons !== undefined && outcomeOfGain(figure) === 'open') inconclusive.push(...figure.cells);
+  for (const figure of takeaways.flatMap(({ figures = [] }) => figures)) {
+    const isOpen =
+      figure.comparisons === undefined
+        ? isOpenRatio(figure, noiseFloor(record).ratio)
+        : outcomeOfGain(figure) === 'open';
+    if (isOpen) inconclusive.push(...figure.cells);
+  }
   for (const { verdict, figures = [] } of claims)
     for (const figure of figures.filter(({ required }) => required !== undefined)) {
       // One result outside its bounds refutes a hypothesis, whatever the others are.
@@ -91,6 +96,12 @@ function findExposure(record: LabResult): Exposure {
       else if (isNarrow(figure)) narrow.push(...figure.cells);
     }
   return { inconclusive: new Set(inconclusive), narrow: new Set(narrow) };
+}
+
+/** Whether a ratio's interval includes 1, and also a difference beyond the noise floor. */
+function isOpenRatio({ unit, low, high }: Figure, floor: number): boolean {
+  if (unit !== 'x' || low === null || high === null) return false;
+  return low <= 1 && high >= 1 && Math.max(high, 1 / low) > 1 + floor;
 }
 
 /** A ratio across both backends and values of the swept parameter supports no conclusion. */

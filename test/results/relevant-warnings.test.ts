@@ -72,6 +72,17 @@ test('it is one where it leaves a ranking without a winner', () => {
   expect(shown(cell, ranking(0.7, 1.1)).codes).toEqual([]);
 });
 
+test('it is one where a ratio in a sentence is inconclusive', () => {
+  const cell = cellOf('fast', 5e7, scattered);
+  const ratio = (low: number, high: number) => {
+    const figure = { cells: [cell.id, baseline.id], quantity: 'speed', unit: 'x', estimate: low, low, high };
+    return { takeaways: [{ section: 's', question: '', answer: '', figures: [figure] }] };
+  };
+  expect(shown(cell, ratio(0.945, 1.74)).codes).toContain('noise/spread');
+  expect(shown(cell, ratio(2, 3)).codes).toEqual([]);
+  expect(shown(cell, ratio(0.995, 1.005)).codes).toEqual([]);
+});
+
 test('it is none where the verdict spans both backends and values of the swept parameter', () => {
   const at = (cell: Cell, strideBytes: number) => ({ ...cell, params: { strideBytes } });
   const codes = (stride: number) => {
