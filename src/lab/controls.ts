@@ -7,7 +7,9 @@ import { median } from '../stats/median.ts';
 import type { Plan } from './plan.ts';
 import type { CellRun } from './run.ts';
 
-const REPEATS = 7;
+/** V8 optimizes a control on another thread, which can take longer than a few runs. */
+const MIN_DURATION_NS = 40_000_000n;
+const MIN_REPEATS = 7;
 const STEPS = 200_000;
 
 export function takeControls(): LabResult['controls'] {
@@ -29,7 +31,8 @@ export function typicalRoundTrip({ control }: Plan, runs: readonly CellRun[]): L
 function fastest(steps: (words: Int32Array) => void): number {
   const words = new Int32Array(new SharedArrayBuffer(256));
   let best = Number.POSITIVE_INFINITY;
-  for (let i = 0; i < REPEATS; i++) {
+  const endNs = process.hrtime.bigint() + MIN_DURATION_NS;
+  for (let i = 0; i < MIN_REPEATS || process.hrtime.bigint() < endNs; i++) {
     const startNs = process.hrtime.bigint();
     steps(words);
     best = Math.min(best, Number(process.hrtime.bigint() - startNs) / STEPS);
