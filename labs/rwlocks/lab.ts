@@ -250,7 +250,7 @@ export default {
         {
           id: 'shared-line-stands-still',
           title: 'Readers that write a shared cache line do not scale, even without writers',
-          law: 'each read writes the cache line of the lock twice, and only one CPU owns that line at a time; it moves whenever the reader changes, which is seldom under an unfair mutex',
+          law: 'each read writes to the lock twice, and only one CPU at a time owns a written cache line; it moves whenever the reader changes, which is seldom under an unfair mutex',
           holds: [
             {
               rows: { subjects: writes('shared-line'), threads: 'one-per-cpu', take: 'each' },
