@@ -90,7 +90,10 @@ export function findDoubts(cell: Cell, record: LabResult): Doubt[] {
   add('noise/short-trial', shortest(trials));
   add('noise/preempted', preempted(trials));
   add('noise/overlap', leastOverlap(trials));
-  add('noise/warm-up', cell.warmup.steady || !isTimed ? null : `after ${cell.warmup.trials} warm-up trials`);
+  add(
+    'noise/warm-up',
+    cell.warmup.steady || !isTimed ? null : `after ${cell.warmup.trials} warm-up trials in all blocks`,
+  );
   add('placement/oversubscribed', oversubscribed(cell, record));
   add('placement/unverified', pinningDoubt(cell));
   add(isMisplaced(cell) ? 'placement/memory-misplaced' : 'placement/memory-unverified', memoryDoubt(cell, record));

@@ -25,7 +25,7 @@ export const timer: Check = (seen) => {
   const available = seen.read(`${FOLDER}/available_clocksource`)?.trim().split(/\s+/) ?? [];
   const evidence = [
     ...(source === undefined ? [] : [{ source: `${FOLDER}/current_clocksource`, value: source }]),
-    { source: 'process.hrtime.bigint()', value: `resolution ${resolutionNs} ns, ${overheadNs} ns per read` },
+    { source: 'process.hrtime.bigint()', value: `resolution ${resolutionNs} ns or finer, ${overheadNs} ns per read` },
   ];
   const fix =
     source !== undefined && source !== 'tsc' && available.includes('tsc')

@@ -4,9 +4,10 @@ import { type Content, type Html, html, safeLink } from '../../io/html/html.ts';
 import { moment } from '../../io/moment.ts';
 import { duration, percent, scaleFor, significant } from '../../io/quantity.ts';
 import { FEWEST_BLOCKS } from '../../results/doubts.ts';
-import type { LabResult, Subject } from '../../results/format/schema.ts';
+import type { Cell, LabResult, Subject } from '../../results/format/schema.ts';
 import { isSimulated } from '../../results/model-error.ts';
 import { noiseFloor } from '../../results/noise-floor.ts';
+import { median } from '../../stats/median.ts';
 import { folded, scrolling } from './section.ts';
 import { renderTopologyDrawing } from './topology-drawing.ts';
 
@@ -125,7 +126,7 @@ function figure(value: number): string {
 }
 
 const VERIFICATION =
-  'Every trial verifies its result: nothing lost, nothing duplicated, order kept. A case that fails this once has no result.';
+  'Every trial checks what its algorithm guarantees, such as that nothing is lost, duplicated or reordered. A case that fails this once has no result.';
 
 function renderSimulation(record: LabResult): Html {
   const { config } = record;
@@ -141,9 +142,12 @@ ${facts([
 ])}`;
 }
 
+const SLOW_CONTROL = 'A slow first value can also mean that V8 had not yet optimized the control.';
+
 function renderMethod(record: LabResult): Html {
   const { config, environment, controls, cells } = record;
-  const { timer, before, after } = environment;
+  const { timer, before, after, otherLoadPct = null } = environment;
+  const measured = cells.filter(({ trials }) => trials.length > 0);
   const floor = noiseFloor(record);
   const isSliced = cells.some(({ trials }) => trials.some(({ slices }) => slices !== undefined));
   const isVerified = !record.warnings.some(({ code }) => code === 'function/not-deterministic');
@@ -152,25 +156,27 @@ function renderMethod(record: LabResult): Html {
   const controlText = controls.map(({ name, value, unit }) => `${name}: ${controlFigure(value, unit)}`).join('; ');
   return html`
 <ul class="plain">
-<li>Each case was measured in ${config.params.keepsThreads ? 'threads that lasted for the whole run' : 'worker threads of its own'}, after up to ${figure(config.warmupMs)} ms of warm-up. The order was ${config.order.replaceAll('-', ' ')}: every block measures every case, so that drift affects all of them equally.</li>
+<li>The cases were measured in ${config.params.keepsThreads ? 'threads that lasted for the whole run' : 'worker threads of their own'}. The order was ${config.order.replaceAll('-', ' ')}: the cases take turns, so that drift affects all of them alike.</li>
+<li>${warmupText(measured)}</li>
 <li>${verified} of ${counted(cells.length, 'case')} ran on CPUs that were confirmed after pinning.</li>
 ${isVerified && html`<li>${VERIFICATION}</li>`}
 ${isSliced && html`<li>Where possible, the compared cases ran in short alternating slices, and a trial is the sum of its slices.</li>`}
 <li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values.</li>
-<li>Confidence intervals (95 % CI) are Yuen’s, with the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. One process measured everything, so another run may differ by more than they show.</li>
+<li>Confidence intervals (95 % CI) are Yuen’s, or Student’s with fewer than 10 blocks. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. One process measured everything, so another run may differ by more than they show.</li>
 <li>The interval of a speedup is paired by block. A case is faster or slower if the whole confidence interval is outside the noise floor, the same if it is inside, and otherwise inconclusive.</li>
 <li>The noise floor is ${percent(floor.ratio)} (${floor.from}).</li>
 </ul>
 ${facts([
   ['Seed', String(config.seed)],
   ['Preset', config.effort],
-  ['Trials', `${config.trials} of ${figure(config.trialMs)} ms per case`],
+  ['Trials', trialsText(measured)],
   [
     'Timer',
-    `${timer.source}, resolution ${timer.resolutionNs === null ? 'unknown' : duration(timer.resolutionNs)}, cost per read${timer.napNs === undefined ? ' before warm-up' : ''} ${timer.overheadNs === null ? 'unknown' : duration(timer.overheadNs)}${timer.napNs ? `, shortest sleep ${duration(timer.napNs)}` : ''}`,
+    `${timer.source}, resolution ${timer.resolutionNs === null ? 'unknown' : `${duration(timer.resolutionNs)} or finer`}, cost per read${timer.napNs === undefined ? ' before warm-up' : ''} ${timer.overheadNs === null ? 'unknown' : duration(timer.overheadNs)}${timer.napNs ? `, shortest sleep ${duration(timer.napNs)}` : ''}`,
   ],
-  ...(load === null ? [] : [['Load', load] as const]),
-  ...(controlText === '' ? [] : [['Controls', controlText] as const]),
+  ...(otherLoadPct === null ? [] : [['Other programs', `${otherLoadPct} % of the CPUs, between blocks`] as const]),
+  ...(load === null ? [] : [['Load average', `${load}, including this run and earlier programs`] as const]),
+  ...(controlText === '' ? [] : [['Controls', `${controlText}. ${SLOW_CONTROL}`] as const]),
   [
     'Packages',
     Object.entries(record.machine.packages)
@@ -178,6 +184,27 @@ ${facts([
       .join(', '),
   ],
 ])}`;
+}
+
+function warmupText(cells: readonly Cell[]): string {
+  const warmed = cells.filter(({ warmup }) => warmup.trials > 0).length;
+  const others = warmed < cells.length ? ' The others time a single use, or do any warm-up within each trial.' : '';
+  return `${warmed} of ${counted(cells.length, 'measured case')} began with warm-up trials.${others}`;
+}
+
+/** As measured: slices, drivers and slow operations make trials longer than the preset says. */
+function trialsText(cells: readonly Cell[]): string {
+  if (cells.length === 0) return 'none';
+  const counts = cells.map(({ trials }) => trials.length);
+  const lengthsNs = cells
+    .filter(({ simulatedNetwork }) => !simulatedNetwork)
+    .map(({ trials }) => median(trials.map(({ durationNs }) => durationNs)));
+  const lengths = lengthsNs.length === 0 ? '' : `, with a median length of ${rangeText(lengthsNs, duration)}`;
+  return `${rangeText(counts, String)} per case${lengths}`;
+}
+
+function rangeText(values: readonly number[], format: (value: number) => string): string {
+  return [...new Set([Math.min(...values), Math.max(...values)].map((end) => format(end)))].join(' to ');
 }
 
 function controlFigure(value: number, unit: string): string {
