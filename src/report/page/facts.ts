@@ -148,6 +148,7 @@ function renderMethod(record: LabResult): Html {
   const { config, environment, controls, cells } = record;
   const { timer, before, after, otherLoadPct = null } = environment;
   const measured = cells.filter(({ trials }) => trials.length > 0);
+  const simulated = cells.filter(({ simulatedNetwork }) => simulatedNetwork).length;
   const floor = noiseFloor(record);
   const isSliced = cells.some(({ trials }) => trials.some(({ slices }) => slices !== undefined));
   const isVerified = !record.warnings.some(({ code }) => code === 'function/not-deterministic');
@@ -156,7 +157,7 @@ function renderMethod(record: LabResult): Html {
   const controlText = controls.map(({ name, value, unit }) => `${name}: ${controlFigure(value, unit)}`).join('; ');
   return html`
 <ul class="plain">
-<li>The cases were measured in ${config.params.keepsThreads ? 'threads that lasted for the whole run' : 'worker threads of their own'}. The order was ${config.order.replaceAll('-', ' ')}: the cases take turns, so that drift affects all of them alike.</li>
+<li>The cases were measured in ${config.params.keepsThreads ? 'threads that lasted for the whole run' : 'worker threads of their own'}${simulated > 0 && `, except ${simulated} that ran in virtual time on a simulated network`}. The order was ${config.order.replaceAll('-', ' ')}: the cases take turns, so that drift affects all of them alike.</li>
 <li>${warmupText(measured)}</li>
 <li>${verified} of ${counted(cells.length, 'case')} ran on CPUs that were confirmed after pinning.</li>
 ${isVerified && html`<li>${VERIFICATION}</li>`}

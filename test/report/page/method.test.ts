@@ -5,7 +5,7 @@ import { sampleRecord } from '../../results/sample.ts';
 
 const record = sampleRecord();
 const methodOf = (change: object) =>
-  String(renderDetails({ ...record, ...change }, { fileName: 'run.json', sha256: 'f00d' }));
+  renderDetails({ ...record, ...change }, { fileName: 'run.json', sha256: 'f00d' }).text;
 
 function cellOf(trials: number, ms: number, warmupTrials: number): Cell {
   const [cell] = record.cells;
@@ -21,6 +21,7 @@ test('the method gives the trials and warm-ups that took place, not those of the
   const method = methodOf({ cells: [cellOf(6, 52, 70), cellOf(4, 150, 0), simulated, cellOf(0, 0, 0)] });
   expect(method).toContain('4 to 6 per case, with a median length of 52.0 ms to 150 ms');
   expect(method).toContain('1 of 3 measured cases began with warm-up trials. The others');
+  expect(method).toContain('except 1 that ran in virtual time');
 });
 
 test('equal trials have no range, and warmed cases no exception', () => {
