@@ -38,6 +38,7 @@ export function workloadOf(
   const { operations = ['add'], ...others } = protocol.workload ?? {};
   return {
     ...{ maxAttempts: 10, retriesWrites: true, maxPauseMs: 0, roamsOneIn: 0, ...others, ...own },
+    routesReadsSeparately: protocol.routesReadsSeparately ?? false,
     operations: ['read', operations.includes('add') ? 'add' : 'write'],
   };
 }

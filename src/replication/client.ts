@@ -19,6 +19,8 @@ export interface Workload {
   readonly maxPauseMs: number;
   /** One in this many operations goes to a random node, such as a deposed leader. 0: none does. */
   readonly roamsOneIn: number;
+  /** A session remembers one node for reads and another for updates. Default: one for both. */
+  readonly routesReadsSeparately?: boolean;
   /** No operation starts later, except the final ones. */
   readonly untilMs: number;
   /** From then on, each session writes a key outside the workload and reads all others, until that succeeds. */
@@ -34,6 +36,8 @@ export interface ClientOptions extends Workload {
 
 interface Session {
   node: string;
+  /** With `routesReadsSeparately`: where the latest read and the latest update ended. */
+  routes?: { readonly read?: string; readonly update?: string };
   /** The operation under way. */
   pending: { readonly call: Call; readonly request: Request; readonly asked: string[]; mayHaveEffect: boolean } | null;
   /** The latest request is out, and has neither a reply nor a timeout. */
@@ -96,6 +100,7 @@ export default function client(
       context.resetTimer(`${nth}`, finalFromMs! - context.now());
       return;
     }
+    session.node = session.routes?.[routeOf(operation)] ?? session.node;
     if (roamsOneIn > 0 && context.choose(roamsOneIn) === 0) session.node = pick(context, context.peers);
     const call: Call = {
       ...{ client: sessions.length > 1 ? `${context.self}.${nth}` : context.self, operation, outcome: 'unknown' },
@@ -146,6 +151,7 @@ export default function client(
     if (result) call.result = result;
     if (result?.type === 'read_ok') seen.set(request.key, result.value);
     if (call.isFinal && outcome === 'ok') session.finished++;
+    if (options.routesReadsSeparately) session.routes = { ...session.routes, [routeOf(call.operation)]: session.node };
     waiting.delete(request.msg_id);
     session.pending = null;
     session.isWaiting = false;
@@ -198,6 +204,10 @@ export default function client(
       }
     },
   };
+}
+
+function routeOf({ type }: Operation): 'read' | 'update' {
+  return type === 'read' ? 'read' : 'update';
 }
 
 /** Errors that tell the state of a key, as a result does. */

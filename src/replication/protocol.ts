@@ -38,6 +38,8 @@ export interface Protocol<State = unknown, Message extends Body = Body, Disk = u
   readonly consistency: Consistency;
   /** Where its clients differ from the default: which operations they use, and whether they may retry a write. */
   readonly workload?: Partial<Workload>;
+  /** Different nodes serve reads and updates. The lab's clients remember both; those of `nemesis` are redirected. */
+  readonly routesReadsSeparately?: boolean;
   /** The faults under which it keeps its consistency, and after which it recovers. */
   readonly tolerates: readonly FaultKind[];
   /** The outages during which clients must succeed. The others are tried too, but only reported. */

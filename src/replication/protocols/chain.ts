@@ -212,6 +212,7 @@ export default {
   source: 'van Renesse & Schneider, Chain replication for supporting high throughput and availability, OSDI 2004, §3',
   omits: ['replication of the configuration service', 'several chains', 'serving while a new tail catches up'],
   consistency: 'linearizable',
+  routesReadsSeparately: true,
   tolerates: CRASH_RECOVERY,
   availableDuring: OUTAGES,
   // One member that has caught up must remain.
