@@ -72,8 +72,11 @@ export function countText(count: number): string {
 /** The part of the samples in which all threads were in the same slot at the same time, cell by cell; sorted. */
 function overlapsOf({ rows }: SectionSummary): number[] {
   const overlaps = rows.flatMap(({ cell: { trials } }) => {
-    const samples = trials.flatMap(({ figures }) => figures?.overlapping ?? []);
-    return samples.length === 0 ? [] : [samples.reduce((sum, one) => sum + one, 0) / samples.length];
+    const sampled = trials.flatMap(({ ops, figures }) =>
+      figures?.overlapping === undefined ? [] : [{ ops, share: figures.overlapping }],
+    );
+    const total = sampled.reduce((sum, { ops }) => sum + ops, 0);
+    return total === 0 ? [] : [sampled.reduce((sum, { ops, share }) => sum + ops * share, 0) / total];
   });
   return overlaps.sort((a, b) => a - b);
 }

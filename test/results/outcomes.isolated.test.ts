@@ -44,6 +44,14 @@ test('a forbidden outcome is shown although the cell has no score', async () => 
   expect((await build('outcomes', record(broken))).sentence).toMatch(/^A forbidden outcome occurred\./);
 });
 
+test('trials count towards the overlap by their size', () => {
+  const cell = outcomeCell('sb', 'interesting', 50_000);
+  const [trial] = cell.trials;
+  const sized = (ops: number, overlapping: number) => ({ ...trial, ops, figures: { ...trial.figures, overlapping } });
+  const text = printed(record({ ...cell, trials: [sized(9e6, 0.9), sized(1e6, 0.1)] }));
+  expect(text.replaceAll(/\s+/g, ' ')).toContain('at the same time in 82 % of the samples');
+});
+
 test('the chart shows what was seen per million', async () => {
   const { sentence, datasets } = await build(
     'outcomes',
