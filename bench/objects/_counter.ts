@@ -15,8 +15,8 @@ export function read(words: Words): i32 {
   return total.value;
 }
 
-/** The descriptor of `counter()` with this algorithm. */
-export function counterObject(spec: CounterSpec): CounterSpec {
+/** The descriptor of `counter()` with this algorithm. @param restrictions - where they differ from the algorithm's. */
+export function counterObject(spec: CounterSpec, restrictions = spec.restrictions): CounterSpec {
   const { init, legend, tunables, ...facts } = spec;
   const algorithm = spec.name === DEFAULT_ALGORITHMS.counter ? undefined : spec.name;
   return {
@@ -31,6 +31,7 @@ export function counterObject(spec: CounterSpec): CounterSpec {
       },
     }),
     title: `The library’s counter() with ${algorithm ?? `its default, ${spec.name}`}`,
+    restrictions,
     add,
     read,
   };

@@ -43,7 +43,7 @@ export default {
   detects: 'owner',
   progress: 'blocking',
   useWhen: 'a program needs a lock',
-  restrictions: [],
+  restrictions: ['not FIFO: a new call may barge, until a waiter that has waited too long reserves the mutex'],
   sources: futex.sources,
   lock,
   unlock,

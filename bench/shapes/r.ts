@@ -55,7 +55,7 @@ export default {
   progress: 'wait-free',
   control: true,
   useWhen: 'for teaching and comparison only: it shows what the memory model allows',
-  restrictions: [],
+  restrictions: ['the outcome does not tell whether the two stores or the store and the load were reordered'],
   sources: [{ who: 'Alglave, Maranget & Tautschnig', year: 2014, what: 'Herding cats, ACM TOPLAS 36(2)' }],
   layout: { X, Y },
   freeRunning: [],

@@ -142,11 +142,11 @@ export default {
   progress: 'blocking',
   useWhen: 'many threads constantly need short operations on one object, and a CPU can be dedicated to a server thread',
   restrictions: [
-    'on two CPUs, inside-futex measured several times as fast for short operations; more CPUs were not measured',
+    'with few CPUs, a plain mutex can be faster, most of all for very short operations',
     'the server occupies a thread and a CPU',
     'each thread needs a number of its own',
     'a preempted server blocks all threads',
-    'an operation costs two line transfers, even without contention',
+    'an operation costs at least two line transfers, even without contention',
   ],
   sources: [
     {

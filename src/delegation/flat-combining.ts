@@ -119,7 +119,7 @@ export default {
   useWhen:
     'several threads need short operations on one object at once, and no thread can be dedicated to serving them',
   restrictions: [
-    'on two CPUs, inside-futex measured several times as fast for short operations; more CPUs were not measured',
+    'with few CPUs, a plain mutex can be faster, most of all for very short operations',
     'each thread needs a number of its own',
     'a combiner works for other threads while its own caller waits',
     'a preempted combiner blocks all threads',
