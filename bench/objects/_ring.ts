@@ -92,6 +92,7 @@ export function ringObject(spec: RingSpec): RingSpec {
       attach,
     }),
     title: `The library’s ring() with ${algorithm ?? `its default, ${spec.name}`}`,
+    restrictions: ['progress and overflow are those of tryPush and tryPop; push and pop block', ...spec.restrictions],
     init,
     tryPush,
     tryPop,

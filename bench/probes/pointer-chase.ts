@@ -78,7 +78,7 @@ export default {
   progress: 'wait-free',
   useWhen: 'for teaching and comparison only: it measures memory latency',
   restrictions: [
-    'the region must be several times as large as the caches, or the result includes cache hits',
+    'some loads can hit a cache even in a region of twice its size, which lowers the result',
     'most loads also include a TLB miss, as random loads of a program do',
   ],
   sources: [

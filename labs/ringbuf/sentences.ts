@@ -175,7 +175,7 @@ export const roundTripOverFloor: TakeawaySpec<RingSpec> = {
   sentence(figures, found) {
     const [ratio] = figures;
     const [ring, floor] = cellsIn(ratio, found);
-    return `In ${backendName(ring)}, a round trip through ${ring.subject} takes ${figureValue(ratio)} as long as through ${floor.subject}, the lower bound${confidence(ratio, found)}: ${bothValues(figures)}`;
+    return `In ${backendName(ring)}, a round trip through ${ring.subject} takes ${figureValue(ratio)} as long as through ${floor.subject}, a single word without a queue${confidence(ratio, found)}: ${bothValues(figures)}`;
   },
 };
 

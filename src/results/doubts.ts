@@ -110,7 +110,7 @@ function shapeDoubts(cell: Cell, values: number[], add: (code: string, text: str
   add('noise/bimodal', modes === null ? null : `two groups, ${times(modes.highMode / modes.lowMode)} apart`);
   const { firstTrialSlow, drifting, rank } = detectDrift(values, cell.metric.better);
   if (drifting) add('noise/drift', `rank correlation with trial number ${rank.toFixed(2)}`);
-  else if (firstTrialSlow) add('noise/drift', 'the first trial was slower than the rest');
+  else if (firstTrialSlow) add('noise/drift', 'the first trial was slower than the median of the others');
   const { severe } = countOutliers(values);
   add('noise/outliers', severe > 0 ? `${severe} of ${values.length} trials beyond 3 interquartile ranges` : null);
 }

@@ -124,6 +124,12 @@ test('trials: every trial is a dot at its time, and the furthest is named', asyn
   expect(sentence).toContain('of spsc-fastflow in JavaScript is furthest off');
 });
 
+test('trials: they are numbered from 1', async () => {
+  const { datasets } = await build('trials', summaries[0]);
+  const numbers = datasets.flatMap(({ data }) => data).map(({ text }) => Number(/trial (\d+)/.exec(String(text))?.[1]));
+  expect(Math.min(...numbers)).toBe(1);
+});
+
 test('trials: speeds are relative to the median in the table, not to the estimate of the case', async () => {
   const row = summaries[0].rows.find(({ cell }) => cell.metric.better === 'higher');
   const rows = [{ ...row, median: 7, values: [2, 8, 9] }];

@@ -163,7 +163,7 @@ function renderMethod(record: LabResult): Html {
 ${isVerified && html`<li>${VERIFICATION}</li>`}
 ${isSliced && html`<li>Where possible, the compared cases ran in short alternating slices, and a trial is the sum of its slices.</li>`}
 <li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values.</li>
-<li>Confidence intervals (95 % CI) are Yuen’s, or Student’s with fewer than 10 blocks. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. One process measured everything, so another run may differ by more than they show.</li>
+<li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities have bootstrap intervals; shares of counted events and percentiles of pooled samples have Wilson’s. One process measured everything, so another run may differ by more than they show.</li>
 <li>The interval of a speedup is paired by block. A case is faster or slower if the whole confidence interval is outside the noise floor, the same if it is inside, and otherwise inconclusive.</li>
 <li>The noise floor is ${percent(floor.ratio)} (${floor.from}).</li>
 </ul>

@@ -15,6 +15,7 @@ import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/vie
 interface Dot {
   readonly name: string;
   readonly backend: 'js' | 'wasm';
+  /** From 1. */
   readonly trial: number;
   readonly startNs: bigint;
   /** Speed over its case's median, as the table has it. */
@@ -40,7 +41,7 @@ function dotsOf(row: SummaryRow, name: string): Dot[] {
     .map((value, at) => {
       const { i, startNs } = cell.trials[at];
       const relative = cell.metric.better === 'higher' ? value / middle : middle / value;
-      return { name, backend: cell.backend, trial: i, startNs: BigInt(startNs), relative };
+      return { name, backend: cell.backend, trial: i + 1, startNs: BigInt(startNs), relative };
     })
     .filter(({ relative }) => relative > 0 && Number.isFinite(relative));
 }
