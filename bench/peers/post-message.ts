@@ -180,7 +180,10 @@ export default {
   batches: 'one-by-one',
   progress: 'blocking',
   useWhen: 'values are objects, or memory cannot be shared',
-  restrictions: ['a batch stays in memory as one message until it is used up'],
+  restrictions: [
+    'a port is unbounded and has no indices: the lab adds a shared counter that limits the items in flight',
+    'a batch stays in memory as one message until it is used up',
+  ],
   sources: [
     {
       who: 'Node.js contributors',

@@ -67,7 +67,7 @@ export default {
             }`,
         },
         { question: 'How many work units per synchronization keep its overhead below 10 %?', figures: unitsPerStep },
-        { question: 'How much work is that, for units of any length?', figures: workPerStep },
+        { question: 'How much work is that?', figures: workPerStep },
       ],
       claims: [
         {

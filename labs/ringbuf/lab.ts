@@ -121,7 +121,7 @@ export default {
       claims: [
         {
           id: 'floor',
-          title: 'No ring has a shorter round trip than a one-word mailbox in each direction',
+          title: 'The measured rings have no shorter round trip than a one-word mailbox in each direction',
           law: 'a ring moves at least the cache line that a single word moves, and checks its indices besides',
           lacks: fewerCpusThan(2),
           holds: [{ rows: { subjects: isOwn }, is: 'not faster', than: { subjects: isFloor } }],

@@ -249,7 +249,7 @@ export default {
       claims: [
         {
           id: 'shared-line-stands-still',
-          title: 'Readers that write a shared cache line do not scale, even without writers',
+          title: 'With short reads, readers that write a shared cache line do not scale, even without writers',
           law: 'each read writes to the lock twice, and only one CPU at a time owns a written cache line; it moves whenever the reader changes, which is seldom under an unfair mutex',
           holds: [
             {

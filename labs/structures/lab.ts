@@ -227,7 +227,7 @@ export default {
       id: 'stack',
       title: 'Stack',
       question: 'How many pushes and pops per second do all threads make together, each alternating between the two?',
-      law: 'operations contend for the one cache line of the top; a push and a pop that eliminate each other complete without writing it',
+      law: 'operations contend for the cache line of the top, and in the linked stacks also for that of the count of free slots; a push and a pop that eliminate each other complete without writing the top',
       scenario: 'pairs',
       subjects: (stack) => isOwn(stack) || stack.control === true, // with the one that shows what backing off alone gives
       backends,
@@ -253,7 +253,7 @@ export default {
         {
           id: 'top-is-serial',
           title: 'A Treiber stack under constant load is slower with several threads than with one',
-          law: 'every operation writes the one cache line of the top, which a single thread keeps in its cache',
+          law: 'every operation writes the cache lines of the top and of the count of free slots, which a single thread keeps in its cache',
           holds: [{ rows: { subjects: retriesAtOnce, threads: 'one-per-cpu' }, is: 'slower', than: { threads: 1 } }],
         },
         {

@@ -28,7 +28,13 @@ export interface LitmusSpec extends SubjectSpec {
   /** 1: only x is used. */
   readonly locations: 1 | 2;
   /** The weakest reordering that explains the outcomes in `reordered`. `coherence`: of accesses to one word. */
-  readonly reorders: 'store-load' | 'store-store' | 'load-load' | 'load-store' | 'coherence';
+  readonly reorders:
+    | 'store-load'
+    | 'store-store'
+    | 'load-load'
+    | 'store-store or load-load'
+    | 'load-store'
+    | 'coherence';
   /** Each thread's accesses: `x = 1; read y | y = 1; read x`. */
   readonly program: string;
   /** What the values of an outcome are: first what the threads read, in order, then final values of words. */

@@ -342,7 +342,7 @@ export const KINDS: Readonly<Record<Kind, KindRules>> = {
     fields: {
       threads: [2, 3, 4],
       locations: [1, 2],
-      reorders: ['store-load', 'store-store', 'load-load', 'load-store', 'coherence'],
+      reorders: ['store-load', 'store-store', 'load-load', 'store-store or load-load', 'load-store', 'coherence'],
     },
     texts: ['shape', 'program'],
   },

@@ -79,7 +79,6 @@ export default {
   progress: 'blocking',
   useWhen: 'critical sections are short, there is one thread per CPU, and throughput matters more than fairness',
   restrictions: [
-    'on two CPUs, adaptive measured faster for empty critical sections',
     'not starvation-free: the longer a thread has waited, the less often it polls',
     'the best backoff limit depends on the machine and the critical section',
     'locking twice deadlocks',

@@ -63,7 +63,6 @@ export default {
   progress: 'blocking',
   useWhen: 'critical sections are short, there is one thread per CPU, and at most two or three threads contend',
   restrictions: [
-    'on two CPUs, adaptive measured faster for empty critical sections',
     'not starvation-free',
     'every unlock makes all waiting threads fetch the same line',
     'locking twice deadlocks',

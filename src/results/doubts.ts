@@ -60,7 +60,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'noise/overlap': 'the threads ran together for less than 95 % of a trial, or 90 % of the median sliced trial',
   'noise/short-trial': 'a trial was shorter than 40 ms, or a sliced one shorter than 20 ms',
   'noise/warm-up': 'trial times were not yet steady when measuring began',
-  'noise/outliers': 'some trials are far outside the rest; they are kept',
+  'noise/outliers': 'some trials are far outside the rest; they stay in the result file, but a value is a trimmed mean',
   'placement/oversubscribed': 'more threads than CPUs',
   'placement/unverified': 'pinning was not confirmed',
   'placement/memory-misplaced': 'the kernel reported memory on another NUMA node than the requested one',

@@ -58,7 +58,7 @@ export default {
   useWhen: 'a few threads synchronize, one per CPU; no barrier is simpler',
   restrictions: [
     'the number of threads is fixed',
-    'slow when oversubscribed: a waiting thread occupies a CPU for about 100 µs',
+    'slow when oversubscribed: a waiting thread occupies a CPU for 100 µs or more',
   ],
   sources: [
     {

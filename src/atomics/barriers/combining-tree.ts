@@ -106,7 +106,7 @@ export default {
   useWhen: 'many threads, one per CPU, arrive at different times and would contend for a single counter',
   restrictions: [
     'the number of threads is fixed',
-    'slow when oversubscribed: a waiting thread occupies a CPU for about 100 µs',
+    'slow when oversubscribed: a waiting thread occupies a CPU for 100 µs or more',
   ],
   sources: [
     {

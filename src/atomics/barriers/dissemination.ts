@@ -65,7 +65,7 @@ export default {
     'latency matters most and a few threads have a CPU each; with 64 simulated threads, combining-tree is faster',
   restrictions: [
     'the number of threads is fixed',
-    'slow when oversubscribed: a waiting thread occupies a CPU for about 100 µs in every round',
+    'slow when oversubscribed: a waiting thread occupies a CPU for 100 µs or more in every round',
     'N log N messages per episode, each on its own cache line',
   ],
   sources: [

@@ -90,7 +90,7 @@ export default {
     'many threads, one per CPU, synchronize and memory traffic matters: 2N - 2 messages per episode, the minimum, in shallow trees',
   restrictions: [
     'the number of threads is fixed',
-    'slow when oversubscribed: a waiting thread occupies a CPU for about 100 µs',
+    'slow when oversubscribed: a waiting thread occupies a CPU for 100 µs or more',
   ],
   sources: [
     {

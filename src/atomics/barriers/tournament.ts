@@ -80,7 +80,7 @@ export default {
   useWhen: 'many threads, one per CPU, synchronize without read-modify-writes: it needs only loads and stores',
   restrictions: [
     'the number of threads is fixed',
-    'slow when oversubscribed: a waiting thread occupies a CPU for about 100 µs',
+    'slow when oversubscribed: a waiting thread occupies a CPU for 100 µs or more',
   ],
   sources: [
     {

@@ -47,7 +47,7 @@ export function awaitCount(words: Words, self: i32, count: i32): void {
 export default {
   kind: 'eventcount',
   name: 'spin-then-park',
-  title: 'Spins for as long as a sleep would cost, then sleeps',
+  title: 'Spins for about 10 µs, then sleeps',
   family: 'parking',
   waiting: 'spin-then-park',
   wakes: 'when-waited-for',

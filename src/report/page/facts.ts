@@ -3,6 +3,7 @@ import { counted } from '../../io/counted.ts';
 import { type Content, type Html, html, safeLink } from '../../io/html/html.ts';
 import { moment } from '../../io/moment.ts';
 import { duration, percent, scaleFor, significant } from '../../io/quantity.ts';
+import { MAX_TIE_RATIO } from '../../results/contest.ts';
 import { FEWEST_BLOCKS } from '../../results/doubts.ts';
 import type { Cell, LabResult, Subject } from '../../results/format/schema.ts';
 import { isSimulated } from '../../results/model-error.ts';
@@ -96,7 +97,8 @@ ${names.map((name) => html`<td${typeof factOf(subject, name) === 'number' ? html
     const numeric = subjects.some((subject) => typeof factOf(subject, name) === 'number');
     return html`<th scope="col"${numeric ? html` class="number"` : ''}>${name}</th>`;
   });
-  return scrolling('Algorithms', html`<table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`);
+  const table = scrolling('Algorithms', html`<table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`);
+  return html`${table}<p class="small">The types in src/contracts define the columns.</p>`;
 }
 
 /** Limits and sources of a subject, below its row. */
@@ -164,7 +166,8 @@ ${isVerified && html`<li>${VERIFICATION}</li>`}
 ${isSliced && html`<li>Where possible, the compared cases ran in short alternating slices, and a trial is the sum of its slices.</li>`}
 <li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values.</li>
 <li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities have bootstrap intervals; shares of counted events and percentiles of pooled samples have Wilson’s. One process measured everything, so another run may differ by more than they show.</li>
-<li>The interval of a speedup is paired by block. A case is faster or slower if the whole confidence interval is outside the noise floor, the same if it is inside, and otherwise inconclusive.</li>
+<li>The interval of a speedup is paired by block. A case is faster or slower if the whole confidence interval is outside the noise floor, the same if it is inside, and otherwise inconclusive. A note such as (+12 trials) estimates how many more would decide it.</li>
+<li>A case ties with the fastest if it is not significantly slower and its value is within ${percent(MAX_TIE_RATIO - 1)}. That does not show that the two are the same.</li>
 <li>The noise floor is ${percent(floor.ratio)} (${floor.from}).</li>
 </ul>
 ${facts([
