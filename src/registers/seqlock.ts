@@ -97,7 +97,7 @@ export default {
   useWhen: 'a value of a few words is read constantly and written occasionally',
   restrictions: [
     'a reader retries whenever a write overlaps its read, forever if writers never pause',
-    'a preempted writer blocks all readers',
+    'writers wait for each other, and a preempted one blocks all threads',
     'a reader must not use the copied value before it has checked that the copy is consistent',
     'every word of the value must be accessed atomically',
     '32-bit sequence number: a read can be torn if it is paused for an exact multiple of 2^31 writes',
