@@ -56,6 +56,11 @@ export interface SectionCells {
   readonly whyEmpty?: string;
 }
 
+interface SubjectCells extends Omit<SectionCells, 'sites'> {
+  /** The placement policy refused one of its thread counts. */
+  readonly isUnplaced: boolean;
+}
+
 /** A section on a stage. */
 interface Task extends Planning {
   readonly spec: SectionSpec;
@@ -97,6 +102,8 @@ export function planSection(planning: Planning, spec: SectionSpec, stage: Stage,
   if (choice.isSimulated && fits && entries.every(({ backends }) => backends.length === 0))
     return { ...section, whyEmpty: ONLY_JAVASCRIPT };
   const isExplained = cells.length > 0 || notes.some(({ lacks }) => lacks);
+  if (!isExplained && choice.pin !== planning.usualPin && planned.some(({ isUnplaced }) => isUnplaced))
+    return { ...section, whyEmpty: 'left out by --pin' };
   const subjects = planning.registry.ofKind(spec.kind) as FoundSubject[];
   const hasLaterSubjects = entries.length === 0 && !choice.subjects && subjects.some((one) => spec.subjects(one.spec));
   return isExplained ? section : { ...section, whyEmpty: emptyReason(choice, (fits && !isDue) || hasLaterSubjects) };
@@ -159,13 +166,14 @@ function entriesOf({ registry, spec, choice, stage }: Task): Entry[] {
   });
 }
 
-function planSubject(task: Task, { subject, sweep, backends }: Entry): Omit<SectionCells, 'sites'> {
+function planSubject(task: Task, { subject, sweep, backends }: Entry): SubjectCells {
   const { spec, registry, choice, minThreads } = task;
   const scenario = registry.scenario(spec.kind, spec.scenarioFor?.(subject.spec) ?? spec.scenario);
   const cells: PlannedCell[] = [];
   const notes: NotMeasured[] = [];
   const refusals = new Set<string>();
   const refused: Refused[] = [];
+  let isUnplaced = false;
   for (const asked of sweep) {
     const extra = Object.fromEntries((spec.extraParams ?? []).map((name) => [name, asked[name]]));
     const params = {
@@ -181,6 +189,7 @@ function planSubject(task: Task, { subject, sweep, backends }: Entry): Omit<Sect
     const threads = scenario.spec.roles(params).length;
     if (backends.length === 0 || threads < minThreads) continue;
     const { spots, refused: unplaced } = spotsFor(task, threads);
+    isUnplaced ||= unplaced.some(({ what }) => what === null);
     for (const { what, reason } of unplaced) {
       if (what === null) refusals.add(reason);
       else notes.push({ what, reason, lacks: true });
@@ -191,7 +200,7 @@ function planSubject(task: Task, { subject, sweep, backends }: Entry): Omit<Sect
   // A sweep may suit each subject in part; a subject that nothing in it suits is worth a word.
   if (cells.length === 0)
     for (const reason of refusals) notes.push({ what: `${subject.spec.name}: ${spec.title}`, reason });
-  return { cells, notes, refused };
+  return { cells, notes, refused, isUnplaced };
 }
 
 function spotsFor({ spec, stage, sites, choice, memory }: Task, threads: number): Spots {

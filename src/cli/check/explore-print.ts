@@ -202,7 +202,10 @@ export function printSummary(
   ).filter(([number, what]) => number > 0 || what === 'failed');
   const head = `${explored.length} of ${counted(planned, 'program')}: ${parts.map(([number, what]) => `${number} ${what}`).join(', ')}.`;
   const seconds = explorations.reduce((sum, one) => sum + one.seconds, 0);
-  paragraph(output, `${head} ${steps.toLocaleString('en')} steps in ${seconds.toFixed(1)} s of CPU time.`);
+  paragraph(
+    output,
+    `${head} ${steps.toLocaleString('en')} steps in ${seconds.toFixed(1)} s, summed over the programs.`,
+  );
   output.event('result', {
     programs: explored.length,
     planned,

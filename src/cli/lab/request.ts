@@ -129,7 +129,8 @@ export async function readRunRequest(lab: LabSpec, args: Arguments): Promise<Run
   const names = withOwn(lab, registry)
     .subjects.filter((one) => kinds.has(one.spec.kind))
     .map((one) => one.spec.name);
-  const subjects = args.text('subjects');
+  const named = args.text('subjects');
+  const subjects = named === undefined ? null : nameList('subjects', named, names);
   const seed = seedOf(args);
   const machine = args.text('machine');
   const host = machine === undefined ? thisMachine() : simulatedHost(namedMachine(machine), seed);
@@ -140,7 +141,7 @@ export async function readRunRequest(lab: LabSpec, args: Arguments): Promise<Run
   const request = {
     choice: {
       effort,
-      subjects: subjects === undefined ? null : nameList('subjects', subjects, names),
+      subjects,
       mine: registry.subjects.filter(({ path }) => mine?.has(path)).map(({ spec }) => spec.name),
       keepsBaseline: args.text('also') !== undefined,
       backends: backendsOf(args, host),
@@ -152,7 +153,7 @@ export async function readRunRequest(lab: LabSpec, args: Arguments): Promise<Run
       capacitySlots: Math.max(...capacitiesOf(args)),
     },
     registry,
-    workload: readWorkload(lab, registry, args, threads),
+    workload: readWorkload(lab, registry, args, threads, subjects),
     host,
     seed,
     runs: wholeNumber('runs', args.text('runs') ?? '1', 1, MOST_RUNS),

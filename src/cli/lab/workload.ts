@@ -5,7 +5,7 @@ import { table } from '../../io/table.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import { withOwn } from '../../lab/own-registry.ts';
 import type { LabSpec, SectionSpec } from '../../lab/spec.ts';
-import { type Parameter, parametersOf, sectionsForWorkload } from '../../lab/workload/parameters.ts';
+import { type Parameter, parametersOf, sectionsForWorkload, subjectsOf } from '../../lab/workload/parameters.ts';
 import type { Workload } from '../../lab/workload/workload-lab.ts';
 import { type Arguments, knownName, nameList } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/failure.ts';
@@ -35,12 +35,13 @@ function requireCapacities(name: string, values: number[]): number[] {
   return values;
 }
 
-/** Absent: the lab runs as it is declared. @param threads - of `--threads`. @throws UsageError */
+/** Absent: the lab runs as it is declared. @param threads - of `--threads`. @param subjects - of `--subjects`. @throws UsageError */
 export function readWorkload(
   lab: LabSpec,
   found: Registry,
   args: Arguments,
   threads: readonly number[] | null,
+  subjects: readonly string[] | null,
 ): Workload | undefined {
   const registry = withOwn(lab, found);
   const named = args.text('section');
@@ -49,7 +50,7 @@ export function readWorkload(
   const texts = paramTexts(lab, registry, args);
   if (texts.size === 0) return asked && { sections: asked, values: new Map() };
   const sections = sectionsWith([...texts.keys()], lab, registry, asked);
-  const parameters = sections.map((section) => parametersOf(section, registry));
+  const parameters = sections.map((section) => parametersOf(section, registry, subjects));
   if (threads !== null && !texts.has('threads') && parameters.every((own) => own.has('threads')))
     texts.set('threads', threads.map(String));
   const values = new Map<string, number[]>();
@@ -105,7 +106,6 @@ export function printParameters(output: Output, lab: LabSpec, found: Registry): 
     for (const line of table(rows, { columns: output.columns, indent: 2, wrapLast: true })) output.line(line);
     output.line();
   };
-  const tunables = new Map<string, readonly string[]>();
   for (const sections of Map.groupBy(
     sectionsForWorkload(lab),
     ({ kind, scenario }) => `${kind} ${scenario}`,
@@ -114,18 +114,32 @@ export function printParameters(output: Output, lab: LabSpec, found: Registry): 
       `${name}=${sections[0].workload?.typical?.[name] ?? usual}`,
       what,
     ];
-    const all = sections.map((section) => [...parametersOf(section, registry).values()]);
-    for (const one of all.flat().filter(({ subjects }) => subjects !== undefined))
-      tunables.set(one.name, [row(one)[0], `${one.what}; ${one.min} to ${one.max} (${one.subjects?.join(', ')})`]);
     for (const { id, title } of sections) paragraph(output, `--section ${id}: ${title}`, 'bold');
-    print(all[0].filter(({ subjects }) => subjects === undefined).map(row));
+    print([...parametersOf(sections[0], registry).values()].filter(({ subjects }) => subjects === undefined).map(row));
   }
-  if (tunables.size > 0) {
+  const tunables = tunableRows(lab, registry);
+  if (tunables.length > 0) {
     paragraph(output, 'Tunables of algorithms', 'bold');
-    print([...tunables.values()]);
+    print(tunables);
   }
   paragraph(
     output,
     'The values are defaults, which a section’s own cases may replace. Without --section, --param measures the first section above that has all the named parameters, or a later one that sweeps one of them.',
   );
+}
+
+/** Algorithms share a row only if their tunable has the same default, meaning and range. */
+function tunableRows({ sections }: LabSpec, registry: Registry): string[][] {
+  const subjects = new Set(sections.flatMap((section) => subjectsOf(section, registry)));
+  const all = [...subjects].flatMap(({ name: subject, tunables = {} }) =>
+    Object.entries(tunables).map(([name, { default: usual, what, min, max }]) => ({
+      subject,
+      setting: `${name}=${usual}`,
+      meaning: `${what}; ${min} to ${max}`,
+    })),
+  );
+  return [...Map.groupBy(all, ({ setting, meaning }) => `${setting} ${meaning}`).values()].map((same) => [
+    same[0].setting,
+    `${same[0].meaning} (${same.map(({ subject }) => subject).join(', ')})`,
+  ]);
 }

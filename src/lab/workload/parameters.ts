@@ -22,8 +22,16 @@ export function subjectsOf(section: SectionSpec, registry: Registry): AnySubject
   return all.map(({ spec }) => spec).filter((subject) => section.subjects(subject) !== false);
 }
 
-/** By name. @param registry - with the lab's own subjects and scenarios. */
-export function parametersOf(section: SectionSpec, registry: Registry): Map<string, Parameter> {
+/**
+ * By name. A tunable of several algorithms has the range that all of them accept.
+ * @param registry - with the lab's own subjects and scenarios.
+ * @param chosen - of `--subjects`: if some of them have a tunable, only they limit its range.
+ */
+export function parametersOf(
+  section: SectionSpec,
+  registry: Registry,
+  chosen: readonly string[] | null = null,
+): Map<string, Parameter> {
   const parameters = new Map<string, Parameter>();
   const { params } = registry.scenario(section.kind, section.scenario).spec;
   for (const [name, { what, default: usual, min = 0, max = MAX_VALUE }] of Object.entries(params))
@@ -33,9 +41,11 @@ export function parametersOf(section: SectionSpec, registry: Registry): Map<stri
   );
   for (const [name, same] of Map.groupBy(tunables, ({ name }) => name)) {
     if (parameters.has(name)) continue;
-    const { what, default: usual } = same[0].tunable;
-    const min = Math.max(...same.map(({ tunable }) => tunable.min));
-    const max = Math.min(...same.map(({ tunable }) => tunable.max));
+    const named = same.filter(({ subject }) => chosen?.includes(subject));
+    const limiting = named.length > 0 ? named : same;
+    const { what, default: usual } = limiting[0].tunable;
+    const min = Math.max(...limiting.map(({ tunable }) => tunable.min));
+    const max = Math.min(...limiting.map(({ tunable }) => tunable.max));
     parameters.set(name, { name, what, default: usual, min, max, subjects: same.map(({ subject }) => subject) });
   }
   return parameters;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Answer, examineAll } from '../../../src/check/examine-all.ts';
 import { programsFor } from '../../../src/check/programs-for.ts';
-import { type Explored, printExplored, printFailures } from '../../../src/cli/check/explore-print.ts';
+import { type Explored, printExplored, printFailures, printSummary } from '../../../src/cli/check/explore-print.ts';
 import { importUrl } from '../../../src/io/paths.mjs';
 import { PROJECT, subjectAt } from '../../../src/kernel/registry.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
@@ -46,8 +46,13 @@ async function printed(from: string, to: string): Promise<string> {
   const output = { line: (text = '') => lines.push(text), columns: 200, colour: false, event: () => {} };
   for (const one of explored) printExplored(output, one);
   printFailures(output, explored, { rest: '--seed 1' });
+  printSummary(output, explored, [], explored.length, 1, false);
   return lines.join('\n');
 }
+
+test('the summary does not call elapsed time CPU time', async () => {
+  expect(await printed('pause();', 'pause();')).toMatch(/ steps in [\d.]+ s, summed over the programs\.$/);
+});
 
 test('a mistake in the source is printed once, not once per program', async () => {
   const text = await printed('return true;', 'return 1;');

@@ -1,8 +1,10 @@
 /** `--param` from the command line to the page, on a lab of its own and with invented times. */
 import { describe, expect, test } from 'vitest';
+import locks from '../../../labs/locks/lab.ts';
 import { expectedDuration } from '../../../src/cli/lab/expected-duration.ts';
 import { splitParams, valuesOf } from '../../../src/cli/lab/param-values.ts';
 import { FLAGS, readRunRequest } from '../../../src/cli/lab/request.ts';
+import { printParameters } from '../../../src/cli/lab/workload.ts';
 import { readArguments } from '../../../src/cli/terminal/arguments.ts';
 import { concluded } from '../../../src/lab/concluded.ts';
 import { planLab } from '../../../src/lab/measure.ts';
@@ -112,6 +114,34 @@ test('a tunable is swept for the algorithms that have it, beside the baseline', 
     'ttas-backoff 4',
     'ttas-backoff 64',
   ]);
+});
+
+describe('in the lab locks', () => {
+  const request = (flags: string) => readRunRequest(locks, readArguments(flags.split(' '), FLAGS));
+
+  test('--list gives each algorithm the default and range of its own tunable', async () => {
+    const lines: string[] = [];
+    const output = { line: (text = '') => lines.push(text), columns: 200, colour: false };
+    printParameters(output as never, locks, (await request('--quick')).registry);
+    expect(lines.join('\n')).toMatch(/^ +spins=16 .* 0 to 16 \(adaptive\)$/m);
+    expect(lines.join('\n')).toMatch(/^ +spins=30 .* 0 to 1000000 \(.*futex.*\)$/m);
+  });
+
+  test('only the algorithms of --subjects limit the range of a tunable', async () => {
+    expect((await request('--subjects futex --param spins=100')).workload?.values.get('spins')).toEqual([100]);
+    await expect(request('--subjects futex,adaptive --param spins=100')).rejects.toThrow(/from 0 to 16/);
+    await expect(request('--param spins=100')).rejects.toThrow(/from 0 to 16/);
+  });
+
+  test('a section that the placement policy cannot place is left out by --pin', async () => {
+    const { plan } = await planLab(
+      locks,
+      await request('--quick --machine laptop --pin same-l3 --threads 2 --subjects futex'),
+    );
+    expect(plan.notMeasured.filter(({ what }) => what === 'Uncontended')).toMatchObject([
+      { reason: 'left out by --pin' },
+    ]);
+  });
 });
 
 test('--section selects sections of any preset', async () => {
