@@ -6,7 +6,7 @@ import { place } from '../../src/machine/placement.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { compareRecord } from '../../src/simulate/check/records.ts';
+import { comparableCells, compareRecord } from '../../src/simulate/check/records.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 
 const GALLERY = join(PROJECT, 'reports/gallery');
@@ -46,4 +46,10 @@ test.each([
   ['are unknown for the profile', undefined, 1],
 ])('transfers are as slow as the round trips of the record, which %s', async (_, roundTrip, factor) => {
   expect((await compared(roundTrip)).simulatedNs / modified).toBeCloseTo(factor, 1);
+});
+
+test('a simulated run is no measurement to compare a simulation with', () => {
+  const record = readResult(readResultFile(join(GALLERY, 'xeon-4s.simulated/locks.json.gz')));
+  expect(record.cells.length).toBeGreaterThan(0);
+  expect(comparableCells(record)).toEqual([]);
 });

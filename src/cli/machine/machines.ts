@@ -7,6 +7,7 @@ import { duration } from '../../io/quantity.ts';
 import { type TableOptions, table } from '../../io/table.ts';
 import { discover } from '../../kernel/registry.ts';
 import { pairsByDistance, usablePlaces } from '../../machine/distance.ts';
+import { isSimulated } from '../../results/model-error.ts';
 import { agreementOf, factorOf, geometricMean } from '../../simulate/check/agreement.ts';
 import { type ComparedCell, comparePublished, PUBLISHED, PUBLISHED_CELLS } from '../../simulate/check/published.ts';
 import { comparableCells, compareRecord, type RecordedCell } from '../../simulate/check/records.ts';
@@ -142,7 +143,7 @@ async function checkRecords(output: Output, name: string, files: readonly string
   output.progress.end();
   if (cells.length === 0)
     throw new UsageError(
-      'These results have no benchmark case that can be simulated. Name results with WebAssembly cases.',
+      'These results have no measured case that can be simulated. Name results from real hardware with WebAssembly cases.',
     );
   const labs = Map.groupBy(cells, ({ lab, threads }) => `${lab}, ${counted(threads, 'thread')}`);
   const rows = [...labs, ['all', cells] as const].flatMap(([what, own]) => {
@@ -160,6 +161,8 @@ async function checkRecords(output: Output, name: string, files: readonly string
   printTable(output, rows, { wrapLast: true });
   output.line();
   paragraph(output, 'Factor: how far simulated and measured time per operation are apart, geometric mean.');
+  const simulated = records.filter(isSimulated).length;
+  if (simulated > 0) paragraph(output, `Left out: ${counted(simulated, 'simulated run')}.`);
 }
 
 function printTable(output: Output, rows: readonly (readonly string[])[], options: TableOptions = {}): void {

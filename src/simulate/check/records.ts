@@ -5,6 +5,7 @@ import type { Registry } from '../../kernel/registry.ts';
 import type { ThreadTrial } from '../../lab/harness/cell.ts';
 import { measured } from '../../lab/measured.ts';
 import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
+import { isSimulated } from '../../results/model-error.ts';
 import { roundTripsOf } from '../../results/phases.ts';
 import { failureOf, nsPerOp, trialValue } from '../../results/value.ts';
 import { median } from '../../stats/median.ts';
@@ -26,8 +27,9 @@ export interface RecordedCell {
   readonly simulatedNs: number;
 }
 
-/** The cells that a simulation may repeat. */
+/** The cells that a simulation may repeat. A simulated run has none, since the model would be compared with itself. */
 export function comparableCells({ cells }: LabResult): Cell[] {
+  if (isSimulated({ cells })) return [];
   return cells.filter((cell) => cell.backend === 'wasm' && cell.pairs === undefined && failureOf(cell) === null);
 }
 
