@@ -29,7 +29,7 @@ export function threadTime(cell: Cell): ThreadTime | null {
   if (threads.length === 0 || ops === 0) return null;
   const elapsedNs = cell.trials.reduce((sum, trial) => sum + trial.durationNs * studied(trial).length, 0);
   const totalNs = elapsedNs / ops;
-  const cpuNs = perOperation(cell, (thread) => thread.cpuNs);
+  const cpuNs = cpuPerOperation(cell);
   const delayNs = perOperation(cell, (thread) => thread.runDelayNs);
   // The system's count begins before the trial does.
   const runDelayNs = delayNs === null ? null : Math.min(delayNs, Math.max(0, totalNs - (cpuNs ?? 0)));
@@ -47,6 +47,18 @@ export function threadTime(cell: Cell): ThreadTime | null {
     asleepNs: complete ? restNs : null,
     unknownNs: complete ? 0 : restNs,
   };
+}
+
+/**
+ * At most what the pinned CPUs can supply. A thread's CPU time is scaled to the part of its run that counts, which
+ * overestimates it if the thread had a CPU to itself before all others had started.
+ */
+function cpuPerOperation(cell: Cell): number | null {
+  const cpuNs = perOperation(cell, (thread) => thread.cpuNs);
+  const { pinned, cpus } = cell.placement;
+  if (cpuNs === null || !pinned) return cpuNs;
+  const elapsedNs = cell.trials.reduce((sum, trial) => sum + trial.durationNs, 0);
+  return Math.min(cpuNs, (new Set(cpus).size * elapsedNs) / operations(cell));
 }
 
 type Thread = Cell['trials'][number]['perThread'][number];

@@ -28,6 +28,13 @@ test('thread time: work is at most the time on a CPU, and sleep at least nothing
   expect(time?.asleepNs).toBe(0);
 });
 
+test('thread time: the threads use no more CPU time than their CPUs supply', () => {
+  const cell = threadCell({ ...PLAN, threads: 4, thread: evidence(0.55, 0.6) });
+  const time = threadTime({ ...cell, placement: { ...cell.placement, pinned: true, cpus: [0, 1, 0, 1] } });
+  expect(time?.cpuNs).toBeCloseTo(2000, -1);
+  expect(time?.runDelayNs).toBeCloseTo(2000, -1);
+});
+
 test('thread time: rare long sections are work', () => {
   const params = { insideNs: 100, outsideNs: 100, longEvery: 1024, longUs: 200 };
   const time = threadTime(threadCell({ ...PLAN, threads: 2, params }));
