@@ -182,7 +182,7 @@ export default {
   useWhen: 'values are objects, or memory cannot be shared',
   restrictions: [
     'a port is unbounded and has no indices: the lab adds a shared counter that limits the items in flight',
-    'a batch stays in memory as one message until it is used up',
+    'a batch is sent as one message, which stays in memory until it is used up; receiving is not atomic across messages',
   ],
   sources: [
     {

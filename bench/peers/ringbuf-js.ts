@@ -96,7 +96,7 @@ export default {
   otherSide: 'index',
   publishes: 'each',
   refusals: 'exact',
-  batches: 'one-by-one',
+  batches: 'at-once',
   progress: 'wait-free',
   useWhen: 'a program already uses ringbuf.js',
   restrictions: [],

@@ -98,7 +98,7 @@ export default {
       title: 'Empty critical sections by thread count',
       question:
         'How many empty operations per second do the threads complete together? A server is one of the threads: with two threads there is one client.',
-      law: 'a lock moves its cache line with every handoff, but an unfair lock seldom changes hands; a request and its response are two transfers, and the thread that runs them finds more than one request once there are several clients',
+      law: 'a lock moves its cache line with every handoff, but an unfair lock seldom changes hands; a request and its response are at least two transfers, and the thread that runs them finds more than one request once there are several clients',
       scenario: 'asking',
       scenarioFor: driver('asking'),
       effort: 'default',
@@ -151,7 +151,7 @@ export default {
       title: 'Critical-section length',
       question:
         'At which length of the critical section does the strategy stop mattering? It ends with an addition to the object; a server is one of the threads.',
-      law: 'time per operation = section + what the strategy adds: a lock moves its own cache line and the object’s lines with every handoff, and adds a wake-up if its waiter has parked; a request and its response are two transfers whatever the object, and stall while either thread is descheduled',
+      law: 'time per operation = section + what the strategy adds: a lock moves its own cache line and the object’s lines with every handoff, and adds a wake-up if its waiter has parked; a request and its response are at least two transfers whatever the object, and stall while either thread is descheduled',
       scenario: 'asking',
       scenarioFor: driver('asking'),
       subjects: isOwn,

@@ -330,7 +330,7 @@ export default {
       id: 'section-length',
       title: 'Critical-section length',
       question: 'How much does the choice of lock matter with a long critical section?',
-      law: 'time per acquisition = section + any handoff + any call that wakes a waiter: the longer the section, the less the lock counts, and the more CPU time spinning burns',
+      law: 'time per acquisition = section + any handoff + any call that wakes a waiter: a long section hides the handoff, but waiters then either burn CPU time or park, and a wake-up costs microseconds',
       scenario: 'contended',
       effort: 'default',
       subjects: (lock) => isPlainMutex(lock) || isPlainTicket(lock) || (isAlgorithm(lock) && 'thorough'),

@@ -85,7 +85,7 @@ export default {
           // A quick run measures one length of wait only.
           figures: (found) => paysFrom(found, found.rows('gap', 'js').length > 0 ? 'gap' : 'wake-up', spins, parks),
           sentence: ([wait, cpuTime]) =>
-            `To save CPU time, park a thread that waits ${figureValue(wait)} or longer: spinning for that long uses ${statedValue(cpuTime)} as much`,
+            `To save its CPU time, park a thread that waits ${figureValue(wait)} or longer: spinning for that long uses ${statedValue(cpuTime)} as much`,
         },
         {
           question: 'What does parking cost in latency?',

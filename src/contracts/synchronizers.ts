@@ -37,7 +37,7 @@ export interface EventcountSpec extends SubjectSpec {
   readonly kind: 'eventcount';
   /** See LockSpec. `event-loop`: the thread returns to its event loop and is called back. */
   readonly waiting: LockSpec['waiting'] | 'event-loop';
-  /** When `advance` pays for a wake-up: always, or only if a thread may be asleep. `never`: waiters do not sleep. */
+  /** When `advance` pays for a wake-up: always, or only if a thread may be asleep. `never`: waiters poll. */
   readonly wakes: 'never' | 'always' | 'when-waited-for';
   /** Size in words, including padding. */
   sizeWords(threads: i32): i32;

@@ -44,7 +44,7 @@ export default {
   progress: 'blocking',
   useWhen: 'waits are shorter than a few microseconds and there is one thread per CPU',
   restrictions: [
-    'a waiting thread keeps a CPU busy',
+    'a waiting thread keeps a CPU busy, except for a short timed sleep after 100 µs or more of spinning',
     '32-bit count: a waiter that is paused while the count gets 2^31 ahead of the awaited one keeps waiting',
   ],
   sources: [

@@ -98,7 +98,7 @@ ${names.map((name) => html`<td${typeof factOf(subject, name) === 'number' ? html
     return html`<th scope="col"${numeric ? html` class="number"` : ''}>${name}</th>`;
   });
   const table = scrolling('Algorithms', html`<table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`);
-  return html`${table}<p class="small">The types in src/contracts define the columns.</p>`;
+  return html`${table}<p class="small">The types in src/contracts define the columns. For a control, they hold only within its limitations.</p>`;
 }
 
 /** Limits and sources of a subject, below its row. */
@@ -167,7 +167,7 @@ ${isSliced && html`<li>Where possible, the compared cases ran in short alternati
 <li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values.</li>
 <li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities have bootstrap intervals; shares of counted events and percentiles of pooled samples have Wilson’s. One process measured everything, so another run may differ by more than they show.</li>
 <li>The interval of a speedup is paired by block. A case is faster or slower if the whole confidence interval is outside the noise floor, the same if it is inside, and otherwise inconclusive. A note such as (+12 trials) estimates how many more would decide it.</li>
-<li>A case ties with the fastest if it is not significantly slower and its value is within ${percent(MAX_TIE_RATIO - 1)}. That does not show that the two are the same.</li>
+<li>A case ties with the fastest if it is not significantly slower, after correcting for the number of comparisons, and its value is within ${percent(MAX_TIE_RATIO - 1)}. That does not show that the two are the same.</li>
 <li>The noise floor is ${percent(floor.ratio)} (${floor.from}).</li>
 </ul>
 ${facts([
