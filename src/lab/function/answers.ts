@@ -165,7 +165,8 @@ function speedOf(found: Findings, probe: Probe, { chosen, gain }: Comparison): s
   const cpus = counted(found.cpus, 'CPU');
   let why = '';
   if ((gain.low ?? 0) > found.cpus) why = `, more than ${cpus} would give, because the calls overlap their waiting`;
-  else if (gain.estimate > found.cpus) why = `, which needs all of the ${cpus}, or calls that overlap their waiting`;
+  else if (gain.estimate > found.cpus)
+    why = `; what exceeds ${found.cpus}x is noise, or comes from calls that overlap their waiting`;
   return `${times(gain.estimate)} as fast as the loop${interval && ` (${interval})`}${why}`;
 }
 
