@@ -92,7 +92,10 @@ export function ringObject(spec: RingSpec): RingSpec {
       attach,
     }),
     title: `The library’s ring() with ${algorithm ?? `its default, ${spec.name}`}`,
-    restrictions: ['progress and overflow are those of tryPush and tryPop; push and pop block', ...spec.restrictions],
+    restrictions: [
+      'progress and overflow are those of tryPush and tryPop while no thread is parked; push and pop block',
+      ...spec.restrictions,
+    ],
     init,
     tryPush,
     tryPop,

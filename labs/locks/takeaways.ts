@@ -86,7 +86,7 @@ export const handoffLatency: TakeawaySpec<LockSpec> = {
   sentence([latency, clock], found) {
     const [cell] = casesOf(latency, found);
     const handoff = `In ${backendName(cell)}, after a critical section of ${exactDuration(cell.params.insideNs)}, a handoff of ${cell.subject} takes ${figureValue(latency)}${confidence(latency, found)}`;
-    return `${handoff}. Each sample contains one clock read of ${figureValue(clock)}, which is subtracted; its variation remains in the result`;
+    return `${handoff}. Each of its samples contains one clock read of ${figureValue(clock)}, which is subtracted; its variation remains in the result`;
   },
 };
 

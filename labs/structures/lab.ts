@@ -99,7 +99,7 @@ function queueNote(ring: RingSpec, { record }: Findings): string | undefined {
   const ids = record.sections.find(({ id }) => id === 'choosing-queue')?.cells ?? [];
   const isPair = record.cells.every(({ id, threads }) => !ids.includes(id) || threads === 2);
   const notes = [
-    isPair && 'This run had only one producer and one consumer; with more, the ranking can differ.',
+    isPair && 'This comparison had only one producer and one consumer; with more, the ranking can differ.',
     isObject(ring) && 'Set the options producers and consumers to your numbers of threads.',
   ];
   return notes.filter(Boolean).join(' ') || undefined;

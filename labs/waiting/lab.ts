@@ -283,7 +283,7 @@ export default {
       claims: [
         {
           id: 'crowded',
-          title: 'When oversubscribed, a parked thread notices sooner than a spinning one',
+          title: 'When oversubscribed, the last waiter notices sooner with parking than with spinning',
           law: 'a spinning thread keeps its CPU from other waiters, which cannot notice the signal until they run',
           notModelled: 'JavaScript',
           holds: [

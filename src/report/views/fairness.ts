@@ -25,6 +25,8 @@ interface Contest {
   readonly name: string;
   /** Of the operations, in the median trial, from the most served thread to the least served. Together 1. */
   readonly shares: readonly number[];
+  /** The shares are then those within a slice, in which another thread may be the most served each time. */
+  readonly isSliced: boolean;
   /** Median over the trials. */
   readonly jain: number;
   /** Of the waits that were timed. `null`: none were, or too few. */
@@ -78,6 +80,7 @@ function contestsOf(summary: SectionSummary): Contest[] {
         {
           name,
           shares,
+          isSliced: trials.some(({ rankedOps }) => rankedOps !== undefined),
           jain: jainOf(row.cell),
           longestWaitNs: waits !== null && waits.samples >= MIN_SAMPLES ? waits.at(1) : null,
           sampledWaits: waits?.samples ?? 0,
@@ -103,13 +106,13 @@ function sharesOf(trials: readonly (readonly number[])[]): number[] {
 function sentence(contests: readonly Contest[], summary: SectionSummary): string {
   const { rows } = summary;
   const cases = rows.some(onlyReads) && !contending(summary).some(onlyReads) ? 'cases with writers' : 'cases';
-  const [{ name, shares, jain }] = contests;
+  const [{ name, shares, jain, isSliced }] = contests;
   const [most, least] = [shares[0], shares[shares.length - 1]].map(percent);
   const index = `Jain’s index ${jain.toFixed(3)}`;
   const fairness =
     jain >= FAIR
       ? `All ${cases} are fair: ${index} or more.`
-      : `${name} is least fair: ${index}, ${least} to ${most} of the operations per thread.`;
+      : `${name} is least fair: ${index}, ${least} to ${most} of the operations per thread${isSliced ? ' within a slice' : ''}.`;
   const timed = contests.flatMap(({ name, longestWaitNs: ns }) => (ns === null ? [] : [{ name, ns }]));
   if (timed.length === 0) return fairness;
   const longest = greatest(timed, ({ ns }) => ns);

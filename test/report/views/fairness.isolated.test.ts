@@ -71,3 +71,13 @@ test('fairness: the largest of a few samples is not given as a longest wait', as
   const alone = await build('fairness', recordOf(cells.slice(1), { x: null, views: ['fairness'] }));
   expect(alone.sentence).not.toContain('wait');
 });
+
+test('fairness: the shares of a sliced trial are those within a slice', async () => {
+  const whole = record([{ subject: 'tas' }]);
+  const cells = whole.cells.map((cell) => ({
+    ...cell,
+    trials: cell.trials.map((trial) => ({ ...trial, rankedOps: [7, 1, 1, 1] })),
+  }));
+  const { sentence } = await build('fairness', { ...whole, cells });
+  expect(sentence).toContain('10 % to 70 % of the operations per thread within a slice.');
+});
