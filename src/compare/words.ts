@@ -161,8 +161,7 @@ const REASONS: Readonly<Record<Obstacle, string>> = {
   runs: `a verdict needs ${FEWEST_RUNS} runs on each side (2 for a very large difference), since two processes with the same code also differ. Record them with --runs ${FEWEST_RUNS}.`,
   control:
     'no round trips between CPUs were recorded, so only very large differences count. This version records them on Linux with two cores or more.',
-  phase:
-    'the sides ran in different phases of the machine, so only large differences count. To find smaller ones, record both again, alternating their runs.',
+  phase: `fewer than ${FEWEST_RUNS} runs of a side share a phase of the machine with the other side, so only large differences count. To find smaller ones, record more runs of both, alternating them.`,
   machine:
     'the machine drifted between the sides, which widens the threshold. To find smaller differences, record both sides again, alternating their runs.',
 };

@@ -66,6 +66,15 @@ test('older files without controls, and sides in different phases, have no verdi
   expect(reasonOf(600)).toBe('phase');
 });
 
+test('sides that share a phase in all runs but one are not said to have run in different phases', () => {
+  const [old, steady, slow] = [150, 150, 600].map((controlNs, at) =>
+    series({ name: at === 0 ? 'old' : 'new', runs: 5, controlNs }),
+  );
+  const comparison = compareSides([old, { ...steady, runs: steady.runs.with(4, slow.runs[4]) }], OPTIONS);
+  expect(comparison.tables[0].rows[0].against[0]).toMatchObject({ obstacle: 'phase', moreRuns: 1 });
+  expect(remarks(comparison).join(' ')).toContain('fewer than 5 runs of a side share a phase');
+});
+
 test('a simulated machine has no phases, so its runs need no controls for a verdict', () => {
   const sides = ['old', 'new'].map((name, side) => {
     const { from, runs } = series({ name, runs: 5, controlNs: null, factor: () => 1 + side });
