@@ -196,7 +196,7 @@ function highestLoads(section: string): TakeawaySpec {
       const parts = [...Map.groupBy(pointsOf(found), ({ row }) => row.x ?? 0)]
         .sort(([a], [b]) => b - a)
         .map(([load, points]) => `${paramText(OFFERED_LOAD, load)} for ${listed(points.map(({ name }) => name))}`);
-      return `Of the offered loads, the highest sustained one is ${parts.join('; ')}`;
+      return `Of the offered loads, the highest that the median trial sustains is ${parts.join('; ')}`;
     },
   };
 }

@@ -113,7 +113,7 @@ export const singles: SectionSpec = sectionFor('ring', {
   claims: [
     {
       id: 'cached-index',
-      title: 'Caching the other side’s index makes a ring faster',
+      title: 'With the indices on separate cache lines, caching the other side’s index makes a ring faster',
       law: 'with a cached copy of the other side’s index, most checks need no cache-line transfer',
       lacks,
       holds: [{ rows: { subjects: isCachedPair }, is: 'faster', than: { subjects: readsIndex('separate') } }],

@@ -51,7 +51,9 @@ export function runWarnings({ warnings }: LabResult): Warning[] {
 export function noiseSentence(record: LabResult): string | null {
   const rows = summarize(record).flatMap(({ rows }) => rows);
   const { size } = new Set(rows.filter((row) => caseWarnings(record, row).some(isNoise)).map(({ cell }) => cell.id));
-  return size === 0 ? null : `Noise could alter a conclusion in ${size} of ${counted(record.cells.length, 'case')}.`;
+  return size === 0
+    ? null
+    : `Noise could alter a conclusion in at least ${size} of ${counted(record.cells.length, 'case')}.`;
 }
 
 const known = new WeakMap<LabResult, Exposure>();
@@ -87,6 +89,7 @@ function findExposure(record: LabResult): Exposure {
         ? isOpenRatio(figure, noiseFloor(record).ratio)
         : outcomeOfGain(figure) === 'open';
     if (isOpen) inconclusive.push(...figure.cells);
+    else if (isNarrow(figure)) narrow.push(...figure.cells);
   }
   for (const { verdict, figures = [] } of claims)
     for (const figure of figures.filter(({ required }) => required !== undefined)) {

@@ -107,7 +107,7 @@ test('the p99 of gets under a lock is not called an underestimate, as timing the
 });
 
 test.for([
-  [structures, 'stack', 'complete without writing it'],
+  [structures, 'stack', 'complete without writing the top'],
   [tail, 'averages', 'the p99 must be taken from the merged histograms'],
   [speedup, 'picture', 'speedup ≤'],
 ] as const)('a model claims no more than its mechanism gives (%#)', ([lab, section, claim]) => {

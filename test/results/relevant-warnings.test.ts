@@ -38,7 +38,7 @@ test('the same noise is a warning where the verdict is inconclusive', () => {
   const { codes, run, sentence } = shown(cellOf('close', 1.05e7, scattered));
   expect(codes).toContain('noise/spread');
   expect(run).toContain('noise/load');
-  expect(sentence).toBe('Noise could alter a conclusion in 1 of 2 cases.');
+  expect(sentence).toBe('Noise could alter a conclusion in at least 1 of 2 cases.');
 });
 
 test('it is one where it leaves a hypothesis or the advice inconclusive', () => {
@@ -70,6 +70,24 @@ test('it is one where it leaves a ranking without a winner', () => {
   expect(shown(cell, ranking(0.6, 1.8)).codes).toContain('noise/spread');
   expect(shown(cell, ranking(2, 3)).codes).toEqual([]);
   expect(shown(cell, ranking(0.7, 1.1)).codes).toEqual([]);
+});
+
+test('a bias is one where a ranking is only narrowly decided', () => {
+  const cell = { ...cellOf('fast', 5e7), warmup: { trials: 18, steady: false } };
+  const ranking = (low: number) => {
+    const gain = {
+      cells: [cell.id, baseline.id],
+      quantity: 'speed',
+      unit: 'x',
+      comparisons: 3,
+      required: { above: 1.05 },
+    };
+    return {
+      takeaways: [{ section: 's', question: '', answer: '', figures: [{ ...gain, estimate: 2, low, high: 3 }] }],
+    };
+  };
+  expect(shown(cell, ranking(1.051)).codes).toContain('noise/warm-up');
+  expect(shown(cell, ranking(1.5)).codes).toEqual([]);
 });
 
 test('it is one where a ratio in a sentence is inconclusive', () => {

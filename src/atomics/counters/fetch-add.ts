@@ -39,7 +39,7 @@ export default {
   reads: 'linearizable',
   progress: 'lock-free',
   useWhen: 'additions are infrequent, reads are frequent, or threads have no numbers',
-  restrictions: ['all additions contend for one cache line: total throughput falls as more threads add constantly'],
+  restrictions: ['all additions contend for one cache line: total throughput falls as more CPUs add constantly'],
   sources: [
     {
       who: 'Gottlieb, Lubachevsky & Rudolph',

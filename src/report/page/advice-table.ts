@@ -25,10 +25,12 @@ function adviceRow(advice: Advice, cells: Cells, first: FirstMention): Html {
   );
   const id = recommendedId(advice);
   const isFirst = id === advice.use[0];
+  // Without a winner, `ties` leaves out the baseline, which is as close.
+  const tiesLead = id === null ? 'other close alternatives:' : `${closest || caveat ? `${use} ` : ''}ties with`;
   const remarks = [
     [interval, cells.get(advice.use[0])?.simulated ? '' : backend].filter(Boolean).join(', '),
     caveat && `the gain ${caveat}`,
-    ties.length > 0 && `${closest || caveat ? `${use} ` : ''}ties with ${ties.join(', ')}`,
+    ties.length > 0 && `${tiesLead} ${ties.join(', ')}`,
     inconclusive.length > 0 && `too noisy to rule out ${inconclusive.join(', ')}`,
   ].filter(Boolean);
   const kept = [isFastest ? 'it is fastest' : 'none is significantly faster', closest].filter(Boolean).join('; ');

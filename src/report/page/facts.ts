@@ -9,6 +9,7 @@ import type { Cell, LabResult, Subject } from '../../results/format/schema.ts';
 import { isSimulated } from '../../results/model-error.ts';
 import { noiseFloor } from '../../results/noise-floor.ts';
 import { median } from '../../stats/median.ts';
+import { quantile } from '../../stats/quantile.ts';
 import { folded, scrolling } from './section.ts';
 import { renderTopologyDrawing } from './topology-drawing.ts';
 
@@ -156,6 +157,7 @@ function renderMethod(record: LabResult): Html {
   const isVerified = !record.warnings.some(({ code }) => code === 'function/not-deterministic');
   const verified = cells.filter((cell) => cell.placement.verified).length;
   const load = before.load1 === null || after.load1 === null ? null : `${before.load1} before, ${after.load1} after`;
+  const roundTripsNs = cells.flatMap(({ trials }) => trials.flatMap(({ controlNs }) => controlNs ?? []));
   const controlText = controls.map(({ name, value, unit }) => `${name}: ${controlFigure(value, unit)}`).join('; ');
   return html`
 <ul class="plain">
@@ -164,10 +166,10 @@ function renderMethod(record: LabResult): Html {
 <li>${verified} of ${counted(cells.length, 'case')} ran on CPUs that were confirmed after pinning.</li>
 ${isVerified && html`<li>${VERIFICATION}</li>`}
 ${isSliced && html`<li>Where possible, the compared cases ran in short alternating slices, and a trial is the sum of its slices.</li>`}
-<li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values.</li>
-<li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities have bootstrap intervals; shares of counted events and percentiles of pooled samples have Wilson’s. One process measured everything, so another run may differ by more than they show.</li>
+<li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values. A time per operation that is not a latency is the elapsed time divided by the operations of all threads together.</li>
+<li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities have bootstrap intervals; shares of counted events and percentiles of pooled samples have Wilson’s, which ignore differences between blocks. The upper end for a ratio of percentiles also allows for a clock read in each sample. One process measured everything, so another run may differ by more than they show.</li>
 <li>The interval of a speedup is paired by block. A case is faster or slower if the whole confidence interval is outside the noise floor, the same if it is inside, and otherwise inconclusive. A note such as (+12 trials) estimates how many more would decide it.</li>
-<li>A case ties with the fastest if it is not significantly slower, after correcting for the number of comparisons, and its value is within ${percent(MAX_TIE_RATIO - 1)}. That does not show that the two are the same.</li>
+<li>A case ties with the fastest if it is not slower by this rule, after correcting for the number of comparisons, and its value is within ${percent(MAX_TIE_RATIO - 1)}. That does not show that the two are the same.</li>
 <li>The noise floor is ${percent(floor.ratio)} (${floor.from}).</li>
 </ul>
 ${facts([
@@ -180,6 +182,7 @@ ${facts([
   ],
   ...(otherLoadPct === null ? [] : [['Other programs', `${otherLoadPct} % of the CPUs, between blocks`] as const]),
   ...(load === null ? [] : [['Load average', `${load}, including this run and earlier programs`] as const]),
+  ...(roundTripsNs.length === 0 ? [] : [['Round trips', roundTripText(roundTripsNs)] as const]),
   ...(controlText === '' ? [] : [['Controls', `${controlText}. ${SLOW_CONTROL}`] as const]),
   [
     'Packages',
@@ -205,6 +208,12 @@ function trialsText(cells: readonly Cell[]): string {
     .map(({ trials }) => median(trials.map(({ durationNs }) => durationNs)));
   const lengths = lengthsNs.length === 0 ? '' : `, with a median length of ${rangeText(lengthsNs, duration)}`;
   return `${rangeText(counts, String)} per case${lengths}`;
+}
+
+/** A virtual machine switches between phases, which the control's median hides. */
+function roundTripText(timesNs: readonly number[]): string {
+  const ends = [quantile(timesNs, 0.05), quantile(timesNs, 0.95)];
+  return `between two CPUs, ${rangeText(ends, duration)} in the middle 90 % of the trials; the control is their median`;
 }
 
 function rangeText(values: readonly number[], format: (value: number) => string): string {

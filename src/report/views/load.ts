@@ -140,7 +140,7 @@ function table(points: readonly LoadPoint[], section: Section): TextTwin {
           p99RangeNs?.map(duration).join(' to ') ?? '–',
         ];
   return {
-    head: ['case', 'delivered', 'p50', 'p99', 'p99, median trial', 'p99, single trials', 'CPU use'],
+    head: ['case', 'delivered, median trial', 'p50', 'p99', 'p99, median trial', 'p99, single trials', 'CPU use'],
     rows: points.map((point) => [nameOf(point, section), deliveredText(point), ...latencies(point), cpuText(point)]),
   };
 }

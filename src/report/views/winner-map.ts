@@ -120,7 +120,7 @@ function table(places: readonly Place[], axes: Axes, record: LabResult): TextTwi
   const rows = places.map(({ x, y, winner, challenger, gain, ties }) => [
     `${paramText(axes.x, x)}, ${paramText(axes.y, y)}`,
     winner,
-    (winner !== NO_WINNER && ties.join(', ')) || '–',
+    winner === NO_WINNER ? 'undecided' : ties.join(', ') || '–',
     challenger,
     figureValue(gain),
     intervalText(gain, cells) || '–',

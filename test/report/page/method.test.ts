@@ -38,3 +38,9 @@ test('the smallest step between two clock reads only bounds the resolution', () 
 test('the load of other programs stands apart from the load average', () => {
   expect(methodOf({ environment: { ...record.environment, otherLoadPct: 0 } })).toContain('<dd>0 % of the CPUs');
 });
+
+test('the round trips of the trials show both phases of a machine', () => {
+  const cell = cellOf(20, 52, 70);
+  const trials = cell.trials.map((trial, at) => ({ ...trial, controlNs: at < 16 ? 57 : 340 }));
+  expect(methodOf({ cells: [{ ...cell, trials }] })).toContain('57.0 ns to 340 ns in the middle 90 % of the trials');
+});
