@@ -232,7 +232,7 @@ export default {
         },
         {
           id: 'parking-locks-survive',
-          title: 'Unfair parking locks keep half their throughput when oversubscribed',
+          title: 'Unfair parking locks keep more than half their throughput when oversubscribed',
           law: 'a parked thread leaves the CPU to the holder, and any thread that is running may acquire the lock meanwhile',
           holds: [{ rows: { subjects: parksOutOfOrder, take: 'each' }, is: { above: COLLAPSE }, than: SAME_CPUS }],
         },

@@ -100,7 +100,7 @@ export default {
       id: ROUND_TRIPS,
       title: 'Round trips',
       question: 'What is the round-trip latency of one item if both threads poll?',
-      law: 'a round trip is two handoffs, and each transfers at least one cache line',
+      law: 'a round trip is two handoffs, and each transfers at least one cache line. The percentiles are of every 32nd round trip, and include a clock read',
       scenario: 'ping-pong',
       subjects: (ring) =>
         isFloor(ring) ||

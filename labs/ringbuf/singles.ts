@@ -106,7 +106,7 @@ export const singles: SectionSpec = sectionFor('ring', {
       figures: [{ rows: { subjects: isPlainObject, backend: 'js' }, than: { subjects: isLibraryRing } }],
     },
     {
-      question: 'How much slower is a raw ring in JavaScript than in WebAssembly?',
+      question: 'How much slower is the default raw ring in JavaScript than in WebAssembly?',
       figures: [{ rows: { subjects: isCachedPair, backend: 'js' }, than: { backend: 'wasm' }, quantity: COST }],
     },
   ],
