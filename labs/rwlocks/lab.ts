@@ -161,7 +161,7 @@ const leastFair: TakeawaySpec<RwLockSpec> = {
   sentence([least], found) {
     const cells = cellsOf(found.record);
     const locks = new Set(fairnessOf(found).flatMap(({ cells: [id] }) => cells.get(id)?.subject ?? []));
-    return `${listed([...locks].sort())} ${locks.size === 1 ? 'admits' : 'admit'} threads in FIFO order or in alternating read and write phases. In the cases with writers, the lowest Jain’s index is ${figureValue(least)}, where 1 is fair`;
+    return `${listed([...locks].sort())} ${locks.size === 1 ? 'admits' : 'admit'} threads in FIFO order or in alternating read and write phases. In the cases with writers, the lowest Jain’s index of a median trial is ${figureValue(least)}, where 1 is fair`;
   },
 };
 
@@ -230,7 +230,7 @@ export default {
       id: 'scaling',
       title: 'Read-only scaling',
       question: 'Without writes, how does read throughput scale with the threads?',
-      law: 'readers that write nothing, or only thread-local cache lines, share copies of the line and scale as if nothing were shared; readers that write one line serialize on it',
+      law: 'readers that write nothing, or only thread-local cache lines, each keep a copy of the value’s cache line, and scale as if nothing were shared; readers that write one line serialize on it',
       scenario: 'sharing',
       subjects: (register) => isTextbook(register) || (isTorn(register) ? 'thorough' : 'default'),
       backends: { js: 'thorough' },

@@ -50,8 +50,7 @@ export function meaning(code: string): string {
 
 const MEANINGS: Readonly<Record<string, string>> = {
   'noise/spread': 'the coefficient of variation of the trials is 10 % or more',
-  'noise/bimodal':
-    'the trials form two separate groups; ratios are more reliable than absolute values, as they are paired by block',
+  'noise/bimodal': 'the trials form two separate groups; a value or a ratio may lie between them',
   'noise/drift': 'the trials speed up or slow down over time, or the first was slow',
   'noise/preempted':
     'in a quarter of the trials or more, a thread waited for its CPU for over 1 % of the time (sliced: 5 %)',

@@ -111,7 +111,7 @@ function sentence(contests: readonly Contest[], summary: SectionSummary): string
   const index = `Jain’s index ${jain.toFixed(3)}`;
   const fairness =
     jain >= FAIR
-      ? `All ${cases} are fair: ${index} or more.`
+      ? `All ${cases} are fair in their median trial: ${index} or more.`
       : `${name} is least fair: ${index}, ${least} to ${most} of the operations per thread${isSliced ? ' within a slice' : ''}.`;
   const timed = contests.flatMap(({ name, longestWaitNs: ns }) => (ns === null ? [] : [{ name, ns }]));
   if (timed.length === 0) return fairness;
@@ -176,7 +176,7 @@ function table(contests: readonly Contest[]): TextTwin {
     head: [
       'algorithm',
       'threads',
-      'Jain’s index',
+      'Jain’s index, median trial',
       'smallest share',
       'median share',
       'largest share',
