@@ -66,7 +66,10 @@ export default {
               knee ? `. By a fitted curve, publishing adds 10 % at about ${kneeText(knee.estimate)} items` : ''
             }`,
         },
-        { question: 'How many work units per synchronization keep its overhead below 10 %?', figures: unitsPerStep },
+        {
+          question: 'By the fit, how many work units per synchronization keep its overhead below 10 %?',
+          figures: unitsPerStep,
+        },
         { question: 'How much work is that?', figures: workPerStep },
       ],
       claims: [

@@ -302,7 +302,7 @@ export default {
       id: 'locks',
       title: 'Reader-writer locks',
       question: 'What do threads gain by holding the lock together to read, and is it fair?',
-      law: 'writers hold the lock one at a time and pay for each handoff, readers hold it together; how much that gains depends on the length of the section against the cost of acquiring',
+      law: 'writers hold the lock one at a time and pay for each handoff, readers hold it together; how much that gains depends on the length of the section against the cost of acquiring. The times include the cost of timing one read in 61',
       scenario: 'sharing',
       effort: 'default',
       subjects: (lock) => !isObject(lock),
@@ -318,7 +318,7 @@ export default {
           id: 'slots-beat-count',
           title:
             'With only readers and an empty section, per-thread reader flags are faster than a shared reader count',
-          law: 'with an empty section, acquiring is all: a store to a thread-local cache line, or a line transfer',
+          law: 'with an empty section, acquiring dominates: a store to a thread-local cache line, or a line transfer',
           holds: [
             {
               rows: { subjects: counts('own-line'), params: { insideNs: 0, readPercent: 100 } },
