@@ -150,7 +150,7 @@ export default {
   progress: 'lock-free',
   useWhen: 'no thread may block another, however slow it is, and reads far outnumber writes',
   restrictions: [
-    'two copies of the value and one line per thread',
+    'per thread, two copies of the value and one line',
     'a writer checks the lines of all threads, several times if they hold many copies',
     'after every write, each reader must announce the new copy and check again',
     'the number of threads is fixed at init',
