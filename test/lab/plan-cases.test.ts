@@ -62,3 +62,11 @@ test('a file whose plan lacks a cell is rejected, with the place', () => {
     /sections\[0\]\.plan\.cases: cell .* has no role/,
   );
 });
+
+test('a section that the default preset leaves out names a flag that measures it', () => {
+  const ringbuf = labs.get('ringbuf') as LabSpec;
+  const noteOf = (effort: Effort) =>
+    invent(ringbuf, MACHINES[4], effort).plan.notMeasured.find(({ what }) => what === 'Capacity');
+  expect(noteOf('default')?.reason).toBe('left out by default, so add --thorough');
+  expect(noteOf('thorough')).toBeUndefined();
+});
