@@ -1,7 +1,7 @@
 /** Programs that need flags of V8: typed-ring-flags.slow.test.ts. */
 import assert from 'node:assert/strict';
 import { setImmediate as turn } from 'node:timers/promises';
-import { getHeapSpaceStatistics } from 'node:v8';
+import { GCProfiler, getHeapSpaceStatistics } from 'node:v8';
 import { open, ring } from '../../src/handles/index.ts';
 
 const ALL = {
@@ -67,16 +67,19 @@ export async function droppedHandle(): Promise<void> {
 
 const CALLS = 10_000;
 
-/** It falls by megabytes in a garbage collection. */
 const youngBytes = () => getHeapSpaceStatistics().find((space) => space.space_name === 'new_space')!.space_used_size;
 
 /** The fewest bytes that a call allocates in any round: the first rounds run before V8 has optimized it. */
 function bytesPerCall(call: (i: number) => void): number {
   let fewest = Number.POSITIVE_INFINITY;
   for (let round = 0; round < 100 && fewest >= 1; round++) {
+    const profiler = new GCProfiler();
+    profiler.start();
     const before = youngBytes();
     for (let i = 0; i < CALLS; i++) call(i);
-    fewest = Math.min(fewest, Math.abs(youngBytes() - before) / CALLS);
+    const bytes = youngBytes() - before;
+    // A garbage collection can free just as much as the round has allocated.
+    if (profiler.stop().statistics.length === 0) fewest = Math.min(fewest, bytes / CALLS);
   }
   return fewest;
 }
