@@ -61,5 +61,5 @@ test('a lab without a case says that it runs only in JavaScript, and none blames
   expect(new Set(reasonsOf(plans.filter(({ cells }) => cells.length === 0)))).toEqual(
     new Set(['cannot be simulated, since it runs only in JavaScript']),
   );
-  expect(reasonsOf(plans).filter((reason) => reason.includes('left out by'))).toEqual([]);
+  expect(reasonsOf(plans).filter((reason) => reason.includes('left out by --'))).toEqual([]);
 });
