@@ -18,10 +18,12 @@ export function identity(project = PROJECT): Pick<LabResult['lab'], 'version' | 
       return null;
     }
   };
-  const status = git('status', '--porcelain');
+  const status = git('status', '--porcelain', '--untracked-files=no');
+  // A new file can be a subject or a lab, but the results that `--out` writes change nothing.
+  const added = git('ls-files', '--others', '--exclude-standard', '--', '.', ':!*.json', ':!*.html');
   return {
     version,
     commit: git('rev-parse', '--short', 'HEAD')?.trim() ?? null,
-    dirty: status === null ? null : status !== '',
+    dirty: status === null ? null : status !== '' || Boolean(added),
   };
 }

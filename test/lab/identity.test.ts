@@ -24,6 +24,9 @@ test('the commit is that of the checkout, never that of a repository around it',
   expect(identity(project)).toEqual({ version: '1.2.3', commit: null, dirty: null });
   const commit = commitAll(project);
   expect(identity(project)).toEqual({ version: '1.2.3', commit, dirty: false });
+  mkdirSync(join(project, 'laptop'));
+  for (const name of ['run.json', 'run.html']) writeFileSync(join(project, 'laptop', name), '');
+  expect(identity(project).dirty).toBe(false);
   writeFileSync(join(project, 'new.txt'), '');
   expect(identity(project).dirty).toBe(true);
 });
