@@ -53,52 +53,32 @@ test('it is one where it leaves a hypothesis or the advice inconclusive', () => 
   expect(shown(cell, { advice }).codes).toContain('noise/spread');
 });
 
+/** A sentence with the speed of `cell` over the baseline. */
+function sentenceOf(cell: Cell, low: number, high: number, also: object = {}) {
+  const cells = [cell.id, baseline.id];
+  const figure = { cells, quantity: 'speed', unit: 'x', estimate: (low + high) / 2, low, high, ...also };
+  return { takeaways: [{ section: 's', question: '', answer: '', figures: [figure] }] };
+}
+const RANKING = { comparisons: 3, required: { above: 1.05 } };
+
 test('it is one where it leaves a ranking without a winner', () => {
   const cell = cellOf('fast', 5e7, scattered);
-  const gain = {
-    cells: [cell.id, baseline.id],
-    quantity: 'speed',
-    unit: 'x',
-    comparisons: 3,
-    required: { above: 1.05 },
-  };
-  const ranking = (low: number, high: number) => ({
-    takeaways: [
-      { section: 's', question: '', answer: '', figures: [{ ...gain, estimate: (low + high) / 2, low, high }] },
-    ],
-  });
-  expect(shown(cell, ranking(0.6, 1.8)).codes).toContain('noise/spread');
-  expect(shown(cell, ranking(2, 3)).codes).toEqual([]);
-  expect(shown(cell, ranking(0.7, 1.1)).codes).toEqual([]);
+  expect(shown(cell, sentenceOf(cell, 0.6, 1.8, RANKING)).codes).toContain('noise/spread');
+  expect(shown(cell, sentenceOf(cell, 2, 3, RANKING)).codes).toEqual([]);
+  expect(shown(cell, sentenceOf(cell, 0.7, 1.1, RANKING)).codes).toEqual([]);
 });
 
 test('a bias is one where a ranking is only narrowly decided', () => {
   const cell = { ...cellOf('fast', 5e7), warmup: { trials: 18, steady: false } };
-  const ranking = (low: number) => {
-    const gain = {
-      cells: [cell.id, baseline.id],
-      quantity: 'speed',
-      unit: 'x',
-      comparisons: 3,
-      required: { above: 1.05 },
-    };
-    return {
-      takeaways: [{ section: 's', question: '', answer: '', figures: [{ ...gain, estimate: 2, low, high: 3 }] }],
-    };
-  };
-  expect(shown(cell, ranking(1.051)).codes).toContain('noise/warm-up');
-  expect(shown(cell, ranking(1.5)).codes).toEqual([]);
+  expect(shown(cell, sentenceOf(cell, 1.051, 3, RANKING)).codes).toContain('noise/warm-up');
+  expect(shown(cell, sentenceOf(cell, 1.5, 3, RANKING)).codes).toEqual([]);
 });
 
 test('it is one where a ratio in a sentence is inconclusive', () => {
   const cell = cellOf('fast', 5e7, scattered);
-  const ratio = (low: number, high: number) => {
-    const figure = { cells: [cell.id, baseline.id], quantity: 'speed', unit: 'x', estimate: low, low, high };
-    return { takeaways: [{ section: 's', question: '', answer: '', figures: [figure] }] };
-  };
-  expect(shown(cell, ratio(0.945, 1.74)).codes).toContain('noise/spread');
-  expect(shown(cell, ratio(2, 3)).codes).toEqual([]);
-  expect(shown(cell, ratio(0.995, 1.005)).codes).toEqual([]);
+  expect(shown(cell, sentenceOf(cell, 0.945, 1.74)).codes).toContain('noise/spread');
+  expect(shown(cell, sentenceOf(cell, 2, 3)).codes).toEqual([]);
+  expect(shown(cell, sentenceOf(cell, 0.995, 1.005)).codes).toEqual([]);
 });
 
 test('it is none where the verdict spans both backends and values of the swept parameter', () => {
