@@ -168,6 +168,17 @@ test('two copies in one realm share one handle of each object', () => {
   expect(() => channel().send(copy.ring())).toThrow('found ring');
 });
 
+test('objects from different realms stay distinct in a thread that opens them all', async () => {
+  // Like two test files that share a worker. Both realms are new, so each ring is the first object of its realm.
+  const [first, second] = [loadAsJest().ring(), loadAsJest().ring()];
+  await inWorker({ first, second }, (rings, { open }) => {
+    const { first, second } = open(rings);
+    first.push(1);
+    second.push(2);
+  });
+  expect([first.tryPop(), second.tryPop()]).toEqual([1, 2]);
+});
+
 test('arguments may come from another realm', async () => {
   const foreign = (code: string) => runInNewContext(`(${code})`, { signal: AbortSignal.abort() });
   const [jobs, texts] = [ring(foreign('{ capacity: 4 }')), channel()];
