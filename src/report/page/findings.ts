@@ -8,10 +8,10 @@ import { BACKEND_NAMES } from '../../results/series-style.ts';
 import { answerSentence, cellsOf, claimSentence, hasFinding, isTable, verdictWord } from '../../results/words.ts';
 import type { TextTwin } from '../charts/view.ts';
 import { renderAdviceTable } from './advice-table.ts';
-import { facts, factText } from './facts.ts';
+import { factText } from './facts.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Lead } from './lead.ts';
-import { folded, renderTwin } from './section.ts';
+import { facts, folded, renderTwin } from './section.ts';
 
 /** Of an answer's table; the other rows are folded. */
 const MAX_OPEN_ROWS = 4;

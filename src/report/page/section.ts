@@ -70,3 +70,7 @@ export function renderTwin(label: string, { head, rows }: TextTwin): Html {
 <tbody>${rows.map(filled).map(([name, ...cells]) => html`<tr><th scope="row">${name}</th>${cells.map((cell) => html`<td class="number">${cell}</td>`)}</tr>`)}</tbody></table>`,
   );
 }
+
+export function facts(pairs: readonly (readonly [string, Content])[]): Html {
+  return html`<dl class="facts">${pairs.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
+}

@@ -9,9 +9,8 @@ import { reasonText } from '../../results/not-measured.ts';
 import { noiseSentence, runWarnings } from '../../results/relevant-warnings.ts';
 import type { SectionSummary } from '../../results/summary.ts';
 import { hasFinding, repeatSentence } from '../../results/words.ts';
-import { facts } from './facts.ts';
 import type { FirstMention } from './first-mention.ts';
-import { folded } from './section.ts';
+import { facts, folded } from './section.ts';
 
 /** Those that a reader must see. The state of the host has no effect on a simulation. */
 export function shownWarnings(record: LabResult): Warning[] {

@@ -1,0 +1,115 @@
+/** The Method section of a page: how the run was measured or simulated. */
+import { counted } from '../../io/counted.ts';
+import { type Html, html } from '../../io/html/html.ts';
+import { duration, percent, scaleFor, significant } from '../../io/quantity.ts';
+import { MAX_TIE_RATIO } from '../../results/contest.ts';
+import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import type { Cell, LabResult } from '../../results/format/schema.ts';
+import { isSimulated } from '../../results/model-error.ts';
+import { noiseFloor } from '../../results/noise-floor.ts';
+import { median } from '../../stats/median.ts';
+import { quantile } from '../../stats/quantile.ts';
+import { facts } from './section.ts';
+
+const VERIFICATION =
+  'Every trial checks what its algorithm guarantees, such as that nothing is lost, duplicated or reordered. A case that fails this once has no result.';
+
+export function renderMethod(record: LabResult): Html {
+  return isSimulated(record) ? renderSimulation(record) : renderMeasurement(record);
+}
+
+function renderSimulation(record: LabResult): Html {
+  const { config } = record;
+  return html`<ul class="plain">
+<li>The algorithms ran in virtual time on a model of the machine’s caches and scheduler. docs/guide/simulated.md describes the model and how its error was measured.</li>
+<li>The report has no confidence intervals, because they would show only how little the simulated trials vary.</li>
+<li>${VERIFICATION}</li>
+<li>Differences below ${percent(noiseFloor(record).ratio)} are treated as equal.</li>
+</ul>
+${facts([
+  ['Seed', String(config.seed)],
+  ['Preset', config.effort],
+])}`;
+}
+
+const SLOW_CONTROL = 'A slow first value can also mean that V8 had not yet optimized the control.';
+
+function renderMeasurement(record: LabResult): Html {
+  const { config, environment, controls, cells } = record;
+  const { timer, before, after, otherLoadPct = null } = environment;
+  const measured = cells.filter(({ trials }) => trials.length > 0);
+  const simulated = cells.filter(({ simulatedNetwork }) => simulatedNetwork).length;
+  const floor = noiseFloor(record);
+  const isSliced = cells.some(({ trials }) => trials.some(({ slices }) => slices !== undefined));
+  const isVerified = !record.warnings.some(({ code }) => code === 'function/not-deterministic');
+  const verified = cells.filter((cell) => cell.placement.verified).length;
+  const load = before.load1 === null || after.load1 === null ? null : `${before.load1} before, ${after.load1} after`;
+  const roundTripsNs = cells.flatMap(({ trials }) => trials.flatMap(({ controlNs }) => controlNs ?? []));
+  const controlText = controls.map(({ name, value, unit }) => `${name}: ${controlFigure(value, unit)}`).join('; ');
+  return html`
+<ul class="plain">
+<li>The cases were measured in ${config.params.keepsThreads ? 'threads that lasted for the whole run' : 'worker threads of their own'}${simulated > 0 && `, except ${simulated} that ran in virtual time on a simulated network`}. The order was ${config.order.replaceAll('-', ' ')}: the cases take turns, so that drift affects all of them alike.</li>
+<li>${warmupText(measured)}</li>
+<li>${verified} of ${counted(cells.length, 'case')} ran on CPUs that were confirmed after pinning.</li>
+${isVerified && html`<li>${VERIFICATION}</li>`}
+${isSliced && html`<li>Where possible, the compared cases ran in short alternating slices, and a trial is the sum of its slices.</li>`}
+<li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values. A time per operation that is not a latency is the elapsed time divided by the operations of all threads together, unless its section says otherwise.</li>
+<li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities, such as a share in each trial, have bootstrap intervals; shares and percentiles of the samples of all trials together have Wilson’s, which ignore differences between blocks. The upper end for a ratio of percentiles also allows for a clock read in each sample. One process measured everything, so another run may differ by more than they show.</li>
+<li>The interval of a speedup is paired by block. A case is faster or slower if the whole confidence interval is outside the noise floor, the same if it is inside, and otherwise inconclusive. A note such as (+12 trials) estimates how many more would decide it.</li>
+<li>A case ties with the fastest if it is not slower by this rule, after correcting for the number of comparisons, and its value is within ${percent(MAX_TIE_RATIO - 1)}. That does not show that the two are the same.</li>
+<li>The noise floor is ${percent(floor.ratio)} (${floor.from}).</li>
+</ul>
+${facts([
+  ['Seed', String(config.seed)],
+  ['Preset', config.effort],
+  ['Trials', trialsText(measured)],
+  [
+    'Timer',
+    `${timer.source}, resolution ${timer.resolutionNs === null ? 'unknown' : `${duration(timer.resolutionNs)} or finer`}, cost per read${timer.napNs === undefined ? ' before warm-up' : ''} ${timer.overheadNs === null ? 'unknown' : duration(timer.overheadNs)}${timer.napNs ? `, shortest sleep ${duration(timer.napNs)}` : ''}`,
+  ],
+  ...(otherLoadPct === null ? [] : [['Other programs', `${otherLoadPct} % of the CPUs, between blocks`] as const]),
+  ...(load === null ? [] : [['Load average', `${load}, including this run and earlier programs`] as const]),
+  ...(roundTripsNs.length === 0 ? [] : [['Round trips', roundTripText(roundTripsNs)] as const]),
+  ...(controlText === '' ? [] : [['Controls', `${controlText}. ${SLOW_CONTROL}`] as const]),
+  [
+    'Packages',
+    Object.entries(record.machine.packages)
+      .map(([name, version]) => `${name} ${version ?? 'unknown'}`)
+      .join(', '),
+  ],
+])}`;
+}
+
+function warmupText(cells: readonly Cell[]): string {
+  const warmed = cells.filter(({ warmup }) => warmup.trials > 0).length;
+  const others = warmed < cells.length ? ' The others time a single use, or do any warm-up within each trial.' : '';
+  return `${warmed} of ${counted(cells.length, 'measured case')} began with warm-up trials.${others}`;
+}
+
+/** As measured: slices, drivers and slow operations make trials longer than the preset says. */
+function trialsText(cells: readonly Cell[]): string {
+  if (cells.length === 0) return 'none';
+  const counts = cells.map(({ trials }) => trials.length);
+  const lengthsNs = cells
+    .filter(({ simulatedNetwork }) => !simulatedNetwork)
+    .map(({ trials }) => median(trials.map(({ durationNs }) => durationNs)));
+  const lengths = lengthsNs.length === 0 ? '' : `, with a median length of ${rangeText(lengthsNs, duration)}`;
+  return `${rangeText(counts, String)} per case${lengths}`;
+}
+
+/** A virtual machine switches between phases, which the control's median hides. */
+function roundTripText(timesNs: readonly number[]): string {
+  const ends = [quantile(timesNs, 0.05), quantile(timesNs, 0.95)];
+  return `between two CPUs, ${rangeText(ends, duration)} in the middle 90 % of the trials; the control is their median`;
+}
+
+function rangeText(values: readonly number[], format: (value: number) => string): string {
+  return [...new Set([Math.min(...values), Math.max(...values)].map((end) => format(end)))].join(' to ');
+}
+
+function controlFigure(value: number, unit: string): string {
+  if (unit === 'ns') return duration(value);
+  if (unit !== 'ops/s') return `${significant(value)} ${unit}`;
+  const scale = scaleFor({ unit }, value);
+  return `${significant(value / scale.divisor)} ${scale.unit}`;
+}
