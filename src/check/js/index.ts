@@ -1,7 +1,7 @@
 /** `crosscore/check`: the model checker for ordinary JavaScript, for tests. See docs/guide/own-code.md. */
+import Module from 'node:module';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { findModule, refusal } from '../../adapter/inspect.ts';
 import { commandLine } from '../../io/command-line.ts';
 import type { Examined } from '../examine.ts';
 import { failureText } from '../explore/failure-text.ts';
@@ -74,6 +74,10 @@ export async function check(module: URL | string, options: CheckOptions = {}): P
       throw new RangeError(`Expected ${name} to be a whole number, found ${value}.`);
   if (typeof module !== 'string' && !(module instanceof URL))
     throw new TypeError('check() takes the URL or path of a module, because it instruments the code that it runs.');
+  if (!('registerHooks' in Module))
+    throw new Error(`check() needs Node.js 22.15 or newer, found ${process.versions.node}.`);
+  // Not a static import, which an older Node.js would reject with a SyntaxError.
+  const { findModule, refusal } = await import('../../adapter/inspect.ts');
   const found = await findModule(String(module).startsWith('file:') ? fileURLToPath(module) : resolve(String(module)));
   const tasks = moduleTasks(found, program);
   if (tasks.length === 0) throw new RangeError(`No program of ${found.path} has '${program}' in its name.`);
