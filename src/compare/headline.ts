@@ -38,14 +38,20 @@ export function headlineOf(comparison: Compared): string[] {
 const NOTHING_TIMED = 'No case has a result on two sides.';
 const NOTHING_IN_COMMON = 'No case can be compared on all sides.';
 
-/** Each side's highest speed among the algorithms that all sides with a result have. */
-function speedsIn({ rows }: Ranking): (number | null)[] {
+/** Each side's fastest among the algorithms that all sides with a result have. */
+function fastestIn({ rows }: Ranking): ({ label: string; speed: number } | undefined)[] {
   const present = rows[0].times.map((_, side) => rows.some(({ times }) => times[side] !== null));
   const common = rows.filter(({ times }) => times.every((time, side) => time !== null || !present[side]));
-  return present.map((_, side) => {
-    const speeds = common.flatMap(({ times }) => (times[side] ? 1 / times[side].estimate : []));
-    return speeds.length === 0 ? null : Math.max(...speeds);
-  });
+  return present.map((_, side) =>
+    common
+      .flatMap(({ label, times }) => (times[side] ? { label, speed: 1 / times[side].estimate } : []))
+      .sort((a, b) => b.speed - a.speed)
+      .at(0),
+  );
+}
+
+function speedsIn(ranking: Ranking): (number | null)[] {
+  return fastestIn(ranking).map((fastest) => fastest?.speed ?? null);
 }
 
 /** The rows for a chart: the fastest on each side, in the order of the first side. */
@@ -100,7 +106,7 @@ function ofSeveral(machines: number): string {
 
 /**
  * Each machine with its fastest of the algorithms that all have:
- * `epyc completes 1.80x as many items per second as laptop (one item at a time); its round trips take 2.40x as long.`
+ * `epyc completes 1.80x as many items per second as laptop (one item at a time); its round trips take 2.40x as long with spsc-cached.`
  */
 function labText({ sides, labs: [{ rankings }], noiseFloor }: Compared): string | null {
   const [main, second] = rankings;
@@ -120,10 +126,18 @@ function labText({ sides, labs: [{ rankings }], noiseFloor }: Compared): string 
       : `${fast} completes ${ops} ${gain} as fast as ${slow}`;
   const ratio = second && ratioIn(second);
   const change = ratio && (ratio > 1 ? `are ${factor(ratio)} as fast` : `take ${factor(1 / ratio)} as long`);
-  const rest = change ? `; its ${second.metric.ops} ${change}${contextOf(second, pair)}` : '';
+  const rest = change
+    ? `; its ${second.metric.ops} ${change} with ${algorithmsOf(second, pair)}${contextOf(second, pair)}`
+    : '';
   const omitsFastest = pair.some((side) => 1 / (main.fastest[side]?.time.estimate ?? 0) !== speedsIn(main)[side]);
   const scope = omitsFastest ? ', among the algorithms that all sides measured' : '';
   return `${ofSeveral(sides.length)}${first}${contextOf(main, pair)}${scope}${rest}.`;
+}
+
+/** `mcs`, or `mcs against futex`. Only the main section's fastest algorithms are listed below the headline. */
+function algorithmsOf(ranking: Ranking, pair: readonly number[]): string {
+  const fastest = fastestIn(ranking);
+  return [...new Set(pair.map((side) => fastest[side]?.label))].join(' against ');
 }
 
 /** ` (contended, one thread per CPU: 4 against 88 threads)`; without a title that only repeats the operation. */

@@ -83,8 +83,26 @@ test('a machine that is three times slower throughout is said to be, with its la
     return sideOf([{ ...run, cells }]);
   });
   expect(compare(sides).headline).toBe(
-    'm1 completes 3.00x as many acquisitions per second as m3 (contended); its handoffs are 3.00x as fast (crowded).',
+    'm1 completes 3.00x as many acquisitions per second as m3 (contended); its handoffs are 3.00x as fast with ticket (crowded).',
   );
+});
+
+test('the headline names both algorithms of its second ratio where the sides’ fastest differ', () => {
+  const sides = [
+    { label: 'ticket', bestNs: 100 },
+    { label: 'mcs', bestNs: 50 },
+  ].map(({ label, bestNs }) => {
+    const run = runOn({
+      label,
+      cpus: 2,
+      contended: [2],
+      crowded: [8],
+      costNs: (lock) => (lock === label ? bestNs : 400),
+    });
+    const metric = { name: 'handoff', unit: 'ns', better: 'lower', ops: 'handoffs' } as const;
+    return sideOf([{ ...run, cells: run.cells.map((cell) => (cell.threads === 8 ? { ...cell, metric } : cell)) }]);
+  });
+  expect(compare(sides).headline).toContain('its handoffs are 2.00x as fast with mcs against ticket');
 });
 
 test('with several labs, each has the same weight, and a part of the page', () => {
