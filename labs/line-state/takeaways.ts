@@ -132,7 +132,9 @@ const UNSTEADY: TakeawaySpec = {
       isPooled(STATES[cell.params.state]) && 'the lines may not always have been in that state',
       found.record.machine.topology.trust === 'virtual' && 'the hypervisor may have moved the virtual CPUs',
     ].filter(Boolean);
-    return causes.length === 0 ? range : `${range}. The cause is unknown: ${causes.join(', or ')}`;
+    return causes.length === 0
+      ? range
+      : `${range}. ${causes.length > 1 ? 'Possible causes' : 'A possible cause'}: ${causes.join(', or ')}`;
   },
 };
 

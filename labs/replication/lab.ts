@@ -195,7 +195,7 @@ export default {
         {
           figures: [{ rows: { subjects: isRaft, backend } }],
           sentence: ([time]) =>
-            `Raft completes ${significant(1e6 / time.estimate)} k operations/s. The time per operation is the inverse of the throughput; with ${SESSIONS} in flight, the latency is far longer`,
+            `Raft completes ${significant(1e6 / time.estimate)} k operations/s. The time per operation is the inverse of the throughput; with ${SESSIONS} in flight, the latency is far longer. The latency percentiles are those of updates only`,
         },
       ],
     }),

@@ -39,7 +39,7 @@ export function controlOf(section: string, control: Subjects, divided: Subjects)
     if (!speedup || speedup.estimate <= ratio.estimate || figureValue(speedup) === factor)
       return `${sentence}${excessOf(one)}`;
     const isApart = speedup.low !== null && ratio.high !== null && speedup.low > ratio.high;
-    const reading = isApart ? 'shows that this is no upper bound' : 'may be noise';
+    const reading = isApart ? 'shows that this is no upper bound' : 'may be noise, or idle time in this control';
     return `${sentence}; the divided job’s higher ${figureValue(speedup)} ${reading}${excessOf(one)}`;
   });
 }

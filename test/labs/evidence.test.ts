@@ -6,6 +6,7 @@ import falseSharing from '../../labs/false-sharing/lab.ts';
 import ladder from '../../labs/ladder/lab.ts';
 import latency from '../../labs/latency/lab.ts';
 import locks from '../../labs/locks/lab.ts';
+import replication from '../../labs/replication/lab.ts';
 import tail from '../../labs/tail/lab.ts';
 import waiting from '../../labs/waiting/lab.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
@@ -60,6 +61,11 @@ test('advice names the think time and the candidates to which it is limited', ()
 
 test('a handoff is not passed off as a bare transfer of a cache line', () => {
   expect(concluded(latency).headline).toMatch(/^A cache-line handoff /);
+});
+
+test('the percentiles beside a throughput of reads and updates are said to cover only updates', () => {
+  const takeaways = concluded(replication).takeaways?.filter(({ section }) => section === 'throughput');
+  expect(takeaways?.at(-1)?.answer).toContain('those of updates only');
 });
 
 test('a map of winners says what a tie is', async () => {

@@ -81,6 +81,12 @@ function l3Text({ l3Groups, places }: LabResult['machine']['topology']): string 
   return `L3 shared by CPUs ${l3Groups.join('; ')}`;
 }
 
+/** For columns whose name alone would claim too much. */
+const COLUMN_TITLES: ReadonlyMap<string, string> = new Map([
+  ['fairness', 'fairness (order of admission)'],
+  ['writersWaitFor', 'writersWaitFor (besides writers)'],
+]);
+
 function renderSubjects(subjects: readonly Subject[]): Html {
   const names = [...new Set(subjects.flatMap((subject) => Object.keys(subject.facts)))];
   const head = ['name', 'title', 'family', 'progress', ...names];
@@ -92,7 +98,7 @@ ${names.map((name) => html`<td${typeof factOf(subject, name) === 'number' ? html
   );
   const heads = head.map((name) => {
     const numeric = subjects.some((subject) => typeof factOf(subject, name) === 'number');
-    return html`<th scope="col"${numeric ? html` class="number"` : ''}>${name}</th>`;
+    return html`<th scope="col"${numeric ? html` class="number"` : ''}>${COLUMN_TITLES.get(name) ?? name}</th>`;
   });
   const table = scrolling('Algorithms', html`<table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`);
   return html`${table}<p class="small">The types in src/contracts define the columns. For a control, they hold only within its limitations.</p>`;

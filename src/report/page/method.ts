@@ -52,9 +52,9 @@ function renderMeasurement(record: LabResult): Html {
 <li>${warmupText(measured)}</li>
 <li>${verified} of ${counted(cells.length, 'case')} ran on CPUs that were confirmed after pinning.</li>
 ${isVerified && html`<li>${VERIFICATION}</li>`}
-${isSliced && html`<li>Where possible, the compared cases ran in short alternating slices, and a trial is the sum of its slices.</li>`}
-<li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values. A time per operation that is not a latency is the elapsed time divided by the operations of all threads together, unless its section says otherwise.</li>
-<li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities, such as a share in each trial, have bootstrap intervals; shares and percentiles of the samples of all trials together have Wilson’s, which ignore differences between blocks. The upper end for a ratio of percentiles also allows for a clock read in each sample. One process measured everything, so another run may differ by more than they show.</li>
+${isSliced && html`<li>Where possible, the compared cases ran in short alternating slices, and a trial combines the time, operations and samples of its slices.</li>`}
+<li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values. ${trialValueText(measured)}</li>
+<li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities, such as a share in each trial, have bootstrap intervals; shares and percentiles of the samples of all trials together have Wilson’s, which ignore differences between blocks. Some derived quantities combine the ends of their parts’ intervals, which is conservative. The upper end for a ratio of percentiles also allows for a clock read in each sample. One process measured everything, so another run may differ by more than they show.</li>
 <li>The interval of a speedup is paired by block. A case is faster or slower if the whole confidence interval is outside the noise floor, the same if it is inside, and otherwise inconclusive. A note such as (+12 trials) estimates how many more would decide it.</li>
 <li>A case ties with the fastest if it is not slower by this rule, after correcting for the number of comparisons, and its value is within ${percent(MAX_TIE_RATIO - 1)}. That does not show that the two are the same.</li>
 <li>The noise floor is ${percent(floor.ratio)} (${floor.from}).</li>
@@ -78,6 +78,15 @@ ${facts([
       .join(', '),
   ],
 ])}`;
+}
+
+function trialValueText(cells: readonly Cell[]): string {
+  const medians = cells.filter(({ trials }) => trials.some(({ value }) => value !== undefined)).length;
+  const quotient =
+    'the elapsed time divided by the operations of all threads together, unless its section says otherwise';
+  if (medians === 0) return `A trial’s time per operation is ${quotient}.`;
+  const others = medians < cells.length ? ` In the others it is ${quotient}.` : '';
+  return `In ${medians} of ${counted(cells.length, 'measured case')}, a trial’s time per operation is the median of its samples, which ignores rare slow ones. A sample times one operation or averages several.${others}`;
 }
 
 function warmupText(cells: readonly Cell[]): string {

@@ -31,6 +31,8 @@ const PARTS = [
 /** Only means add up to a whole, so a thread time can differ from threads × the robust time per operation. */
 const MEANS = 'These are means over all operations, so they can differ from the times in other tables.';
 
+const REMAINDER = 'Time asleep is the remainder, so it includes a thread’s late start or early end.';
+
 /** The kind `ring` includes linked queues. */
 const NOUNS: Readonly<Record<string, string>> = { ring: 'queue' };
 
@@ -45,10 +47,11 @@ export default {
     const entries = entriesOf(summary);
     if (entries.length === 0) return noChart('no case has a result');
     const hasSteal = record.warnings.some(({ code }) => code === 'noise/steal');
-    const stolen =
-      hasSteal && entries.some(({ time }) => time.asleepNs !== null) ? ' Steal time counts as asleep.' : '';
+    const asleep = entries.some(({ time }) => time.asleepNs !== null)
+      ? ` ${REMAINDER}${hasSteal ? ' Steal time counts as asleep.' : ''}`
+      : '';
     return {
-      sentence: `${sentenceOfPeers(summary, entries)} ${MEANS}${stolen}`,
+      sentence: `${sentenceOfPeers(summary, entries)} ${MEANS}${asleep}`,
       chart: chart(entries, sharedTraits(summary)),
       table: table(entries),
     };

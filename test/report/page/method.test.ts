@@ -44,3 +44,18 @@ test('the round trips of the trials show both phases of a machine', () => {
   const trials = cell.trials.map((trial, at) => ({ ...trial, controlNs: at < 16 ? 57 : 340 }));
   expect(methodOf({ cells: [{ ...cell, trials }] })).toContain('57.0 ns to 340 ns in the middle 90 % of the trials');
 });
+
+test('the method tells medians of samples from elapsed time over operations', () => {
+  const timed = cellOf(6, 52, 70);
+  const sampled = { ...timed, trials: timed.trials.map((trial) => ({ ...trial, value: 33 })) };
+  expect(methodOf({ cells: [timed] })).not.toContain('median of its samples');
+  expect(methodOf({ cells: [sampled] })).not.toContain('elapsed time');
+  expect(methodOf({ cells: [timed, sampled] })).toMatch(
+    /In 1 of 2 .* median of its samples.* others it is the elapsed time/,
+  );
+});
+
+test('a seqlock’s writers are not said to wait for nothing at all', () => {
+  const subjects = [{ ...record.subjects[0], facts: { writersWaitFor: 'nothing' } }];
+  expect(methodOf({ subjects })).toContain('writersWaitFor (besides writers)');
+});
