@@ -1,6 +1,6 @@
 import { caseStage, defineExercise, type Stage, type Verdict } from 'crosscore/exercise';
 import { caseOf, caseText } from './cases.ts';
-import { checkLocality, checkSharing, checkUnits } from './limits.ts';
+import { checkLocality, checkSharing, checkUnits, LOCALITY_BUDGET, UNITS_BUDGET } from './limits.ts';
 import { MISTAKES } from './mistakes.ts';
 import { type Program, planOf, type Step } from './plans.ts';
 import type { Plan } from './program.ts';
@@ -14,6 +14,7 @@ interface PlanStage {
   /** Threads, and the items of a team. Later seeds add a few items. */
   readonly jobs: readonly (readonly [threads: number, items: number])[];
   readonly seeds: number;
+  readonly budget?: Readonly<Record<string, number>>;
   check(plan: Plan, machine: Machine): Verdict;
 }
 
@@ -66,8 +67,10 @@ export default defineExercise<Program>({
         [16, 24_000],
         [64, 6400],
         [4, 199_000],
+        [16, 2399], // just under 300 items per thread, where rounding a small unit down adds many claims
       ],
       seeds: 3,
+      budget: UNITS_BUDGET,
       check: checkUnits,
     }),
     planStage({
@@ -84,6 +87,7 @@ export default defineExercise<Program>({
         [2, 199_000],
       ],
       seeds: 8,
+      budget: LOCALITY_BUDGET,
       check: checkLocality,
     }),
     planStage({

@@ -12,6 +12,10 @@ const MAX_IMBALANCE = 0.15;
 const MAX_CROSSINGS_PER_THREAD = 4;
 const MAX_NAMES = 5;
 
+/** The same limits, for the table of measurements. */
+export const UNITS_BUDGET = { 'transfers per thread': MAX_TRANSFERS_PER_THREAD, 'imbalance (%)': 100 * MAX_IMBALANCE };
+export const LOCALITY_BUDGET = { 'crossings per thread': MAX_CROSSINGS_PER_THREAD };
+
 const whole = (count: number): string => count.toLocaleString('en');
 
 export function checkSharing(given: Plan, machine: Machine): Verdict {

@@ -66,6 +66,12 @@ export const MISTAKES: NonNullable<Parameters<typeof defineExercise>[0]['mistake
   },
   { name: 'four units per thread', replace: [['teamSize / 40', 'teamSize / 4']], stage: 'work units', says: 'idle' },
   { name: 'small fixed units', replace: [[UNIT, '16']], stage: 'work units', says: 'transfers, and the limit' },
+  {
+    name: 'rounds a hundredth of a share down',
+    replace: [[UNIT, 'Math.max(1, Math.floor(job.items / teamSize / 100))']],
+    stage: 'work units',
+    says: 'transfers, and the limit',
+  },
   { name: 'large fixed units', replace: [[UNIT, '256']], stage: 'work units', says: 'idle' },
   { name: 'ignores the number of threads', replace: [['teamSize / 40', '80']], stage: 'work units', says: 'idle' },
   {
