@@ -247,7 +247,8 @@ describe('with its optional dependencies', () => {
   });
 
   test('an exercise is started and judged in the user’s folder, also with the imports of a checkout', () => {
-    succeeds('exercise', '5.1', '--start');
+    const started = succeeds('exercise', '5.1', '--start');
+    expect(started.replaceAll(/\s+/g, ' ')).toContain('type "npx crosscore exercise" or "npx crosscore lab NAME"');
     const file = join(folder, 'workspace/5.1-six-counters.ts');
     expect(readFileSync(file, 'utf8')).toContain("from 'crosscore/atomics/layout'");
     expect(crosscore('exercise', '5.1', '--quick').status).not.toBe(0);

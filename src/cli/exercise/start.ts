@@ -1,5 +1,7 @@
 import type { FoundExercise } from '../../course/find.ts';
 import type { Workspace } from '../../course/workspace.ts';
+import { commandLine } from '../../io/command-line.ts';
+import { IS_BUILT } from '../../io/paths.mjs';
 import { toCaller } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
 import type { Output } from '../terminal/output.ts';
@@ -21,6 +23,11 @@ export function startExercise(output: Output, found: FoundExercise, workspace: W
     );
   const path = workspace.start(found);
   paragraph(output, `${exercise.id} ${exercise.title}, about ${exercise.minutes} minutes. ${exercise.task}`);
+  if (IS_BUILT)
+    paragraph(
+      output,
+      `Where a handout says "npm run exercise --" or "npm run lab:NAME", type "${commandLine('exercise')}" or "${commandLine('lab:NAME')}".`,
+    );
   output.line();
   output.line(`Read:   ${toCaller(handoutOf(found))}`);
   output.line(`Write:  ${toCaller(path)}`);
