@@ -134,9 +134,10 @@ export class Visit {
     this.#open = null;
     if (open === null) return;
     try {
-      const waits = isMeasurable(run) && open.lines?.();
-      const own = run.trials.filter(({ block }) => block === this.#block);
-      if (waits) run.lines = { ops: own.reduce((sum, { ops }) => sum + ops, 0), waits };
+      // Those of an all-pairs sweep would describe only its last pair.
+      const waits = isMeasurable(run) && !run.tour && open.lines?.();
+      const last = run.trials.findLast(({ block }) => block === this.#block);
+      if (waits && last) run.lines = { ops: last.ops, waits };
       const reports = (await open.close()).filter((report) => report !== null);
       if (reports.length < open.threads) run.error ??= 'A thread did not exit and was terminated.';
       else run.reports = reports.map((report, rank) => worseReport(run.cell, run.reports[rank] ?? report, report));

@@ -5,3 +5,5 @@ export const TOO_SMALL = 'needs CPUs that this run lacks';
 export function reasonText(reason: string): string {
   return reason === 'nothing here fits it' ? TOO_SMALL : reason;
 }
+
+export const TOO_LONG_TO_SIMULATE = 'it takes too long to simulate, or never ends';

@@ -63,7 +63,7 @@ export class SimulatedCell implements MeasuredCell {
     const threads = await this.#run(durationNs, sharing * sliceNs, isEnough);
     return threads.map((times, rank) => ({
       ...outcomeOf(own[rank], rank, this.#program.threads[rank].role),
-      times: { ...times, startNs: times.startNs + BigInt(own[rank][at.LATE_NS]), cpu: BigInt(this.#cpus[rank]) },
+      times: { ...times, cpu: BigInt(this.#cpus[rank]) },
     }));
   }
 

@@ -59,6 +59,13 @@ export class RunQueues {
     return this.#counts.map((counts) => ({ ...counts }));
   }
 
+  /** With the thread's current turn, if it is running. */
+  countsAt(thread: number, at: number): Readonly<Counts> {
+    const cpu = this.#cpuOf[thread];
+    const counts = this.#counts[thread];
+    return this.#running[cpu] === thread ? { ...counts, ranNs: counts.ranNs + at - this.#since[cpu] } : counts;
+  }
+
   /** A trial begins. Returns the counts. */
   begin(): readonly Readonly<Counts>[] {
     for (const thread of this.#cpuOf.keys()) this.#new.add(thread);

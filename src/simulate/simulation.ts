@@ -11,6 +11,8 @@ import { CHANGED, TIMED_OUT, WOKEN } from '../atomics/wait.ts';
 import { codeFault } from '../check/explore/fault.ts';
 import { OP, SLOT } from '../check/explore/thread-code.ts';
 import { CannotMeasure } from '../lab/harness/cell.ts';
+import { LATE_NS } from '../lab/harness/protocol.ts';
+import { TOO_LONG_TO_SIMULATE } from '../results/not-measured.ts';
 import { Ahead } from './ahead.ts';
 import { Cores } from './cores.ts';
 import { JITTER, LEG, Lines } from './lines.ts';
@@ -19,7 +21,7 @@ import { RunQueues } from './run-queues.ts';
 import type { SimulationSetup } from './simulation-setup.ts';
 import { Sleepers } from './sleepers.ts';
 import { isAccess, isAlone, isLoad, isPlain, isWrite, resultOfWork, valueAfter } from './steps.ts';
-import { type ThreadTimes, threadTimes } from './thread-times.ts';
+import { type ThreadTimes, TrialTimer } from './thread-times.ts';
 import { Timeline } from './timeline.ts';
 
 /** Where a thread's pending step is. */
@@ -77,10 +79,12 @@ export class Simulation {
   readonly #left: Float64Array;
   readonly #lastLine: Int32Array;
   readonly #sleepers = new Sleepers();
-  /** By line: how often threads asked for it, and how long they waited. */
+  /** By line, since the last trial's lead-in: how often threads asked for it, and how long they waited. */
   readonly requests: Int32Array;
   readonly waitedNs: Float64Array;
   readonly #askedAt: Float64Array;
+  #timer!: TrialTimer;
+  #isLeadIn = true;
   #now = 0;
 
   constructor(setup: SimulationSetup) {
@@ -120,9 +124,9 @@ export class Simulation {
   async run(durationNs: number, leastNs: number, stopAt: number, isEnough?: IsEnough): Promise<ThreadTimes[]> {
     const { threads, state, random } = this.#setup;
     const timeline = this.#timeline;
-    const before = this.#queues.begin();
-    const began = new Float64Array(threads.length);
-    const ended = new Float64Array(threads.length);
+    this.#timer = new TrialTimer(this.#queues);
+    this.#isLeadIn = true;
+    this.#resetLineCounts();
     const startNs = this.#now;
     const clock = threads.length; // an event of its own: the stop flag
     timeline.set(clock, startNs + durationNs);
@@ -130,8 +134,9 @@ export class Simulation {
       state.fill(0, slots.at, slots.at + slots.length);
       this.#advance(thread, 0);
       this.#stage[thread] = STAGE.BEGINS;
-      began[thread] = startNs + SKEW_NS * random.next();
-      this.#queues.ready(thread, began[thread]);
+      const beganNs = startNs + SKEW_NS * random.next();
+      this.#timer.begin(thread, beganNs);
+      this.#queues.ready(thread, beganNs);
     }
     let running = threads.length;
     for (let events = 1; running > 0; events++) {
@@ -143,7 +148,7 @@ export class Simulation {
         if (state[stopAt] === 0 && (isLong || isEnough?.(progressOf(events, ns, durationNs, leastNs))))
           timeline.set(clock, this.#now);
       }
-      if (events > MOST_EVENTS) throw new CannotMeasure('it takes too long to simulate, or never ends');
+      if (events > MOST_EVENTS) throw new CannotMeasure(TOO_LONG_TO_SIMULATE);
       const thread = timeline.next();
       if (thread < 0) throw new Error(`All threads sleep: ${running} of ${threads.length} have not returned.`);
       this.#now = timeline.at[thread];
@@ -153,10 +158,23 @@ export class Simulation {
         continue;
       }
       if (!this.#event(thread)) continue;
-      ended[thread] = this.#now;
+      this.#timer.end(thread, this.#now);
       running--;
     }
-    return threadTimes(began, ended, before, this.#queues.counts());
+    return this.#timer.times();
+  }
+
+  #resetLineCounts(): void {
+    this.requests.fill(0);
+    this.waitedNs.fill(0);
+    this.#askedAt.fill(this.#now);
+  }
+
+  /** Lines are counted from when the first thread counts its operations. */
+  #endLeadIn(thread: number, leadInNs: number): void {
+    if (this.#isLeadIn) this.#resetLineCounts();
+    this.#isLeadIn = false;
+    this.#timer.endLeadIn(thread, leadInNs, this.#now);
   }
 
   /** Returns whether the thread has ended. */
@@ -346,6 +364,8 @@ export class Simulation {
     if (!isLoad(state[slots.at + SLOT.OP])) this.#ahead.discardLoads(thread);
     state[slots.at + SLOT.RESULT] = result;
     code.advance(state, slots.at, own.at);
+    const leadInNs = state[own.at + LATE_NS];
+    if (leadInNs > 0 && this.#timer.isInLeadIn(thread)) this.#endLeadIn(thread, leadInNs);
     return this.#ahead.visible(thread, state[slots.at + SLOT.CALL] * this.#cores.costs(cpu).turn);
   }
 

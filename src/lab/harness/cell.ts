@@ -76,7 +76,7 @@ const MAX_BLOCKING_MS = 10;
 
 /** A cell that a run can measure, on whatever machine. */
 export type MeasuredCell = Pick<OpenCell, 'threads' | 'trial' | 'move' | 'close'> & {
-  /** Of all trials so far, if the machine can tell: the cache lines for which threads waited. */
+  /** Of the last trial, if the machine can tell: the cache lines for which threads waited. */
   lines?(): readonly LineWaits[];
 };
 
