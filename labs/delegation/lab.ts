@@ -72,7 +72,7 @@ export default {
     sectionFor('delegation', {
       id: 'choosing',
       title: 'Choosing a strategy',
-      question: `Which strategy is fastest in JavaScript, with one thread per CPU, critical sections of ${SHORT.insideNs} ns and ${SHORT.outsideNs} ns of other work between them?`,
+      question: `Which strategy is fastest, with one thread per CPU, critical sections of ${SHORT.insideNs} ns and ${SHORT.outsideNs} ns of other work between them?`,
       law: 'critical sections run one at a time, the other work in parallel; a thread that acts as the server does none of the other work',
       scenario: 'asking',
       scenarioFor: driver('asking'),

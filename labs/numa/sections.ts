@@ -168,7 +168,7 @@ export const SECTIONS: readonly SectionSpec[] = [
     id: 'contended',
     title: 'Contended by two nodes',
     question: 'How many times per second do the threads acquire the lock, on one node and on two?',
-    law: 'FIFO order sends the lock from node to node nearly every time; a NUMA-aware lock keeps it on one for some acquisitions',
+    law: 'FIFO order sends the lock to another node whenever the next waiter is there; a NUMA-aware lock keeps it on one for some acquisitions',
     scenario: 'contended',
     effort: 'default',
     subjects: (lock) => isPlainQueue(lock) || isNuma(lock),
@@ -184,7 +184,7 @@ export const SECTIONS: readonly SectionSpec[] = [
       {
         id: 'numa-lock-wins',
         title: 'Between two sockets, the best NUMA-aware lock beats the best FIFO queue lock',
-        law: 'it crosses the link once for many acquisitions; a FIFO queue crosses it nearly every time',
+        law: 'it crosses the link once for many acquisitions; a FIFO queue crosses it whenever the next waiter is on the other node',
         lacks: lacksRivalSockets,
         holds: (found) => numaLocksOverQueue(found, { required: { above: 1 + found.floor } }).slice(0, 1),
       },

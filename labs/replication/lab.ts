@@ -238,7 +238,7 @@ export default {
             quantity,
           })),
           sentence: ([link, encoding], found) =>
-            `Over rings, the link takes ${figureValue(link)} of the working time, JSON, copying and freezing take ${figureValue(encoding)}, and the protocol and its runtime the rest${isOversubscribed(found) ? '. With more threads than CPUs, the link’s share is an upper bound: it includes the time for which a woken receiver displaces the sender' : ''}`,
+            `Over rings, the link takes ${figureValue(link)} of the working time, JSON, copying and freezing take ${figureValue(encoding)}, and the protocol and its runtime the rest${isOversubscribed(found) ? '. With more threads than CPUs, these shares are approximate: each part includes any time for which its thread was preempted' : ''}`,
         },
       ],
     }),

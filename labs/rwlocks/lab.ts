@@ -1,6 +1,7 @@
 import type { Params, RegisterSpec, RwLockSpec } from '../../src/contract.ts';
 import { FOR_MODULES } from '../../src/lab/advise.ts';
 import { type ClaimSpec, fewerCpusThan, type TakeawaySpec } from '../../src/lab/claims.ts';
+import { weigh } from '../../src/lab/conclude.ts';
 import { confidence, contrastOf } from '../../src/lab/contrast.ts';
 import type { Findings } from '../../src/lab/findings.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
@@ -22,6 +23,7 @@ import { listed } from '../../src/results/advice-text.ts';
 import { figureClause, figureValue } from '../../src/results/figure-text.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
 import { exactDuration } from '../../src/results/param-text.ts';
+import { backendName } from '../../src/results/series-style.ts';
 import { cellsOf } from '../../src/results/words.ts';
 
 /** To be used: a read returns what one write wrote. */
@@ -85,6 +87,23 @@ const WRITE_INTERVAL = medianOf(
   ({ durationNs, figures }) => durationNs / (figures?.writes ?? 0),
 );
 
+/** Writers within this factor keep the same pace. */
+const MAX_PACE_RATIO = 1.1;
+
+const LATE_WRITERS: TakeawaySpec<RegisterSpec> = {
+  figures: (found) =>
+    weigh(found, 'reading', [{ rows: { params: STEADY_WRITER }, quantity: WRITE_INTERVAL }]).figures.filter(
+      ({ estimate }) => estimate > MAX_PACE_RATIO * STEADY_WRITER.writeEveryNs,
+    ),
+  sentence(figures, { record }) {
+    const paces = figures.map((figure) => {
+      const cell = cellsOf(record).get(figure.cells[0]) as Cell;
+      return `${figureValue(figure)} with ${cell.subject} in ${backendName(cell)}`;
+    });
+    return `The comparison is unequal, because a slow writer disturbs its readers less: a write completed only every ${listed(paces)}`;
+  },
+};
+
 const TORN_BY_BUSY_WRITER = { subjects: isTorn, params: BUSY_WRITER };
 
 const tornShare: TakeawaySpec<RegisterSpec> = {
@@ -126,7 +145,9 @@ function unevenWriters(found: Findings): string | undefined {
     );
     return row ? (WRITE_INTERVAL.measure(found, row, undefined)?.estimate ?? []) : [];
   });
-  return Math.max(...intervals) > 1.1 * Math.min(...intervals) ? 'writers that keep the same pace' : undefined;
+  return Math.max(...intervals) > MAX_PACE_RATIO * Math.min(...intervals)
+    ? 'writers that keep the same pace'
+    : undefined;
 }
 
 /** The FIFO lock with only readers, and with only writers. */
@@ -400,8 +421,9 @@ export default {
           subjects: isWhole,
           params: STEADY_WRITER,
           over: isUnderMutex,
-          lead: 'With a write every microsecond',
+          lead: 'With a write due every microsecond',
         }),
+        LATE_WRITERS,
         tornShare,
       ],
       claims: [

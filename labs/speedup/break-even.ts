@@ -118,7 +118,7 @@ export function paysFrom(sections: readonly string[], isSequential: Subjects): T
       const parts = [...Map.groupBy(points, where)].map(
         ([text, same]) => `${text} for ${listed(same.map(({ cell }) => cell.subject))}`,
       );
-      return `Several threads significantly beat one once a unit takes ${parts.join('; ')}${backendNote(points)}`;
+      return `Of the lengths tried, several threads significantly beat one once a unit takes ${parts.join('; ')}${backendNote(points)}`;
     },
   };
 }

@@ -41,7 +41,7 @@ const JOBS: readonly Job[] = [
     claims: [
       {
         id: 'hashing-scales',
-        title: 'SHA-256 scales as the CPUs do',
+        title: 'SHA-256 scales as well as threads that each do the whole job',
         law: 'with nothing shared but an index and data that no thread changes, only the CPUs themselves limit the speedup',
         holds: [
           {

@@ -105,7 +105,7 @@ export default {
       claims: [
         {
           id: 'scales-like-the-cpus',
-          title: 'Dynamic scheduling scales as the CPUs do',
+          title: 'Dynamic scheduling scales as well as threads that each do the whole job',
           law: 'with nothing shared but an index, and the last units short, only the CPUs themselves limit the speedup',
           holds: [{ rows: onAllCpus(isUnitByUnit), is: 'not slower', than: { threads: 1 }, control: isControl }],
         },
@@ -121,7 +121,7 @@ export default {
     sectionFor('dispatch', {
       id: 'choosing',
       title: 'Choosing a way to divide work',
-      question: 'Which way of dividing the rows computes the picture fastest in JavaScript, with one thread per CPU?',
+      question: 'Which way of dividing the rows computes the picture fastest, with one thread per CPU?',
       scenario: 'mandelbrot',
       isIndependent: () => true,
       subjects: (dispatch) => isStatic(dispatch) || isUnitByUnit(dispatch) || (isDynamic(dispatch) && 'default'),

@@ -134,10 +134,13 @@ function compare(found: Findings, home: string, { rows, than, quantity, control,
     }
   }
   if (failed !== undefined) return { figures, lacks: `a result of ${failed}` };
-  return figures.some(isRequired) ? { figures } : { figures, lacks: missing(found, rows) };
+  return figures.some(isRequired) ? { figures } : { figures, lacks: missing(found, rows, home) };
 }
 
-function missing(found: Findings, { threads }: Rows): string {
+function missing(found: Findings, rows: Rows, home: string): string {
+  const { threads } = rows;
+  const abandoned = found.abandoned(rows, home);
+  if (abandoned !== undefined) return `a case of ${abandoned} that takes too long to simulate`;
   if (threads === 'one-per-cpu' && found.cpus < 2) return '2 CPUs';
   return threads === 'oversubscribed' && !found.isOversubscribed ? 'more threads than CPUs' : widerRun(found);
 }

@@ -3,6 +3,7 @@ import type { AnySubject, Backend, Params } from '../contract.ts';
 import { crowdedId } from '../results/crowded-section.ts';
 import { FEWEST_BLOCKS } from '../results/doubts.ts';
 import type { Figure, LabResult } from '../results/format/schema.ts';
+import { TOO_LONG_TO_SIMULATE } from '../results/not-measured.ts';
 import { resamplingOf } from '../results/resampling.ts';
 import {
   noiseFloor,
@@ -101,6 +102,14 @@ export class Findings {
     const section = this.#sectionOf(rows, home);
     const fits = this.#fits(rows, section);
     return this.#all(section, backend).find((row) => row.median === null && fits(this.subject(row), row))?.cell.subject;
+  }
+
+  /** A subject that `rows` asks for, and that has a case which took too long to simulate. */
+  abandoned(rows: Rows, home: string): string | undefined {
+    if (!this.#sections.has(this.#sectionOf(rows, home))) return undefined;
+    const ids = this.record.notMeasured.flatMap(({ what, reason }) => (reason === TOO_LONG_TO_SIMULATE ? what : []));
+    const hasCase = ({ name }: AnySubject): boolean => ids.some((id) => id.includes(`/${name}/`));
+    return this.#subjects.values().find((subject) => hasCase(subject) && rows.subjects?.(subject))?.name;
   }
 
   /** What a row that `rows` has selected is compared with: `than` says only what is different. */

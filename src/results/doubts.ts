@@ -11,6 +11,7 @@ import { detectDrift } from '../stats/drift.ts';
 import { median } from '../stats/median.ts';
 import { countOutliers } from '../stats/outliers.ts';
 import type { Cell, LabResult, Trial } from './format/schema.ts';
+import { hasLowOverlap, MIN_SIMULATED_OVERLAP, medianOverlap } from './model-error.ts';
 import { isMisplaced, memoryDoubt, pinningDoubt } from './placement-doubts.ts';
 import { cpusOf } from './usable-cpus.ts';
 import { cellValues, isEmpty } from './value.ts';
@@ -64,6 +65,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'placement/unverified': 'pinning was not confirmed',
   'placement/memory-misplaced': 'the kernel reported memory on another NUMA node than the requested one',
   'placement/memory-unverified': 'the NUMA node of the memory was not confirmed',
+  'simulation/overlap': `the threads ran together for less than ${percent(MIN_SIMULATED_OVERLAP)} of the median trial; the time in which they stop one by one distorts the value`,
   'tour/sampled': 'each trial visited other pairs of CPUs; spread and interval are those of the sample',
   'stats/few-blocks': `fewer than ${FEWEST_BLOCKS} blocks, so no interval and no verdict`,
   'stats/no-progress': 'a trial completed no operation or took no measurable time, so no ratio',
@@ -84,6 +86,7 @@ export function findDoubts(cell: Cell, record: LabResult): Doubt[] {
   add('stats/no-progress', stalled > 0 ? `${stalled} of ${trials.length} trials` : null);
   // Where the result is what happened, trials may differ in speed.
   const isTimed = cell.outcomes === undefined;
+  add('simulation/overlap', hasLowOverlap(cell) ? `${percent(medianOverlap(cell))} in the median trial` : null);
   if (cell.simulated || cell.simulatedNetwork) return doubts; // virtual time has no noise
   if (stalled === 0 && isTimed) shapeDoubts(cell, values, add);
   add('noise/short-trial', shortest(trials));

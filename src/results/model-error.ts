@@ -1,5 +1,8 @@
-/** The uncertainty of a simulated run is the model's error. Resampling its nearly identical trials says nothing about that. */
-import type { LabResult } from './format/schema.ts';
+/** The uncertainty of a simulated run is the model's error. Resampling its trials says nothing about that. */
+import { counted } from '../io/counted.ts';
+import { percent } from '../io/quantity.ts';
+import { median } from '../stats/median.ts';
+import type { Cell, LabResult } from './format/schema.ts';
 
 /** Factors between simulated and measured times (geometric means); docs/guide/simulated.md, "Accuracy", has the method. */
 export const MODEL_ERROR = { typical: 1.3, emptyCriticalSections: 1.5 } as const;
@@ -8,4 +11,30 @@ export const MODEL_ERROR_SENTENCE = `Simulated times typically differ from real 
 
 export function isSimulated({ cells }: Pick<LabResult, 'cells'>): boolean {
   return cells.some(({ simulated }) => simulated);
+}
+
+export const MIN_SIMULATED_OVERLAP = 0.9;
+
+/** The share of the median trial in which all threads ran. */
+export function medianOverlap({ trials }: Cell): number {
+  return trials.length === 0 ? 1 : median(trials.map(({ overlap }) => overlap ?? 1));
+}
+
+/** A simulated trial lasts about a millisecond, so the time that many threads need to stop can be much of it. */
+export function hasLowOverlap(cell: Cell): boolean {
+  return cell.simulated === true && medianOverlap(cell) < MIN_SIMULATED_OVERLAP;
+}
+
+/** What limits the results of simulated runs. */
+export function simulationNotice(runs: readonly LabResult[]): string {
+  const cells = runs.flatMap((run) => run.cells);
+  const overlaps = cells.filter(hasLowOverlap).map(medianOverlap);
+  return [
+    MODEL_ERROR_SENTENCE,
+    runs.some(({ machine }) => (machine.topology.packages ?? 1) > 1) && 'Costs between sockets are barely validated.',
+    overlaps.length > 0 &&
+      `Short trials can distort ${overlaps.length} of ${counted(cells.length, 'case')} further: all threads ran together for as little as ${percent(Math.min(...overlaps))} of a trial.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

@@ -53,7 +53,7 @@ export function lawTexts(fit: ScalingFit | null): string[] {
     withRange(sigma, share),
     withRange(kappa, share),
     peak ? withRange(peak, whole) : '–',
-    withRange(serial, share),
+    serial.estimate > 1 ? '–' : withRange(serial, share), // slower than one thread, which Amdahl's law cannot describe
   ];
 }
 

@@ -1,4 +1,5 @@
 /** What a run found, in sentences: from the figures of the record, or as the version that wrote it worded them. */
+
 import { isInconclusive } from './advice-text.ts';
 import {
   type Cells,
@@ -13,6 +14,7 @@ import {
   statedValue,
 } from './figure-text.ts';
 import type { Answer, Claim, Figure, LabResult, Section } from './format/schema.ts';
+import { isSimulated } from './model-error.ts';
 import { paramText } from './param-text.ts';
 import { comparesUnverified } from './placement-doubts.ts';
 import { backendName } from './series-style.ts';
@@ -49,10 +51,15 @@ export function cellsOf(record: LabResult): Cells {
   return new Map(record.cells.map((cell) => [cell.id, cell]));
 }
 
-/** The sentences that answer a section's question; none in files before 1.3. */
-export function takeawaysOf(record: LabResult, { id }: Section): string[] {
+/** The sentences that answer a section's question, or say why a simulation cannot. Files before 1.3 have no answers. */
+export function takeawaysOf(record: LabResult, { id, plan }: Section): string[] {
   const own = (record.takeaways ?? []).filter(({ section }) => section === id);
-  return own.map((one) => answerSentence(one, cellsOf(record)));
+  const sentences = own.map((one) => answerSentence(one, cellsOf(record)));
+  if (plan?.notModelled === undefined || !isSimulated(record)) return sentences;
+  return [
+    `${notModelledSentence(plan.notModelled)} The values of this section do not answer its question.`,
+    ...sentences,
+  ];
 }
 
 /** Whether a claim has a line of its own: it was measured, or says why a simulation cannot decide it. */
@@ -156,6 +163,5 @@ export function isTable({ figures = [], lead, template }: Answer): boolean {
 /** What decides advice that this run left inconclusive; `null`: none is. */
 export function repeatSentence({ advice = [], cells }: Pick<LabResult, 'advice' | 'cells'>): string | null {
   if (!advice.some(isInconclusive)) return null;
-  const isSimulated = cells.some(({ simulated }) => simulated);
-  return `To decide, repeat the run ${isSimulated ? '' : 'on an idle machine, or '}with --thorough.`;
+  return `To decide, repeat the run ${isSimulated({ cells }) ? '' : 'on an idle machine, or '}with --thorough.`;
 }

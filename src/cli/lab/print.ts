@@ -12,7 +12,7 @@ import { coreKindsSentence } from '../../results/core-kinds.ts';
 import { disturbanceNotice } from '../../results/disturbance.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { atLastStep, lineWaits, waitsSentence } from '../../results/line-waits.ts';
-import { isSimulated, MODEL_ERROR_SENTENCE } from '../../results/model-error.ts';
+import { isSimulated, simulationNotice } from '../../results/model-error.ts';
 import { noiseSentence } from '../../results/relevant-warnings.ts';
 import type { SectionSummary } from '../../results/summary.ts';
 import {
@@ -108,7 +108,7 @@ function printAnswer(output: Output, record: LabResult): void {
   }
   const repeat = repeatSentence(record);
   if (repeat !== null) paragraph(output, repeat, 'dim');
-  if (isSimulated(record)) paragraph(output, MODEL_ERROR_SENTENCE, 'dim');
+  if (isSimulated(record)) paragraph(output, simulationNotice([record]), 'dim');
   const disturbance = disturbanceNotice(record);
   if (disturbance !== null) paragraph(output, disturbance, 'yellow');
   paragraph(output, lead.sentence, 'bold');

@@ -22,7 +22,7 @@ function renderSimulation(record: LabResult): Html {
   const { config } = record;
   return html`<ul class="plain">
 <li>The algorithms ran in virtual time on a model of the machine’s caches and scheduler. docs/guide/simulated.md describes the model and how its error was measured.</li>
-<li>The report has no confidence intervals, because they would show only how little the simulated trials vary.</li>
+<li>Times and ratios have no confidence intervals, because those would cover only the variation between simulated trials, not the model’s error. That variation can be large for oversubscribed threads. Verdicts allow for it, so a value near its bound can be inconclusive, and the ranges of fitted parameters show it.</li>
 <li>${VERIFICATION}</li>
 <li>Differences below ${percent(noiseFloor(record).ratio)} are treated as equal.</li>
 </ul>
@@ -41,6 +41,7 @@ function renderMeasurement(record: LabResult): Html {
   const simulated = cells.filter(({ simulatedNetwork }) => simulatedNetwork).length;
   const floor = noiseFloor(record);
   const isSliced = cells.some(({ trials }) => trials.some(({ slices }) => slices !== undefined));
+  const hasOutcomes = cells.some(({ outcomes }) => outcomes !== undefined);
   const isVerified = !record.warnings.some(({ code }) => code === 'function/not-deterministic');
   const verified = cells.filter((cell) => cell.placement.verified).length;
   const load = before.load1 === null || after.load1 === null ? null : `${before.load1} before, ${after.load1} after`;
@@ -54,7 +55,7 @@ function renderMeasurement(record: LabResult): Html {
 ${isVerified && html`<li>${VERIFICATION}</li>`}
 ${isSliced && html`<li>Where possible, the compared cases ran in short alternating slices, and a trial combines the time, operations and samples of its slices.</li>`}
 <li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values. ${trialValueText(measured)}</li>
-<li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities, such as a share in each trial, have bootstrap intervals; shares and percentiles of the samples of all trials together have Wilson’s, which ignore differences between blocks. Some derived quantities combine the ends of their parts’ intervals, which is conservative. The upper end for a ratio of percentiles also allows for a clock read in each sample. One process measured everything, so another run may differ by more than they show.</li>
+<li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities, such as a share in each trial, have bootstrap intervals; shares and percentiles of the samples of all trials together have Wilson’s, which ignore differences between blocks. ${hasOutcomes && 'An outcome that never occurred in n runs has the one-sided 95 % bound 3/n. '}Some derived quantities combine the ends of their parts’ intervals, which is conservative. The upper end for a ratio of percentiles also allows for a clock read in each sample. One process measured everything, so another run may differ by more than they show.</li>
 <li>The interval of a speedup is paired by block. A case is faster or slower if the whole confidence interval is outside the noise floor, the same if it is inside, and otherwise inconclusive. A note such as (+12 trials) estimates how many more would decide it.</li>
 <li>A case ties with the fastest if it is not slower by this rule, after correcting for the number of comparisons, and its value is within ${percent(MAX_TIE_RATIO - 1)}. That does not show that the two are the same.</li>
 <li>The noise floor is ${percent(floor.ratio)} (${floor.from}).</li>

@@ -4,7 +4,7 @@ import { type Content, type Html, html } from '../../io/html/html.ts';
 import { day } from '../../io/moment.ts';
 import { disturbanceNotice } from '../../results/disturbance.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { isSimulated, MODEL_ERROR_SENTENCE } from '../../results/model-error.ts';
+import { isSimulated, simulationNotice } from '../../results/model-error.ts';
 import type { SectionSummary } from '../../results/summary.ts';
 import { failureOf } from '../../results/value.ts';
 import { recommendedId, renderUsage } from './advice-table.ts';
@@ -69,7 +69,7 @@ function origin(record: LabResult): Content {
 function notices(record: LabResult): string[] {
   const failed = record.cells.filter((cell) => failureOf(cell) !== null).length;
   return [
-    isSimulated(record) && MODEL_ERROR_SENTENCE,
+    isSimulated(record) && simulationNotice([record]),
     disturbanceNotice(record),
     !record.complete && 'The run was interrupted; the report shows the cases that finished.',
     failed > 0 &&

@@ -31,7 +31,8 @@ const PARTS = [
 /** Only means add up to a whole, so a thread time can differ from threads × the robust time per operation. */
 const MEANS = 'These are means over all operations, so they can differ from the times in other tables.';
 
-const REMAINDER = 'Time asleep is the remainder, so it includes a thread’s late start or early end.';
+const REMAINDER =
+  'Times on and waiting for a CPU are estimates, capped at what the trial’s length allows. Time asleep is the remainder, so it includes a thread’s late start or early end.';
 
 /** The kind `ring` includes linked queues. */
 const NOUNS: Readonly<Record<string, string>> = { ring: 'queue' };

@@ -9,6 +9,7 @@ import { duration, percent, significant } from '../../io/quantity.ts';
 import { listed } from '../../results/advice-text.ts';
 import { cellName, sharedTraits } from '../../results/cell-name.ts';
 import { readLatency } from '../../results/latency.ts';
+import { hasLowOverlap } from '../../results/model-error.ts';
 import { seriesColour } from '../../results/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
 import { jainOf, threadOps } from '../../results/thread-shares.ts';
@@ -43,17 +44,24 @@ const FAIR = 0.99;
 /** The largest of fewer samples says little about the longest wait, and can even be below the mean. */
 const MIN_SAMPLES = 1000;
 const MAX_NAMED_CASES = 3;
+/** Every thread finishes a batch of operations after the stop, which hides starvation in a short trial. */
+const TOO_SHORT = 'the simulated trials were too short to show fairness';
 
 export default {
   name: 'fairness',
   title: 'Fairness',
   build(_record, _section, summary) {
     const contests = contestsOf(summary);
-    if (contests.length === 0) return noChart('no case with two threads or more has a result');
+    const tooShort = contending(summary)
+      .filter(({ cell }) => hasLowOverlap(cell))
+      .map((row) => cellName(row, summary));
+    if (contests.length === 0)
+      return noChart(tooShort.length > 0 ? TOO_SHORT : 'no case with two threads or more has a result');
+    const omitted = tooShort.length > 0 ? ` This leaves out ${listed(tooShort, MAX_NAMED_CASES)}: ${TOO_SHORT}.` : '';
     const most = Math.max(...contests.map(({ shares }) => shares.length));
     const notes = sharedTraits(summary);
     const chart = most > MOST_PARTS ? ranges(contests, notes) : stacks(contests, most, notes);
-    return { sentence: sentence(contests, summary), chart, table: table(contests) };
+    return { sentence: `${sentence(contests, summary)}${omitted}`, chart, table: table(contests) };
   },
 } satisfies View;
 
@@ -72,7 +80,7 @@ function contestsOf(summary: SectionSummary): Contest[] {
   return contending(summary)
     .flatMap((row): Contest[] => {
       const trials = row.cell.trials.filter((trial) => trial.ops > 0 && trial.perThread.length >= 2);
-      if (trials.length === 0) return [];
+      if (trials.length === 0 || hasLowOverlap(row.cell)) return [];
       const shares = sharesOf(medianTrials(trials.map(threadOps)));
       const waits = readLatency(row.cell);
       const name = cellName(row, summary);

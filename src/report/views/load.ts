@@ -54,7 +54,7 @@ export default {
 } satisfies View;
 
 function caption(hasSaturated: boolean): string {
-  const saturated = ` A case that delivers less than ${percent(MIN_DELIVERED_SHARE)} of its load is saturated and has no point: its latency grows for as long as the load lasts, so its time under “All measurements” depends on the length of a trial.`;
+  const saturated = ` A case whose median trial delivers less than ${percent(MIN_DELIVERED_SHARE)} of its load is saturated and has no point: its latency grows for as long as the load lasts, so its time under “All measurements” depends on the length of a trial.`;
   return `Latency runs from the time when an item was due until the consumer is done with it, and includes up to 2 clock reads. The p99 covers all trials, so a few interruptions by the system, the JIT compiler or the garbage collector can decide it. CPU use is the consumer’s.${hasSaturated ? saturated : ''}`;
 }
 

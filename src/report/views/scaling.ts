@@ -93,7 +93,9 @@ function lineOf(series: Series, record: LabResult): Line {
   });
   const cells = series.rows.map(({ cell }) => cell);
   const isControl = record.subjects.some(({ name, facts }) => name === cells[0].subject && facts.control !== undefined);
-  return { series, points, isControl, fit: isControl ? null : scalingLaws(cells, record) };
+  const fit = isControl ? null : scalingLaws(cells, record);
+  // Contention is a share of the work, so a fit above 100 % has no meaning.
+  return { series, points, isControl, fit: fit && fit.sigma.estimate <= 1 ? fit : null };
 }
 
 function frameOf(lines: readonly Line[], counts: readonly number[], cpus: number): Frame {

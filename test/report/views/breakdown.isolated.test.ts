@@ -27,7 +27,7 @@ const parking: Partial<ThreadCellPlan> = {
 test('breakdown: parts of each bar are shares, the whole is the figure, and the cheapest comes first', async () => {
   const { sentence, datasets, chart } = await build('breakdown', record([parking, spinning]));
   expect(sentence).toBe(
-    'tas takes the least thread time per section: 2.00 µs, 50 % of it work. futex takes the most: 20.0 µs, 75 % of it asleep. These are means over all operations, so they can differ from the times in other tables. Time asleep is the remainder, so it includes a thread’s late start or early end. Steal time counts as asleep.',
+    'tas takes the least thread time per section: 2.00 µs, 50 % of it work. futex takes the most: 20.0 µs, 75 % of it asleep. These are means over all operations, so they can differ from the times in other tables. Times on and waiting for a CPU are estimates, capped at what the trial’s length allows. Time asleep is the remainder, so it includes a thread’s late start or early end. Steal time counts as asleep.',
   );
   expect(chart?.data.labels).toEqual(['tas', 'futex']);
   expect(datasets.map(({ label }) => label)).toEqual([

@@ -2,7 +2,7 @@
 import { counted } from '../../../io/counted.ts';
 import type { Warning } from '../../../results/format/schema.ts';
 import type { SuiteResult } from '../../../results/format/suite-result.ts';
-import { isSimulated, MODEL_ERROR_SENTENCE } from '../../../results/model-error.ts';
+import { isSimulated, simulationNotice } from '../../../results/model-error.ts';
 import { failureOf } from '../../../results/value.ts';
 import { shownWarnings } from '../warnings.ts';
 
@@ -19,7 +19,7 @@ export function suiteNotices({ runs, notMeasured }: SuiteResult): string[] {
       ? []
       : `The ${lab.name} lab has no result for ${failed} of ${counted(cells.length, 'case')}; its report says why.`;
   });
-  return [...(runs.some(isSimulated) ? [MODEL_ERROR_SENTENCE] : []), ...incomplete, ...missing];
+  return [...(runs.some(isSimulated) ? [simulationNotice(runs)] : []), ...incomplete, ...missing];
 }
 
 /** Most labs have the same warnings about the machine: each kind once, as the first lab words it. */
