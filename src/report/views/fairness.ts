@@ -114,12 +114,13 @@ function sharesOf(trials: readonly (readonly number[])[]): number[] {
 function sentence(contests: readonly Contest[], summary: SectionSummary): string {
   const { rows } = summary;
   const cases = rows.some(onlyReads) && !contending(summary).some(onlyReads) ? 'cases with writers' : 'cases';
+  const isPartial = contending(summary).some(({ cell }) => hasLowOverlap(cell));
   const [{ name, shares, jain, isSliced }] = contests;
   const [most, least] = [shares[0], shares[shares.length - 1]].map(percent);
   const index = `Jain’s index ${jain.toFixed(3)}`;
   const fairness =
     jain >= FAIR
-      ? `All ${cases} are fair in their median trial: ${index} or more.`
+      ? `${isPartial ? `The ${cases} shown` : `All ${cases}`} are fair in their median trial: ${index} or more.`
       : `${name} is least fair: ${index}, ${least} to ${most} of the operations per thread${isSliced ? ' within a slice' : ''}.`;
   const timed = contests.flatMap(({ name, longestWaitNs: ns }) => (ns === null ? [] : [{ name, ns }]));
   if (timed.length === 0) return fairness;
