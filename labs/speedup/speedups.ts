@@ -72,6 +72,6 @@ export function imbalanceOf(subjects: Subjects): TakeawaySpec<DispatchSpec> {
   return {
     figures: [{ rows: { subjects }, quantity: IMBALANCE }],
     sentence: (figures) =>
-      `With equal shares, the busiest thread uses ${figureValue(figures[figures.length - 1])} the mean CPU time. Balancing the work can gain up to about that factor`,
+      `With equal shares, the busiest thread uses ${figureValue(figures[figures.length - 1])} the mean CPU time. That estimates the gain from balancing the work, if each thread has a core of its own`,
   };
 }
