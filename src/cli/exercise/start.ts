@@ -26,7 +26,7 @@ export function startExercise(output: Output, found: FoundExercise, workspace: W
   if (IS_BUILT)
     paragraph(
       output,
-      `Where a handout says "npm run exercise --" or "npm run lab:NAME", type "${commandLine('exercise')}" or "${commandLine('lab:NAME')}".`,
+      `The handouts show the npm scripts of a checkout. Here, type "${commandLine('exercise')}" or "${commandLine('lab:NAME')}".`,
     );
   output.line();
   output.line(`Read:   ${toCaller(handoutOf(found))}`);
