@@ -52,7 +52,7 @@ test.each<[string, Variant]>([
     ),
   ],
   ['10 units per thread', units('Math.ceil(each / 10)')],
-  ['100 units per thread', units('Math.max(1, Math.floor(each / 100))')],
+  ['100 units per thread', units('Math.ceil(each / 100)')],
   ['at least 4 items per unit', units('Math.max(4, Math.round(each / 64))')],
   ['the square root', units('Math.ceil(Math.max(Math.sqrt(each), each / 120))')],
 ])('correct: %s', async (_, variant) => {
