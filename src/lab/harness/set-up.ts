@@ -21,11 +21,10 @@ export function setUpOwn(scenario: ScenarioSpec, own: Words, params: Params): vo
   for (const [name, { word }] of Object.entries(scenario.params)) if (word !== undefined) own[word] = params[name]; // plain: this thread's own
 }
 
-/** With one node, keep `init`'s grouping, so that the lock's two-level cost is still measured. */
+/** A NUMA-aware lock keeps `init`'s presumed nodes only for threads whose node is unknown. */
 function tellNodes(subject: AnySubject, words: Words, { nodes, selves }: Threads): void {
   if (subject.kind !== 'lock' || !subject.setNode) return;
   const known = [...new Set(nodes.filter((node) => node !== null))].sort((a, b) => a - b);
-  if (known.length < 2) return;
   for (const [rank, node] of nodes.entries())
     if (node !== null) subject.setNode(words, selves[rank], known.indexOf(node) & 7);
 }

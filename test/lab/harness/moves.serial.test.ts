@@ -224,8 +224,8 @@ describe('a lock that cares about NUMA nodes', () => {
     // By `self`, which is 1 for rank 0 and 0 for rank 1.
     ['is told of two nodes', [0, 1], [1, 0]],
     ['is told of two nodes by their order, whatever their numbers', [12, 5], [0, 1]],
-    ['is told nothing where all threads are on one node', [1, 1], [null, null]],
-    ['is told nothing where only one node is known', [0, null], [null, null]],
+    ['is told that all threads are on one node', [1, 1], [0, 0]],
+    ['is told only the nodes that are known', [0, null], [null, 0]],
     ['is told nothing where none is known', [null, null], [null, null]],
     ['is told nothing where nobody says', undefined, [null, null]],
   ])('%s', async ([, nodes, told]) => {
