@@ -44,7 +44,7 @@ export default {
   progress: 'wait-free',
   control: true,
   useWhen: 'for teaching and comparison only: it shows how the CPUs scale with the same work and nothing shared',
-  restrictions: ['every unit is executed once per thread'],
+  restrictions: ['every unit is executed once per thread', 'each job takes as long as its slowest thread'],
   sources: [{ who: 'this project', year: 2026, what: 'the whole job in each thread' }],
   layout: { LEFT, THREADS },
   freeRunning: [],

@@ -413,7 +413,7 @@ export default {
       backends: { js: 'thorough' },
       sweep: (context, register) => onePerCpu(forMixes(context), pacesOf(context, register)),
       baseline: () => false, // registers are compared at one pace
-      label: ({ writeEveryNs }, { name }) => `${name}, a write every ${exactDuration(writeEveryNs)}`,
+      label: ({ writeEveryNs }, { name }) => `${name}, a write due every ${exactDuration(writeEveryNs)}`,
       views: ['cases'],
       takeaways: [
         fastestOf({

@@ -80,7 +80,7 @@ export default {
       id: 'picture',
       title: 'Rows of a picture',
       question: 'How many times as fast do several threads compute the Mandelbrot set?',
-      law: 'speedup ≤ all work / work of the busiest thread; rows differ by a factor of 30, so equal numbers of rows are not equal work. The control, every-unit, estimates what the CPUs allow',
+      law: 'speedup ≤ all work / work of the busiest thread; rows differ by a factor of 30, so equal numbers of rows are not equal work. In the control, every-unit, each thread does the whole job and then waits for the slowest',
       scenario: 'mandelbrot',
       isIndependent: () => true,
       subjects: isShownWithThreads,
@@ -105,8 +105,8 @@ export default {
       claims: [
         {
           id: 'scales-like-the-cpus',
-          title: 'Dynamic scheduling scales as well as threads that each do the whole job',
-          law: 'with nothing shared but an index, and the last units short, only the CPUs themselves limit the speedup',
+          title: 'Dynamic scheduling scales at least as well as threads that each do the whole job',
+          law: 'with nothing shared but an index, and the last units short, only the CPUs themselves limit the speedup. Where their speeds differ, faster ones claim more rows, whereas the control waits for the slowest',
           holds: [{ rows: onAllCpus(isUnitByUnit), is: 'not slower', than: { threads: 1 }, control: isControl }],
         },
         {

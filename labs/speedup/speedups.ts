@@ -30,7 +30,7 @@ export function speedupOf(section: string, subjects: Subjects, verb: string = 'a
   );
 }
 
-/** What the CPUs allow. That is a measurement too, so the speedup of the divided job can exceed it. */
+/** The control runs at the pace of its slowest thread, so the speedup of the divided job can exceed it. */
 export function controlOf(section: string, control: Subjects, divided: Subjects): Stated {
   return overOneThread(section, control, (one, found) => {
     const { cell, ratio, factor, interval } = one;
@@ -39,7 +39,9 @@ export function controlOf(section: string, control: Subjects, divided: Subjects)
     if (!speedup || speedup.estimate <= ratio.estimate || figureValue(speedup) === factor)
       return `${sentence}${excessOf(one)}`;
     const isApart = speedup.low !== null && ratio.high !== null && speedup.low > ratio.high;
-    const reading = isApart ? 'shows that this is no upper bound' : 'may be noise, or idle time in this control';
+    const reading = isApart
+      ? 'is possible because this control waits for its slowest thread'
+      : 'may be noise, or idle time in this control';
     return `${sentence}; the divided job’s higher ${figureValue(speedup)} ${reading}${excessOf(one)}`;
   });
 }

@@ -1,5 +1,7 @@
 /** From a finished record to what it says: the one place that decides what labs declare. */
+
 import type { AnySubject, Backend } from '../contract.ts';
+import { listed } from '../io/counted.ts';
 import { adviceHeadline } from '../results/advice-text.ts';
 import { crowdedId } from '../results/crowded-section.ts';
 import { IDLE_MACHINE, isBusy } from '../results/disturbance.ts';
@@ -146,14 +148,14 @@ function missing(found: Findings, rows: Rows, home: string): string {
 }
 
 /** Flags that leave something out. */
-export const NARROWING = ['--quick', '--threads', '--subjects', '--backend', '--budget'] as const;
+export const NARROWING = ['--quick', '--threads', '--subjects', '--backend', '--section', '--budget'] as const;
 
 /** What would measure more. */
 export function widerRun({ record: { command, complete, config, cells } }: Findings): string {
   if (!complete) return 'a run that is not interrupted';
   const flags = NARROWING.filter((flag) => command.includes(` ${flag}`));
   if (flags.includes('--threads') && cells.every(({ threads }) => threads === 1)) return '2 threads';
-  if (flags.length > 0) return `a run without ${flags.join(' and ')}`;
+  if (flags.length > 0) return `a run without ${listed(flags)}`;
   return config.effort === 'thorough' ? 'another machine' : 'a run with --thorough';
 }
 

@@ -80,6 +80,7 @@ export default {
     'a read during additions may return a value that the counter never had',
     'a read costs one load, and often a line transfer, per cell',
     '256 bytes per cell',
+    'at most 64 cells, so more than 64 threads contend for them',
   ],
   sources: [
     {
