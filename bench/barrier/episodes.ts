@@ -20,6 +20,7 @@ export default {
   metric: { name: 'episode', unit: 'ns', better: 'lower' },
   operations: 'episodes',
   value: 'operations-over-time',
+  rareChecks: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that synchronize', word: THREADS },

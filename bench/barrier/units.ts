@@ -21,6 +21,7 @@ export default {
   metric: { name: 'throughput', unit: 'ops/s', better: 'higher' },
   operations: 'units',
   value: 'operations-over-time',
+  rareChecks: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that synchronize', word: THREADS },

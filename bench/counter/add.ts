@@ -67,6 +67,7 @@ export default {
   operations: 'additions',
   value: 'operations-over-time',
   sliceable: true,
+  steadyState: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that add', word: THREADS },

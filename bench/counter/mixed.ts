@@ -59,6 +59,7 @@ export default {
   operations: 'operations',
   value: 'operations-over-time',
   sliceable: true,
+  steadyState: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that read and add', word: THREADS, min: 1 },

@@ -58,6 +58,7 @@ export default {
   operations: 'reads',
   value: 'operations-over-time',
   sliceable: true,
+  steadyState: true,
   instances: 1,
   params: { threads: { default: 2, what: 'threads: one that reads, the others add', word: THREADS } },
   roles: ({ threads }) => Array.from({ length: threads }, (_, rank) => (rank === 0 ? 'watch' : 'count')),

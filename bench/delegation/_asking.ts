@@ -40,7 +40,7 @@ const RESULT: i32 = SCRATCH + 1;
 const SAMPLE_EVERY: i32 = 61;
 
 /** Operations between two checks of STOP, minus 1. Few: when oversubscribed, each may take a time slice. */
-const LOOK_MASK: i32 = 15;
+const LOOK_MASK: i32 = 15; // [simulated as 0] in a `steadyState` scenario
 
 /** One of `askers` threads that send requests until STOP. */
 export function askUntilStop(words: Words, control: Words, mine: Words, self: i32, askers: i32): void {

@@ -17,7 +17,7 @@ export const THREADS: i32 = PARAM;
 export const STACK: i32 = PARAM + 1;
 
 /** Operations between two checks of STOP, minus 1. Few: when oversubscribed, each may take a time slice. */
-const LOOK_MASK: i32 = 15;
+const LOOK_MASK: i32 = 15; // [simulated as 0] in a `steadyState` scenario
 
 /** One of `askers` threads. Stores in ITEMS and SUM what it has inserted minus what it has removed. */
 export function moveUntilStop(words: Words, control: Words, mine: Words, self: i32, askers: i32): void {

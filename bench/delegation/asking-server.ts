@@ -30,6 +30,7 @@ export default {
   operations: 'operations',
   value: 'operations-over-time',
   sliceable: true,
+  steadyState: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads: one serves, the others send requests', word: THREADS },

@@ -24,6 +24,7 @@ export default {
   operations: 'operations',
   value: 'operations-over-time',
   sliceable: true,
+  steadyState: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that send requests', word: THREADS },

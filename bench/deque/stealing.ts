@@ -117,6 +117,7 @@ export default {
   operations: 'items',
   value: 'operations-over-time',
   sliceable: true,
+  steadyState: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads: the owner and the thieves', word: THREADS },

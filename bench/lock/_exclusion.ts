@@ -12,7 +12,7 @@ const TIMES_INSIDE: i32 = GUARDED;
 const TIMES_BEFORE: i32 = SCRATCH;
 
 /** Operations between two checks of STOP, minus 1. Few: when oversubscribed, each may take a time slice. */
-export const LOOK_MASK: i32 = 15;
+export const LOOK_MASK: i32 = 15; // [simulated as 0] in a `steadyState` scenario
 
 /** Called at the start of the critical section. Returns the number of acquisitions so far. */
 export function timesInside(control: Words): i32 {

@@ -56,6 +56,7 @@ export default {
   operations: 'units',
   value: 'operations-over-time',
   sliceable: true,
+  steadyState: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that contend for the lock', word: THREADS },

@@ -35,7 +35,7 @@ const LONGEST_EVERY_NS: i32 = 1_000_000_000;
 /** Sampling interval: a clock read costs as much as a read. */
 const SAMPLE_EVERY: i32 = 61;
 /** Reads between two checks of STOP, minus 1. */
-const LOOK_MASK: i32 = 63;
+const LOOK_MASK: i32 = 63; // [simulated as 0] in a `steadyState` scenario
 
 export function read(words: Words, control: Words, mine: Words, self: i32): void {
   const beganNs: i32 = nowNs();
@@ -120,6 +120,7 @@ export default {
   metric: { name: 'reads', unit: 'ops/s', better: 'higher' },
   operations: 'reads',
   value: 'operations-over-time',
+  steadyState: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads: one writes, the others read', word: THREADS },

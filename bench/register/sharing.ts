@@ -143,6 +143,7 @@ export default {
   operations: 'operations',
   value: 'operations-over-time',
   sliceable: true,
+  steadyState: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that read and write', word: THREADS },

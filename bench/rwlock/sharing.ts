@@ -51,7 +51,7 @@ const RESULT: i32 = SCRATCH + 2;
 const SAMPLE_EVERY: i32 = 61;
 
 /** Operations between two checks of STOP, minus 1. Few: when oversubscribed, each may take a time slice. */
-const LOOK_MASK: i32 = 15;
+const LOOK_MASK: i32 = 15; // [simulated as 0] in a `steadyState` scenario
 
 /** Random draws are below this. */
 const DRAWS: i32 = 0x8000;
@@ -145,6 +145,7 @@ export default {
   operations: 'acquisitions',
   value: 'operations-over-time',
   sliceable: true,
+  steadyState: true,
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that contend for the lock', word: THREADS },

@@ -146,6 +146,7 @@ export default {
   operations: 'pushes and pops',
   value: 'operations-over-time',
   sliceable: true,
+  steadyState: true,
   instances: 1,
   params: {
     capacitySlots: { default: 1024, what: 'capacity of the stack in items', word: CAPACITY },

@@ -16,7 +16,6 @@ import {
   onePerCpu,
   scalingCounts,
 } from '../../src/lab/thread-counts.ts';
-import { isSimulated } from '../../src/results/model-error.ts';
 import { growthOf, oversubscriptionOf } from './growth.ts';
 
 /** Spins, all threads on one counter. */
@@ -63,11 +62,6 @@ export default {
       takeaways: [
         fastestOf({ section: 'own-cpu', backend: 'js', ...CHOICE }),
         fastestOf({ section: 'own-cpu', backend: 'wasm', over: isCentral }),
-        {
-          figures: (found) => (isSimulated(found.record) ? found.figure(found.rows('own-cpu', 'wasm')[0]) : []),
-          sentence: () =>
-            'The times include the benchmark’s own check, a shared counter (“protected data”). In the short trials of a simulation, it can noticeably slow the scalable barriers',
-        },
       ],
       advice: [
         {

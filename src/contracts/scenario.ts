@@ -92,6 +92,13 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
    * `figures` accepts outcomes that were added up. Absent: trials are not interrupted.
    */
   readonly sliceable?: true;
+  /**
+   * The roles repeat a short operation, count from `isGathered` on, and poll STOP after each operation when constants
+   * have the values of their `[simulated as N]` comments. A simulation then measures only the steady state.
+   */
+  readonly steadyState?: true;
+  /** The GUARDED line serves only checks that are rare in a real trial, so accesses to it take no simulated time. */
+  readonly rareChecks?: true;
   /** Its latency samples count from when an operation was due, not from when it began. */
   readonly isOpenLoop?: true;
   /** Operations per sample; absent: 1. The value and the percentiles refer to one operation. */

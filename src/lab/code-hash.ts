@@ -4,10 +4,10 @@ import { type Node, parse } from 'acorn';
 import type { ScenarioSpec, SubjectSpec } from '../contract.ts';
 import { threadSources } from '../kernel/loader/sources.ts';
 
-/** What descriptors hold for readers and the planner, at any depth of the default export. */
+/** What descriptors hold for readers, the planner and the simulator, at any depth of the default export. */
 const DESCRIPTIONS = [
   ...(['title', 'family', 'useWhen', 'restrictions', 'sources'] satisfies (keyof SubjectSpec)[]),
-  ...(['question', 'operations', 'sliceable'] satisfies (keyof ScenarioSpec)[]),
+  ...(['question', 'operations', 'sliceable', 'steadyState', 'rareChecks'] satisfies (keyof ScenarioSpec)[]),
   'what',
 ];
 

@@ -87,11 +87,16 @@ function recordCell(run: CellRun, baseline: boolean): Cell {
   };
 }
 
-/** Per operation. */
+/** Per operation of all visits, the longest wait first. */
 function linesOf({ lines }: CellRun): Pick<Cell, 'lines'> {
   if (!lines || lines.ops === 0) return {};
   const { ops, waits } = lines;
-  return { lines: waits.map(({ name, transfers, ns }) => ({ name, transfers: transfers / ops, ns: ns / ops })) };
+  const perOperation = [...Map.groupBy(waits, ({ name }) => name)].map(([name, visits]) => ({
+    name,
+    transfers: visits.reduce((sum, { transfers }) => sum + transfers, 0) / ops,
+    ns: visits.reduce((sum, { ns }) => sum + ns, 0) / ops,
+  }));
+  return { lines: perOperation.sort((a, b) => b.ns - a.ns) };
 }
 
 /** Grades and reasons, of which a trial's figures have the counts by name: of what may occur, and of what has occurred. */

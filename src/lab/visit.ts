@@ -23,7 +23,7 @@ export interface CellRun {
   /** Milliseconds of trials and warm-up, all visits together. */
   measuredMs: number;
   steady: boolean;
-  /** Of the last visit, if the machine can tell, with the operations in which it came about. */
+  /** Of the last trial of each visit, if the machine can tell, with the operations of those trials. */
   lines?: { readonly ops: number; readonly waits: readonly LineWaits[] };
   /** Why the machine cannot measure it; the cell is not visited again. */
   refused?: string;
@@ -137,7 +137,8 @@ export class Visit {
       // Those of an all-pairs sweep would describe only its last pair.
       const waits = isMeasurable(run) && !run.tour && open.lines?.();
       const last = run.trials.findLast(({ block }) => block === this.#block);
-      if (waits && last) run.lines = { ops: last.ops, waits };
+      if (waits && last)
+        run.lines = { ops: (run.lines?.ops ?? 0) + last.ops, waits: [...(run.lines?.waits ?? []), ...waits] };
       const reports = (await open.close()).filter((report) => report !== null);
       if (reports.length < open.threads) run.error ??= 'A thread did not exit and was terminated.';
       else run.reports = reports.map((report, rank) => worseReport(run.cell, run.reports[rank] ?? report, report));

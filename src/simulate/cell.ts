@@ -14,6 +14,7 @@ import { setUpInstance, setUpOwn } from '../lab/harness/set-up.ts';
 import type { ThreadReport } from '../lab/harness/task.ts';
 import { createRandom, type Random } from '../stats/random.ts';
 import { simulatedCpus } from './cores.ts';
+import { lineNamer } from './line-names.ts';
 import type { SimulatedMachine } from './machine.ts';
 import { type CellProgram, programOf, type Region } from './program.ts';
 import { ringsOf } from './rings.ts';
@@ -77,29 +78,22 @@ export class SimulatedCell implements MeasuredCell {
 
   /** Lines of the subject and the data that it protects; those that only the scenario needs are left out. */
   lines(): readonly LineWaits[] {
-    const { requests, waitedNs } = this.#simulation;
+    const { transfers, stalledNs } = this.#simulation.stalls;
     const words = this.#machine.profile.lineBytes / 4;
     const { instances, control } = this.#program;
     const found = new Map<string, { transfers: number; ns: number }>();
     const count = (name: string, line: number) => {
       const sum = found.get(name) ?? { transfers: 0, ns: 0 };
-      found.set(name, { transfers: sum.transfers + requests[line], ns: sum.ns + waitedNs[line] });
+      found.set(name, { transfers: sum.transfers + transfers[line], ns: sum.ns + stalledNs[line] });
     };
-    for (const { at: start, length } of instances)
-      for (let word = start; word < start + length; word += words)
-        if (requests[word / words] > 0) count(this.#nameOf(word - start, words), word / words);
+    for (const { at: start, length } of instances) {
+      const nameOf = lineNamer(this.#setup.subject.spec.layout, words, length);
+      for (let line = 0; line * words < length; line++)
+        if (transfers[start / words + line] > 0) count(nameOf(line), start / words + line);
+    }
     const guarded = Math.floor((control.at + at.GUARDED) / words);
-    if (requests[guarded] > 0) count('protected data', guarded);
+    if (transfers[guarded] > 0) count('protected data', guarded);
     return [...found].map(([name, sum]) => ({ name, ...sum })).sort((a, b) => b.ns - a.ns);
-  }
-
-  /** Of the line that begins at word `from`: the words of the layout in it, or the last one before it. */
-  #nameOf(from: number, words: number): string {
-    const layout = Object.entries(this.#setup.subject.spec.layout);
-    const inside = layout.filter(([, word]) => word >= from && word < from + words);
-    if (inside.length > 0) return inside.map(([name]) => name).join(', ');
-    const before = Math.max(...layout.map(([, word]) => word).filter((word) => word < from));
-    return layout.find(([, word]) => word === before)?.[0] ?? 'other words';
   }
 
   async close(): Promise<readonly ThreadReport[]> {
@@ -111,7 +105,7 @@ export class SimulatedCell implements MeasuredCell {
   /** New threads, and structures in new memory. */
   #begin(cpus: readonly (number | null)[]): void {
     const { scenario, subject, params, nodes } = this.#setup;
-    const { threads, instances, sharedWords, stateWords } = this.#program;
+    const { threads, instances, control, sharedWords, stateWords } = this.#program;
     const { profile, topology } = this.#machine;
     this.#cpus = cpus.map((cpu, rank) => cpu ?? topology.cpus[rank % topology.cpus.length].id);
     this.#state = new Int32Array(stateWords);
@@ -129,6 +123,8 @@ export class SimulatedCell implements MeasuredCell {
     const places = used.flatMap((id) => known.get(id) ?? []);
     const { near, far } = profile.costs.memory;
     this.#simulation = new Simulation({
+      steadyControlAt: scenario.spec.steadyState && control.at,
+      freeLineAt: scenario.spec.rareChecks && control.at + at.GUARDED,
       profile,
       threads: threads.map((thread, rank) => ({ ...thread, cpu: used.indexOf(this.#cpus[rank]) })),
       state: this.#state,

@@ -60,7 +60,7 @@ function build({ scenario, subject, params }: Pick<CellSetup, 'scenario' | 'subj
   const selves = spec.selves(params);
   const files = { driver: scenario.path, subject: subject.path };
   const codes = new Map(
-    [...new Set(roles)].map((role) => [role, compileRole(files, role, [...instances, control], OWN_WORDS)]),
+    [...new Set(roles)].map((role) => [role, compileRole(files, role, [...instances, control], OWN_WORDS, spec)]),
   );
   const threads = roles.map((role, rank): ThreadProgram => {
     const code = codes.get(role) as RoleCode;

@@ -23,6 +23,7 @@ import { readWord, stepAlone } from '../check/explore/compile/memory.ts';
 import { layOut } from '../check/explore/compile/slots.ts';
 import { constant, operation, type Tree } from '../check/explore/compile/tree.ts';
 import type { Placed, Site } from '../check/explore/thread-code.ts';
+import type { ScenarioSpec } from '../contract.ts';
 import { PROJECT } from '../kernel/registry.ts';
 
 /** Steps that only simulated machines have, besides those of thread-code.ts. */
@@ -49,10 +50,7 @@ export interface RoleCode {
 const MAX_DEPTH = 5;
 
 /** Work takes virtual time, and is not computed step by step. */
-const READING = {
-  exploredAs: false,
-  intrinsics: new Set(['work.ts', 'steps-for.ts'].map((file) => join(PROJECT, 'src/atomics', file))),
-};
+const INTRINSICS = new Set(['work.ts', 'steps-for.ts'].map((file) => join(PROJECT, 'src/atomics', file)));
 
 /**
  * @param shared - the regions of the role's parameters before `mine`, in order.
@@ -64,8 +62,12 @@ export function compileRole(
   role: string,
   shared: readonly Placed[],
   ownWords: number,
+  { steadyState }: Pick<ScenarioSpec, 'steadyState'> = {},
 ): RoleCode {
-  const library = new Library(files, undefined, READING);
+  const library = new Library(files, undefined, {
+    annotation: steadyState ? 'simulated' : null,
+    intrinsics: INTRINSICS,
+  });
   const { driver } = library;
   const node = driver.exported.has(role) ? driver.functions.get(role) : undefined;
   if (!node) throw new CompileError(`${driver.source.path}: the function ${role} is not exported.`);

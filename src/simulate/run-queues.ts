@@ -59,11 +59,13 @@ export class RunQueues {
     return this.#counts.map((counts) => ({ ...counts }));
   }
 
-  /** With the thread's current turn, if it is running. */
+  /** With the thread's current turn, or its current wait in the queue. */
   countsAt(thread: number, at: number): Readonly<Counts> {
     const cpu = this.#cpuOf[thread];
     const counts = this.#counts[thread];
-    return this.#running[cpu] === thread ? { ...counts, ranNs: counts.ranNs + at - this.#since[cpu] } : counts;
+    const ranNs = this.#running[cpu] === thread ? Math.max(0, at - this.#since[cpu]) : 0;
+    const waitedNs = this.#queues[cpu].includes(thread) ? Math.max(0, at - this.#readySince[thread]) : 0;
+    return { ...counts, ranNs: counts.ranNs + ranNs, waitedNs: counts.waitedNs + waitedNs };
   }
 
   /** A trial begins. Returns the counts. */

@@ -11,6 +11,10 @@ export interface SimulatedThread extends Pick<ThreadProgram, 'code' | 'self' | '
 }
 
 export interface SimulationSetup {
+  /** Where the control words are, if only the steady state is measured. */
+  readonly steadyControlAt?: number | undefined;
+  /** A word on whose cache line accesses take no time. */
+  readonly freeLineAt?: number | undefined;
   readonly profile: MachineProfile;
   readonly threads: readonly SimulatedThread[];
   /** Shared words, then the slots and own words of the threads. */

@@ -15,11 +15,13 @@ import { LATE_NS } from '../lab/harness/protocol.ts';
 import { TOO_LONG_TO_SIMULATE } from '../results/not-measured.ts';
 import { Ahead } from './ahead.ts';
 import { Cores } from './cores.ts';
+import { LineStalls } from './line-stalls.ts';
 import { JITTER, LEG, Lines } from './lines.ts';
 import { SIM_OP } from './role-code.ts';
 import { RunQueues } from './run-queues.ts';
 import type { SimulationSetup } from './simulation-setup.ts';
 import { Sleepers } from './sleepers.ts';
+import { SteadyState } from './steady-state.ts';
 import { isAccess, isAlone, isLoad, isPlain, isWrite, resultOfWork, valueAfter } from './steps.ts';
 import { type ThreadTimes, TrialTimer } from './thread-times.ts';
 import { Timeline } from './timeline.ts';
@@ -31,6 +33,7 @@ const STAGE = { BEGINS: 0, TRAVELS: 1, QUEUES: 2, TAKES: 3, SLEEPS: 4 } as const
 export const MOST_EVENTS = 15_000_000;
 /** A trial that has had this many shows all that a longer one would. */
 const ENOUGH_EVENTS = 4_000_000;
+const MAX_WARMUP_EVENTS = ENOUGH_EVENTS / 4;
 /** Between two turns of the event loop, in which the user can stop the run. */
 const EVENTS_PER_TURN = 500_000;
 /** Between two calls of a trial's `isEnough`; EVENTS_PER_TURN is a multiple of it. */
@@ -79,10 +82,11 @@ export class Simulation {
   readonly #left: Float64Array;
   readonly #lastLine: Int32Array;
   readonly #sleepers = new Sleepers();
-  /** By line, since the last trial's lead-in: how often threads asked for it, and how long they waited. */
-  readonly requests: Int32Array;
-  readonly waitedNs: Float64Array;
-  readonly #askedAt: Float64Array;
+  /** Of the last trial. */
+  readonly stalls: LineStalls;
+  /** -1: none. */
+  readonly #freeLine: number;
+  #steady: SteadyState | null = null;
   #timer!: TrialTimer;
   #isLeadIn = true;
   #now = 0;
@@ -93,9 +97,8 @@ export class Simulation {
     this.#lineShift = Math.log2(profile.lineBytes / 4);
     const lines = (sharedWords >> this.#lineShift) + 1;
     this.#lines = new Lines(lines, rings, { ...profile.costs, memory }, setup.random);
-    this.requests = new Int32Array(lines);
-    this.waitedNs = new Float64Array(lines);
-    this.#askedAt = new Float64Array(threads.length);
+    this.stalls = new LineStalls(lines, threads.length);
+    this.#freeLine = (setup.freeLineAt ?? -1) >> this.#lineShift;
     this.#timeline = new Timeline(threads.length + 1);
     this.#queues = new RunQueues(
       threads.map(({ cpu }) => cpu),
@@ -117,19 +120,24 @@ export class Simulation {
 
   /**
    * Runs all threads from their start until they return; `stopAt` is set after `durationNs`, or from `leastNs` on as
-   * soon as there were enough events.
+   * soon as there were enough events. A steady state with few operations lasts longer.
    *
    * @throws if a thread fails or never returns.
    */
   async run(durationNs: number, leastNs: number, stopAt: number, isEnough?: IsEnough): Promise<ThreadTimes[]> {
-    const { threads, state, random } = this.#setup;
+    const { threads, state, random, steadyControlAt } = this.#setup;
     const timeline = this.#timeline;
     this.#timer = new TrialTimer(this.#queues);
     this.#isLeadIn = true;
-    this.#resetLineCounts();
     const startNs = this.#now;
+    this.stalls.open(startNs);
+    const control = steadyControlAt === undefined ? null : state.subarray(steadyControlAt);
+    const steady =
+      control && new SteadyState(control, threads.length, { startNs, durationNs }, [this.#timer, this.stalls]);
+    this.#steady = steady;
     const clock = threads.length; // an event of its own: the stop flag
-    timeline.set(clock, startNs + durationNs);
+    if (steady) timeline.remove(clock);
+    else timeline.set(clock, startNs + durationNs);
     for (const [thread, { slots }] of threads.entries()) {
       state.fill(0, slots.at, slots.at + slots.length);
       this.#advance(thread, 0);
@@ -144,8 +152,10 @@ export class Simulation {
         const ns = this.#now - startNs;
         const isTurn = events % EVENTS_PER_TURN === 0;
         if (isTurn) await immediate();
-        const isLong = isTurn && events >= ENOUGH_EVENTS && ns >= leastNs;
-        if (state[stopAt] === 0 && (isLong || isEnough?.(progressOf(events, ns, durationNs, leastNs))))
+        if (events >= MAX_WARMUP_EVENTS) steady?.endWarmup();
+        const isLong = isTurn && events >= ENOUGH_EVENTS && this.#now >= (steady?.openedAtNs ?? startNs) + leastNs;
+        const expectedNs = Math.max(durationNs, steady?.neededNs(ns) ?? 0);
+        if (state[stopAt] === 0 && (isLong || isEnough?.(progressOf(events, ns, expectedNs, leastNs))))
           timeline.set(clock, this.#now);
       }
       if (events > MOST_EVENTS) throw new CannotMeasure(TOO_LONG_TO_SIMULATE);
@@ -164,15 +174,9 @@ export class Simulation {
     return this.#timer.times();
   }
 
-  #resetLineCounts(): void {
-    this.requests.fill(0);
-    this.waitedNs.fill(0);
-    this.#askedAt.fill(this.#now);
-  }
-
   /** Lines are counted from when the first thread counts its operations. */
   #endLeadIn(thread: number, leadInNs: number): void {
-    if (this.#isLeadIn) this.#resetLineCounts();
+    if (this.#isLeadIn) this.stalls.open(this.#now);
     this.#isLeadIn = false;
     this.#timer.endLeadIn(thread, leadInNs, this.#now);
   }
@@ -231,6 +235,7 @@ export class Simulation {
       this.#alone(thread, now);
       return false;
     }
+    if (this.#tryFreeAccess(thread, op, slotsAt)) return false;
     const line = state[slotsAt + SLOT.AT] >> this.#lineShift;
     const writes = isWrite(op);
     if (!isPlain(op) && this.#drained[thread] > now) {
@@ -268,9 +273,23 @@ export class Simulation {
     this.#lastLine[thread] = line;
     this.#share[thread] = latency === 0 ? 0 : (left / latency) * (isNext ? PREFETCHED : 1);
     this.#stage[thread] = STAGE.TRAVELS;
-    this.#askedAt[thread] = now;
+    this.stalls.request(thread, now);
     this.#timeline.set(thread, now + latency * LEG * this.#share[thread]);
     return false;
+  }
+
+  /** Executes the access at no cost if it is the benchmark's own bookkeeping. Returns whether it is. */
+  #tryFreeAccess(thread: number, op: number, slotsAt: number): boolean {
+    const { state, steadyControlAt = 0 } = this.#setup;
+    const at = state[slotsAt + SLOT.AT];
+    let value = state[at];
+    if (op === OP.LOAD && this.#steady?.isPolled(at - steadyControlAt))
+      value = this.#steady.poll(at - steadyControlAt, this.#now);
+    else if (at >> this.#lineShift === this.#freeLine)
+      state[at] = valueAfter(op, value, state[slotsAt + SLOT.A], state[slotsAt + SLOT.B]);
+    else return false;
+    this.#goOn(thread, value, Math.max(this.#now, this.#notBefore[thread]));
+    return true;
   }
 
   /** The thread's request has arrived at the line's home. */
@@ -310,8 +329,7 @@ export class Simulation {
     const moves = this.#moves[thread] === 1;
     this.#lines.take(cpu, line, moves);
     if (moves) for (const other of this.#ahead.readersOf(line)) this.#timeline.set(other, this.#now + REPLAY_NS);
-    this.requests[line]++;
-    this.waitedNs[line] += this.#returns[thread] - this.#askedAt[thread];
+    this.stalls.receive(thread, line, this.#returns[thread]);
     this.#stage[thread] = STAGE.BEGINS;
     this.#ahead.came(thread, this.#returns[thread]);
     if (!writes) this.#ahead.loads(thread, at, this.#setup.state[at]);
@@ -365,7 +383,7 @@ export class Simulation {
     state[slots.at + SLOT.RESULT] = result;
     code.advance(state, slots.at, own.at);
     const leadInNs = state[own.at + LATE_NS];
-    if (leadInNs > 0 && this.#timer.isInLeadIn(thread)) this.#endLeadIn(thread, leadInNs);
+    if (leadInNs > 0 && !this.#steady && this.#timer.isInLeadIn(thread)) this.#endLeadIn(thread, leadInNs);
     return this.#ahead.visible(thread, state[slots.at + SLOT.CALL] * this.#cores.costs(cpu).turn);
   }
 

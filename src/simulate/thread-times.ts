@@ -1,13 +1,16 @@
 import type { Times } from '../lab/harness/task.ts';
 import type { Counts, RunQueues } from './run-queues.ts';
+import type { WindowObserver } from './steady-state.ts';
 
 /** What a trial took, as the system counts it. */
 export type ThreadTimes = Omit<Times, 'cpu'>;
 
 /** Times the threads of one trial. A thread's lead-in, such as calibration or waiting for the others, does not count. */
-export class TrialTimer {
+export class TrialTimer implements WindowObserver {
   readonly #queues: RunQueues;
-  readonly #before: Readonly<Counts>[];
+  #before: Readonly<Counts>[];
+  /** The counts when the measurement window closed. */
+  #after: Readonly<Counts>[] | null = null;
   readonly #began: Float64Array;
   readonly #ended: Float64Array;
   readonly #leadInNs: Int32Array;
@@ -25,7 +28,21 @@ export class TrialTimer {
   }
 
   end(thread: number, at: number): void {
-    this.#ended[thread] = at;
+    if (this.#after === null) this.#ended[thread] = at;
+  }
+
+  open(now: number): void {
+    this.#began.fill(now);
+    this.#before = this.#countsAt(now);
+  }
+
+  close(now: number): void {
+    this.#ended.fill(now);
+    this.#after = this.#countsAt(now);
+  }
+
+  #countsAt(now: number): Readonly<Counts>[] {
+    return this.#before.map((_, thread) => this.#queues.countsAt(thread, now));
   }
 
   isInLeadIn(thread: number): boolean {
@@ -47,7 +64,7 @@ export class TrialTimer {
   }
 
   times(): ThreadTimes[] {
-    return this.#queues.counts().map(({ ranNs, waitedNs, slept, preempted }, thread) => {
+    return (this.#after ?? this.#queues.counts()).map(({ ranNs, waitedNs, slept, preempted }, thread) => {
       const before = this.#before[thread];
       return {
         startNs: BigInt(Math.round(this.#began[thread]) + this.#leadInNs[thread]),

@@ -75,4 +75,4 @@ export const OWN_WORDS: i32 = COUNTS + COUNTS_CAPACITY;
  * Operations between two polls of STOP, minus 1, so that polling costs well below 1 % of the measured time. A failed
  * attempt also polls.
  */
-export const LOOK_MASK: i32 = 255;
+export const LOOK_MASK: i32 = 255; // [simulated as 0] in a `steadyState` scenario

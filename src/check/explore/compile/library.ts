@@ -38,13 +38,13 @@ export type Meaning =
 
 /** What the explorer does differently from a machine that runs the program for its speed. */
 export interface Reading {
-  /** Constants have the small values that `[explored as N]` gives them. */
-  readonly exploredAs: boolean;
+  /** Constants have the values that `[explored as N]` or `[simulated as N]` gives them; `null`: their own. */
+  readonly annotation: 'explored' | 'simulated' | null;
   /** Files whose functions are intrinsics although the dialect allows them. */
   readonly intrinsics: ReadonlySet<string>;
 }
 
-const EXPLORED: Reading = { exploredAs: true, intrinsics: new Set() };
+const EXPLORED: Reading = { annotation: 'explored', intrinsics: new Set() };
 
 export class Library {
   readonly driver: KernelFile;
@@ -119,8 +119,8 @@ export class Library {
       const declaration = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement;
       if (declaration?.type !== 'VariableDeclaration') continue;
       for (const { id, init } of declaration.declarations) {
-        const explored = this.#reading.exploredAs ? exploredAs(file, declaration.end) : undefined;
-        const value = explored ?? (init ? constantValue(init, names) : undefined);
+        const annotated = annotatedValue(file, declaration.end, this.#reading);
+        const value = annotated ?? (init ? constantValue(init, names) : undefined);
         if (id.type === 'Identifier' && value !== undefined) names.set(id.name, { is: 'constant', value });
       }
     }
@@ -128,10 +128,11 @@ export class Library {
   }
 }
 
-/** N of `[explored as N]` in the comment after a constant that ends at `end`. */
-function exploredAs({ source }: KernelFile, end: number): number | undefined {
+/** N of the reading's annotation in the comment after a constant that ends at `end`. */
+function annotatedValue({ source }: KernelFile, end: number, { annotation }: Reading): number | undefined {
+  if (annotation === null) return undefined;
   const [restOfLine] = /.*/y.exec(source.text.slice(end)) ?? [''];
-  const found = /\/[/*].*\[explored as (-?\d+)\]/.exec(restOfLine);
+  const found = new RegExp(String.raw`/[/*].*\[${annotation} as (-?\d+)\]`).exec(restOfLine);
   return found ? Number(found[1]) | 0 : undefined;
 }
 
