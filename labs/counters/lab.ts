@@ -103,7 +103,7 @@ export default {
       id: 'adding',
       title: 'Shared versus sharded',
       question: 'How does the total rate of additions change with the number of threads?',
-      law: 'a shared word moves between the CPUs that add to it, so more CPUs are slower; shards scale with the CPUs while each thread has its own. An operation of register is a chain of multiplications, so only its speedup over one thread has a meaning, not the table’s comparison of its time with a counter’s',
+      law: 'a shared word moves between the CPUs that add to it, so several CPUs are slower than one; shards scale with the CPUs while each thread has its own. An operation of register is a chain of multiplications, so only its speedup over one thread has a meaning, not the table’s comparison of its time with a counter’s',
       scenario: 'add',
       isIndependent,
       subjects: (counter) =>

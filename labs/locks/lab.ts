@@ -1,5 +1,6 @@
 import type { LockSpec } from '../../src/contract.ts';
 import { FOR_MODULES } from '../../src/lab/advise.ts';
+import type { Findings } from '../../src/lab/findings.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
 import { COST, FAIRNESS } from '../../src/lab/quantities.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
@@ -17,6 +18,7 @@ import {
   onePerCpu,
   scalingCounts,
 } from '../../src/lab/thread-counts.ts';
+import { isTooShortForFairness, MIN_OPERATIONS_PER_THREAD } from '../../src/results/thread-shares.ts';
 import {
   isAlgorithm,
   isFifo,
@@ -92,6 +94,13 @@ function noteOn({ setNode, waiting }: LockSpec): string | undefined {
 /** The map names the fastest lock, also in a tie. */
 const WINNERS = winnersOf<LockSpec>({ section: 'map', over: MUTEX, prefer: () => false });
 
+function lacksTurns(found: Findings): string | undefined {
+  const rows = ['contended', 'crowded'].flatMap((section) => found.rows<LockSpec>(section, 'wasm', isFifo));
+  return rows.some(({ cell }) => isTooShortForFairness(cell))
+    ? `at least ${MIN_OPERATIONS_PER_THREAD} acquisitions per thread in a trial`
+    : undefined;
+}
+
 export default {
   name: 'locks',
   title: 'Locks',
@@ -158,6 +167,7 @@ export default {
           id: 'fifo-is-fair',
           title: 'FIFO locks are fair',
           law: 'no thread acquires the lock twice while another waits',
+          lacks: lacksTurns,
           holds: [
             { rows: { subjects: isFifo }, quantity: FAIRNESS, is: { above: 0.95 } },
             { rows: { subjects: isFifo, section: 'crowded' }, quantity: FAIRNESS, is: { above: 0.95 } },
@@ -270,7 +280,7 @@ export default {
       title: 'Throughput by thread count',
       question:
         'How does the throughput of one lock change with the number of threads, with an empty critical section?',
-      law: 'a lock serializes its threads: more threads never make it faster, and some locks collapse when CPUs run out',
+      law: 'a lock serializes its threads: several threads are no faster than one, and some locks collapse when CPUs run out',
       scenario: 'contended',
       subjects: (lock) =>
         isFutex(lock) ||

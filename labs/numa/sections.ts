@@ -38,7 +38,7 @@ import {
   walkersOn,
   walkersPerCache,
 } from './sites.ts';
-import { BANDWIDTH, CONTENDED, HANDOFF, LOAD } from './takeaways.ts';
+import { BANDWIDTH, CONTENDED, HANDOFF, LOAD, subjectsOf } from './takeaways.ts';
 
 /** 64 MiB for each thread: twice an L3 cache of 32. */
 const REGION_LINES = 1_048_576;
@@ -150,8 +150,8 @@ export const SECTIONS: readonly SectionSpec[] = [
       {
         question: 'How much slower is a lock handoff between nodes?',
         figures: handoffContrast,
-        sentence: (figures) =>
-          `A lock handoff takes ${statedValue(figures[0])} as long between NUMA nodes as within one: ${bothValues(figures)}`,
+        sentence: (figures, found) =>
+          `With ${subjectsOf(figures[0], found)[0]}, a lock handoff takes ${statedValue(figures[0])} as long between NUMA nodes as within one: ${bothValues(figures)}`,
       },
     ],
     claims: [

@@ -15,7 +15,7 @@ import {
   remoteOverLocal,
 } from './nodes.ts';
 
-function subjectsOf({ cells }: Figure, { record }: Findings): string[] {
+export function subjectsOf({ cells }: Figure, { record }: Findings): string[] {
   return cells.map((id) => cellsOf(record).get(id)?.subject ?? id);
 }
 

@@ -1,4 +1,6 @@
 import type { Params, RegisterSpec, RwLockSpec } from '../../src/contract.ts';
+import { counted } from '../../src/io/counted.ts';
+import { duration } from '../../src/io/quantity.ts';
 import { FOR_MODULES } from '../../src/lab/advise.ts';
 import { type ClaimSpec, fewerCpusThan, type TakeawaySpec } from '../../src/lab/claims.ts';
 import { weigh } from '../../src/lab/conclude.ts';
@@ -25,6 +27,7 @@ import type { Cell, Figure } from '../../src/results/format/schema.ts';
 import { exactDuration } from '../../src/results/param-text.ts';
 import { backendName } from '../../src/results/series-style.ts';
 import { cellsOf } from '../../src/results/words.ts';
+import { median } from '../../src/stats/median.ts';
 
 /** To be used: a read returns what one write wrote. */
 const isWhole = (register: RegisterSpec) => register.values === 'whole' && register.control === undefined;
@@ -80,15 +83,18 @@ function pacesOf({ effort }: SweepContext, register: RegisterSpec): readonly Par
 /** In FIFO order, or readers and writers in turn. */
 const isInTurn = (lock: RwLockSpec) => lock.prefers === 'arrival' || lock.prefers === 'phases';
 const TORN = countOf('tornReads', 'torn-reads-in-all-trials');
-/** From one write to the next. */
+/** From one write to the next; a trial's length if it had none. */
 const WRITE_INTERVAL = medianOf(
   'write-interval',
   'ns',
-  ({ durationNs, figures }) => durationNs / (figures?.writes ?? 0),
+  ({ durationNs, figures }) => durationNs / Math.max(1, figures?.writes ?? Number.NaN),
 );
 
 /** Writers within this factor keep the same pace. */
 const MAX_PACE_RATIO = 1.1;
+
+/** With fewer in a trial, its length decides the interval. */
+const MIN_WRITES = 5;
 
 const LATE_WRITERS: TakeawaySpec<RegisterSpec> = {
   figures: (found) =>
@@ -98,9 +104,15 @@ const LATE_WRITERS: TakeawaySpec<RegisterSpec> = {
   sentence(figures, { record }) {
     const paces = figures.map((figure) => {
       const cell = cellsOf(record).get(figure.cells[0]) as Cell;
-      return `${figureValue(figure)} with ${cell.subject} in ${backendName(cell)}`;
+      const writes = Math.max(...cell.trials.map(({ figures }) => figures?.writes ?? 0));
+      const trialNs = median(cell.trials.map(({ durationNs }) => durationNs));
+      const pace =
+        writes < MIN_WRITES
+          ? `began at most ${counted(writes, 'write')} per trial of about ${duration(trialNs)}`
+          : `wrote only every ${figureValue(figure)}`;
+      return `${cell.subject} in ${backendName(cell)} ${pace}`;
     });
-    return `The comparison is unequal, because a slow writer disturbs its readers less: a write completed only every ${listed(paces)}`;
+    return `The comparison is unequal, because a slow writer disturbs its readers less: ${listed(paces)}`;
   },
 };
 

@@ -160,7 +160,7 @@ export default {
       id: 'unit-length',
       title: 'Length of a unit',
       question: 'How long must a unit be for several threads to beat one?',
-      law: 'time per unit = (length + the cost of claiming it) / threads, and several threads win once that is below the length; a claim involves cache-line transfers with a shared index, and costs almost nothing with equal shares',
+      law: 'time per unit = (length + the cost of claiming it) / threads, and several threads win once that is below the length; a claim involves cache-line transfers with a shared index, and costs almost nothing with equal shares. A shared index serves one claim at a time, so with short units a claim also waits for those of the other threads',
       scenario: 'units',
       isIndependent: hasLongUnits,
       subjects: (dispatch) =>
@@ -197,7 +197,7 @@ export default {
         {
           id: 'breaks-even',
           title: 'With units of 100 µs, dividing the work through shared memory beats one thread',
-          law: 'claiming a unit costs well below a microsecond, which 100 µs of work outweigh',
+          law: 'unless claims queue up, one costs well below a microsecond, which 100 µs of work outweigh',
           holds: [
             {
               rows: { subjects: isDivided, params: { unitNs: LONG_UNIT_NS }, take: 'each' },

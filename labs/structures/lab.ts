@@ -285,9 +285,9 @@ export default {
     }),
     sectionFor('stack', {
       id: 'stack-seldom',
-      title: 'Stack under light load',
+      title: 'Stack with think time',
       question: 'With how much work between two calls does the choice of stack stop mattering?',
-      law: 'a thread’s time per call = work + the call itself; the longer the work, the less often two threads contend',
+      law: 'a thread’s time per call = work + the call itself; contention falls only once the work is long enough that the threads together no longer saturate the stack',
       scenario: 'pairs',
       effort: 'default',
       subjects: isOwn,

@@ -4,12 +4,10 @@ import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import { counted } from '../../src/io/counted.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { duration, singular } from '../../src/io/quantity.ts';
-import { hasLowOverlap } from '../../src/results/model-error.ts';
 import { type SectionSummary, type SummaryRow, summarize } from '../../src/results/summary.ts';
 
 const MEANING = `On *simulated* machines, a [cache-coherence model](guide/simulated.md) times the same algorithms on many more CPUs. Compare simulated values only
-with each other. Core-to-core latencies are inputs of the model, not results. An asterisk marks a value that
-[short trials](guide/simulated.md#short-trials) can distort.`;
+with each other. Core-to-core latencies are inputs of the model, not results.`;
 
 /** @param titles - of the labs, by name. */
 export function renderSimulated(simulated: readonly GalleryRecord[], titles: ReadonlyMap<string, string>): string {
@@ -43,7 +41,7 @@ function renderSweep({ rows }: SectionSummary): string {
 }
 
 function timeOf(row: SummaryRow | undefined): string {
-  return row?.perOpNs ? `${duration(row.perOpNs)}${hasLowOverlap(row.cell) ? '\\*' : ''}` : '–';
+  return row?.perOpNs ? duration(row.perOpNs) : '–';
 }
 
 function longestWait(row: SummaryRow | undefined): string {

@@ -96,7 +96,7 @@ const CONDITIONS: readonly string[] = ['Node.js', 'Pinning', 'Hypervisor', 'Syst
 
 /** docs/guide/simulated.md, "The model", has the details. */
 const MODEL_LIMITS =
-  'The built-in simulated machines share one set of instruction costs, so their one-thread results, apart from memory latency, say nothing about the processors that they are named after. With SMT, atomic operations and work of a fixed duration keep their full speed in the model, so in such cases each hardware thread counts as a full core.';
+  'Costs between sockets are barely validated. The built-in simulated machines share one set of instruction costs, so their one-thread results, apart from memory latency, say nothing about the processors that they are named after. With SMT, atomic operations and work of a fixed duration keep their full speed in the model, so in such cases each hardware thread counts as a full core.';
 
 /** What limits the answer so much that it stands beside it. */
 export function caveats(comparison: LabComparison): string[] {

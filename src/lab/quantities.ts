@@ -3,7 +3,7 @@ import { FEWEST_BLOCKS } from '../results/doubts.ts';
 import type { Cell, LabResult, Trial } from '../results/format/schema.ts';
 import { readLatency } from '../results/latency.ts';
 import type { Ratio, SummaryRow } from '../results/summary.ts';
-import { threadOps } from '../results/thread-shares.ts';
+import { isTooShortForFairness, threadOps } from '../results/thread-shares.ts';
 import { type BootstrapOptions, bootstrapMedian } from '../stats/bootstrap.ts';
 import { jainIndex } from '../stats/jain.ts';
 import { median } from '../stats/median.ts';
@@ -94,8 +94,13 @@ function tailOf({ cell }: SummaryRow): Ratio | null {
   return { estimate, low: latency.at(low), high: latency.at(high) };
 }
 
+const JAIN = medianOf('jain', '', (trial) => (trial.ops === 0 ? Number.NaN : jainIndex(threadOps(trial))));
+
 /** Jain's index of what the threads got: 1 is fair. */
-export const FAIRNESS = medianOf('jain', '', (trial) => (trial.ops === 0 ? Number.NaN : jainIndex(threadOps(trial))));
+export const FAIRNESS: Quantity = {
+  ...JAIN,
+  measure: (found, row, than) => (isTooShortForFairness(row.cell) ? null : JAIN.measure(found, row, than)),
+};
 
 /** Which part of its operations a trial counted under `figure`. */
 export function shareOf(figure: string, id: string): Quantity {

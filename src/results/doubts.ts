@@ -8,10 +8,16 @@ import { duration, percent, times } from '../io/quantity.ts';
 import { bimodal } from '../stats/bimodal.ts';
 import { coefficientOfVariation } from '../stats/coefficient-of-variation.ts';
 import { detectDrift } from '../stats/drift.ts';
-import { median } from '../stats/median.ts';
 import { countOutliers } from '../stats/outliers.ts';
 import type { Cell, LabResult, Trial } from './format/schema.ts';
-import { hasLowOverlap, MIN_SIMULATED_OVERLAP, medianOverlap } from './model-error.ts';
+import {
+  hasFewOperations,
+  hasLowOverlap,
+  MIN_SIMULATED_OPERATIONS,
+  MIN_SIMULATED_OVERLAP,
+  medianOperations,
+  medianOverlap,
+} from './model-error.ts';
 import { isMisplaced, memoryDoubt, pinningDoubt } from './placement-doubts.ts';
 import { cpusOf } from './usable-cpus.ts';
 import { cellValues, isEmpty } from './value.ts';
@@ -65,7 +71,8 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'placement/unverified': 'pinning was not confirmed',
   'placement/memory-misplaced': 'the kernel reported memory on another NUMA node than the requested one',
   'placement/memory-unverified': 'the NUMA node of the memory was not confirmed',
-  'simulation/overlap': `the threads ran together for less than ${percent(MIN_SIMULATED_OVERLAP)} of the median trial; the time in which they stop one by one distorts the value`,
+  'simulation/overlap': `the threads ran together for less than ${percent(MIN_SIMULATED_OVERLAP)} of the median trial; the time in which they start or stop one by one can distort the value`,
+  'simulation/few-operations': `the median trial had fewer than ${MIN_SIMULATED_OPERATIONS} operations, so the value is coarse`,
   'tour/sampled': 'each trial visited other pairs of CPUs; spread and interval are those of the sample',
   'stats/few-blocks': `fewer than ${FEWEST_BLOCKS} blocks, so no interval and no verdict`,
   'stats/no-progress': 'a trial completed no operation or took no measurable time, so no ratio',
@@ -87,11 +94,12 @@ export function findDoubts(cell: Cell, record: LabResult): Doubt[] {
   // Where the result is what happened, trials may differ in speed.
   const isTimed = cell.outcomes === undefined;
   add('simulation/overlap', hasLowOverlap(cell) ? `${percent(medianOverlap(cell))} in the median trial` : null);
+  add('simulation/few-operations', hasFewOperations(cell) ? `${medianOperations(cell)} in the median trial` : null);
   if (cell.simulated || cell.simulatedNetwork) return doubts; // virtual time has no noise
   if (stalled === 0 && isTimed) shapeDoubts(cell, values, add);
   add('noise/short-trial', shortest(trials));
   add('noise/preempted', preempted(trials));
-  add('noise/overlap', leastOverlap(trials));
+  add('noise/overlap', leastOverlap(cell));
   add(
     'noise/warm-up',
     cell.warmup.steady || !isTimed ? null : `after ${cell.warmup.trials} warm-up trials in all blocks`,
@@ -145,13 +153,12 @@ function preempted(trials: readonly Trial[]): string | null {
   return longest === 1 ? `${of} with involuntary switches` : `${of}, up to ${percent(longest)} of the time`;
 }
 
-function leastOverlap(trials: readonly Trial[]): string | null {
-  const overlaps = trials.map((trial) => trial.overlap ?? 1);
-  if (trials.some(isSliced)) {
-    const usual = median(overlaps);
+function leastOverlap(cell: Cell): string | null {
+  if (cell.trials.some(isSliced)) {
+    const usual = medianOverlap(cell);
     return usual < MIN_SLICED_OVERLAP ? `${percent(usual)} in the median trial` : null;
   }
-  const least = Math.min(...overlaps);
+  const least = Math.min(...cell.trials.map((trial) => trial.overlap ?? 1));
   return least < MIN_OVERLAP ? `${percent(least)} in the worst trial` : null;
 }
 

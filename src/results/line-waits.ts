@@ -1,5 +1,6 @@
 /** Which cache lines the threads of a simulated machine wait for; no real machine reports it. */
 
+import { counted } from '../io/counted.ts';
 import { duration, percent, singular } from '../io/quantity.ts';
 import { cellName } from './cell-name.ts';
 import type { Cell } from './format/schema.ts';
@@ -31,13 +32,19 @@ export function lineWaits(summary: SectionSummary): LineWaits[] {
     .sort((a, b) => a.ns - b.ns);
 }
 
-/** @param waits - in order, at least one. */
-export function waitsSentence(waits: readonly LineWaits[]): string {
-  const account = ({ lines, ns }: LineWaits) =>
-    `${duration(ns)}, ${percent(lines[0].ns / ns)} of it for ${lines[0].name}`;
+/** @param waits - of the summary, at least one. */
+export function waitsSentence(waits: readonly LineWaits[], { rows }: SectionSummary): string {
+  const account = ({ name, lines, ns }: LineWaits) =>
+    `${duration(ns)} with ${name} (${percent(lines[0].ns / ns)} of it for ${lines[0].name})`;
   const [least] = waits;
   const most = waits[waits.length - 1];
-  const operation = singular(least.cell.metric.ops);
-  if (most === least) return `Per ${operation}, simulated threads together wait ${account(least)}.`;
-  return `Together, simulated threads wait least per ${operation} with ${least.name}: ${account(least)}; most with ${most.name}: ${account(most)}.`;
+  const { threads, metric } = least.cell;
+  const isSameCount = waits.every(({ cell }) => cell.threads === threads);
+  const who = isSameCount ? counted(threads, 'simulated thread') : 'the simulated threads';
+  const range = most === least ? `is ${account(least)}` : `ranges from ${account(least)} to ${account(most)}`;
+  const without = rows.filter(({ failure }) => failure === null).length - waits.length;
+  const omitted = without > 0 ? ` This leaves out ${counted(without, 'case')} without stalls.` : '';
+  const isSampled = least.cell.trials.some(({ value }) => value !== undefined);
+  const untimed = isSampled ? ' Stalls are counted in the whole benchmark loop, not only in its timed part.' : '';
+  return `The total stall time of ${who} per ${singular(metric.ops)} ${range}.${untimed}${omitted}`;
 }

@@ -20,9 +20,20 @@ export function medianOverlap({ trials }: Cell): number {
   return trials.length === 0 ? 1 : median(trials.map(({ overlap }) => overlap ?? 1));
 }
 
-/** A simulated trial lasts about a millisecond, so the time that many threads need to stop can be much of it. */
+/** A simulated trial lasts about a millisecond, so the time that many threads need to start or stop can be much of it. */
 export function hasLowOverlap(cell: Cell): boolean {
   return cell.simulated === true && medianOverlap(cell) < MIN_SIMULATED_OVERLAP;
+}
+
+/** With fewer, one operation more or less changes a trial's value by over 5 %. */
+export const MIN_SIMULATED_OPERATIONS = 20;
+
+export function medianOperations({ trials }: Cell): number {
+  return median(trials.map(({ ops }) => ops));
+}
+
+export function hasFewOperations(cell: Cell): boolean {
+  return cell.simulated === true && cell.trials.length > 0 && medianOperations(cell) < MIN_SIMULATED_OPERATIONS;
 }
 
 /** What limits the results of simulated runs. */
@@ -33,7 +44,7 @@ export function simulationNotice(runs: readonly LabResult[]): string {
     MODEL_ERROR_SENTENCE,
     runs.some(({ machine }) => (machine.topology.packages ?? 1) > 1) && 'Costs between sockets are barely validated.',
     overlaps.length > 0 &&
-      `Short trials can distort ${overlaps.length} of ${counted(cells.length, 'case')} further: all threads ran together for as little as ${percent(Math.min(...overlaps))} of a trial.`,
+      `Short trials can distort ${overlaps.length} of ${counted(cells.length, 'case')} further: all threads ran together for as little as ${percent(Math.min(...overlaps))} of a case’s median trial.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -1,6 +1,6 @@
 /** Scaling laws fitted to cells that differ in their number of threads only, in words and as lines of a chart. */
 
-import { significant } from '../io/quantity.ts';
+import { percent, significant } from '../io/quantity.ts';
 import type { Interval } from '../stats/interval.ts';
 import { FEWEST_COUNTS, fitScaling, type ScalingFit, type ScalingLaw, throughputAt } from '../stats/scaling-fit.ts';
 import type { Cell, LabResult } from './format/schema.ts';
@@ -37,23 +37,31 @@ function hasOwnCores({ threads, placement }: Cell, record: LabResult): boolean {
   return new Set(placement.cpus.map((cpu) => coreOf.get(cpu ?? -1) ?? cpu)).size === threads;
 }
 
-export function lawSentence(name: string, { sigma, kappa, peak }: ScalingFit): string {
+export function lawSentence(name: string, { sigma, kappa, peak, range, maxResidual }: ScalingFit): string {
   const fits = `The Universal Scalability Law fits ${name} with a contention of ${share(sigma.estimate)}`;
+  const quality = `The fit covers ${range[0]} to ${range[1]} threads, and misses their throughputs by up to ${percent(maxResidual)}.`;
   return peak === null
-    ? `${fits}; no coherency cost is proven, so no peak is predicted.`
-    : `${fits} and a coherency cost of ${share(kappa.estimate)} per pair of threads, which predicts a peak at ${whole(peak.estimate)} threads with a core each.`;
+    ? `${fits}; no coherency cost is proven, so no peak is predicted. ${quality}`
+    : `${fits} and a coherency cost of ${share(kappa.estimate)} per pair of threads, which predicts a peak at ${Math.round(peak.estimate) === 1 ? '1 thread' : `${whole(peak.estimate)} threads with a core each`}. ${quality}`;
 }
 
-export const LAW_COLUMNS = ['contention σ', 'coherency κ', 'peak at N threads', 'serial part (Amdahl)'];
+export const LAW_COLUMNS = [
+  'contention σ',
+  'coherency κ',
+  'peak at N threads',
+  'serial part (Amdahl)',
+  'largest USL residual',
+];
 
 export function lawTexts(fit: ScalingFit | null): string[] {
   if (fit === null) return LAW_COLUMNS.map(() => '–');
-  const { sigma, kappa, peak, serial } = fit;
+  const { sigma, kappa, peak, serial, maxResidual } = fit;
   return [
     withRange(sigma, share),
     withRange(kappa, share),
     peak ? withRange(peak, whole) : '–',
     serial.estimate > 1 ? '–' : withRange(serial, share), // slower than one thread, which Amdahl's law cannot describe
+    percent(maxResidual),
   ];
 }
 

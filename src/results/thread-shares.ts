@@ -1,6 +1,14 @@
 import { jainIndex } from '../stats/jain.ts';
 import { median } from '../stats/median.ts';
 import type { Cell, Trial } from './format/schema.ts';
+import { medianOperations } from './model-error.ts';
+
+/** With fewer, even round robin can have a Jain's index below 0.99, since counts are whole numbers. */
+export const MIN_OPERATIONS_PER_THREAD = 5;
+
+export function isTooShortForFairness(cell: Cell): boolean {
+  return cell.trials.length > 0 && medianOperations(cell) < MIN_OPERATIONS_PER_THREAD * cell.threads;
+}
 
 /** How the operations of a trial were shared among its threads, in no particular order. */
 export function threadOps({ rankedOps, perThread }: Trial): number[] {

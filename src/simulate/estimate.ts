@@ -103,7 +103,7 @@ async function shortTrial(open: SimulatedCell, trialMs: number, limitMs: number,
   const eventsPerNs = (last.events - half.events) / Math.max(1, last.ns - half.ns);
   const msPerEvent = (last.ms - half.ms) / (last.events - half.events);
   // Threads finish their job before they stop, which may cover the rest of the trial.
-  const stoppingEvents = (measured(threads, 0, 0).durationNs - last.ns) * eventsPerNs;
+  const stoppingEvents = Math.max(0, measured(threads, 0, 0).durationNs - last.ns) * eventsPerNs;
   const left = Math.max(0, last.eventsLeft(eventsPerNs) - stoppingEvents);
   const coldMs = Math.max(0, half.ms - half.events * msPerEvent);
   return { leftMs: Math.min(left, MOST_EVENTS) * msPerEvent - coldMs, fails: left > MOST_EVENTS };

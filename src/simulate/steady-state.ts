@@ -15,6 +15,7 @@ const WARMUP_SHARE = 0.1;
 const MIN_WARMUP_OPERATIONS = 2;
 const MIN_OPERATIONS = 32;
 
+/** Times are whole nanoseconds, as in a result file. */
 export interface WindowObserver {
   open(now: number): void;
   close(now: number): void;
@@ -82,7 +83,7 @@ export class SteadyState {
     this.#phase = 'open';
     this.#openedAtNs = now;
     this.#minOperations = this.#operations + this.#threads * MIN_OPERATIONS;
-    for (const observer of this.#observers) observer.open(now);
+    for (const observer of this.#observers) observer.open(Math.round(now));
     return true;
   }
 
@@ -92,6 +93,6 @@ export class SteadyState {
     if (now >= this.#dueAtNs && this.#operations >= this.#minOperations) this.#control[STOP] = 1;
     if (this.#control[STOP] === 0) return;
     this.#phase = 'closed';
-    for (const observer of this.#observers) observer.close(now);
+    for (const observer of this.#observers) observer.close(Math.round(now));
   }
 }

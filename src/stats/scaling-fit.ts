@@ -24,6 +24,8 @@ export interface ScalingFit {
   /** The fewest and the most threads measured. */
   readonly range: readonly [from: number, to: number];
   readonly law: ScalingLaw;
+  /** The largest difference between the law and a median, relative to that median. */
+  readonly maxResidual: number;
   readonly sigma: Interval;
   readonly kappa: Interval;
   /** The number of threads with the highest throughput; `null` where kappa may be 0, as throughput then has no peak. */
@@ -80,6 +82,7 @@ export function fitScaling(points: readonly ScalingPoint[], options: BootstrapOp
   return {
     range: [Math.min(...threads), most],
     law,
+    maxResidual: Math.max(...threads.map((count, at) => Math.abs(throughputAt(law, count) / observed[at] - 1))),
     sigma: percentileInterval(law.sigma, sigmas, level),
     kappa,
     peak: peak !== null && Number.isFinite(peak.high) ? peak : null,

@@ -1,16 +1,21 @@
 /** The published simulations are physically possible, and say what limits them. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import locks from '../../labs/locks/lab.ts';
 import { simulatedPaths } from '../../src/cli/lab/gallery.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
+import { conclude } from '../../src/lab/conclude.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { findDoubts } from '../../src/results/doubts.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { MODEL_ERROR_SENTENCE, simulationNotice } from '../../src/results/model-error.ts';
+import { TOO_LONG_TO_SIMULATE } from '../../src/results/not-measured.ts';
+import { placementSentence } from '../../src/results/placement-span.ts';
 import { summarize } from '../../src/results/summary.ts';
 import { takeawaysOf } from '../../src/results/words.ts';
+import { subjects } from './invented-runs.ts';
 
 const runsIn = (path: string) => readResults(readResultFile(join(PROJECT, path))).runs;
 const runOf = (machine: string, file: string, name = file) =>
@@ -24,23 +29,50 @@ async function viewOf(record: LabResult, name: string) {
 
 test.each(simulatedPaths())('in %s, no thread runs or stalls for longer than its trial', (path) => {
   for (const { id, trials, threads, pairs, lines = [] } of runsIn(path).flatMap(({ cells }) => cells)) {
-    const { durationNs, ops, perThread } = trials.at(-1)!;
+    const [durationNs, ops] = (['durationNs', 'ops'] as const).map((key) =>
+      trials.reduce((sum, one) => sum + one[key], 0),
+    );
     const stalledNs = ops * lines.reduce((sum, { ns }) => sum + ns, 0);
-    expect(Math.max(...perThread.map(({ cpuNs }) => cpuNs!)) / durationNs, id).toBeLessThan(1.01);
+    for (const trial of trials)
+      expect(Math.max(...trial.perThread.map(({ cpuNs }) => cpuNs!)) / trial.durationNs, id).toBeLessThan(1.01);
     expect(stalledNs / (threads * durationNs), id).toBeLessThan(1.01);
     if (pairs) expect(lines, id).toEqual([]);
   }
 });
 
-test('cases that short trials distort are marked, and have no fairness index', async () => {
-  const record = runOf('xeon-2s', 'suite', 'locks');
-  const cell = record.cells.find(({ subject, threads }) => subject === 'tas' && threads === 88)!;
-  expect(findDoubts(cell, record)).toMatchObject([{ code: 'simulation/overlap' }]);
-  expect(simulationNotice([record])).toMatch(/sockets are barely validated. Short trials can distort \d+ of/);
+test('cases that short trials distort are marked', () => {
+  const codes = (record: LabResult) => record.cells.flatMap((cell) => findDoubts(cell, record).map(({ code }) => code));
+  const speedup = runOf('xeon-2s', 'suite', 'speedup');
+  expect(codes(speedup)).toContain('simulation/overlap');
+  expect(codes(runOf('xeon-4s', 'counters'))).toEqual(['simulation/few-operations']);
+  expect(codes(runOf('xeon-4s', 'suite', 'locks'))).toEqual([]);
+  expect(simulationNotice([speedup])).toMatch(/barely validated. Short trials can distort \d+ of.*median trial/);
   expect(simulationNotice([runOf('desktop', 'suite', 'locks')])).toBe(MODEL_ERROR_SENTENCE);
-  const { sentence, table } = await viewOf(record, 'fairness');
-  expect(sentence).toMatch(/^The cases shown are fair.*too short to show fairness/);
-  expect(table?.rows.map(([name]) => name)).toEqual(['ticket']);
+});
+
+test('one or two acquisitions per thread say nothing about fairness', async () => {
+  const record = runOf('laptop', 'suite', 'locks');
+  const crowded = { ...record, sections: record.sections.filter(({ id }) => id === 'crowded') };
+  expect((await viewOf(crowded, 'fairness')).sentence).toContain('leaves out ticket: the trials were too short');
+  expect(record.claims.find(({ id }) => id === 'fifo-is-fair')?.needs).toContain('5 acquisitions per thread');
+  expect((await viewOf(runOf('xeon-2s', 'suite', 'locks'), 'fairness')).sentence).toContain('short-term fairness');
+});
+
+test('a sweep that reaches another socket says so, also of its fit', async () => {
+  const placementOf = (record: LabResult) =>
+    placementSentence(
+      summarize(record)[0].rows.map(({ cell }) => cell),
+      record,
+    );
+  const stacks = runOf('xeon-4s', 'structures');
+  expect(placementOf(stacks)).toBe('Placement: 2, 4 and 8 threads use 1 socket; 16 threads use 2 sockets.');
+  expect((await viewOf(stacks, 'scaling')).sentence).toMatch(
+    /by up to [\d.]+ %. These cases use from 1 socket to 2 sockets/,
+  );
+  expect(placementOf(runOf('desktop', 'suite', 'counters'))).toMatch(
+    /32 threads use 16 cores \(SMT\) and 2 L3 caches. In the model/,
+  );
+  expect(placementOf(runOf('xeon-4s', 'numa'))).toBe('');
 });
 
 test('no fitted share exceeds 100 %', async () => {
@@ -49,12 +81,19 @@ test('no fitted share exceeds 100 %', async () => {
 });
 
 test('sections say what makes their comparison unequal or void', () => {
-  expect(takeaways(runOf('xeon-4s', 'rwlocks'))).toMatch(/a write completed only every .* with left-right/);
-  expect(takeaways(runOf('xeon-4s', 'barriers'))).toContain('include the benchmark’s own check');
+  expect(takeaways(runOf('xeon-4s', 'rwlocks'))).toMatch(/left-right in simulation began at most 1 write/);
   expect(takeaways(runOf('xeon-2s', 'suite', 'numa'))).toContain('does not model memory bandwidth');
 });
 
 test('a case that takes too long to simulate is not blamed on --quick', () => {
-  const { claims } = runOf('laptop', 'suite', 'locks');
+  const record = runOf('laptop', 'suite', 'locks');
+  const { id: what } = record.cells.find(({ subject, threads }) => subject === 'ticket' && threads === 64)!;
+  const abandoned = {
+    ...record,
+    cells: record.cells.filter(({ id }) => id !== what),
+    sections: record.sections.map((section) => ({ ...section, cells: section.cells.filter((id) => id !== what) })),
+    notMeasured: [{ what, reason: TOO_LONG_TO_SIMULATE }],
+  };
+  const { claims } = conclude(locks, abandoned, subjects);
   expect(claims.find(({ id }) => id === 'spinning-queues-collapse')?.needs).toContain('takes too long to simulate');
 });

@@ -76,7 +76,7 @@ export default {
     'each thread needs a number of its own: threads that share one lose additions',
     'a read is exact only after the reader has synchronized with the adding threads; before that it may be stale',
     'a read costs one load, and often a line transfer, per thread',
-    '256 bytes per thread',
+    '256 bytes reserved per thread',
   ],
   sources: [
     {

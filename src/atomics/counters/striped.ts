@@ -79,7 +79,7 @@ export default {
   restrictions: [
     'a read during additions may return a value that the counter never had',
     'a read costs one load, and often a line transfer, per cell',
-    '256 bytes per cell',
+    '256 bytes reserved per cell',
     'at most 64 cells, so more than 64 threads contend for them',
   ],
   sources: [

@@ -127,9 +127,9 @@ function printCode(output: Output, code: string | undefined): void {
 
 /** Why a simulated machine with many threads is as slow as it is. */
 function printWaits(output: Output, sections: readonly SectionSummary[]): void {
-  const [sweep] = sections.filter(({ section }) => section.x === 'threads');
-  const waits = sweep ? lineWaits(atLastStep(sweep)) : [];
-  if (waits.length > 0) paragraph(output, `${sweep.section.title}: ${waitsSentence(waits)}\n`);
+  const [sweep] = sections.filter(({ section }) => section.x === 'threads').map(atLastStep);
+  const waits = sweep ? lineWaits(sweep) : [];
+  if (waits.length > 0) paragraph(output, `${sweep.section.title}: ${waitsSentence(waits, sweep)}\n`);
 }
 
 /** The report leads to the rest; where something is missing, all that there is is named. */

@@ -4,6 +4,7 @@ import { duration, percent, significant } from '../../io/quantity.ts';
 import type { CpuOrder } from '../../results/cpu-order.ts';
 import { type Pair, spreadOf, type Tour } from '../../results/pair-matrix.ts';
 import { median } from '../../stats/median.ts';
+import { greatest, smallest } from './extremes.ts';
 import type { TextTwin } from './view.ts';
 
 const MOST_COLUMNS = 16;
@@ -48,8 +49,7 @@ function digest(tours: readonly Tour[], cpus: readonly number[]): TextTwin {
 
 function line(name: string, pairs: readonly Pair[], whereOf: (pair: Pair) => string): string[] {
   if (pairs.length === 0) return [name, '0', '–', '–', '–'];
-  const sorted = [...pairs].sort((a, b) => a.ns - b.ns);
-  const [nearest, farthest] = [sorted[0], sorted[sorted.length - 1]];
+  const [nearest, farthest] = [smallest(pairs, ({ ns }) => ns), greatest(pairs, ({ ns }) => ns)];
   const at = (pair: Pair) => `${duration(pair.ns)} (${whereOf(pair)})`;
   const middle = withSpread(median(pairs.map(({ ns }) => ns)), spreadOf(pairs));
   return [name, String(pairs.length), at(nearest), at(farthest), middle];

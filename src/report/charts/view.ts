@@ -36,6 +36,8 @@ export interface View {
   readonly title: string;
   /** About the measurement rather than the algorithms: the page folds it. */
   readonly isDiagnostic?: boolean;
+  /** Explains a result without showing it, so a page does not open with it. */
+  readonly isSupporting?: boolean;
   /** It joins the values of the swept parameter by lines; with too few of them, the page shows its table instead. */
   readonly isCurve?: true;
   /** Names of views that always go with it. */

@@ -22,8 +22,8 @@ function renderSimulation(record: LabResult): Html {
   const { config } = record;
   return html`<ul class="plain">
 <li>The algorithms ran in virtual time on a model of the machine’s caches and scheduler. docs/guide/simulated.md describes the model and how its error was measured.</li>
-<li>The model has no TLB and no cache capacities, so remarks about them apply only to real hardware. SMT does not slow atomic operations or work of a fixed duration, so these can scale with hardware threads as if they were cores.</li>
-<li>Waits for cache lines are those of the last trial. A line without a named word counts towards the last named word before it, so one name can stand for a whole array.</li>
+<li>The model has no TLB and no cache capacities, so remarks about them apply only to real hardware. SMT does not slow atomic writes or work of a fixed duration, so these can scale with hardware threads as if they were cores.</li>
+<li>A cache line is named after the words in it. Lines without a named word, such as most of an array, count towards the last name before them (“SLOTS onwards”). A case’s value is a trimmed geometric mean of its trials, whereas stall times are not trimmed.</li>
 <li>Times and ratios have no confidence intervals, because those would cover only the variation between simulated trials, not the model’s error. That variation can be large for oversubscribed threads. Verdicts allow for it, so a value near its bound can be inconclusive, and the ranges of fitted parameters show it.</li>
 <li>${VERIFICATION}</li>
 <li>Differences below ${percent(noiseFloor(record).ratio)} are treated as equal.</li>
@@ -31,6 +31,7 @@ function renderSimulation(record: LabResult): Html {
 ${facts([
   ['Seed', String(config.seed)],
   ['Preset', config.effort],
+  ['Trials', trialsText(record.cells.filter(({ trials }) => trials.length > 0))],
 ])}`;
 }
 

@@ -30,7 +30,9 @@ export function mainChartOf(
   const ranking = lead.advice && rankingOf(lead.advice, record, summaries);
   if (ranking) return { ranking };
   const charts = summaries.flatMap((summary, at) =>
-    views[at].filter(({ isDiagnostic }) => !isDiagnostic).map((view) => ({ view, summary })),
+    views[at]
+      .filter(({ isDiagnostic, isSupporting }) => !isDiagnostic && !isSupporting)
+      .map((view) => ({ view, summary })),
   );
   const meant = sectionOf(lead, record);
   const own = charts.filter(({ summary }) => summary.section.id === meant);

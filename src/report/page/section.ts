@@ -5,16 +5,27 @@ import { hasPictures, renderPicture } from '../charts/picture.ts';
 import type { TextTwin, View, ViewResult } from '../charts/view.ts';
 
 /** A view that has been built, and its picture for readers without scripts. */
-export interface Shown extends Pick<View, 'title' | 'isDiagnostic'> {
+export interface Shown extends Pick<View, 'title' | 'isDiagnostic' | 'isSupporting'> {
   readonly id: string;
   readonly result: ViewResult;
   readonly image: string | null;
 }
 
-export function drawView(id: string, view: Pick<View, 'title' | 'isDiagnostic'>, result: ViewResult): Shown {
+export function drawView(
+  id: string,
+  view: Pick<View, 'title' | 'isDiagnostic' | 'isSupporting'>,
+  result: ViewResult,
+): Shown {
   const picture = result.chart === null || !hasPictures() ? null : renderPicture(result.chart).toString('base64');
-  const { title, isDiagnostic = false } = view;
-  return { id, title, isDiagnostic, result, image: picture === null ? null : `data:image/webp;base64,${picture}` };
+  const { title, isDiagnostic = false, isSupporting = false } = view;
+  return {
+    id,
+    title,
+    isDiagnostic,
+    isSupporting,
+    result,
+    image: picture === null ? null : `data:image/webp;base64,${picture}`,
+  };
 }
 
 /** What the page's scripts draw. */

@@ -5,14 +5,15 @@
  * thread would look fair.
  */
 
+import { counted } from '../../io/counted.ts';
 import { duration, percent, significant } from '../../io/quantity.ts';
 import { listed } from '../../results/advice-text.ts';
 import { cellName, sharedTraits } from '../../results/cell-name.ts';
 import { readLatency } from '../../results/latency.ts';
-import { hasLowOverlap } from '../../results/model-error.ts';
+import { hasLowOverlap, medianOperations } from '../../results/model-error.ts';
 import { seriesColour } from '../../results/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
-import { jainOf, threadOps } from '../../results/thread-shares.ts';
+import { isTooShortForFairness, jainOf, threadOps } from '../../results/thread-shares.ts';
 import { jainIndex } from '../../stats/jain.ts';
 import { median } from '../../stats/median.ts';
 import { linearAxis } from '../charts/axis.ts';
@@ -43,25 +44,31 @@ const MOST_PARTS = 8;
 const FAIR = 0.99;
 /** The largest of fewer samples says little about the longest wait, and can even be below the mean. */
 const MIN_SAMPLES = 1000;
+/** Per thread. */
+const MIN_LONG_TERM_OPERATIONS = 1000;
 const MAX_NAMED_CASES = 3;
-/** Every thread finishes a batch of operations after the stop, which hides starvation in a short trial. */
-const TOO_SHORT = 'the simulated trials were too short to show fairness';
+const TOO_SHORT = 'the trials were too short to show fairness';
 
 export default {
   name: 'fairness',
   title: 'Fairness',
   build(_record, _section, summary) {
-    const contests = contestsOf(summary);
-    const tooShort = contending(summary)
-      .filter(({ cell }) => hasLowOverlap(cell))
-      .map((row) => cellName(row, summary));
+    const { shown = [], short = [] } = Object.groupBy(contending(summary), ({ cell }) =>
+      hasLowOverlap(cell) || isTooShortForFairness(cell) ? 'short' : 'shown',
+    );
+    const contests = contestsOf(shown, summary);
+    const tooShort = short.map((row) => cellName(row, summary));
     if (contests.length === 0)
       return noChart(tooShort.length > 0 ? TOO_SHORT : 'no case with two threads or more has a result');
     const omitted = tooShort.length > 0 ? ` This leaves out ${listed(tooShort, MAX_NAMED_CASES)}: ${TOO_SHORT}.` : '';
     const most = Math.max(...contests.map(({ shares }) => shares.length));
     const notes = sharedTraits(summary);
     const chart = most > MOST_PARTS ? ranges(contests, notes) : stacks(contests, most, notes);
-    return { sentence: `${sentence(contests, summary)}${omitted}`, chart, table: table(contests) };
+    return {
+      sentence: `${sentence(contests, summary, short.length > 0)}${omitted}${shortTermCaveat(shown)}`,
+      chart,
+      table: table(contests),
+    };
   },
 } satisfies View;
 
@@ -76,11 +83,11 @@ function onlyReads({ cell }: SummaryRow): boolean {
 }
 
 /** The least fair first; equally fair ones stay in the section's order. */
-function contestsOf(summary: SectionSummary): Contest[] {
-  return contending(summary)
+function contestsOf(rows: readonly SummaryRow[], summary: SectionSummary): Contest[] {
+  return rows
     .flatMap((row): Contest[] => {
       const trials = row.cell.trials.filter((trial) => trial.ops > 0 && trial.perThread.length >= 2);
-      if (trials.length === 0 || hasLowOverlap(row.cell)) return [];
+      if (trials.length === 0) return [];
       const shares = sharesOf(medianTrials(trials.map(threadOps)));
       const waits = readLatency(row.cell);
       const name = cellName(row, summary);
@@ -111,17 +118,16 @@ function sharesOf(trials: readonly (readonly number[])[]): number[] {
   return sums.map((one) => one / total);
 }
 
-function sentence(contests: readonly Contest[], summary: SectionSummary): string {
+function sentence(contests: readonly Contest[], summary: SectionSummary, isPartial: boolean): string {
   const { rows } = summary;
   const cases = rows.some(onlyReads) && !contending(summary).some(onlyReads) ? 'cases with writers' : 'cases';
-  const isPartial = contending(summary).some(({ cell }) => hasLowOverlap(cell));
   const [{ name, shares, jain, isSliced }] = contests;
   const [most, least] = [shares[0], shares[shares.length - 1]].map(percent);
   const index = `Jain’s index ${jain.toFixed(3)}`;
   const fairness =
     jain >= FAIR
-      ? `${isPartial ? `The ${cases} shown` : `All ${cases}`} are fair in their median trial: ${index} or more.`
-      : `${name} is least fair: ${index}, ${least} to ${most} of the operations per thread${isSliced ? ' within a slice' : ''}.`;
+      ? `${isPartial ? `The ${cases} shown` : `All ${cases}`} are fair in their median trial: ${index}${jain.toFixed(3) === '1.000' ? '' : ' or more'}.`
+      : `${name} ${contests.length > 1 ? 'is least fair:' : 'has'} ${index}, ${least} to ${most} of the operations per thread${isSliced ? ' within a slice' : ''}.`;
   const timed = contests.flatMap(({ name, longestWaitNs: ns }) => (ns === null ? [] : [{ name, ns }]));
   if (timed.length === 0) return fairness;
   const longest = greatest(timed, ({ ns }) => ns);
@@ -130,6 +136,15 @@ function sentence(contests: readonly Contest[], summary: SectionSummary): string
   const omitted =
     sparse.length === 0 ? '' : ` The waits of ${listed(sparse, MAX_NAMED_CASES)} are left out: too few samples.`;
   return `${fairness} The longest sampled wait is ${duration(longest.ns)}, with ${longest.name}.${omitted} Only some ${sampled} are timed, so longer waits can be missed. A wait includes any time for which a thread was descheduled.`;
+}
+
+function shortTermCaveat(rows: readonly SummaryRow[]): string {
+  const perThread = rows
+    .filter(({ cell }) => cell.simulated && cell.threads > 1 && cell.trials.length > 0)
+    .map(({ cell }) => medianOperations(cell) / cell.threads);
+  const fewest = Math.min(...perThread);
+  if (fewest >= MIN_LONG_TERM_OPERATIONS) return '';
+  return ` This is short-term fairness: a case’s median trial has as few as ${counted(Math.round(fewest), 'operation')} per thread on average, and shares may even out over a longer time.`;
 }
 
 function hasFewSamples({ sampledWaits }: Waits): boolean {

@@ -11,13 +11,14 @@ const PARTS = ['longest', 'second', 'third'].map((label, part) => ({ label, colo
 export default {
   name: 'lines',
   title: 'Which cache lines threads wait for',
+  isSupporting: true,
   build(_record, _section, whole) {
     const summary = atLastStep(whole);
     const waits = lineWaits(summary);
     if (waits.length === 0) return noChart('only simulated machines report it');
     const operation = singular(waits[0].cell.metric.ops);
     return {
-      sentence: waitsSentence(waits),
+      sentence: waitsSentence(waits, summary),
       chart: stackedBars(PARTS, waits.map(barOf), [
         '% of the waiting time',
         `right: per ${operation}`,

@@ -66,7 +66,7 @@ function sentence(losses: readonly Loss[]): string {
     return `No addition was lost in ${exact === 1 ? 'the only case' : `any of ${exact} cases`}.`;
   const { name, share, least, most } = greatest(losses, (loss) => loss.share);
   const rest = exact === 0 ? '' : ` ${exact} of ${losses.length} cases lost none.`;
-  return `${name} loses the most: ${shareText(share)} of its additions (${shareText(least)} to ${shareText(most)} per trial).${rest}`;
+  return `${name} loses ${losses.length > 1 ? 'the most: ' : ''}${shareText(share)} of its additions (${shareText(least)} to ${shareText(most)} per trial).${rest}`;
 }
 
 function chart(losses: readonly Loss[]): ChartSpec {

@@ -9,6 +9,7 @@ import { sharedTraits } from '../../results/cell-name.ts';
 import type { Ratio } from '../../results/compare-cells.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { paramText } from '../../results/param-text.ts';
+import { spanOf } from '../../results/placement-span.ts';
 import { withDetails } from '../../results/row-label.ts';
 import { LAW_COLUMNS, lawLines, lawSentence, lawTexts, scalingLaws } from '../../results/scaling-laws.ts';
 import { costBounds, lineStyle, type Series, type SweptRow, seriesOf, sweptValues } from '../../results/series.ts';
@@ -62,7 +63,7 @@ export default {
     if (scaling === null) return noChart('fewer than two numbers of threads have a score');
     const { lines, frame } = scaling;
     const fitted = lines.find(({ fit }) => fit !== null);
-    const law = fitted?.fit ? ` ${lawSentence(fitted.series.name, fitted.fit)}` : '';
+    const law = fitted?.fit ? ` ${lawSentence(fitted.series.name, fitted.fit)}${placementCaveat(fitted, record)}` : '';
     return {
       sentence: `All threads together, on ${counted(frame.cpus, 'CPU')}; higher is better.${law}`,
       chart: chart(lines, frame, sharedTraits(summary)),
@@ -70,6 +71,14 @@ export default {
     };
   },
 } satisfies View;
+
+function placementCaveat({ points, fit }: Line, record: LabResult): string {
+  const fitted = points.filter(({ threads }) => fit !== null && threads <= fit.range[1]);
+  const domains = [...new Set(fitted.map(({ row }) => spanOf(row.cell, record)?.domains))];
+  return domains.length > 1
+    ? ` These cases use from ${domains[0]} to ${domains.at(-1)}, so the parameters mix the effects of thread count and distance.`
+    : '';
+}
 
 /** The chart in operations per second; `null` where the view's own is in those already. */
 export function scalingChart(record: LabResult, summary: SectionSummary): ChartSpec | null {

@@ -31,7 +31,7 @@ interface Axes {
   readonly y: string;
 }
 
-const TIE_RULE = ` A * marks a tie: another algorithm is within ${percent(MAX_TIE_RATIO - 1)} of the winner, and not significantly slower.`;
+const TIE_RULE = ` A * marks a tie: another algorithm is within ${percent(MAX_TIE_RATIO - 1)} of the winner, and not significantly slower by more than the noise floor.`;
 
 export default {
   name: 'winner-map',

@@ -13,7 +13,7 @@ const shown = { x: null, views: ['lines'] };
 test('lines: shares of the waiting time by cache line, the shortest wait first', async () => {
   const { sentence, datasets, table } = await build('lines', recordOf(cells, shown));
   expect(sentence).toMatch(
-    /^Together, simulated threads wait least per \w+ with mcs: 50\.0 ns, 60 % of it for NODES; most with ticket: 100 ns, 75 %/,
+    /of 2 simulated threads per \w+ ranges from 50\.0 ns with mcs \(60 % of it for NODES\) to 100 ns with ticket \(75 %/,
   );
   expect(datasets[0].data.map(({ figure }) => figure)).toEqual(['NODES 60', 'SERVING 75']);
   expect(table?.rows).toHaveLength(4);
@@ -21,7 +21,7 @@ test('lines: shares of the waiting time by cache line, the shortest wait first',
 
 test('lines: one subject is not compared', async () => {
   const { sentence } = await build('lines', recordOf(cells.slice(0, 1), shown));
-  expect(sentence).toMatch(/^Per \w+, simulated threads together wait 100 ns, 75 % of it for SERVING\.$/);
+  expect(sentence).toMatch(/per \w+ is 100 ns with ticket \(75 % of it for SERVING\)\.$/);
 });
 
 test('lines: a measured run has nothing to draw', async () => {
