@@ -38,16 +38,19 @@ export function spanOf({ placement, pairs }: Cell, record: LabResult): Span | nu
 /** Empty if the machine leaves no choice, or if the section compares placements, which its labels then name. */
 export function placementSentence(cells: readonly Cell[], record: LabResult): string {
   const contended = cells.filter(({ threads }) => threads > 1).sort((a, b) => a.threads - b.threads);
-  const spans = contended.map((cell) => spanOf(cell, record));
-  const byText = Map.groupBy(contended, (_, at) => spanText(spans[at]));
+  const byText = Map.groupBy(contended, (cell) => spanText(spanOf(cell, record)));
   const groups = [...byText].map(([text, own]) => ({ text, counts: [...new Set(own.map(({ threads }) => threads))] }));
   const all = groups.flatMap(({ counts }) => counts);
   const parts = groups
     .filter(({ text }) => text !== '')
     .map(({ text, counts }) => `${listed(counts.map(String))} threads use ${text}`);
   if (parts.length === 0 || new Set(all).size < all.length) return '';
-  const hasSimulatedSmt = contended.some(({ simulated }, at) => simulated && spans[at]?.sharedCores);
-  return `Placement: ${parts.join('; ')}.${hasSimulatedSmt ? ` ${SIMULATED_SMT}` : ''}`;
+  return `Placement: ${parts.join('; ')}.`;
+}
+
+/** Empty unless simulated threads shared a core. */
+export function smtCaveat(cells: readonly Cell[], record: LabResult): string {
+  return cells.some((cell) => cell.simulated && spanOf(cell, record)?.sharedCores) ? SIMULATED_SMT : '';
 }
 
 function spanText(span: Span | null): string {

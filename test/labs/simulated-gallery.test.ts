@@ -12,7 +12,7 @@ import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { MODEL_ERROR_SENTENCE, simulationNotice } from '../../src/results/model-error.ts';
 import { TOO_LONG_TO_SIMULATE } from '../../src/results/not-measured.ts';
-import { placementSentence } from '../../src/results/placement-span.ts';
+import { placementSentence, smtCaveat } from '../../src/results/placement-span.ts';
 import { summarize } from '../../src/results/summary.ts';
 import { takeawaysOf } from '../../src/results/words.ts';
 import { subjects } from './invented-runs.ts';
@@ -69,10 +69,11 @@ test('a sweep that reaches another socket says so, also of its fit', async () =>
   expect((await viewOf(stacks, 'scaling')).sentence).toMatch(
     /by up to [\d.]+ %. These cases use from 1 socket to 2 sockets/,
   );
-  expect(placementOf(runOf('desktop', 'suite', 'counters'))).toMatch(
-    /32 threads use 16 cores \(SMT\) and 2 L3 caches. In the model/,
-  );
+  expect(placementOf(runOf('desktop', 'suite', 'counters'))).toMatch(/32 threads use 16 cores \(SMT\) and 2 L3 caches/);
   expect(placementOf(runOf('xeon-4s', 'numa'))).toBe('');
+  const barriers = runOf('xeon-4s', 'barriers');
+  expect(smtCaveat(barriers.cells, barriers)).toContain('SMT slows neither');
+  expect(smtCaveat(stacks.cells, stacks)).toBe('');
 });
 
 test('no fitted share exceeds 100 %', async () => {

@@ -3,7 +3,7 @@ import { renderDocument } from '../../io/html/document.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { countsOutcomes } from '../../results/outcomes.ts';
-import { placementSentence } from '../../results/placement-span.ts';
+import { placementSentence, smtCaveat } from '../../results/placement-span.ts';
 import { MIN_CURVE_POINTS } from '../../results/series.ts';
 import type { SectionSummary } from '../../results/summary.ts';
 import { takeawaysOf } from '../../results/words.ts';
@@ -109,16 +109,14 @@ function renderSection(
   const tableOf = (view: Shown): Content =>
     view.result.chart !== null && view.result.table !== null && folded(`${view.title}, as a table`, twin(view));
   const table = measurementsTable(summary, record, first);
-  const placement = placementSentence(
-    rows.map(({ cell }) => cell),
-    record,
-  );
+  const cells = rows.map(({ cell }) => cell);
+  const placement = placementSentence(cells, record);
   const isAbove = rest.length < views.length || repeated !== undefined;
   const isBare = open === undefined && !isAbove;
   const isTableOpen = rows.some(({ failure }) => failure !== null) || (isBare && !countsOutcomes(summary));
   return html`<p class="question">${first.unsaid(section.question)}</p>
 ${takeawaysOf(record, section).map((text) => html`<p>${text}</p>`)}
-${placement !== '' && html`<p class="note">${placement}</p>`}
+${placement !== '' && html`<p class="note">${placement} ${first.unsaid(smtCaveat(cells, record))}</p>`}
 ${open === undefined && isAbove && html`<p>The <a href="#content">summary</a> has the chart of this section.</p>`}
 ${open !== undefined && [html`<p class="caption"><b>${open.title === title ? '' : open.title}</b></p>`, renderChartOrTable(title, open), sentence(open)]}
 ${isTableOpen && table}
