@@ -66,6 +66,11 @@ const isNumaAware = (lock: LockSpec) => lock.setNode !== undefined;
 const hasManyThreads = (context: SweepContext) => (mostPerCpu(context) ?? 0) >= MANY_THREADS;
 const hasNodes = ({ topology }: SweepContext) => new Set(topology.cpus.map(({ numa }) => numa)).size > 1;
 
+function isForLargerMachines(context: SweepContext, lock: LockSpec): boolean {
+  if (isNumaAware(lock)) return !hasNodes(context);
+  return isLinkedQueue(lock) && context.effort === 'quick' && !hasManyThreads(context);
+}
+
 /** A default run has time for four locks: with many threads, a queue lock takes the place of the ticket lock. */
 function mapOf(context: SweepContext, lock: LockSpec) {
   const isLeftOut = hasManyThreads(context) ? isPlainTicket(lock) : isLinkedQueue(lock);
@@ -135,13 +140,11 @@ export default {
       scenario: 'contended',
       subjects: (lock) =>
         isObject(lock) ||
-        isFutex(lock) ||
-        isPlainTicket(lock) ||
-        (isSharedLock(lock) &&
-          ((isUnfair(lock) && !lock.abandon) || isLinkedQueue(lock) || isNumaAware(lock) ? 'default' : 'thorough')),
+        isTextbook(lock) ||
+        (isSharedLock(lock) && ((isUnfair(lock) && !lock.abandon) || isNumaAware(lock) ? 'default' : 'thorough')),
       ...FOR_MODULES,
       sweep: (context, lock) =>
-        context.isBrief && isNumaAware(lock) && !hasNodes(context) ? [] : onePerCpu(context, [SHORT]),
+        context.isBrief && isForLargerMachines(context, lock) ? [] : onePerCpu(context, [SHORT]),
       baseline: (lock) => isObject(lock) || isFutex(lock),
       workload: { typical: SHORT },
       takeaways: [fastestOf({ section: 'choosing', over: MUTEX })],
@@ -150,7 +153,7 @@ export default {
     sectionFor('lock', {
       id: 'contended',
       title: 'Contended, one thread per CPU',
-      question: 'What does FIFO order cost when the threads do nothing but acquire and release the lock?',
+      question: 'How do FIFO and unfair locks compare when the threads do nothing but acquire and release the lock?',
       law: 'a handoff moves the lock to another CPU; locks that let the last holder reacquire while others back off hand over less often',
       scenario: 'contended',
       subjects: (lock) =>

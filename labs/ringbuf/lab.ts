@@ -100,7 +100,7 @@ export default {
       id: ROUND_TRIPS,
       title: 'Round trips',
       question: 'What is the round-trip latency of one item if both threads poll?',
-      law: 'a round trip is two handoffs, and each transfers at least one cache line. The percentiles are of every 32nd round trip, and include a clock read',
+      law: 'a round trip is two handoffs, and each transfers at least one cache line. The percentiles are of every 32nd round trip. A timed round trip includes a clock read, and can disturb the threads’ polling, so even the smallest sample can exceed the mean by more than that read',
       scenario: 'ping-pong',
       subjects: (ring) =>
         isFloor(ring) ||

@@ -32,7 +32,7 @@ export const BATCH = 256;
 export const USUAL_PAUSES = 32;
 
 export const ADAPTIVE_NOT_MODELLED =
-  'Rings that withhold items are not ranked: spsc-adaptive reads the consumer’s index in every push, and the simulator does not model how a real CPU overlaps those cache misses';
+  'Rings that withhold items get no recommendation: the producer of spsc-adaptive reads the consumer’s index in every push, and the simulator does not model how a real CPU overlaps those cache misses';
 
 const BACKENDS: readonly Backend[] = ['js', 'wasm'];
 

@@ -36,7 +36,7 @@ function stageOf(lab: LabSpec, machine: Topology, choice: Choice): Stage {
   const cpus = all.length;
   const maxThreads = lab.maxThreads ?? MAX_THREADS;
   const maxWorkers = Math.min(Math.max(choice.maxWorkers ?? MAX_THREADS, MIN_WORKERS), MAX_THREADS);
-  const isShort = effort === 'quick' && (choice.budgetS ?? 0) <= BUDGET_S.quick;
+  const isShort = effort === 'quick' && !choice.isSimulated && (choice.budgetS ?? 0) <= BUDGET_S.quick;
   const limits = [maxThreads, maxWorkers, isShort ? MAX_QUICK_THREADS : cpus, choice.cpuQuota ?? cpus];
   const end = Math.min(cpus, Math.max(2, Math.floor(Math.min(...limits))));
   const halves = lab.maxThreads !== undefined && !choice.threads && pin === 'cores' ? onTwoSockets(all, end) : null;

@@ -1,7 +1,7 @@
 /** The usual answers to a section's question. Each changes one thing at a time, within one backend. */
 import type { AnySubject, Backend, Params } from '../contract.ts';
 import { singular } from '../io/quantity.ts';
-import { floorCaveat, listed, outcomeOf } from '../results/advice-text.ts';
+import { floorCaveat, listed, outcomeOf, rivalRole } from '../results/advice-text.ts';
 import type { Contest } from '../results/contest.ts';
 import { figureValue, intervalText } from '../results/figure-text.ts';
 import type { Figure } from '../results/format/schema.ts';
@@ -69,7 +69,7 @@ function fastestSentence(
       outcomeOf(gain) === 'slower'
         ? `${name(baseline)} is fastest`
         : `none is significantly faster than ${name(baseline)}`;
-    return `${start}, ${standing}, at ${time}. The closest, ${name(challenger)}, is ${factor}${range}`;
+    return `${start}, ${standing}, at ${time}. The ${rivalRole(gain)}, ${name(challenger)}, is ${factor}${range}`;
   }
   const caveat = floorCaveat(gain);
   if (winner === null)

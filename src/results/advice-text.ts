@@ -38,12 +38,19 @@ export function adviceParts({ when = '', use, inconclusive = [], gain, closest }
     ties: others.filter((name) => !unclear.includes(name)),
     inconclusive: others.filter((name) => unclear.includes(name)),
     gain: gain ? `${figureValue(gain)} as fast as ${rivalOf(gain, cells)}` : '',
-    closest: closest ? `the closest, ${namesOf(closest.cells, cells)[0]}, is ${statedValue(closest)} as fast` : '',
+    closest: closest
+      ? `the ${rivalRole(closest)}, ${namesOf(closest.cells, cells)[0]}, is ${statedValue(closest)} as fast`
+      : '',
     isFastest: closest !== undefined && outcomeOf(closest) === 'slower',
     interval: figure ? intervalText(figure, cells) : '',
     backend: backendName(cells.get(use[0]) ?? { backend: 'js' }),
     caveat: gain ? floorCaveat(gain) : '',
   };
+}
+
+/** Of the fastest alternative to a baseline that won. */
+export function rivalRole({ comparisons = 1 }: Figure): string {
+  return comparisons > 1 ? 'closest' : 'only other candidate';
 }
 
 /** Empty unless the interval is above 1, but not by the noise floor. */

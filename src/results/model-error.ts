@@ -44,7 +44,7 @@ export function simulationNotice(runs: readonly LabResult[]): string {
     MODEL_ERROR_SENTENCE,
     runs.some(({ machine }) => (machine.topology.packages ?? 1) > 1) && 'Costs between sockets are barely validated.',
     overlaps.length > 0 &&
-      `Short trials can distort ${overlaps.length} of ${counted(cells.length, 'case')} further: all threads ran together for as little as ${percent(Math.min(...overlaps))} of a case’s median trial.`,
+      `Short trials can distort ${overlaps.length} of ${counted(cells.length, 'case')} further: the time from the last thread’s start to the first one’s end is as little as ${percent(Math.min(...overlaps))} of a case’s median trial.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -67,8 +67,7 @@ export async function readSuiteRequest(args: Arguments): Promise<SuiteRequest> {
   const labs = [];
   for (const lab of names.flatMap((name) => known.get(name) ?? [])) {
     const request = await readRunRequest(lab, labArgs);
-    // A simulation takes no --budget, but plans the cases of a real suite, which uses all CPUs.
-    labs.push({ lab, request: { ...request, budgetS: request.budgetS ?? LAB_BUDGET_S } });
+    labs.push({ lab, request });
   }
   const out = writableFolder(join(fromCaller(args.text('out') ?? REPORTS), SUITE_FOLDER));
   return { labs, seed, runs, command: commandText('suite', FLAGS, args, seed), out };

@@ -17,7 +17,7 @@ import { isTooShortForFairness, jainOf, threadOps } from '../../results/thread-s
 import { jainIndex } from '../../stats/jain.ts';
 import { median } from '../../stats/median.ts';
 import { linearAxis } from '../charts/axis.ts';
-import { greatest } from '../charts/extremes.ts';
+import { greatest, smallest } from '../charts/extremes.ts';
 import { verticalLine } from '../charts/options.ts';
 import { dotRows } from '../charts/row-chart.ts';
 import { stackedBars } from '../charts/stacked-bars.ts';
@@ -65,7 +65,7 @@ export default {
     const notes = sharedTraits(summary);
     const chart = most > MOST_PARTS ? ranges(contests, notes) : stacks(contests, most, notes);
     return {
-      sentence: `${sentence(contests, summary, short.length > 0)}${omitted}${shortTermCaveat(shown)}`,
+      sentence: `${sentence(contests, summary, short.length > 0)}${omitted}${shortTermCaveat(shown, summary)}`,
       chart,
       table: table(contests),
     };
@@ -138,13 +138,14 @@ function sentence(contests: readonly Contest[], summary: SectionSummary, isParti
   return `${fairness} The longest sampled wait is ${duration(longest.ns)}, with ${longest.name}.${omitted} Only some ${sampled} are timed, so longer waits can be missed. A wait includes any time for which a thread was descheduled.`;
 }
 
-function shortTermCaveat(rows: readonly SummaryRow[]): string {
-  const perThread = rows
+function shortTermCaveat(rows: readonly SummaryRow[], summary: SectionSummary): string {
+  const short = rows
     .filter(({ cell }) => cell.simulated && cell.threads > 1 && cell.trials.length > 0)
-    .map(({ cell }) => medianOperations(cell) / cell.threads);
-  const fewest = Math.min(...perThread);
-  if (fewest >= MIN_LONG_TERM_OPERATIONS) return '';
-  return ` This is short-term fairness: a case’s median trial has as few as ${counted(Math.round(fewest), 'operation')} per thread on average, and shares may even out over a longer time.`;
+    .map((row) => ({ row, perThread: medianOperations(row.cell) / row.cell.threads }))
+    .filter(({ perThread }) => perThread < MIN_LONG_TERM_OPERATIONS);
+  if (short.length === 0) return '';
+  const { row, perThread } = smallest(short, (one) => one.perThread);
+  return ` Simulated trials show only short-term fairness: the median trial of ${cellName(row, summary)} averages ${counted(Math.round(perThread), 'operation')} per thread.`;
 }
 
 function hasFewSamples({ sampledWaits }: Waits): boolean {
