@@ -129,8 +129,8 @@ export default {
         },
         {
           id: 'sharded-scales',
-          title: 'A sharded counter scales with the CPUs while each thread has a shard of its own',
-          law: 'shards on separate cache lines are written without a transfer, so threads gain what plain arithmetic gains',
+          title: 'The striped counter scales with the CPUs while each thread has a shard of its own',
+          law: 'shards on separate cache lines are written without a transfer, so threads gain what the control’s arithmetic gains. A counter with plain stores can gain less from SMT, since one thread already keeps its core busy',
           holds: shardedScaling,
         },
       ],

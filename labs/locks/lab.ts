@@ -101,9 +101,11 @@ const WINNERS = winnersOf<LockSpec>({ section: 'map', over: MUTEX, prefer: () =>
 
 function lacksTurns(found: Findings): string | undefined {
   const rows = ['contended', 'crowded'].flatMap((section) => found.rows<LockSpec>(section, 'wasm', isFifo));
-  return rows.some(({ cell }) => isTooShortForFairness(cell))
-    ? `at least ${MIN_OPERATIONS_PER_THREAD} acquisitions per thread in a trial`
-    : undefined;
+  const short = rows.map(({ cell }) => cell).find(isTooShortForFairness);
+  return (
+    short &&
+    `at least ${MIN_OPERATIONS_PER_THREAD} acquisitions per thread in a trial of ${short.subject} with ${short.threads} threads`
+  );
 }
 
 export default {

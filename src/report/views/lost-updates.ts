@@ -91,5 +91,15 @@ function table(losses: readonly Loss[]): TextTwin {
   const rows = losses.map(({ name, lost, ops, share, least, most }) => {
     return [name, whole(lost), whole(ops), ...[share, least, most].map(shareText)];
   });
-  return { head: ['per trial', 'median lost', 'median additions', 'median share lost', 'lowest', 'highest'], rows };
+  return {
+    head: [
+      'per trial, including its untimed start',
+      'median lost',
+      'median additions',
+      'median share lost',
+      'lowest',
+      'highest',
+    ],
+    rows,
+  };
 }
