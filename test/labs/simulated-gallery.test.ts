@@ -3,8 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import locks from '../../labs/locks/lab.ts';
 import { simulatedPaths } from '../../src/cli/lab/gallery.ts';
-import { PROJECT } from '../../src/kernel/registry.ts';
+import { FLAGS, readRunRequest } from '../../src/cli/lab/request.ts';
+import { readArguments } from '../../src/cli/terminal/arguments.ts';
+import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { conclude } from '../../src/lab/conclude.ts';
+import { planRun } from '../../src/lab/plan.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { findDoubts } from '../../src/results/doubts.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
@@ -97,4 +100,12 @@ test('a case that takes too long to simulate is not blamed on --quick', () => {
   };
   const { claims } = conclude(locks, abandoned, subjects);
   expect(claims.find(({ id }) => id === 'spinning-queues-collapse')?.needs).toContain('takes too long to simulate');
+});
+
+test('a quick simulation plans the cases of the suite, and offers a queue lock for many threads', async () => {
+  const { command, cells, advice } = runOf('xeon-2s', 'suite', 'locks');
+  const request = await readRunRequest(locks, readArguments(command.split(' ').slice(4), FLAGS));
+  const plan = planRun(locks, await discover(), request.host.topology, request.choice);
+  expect(plan.cells.map(({ id }) => id).sort()).toEqual(cells.map(({ id }) => id).sort());
+  expect(advice?.[0].use[0]).toContain('/mcs/wasm/88/');
 });
