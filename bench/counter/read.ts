@@ -39,7 +39,11 @@ export function count(counter: Words, control: Words, mine: Words, self: i32): v
   let together: i32 = 0; // 1: all threads have joined
   let stop: i32 = begin(control, mine[THREADS]); // plain: own words
   while (stop === 0) {
-    if (together === 0 && isGathered(control, mine, beganNs)) together = 1;
+    if (together === 0 && isGathered(control, mine, beganNs)) {
+      together = 1;
+      items = 0;
+      failed = 0;
+    }
     failed = (failed + add(counter, self, 1)) | 0;
     items = (items + 1) | 0;
     if ((items & LOOK_MASK) === 0) stop = Atomics.load(control, STOP); // [acquire] pairs with the main thread's store

@@ -311,7 +311,7 @@ export default {
       claims: [
         {
           id: 'queues-beat-ticket',
-          title: 'With 8 threads or more, one per CPU, a queue lock beats a ticket lock',
+          title: 'With an empty critical section and 8 threads or more, one per CPU, a queue lock beats a ticket lock',
           law: 'a release of a ticket lock takes its cache line from every waiting thread, and each fetches it again; in a queue, each polls a line of its own',
           lacks: ({ record, cpus }) =>
             record.cells.some(({ threads }) => threads >= MANY_THREADS && threads <= cpus)

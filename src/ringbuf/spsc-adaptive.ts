@@ -189,6 +189,7 @@ export default {
   useWhen: 'one thread writes, one reads, and an item may be delayed only behind several unread ones',
   restrictions: [
     'while more than 4 items are unread, a new one may stay invisible until later pushes or flush',
+    'the producer reads the consumer’s index in every push to decide whether to publish, and uses a cached copy only to find free slots',
     'up to a quarter of the slots may count as filled until the consumer has popped more items or finds the ring empty',
   ],
   sources: [

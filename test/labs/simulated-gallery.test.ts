@@ -84,6 +84,11 @@ test('no fitted share exceeds 100 %', async () => {
   expect(`${sentence} ${table?.rows}`).not.toMatch(/(?<![.\d])\d{3}\s%/);
 });
 
+test('a fit that misses the measurements is left out', async () => {
+  const { table } = await viewOf(runOf('xeon-4s', 'structures'), 'scaling');
+  expect(table?.rows.find(([name]) => name === 'stack-futex')?.at(-1)).toBe('–');
+});
+
 test('sections say what makes their comparison unequal or void', () => {
   expect(takeaways(runOf('xeon-4s', 'rwlocks'))).toMatch(/left-right in simulation began at most 1 write/);
   expect(takeaways(runOf('xeon-2s', 'suite', 'numa'))).toContain('does not model memory bandwidth');

@@ -64,3 +64,9 @@ test('the check of a barrier takes no time, and an array is named after its firs
   const { lines } = await simulate('barrier', 'dissemination', 'episodes', { threads: 8 }, 0.05);
   expect(lines.map(({ name }) => name)).toEqual(['FLAGS onwards']);
 });
+
+test('the writers beside a reader count only the additions of the measured time', async () => {
+  const alone = await simulate('counter', 'striped', 'add', { threads: 1 }, 0.05);
+  const { threads, durationNs } = await simulate('counter', 'striped', 'read', { threads: 32 }, 0.05);
+  for (const { items } of threads.slice(1)) expect(durationNs / items).toBeGreaterThan(alone.nsPerOp);
+});

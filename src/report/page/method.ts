@@ -21,10 +21,10 @@ export function renderMethod(record: LabResult): Html {
 function renderSimulation(record: LabResult): Html {
   const { config } = record;
   return html`<ul class="plain">
-<li>The algorithms ran in virtual time on a model of the machine’s caches and scheduler. docs/guide/simulated.md describes the model and how its error was measured.</li>
+<li>The algorithms ran in virtual time on a model of the machine’s caches and scheduler. docs/guide/simulated.md describes the model and how the error of its times was measured. Other quantities, such as fairness or the share of lost updates, have not been validated.</li>
 <li>The model has no TLB and no cache capacities, so remarks about them apply only to real hardware. SMT does not slow atomic writes or work of a fixed duration, so these can scale with hardware threads as if they were cores.</li>
 <li>A cache line is named after the words in it. Lines without a named word, such as most of an array, count towards the last name before them (“SLOTS onwards”). A case’s value is a trimmed geometric mean of its trials, whereas stall times are not trimmed.</li>
-<li>Times and ratios have no confidence intervals, because those would cover only the variation between simulated trials, not the model’s error. That variation can be large for oversubscribed threads, and for a queue lock across sockets, whose order of threads differs between trials. Verdicts allow for it, so a value near its bound can be inconclusive, and the ranges of fitted parameters show it.</li>
+<li>Times and ratios have no confidence intervals, because those would cover only the variation between simulated trials, not the model’s error. That variation can be large for oversubscribed threads, and for a queue lock across sockets, whose threads keep their order for a whole trial. An order grouped by socket favours such a lock. Verdicts allow for the variation, so a value near its bound can be inconclusive, and the ranges of fitted parameters show it.</li>
 <li>${VERIFICATION}</li>
 <li>Differences below ${percent(noiseFloor(record).ratio)} are treated as equal.</li>
 </ul>

@@ -51,6 +51,9 @@ interface Frame {
   readonly scale: Scale;
 }
 
+/** A fit that misses a point by more does not describe the curve. */
+const MAX_RESIDUAL = 0.5;
+
 const threadsText = (count: number) => paramText('threads', count);
 
 export default {
@@ -74,7 +77,7 @@ export default {
 
 function placementCaveat({ points, fit }: Line, record: LabResult): string {
   const fitted = points.filter(({ threads }) => fit !== null && threads <= fit.range[1]);
-  const domains = [...new Set(fitted.map(({ row }) => spanOf(row.cell, record)?.domains))];
+  const domains = [...new Set(fitted.flatMap(({ row }) => spanOf(row.cell, record)?.domains ?? []))];
   return domains.length > 1
     ? ` These cases use from ${domains[0]} to ${domains.at(-1)}, so the parameters mix the effects of thread count and distance.`
     : '';
@@ -104,7 +107,8 @@ function lineOf(series: Series, record: LabResult): Line {
   const isControl = record.subjects.some(({ name, facts }) => name === cells[0].subject && facts.control !== undefined);
   const fit = isControl ? null : scalingLaws(cells, record);
   // Contention is a share of the work, so a fit above 100 % has no meaning.
-  return { series, points, isControl, fit: fit && fit.sigma.estimate <= 1 ? fit : null };
+  const isMeaningful = fit !== null && fit.sigma.estimate <= 1 && fit.maxResidual <= MAX_RESIDUAL;
+  return { series, points, isControl, fit: isMeaningful ? fit : null };
 }
 
 function frameOf(lines: readonly Line[], counts: readonly number[], cpus: number): Frame {
