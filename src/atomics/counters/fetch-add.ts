@@ -39,7 +39,9 @@ export default {
   reads: 'linearizable',
   progress: 'lock-free',
   useWhen: 'additions are infrequent, reads are frequent, or threads have no numbers',
-  restrictions: ['all additions contend for one cache line: total throughput falls as more CPUs add constantly'],
+  restrictions: [
+    'all additions contend for one cache line: several CPUs that add constantly have a lower total throughput than one',
+  ],
   sources: [
     {
       who: 'Gottlieb, Lubachevsky & Rudolph',

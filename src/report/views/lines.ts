@@ -1,5 +1,6 @@
 /** Which cache lines the threads of a simulated machine wait for, at the last step of a sweep. */
 
+import { counted } from '../../io/counted.ts';
 import { duration, significant, singular } from '../../io/quantity.ts';
 import { sharedTraits } from '../../results/cell-name.ts';
 import { atLastStep, type LineWaits, lineWaits, waitsSentence } from '../../results/line-waits.ts';
@@ -17,6 +18,7 @@ export default {
     const waits = lineWaits(summary);
     if (waits.length === 0) return noChart('only simulated machines report it');
     const operation = singular(waits[0].cell.metric.ops);
+    const step = whole.section.x === 'threads' ? `, ${counted(waits[0].cell.threads, 'thread')}` : '';
     return {
       sentence: waitsSentence(waits, summary),
       chart: stackedBars(PARTS, waits.map(barOf), [
@@ -25,7 +27,7 @@ export default {
         ...sharedTraits(summary),
       ]),
       table: {
-        head: [`per ${operation}`, 'line', 'transfers', 'waiting'],
+        head: [`per ${operation}${step}`, 'line', 'transfers waited for', 'waiting'],
         rows: waits.flatMap(({ name, lines }) =>
           lines.map((line) => [name, line.name, significant(line.transfers), duration(line.ns)]),
         ),
