@@ -106,7 +106,7 @@ export default {
         {
           id: 'scales-like-the-cpus',
           title: 'Dynamic scheduling scales at least as well as threads that each do the whole job',
-          law: 'with nothing shared but an index, and the last units short, only the CPUs themselves limit the speedup. Where their speeds differ, faster ones claim more rows, whereas the control waits for the slowest',
+          law: 'with few cache-line transfers per unit, and the last units short, only the CPUs themselves limit the speedup. Where their speeds differ, faster ones claim more rows, whereas the control waits for the slowest',
           holds: [{ rows: onAllCpus(isUnitByUnit), is: 'not slower', than: { threads: 1 }, control: isControl }],
         },
         {
@@ -160,7 +160,7 @@ export default {
       id: 'unit-length',
       title: 'Length of a unit',
       question: 'How long must a unit be for several threads to beat one?',
-      law: 'time per unit = (length + the cost of claiming it) / threads, and several threads win once that is below the length; a claim involves cache-line transfers with a shared index, and costs almost nothing with equal shares. A shared index serves one claim at a time, so with short units a claim also waits for those of the other threads',
+      law: 'time per unit = (length + the cost of claiming it) / threads, and several threads win once that is below the length; a claim involves cache-line transfers with a shared index, and costs almost nothing with equal shares. A shared index serves one claim at a time, so with short units a claim also waits for those of the other threads. With few units per thread, the speedup is lower: threads are idle while the job starts, and while the last units finish',
       scenario: 'units',
       isIndependent: hasLongUnits,
       subjects: (dispatch) =>

@@ -90,7 +90,7 @@ export default {
       id: 'hedging',
       title: 'Hedged requests',
       question: 'What does it gain to send a copy to a backup, at once or only after the p95 of replies?',
-      law: 'the first reply counts, so a server makes a request slow only if its backup is slow too, with probability p² instead of p; after the p95, only 5 in 100 replies are still missing and need a copy',
+      law: 'the first reply counts, so a server makes a request slow only if its backup is slow too, with probability p² instead of p; after the p95, only 5 in 100 replies are still missing and need a copy. The delay is fixed: it is the p95 of the configured service times, not of the measured replies',
       scenario: 'fan-out',
       subjects: parks,
       backends: { wasm: false },
