@@ -24,6 +24,10 @@ export interface Series {
 /** Fewer values of the swept parameter are shown as a table. */
 export const MIN_CURVE_POINTS = 4;
 
+export function hasEnoughForCurve({ rows }: SectionSummary): boolean {
+  return new Set(rows.flatMap(({ x }) => x ?? [])).size >= MIN_CURVE_POINTS;
+}
+
 /**
  * In the section's order. Empty where the section sweeps nothing or no cell has a score.
  *

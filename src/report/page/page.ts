@@ -4,7 +4,7 @@ import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { countsOutcomes } from '../../results/outcomes.ts';
 import { placementSentence, smtCaveat } from '../../results/placement-span.ts';
-import { MIN_CURVE_POINTS } from '../../results/series.ts';
+import { hasEnoughForCurve } from '../../results/series.ts';
 import type { SectionSummary } from '../../results/summary.ts';
 import { takeawaysOf } from '../../results/words.ts';
 import { muteSeries } from '../charts/mute-series.ts';
@@ -72,7 +72,7 @@ export async function renderPage(record: LabResult, source: PageSource): Promise
 async function buildViews(record: LabResult, summary: SectionSummary, marked: readonly string[]): Promise<Shown[]> {
   const named = await Promise.all(summary.section.views.map(loadView));
   const companions = await Promise.all(named.flatMap(({ companions = [] }) => companions).map(loadView));
-  const isShort = new Set(summary.rows.flatMap(({ x }) => x ?? [])).size < MIN_CURVE_POINTS;
+  const isShort = !hasEnoughForCurve(summary);
   return [...new Set([...named, ...companions])]
     .map((view) => {
       const built = muteSeries(
@@ -80,7 +80,7 @@ async function buildViews(record: LabResult, summary: SectionSummary, marked: re
         summary,
         record,
       );
-      const result = view.isCurve && isShort && built.table ? { ...built, chart: null } : built;
+      const result = view.isCurve && isShort ? { ...built, chart: null } : built;
       return drawView(`${anchor(summary.section.id)}-${view.name}`, view, result);
     })
     .filter(({ result }) => result.chart !== null || result.table !== null);
@@ -110,7 +110,7 @@ function renderSection(
     view.result.chart !== null && view.result.table !== null && folded(`${view.title}, as a table`, twin(view));
   const table = measurementsTable(summary, record, first);
   const cells = rows.map(({ cell }) => cell);
-  const placement = placementSentence(cells, record);
+  const placement = first.unsaid(placementSentence(cells, record));
   const isAbove = rest.length < views.length || repeated !== undefined;
   const isBare = open === undefined && !isAbove;
   const isTableOpen = rows.some(({ failure }) => failure !== null) || (isBare && !countsOutcomes(summary));

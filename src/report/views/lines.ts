@@ -27,7 +27,7 @@ export default {
         ...sharedTraits(summary),
       ]),
       table: {
-        head: [`per ${operation}${step}`, 'line', 'transfers waited for', 'waiting'],
+        head: [`per ${operation}${step}`, 'line', 'transfers, except for buffered stores', 'waiting'],
         rows: waits.flatMap(({ name, lines }) =>
           lines.map((line) => [name, line.name, significant(line.transfers), duration(line.ns)]),
         ),

@@ -68,7 +68,7 @@ export default {
     const fitted = lines.find(({ fit }) => fit !== null);
     const law = fitted?.fit ? ` ${lawSentence(fitted.series.name, fitted.fit)}${placementCaveat(fitted, record)}` : '';
     return {
-      sentence: `All threads together, on ${counted(frame.cpus, 'CPU')}; higher is better.${law}`,
+      sentence: `All threads together, with ${counted(frame.cpus, 'CPU')} available; higher is better.${law}`,
       chart: chart(lines, frame, sharedTraits(summary)),
       table: table(lines, frame),
     };

@@ -24,7 +24,7 @@ const on = (cpus: number, keep?: (cell: Cell) => boolean) =>
 
 test('scaling: speedups over one thread of the same line, an ideal line, and a mark at the CPUs', async () => {
   const { sentence, datasets, chart } = await on(4);
-  expect(sentence).toBe('All threads together, on 4 CPUs; higher is better.');
+  expect(sentence).toBe('All threads together, with 4 CPUs available; higher is better.');
   expect(datasets.map(({ label }) => label)).toEqual([
     'sharded in WebAssembly',
     'shared in WebAssembly',
@@ -83,6 +83,12 @@ test('throughput: the same lines in absolute terms', async () => {
   const { chart, datasets } = await build('throughput', recordOf(cells(), { x: 'threads', views: ['scaling'] }));
   expect(chart?.options).toMatchObject({ scales: { y: { title: { text: 'M additions/s' } } } });
   expect(Number(datasets[0].data[0].y)).toBeGreaterThan(1e6);
+});
+
+test('throughput: fewer than four numbers of threads are bars, not a curve', async () => {
+  const few = cells(({ threads }) => threads < 8);
+  const { chart } = await build('throughput', recordOf(few, { x: 'threads', views: ['scaling'] }));
+  expect(chart?.type).toBe('barWithErrorBars');
 });
 
 test('scaling: another sweep, or one number of threads, is no chart', async () => {
