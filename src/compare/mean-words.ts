@@ -137,7 +137,7 @@ function speedText(
     return `${names[first]} and ${names[second]} are about equally fast`;
   }
   const isUncertain =
-    !isSameMachine && ratio < MODEL_ERROR.typical && pair.some((side) => sides[side].machine.isSimulated);
+    !isSameMachine && ratio < MODEL_ERROR.high && pair.some((side) => sides[side].machine.isSimulated);
   const text = isContended
     ? `total throughput is ${times(ratio)} as high on ${names[one]} as on ${names[other]}`
     : `${names[one]} is ${times(ratio)} as fast as ${names[other]}`;

@@ -43,7 +43,7 @@ function speedup(one: Candidate, other: Candidate, side: number): FigureWithin |
 function isAhead(one: Candidate, other: Candidate, side: number, floor: number): boolean {
   const ahead = one === other ? null : speedup(one, other, side);
   // A simulation has no interval; its lead must exceed the model's error instead.
-  if (one.occurrences[side].at(0)?.cell.simulated) return (ahead?.estimate ?? 0) > MODEL_ERROR.typical;
+  if (one.occurrences[side].at(0)?.cell.simulated) return (ahead?.estimate ?? 0) > MODEL_ERROR.high;
   return (ahead?.low ?? 0) > 1 + floor;
 }
 

@@ -4,10 +4,13 @@ import { percent } from '../io/quantity.ts';
 import { median } from '../stats/median.ts';
 import type { Cell, LabResult } from './format/schema.ts';
 
-/** Factors between simulated and measured times (geometric means); docs/guide/simulated.md, "Accuracy", has the method. */
-export const MODEL_ERROR = { typical: 1.3, emptyCriticalSections: 1.5 } as const;
+/**
+ * Factors between simulated and measured times: the range of geometric means, and the worst case seen.
+ * docs/guide/simulated.md, "Accuracy", has the method.
+ */
+export const MODEL_ERROR = { low: 1.3, high: 1.6, worst: 8 } as const;
 
-export const MODEL_ERROR_SENTENCE = `Simulated times typically differ from real ones by about ${MODEL_ERROR.typical}x, and by ${MODEL_ERROR.emptyCriticalSections}x for empty critical sections.`;
+export const MODEL_ERROR_SENTENCE = `Simulated times typically differ from real ones by ${MODEL_ERROR.low}x to ${MODEL_ERROR.high}x; single cases have differed by ${MODEL_ERROR.worst}x.`;
 
 export function isSimulated({ cells }: Pick<LabResult, 'cells'>): boolean {
   return cells.some(({ simulated }) => simulated);
