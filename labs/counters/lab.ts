@@ -221,7 +221,7 @@ export default {
       id: 'reading',
       title: 'Reading while others add',
       question: 'What does a read cost one thread while all others add as fast as they can?',
-      law: 'a shared word is one load and one cache line; a sharded counter is a load and a line for each shard, and has about one shard per thread here. The time is a mean: between two transfers, many reads hit in the reader’s cache',
+      law: 'a shared word is one load and one cache line; a sharded counter is a load and a line for each shard, and has about one shard per thread here. The time is a mean: between two transfers, many reads of a shared word can hit in the reader’s cache',
       scenario: 'read',
       effort: 'default',
       subjects: (counter) => isSharedAdd(counter) || isSharded(counter) || (isAlgorithm(counter) && 'thorough'),

@@ -135,7 +135,7 @@ export const SECTIONS: readonly SectionSpec[] = [
     id: 'handover',
     title: 'Handoff latency',
     question: 'How long does a lock’s handoff take between two cores, near each other and on two nodes?',
-    law: 'a handoff moves a cache line or two; their distance is the cost',
+    law: 'a handoff moves a cache line or two; their distance is the cost. Threads work inside and outside the lock here, so these times are not comparable with those of empty critical sections',
     scenario: 'handover',
     subjects: (lock) => isPlainTicket(lock) || (isPlainQueue(lock) && 'default') || (isNuma(lock) && 'thorough'),
     backends: { js: 'thorough' },
