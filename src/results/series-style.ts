@@ -7,7 +7,10 @@ const SERIES_COLOURS = 7;
 export const BACKEND_NAMES: Readonly<Record<Cell['backend'], string>> = { js: 'JavaScript', wasm: 'WebAssembly' };
 
 /** `JavaScript`, `WebAssembly` or `simulation`: completes "in …". */
-export function backendName({ backend, simulated }: Pick<Cell, 'backend' | 'simulated'>): string {
+export function backendName({
+  backend,
+  simulated,
+}: Pick<Cell, 'backend'> & { readonly simulated?: boolean | undefined }): string {
   return simulated ? 'simulation' : BACKEND_NAMES[backend];
 }
 
@@ -18,12 +21,16 @@ export function seriesColour(index: number): string {
 /** Legend and colours of a dataset for each backend that occurs, JavaScript first. */
 export function backendStyles(
   present: readonly Cell['backend'][],
+  simulated = false,
 ): { readonly backend: Cell['backend']; readonly style: Readonly<Record<string, string>> }[] {
   return (['js', 'wasm'] as const)
     .filter((backend) => present.includes(backend))
     .map((backend) => {
       const colour = `var(--${backend})`;
-      return { backend, style: { label: BACKEND_NAMES[backend], backgroundColor: colour, borderColor: colour } };
+      return {
+        backend,
+        style: { label: backendName({ backend, simulated }), backgroundColor: colour, borderColor: colour },
+      };
     });
 }
 

@@ -8,6 +8,8 @@ import { readArguments } from '../../src/cli/terminal/arguments.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { conclude } from '../../src/lab/conclude.ts';
 import { planRun } from '../../src/lab/plan.ts';
+import { buildViews } from '../../src/report/page/build-views.ts';
+import { leadOf } from '../../src/report/page/lead.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { findDoubts } from '../../src/results/doubts.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
@@ -41,6 +43,18 @@ test.each(simulatedPaths())('in %s, no thread runs or stalls for longer than its
     expect(stalledNs / (threads * durationNs), id).toBeLessThan(1.01);
     if (pairs) expect(lines, id).toEqual([]);
   }
+});
+
+test.each(simulatedPaths())('in %s, no view names a backend or draws a timeline', async (path) => {
+  for (const record of runsIn(path))
+    for (const summary of summarize(record))
+      for (const { id, result } of await buildViews(record, summary, leadOf(record)))
+        expect(JSON.stringify(result), id).not.toMatch(/WebAssembly|since the first trial/);
+});
+
+test('a serial time of one clock read gives no Amdahl ceiling', async () => {
+  const { chart } = await viewOf(runOf('xeon-2s', 'suite', 'speedup'), 'scaling');
+  expect(chart?.data.datasets.at(-1)?.label).toBe('ideal');
 });
 
 test('cases that short trials distort are marked', () => {

@@ -106,7 +106,7 @@ function drawTexts(context: Context, { title, finding, machine }: Texts, first: 
   write(context, finding, MARGIN, 147, { size: 31, colour: MUTED, most: WIDTH - 2 * MARGIN });
   const aside = { size: 25, colour: MUTED, align: 'right' } as const;
   for (const [line, text] of machine.entries()) write(context, text, SCALED, 66 + 34 * line, { ...aside, most: 620 });
-  write(context, 'median', MEDIAN, 224, aside);
+  write(context, 'typical', MEDIAN, 224, aside);
   write(context, `if “${first.main.label}”`, SCALED, 194, { ...aside, most: 300 });
   write(context, 'took a second', SCALED, 224, aside);
 }
@@ -191,7 +191,7 @@ function drawKey(context: Context): void {
   const [least, median, p95, p99, most] = ends;
   drawTail(context, [least, p95, p99, most], KEY, (strength) => colourOf(1e5, strength));
   dot(context, median, KEY, 13, colourOf(1e5));
-  for (const [at, name] of ['fastest', 'median', '95 %', '99 %', 'slowest'].entries())
+  for (const [at, name] of ['fastest', 'typical', '95 %', '99 %', 'slowest'].entries())
     write(context, name, ends[at], KEY + 36, { size: 24, colour: MUTED, align: 'center' });
 }
 

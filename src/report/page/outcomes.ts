@@ -2,7 +2,7 @@
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { outcomesOf, type SeenOutcome, shareRange, shareText } from '../../results/outcomes.ts';
-import { BACKEND_NAMES } from '../../results/series-style.ts';
+import { backendName } from '../../results/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
 
 const BACKENDS = ['js', 'wasm'] as const;
@@ -14,7 +14,7 @@ export function outcomesTable({ subjects }: LabResult, { rows }: SectionSummary)
     return testRows(label, facts, own, backends);
   });
   return html`<table><thead><tr><th scope="col">outcome</th><th scope="col">grade</th>
-${backends.map((backend) => html`<th scope="col" class="number">${BACKEND_NAMES[backend]}</th>`)}</tr></thead>${tests}</table>`;
+${backends.map((backend) => html`<th scope="col" class="number">${backendName({ ...rows[0].cell, backend })}</th>`)}</tr></thead>${tests}</table>`;
 }
 
 function testRows(

@@ -4,18 +4,16 @@ import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { countsOutcomes } from '../../results/outcomes.ts';
 import { placementSentence, smtCaveat } from '../../results/placement-span.ts';
-import { hasEnoughForCurve } from '../../results/series.ts';
 import type { SectionSummary } from '../../results/summary.ts';
 import { takeawaysOf } from '../../results/words.ts';
-import { muteSeries } from '../charts/mute-series.ts';
-import { shadeRows } from '../charts/shade-rows.ts';
 import { shownSummaries } from '../charts/shown-summaries.ts';
+import { buildViews } from './build-views.ts';
 import { pageScripts } from './chart-scripts.ts';
 import { type PageSource, renderDetails } from './facts.ts';
 import { renderFindings, renderHypotheses } from './findings.ts';
 import { FirstMention, namedSubjects } from './first-mention.ts';
 import { FRAME_SHEET, type Part, renderFrame } from './frame.ts';
-import { leadOf, sectionOf, titleOf } from './lead.ts';
+import { leadOf, titleOf } from './lead.ts';
 import { measurementsTable } from './measurements.ts';
 import { type MainChart, mainChartOf, renderOpening } from './opening.ts';
 import { outcomesTable } from './outcomes.ts';
@@ -30,7 +28,6 @@ import {
   type Shown,
   scrolling,
 } from './section.ts';
-import { loadView } from './view-folder.ts';
 import { renderWarnings } from './warnings.ts';
 
 export type { PageSource };
@@ -39,9 +36,8 @@ export type { PageSource };
 export async function renderPage(record: LabResult, source: PageSource): Promise<string> {
   const summaries = shownSummaries(record);
   const lead = leadOf(record);
-  const meant = sectionOf(lead, record);
-  const marked = (summary: SectionSummary) => (summary.section.id === meant ? (record.highlight?.cells ?? []) : []);
-  const views = await Promise.all(summaries.map((summary) => buildViews(record, summary, marked(summary))));
+  const built = await Promise.all(summaries.map((summary) => buildViews(record, summary, lead)));
+  const views = built.map((own) => own.map((view) => drawView(view.id, view, view.result)));
   const main = mainChartOf(record, lead, summaries, views);
   const first = new FirstMention(namedSubjects(record));
   const opening = renderOpening(record, lead, main, first);
@@ -62,28 +58,6 @@ export async function renderPage(record: LabResult, source: PageSource): Promise
     body: html`${renderFrame(record.lab.name, opening, parts)}\n${chartData(views.flat())}`,
     scripts: pageScripts(),
   });
-}
-
-/**
- * Without those that have nothing to show.
- *
- * @param marked - ids of the cases to point out.
- */
-async function buildViews(record: LabResult, summary: SectionSummary, marked: readonly string[]): Promise<Shown[]> {
-  const named = await Promise.all(summary.section.views.map(loadView));
-  const companions = await Promise.all(named.flatMap(({ companions = [] }) => companions).map(loadView));
-  const isShort = !hasEnoughForCurve(summary);
-  return [...new Set([...named, ...companions])]
-    .map((view) => {
-      const built = muteSeries(
-        shadeRows(view.build(record, summary.section, summary), summary, marked),
-        summary,
-        record,
-      );
-      const result = view.isCurve && isShort ? { ...built, chart: null } : built;
-      return drawView(`${anchor(summary.section.id)}-${view.name}`, view, result);
-    })
-    .filter(({ result }) => result.chart !== null || result.table !== null);
 }
 
 function isMain(view: Shown, main: MainChart | null): boolean {

@@ -2,7 +2,7 @@
 import { styleText } from 'node:util';
 import { padWidth, printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
 import { outcomesOf, overlapSentence, reorderedOf, shareText } from '../../results/outcomes.ts';
-import { BACKEND_NAMES } from '../../results/series-style.ts';
+import { backendName } from '../../results/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
 
 const GAP = 2;
@@ -19,7 +19,10 @@ export function renderOutcomeTable(
     INDENT + printable(`${label} ${reorderedName(own)}`.trim()),
     ...backends.map((backend) => cellText(own.find(({ cell }) => cell.backend === backend))),
   ]);
-  const table = [[printable(section.title), ...backends.map((backend) => BACKEND_NAMES[backend])], ...lines];
+  const table = [
+    [printable(section.title), ...backends.map((backend) => backendName({ ...rows[0].cell, backend }))],
+    ...lines,
+  ];
   const widths = table[0].map((_, column) => Math.max(...table.map((line) => textWidth(line[column]))));
   const figures = widths.slice(1).reduce((sum, width) => sum + width + GAP, 0);
   const nameWidth = Math.max(1, Math.min(widths[0], columns - figures));
@@ -32,7 +35,7 @@ export function renderOutcomeTable(
   const indented = (text: string) =>
     wrapWidth(printable(text), Math.max(10, columns - INDENT.length)).map((part) => INDENT + part);
   const failures = rows.flatMap(({ label, failure, cell }) =>
-    failure === null ? [] : indented(`${label} in ${BACKEND_NAMES[cell.backend]}: ${failure}`),
+    failure === null ? [] : indented(`${label} in ${backendName(cell)}: ${failure}`),
   );
   const note = `share of outcomes that only a reordering explains. ${overlapSentence(summary)}`;
   return [

@@ -1,7 +1,8 @@
 /** What things cost here, cheapest first: all operations of the record on one scale. */
 
 import { duration, range, significant, times } from '../../io/quantity.ts';
-import { BACKEND_NAMES, backendStyles, pointShape } from '../../results/series-style.ts';
+import { isSimulated } from '../../results/model-error.ts';
+import { backendName, backendStyles, pointShape } from '../../results/series-style.ts';
 import { costAxis } from '../charts/axis.ts';
 import { dotRows } from '../charts/row-chart.ts';
 import { type Ladder, ladderOf, type Rung } from '../charts/rungs.ts';
@@ -14,7 +15,8 @@ export default {
   build(record) {
     const ladder = ladderOf(shownSummaries(record), record.machine.topology.places ?? []);
     if (ladder.rungs.length === 0) return noChart('no case has a result');
-    return { sentence: sentence(ladder), chart: chart(ladder.rungs), table: table(ladder.rungs) };
+    const simulated = isSimulated(record);
+    return { sentence: sentence(ladder), chart: chart(ladder.rungs, simulated), table: table(ladder.rungs, simulated) };
   },
 } satisfies View;
 
@@ -24,13 +26,16 @@ function sentence({ twins, close }: Ladder): string {
   return `The operations of all sections, each once, in ascending order on a logarithmic axis.${rest}`;
 }
 
-function chart(rungs: readonly Rung[]): ChartSpec {
-  const datasets = backendStyles(rungs.map(({ backend }) => backend)).map(({ backend, style }) => ({
+function chart(rungs: readonly Rung[], simulated: boolean): ChartSpec {
+  const datasets = backendStyles(
+    rungs.map(({ backend }) => backend),
+    simulated,
+  ).map(({ backend, style }) => ({
     ...style,
     pointStyle: pointShape(backend),
     data: rungs.flatMap((rung, y) => (rung.backend === backend ? [dot(rung, y)] : [])),
   }));
-  const only = datasets.length === 1 ? [`in ${BACKEND_NAMES[rungs[0].backend]}`] : [];
+  const only = datasets.length === 1 ? [`in ${backendName({ backend: rungs[0].backend, simulated })}`] : [];
   const x = costAxis(
     rungs.map(({ ns }) => ns),
     { title: ['per operation', ...only] },
@@ -44,10 +49,10 @@ function dot({ name, ns, lowNs, highNs }: Rung, y: number): Record<string, unkno
   return { x: ns, y, figure: duration(ns), text: `${name}: ${duration(ns)}${interval}` };
 }
 
-function table(rungs: readonly Rung[]): TextTwin {
+function table(rungs: readonly Rung[], simulated: boolean): TextTwin {
   const rows = rungs.map(({ name, backend, ns, lowNs, highNs }, at) => [
     name,
-    BACKEND_NAMES[backend],
+    backendName({ backend, simulated }),
     significant(ns),
     range(lowNs, highNs) || '–',
     at === 0 ? '–' : times(ns / rungs[at - 1].ns),

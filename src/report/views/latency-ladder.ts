@@ -2,6 +2,7 @@
 
 import { duration, significant, times } from '../../io/quantity.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { isSimulated } from '../../results/model-error.ts';
 import { backendStyles } from '../../results/series-style.ts';
 import { ladderSlide } from '../charts/ladder-slide.ts';
 import { latencyAxis, type MarginMark, marginAxis } from '../charts/latency-axes.ts';
@@ -27,7 +28,8 @@ export default {
   build(record) {
     const rungs = latencyRungs(shownSummaries(record));
     if (rungs.length === 0) return noChart('no case has a result');
-    return { sentence: CAPTION, chart: chart(rungs), table: table(rungs) };
+    const simulated = isSimulated(record);
+    return { sentence: CAPTION, chart: chart(rungs, simulated), table: table(rungs, simulated) };
   },
   slide(record) {
     const rungs = latencyRungs(shownSummaries(record));
@@ -37,7 +39,7 @@ export default {
 } satisfies View;
 
 const CAPTION =
-  'A dot is the typical value, a trimmed mean over the trials. Where operations were timed one by one, each trial contributes its median, and a line shows the range of all samples, thinner above the 95th and the 99th percentile. A fast trial has more samples than a slow one, so p50 can be well below the typical value. Grey rows are references, not measured. The LAN round trip is only an order-of-magnitude estimate: slow wake-ups can make a loopback round trip take longer.';
+  'A dot is the typical value, a trimmed mean over the trials. Where operations were timed one by one, each trial contributes its median, and a line shows the range of all samples, thinner above the 95th and the 99th percentile. A fast trial has more samples than a slow one, so p50 can be well below the typical value. Hollow dots are references, not measured. The LAN round trip is only an order-of-magnitude estimate: slow wake-ups can make a loopback round trip take longer.';
 
 /** `lab-03 · AMD EPYC`, `2 CPUs · Node.js 26.10.0` */
 function machineOf({ machine: { label, cpu, topology, runtime } }: LabResult): [name: string, parts: string] {
@@ -45,9 +47,12 @@ function machineOf({ machine: { label, cpu, topology, runtime } }: LabResult): [
   return [name, `${topology.cpus} CPUs · Node.js ${runtime.node}`];
 }
 
-function chart(rungs: readonly LatencyRung[]): ChartSpec {
+function chart(rungs: readonly LatencyRung[], simulated: boolean): ChartSpec {
   const backends = rungs.flatMap(({ backend }) => backend ?? []);
-  const styles = [...backendStyles(backends), { backend: null, style: { label: 'reference, not measured', ...GREY } }];
+  const styles = [
+    ...backendStyles(backends, simulated),
+    { backend: null, style: { label: 'reference, not measured', ...GREY } },
+  ];
   const datasets = styles.map(({ backend, style }) => ({
     ...style,
     // A ring sets the median off from its line.
@@ -55,7 +60,7 @@ function chart(rungs: readonly LatencyRung[]): ChartSpec {
     ...{ pointStyle: 'circle', pointRadius: 6, pointBorderWidth: 1.5 },
     data: rungs.flatMap((rung, y) => (rung.backend === backend ? [dot(rung, y)] : [])),
   }));
-  const tails = backendStyles(backends).flatMap(({ backend, style }) =>
+  const tails = backendStyles(backends, simulated).flatMap(({ backend, style }) =>
     TAILS.map(([q, errorBarLineWidth]) => ({
       ...style,
       ...{ legend: false, errorBarWhiskerSize: 0, errorBarLineWidth, order: 1 },
@@ -118,14 +123,14 @@ function factor(step: number): string {
   return step < 10 ? step.toFixed(1) : Number(step.toPrecision(2)).toLocaleString('en-GB');
 }
 
-function table(rungs: readonly LatencyRung[]): TextTwin {
+function table(rungs: readonly LatencyRung[], simulated: boolean): TextTwin {
   const rows = rungs.map((rung) => [
     nameOf(rung),
     duration(rung.ns),
     ...PERCENTILES.map((q) => percentile(rung, q)),
     rung.latency === null ? '–' : significant(rung.latency.samples).replace(/\.\d+$/, ''),
     rung.step === null ? '–' : times(rung.step),
-    rung.source ?? 'measured',
+    rung.source ?? (simulated ? 'simulated' : 'measured'),
   ]);
   const percentiles = PERCENTILES.map((q) => `p${q * 100}`);
   return { head: ['latency', 'typical', ...percentiles, 'samples', 'over the row above', 'source'], rows };

@@ -3,6 +3,7 @@
 import { significant } from '../../io/quantity.ts';
 import { cellName } from '../../results/cell-name.ts';
 import type { Cell } from '../../results/format/schema.ts';
+import { isSimulated } from '../../results/model-error.ts';
 import { backendStyles } from '../../results/series-style.ts';
 import type { SectionSummary } from '../../results/summary.ts';
 import { median } from '../../stats/median.ts';
@@ -25,10 +26,10 @@ interface Loss {
 export default {
   name: 'lost-updates',
   title: 'Lost updates',
-  build(_record, _section, summary) {
+  build(record, _section, summary) {
     const losses = lossesOf(summary);
     if (losses.length === 0) return noChart('no trial counted lost updates');
-    return { sentence: sentence(losses), chart: chart(losses), table: table(losses) };
+    return { sentence: sentence(losses), chart: chart(losses, isSimulated(record)), table: table(losses) };
   },
 } satisfies View;
 
@@ -69,8 +70,11 @@ function sentence(losses: readonly Loss[]): string {
   return `${name} loses ${losses.length > 1 ? 'the most: ' : ''}${shareText(share)} of its additions (${shareText(least)} to ${shareText(most)} per trial).${rest}`;
 }
 
-function chart(losses: readonly Loss[]): ChartSpec {
-  const datasets = backendStyles(losses.map((loss) => loss.backend)).map(({ backend, style }) => ({
+function chart(losses: readonly Loss[], simulated: boolean): ChartSpec {
+  const datasets = backendStyles(
+    losses.map((loss) => loss.backend),
+    simulated,
+  ).map(({ backend, style }) => ({
     ...style,
     errorBarColor: 'var(--ink)',
     grouped: false,

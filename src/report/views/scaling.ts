@@ -185,6 +185,7 @@ function serialLine(lines: readonly Line[], most: number): Record<string, unknow
   const shares = lines.flatMap((line) => (line.isControl ? [] : serialShare(at(line, 1)?.row.cell)));
   if (shares.length === 0) return [];
   const serial = Math.min(...shares);
+  if (serial * (most - 1) < MIN_CEILING_GAP) return [];
   const data = Array.from({ length: BENDS + 1 }, (_, bend) => {
     const threads = most ** (bend / BENDS);
     return { x: threads, y: 1 / (serial + (1 - serial) / threads) };
@@ -196,6 +197,8 @@ function serialLine(lines: readonly Line[], most: number): Record<string, unknow
 }
 
 const BENDS = 16;
+/** A ceiling closer than this to the ideal line is hidden by it, and its serial time may be only a clock read. */
+const MIN_CEILING_GAP = 0.01;
 
 /** In one thread: how much of its time it spent between two jobs, where others would have to wait. */
 function serialShare(cell: Cell | undefined): number[] {

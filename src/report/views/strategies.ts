@@ -10,7 +10,7 @@ import { type Bar, groupedBars } from '../charts/grouped-bars.ts';
 import { type ChartSpec, noChart, type View } from '../charts/view.ts';
 
 /** What fits below the bars on a phone. */
-const MAX_TITLE_COLUMNS = 32;
+const MAX_TITLE_COLUMNS = 30;
 
 export default {
   name: 'strategies',
@@ -41,7 +41,10 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[]): ChartSpe
   // Cells without a score come last and are named as such.
   const rows = [...scored, ...summary.rows.filter((row) => row.median === null)];
   const byName = Map.groupBy(rows, (row) => cellName(row, summary, 'backend'));
-  const series = backendStyles(rows.map(({ cell }) => cell.backend)).map(({ backend, style }) => ({
+  const series = backendStyles(
+    rows.map(({ cell }) => cell.backend),
+    rows[0].cell.simulated,
+  ).map(({ backend, style }) => ({
     style,
     bars: [...byName.values()].map((own) => {
       const row = own.find(({ cell }) => cell.backend === backend);

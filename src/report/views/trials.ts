@@ -2,6 +2,7 @@
 
 import { percent, significant, times } from '../../io/quantity.ts';
 import { cellName } from '../../results/cell-name.ts';
+import { isSimulated } from '../../results/model-error.ts';
 import { sectionScale } from '../../results/section-scale.ts';
 import { backendStyles, pointShape } from '../../results/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
@@ -24,12 +25,17 @@ interface Dot {
 
 export default {
   name: 'trials',
-  title: 'Trials over time',
+  title: 'Variation between trials',
   isDiagnostic: true,
-  build(_record, _section, summary) {
+  build(record, _section, summary) {
     const dots = summary.rows.flatMap((row) => dotsOf(row, cellName(row, summary)));
     if (dots.length === 0) return noChart('no case has a result');
-    return { sentence: sentence(dots), chart: chart(dots, summary), table: table(summary) };
+    // Each simulated trial has a virtual clock of its own, so there is no timeline to draw.
+    return {
+      sentence: sentence(dots),
+      chart: isSimulated(record) ? null : chart(dots, summary),
+      table: table(summary),
+    };
   },
 } satisfies View;
 
@@ -70,7 +76,7 @@ function chart(dots: readonly Dot[], { floor }: SectionSummary): ChartSpec {
   }));
   const relatives = dots.map(({ relative }) => relative);
   const y = logAxis(Math.min(0.8, ...relatives), Math.max(1.25, ...relatives), { title: 'speed over median' });
-  const title = ['seconds since the first trial', `band: noise floor, ${percent(floor.ratio)}`];
+  const title = ['seconds since the first trial', `band: ±${percent(floor.ratio)}, treated as equal`];
   return {
     type: 'scatter',
     heightPx: 320,

@@ -7,14 +7,14 @@ import type { LabResult } from '../../../results/format/schema.ts';
 import type { SuiteResult } from '../../../results/format/suite-result.ts';
 import { isSimulated } from '../../../results/model-error.ts';
 import { shownSummaries } from '../../charts/shown-summaries.ts';
+import { buildViews } from '../build-views.ts';
 import { pageScripts } from '../chart-scripts.ts';
 import { type PageSource, renderMachine, topologyText } from '../facts.ts';
 import { FirstMention, namedSubjects } from '../first-mention.ts';
 import { FRAME_SHEET, type Part, renderFrame } from '../frame.ts';
 import { leadOf } from '../lead.ts';
 import { type MainChart, mainChartOf, renderEvidence } from '../opening.ts';
-import { chartData, drawView, facts, folded, type Shown } from '../section.ts';
-import { loadView } from '../view-folder.ts';
+import { chartData, drawView, facts, folded } from '../section.ts';
 import { warningText } from '../warnings.ts';
 import { suiteNotices, suiteWarnings } from './notices.ts';
 
@@ -77,19 +77,9 @@ ${suiteNotices(suite).map((text) => html`<p class="notice">${text}</p>`)}`;
 /** The chart with which the lab's own report opens. Only that one is drawn as a picture. */
 async function mainChart(record: LabResult, id: string): Promise<MainChart | null> {
   const summaries = shownSummaries(record);
-  const views: Shown[][] = [];
-  for (const summary of summaries) {
-    const loaded = await Promise.all(summary.section.views.map(loadView));
-    views.push(
-      loaded.map((view) => ({
-        id,
-        title: view.title,
-        result: view.build(record, summary.section, summary),
-        image: null,
-      })),
-    );
-  }
-  const main = mainChartOf(record, leadOf(record), summaries, views);
+  const lead = leadOf(record);
+  const views = await Promise.all(summaries.map((summary) => buildViews(record, summary, lead)));
+  const main = mainChartOf(record, lead, summaries, views);
   return main !== null && 'view' in main ? { ...main, view: drawView(id, main.view, main.view.result) } : main;
 }
 
