@@ -135,7 +135,8 @@ function sentence(contests: readonly Contest[], summary: SectionSummary, isParti
   const sparse = contests.filter(hasFewSamples).map(({ name }) => name);
   const omitted =
     sparse.length === 0 ? '' : ` The waits of ${listed(sparse, MAX_NAMED_CASES)} are left out: too few samples.`;
-  return `${fairness} The longest sampled wait is ${duration(longest.ns)}, with ${longest.name}.${omitted} Only some ${sampled} are timed, so longer waits can be missed. A wait includes any time for which a thread was descheduled.`;
+  const among = sparse.length === 0 ? '' : ' among the cases with enough samples';
+  return `${fairness} The longest sampled wait${among} is ${duration(longest.ns)}, with ${longest.name}.${omitted} Only some ${sampled} are timed, so longer waits can be missed. A wait includes any time for which a thread was descheduled.`;
 }
 
 function shortTermCaveat(rows: readonly SummaryRow[], summary: SectionSummary): string {

@@ -67,7 +67,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
   ],
   fairness: [
     [/^(.+) is least fair: /, least(column('Jain'))],
-    [/^The longest sampled wait is .+, with (.+)\.$/, column('longest sampled wait')],
+    [/^The longest sampled wait .*is .+, with (.+)\.$/, column('longest sampled wait')],
   ],
   breakdown: [
     [/^(.+) takes the least thread time /, least(column('thread time'))],

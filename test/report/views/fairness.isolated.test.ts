@@ -63,7 +63,7 @@ test('fairness: the largest of a few samples is not given as a longest wait', as
   };
   const cells = [sampled('tas', 500, 1000), sampled('ticket', 900, 7)];
   const { sentence, table } = await build('fairness', recordOf(cells, { x: null, views: ['fairness'] }));
-  expect(sentence).toContain('is 500 ns, with tas. The waits of ticket are left out: too few samples.');
+  expect(sentence).toContain('enough samples is 500 ns, with tas. The waits of ticket are left out: too few samples.');
   expect(table?.rows.map((row) => row.slice(-2))).toEqual([
     ['500 ns', '1,000'],
     ['too few samples', '7'],
