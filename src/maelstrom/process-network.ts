@@ -29,8 +29,8 @@ export class ProcessNetwork {
   isolated: readonly string[] = [];
   /** Between nodes, including those that were lost. */
   messages = 0;
-  /** By node: how many of those it has sent since this was last cleared. */
-  readonly messagesFrom: Map<string, number> = new Map();
+  /** By node: how many of those it has sent or been sent since this was last cleared. */
+  readonly traffic: Map<string, number> = new Map();
   readonly #processes = new Map<string, NodeProcess>();
   readonly #clients = new Map<string, Client>();
   readonly #sent = new Map<string, number>();
@@ -146,7 +146,7 @@ export class ProcessNetwork {
     const [receiver, client] = [this.#processes.get(dest), this.#clients.get(dest)];
     if (receiver) {
       this.messages++;
-      this.messagesFrom.set(node, (this.messagesFrom.get(node) ?? 0) + 1);
+      for (const end of [node, dest]) this.traffic.set(end, (this.traffic.get(end) ?? 0) + 1);
       if (this.isolated.includes(node) === this.isolated.includes(dest)) receiver.write(line);
       return undefined;
     }

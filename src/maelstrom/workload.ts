@@ -37,8 +37,8 @@ const PHASES = 5;
 const MIN_OPERATIONS_PER_PHASE = 3 * CLIENTS;
 
 /**
- * Partitions and heals the network while clients work. A partition cuts off the node that has sent the most in the phase
- * before, which is the leader if there is one.
+ * Partitions and heals the network while clients work. A partition cuts off the node with the most traffic in the phase
+ * before, as the likely leader. Both directions count: a follower that forwards requests may send more than its leader.
  *
  * @param ended - counts the clients' operations that have ended.
  * @param isExercised - has the phase that began at that time shown what it can? It may take `recoveryMs` for that, so that
@@ -52,12 +52,12 @@ export async function runPhases(
 ): Promise<void> {
   const random = createRandom(Math.floor(Math.random() * 2 ** 31));
   const minority = Math.min(network.nodes.length - 1, Math.max(1, (network.nodes.length - 1) >> 1));
-  const sentBy = (node: string): number => network.messagesFrom.get(node) ?? 0;
+  const trafficOf = (node: string): number => network.traffic.get(node) ?? 0;
   for (let phase = 0; phase < PHASES; phase++) {
-    const [busiest] = random.shuffled(network.nodes).sort((a, b) => sentBy(b) - sentBy(a));
+    const [busiest] = random.shuffled(network.nodes).sort((a, b) => trafficOf(b) - trafficOf(a));
     const others = random.shuffled(network.nodes.filter((node) => node !== busiest));
     network.isolated = timing.hasPartitions && phase % 2 === 1 ? [busiest, ...others].slice(0, minority) : [];
-    network.messagesFrom.clear();
+    network.traffic.clear();
     const [startMs, enough] = [network.now(), ended() + MIN_OPERATIONS_PER_PHASE];
     await network.until(() => network.now() >= startMs + timing.durationMs / PHASES && ended() >= enough);
     if (timing.hasPartitions && phase < PHASES - 1)

@@ -8,7 +8,7 @@ import { withReplacements } from '../../src/check/seeded-bug.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
 import { ProcessNetwork } from '../../src/maelstrom/process-network.ts';
 import { type NodeTest, testNodes, WORKLOADS } from '../../src/maelstrom/test-nodes.ts';
-import { readEverywhere } from '../../src/maelstrom/workload.ts';
+import { readEverywhere, runPhases } from '../../src/maelstrom/workload.ts';
 import { findProtocols } from '../../src/replication/find.ts';
 import { commandOf, ended, start } from '../cli/lab-process.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
@@ -16,10 +16,10 @@ import { TIMEOUT_MS } from '../timeout.ts';
 const NEVER = new AbortController().signal;
 const HAS_PYTHON = spawnSync('python3', ['--version']).status === 0;
 const python = (...args: string[]) => ['python3', join(import.meta.dirname, 'fixtures/node.py'), ...args];
+const TIMING = { durationMs: 500, hasPartitions: true, timeoutMs: TIMEOUT_MS, recoveryMs: TIMEOUT_MS };
 
 function tested(workload: string, command: string[], changes: Partial<NodeTest> = {}) {
-  const timing = { durationMs: 500, hasPartitions: true, timeoutMs: TIMEOUT_MS, recoveryMs: TIMEOUT_MS };
-  return testNodes({ workload: WORKLOADS[workload], command, cwd: PROJECT, nodes: 3, ...timing, ...changes }, NEVER);
+  return testNodes({ workload: WORKLOADS[workload], command, cwd: PROJECT, nodes: 3, ...TIMING, ...changes }, NEVER);
 }
 
 function newFolder(): string {
@@ -51,13 +51,9 @@ test('a partition outlasts a slow election, and so catches a leader that reads l
       ['else stepDown(node, node.disk.term);', ''],
     ]),
   );
-  const { verdict, sentence } = await tested('lin-kv', [
-    ...commandOf('maelstrom'),
-    'node',
-    file,
-    '--round-trip',
-    '100',
-  ]);
+  // Election timeouts of 1.5 to 3 s: with short ones, a busy machine can depose the leader before the partition begins.
+  const command = [...commandOf('maelstrom'), 'node', file, '--round-trip', '500'];
+  const { verdict, sentence } = await tested('lin-kv', command);
   expect([verdict, sentence]).toEqual(['fail', expect.stringContaining('not linearizable')]);
 });
 
@@ -89,6 +85,24 @@ describe('nodes in Python', { timeout: 2 * TIMEOUT_MS }, () => {
       verdict,
       sentence: expect.stringMatching(sentence),
     });
+  });
+
+  test('a partition isolates the leader even if its followers send more than it does', async () => {
+    const network = new ProcessNetwork(3, NEVER);
+    onTestFinished(async () => void (await network.close()));
+    await network.start(python('reports-to-n1'), PROJECT, TIMEOUT_MS);
+    let rounds = 0;
+    async function echoUntilClosed() {
+      for (; ; rounds++) await network.tellAll(() => ({ type: 'echo', echo: 'hello' }), TIMEOUT_MS);
+    }
+    echoUntilClosed().catch(network.fail);
+    const isolated: (readonly string[])[] = [];
+    function recordPhase() {
+      isolated.push(network.isolated);
+      return true;
+    }
+    await runPhases(network, TIMING, () => rounds, recordPhase);
+    expect(isolated).toEqual([[], ['n1'], [], ['n1']]);
   });
 
   const line = (dest: string, body: object, src = 'n0') => `prints ${JSON.stringify({ src, dest, body })}`;
