@@ -25,7 +25,9 @@ import { listed } from '../../src/results/advice-text.ts';
 import { figureClause, figureValue } from '../../src/results/figure-text.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
 import { exactDuration } from '../../src/results/param-text.ts';
+import { bracketed } from '../../src/results/row-label.ts';
 import { backendName } from '../../src/results/series-style.ts';
+import { isTooShortForFairness, threadOps } from '../../src/results/thread-shares.ts';
 import { cellsOf } from '../../src/results/words.ts';
 import { median } from '../../src/stats/median.ts';
 
@@ -113,6 +115,26 @@ const LATE_WRITERS: TakeawaySpec<RegisterSpec> = {
       return `${cell.subject} in ${backendName(cell)} ${pace}`;
     });
     return `The comparison is unequal, because a slow writer disturbs its readers less: ${listed(paces)}`;
+  },
+};
+
+const STARVED = medianOf('starved-threads', 'share', (trial) => {
+  const ops = threadOps(trial);
+  return ops.filter((count) => count === 0).length / ops.length;
+});
+
+const STARVATION: TakeawaySpec<RegisterSpec> = {
+  figures: (found) =>
+    (['js', 'wasm'] as const)
+      .flatMap((backend) => found.rows('shares', backend, (_, { cell }) => !isTooShortForFairness(cell)))
+      .flatMap((row) => found.figure(row, undefined, {}, STARVED))
+      .filter(({ estimate }) => estimate > 0)
+      .sort((a, b) => b.estimate - a.estimate),
+  sentence(figures, { record }) {
+    const [worst] = figures;
+    const cell = cellsOf(record).get(worst.cells[0]) as Cell;
+    const trialNs = median(cell.trials.map(({ durationNs }) => durationNs));
+    return `Total throughput hides starvation in ${counted(figures.length, 'case')}. With ${bracketed(cell)} in ${backendName(cell)}, a median of ${figureValue(worst)} of the threads completed no operation in a trial of about ${duration(trialNs)}`;
   },
 };
 
@@ -251,6 +273,7 @@ export default {
           }),
         ),
         seqlockOverMutex,
+        STARVATION,
       ],
       advice: [99, 90, 50].map((readPercent) => ({
         when: `for a shared value with ${readPercent} % reads`,

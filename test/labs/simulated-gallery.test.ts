@@ -103,6 +103,14 @@ test('a fit that misses the measurements is left out', async () => {
   expect(table?.rows.find(([name]) => name === 'stack-futex')?.at(-1)).toBe('–');
 });
 
+test('the read/write ratio reports starvation, and only where a thread starves', () => {
+  const record = runOf('xeon-4s', 'rwlocks');
+  expect(takeaways(record)).toMatch(
+    /starvation in 2 cases. With left-right \(50.% reads\).* 94(\.0)?.% of the threads/,
+  );
+  expect(takeaways(runsIn('reports/gallery/epyc-kvm-2c/rwlocks.json')[0])).not.toContain('starvation');
+});
+
 test('sections say what makes their comparison unequal or void', () => {
   expect(takeaways(runOf('xeon-4s', 'rwlocks'))).toMatch(/left-right in simulation began at most 1 write/);
   expect(takeaways(runOf('xeon-2s', 'suite', 'numa'))).toContain('does not model memory bandwidth');
