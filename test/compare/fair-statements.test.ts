@@ -85,6 +85,17 @@ test('simulated sides come with the limits of the model, and without confidence 
   expect(withoutLibraries(renderComparison(comparison, sides))).not.toContain('in brackets');
 });
 
+test.for([
+  [1.5, 0],
+  [1.7, 1],
+])('simulations whose different winners lead by %fx have %i differing rankings', ([lead, count]) => {
+  const sides = ['ticket', 'mcs'].map((label) => {
+    const run = runOn({ label, cpus: 4, contended: [4], costNs: (subject) => (subject === label ? 100 : 100 * lead) });
+    return sideOf([{ ...run, cells: run.cells.map((cell) => ({ ...cell, simulated: true as const })) }]);
+  });
+  expect(compare(sides).conclusions.filter(({ question }) => question.startsWith('Fastest'))).toHaveLength(count);
+});
+
 test('two placement policies that chose the same CPUs are no difference', () => {
   const [one, other] = ['one', 'other'].map((label) => runOn({ label, cpus: 2, crowded: [8] }));
   const cells = other.cells.map((cell) => ({ ...cell, placement: { ...cell.placement, policy: '0,1' } }));
