@@ -13,6 +13,10 @@ export function heatTable(tours: readonly Tour[], { cpus }: CpuOrder): TextTwin 
   return cpus.length <= MOST_COLUMNS ? wholeTable(tours, cpus) : digest(tours, cpus);
 }
 
+function unitOf(tours: readonly Tour[]): string {
+  return tours.some(({ pairs }) => spreadOf(pairs) !== null) ? 'ns (± half the range)' : 'ns';
+}
+
 /** As in the chart: the first below the diagonal, the second above it. */
 function wholeTable(tours: readonly Tour[], cpus: readonly number[]): TextTwin {
   const found = tours.map(({ pairs }) => new Map(pairs.map((pair) => [pair.cpus.join('-'), pair])));
@@ -24,11 +28,11 @@ function wholeTable(tours: readonly Tour[], cpus: readonly number[]): TextTwin {
       return pair === undefined ? '–' : withSpread(pair.ns, pair.spread);
     }),
   ]);
-  return { head: ['ns', ...cpus.map((cpu) => `CPU ${cpu}`)], rows };
+  return { head: [unitOf(tours), ...cpus.map((cpu) => `CPU ${cpu}`)], rows };
 }
 
 function digest(tours: readonly Tour[], cpus: readonly number[]): TextTwin {
-  const head = ['pairs', 'measured', 'nearest', 'farthest', 'median, ns'];
+  const head = ['pairs', 'measured', 'nearest', 'farthest', `median, ${unitOf(tours)}`];
   const rows = tours.flatMap(({ name, pairs, classes }) => {
     const suffix = tours.length === 1 ? '' : `, ${name}`;
     const ofCpu = Map.groupBy(

@@ -66,7 +66,7 @@ function sentence(pairs: readonly Pair[]): string {
 
 function chart(pairs: readonly Pair[], { floor }: SectionSummary): ChartSpec {
   const ends = pairs.flatMap(({ ratio: { estimate, low, high } }) => [low ?? estimate, high ?? estimate]);
-  const title = ['speedup over JavaScript', `band: ±${percent(floor.ratio)}, a tie`];
+  const title = ['speedup over JavaScript', `band: ±${percent(floor.ratio)}, treated as equal`];
   const data = pairs.map(({ name, ratio: { estimate, low, high } }, y) => ({
     x: estimate,
     y,

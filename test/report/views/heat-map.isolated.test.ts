@@ -101,6 +101,7 @@ test('two cells share the chart: the first below the diagonal, the second above 
   expect(chart?.options.scales).toMatchObject({
     x: { title: { text: ['CPU', 'below the diagonal: cas', 'above it: store-load'] } },
   });
+  expect(table?.head[0]).toBe('ns (± half the range)');
   expect(table?.rows[1][1]).toMatch(/^2\d\.\d \(±\d\.\d %\)$/);
   expect(table?.rows[0][2]).toMatch(/^7\d\.\d/);
   expect(table?.rows[0][1]).toBe('–');
