@@ -10,6 +10,7 @@ import { conclude } from '../../src/lab/conclude.ts';
 import { planRun } from '../../src/lab/plan.ts';
 import { buildViews } from '../../src/report/page/build-views.ts';
 import { leadOf } from '../../src/report/page/lead.ts';
+import { inverseThroughputNote, renderMethod } from '../../src/report/page/method.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { findDoubts } from '../../src/results/doubts.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
@@ -109,6 +110,18 @@ test('the read/write ratio reports starvation, and only where a thread starves',
     /starvation in 2 cases. With left-right \(50.% reads\).* 94(\.0)?.% of the threads/,
   );
   expect(takeaways(runsIn('reports/gallery/epyc-kvm-2c/rwlocks.json')[0])).not.toContain('starvation');
+});
+
+test('a time per operation of many threads is not presented as a latency', () => {
+  const record = runOf('xeon-4s', 'rwlocks');
+  expect(renderMethod(record).text).toContain('divided by the operations of all threads together');
+  expect(inverseThroughputNote(record.cells)).toContain('not a latency');
+  expect(inverseThroughputNote(record.cells.filter(({ threads }) => threads === 1))).toBe('');
+  const singleReader = runOf('xeon-4s', 'counters').cells.filter(({ metric }) => metric.ops === 'reads');
+  expect(singleReader).not.toEqual([]);
+  expect(inverseThroughputNote(singleReader)).toBe('');
+  expect(inverseThroughputNote(runOf('xeon-4s', 'barriers').cells)).toBe('');
+  expect(inverseThroughputNote(runOf('xeon-2s', 'suite', 'latency').cells)).toBe('');
 });
 
 test('sections say what makes their comparison unequal or void', () => {

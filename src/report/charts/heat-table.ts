@@ -13,8 +13,8 @@ export function heatTable(tours: readonly Tour[], { cpus }: CpuOrder): TextTwin 
   return cpus.length <= MOST_COLUMNS ? wholeTable(tours, cpus) : digest(tours, cpus);
 }
 
-function unitOf(tours: readonly Tour[]): string {
-  return tours.some(({ pairs }) => spreadOf(pairs) !== null) ? 'ns (± half the range)' : 'ns';
+function unitOf(tours: readonly Tour[], spread: string): string {
+  return tours.some(({ pairs }) => spreadOf(pairs) !== null) ? `ns (± ${spread})` : 'ns';
 }
 
 /** As in the chart: the first below the diagonal, the second above it. */
@@ -28,11 +28,17 @@ function wholeTable(tours: readonly Tour[], cpus: readonly number[]): TextTwin {
       return pair === undefined ? '–' : withSpread(pair.ns, pair.spread);
     }),
   ]);
-  return { head: [unitOf(tours), ...cpus.map((cpu) => `CPU ${cpu}`)], rows };
+  return { head: [unitOf(tours, 'between passes'), ...cpus.map((cpu) => `CPU ${cpu}`)], rows };
 }
 
 function digest(tours: readonly Tour[], cpus: readonly number[]): TextTwin {
-  const head = ['pairs', 'measured', 'nearest', 'farthest', `median, ${unitOf(tours)}`];
+  const head = [
+    'pairs',
+    'measured',
+    'nearest',
+    'farthest',
+    `median, ${unitOf(tours, 'between passes of a typical pair')}`,
+  ];
   const rows = tours.flatMap(({ name, pairs, classes }) => {
     const suffix = tours.length === 1 ? '' : `, ${name}`;
     const ofCpu = Map.groupBy(

@@ -1,12 +1,13 @@
 /** The Method section of a page: how the run was measured or simulated. */
 import { counted } from '../../io/counted.ts';
 import { type Html, html } from '../../io/html/html.ts';
-import { duration, percent, scaleFor, significant } from '../../io/quantity.ts';
+import { duration, percent, scaleFor, significant, singular } from '../../io/quantity.ts';
 import { MAX_TIE_RATIO } from '../../results/contest.ts';
 import { FEWEST_BLOCKS } from '../../results/doubts.ts';
-import type { Cell, LabResult } from '../../results/format/schema.ts';
+import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
 import { isSimulated } from '../../results/model-error.ts';
 import { noiseFloor } from '../../results/noise-floor.ts';
+import { threadOps } from '../../results/thread-shares.ts';
 import { median } from '../../stats/median.ts';
 import { quantile } from '../../stats/quantile.ts';
 import { facts } from './section.ts';
@@ -20,10 +21,12 @@ export function renderMethod(record: LabResult): Html {
 
 function renderSimulation(record: LabResult): Html {
   const { config } = record;
+  const measured = record.cells.filter(({ trials }) => trials.length > 0);
   return html`<ul class="plain">
 <li>The algorithms ran in virtual time on a model of the machine’s caches and scheduler. docs/guide/simulated.md describes the model and how the error of its times was measured. Other quantities, such as fairness or the share of lost updates, have not been validated.</li>
 <li>The model has no TLB and no cache capacities, so remarks about them apply only to real hardware. SMT does not slow atomic writes or work of a fixed duration, so these can scale with hardware threads as if they were cores.</li>
 <li>A cache line is named after the words in it. Lines without a named word, such as most of an array, count towards the last name before them (“SLOTS onwards”). Transfers for non-atomic stores that the store buffer absorbs are not counted, nor is the wait for that buffer to drain. A case’s value is a trimmed geometric mean of its trials, whereas stall times are not trimmed.</li>
+<li>${trialValueText(measured)}</li>
 <li>Times and ratios have no confidence intervals, because those would cover only the variation between simulated trials, not the model’s error. That variation can be large for oversubscribed threads, and for a queue lock across sockets or L3 caches, whose threads keep their order for a whole trial. An order that keeps neighbours together favours such a lock. Verdicts allow for the variation, so a value near its bound can be inconclusive, and the ranges of fitted parameters show it.</li>
 <li>${VERIFICATION}</li>
 <li>Differences below ${percent(noiseFloor(record).ratio)} are treated as equal.</li>
@@ -31,7 +34,7 @@ function renderSimulation(record: LabResult): Html {
 ${facts([
   ['Seed', String(config.seed)],
   ['Preset', config.effort],
-  ['Trials', trialsText(record.cells.filter(({ trials }) => trials.length > 0))],
+  ['Trials', trialsText(measured)],
 ])}`;
 }
 
@@ -84,13 +87,26 @@ ${facts([
 ])}`;
 }
 
+/** For a section in which many threads complete operations: its times can be far below what one operation takes. */
+export function inverseThroughputNote(cells: readonly Cell[]): string {
+  const shared = cells.find(({ metric, trials }) => metric.unit === 'ops/s' && trials.some(isSumOfManyThreads));
+  if (shared === undefined) return '';
+  return `The time per ${singular(shared.metric.ops)} is the inverse of the throughput of all threads together, not a latency.`;
+}
+
+/** Not so if one thread completes all counted operations, as a single reader among writers does. */
+function isSumOfManyThreads(trial: Trial): boolean {
+  const active = threadOps(trial).filter((ops) => ops > 0);
+  return active.length > 2 && active.every((ops) => ops < trial.ops);
+}
+
 function trialValueText(cells: readonly Cell[]): string {
   const medians = cells.filter(({ trials }) => trials.some(({ value }) => value !== undefined)).length;
   const quotient =
     'the elapsed time divided by the operations of all threads together, unless its section says otherwise';
   if (medians === 0) return `A trial’s time per operation is ${quotient}.`;
   const others = medians < cells.length ? ` In the others it is ${quotient}.` : '';
-  return `In ${medians} of ${counted(cells.length, 'measured case')}, a trial’s time per operation is the median of its samples, which ignores rare slow ones. A sample times one operation or averages several.${others}`;
+  return `In ${medians} of ${counted(cells.length, 'case')} with trials, a trial’s time per operation is the median of its samples, which ignores rare slow ones. A sample times one operation or averages several.${others}`;
 }
 
 function warmupText(cells: readonly Cell[]): string {

@@ -15,6 +15,7 @@ import { FirstMention, namedSubjects } from './first-mention.ts';
 import { FRAME_SHEET, type Part, renderFrame } from './frame.ts';
 import { leadOf, titleOf } from './lead.ts';
 import { measurementsTable } from './measurements.ts';
+import { inverseThroughputNote } from './method.ts';
 import { type MainChart, mainChartOf, renderOpening } from './opening.ts';
 import { outcomesTable } from './outcomes.ts';
 import {
@@ -85,11 +86,13 @@ function renderSection(
   const table = measurementsTable(summary, record, first);
   const cells = rows.map(({ cell }) => cell);
   const placement = first.unsaid(placementSentence(cells, record));
+  const timeNote = first.unsaid(inverseThroughputNote(cells));
   const isAbove = rest.length < views.length || repeated !== undefined;
   const isBare = open === undefined && !isAbove;
   const isTableOpen = rows.some(({ failure }) => failure !== null) || (isBare && !countsOutcomes(summary));
   return html`<p class="question">${first.unsaid(section.question)}</p>
 ${takeawaysOf(record, section).map((text) => html`<p>${text}</p>`)}
+${timeNote !== '' && html`<p class="note">${timeNote}</p>`}
 ${placement !== '' && html`<p class="note">${placement} ${first.unsaid(smtCaveat(cells, record))}</p>`}
 ${open === undefined && isAbove && html`<p>The <a href="#content">summary</a> has the chart of this section.</p>`}
 ${open !== undefined && [html`<p class="caption"><b>${open.title === title ? '' : open.title}</b></p>`, renderChartOrTable(title, open), sentence(open)]}

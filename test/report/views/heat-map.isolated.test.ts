@@ -74,6 +74,7 @@ test('a large machine: medians by distance, all pairs counted, one CPU to a row 
     'CPU 0',
     'CPU 1',
   ]);
+  expect(table?.head.at(-1)).toBe('median, ns (± between passes of a typical pair)');
   expect(table?.rows[3]).toEqual([
     'CPU 0',
     '127',
@@ -101,7 +102,7 @@ test('two cells share the chart: the first below the diagonal, the second above 
   expect(chart?.options.scales).toMatchObject({
     x: { title: { text: ['CPU', 'below the diagonal: cas', 'above it: store-load'] } },
   });
-  expect(table?.head[0]).toBe('ns (± half the range)');
+  expect(table?.head[0]).toBe('ns (± between passes)');
   expect(table?.rows[1][1]).toMatch(/^2\d\.\d \(±\d\.\d %\)$/);
   expect(table?.rows[0][2]).toMatch(/^7\d\.\d/);
   expect(table?.rows[0][1]).toBe('–');
