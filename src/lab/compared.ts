@@ -5,6 +5,7 @@ import { figureValue, intervalText } from '../results/figure-text.ts';
 import type { Cell, Figure } from '../results/format/schema.ts';
 import { paramValue } from '../results/param-text.ts';
 import { backendName } from '../results/series-style.ts';
+import { superlinearCaveat } from '../results/superlinear.ts';
 import { cellsOf } from '../results/words.ts';
 import type { TakeawaySpec } from './claims.ts';
 import { bothValues, isSignificant } from './contrast.ts';
@@ -100,10 +101,8 @@ export function spreadOf(section: string, parameter: string, noun: string, what:
 }
 
 /** For a speedup over one thread, whose noisy estimate may exceed the number of threads: a sentence that follows, or nothing. */
-export function excessOf({ cell: { threads }, ratio: { estimate, low } }: Compared): string {
-  if (Number(estimate.toPrecision(3)) <= threads) return '';
-  const cause = (low ?? 0) <= threads ? 'is noise' : 'means that the single thread was slowed down, or had less cache';
-  return `. The CPUs allow ${threads}x; the excess ${cause}`;
+export function excessOf({ cell, ratio }: Compared): string {
+  return superlinearCaveat(ratio, cell.threads);
 }
 
 /**

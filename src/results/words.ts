@@ -18,6 +18,7 @@ import { isSimulated } from './model-error.ts';
 import { paramText } from './param-text.ts';
 import { comparesUnverified } from './placement-doubts.ts';
 import { backendName } from './series-style.ts';
+import { superlinearCaveatAmong } from './superlinear.ts';
 
 /** How verdicts read; files keep the words of the format. */
 export const VERDICT_WORDS: Readonly<Record<Claim['verdict'], string>> = {
@@ -88,7 +89,7 @@ export function claimSentence({ figures, needs, notModelled, sentence }: Claim, 
     return one && other && comparesUnverified(one, other);
   });
   const doubt = isDoubtful ? ' The placement was not verified.' : '';
-  return `${figureClause(shown, cells)}${threadsOf(shown, figures, cells)}${range(shown, cells)}${need}${others}.${doubt}${why}`;
+  return `${figureClause(shown, cells)}${threadsOf(shown, figures, cells)}${range(shown, cells)}${need}${others}${superlinearCaveatAmong([shown], cells)}.${doubt}${why}`;
 }
 
 /** ` with 8 threads`, where only that tells the value of one case from another of the same name. */
@@ -130,7 +131,7 @@ export function answerSentence(
   if (template !== undefined) return `${filledIn(template, figures)}.`;
   const [first] = figures;
   if (lead !== undefined && first !== undefined)
-    return `${includesOne(first) ? 'Inconclusive:' : lead} ${figureValue(first)}${noisyRange(first, cells)}.`;
+    return `${includesOne(first) ? 'Inconclusive:' : lead} ${figureValue(first)}${noisyRange(first, cells)}${superlinearCaveatAmong([first], cells)}.`;
   const [ranked, compared] = [true, false].map((single) => figures.filter((one) => one.cells.length < 2 === single));
   const lists = [...BACKENDS, undefined].flatMap((backend) => {
     const own = ranked.filter((figure) => cells.get(figure.cells[0] ?? '')?.backend === backend);
@@ -141,7 +142,7 @@ export function answerSentence(
     return own.length === 0 ? [] : `${cell === undefined ? '' : `${backendName(cell)}: `}${told.join(', ')}`;
   });
   const clauses = compared.map((figure) => `${figureClause(figure, cells)}${noisyRange(figure, cells)}`);
-  return `${[...lists, ...clauses].join('; ')}.`;
+  return `${[...lists, ...clauses].join('; ')}${superlinearCaveatAmong(compared, cells)}.`;
 }
 
 /** Two digits of each factor: `takes 24 times as long`. */
