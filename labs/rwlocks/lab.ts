@@ -28,8 +28,8 @@ import { exactDuration } from '../../src/results/param-text.ts';
 import { bracketed } from '../../src/results/row-label.ts';
 import { backendName } from '../../src/results/series-style.ts';
 import { isTooShortForFairness, threadOps } from '../../src/results/thread-shares.ts';
+import { medianTrialNs } from '../../src/results/value.ts';
 import { cellsOf } from '../../src/results/words.ts';
-import { median } from '../../src/stats/median.ts';
 
 /** To be used: a read returns what one write wrote. */
 const isWhole = (register: RegisterSpec) => register.values === 'whole' && register.control === undefined;
@@ -107,10 +107,9 @@ const LATE_WRITERS: TakeawaySpec<RegisterSpec> = {
     const paces = figures.map((figure) => {
       const cell = cellsOf(record).get(figure.cells[0]) as Cell;
       const writes = Math.max(...cell.trials.map(({ figures }) => figures?.writes ?? 0));
-      const trialNs = median(cell.trials.map(({ durationNs }) => durationNs));
       const pace =
         writes < MIN_WRITES
-          ? `began at most ${counted(writes, 'write')} per trial of about ${duration(trialNs)}`
+          ? `began at most ${counted(writes, 'write')} per trial of about ${duration(medianTrialNs(cell))}`
           : `wrote only every ${figureValue(figure)}`;
       return `${cell.subject} in ${backendName(cell)} ${pace}`;
     });
@@ -133,8 +132,7 @@ const STARVATION: TakeawaySpec<RegisterSpec> = {
   sentence(figures, { record }) {
     const [worst] = figures;
     const cell = cellsOf(record).get(worst.cells[0]) as Cell;
-    const trialNs = median(cell.trials.map(({ durationNs }) => durationNs));
-    return `Total throughput hides starvation in ${counted(figures.length, 'case')}. With ${bracketed(cell)} in ${backendName(cell)}, a median of ${figureValue(worst)} of the threads completed no operation in a trial of about ${duration(trialNs)}`;
+    return `Total throughput hides starvation in ${counted(figures.length, 'case')}. With ${bracketed(cell)} in ${backendName(cell)}, a median of ${figureValue(worst)} of the threads completed no operation in a trial of about ${duration(medianTrialNs(cell))}`;
   },
 };
 

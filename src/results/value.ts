@@ -1,3 +1,4 @@
+import { median } from '../stats/median.ts';
 import type { Cell, Trial } from './format/schema.ts';
 
 /**
@@ -59,4 +60,8 @@ export function emptyTrialsText(cell: Cell): string | null {
   if (empty.length === 0) return null;
   const what = empty.every(({ ops }) => ops === 0) ? 'finished no operation' : 'measured no time';
   return `${empty.length} of ${cell.trials.length} trials ${what}.`;
+}
+
+export function medianTrialNs({ trials }: Cell): number {
+  return median(trials.map(({ durationNs }) => durationNs));
 }

@@ -8,7 +8,7 @@ import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
 import { isSimulated } from '../../results/model-error.ts';
 import { noiseFloor } from '../../results/noise-floor.ts';
 import { threadOps } from '../../results/thread-shares.ts';
-import { median } from '../../stats/median.ts';
+import { medianTrialNs } from '../../results/value.ts';
 import { quantile } from '../../stats/quantile.ts';
 import { facts } from './section.ts';
 
@@ -119,9 +119,7 @@ function warmupText(cells: readonly Cell[]): string {
 function trialsText(cells: readonly Cell[]): string {
   if (cells.length === 0) return 'none';
   const counts = cells.map(({ trials }) => trials.length);
-  const lengthsNs = cells
-    .filter(({ simulatedNetwork }) => !simulatedNetwork)
-    .map(({ trials }) => median(trials.map(({ durationNs }) => durationNs)));
+  const lengthsNs = cells.filter(({ simulatedNetwork }) => !simulatedNetwork).map(medianTrialNs);
   const lengths = lengthsNs.length === 0 ? '' : `, with a median length of ${rangeText(lengthsNs, duration)}`;
   return `${rangeText(counts, String)} per case${lengths}`;
 }
