@@ -12,7 +12,7 @@ import { commandLine } from '../src/io/command-line.ts';
 import { wrapWidth } from '../src/io/text-width.ts';
 import { writeBeforeAnalysis, writeWhole } from '../src/io/write.ts';
 import { discover } from '../src/kernel/registry.ts';
-import { createRunId } from '../src/lab/run-id.ts';
+import { createRunId } from '../src/lab/measure/run-id.ts';
 import { describeMachine } from '../src/machine/fingerprint.ts';
 import { place } from '../src/machine/placement.ts';
 import { readTopology } from '../src/machine/topology.ts';

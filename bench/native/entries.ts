@@ -3,8 +3,8 @@ import type { Backend, Params } from '../../src/contract.ts';
 import { buildKernels } from '../../src/kernel/build.ts';
 import type { FoundScenario, FoundSubject, Registry } from '../../src/kernel/registry.ts';
 import { OpenCell } from '../../src/lab/harness/cell.ts';
-import { measured } from '../../src/lab/measured.ts';
-import { FEWEST_WARMUP_TRIALS } from '../../src/lab/settings.ts';
+import { measured } from '../../src/lab/measure/measured.ts';
+import { FEWEST_WARMUP_TRIALS } from '../../src/lab/plan/settings.ts';
 import type { Peers } from './peers.ts';
 import type { NativeRow } from './rows.ts';
 

@@ -1,5 +1,5 @@
 /** The result file's object, from what a run measured. */
-import { identity } from '../../src/lab/identity.ts';
+import { identity } from '../../src/lab/measure/identity.ts';
 import {
   NATIVE_SCHEMA_NAME,
   NATIVE_SCHEMA_VERSION,

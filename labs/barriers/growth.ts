@@ -1,8 +1,8 @@
 /** How a barrier's cost grows with the number of threads, held against the two laws where they are furthest apart. */
 import type { Backend, BarrierSpec } from '../../src/contract.ts';
-import type { Bounds, TakeawaySpec } from '../../src/lab/claims.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Bounds, TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
 import { cpusOf } from '../../src/results/usable-cpus.ts';
 import { answerSentence, cellsOf } from '../../src/results/words.ts';

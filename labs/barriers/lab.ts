@@ -1,12 +1,9 @@
 import type { BarrierSpec } from '../../src/contract.ts';
-import { fewerCpusThan } from '../../src/lab/claims.ts';
+import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
+import { crossoverOf } from '../../src/lab/conclude/sweep-takeaways.ts';
+import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
-import { COST } from '../../src/lab/quantities.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { LabSpec } from '../../src/lab/spec.ts';
-import { isObject } from '../../src/lab/subject-predicates.ts';
-import { crossoverOf } from '../../src/lab/sweep-takeaways.ts';
-import { fastestOf } from '../../src/lab/takeaways.ts';
 import {
   atThreads,
   curveFor,
@@ -15,7 +12,10 @@ import {
   mostPerCpu,
   onePerCpu,
   scalingCounts,
-} from '../../src/lab/thread-counts.ts';
+} from '../../src/lab/plan/thread-counts.ts';
+import { sectionFor } from '../../src/lab/section-for-kind.ts';
+import type { LabSpec } from '../../src/lab/spec.ts';
+import { isObject } from '../../src/lab/subject-predicates.ts';
 import { growthOf, oversubscriptionOf } from './growth.ts';
 
 /** Spins, all threads on one counter. */

@@ -1,5 +1,5 @@
-import { eachOf, named, type Predictions } from '../../src/lab/predictions.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import { eachOf, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 
 const CENTRAL = { subjects: named('central') };
 const SEATED = { section: 'own-cpu', threads: 'one-per-cpu' } as const;

@@ -1,7 +1,7 @@
 /** How many units should share a step: figures from the fits that the chart shows. */
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { confidence, contrast } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { confidence, contrast } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { type BatchCost, batchLines, hasKnee, KNEE_SHARE } from '../../src/results/batch-costs.ts';
 import { figureValue, intervalText } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';

@@ -1,6 +1,6 @@
 import type { AnySubject, BarrierSpec, Params, RecordRingSpec } from '../../src/contract.ts';
-import type { Comparison } from '../../src/lab/claims.ts';
-import { ownCores } from '../../src/lab/distance-sites.ts';
+import type { Comparison } from '../../src/lab/conclude/claims.ts';
+import { ownCores } from '../../src/lab/plan/distance-sites.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isCachedPair, isPlainTicket } from '../../src/lab/subject-predicates.ts';

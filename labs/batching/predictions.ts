@@ -1,5 +1,5 @@
-import type { Rows } from '../../src/lab/findings.ts';
-import { named, type Predictions } from '../../src/lab/predictions.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { named, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { workPerStep } from './knees.ts';
 
 const single = (section: string): Rows => ({ section, params: { batch: 1 }, backend: 'js' });

@@ -1,4 +1,4 @@
-import { medianOf } from '../../src/lab/quantities.ts';
+import { medianOf } from '../../src/lab/conclude/quantities.ts';
 
 /** The share of a counter's additions that it lost. Files before 1.3 have only their number. */
 export const LOST_SHARE = medianOf(

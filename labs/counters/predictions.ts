@@ -1,6 +1,6 @@
-import type { Rows } from '../../src/lab/findings.ts';
-import { eachOf, named, type Predictions } from '../../src/lab/predictions.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { eachOf, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import { LOST_SHARE } from './lost-share.ts';
 
 const two = (section: string, name: string): Rows => ({ section, subjects: named(name), threads: 2, backend: 'wasm' });

@@ -1,11 +1,9 @@
 import type { DelegationSpec, Params } from '../../src/contract.ts';
-import { FOR_MODULES } from '../../src/lab/advise.ts';
-import { fewerCpusThan } from '../../src/lab/claims.ts';
-import { clockNote, compared, spreadOf } from '../../src/lab/compared.ts';
-import { TAIL } from '../../src/lab/quantities.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { fastestOf } from '../../src/lab/takeaways.ts';
+import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
+import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
+import { clockNote, compared, spreadOf } from '../../src/lab/conclude/compared.ts';
+import { TAIL } from '../../src/lab/conclude/quantities.ts';
+import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import {
   atThreads,
   curveFor,
@@ -14,7 +12,9 @@ import {
   onePerCpu,
   scalingCounts,
   upTo,
-} from '../../src/lab/thread-counts.ts';
+} from '../../src/lab/plan/thread-counts.ts';
+import { sectionFor } from '../../src/lab/section-for-kind.ts';
+import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 
 /** To be used. */
 const isOwn = (subject: DelegationSpec) => subject.control === undefined;

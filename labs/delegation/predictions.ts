@@ -1,6 +1,6 @@
-import type { Rows } from '../../src/lab/findings.ts';
-import { eachOf, type Measured, named, type Predictions } from '../../src/lab/predictions.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { eachOf, type Measured, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 
 const inside = (insideNs: number): Omit<Rows, 'subjects'> => ({ section: 'section-length', params: { insideNs } });
 const serverOverLock = (insideNs: number): Measured => ({

@@ -1,9 +1,9 @@
 import type { CounterSpec } from '../../src/contract.ts';
-import type { ClaimSpec } from '../../src/lab/claims.ts';
-import { lacksSecondCore } from '../../src/lab/placement-needs.ts';
+import type { ClaimSpec } from '../../src/lab/conclude/claims.ts';
+import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
+import { ascending, curveEnd } from '../../src/lab/plan/thread-counts.ts';
 import { type SectionFor, sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SectionSpec, SweepContext } from '../../src/lab/spec.ts';
-import { ascending, curveEnd } from '../../src/lab/thread-counts.ts';
 import { lacksLineSize, paddingGain, paddingSentence, stepsInLines, takeawaysOf } from './steps.ts';
 
 /** A counter whose cells can be put any distance apart. */

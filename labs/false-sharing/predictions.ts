@@ -1,7 +1,7 @@
 import type { Backend } from '../../src/contract.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import type { Measured, Predictions } from '../../src/lab/predictions.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import type { Measured, Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { farEnough } from './steps.ts';
 

@@ -1,11 +1,11 @@
 /** Where the cost falls as words move apart: one curve for each way of writing, backend and number of threads. */
 
 import type { Backend } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { backendOfFigure, bothValues, confidence, contrast, isSignificant } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { lacksSecondCore } from '../../src/lab/placement-needs.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { backendOfFigure, bothValues, confidence, contrast, isSignificant } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
+import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import type { SummaryRow } from '../../src/results/summary.ts';

@@ -1,9 +1,9 @@
 /** The sentence that the lab is about: how far is another core from a function call, and a network from another core? */
 import type { CallSpec } from '../../src/contract.ts';
 import { duration } from '../../src/io/quantity.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { lacksPinning, lacksSecondCore } from '../../src/lab/placement-needs.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
+import { lacksPinning, lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { statedValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { LAN } from '../../src/results/network-latencies.ts';

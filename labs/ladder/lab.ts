@@ -1,9 +1,9 @@
 import type { CallSpec, EventcountSpec, OperationSpec, SignalSpec } from '../../src/contract.ts';
-import { type ClaimSpec, fewerCpusThan } from '../../src/lab/claims.ts';
-import { ownCores } from '../../src/lab/distance-sites.ts';
-import type { Rows } from '../../src/lab/findings.ts';
-import { lacksSecondCore } from '../../src/lab/placement-needs.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import { type ClaimSpec, fewerCpusThan } from '../../src/lab/conclude/claims.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
+import { ownCores } from '../../src/lab/plan/distance-sites.ts';
+import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { headlineOf, isFunction, outsideOverInside } from './headline.ts';

@@ -1,9 +1,9 @@
 /** The answer to each section's question. */
 import type { CallSpec } from '../../src/contract.ts';
 import { listed } from '../../src/io/counted.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { backendOfFigure, bothValues, confidence, contrastOf } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { backendOfFigure, bothValues, confidence, contrastOf } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { figureValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import type { SummaryRow } from '../../src/results/summary.ts';

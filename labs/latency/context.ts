@@ -1,5 +1,5 @@
 /** What the matrix says beyond its own values: the machine's structure, and its place among published machines. */
-import type { Findings } from '../../src/lab/findings.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { bestMatrix } from '../../src/results/best-matrix.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { topologyText, whyNoGroups } from '../../src/results/group-text.ts';

@@ -1,7 +1,7 @@
 /** The lab's main finding: how long a handoff to another core takes, including the polling and the write. */
-import { bothValues } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { lacksPinning, lacksSecondCore } from '../../src/lab/placement-needs.ts';
+import { bothValues } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { lacksPinning, lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { DISTANCE_NAMES } from '../../src/results/cpu-distance.ts';
 import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';

@@ -1,7 +1,7 @@
 import type { EventcountSpec, OperationSpec, Params, SignalSpec } from '../../src/contract.ts';
-import { distanceSites, lacksPlaces, lacksTwoDistances, ownCores } from '../../src/lab/distance-sites.ts';
-import { lacksSecondCore } from '../../src/lab/placement-needs.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
+import { distanceSites, lacksPlaces, lacksTwoDistances, ownCores } from '../../src/lab/plan/distance-sites.ts';
+import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, Site, SweepContext } from '../../src/lab/spec.ts';
 import { place } from '../../src/machine/placement.ts';

@@ -1,7 +1,7 @@
 /** The matrix of a latency run: what a handoff costs between the CPUs of each pair, and at each distance. */
 
-import type { Findings } from '../../src/lab/findings.ts';
-import { lacksPinning } from '../../src/lab/placement-needs.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { lacksPinning } from '../../src/lab/plan/placement-needs.ts';
 import { DISTANCE_NAMES } from '../../src/results/cpu-distance.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { whyNoGroups } from '../../src/results/group-text.ts';

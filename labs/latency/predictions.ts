@@ -1,6 +1,6 @@
-import type { Findings } from '../../src/lab/findings.ts';
-import { eachOf, named, type Predictions } from '../../src/lab/predictions.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { eachOf, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { distances, lacksDistances } from './pairs.ts';
 

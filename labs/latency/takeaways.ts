@@ -2,11 +2,11 @@
 import type { OperationSpec, SignalSpec } from '../../src/contract.ts';
 import { counted, listed } from '../../src/io/counted.ts';
 import { duration } from '../../src/io/quantity.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { backendOfFigure, confidence, contrast } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { distanceIn } from '../../src/lab/placement-needs.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { backendOfFigure, confidence, contrast } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
+import { distanceIn } from '../../src/lab/plan/placement-needs.ts';
 import { DISTANCES } from '../../src/results/cpu-distance.ts';
 import { figureValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';

@@ -1,7 +1,7 @@
 import type { OperationSpec, Params } from '../../src/contract.ts';
-import type { Bound, ClaimSpec } from '../../src/lab/claims.ts';
-import { distanceSites, lacksTwoDistances, ownCores } from '../../src/lab/distance-sites.ts';
-import { lacksSecondCore } from '../../src/lab/placement-needs.ts';
+import type { Bound, ClaimSpec } from '../../src/lab/conclude/claims.ts';
+import { distanceSites, lacksTwoDistances, ownCores } from '../../src/lab/plan/distance-sites.ts';
+import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, Site, SweepContext } from '../../src/lab/spec.ts';
 import { DISTANCE_NAMES, DISTANCES } from '../../src/results/cpu-distance.ts';

@@ -1,6 +1,6 @@
 /** What a run needs for its lines to be in the state that a claim is about. */
-import type { Findings } from '../../src/lab/findings.ts';
-import { lacksSecondCore } from '../../src/lab/placement-needs.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 
 /** Half of the pool's lines are used (bench/operation/_states.ts), and twice the cache must pass through it until what was there is gone. */
 const LEAST_POOL = 4;

@@ -1,6 +1,6 @@
-import type { Rows } from '../../src/lab/findings.ts';
-import { type Measured, named, type Prediction, type Predictions } from '../../src/lab/predictions.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { type Measured, named, type Prediction, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import { numberOf, type State } from './states.ts';
 
 const inState = (section: string, operation: string, state: State): Rows => ({

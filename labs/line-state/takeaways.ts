@@ -2,10 +2,10 @@
 import type { Backend, OperationSpec, Params } from '../../src/contract.ts';
 import { listed } from '../../src/io/counted.ts';
 import { duration } from '../../src/io/quantity.ts';
-import type { AnswerSpec, TakeawaySpec } from '../../src/lab/claims.ts';
-import { backendOfFigure, bothValues, confidence, contrast, contrastOf } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { distanceIn, lacksSecondCore } from '../../src/lab/placement-needs.ts';
+import type { AnswerSpec, TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { backendOfFigure, bothValues, confidence, contrast, contrastOf } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { distanceIn, lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { DISTANCES } from '../../src/results/cpu-distance.ts';
 import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';

@@ -1,6 +1,6 @@
 import type { LitmusSpec } from '../../src/contract.ts';
-import { fewerCpusThan } from '../../src/lab/claims.ts';
-import { ownCores } from '../../src/lab/distance-sites.ts';
+import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
+import { ownCores } from '../../src/lab/plan/distance-sites.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { FORMS, type LitmusForm } from '../../src/results/outcomes.ts';

@@ -1,5 +1,5 @@
-import type { Bound } from '../../src/lab/claims.ts';
-import type { ChoiceAsked, Prediction, Predictions } from '../../src/lab/predictions.ts';
+import type { Bound } from '../../src/lab/conclude/claims.ts';
+import type { ChoiceAsked, Prediction, Predictions } from '../../src/lab/conclude/predictions.ts';
 import { noneForbidden, reorderedShare, someReordered } from './figures.ts';
 
 /** A question of logic: no run is needed to decide it. */

@@ -1,7 +1,7 @@
 /** The lab's main finding, and the answer to each section's question. */
 import { listed } from '../../src/io/counted.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
 import { countText, outcomesOf, reorderedOf, type SeenOutcome, shareText } from '../../src/results/outcomes.ts';
 import { backendName } from '../../src/results/series-style.ts';

@@ -1,13 +1,10 @@
 import type { LockSpec } from '../../src/contract.ts';
-import { FOR_MODULES } from '../../src/lab/advise.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { COST, FAIRNESS } from '../../src/lab/conclude/quantities.ts';
+import { crossoverOf, trendOf, winnersOf } from '../../src/lab/conclude/sweep-takeaways.ts';
+import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
-import { COST, FAIRNESS } from '../../src/lab/quantities.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject, isPlainQueue, isPlainTicket, isSharedLock } from '../../src/lab/subject-predicates.ts';
-import { crossoverOf, trendOf, winnersOf } from '../../src/lab/sweep-takeaways.ts';
-import { fastestOf } from '../../src/lab/takeaways.ts';
 import {
   ascending,
   atThreads,
@@ -17,7 +14,10 @@ import {
   mostPerCpu,
   onePerCpu,
   scalingCounts,
-} from '../../src/lab/thread-counts.ts';
+} from '../../src/lab/plan/thread-counts.ts';
+import { sectionFor } from '../../src/lab/section-for-kind.ts';
+import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
+import { isObject, isPlainQueue, isPlainTicket, isSharedLock } from '../../src/lab/subject-predicates.ts';
 import { isTooShortForFairness, MIN_OPERATIONS_PER_THREAD } from '../../src/results/thread-shares.ts';
 import {
   isAlgorithm,

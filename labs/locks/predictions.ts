@@ -1,6 +1,6 @@
-import type { Rows } from '../../src/lab/findings.ts';
-import { named, type Predictions } from '../../src/lab/predictions.ts';
-import { COST, FAIRNESS } from '../../src/lab/quantities.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST, FAIRNESS } from '../../src/lab/conclude/quantities.ts';
 
 const contended = (...names: string[]): Rows => ({ section: 'contended', subjects: named(...names), threads: 2 });
 const crowded = (...names: string[]): Rows => ({ section: 'crowded', subjects: named(...names) });

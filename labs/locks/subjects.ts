@@ -1,7 +1,7 @@
 /** The locks that the sections pick, by what their descriptors say. */
 import type { LockSpec } from '../../src/contract.ts';
+import { isDefault } from '../../src/lab/conclude/usage.ts';
 import { isObject, isSharedLock } from '../../src/lab/subject-predicates.ts';
-import { isDefault } from '../../src/lab/usage.ts';
 
 /** One atomic exchange, no lock. */
 export const isFloor = (lock: LockSpec): boolean => lock.control !== undefined;

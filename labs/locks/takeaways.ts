@@ -1,9 +1,9 @@
 /** The findings of the lock lab that no generic one gives. */
 import type { LockSpec } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { bothValues, confidence, contrast } from '../../src/lab/contrast.ts';
-import type { Findings, Rows } from '../../src/lab/findings.ts';
-import { medianOf } from '../../src/lab/quantities.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { bothValues, confidence, contrast } from '../../src/lab/conclude/contrast.ts';
+import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
+import { medianOf } from '../../src/lab/conclude/quantities.ts';
 import { isObject, isPlainTicket } from '../../src/lab/subject-predicates.ts';
 import { listed } from '../../src/results/advice-text.ts';
 import { outcomeOfGain } from '../../src/results/contest.ts';

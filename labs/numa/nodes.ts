@@ -2,11 +2,11 @@
 
 import type { Backend, LockSpec, WalkSpec } from '../../src/contract.ts';
 import { counted } from '../../src/io/counted.ts';
-import type { Bounds } from '../../src/lab/claims.ts';
-import { bothValues, contrast } from '../../src/lab/contrast.ts';
-import type { Findings, Pair } from '../../src/lab/findings.ts';
-import { distanceIn, lacksPinning } from '../../src/lab/placement-needs.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Bounds } from '../../src/lab/conclude/claims.ts';
+import { bothValues, contrast } from '../../src/lab/conclude/contrast.ts';
+import type { Findings, Pair } from '../../src/lab/conclude/findings.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
+import { distanceIn, lacksPinning } from '../../src/lab/plan/placement-needs.ts';
 import { DISTANCE_NAMES } from '../../src/results/cpu-distance.ts';
 import { placesByCpu } from '../../src/results/cpu-order.ts';
 import { statedValue } from '../../src/results/figure-text.ts';

@@ -1,6 +1,6 @@
-import type { Findings } from '../../src/lab/findings.ts';
-import { named, type Predictions } from '../../src/lab/predictions.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { lacksNodes, locksOn, remoteOverLocal } from './nodes.ts';
 

@@ -2,12 +2,12 @@
 
 import type { LockSpec, WalkSpec } from '../../src/contract.ts';
 import { counted } from '../../src/io/counted.ts';
-import { bothValues } from '../../src/lab/contrast.ts';
+import { bothValues } from '../../src/lab/conclude/contrast.ts';
+import { siteName } from '../../src/lab/plan/spots.ts';
+import { outermost } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, SectionSpec, SweepContext } from '../../src/lab/spec.ts';
-import { siteName } from '../../src/lab/spots.ts';
 import { isPlainQueue, isPlainTicket, isSharedLock } from '../../src/lab/subject-predicates.ts';
-import { outermost } from '../../src/lab/thread-counts.ts';
 import { statedValue } from '../../src/results/figure-text.ts';
 import {
   fartherOverNearer,

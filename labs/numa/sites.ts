@@ -1,5 +1,5 @@
 /** Where the cells of this lab run: threads on the CPUs of one NUMA node, memory of that or of another one, locks between two. */
-import { distanceSites, lacksPlaces, ownCores } from '../../src/lab/distance-sites.ts';
+import { distanceSites, lacksPlaces, ownCores } from '../../src/lab/plan/distance-sites.ts';
 import type { Site, SweepContext } from '../../src/lab/spec.ts';
 
 type Topology = SweepContext['topology'];

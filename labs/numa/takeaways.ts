@@ -1,8 +1,8 @@
 /** The answer to each section's question, with one NUMA node and with several. */
 import { listed } from '../../src/io/counted.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { bothValues, confidence } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { bothValues, confidence } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { figureValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { cellsOf } from '../../src/results/words.ts';

@@ -1,7 +1,7 @@
 /** What a placement gains or loses, as figures. */
 import type { AnySubject } from '../../src/contract.ts';
-import type { Bounds } from '../../src/lab/claims.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import type { Bounds } from '../../src/lab/conclude/claims.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { movesOf } from '../../src/results/moves.ts';
 import { farthest, type Place, pairsAt, rowsAt } from './places.ts';

@@ -1,12 +1,12 @@
 import type { AnySubject, Backend, CounterSpec, LockSpec, Params } from '../../src/contract.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { PINNING } from '../../src/lab/placement-needs.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
+import { PINNING } from '../../src/lab/plan/placement-needs.ts';
+import { siteName } from '../../src/lab/plan/spots.ts';
+import { ascending, curveEnd, mostOversubscribed, overAllCpus } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, Site, SweepContext } from '../../src/lab/spec.ts';
-import { siteName } from '../../src/lab/spots.ts';
 import { isCachedPair, isPlainTicket, isSharedLock } from '../../src/lab/subject-predicates.ts';
-import { ascending, curveEnd, mostOversubscribed, overAllCpus } from '../../src/lab/thread-counts.ts';
 import { between, moves } from './gains.ts';
 import { farthest, lacksPlacements, rowsAt } from './places.ts';
 import { canCompare, crowdSites, groupSites, isApart, pairSites } from './sites.ts';

@@ -1,6 +1,6 @@
 /** The rows that the claims are about, by where their threads ran. */
 import type { AnySubject, Backend } from '../../src/contract.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { DISTANCE_NAMES, distanceOf } from '../../src/results/cpu-distance.ts';
 import { placesByCpu } from '../../src/results/cpu-order.ts';
 import type { Cell } from '../../src/results/format/schema.ts';

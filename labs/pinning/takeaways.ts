@@ -1,9 +1,9 @@
 /** The lab's main finding, and the answer to each section's question. */
 import { listed } from '../../src/io/counted.ts';
-import type { AnswerSpec, TakeawaySpec } from '../../src/lab/claims.ts';
-import { backendOfFigure, confidence, isSignificant, isWithinNoise } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { type Quantity, SPEED } from '../../src/lab/quantities.ts';
+import type { AnswerSpec, TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { backendOfFigure, confidence, isSignificant, isWithinNoise } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { type Quantity, SPEED } from '../../src/lab/conclude/quantities.ts';
 import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { cellsOf } from '../../src/results/words.ts';

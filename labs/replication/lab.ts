@@ -2,12 +2,12 @@ import type { AnySubject, CounterSpec, DelegationSpec, Params } from '../../src/
 import { ADD } from '../../src/delegation/_object.ts';
 import { counted } from '../../src/io/counted.ts';
 import { significant } from '../../src/io/quantity.ts';
-import { compared } from '../../src/lab/compared.ts';
-import type { Findings, Rows } from '../../src/lab/findings.ts';
-import { COST, type Quantity } from '../../src/lab/quantities.ts';
+import { compared } from '../../src/lab/conclude/compared.ts';
+import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
+import { COST, type Quantity } from '../../src/lab/conclude/quantities.ts';
+import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, MeasuredFrom } from '../../src/lab/spec.ts';
-import { fastestOf } from '../../src/lab/takeaways.ts';
 import abd from '../../src/replication/protocols/abd.ts';
 import raft from '../../src/replication/protocols/raft.ts';
 import { figureValue, statedValue } from '../../src/results/figure-text.ts';

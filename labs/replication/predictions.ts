@@ -1,6 +1,6 @@
-import type { Rows } from '../../src/lab/findings.ts';
-import { eachOf, named, type Predictions } from '../../src/lab/predictions.ts';
-import { COST, medianOf } from '../../src/lab/quantities.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { eachOf, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST, medianOf } from '../../src/lab/conclude/quantities.ts';
 
 /** The points are orders of magnitude apart. */
 const within = 3;

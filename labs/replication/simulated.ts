@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setImmediate as immediate } from 'node:timers/promises';
 import type { Params } from '../../src/contract.ts';
 import { sourcePath } from '../../src/io/paths.mjs';
-import type { DrivenScenario, Driver } from '../../src/lab/driver.ts';
+import type { DrivenScenario, Driver } from '../../src/lab/measure/driver.ts';
 import type { PlannedFault } from '../../src/replication/nemesis.ts';
 import type { Protocol } from '../../src/replication/protocol.ts';
 import { runTrial } from '../../src/replication/trial.ts';

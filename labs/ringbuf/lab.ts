@@ -1,12 +1,12 @@
 import type { Params, RecordRingSpec, RingSpec } from '../../src/contract.ts';
-import { fewerCpusThan } from '../../src/lab/claims.ts';
+import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
+import { trendOf } from '../../src/lab/conclude/sweep-takeaways.ts';
+import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
+import { ascending, curveEnd } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, LabSpec, MeasuredFrom, SweepContext } from '../../src/lab/spec.ts';
 import { isCachedPair, isObject } from '../../src/lab/subject-predicates.ts';
-import { trendOf } from '../../src/lab/sweep-takeaways.ts';
-import { fastestOf } from '../../src/lab/takeaways.ts';
-import { ascending, curveEnd } from '../../src/lab/thread-counts.ts';
 import { burstyLoad, steadyLoad } from './load.ts';
 import {
   BATCH,

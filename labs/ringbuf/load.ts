@@ -1,9 +1,9 @@
 /** The sections that offer a fixed load, and their sentences. */
 import type { Params, RingSpec } from '../../src/contract.ts';
 import { duration, percent } from '../../src/io/quantity.ts';
-import { fewerCpusThan, type TakeawaySpec } from '../../src/lab/claims.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import { fewerCpusThan, type TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, SectionSpec } from '../../src/lab/spec.ts';
 import { isCachedPair } from '../../src/lab/subject-predicates.ts';

@@ -1,7 +1,7 @@
 import type { RingSpec } from '../../src/contract.ts';
-import type { Rows } from '../../src/lab/findings.ts';
-import { eachOf, named, type Predictions } from '../../src/lab/predictions.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { eachOf, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import { USUAL_PAUSES } from './sentences.ts';
 import { isRaw, takesLock } from './subjects.ts';
 

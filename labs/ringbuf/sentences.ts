@@ -1,8 +1,8 @@
 /** The sentences of the sections that compare one ring with another, or with itself. */
 import type { Backend, RingSpec } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { bothValues, confidence, contrast } from '../../src/lab/contrast.ts';
-import type { Findings, Rows } from '../../src/lab/findings.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { bothValues, confidence, contrast } from '../../src/lab/conclude/contrast.ts';
+import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
 import { isCachedPair, isObject } from '../../src/lab/subject-predicates.ts';
 import { listed } from '../../src/results/advice-text.ts';
 import { figureClause, figureValue } from '../../src/results/figure-text.ts';

@@ -1,11 +1,11 @@
 /** The first section: one item per call, as fast as the threads can. */
 import type { RingSpec } from '../../src/contract.ts';
-import { fewerCpusThan } from '../../src/lab/claims.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
+import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { MeasuredFrom, SectionSpec } from '../../src/lab/spec.ts';
 import { isCachedPair, isObject } from '../../src/lab/subject-predicates.ts';
-import { fastestOf } from '../../src/lab/takeaways.ts';
 import { isSimulated } from '../../src/results/model-error.ts';
 import {
   ADAPTIVE_NOT_MODELLED,

@@ -1,9 +1,9 @@
 /** The sections that `--capacity` and `--param` sweep: how large a ring should be, and where its algorithm stops mattering. */
 import type { RingSpec } from '../../src/contract.ts';
+import { crossoverOf, trendOf } from '../../src/lab/conclude/sweep-takeaways.ts';
 import { type SectionFor, sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
 import { isCachedPair } from '../../src/lab/subject-predicates.ts';
-import { crossoverOf, trendOf } from '../../src/lab/sweep-takeaways.ts';
 import { singlesScenario } from './singles.ts';
 import { isPlainObject, takesLock, UNDER_MUTEX } from './subjects.ts';
 

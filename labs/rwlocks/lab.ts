@@ -1,17 +1,14 @@
 import type { Params, RegisterSpec, RwLockSpec } from '../../src/contract.ts';
 import { counted } from '../../src/io/counted.ts';
 import { duration } from '../../src/io/quantity.ts';
-import { FOR_MODULES } from '../../src/lab/advise.ts';
-import { type ClaimSpec, fewerCpusThan, type TakeawaySpec } from '../../src/lab/claims.ts';
-import { weigh } from '../../src/lab/conclude.ts';
-import { confidence, contrastOf } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
+import { type ClaimSpec, fewerCpusThan, type TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { weigh } from '../../src/lab/conclude/conclude.ts';
+import { confidence, contrastOf } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { COST, countOf, FAIRNESS, medianOf, shareOf, TAIL } from '../../src/lab/conclude/quantities.ts';
+import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
-import { COST, countOf, FAIRNESS, medianOf, shareOf, TAIL } from '../../src/lab/quantities.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject } from '../../src/lab/subject-predicates.ts';
-import { fastestOf } from '../../src/lab/takeaways.ts';
 import {
   ascending,
   atThreads,
@@ -20,7 +17,10 @@ import {
   onePerCpu,
   scalingCounts,
   upTo,
-} from '../../src/lab/thread-counts.ts';
+} from '../../src/lab/plan/thread-counts.ts';
+import { sectionFor } from '../../src/lab/section-for-kind.ts';
+import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
+import { isObject } from '../../src/lab/subject-predicates.ts';
 import { listed } from '../../src/results/advice-text.ts';
 import { figureClause, figureValue } from '../../src/results/figure-text.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';

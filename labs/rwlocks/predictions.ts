@@ -1,6 +1,6 @@
-import type { Rows } from '../../src/lab/findings.ts';
-import { type Measured, named, type Predictions } from '../../src/lab/predictions.ts';
-import { shareOf } from '../../src/lab/quantities.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { type Measured, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { shareOf } from '../../src/lab/conclude/quantities.ts';
 
 const overMutex = (name: string): Measured => ({
   rows: { section: 'shares', subjects: named(name), threads: 2, params: { readPercent: 99 } },

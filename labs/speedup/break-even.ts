@@ -1,8 +1,8 @@
 /** The unit length at which dividing work begins to pay. */
 import type { Backend, DispatchSpec } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { confidence } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { confidence } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { listed } from '../../src/results/advice-text.ts';
 import { figureValue } from '../../src/results/figure-text.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';

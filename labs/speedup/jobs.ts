@@ -1,10 +1,10 @@
 /** Jobs on data in shared memory, some in phases: what limits their speedup besides the CPUs. */
 import type { DispatchSpec } from '../../src/contract.ts';
-import { type AnswerSpec, type ClaimSpec, fewerCpusThan } from '../../src/lab/claims.ts';
-import type { Findings, Rows } from '../../src/lab/findings.ts';
+import { type AnswerSpec, type ClaimSpec, fewerCpusThan } from '../../src/lab/conclude/claims.ts';
+import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
+import { outermost } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
-import { outermost } from '../../src/lab/thread-counts.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { controlOf, speedupOf } from './speedups.ts';
 

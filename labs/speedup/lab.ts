@@ -1,12 +1,12 @@
 import type { CallSpec, DispatchSpec, Params } from '../../src/contract.ts';
-import { FOR_MODULES } from '../../src/lab/advise.ts';
-import { compared } from '../../src/lab/compared.ts';
-import type { Rows } from '../../src/lab/findings.ts';
+import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
+import { compared } from '../../src/lab/conclude/compared.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { trendOf } from '../../src/lab/conclude/sweep-takeaways.ts';
+import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { atThreads, curveFor, mostPerCpu, onePerCpu, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, LabSpec, MeasuredFrom, SweepContext } from '../../src/lab/spec.ts';
-import { trendOf } from '../../src/lab/sweep-takeaways.ts';
-import { fastestOf } from '../../src/lab/takeaways.ts';
-import { atThreads, curveFor, mostPerCpu, onePerCpu, scalingCounts } from '../../src/lab/thread-counts.ts';
 import { listed } from '../../src/results/advice-text.ts';
 import { figureValue } from '../../src/results/figure-text.ts';
 import type { Cell } from '../../src/results/format/schema.ts';

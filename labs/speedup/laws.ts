@@ -1,7 +1,7 @@
 /** How far a job of independent units scales: its throughput over the number of threads, as a law. */
 import type { Backend, DispatchSpec } from '../../src/contract.ts';
-import type { AnswerSpec, ClaimSpec } from '../../src/lab/claims.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import type { AnswerSpec, ClaimSpec } from '../../src/lab/conclude/claims.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { scalingLaws } from '../../src/results/scaling-laws.ts';
 import type { Interval } from '../../src/stats/interval.ts';

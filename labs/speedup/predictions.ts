@@ -1,6 +1,6 @@
 import type { DispatchSpec } from '../../src/contract.ts';
-import type { Rows } from '../../src/lab/findings.ts';
-import { type Measured, named, type Prediction, type Predictions } from '../../src/lab/predictions.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { type Measured, named, type Prediction, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { breakEvens, LENGTH_SECTIONS } from './break-even.ts';
 
 /** Two threads gain at most a factor of 2. */

@@ -1,9 +1,9 @@
 /** The speedup over one thread, in sentences. */
 import type { DispatchSpec } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { type Compared, compared, excessOf, type Stated } from '../../src/lab/compared.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { medianOf } from '../../src/lab/quantities.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { type Compared, compared, excessOf, type Stated } from '../../src/lab/conclude/compared.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { medianOf } from '../../src/lab/conclude/quantities.ts';
 import { figureValue } from '../../src/results/figure-text.ts';
 
 type Subjects = (dispatch: DispatchSpec) => boolean;

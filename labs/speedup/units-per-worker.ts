@@ -1,6 +1,6 @@
 /** Jobs of 100 units per worker, compared with the fastest division of the same work. */
 import type { Backend, DispatchSpec } from '../../src/contract.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
 
 const BACKENDS: readonly Backend[] = ['wasm', 'js'];

@@ -1,14 +1,11 @@
 import type { AnySubject, DequeSpec, MapSpec, Params, RingSpec, StackSpec } from '../../src/contract.ts';
-import { FOR_MODULES } from '../../src/lab/advise.ts';
-import { fewerCpusThan, type TakeawaySpec } from '../../src/lab/claims.ts';
-import { clockNote, compared, excessOf, spreadOf } from '../../src/lab/compared.ts';
-import type { Findings, Rows } from '../../src/lab/findings.ts';
+import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
+import { fewerCpusThan, type TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { clockNote, compared, excessOf, spreadOf } from '../../src/lab/conclude/compared.ts';
+import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
+import { COST, medianOf, TAIL } from '../../src/lab/conclude/quantities.ts';
+import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
-import { COST, medianOf, TAIL } from '../../src/lab/quantities.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject } from '../../src/lab/subject-predicates.ts';
-import { fastestOf } from '../../src/lab/takeaways.ts';
 import {
   atThreads,
   mostOversubscribed,
@@ -17,7 +14,10 @@ import {
   outermost,
   scalingCounts,
   upTo,
-} from '../../src/lab/thread-counts.ts';
+} from '../../src/lab/plan/thread-counts.ts';
+import { sectionFor } from '../../src/lab/section-for-kind.ts';
+import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
+import { isObject } from '../../src/lab/subject-predicates.ts';
 
 /** Items of the scenarios distinguish no more threads. */
 const MOST_THREADS = 16;

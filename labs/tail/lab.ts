@@ -1,8 +1,8 @@
 import type { EventcountSpec, Params } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { compared } from '../../src/lab/compared.ts';
-import { bothValues } from '../../src/lab/contrast.ts';
-import { TAIL } from '../../src/lab/quantities.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { compared } from '../../src/lab/conclude/compared.ts';
+import { bothValues } from '../../src/lab/conclude/contrast.ts';
+import { TAIL } from '../../src/lab/conclude/quantities.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { figureValue, statedValue } from '../../src/results/figure-text.ts';

@@ -2,10 +2,10 @@
 
 import type { EventcountSpec } from '../../src/contract.ts';
 import { percent } from '../../src/io/quantity.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { contrast } from '../../src/lab/contrast.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import { medianOf, type Quantity, TAIL } from '../../src/lab/quantities.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { contrast } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { medianOf, type Quantity, TAIL } from '../../src/lab/conclude/quantities.ts';
 import { figureValue, intervalText } from '../../src/results/figure-text.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
 import { paramText } from '../../src/results/param-text.ts';

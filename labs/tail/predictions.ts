@@ -1,7 +1,7 @@
 import type { Params } from '../../src/contract.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import type { Measured, Prediction, Predictions } from '../../src/lab/predictions.ts';
-import { type Quantity, TAIL } from '../../src/lab/quantities.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import type { Measured, Prediction, Predictions } from '../../src/lab/conclude/predictions.ts';
+import { type Quantity, TAIL } from '../../src/lab/conclude/quantities.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { EXTRA_LOAD, MEAN_OF_P99S, SLOW_SHARE } from './laws.ts';
 import { lackedPreciseTimer, lackedFinerTimer as lacks } from './timer.ts';

@@ -1,8 +1,8 @@
 /** The servers sleep instead of working, so the timer decides what the lab can measure. */
 
 import { duration } from '../../src/io/quantity.ts';
-import type { AnswerSpec } from '../../src/lab/claims.ts';
-import type { Findings } from '../../src/lab/findings.ts';
+import type { AnswerSpec } from '../../src/lab/conclude/claims.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { SweepContext } from '../../src/lab/spec.ts';
 import { SLOW_TICK_MS, tickMsOf } from '../../src/results/coarse-timer.ts';
 

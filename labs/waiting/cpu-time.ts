@@ -1,7 +1,7 @@
 /** CPU time that waiting burns, from the evidence that each thread leaves in the record. */
 import type { EventcountSpec } from '../../src/contract.ts';
-import type { Findings } from '../../src/lab/findings.ts';
-import type { Quantity } from '../../src/lab/quantities.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import type { Quantity } from '../../src/lab/conclude/quantities.ts';
 import { cpuNsByBlock, typicalCpuNs } from '../../src/results/cpu-per-operation.ts';
 import { FEWEST_BLOCKS } from '../../src/results/doubts.ts';
 import type { Figure } from '../../src/results/format/schema.ts';

@@ -1,12 +1,12 @@
 import type { EventcountSpec, Params } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/claims.ts';
-import { clockNote, compared } from '../../src/lab/compared.ts';
-import { bothValues, confidence, contrastOf } from '../../src/lab/contrast.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import { clockNote, compared } from '../../src/lab/conclude/compared.ts';
+import { bothValues, confidence, contrastOf } from '../../src/lab/conclude/contrast.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
+import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { curveFor, MAX_THREADS, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { fastestOf } from '../../src/lab/takeaways.ts';
-import { curveFor, MAX_THREADS, scalingCounts } from '../../src/lab/thread-counts.ts';
 import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
 import { paramValue } from '../../src/results/param-text.ts';

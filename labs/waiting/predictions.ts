@@ -1,6 +1,6 @@
-import type { Rows } from '../../src/lab/findings.ts';
-import { eachOf, named, nextOver, type Predictions } from '../../src/lab/predictions.ts';
-import { COST } from '../../src/lab/quantities.ts';
+import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { eachOf, named, nextOver, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import { lacksCpuTime, paysFrom } from './cpu-time.ts';
 
 const THREE = ['pause', 'park', 'message-event'];

@@ -5,7 +5,7 @@ import type { AnySubject, Params, ScenarioSpec } from '../contract.ts';
 import { KINDS } from '../kernel/kinds.ts';
 import { type FoundScenario, PROJECT } from '../kernel/registry.ts';
 import type { ThreadTrial } from '../lab/harness/cell.ts';
-import { measured } from '../lab/measured.ts';
+import { measured } from '../lab/measure/measured.ts';
 import { usualPin } from '../machine/pin.ts';
 import { place } from '../machine/placement.ts';
 import { readTopology } from '../machine/topology.ts';

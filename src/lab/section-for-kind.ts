@@ -1,6 +1,6 @@
 /** A section over subjects of one kind: its predicates see that kind's descriptor. */
 import type { AnySubject, Backend, Kind, Params } from '../contract.ts';
-import type { AdviceSpec, AnswerSpec, ClaimSpec, TakeawaySpec } from './claims.ts';
+import type { AdviceSpec, AnswerSpec, ClaimSpec, TakeawaySpec } from './conclude/claims.ts';
 import type { MeasuredFrom, SectionSpec, Site, SweepContext, WorkloadSpec } from './spec.ts';
 
 type OfKind<K extends Kind> = Extract<AnySubject, { kind: K }>;

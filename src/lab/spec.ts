@@ -1,8 +1,8 @@
 import type { AnySubject, Backend, Kind, Params } from '../contract.ts';
 import type { FoundScenario, Registry } from '../kernel/registry.ts';
 import type { Topology } from '../machine/types.ts';
-import type { AdviceSpec, AnswerSpec, ClaimSpec, TakeawaySpec, Unmodelled } from './claims.ts';
-import type { DrivenScenario } from './driver.ts';
+import type { AdviceSpec, AnswerSpec, ClaimSpec, TakeawaySpec, Unmodelled } from './conclude/claims.ts';
+import type { DrivenScenario } from './measure/driver.ts';
 
 /** How much time a run may take: `quick` 15 s, `default` 90 s, `thorough` as long as good intervals need. */
 export const EFFORTS = ['quick', 'default', 'thorough'] as const;
@@ -31,7 +31,7 @@ export interface SweepContext {
   readonly tickMs?: number;
 }
 
-/** What a lab chooses its thread counts from: src/lab/thread-counts.ts derives it from the topology. */
+/** What a lab chooses its thread counts from: src/lab/plan/thread-counts.ts derives it from the topology. */
 export interface ThreadRange {
   /** The points of a scaling curve, ascending: 1, 2, the topology's boundaries, and last the most threads with a CPU each. */
   readonly curve: readonly number[];
@@ -144,7 +144,7 @@ export interface LabSpec {
   readonly title: string;
   /** One sentence, shown in the list of labs. */
   readonly question: string;
-  /** Thread counts when `--threads` is absent; `scalingCounts` of src/lab/thread-counts.ts makes the usual ones. */
+  /** Thread counts when `--threads` is absent; `scalingCounts` of src/lab/plan/thread-counts.ts makes the usual ones. */
   threads(cpus: number, range?: ThreadRange): readonly number[];
   /**
    * The most threads that its scenarios support. Where the curve ends before the second socket, its last point runs on two

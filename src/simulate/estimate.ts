@@ -2,11 +2,11 @@
  * How long the host will take to simulate a plan. A trial takes from milliseconds to seconds, depending on the case and
  * the host, so a short pilot of every case is timed. The pilots have their own seed and do not affect the results.
  */
-import type { CompileProgress } from '../lab/compile-plan.ts';
-import { measured } from '../lab/measured.ts';
-import type { PlannedCell } from '../lab/plan.ts';
-import { type Settings, STOP_MS, stopsOf } from '../lab/settings.ts';
-import type { CpuPair } from '../lab/tour.ts';
+import type { CompileProgress } from '../lab/measure/compile-plan.ts';
+import { measured } from '../lab/measure/measured.ts';
+import type { CpuPair } from '../lab/measure/tour.ts';
+import type { PlannedCell } from '../lab/plan/plan.ts';
+import { type Settings, STOP_MS, stopsOf } from '../lab/plan/settings.ts';
 import { createRandom } from '../stats/random.ts';
 import { SimulatedCell } from './cell.ts';
 import type { SimulatedMachine } from './machine.ts';

@@ -1,7 +1,7 @@
 /** A simulated machine as the host of a lab. */
-import type { Host } from '../lab/host.ts';
-import { SETTINGS } from '../lab/settings.ts';
-import { maxSampledPairs } from '../lab/tour-cpus.ts';
+import type { Host } from '../lab/measure/host.ts';
+import { SETTINGS } from '../lab/plan/settings.ts';
+import { maxSampledPairs } from '../lab/plan/tour-cpus.ts';
 import { SimulatedCell } from './cell.ts';
 import { describeSimulated, SIMULATED_WARNING } from './describe.ts';
 import { estimateCells } from './estimate.ts';

@@ -228,7 +228,7 @@ test('an import against the direction would be found', () => {
   const file = (path: string, text: string) => forbidden({ path, text });
   expect(file('src/locks/x.ts', "import { readFile } from 'node:fs';")).toEqual(['src/locks/x.ts → node:fs']);
   expect(file('src/stats/x.ts', "import {\n  median,\n} from '../lab/run.ts';")).toEqual([
-    'src/stats/x.ts → src/lab/run.ts',
+    'src/stats/x.ts → src/lab/measure/run.ts',
   ]);
   expect(file('src/io/x.ts', "import type { A } from '../results/csv.ts';")).toHaveLength(1);
   expect(file('src/results/x.ts', "import { a } from '../io/write.ts';")).toEqual([]);

@@ -6,7 +6,7 @@ import { examine } from '../../src/check/examine.ts';
 import { programsFor } from '../../src/check/programs-for.ts';
 import { discover, subjectAt } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { planRun } from '../../src/lab/plan.ts';
+import { planRun } from '../../src/lab/plan/plan.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import { subjectsUnderTest } from '../conformance/subjects.ts';
 import { temporaryFolder } from '../temporary-folder.ts';

@@ -11,7 +11,7 @@ import { matchSides } from '../../src/compare/match-cells.ts';
 import { curvesOf } from '../../src/compare/page/curves.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import { pairAdvice } from '../../src/compare/pair-advice.ts';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { Effort, LabSpec } from '../../src/lab/spec.ts';
 import { readResult } from '../../src/results/format/read-result.ts';

@@ -9,7 +9,7 @@ import { compareSides } from '../../src/compare/compare.ts';
 import type { Against } from '../../src/compare/schema.ts';
 import { costRows, verdictText } from '../../src/compare/words.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
-import { mergeRuns } from '../../src/lab/merge-runs.ts';
+import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { costTexts } from '../../src/report/terminal/native-text.ts';
 import { caseValue } from '../../src/results/case-value.ts';
 import { readResult } from '../../src/results/format/read-result.ts';

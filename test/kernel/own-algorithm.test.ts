@@ -7,7 +7,7 @@ import { readArguments } from '../../src/cli/terminal/arguments.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { collectSources } from '../../src/kernel/sources.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { planLab } from '../../src/lab/measure.ts';
+import { planLab } from '../../src/lab/measure/measure.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 const FUNCTIONS = `export function lock(words) { while (Atomics.exchange(words, 0, 1) !== 0) {} return 0; }

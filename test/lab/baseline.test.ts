@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import ringbuf from '../../labs/ringbuf/lab.ts';
 import { discover } from '../../src/kernel/registry.ts';
-import { planRun } from '../../src/lab/plan.ts';
+import { planRun } from '../../src/lab/plan/plan.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';
 
 const registry = await discover();

@@ -2,10 +2,10 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { discover, type FoundSubject } from '../../src/kernel/registry.ts';
-import type { PlannedCell } from '../../src/lab/plan.ts';
-import { planCases } from '../../src/lab/plan-cases.ts';
-import { recordCells } from '../../src/lab/record.ts';
-import { runPlan } from '../../src/lab/run.ts';
+import { recordCells } from '../../src/lab/measure/record.ts';
+import { runPlan } from '../../src/lab/measure/run.ts';
+import type { PlannedCell } from '../../src/lab/plan/plan.ts';
+import { planCases } from '../../src/lab/plan/plan-cases.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
 
 const SETTINGS = { blocks: 2, trialsPerVisit: 1, trialMs: 5, warmupTrialMs: 2, mostWarmupTrials: 3 };

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { codeHash } from '../../src/lab/code-hash.ts';
-import { cellHash } from '../../src/lab/config-hash.ts';
+import { codeHash } from '../../src/lab/measure/code-hash.ts';
+import { cellHash } from '../../src/lab/measure/config-hash.ts';
 import { sampleRecord } from '../results/sample.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import delegation from '../../labs/delegation/lab.ts';
 import speedup from '../../labs/speedup/lab.ts';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { exceededLimits } from '../../src/results/limits.ts';
 import { invent, recordOf, subjects } from '../labs/invented-runs.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import delegation from '../../labs/delegation/lab.ts';
 import falseSharing from '../../labs/false-sharing/lab.ts';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { invent, recordOf, subjects } from '../labs/invented-runs.ts';
 
 test('claims about several threads say so after a run with one', () => {

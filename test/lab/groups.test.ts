@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { blockOrder, groupsOf, workersOf } from '../../src/lab/groups.ts';
-import { planRun } from '../../src/lab/plan.ts';
+import { blockOrder, groupsOf, workersOf } from '../../src/lab/plan/groups.ts';
+import { planRun } from '../../src/lab/plan/plan.ts';
 import { readFrom } from '../../src/machine/read.ts';
 import { maxParkedWorkers } from '../../src/machine/worker-memory.ts';
 import { createRandom } from '../../src/stats/random.ts';

@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { identity } from '../../src/lab/identity.ts';
+import { identity } from '../../src/lab/measure/identity.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 /** Makes the folder a repository with one commit. */

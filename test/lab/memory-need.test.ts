@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findLabs } from '../../src/lab/find.ts';
-import { memoryNeeds } from '../../src/lab/memory-need.ts';
+import { memoryNeeds } from '../../src/lab/plan/memory-need.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { freeMemory } from '../../src/machine/doctor/memory.ts';
 import { maxCaseWorkers, WORKER_MIB } from '../../src/machine/worker-memory.ts';

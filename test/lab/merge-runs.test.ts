@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mergeRuns } from '../../src/lab/merge-runs.ts';
+import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/summary.ts';
 import { sampleRecord } from '../results/sample.ts';

@@ -1,7 +1,7 @@
 /** `--pin node:1` and `--memory`, from the plan to the result file. */
 import { expect, test } from 'vitest';
 import { findLabs } from '../../src/lab/find.ts';
-import { type Choice, planRun } from '../../src/lab/plan.ts';
+import { type Choice, planRun } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { bindTo, whyNoBinding } from '../../src/machine/bind-memory.ts';
 import { type MemoryCalls, MPOL_INTERLEAVE } from '../../src/machine/memory-calls.ts';

@@ -7,10 +7,10 @@ import lab from '../../labs/litmus/lab.ts';
 import type { ThreadOutcome } from '../../src/contract.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { OpenCell } from '../../src/lab/harness/cell.ts';
-import { countOutcomes, forbiddenSeen } from '../../src/lab/outcomes.ts';
-import { type PlannedCell, planRun } from '../../src/lab/plan.ts';
-import { recordCells } from '../../src/lab/record.ts';
-import { runPlan } from '../../src/lab/run.ts';
+import { countOutcomes, forbiddenSeen } from '../../src/lab/measure/outcomes.ts';
+import { recordCells } from '../../src/lab/measure/record.ts';
+import { runPlan } from '../../src/lab/measure/run.ts';
+import { type PlannedCell, planRun } from '../../src/lab/plan/plan.ts';
 import { failureOf } from '../../src/results/value.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { pinWarnings } from '../../src/lab/pin-warnings.ts';
-import type { CellRun } from '../../src/lab/run.ts';
+import { pinWarnings } from '../../src/lab/measure/pin-warnings.ts';
+import type { CellRun } from '../../src/lab/measure/run.ts';
 
 const unpinned = [{ cell: { placement: { policy: 'none' } }, reports: [] }] as unknown as CellRun[];
 

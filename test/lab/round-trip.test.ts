@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { discover } from '../../src/kernel/registry.ts';
-import { compilePlan } from '../../src/lab/compile-plan.ts';
-import { planControl, RoundTrip } from '../../src/lab/round-trip.ts';
+import { compilePlan } from '../../src/lab/measure/compile-plan.ts';
+import { planControl, RoundTrip } from '../../src/lab/measure/round-trip.ts';
 import { liveRead } from '../../src/machine/read.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';

@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { CannotMeasure, type CellSetup, type MeasuredCell, type ThreadTrial } from '../../src/lab/harness/cell.ts';
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
-import { measured, sumOfSlices } from '../../src/lab/measured.ts';
-import type { Plan, PlannedCell } from '../../src/lab/plan.ts';
-import { planCases } from '../../src/lab/plan-cases.ts';
-import { recordCells } from '../../src/lab/record.ts';
-import { type RunProgress, runPlan } from '../../src/lab/run.ts';
-import type { Settings } from '../../src/lab/settings.ts';
+import { measured, sumOfSlices } from '../../src/lab/measure/measured.ts';
+import { recordCells } from '../../src/lab/measure/record.ts';
+import { type RunProgress, runPlan } from '../../src/lab/measure/run.ts';
+import type { Plan, PlannedCell } from '../../src/lab/plan/plan.ts';
+import { planCases } from '../../src/lab/plan/plan-cases.ts';
+import type { Settings } from '../../src/lab/plan/settings.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
 import { jainOf } from '../../src/results/thread-shares.ts';
 import { faultyCell } from './harness/fixtures/cells.ts';

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import type { SignalSpec } from '../../src/contract.ts';
 import { discover } from '../../src/kernel/registry.ts';
-import { distanceSites } from '../../src/lab/distance-sites.ts';
-import { type Choice, type Plan, planRun } from '../../src/lab/plan.ts';
+import { distanceSites } from '../../src/lab/plan/distance-sites.ts';
+import { type Choice, type Plan, planRun } from '../../src/lab/plan/plan.ts';
+import { spotsOf } from '../../src/lab/plan/spots.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SectionSpec, Site } from '../../src/lab/spec.ts';
-import { spotsOf } from '../../src/lab/spots.ts';
 import type { Topology } from '../../src/machine/types.ts';
 import { type SyntheticMachine, syntheticTopology } from '../machine/synthetic-machine.ts';
 

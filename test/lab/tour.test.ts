@@ -3,7 +3,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CellFailed, type OpenCell, type ThreadTrial } from '../../src/lab/harness/cell.ts';
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
-import { measured } from '../../src/lab/measured.ts';
+import { measured } from '../../src/lab/measure/measured.ts';
+import { type CpuPair, Tour, tourPass } from '../../src/lab/measure/tour.ts';
 import {
   expectedS,
   pairsVisited,
@@ -12,8 +13,7 @@ import {
   STOP_MS,
   settingsFor,
   tourRounds,
-} from '../../src/lab/settings.ts';
-import { type CpuPair, Tour, tourPass } from '../../src/lab/tour.ts';
+} from '../../src/lab/plan/settings.ts';
 import { createRandom } from '../../src/stats/random.ts';
 
 const pairsOf = (cpus: number): CpuPair[] =>

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { takeTurns } from '../../src/lab/turns.ts';
+import { takeTurns } from '../../src/lab/measure/turns.ts';
 import { createRandom } from '../../src/stats/random.ts';
 
 const ENTRY = join(import.meta.dirname, 'turns-process.ts');

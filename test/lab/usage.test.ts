@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { importedPath, PROJECT } from '../../src/io/paths.mjs';
+import { usageOf } from '../../src/lab/conclude/usage.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
-import { usageOf } from '../../src/lab/usage.ts';
 import { invent, subjects } from '../labs/invented-runs.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 

@@ -1,9 +1,9 @@
 /** Each claim of each lab can be confirmed and refuted: by the rows that it names, whatever the words around it. */
 import { describe, expect, test } from 'vitest';
-import type { ClaimSpec } from '../../src/lab/claims.ts';
-import { decide } from '../../src/lab/conclude.ts';
+import type { ClaimSpec } from '../../src/lab/conclude/claims.ts';
+import { decide } from '../../src/lab/conclude/conclude.ts';
+import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { Findings } from '../../src/lab/findings.ts';
 import type { Claim, Figure, LabResult } from '../../src/results/format/schema.ts';
 import { cellsOf } from '../../src/results/words.ts';
 import { cellOf, type Invented, invent, recordOf, subjects } from './invented-runs.ts';

@@ -10,7 +10,7 @@ import replication from '../../labs/replication/lab.ts';
 import tail from '../../labs/tail/lab.ts';
 import waiting from '../../labs/waiting/lab.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { namedSubjects } from '../../src/report/page/first-mention.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';

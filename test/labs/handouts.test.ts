@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { numberList } from '../../src/cli/terminal/arguments.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { planRun } from '../../src/lab/plan.ts';
+import { planRun } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';

@@ -1,8 +1,8 @@
 /** Every lab's headline and advice, from its own plan: quick and default, on one NUMA node and on two. */
 import { describe, expect, test } from 'vitest';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import type { PlannedCell } from '../../src/lab/plan.ts';
+import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';

@@ -8,7 +8,7 @@ import delegation from '../../labs/delegation/lab.ts';
 import rwlocks from '../../labs/rwlocks/lab.ts';
 import waiting from '../../labs/waiting/lab.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { FirstMention } from '../../src/report/page/first-mention.ts';
 import { measurementsTable } from '../../src/report/page/measurements.ts';

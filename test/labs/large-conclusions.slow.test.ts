@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 

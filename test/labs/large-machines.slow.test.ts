@@ -1,9 +1,9 @@
 /** Properties of every lab's plan, on synthetic machines of 2 to 256 CPUs. */
 import { describe, expect, test } from 'vitest';
 import { keyOf } from '../../src/compare/cases.ts';
+import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { Findings } from '../../src/lab/findings.ts';
-import { type Choice, type Plan, planRun } from '../../src/lab/plan.ts';
+import { type Choice, type Plan, planRun } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import type { Topology } from '../../src/machine/types.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';

@@ -1,7 +1,7 @@
 /** Scaling laws in the lab `speedup`: on invented machines whose throughput obeys a known one. */
 import { expect, test } from 'vitest';
 import speedup from '../../labs/speedup/lab.ts';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';

@@ -4,7 +4,7 @@ import numa from '../../labs/numa/lab.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { cellTable, trialTable } from '../../src/compare/csv.ts';
-import { mergeRuns } from '../../src/lab/merge-runs.ts';
+import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/summary.ts';

@@ -1,12 +1,12 @@
 /** Every lab is honest on a system that cannot pin, has no topology, a coarse timer, or no CPU clock. */
 import { describe, expect, test } from 'vitest';
 import { judge } from '../../src/course/predict/judge.ts';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
+import { Findings } from '../../src/lab/conclude/findings.ts';
+import type { Predictions } from '../../src/lab/conclude/predictions.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { Findings } from '../../src/lab/findings.ts';
-import { withOwn } from '../../src/lab/own-registry.ts';
-import { type Choice, planRun } from '../../src/lab/plan.ts';
-import type { Predictions } from '../../src/lab/predictions.ts';
+import { withOwn } from '../../src/lab/plan/own-registry.ts';
+import { type Choice, planRun } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { withWorkload } from '../../src/lab/workload/workload-lab.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';

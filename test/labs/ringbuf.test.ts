@@ -1,8 +1,8 @@
 /** What the ring lab says about invented runs. */
 import { expect, test } from 'vitest';
 import ringbuf from '../../labs/ringbuf/lab.ts';
-import { conclude } from '../../src/lab/conclude.ts';
-import type { PlannedCell } from '../../src/lab/plan.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
+import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import numa from '../../labs/numa/lab.ts';
 import ringbuf from '../../labs/ringbuf/lab.ts';
 import { discover } from '../../src/kernel/registry.ts';
-import type { ClaimSpec } from '../../src/lab/claims.ts';
+import type { ClaimSpec } from '../../src/lab/conclude/claims.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';

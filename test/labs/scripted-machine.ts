@@ -3,10 +3,10 @@
 import type { Registry } from '../../src/kernel/registry.ts';
 import type { CellSetup, MeasuredCell, ThreadTrial } from '../../src/lab/harness/cell.ts';
 import type { ThreadReport } from '../../src/lab/harness/task.ts';
-import { type MeasureOptions, measureLab, planLab, type RunRequest } from '../../src/lab/measure.ts';
-import { countOutcomes } from '../../src/lab/outcomes.ts';
-import type { Choice } from '../../src/lab/plan.ts';
-import { SETTINGS } from '../../src/lab/settings.ts';
+import { type MeasureOptions, measureLab, planLab, type RunRequest } from '../../src/lab/measure/measure.ts';
+import { countOutcomes } from '../../src/lab/measure/outcomes.ts';
+import type { Choice } from '../../src/lab/plan/plan.ts';
+import { SETTINGS } from '../../src/lab/plan/settings.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';

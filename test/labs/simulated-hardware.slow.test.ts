@@ -1,7 +1,7 @@
 /** No hypothesis about the hardware is refuted on a simulated desktop or server. */
 import { expect, test } from 'vitest';
 import { findLabs } from '../../src/lab/find.ts';
-import { measureLab, planLab, type RunRequest } from '../../src/lab/measure.ts';
+import { measureLab, planLab, type RunRequest } from '../../src/lab/measure/measure.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { registry } from './invented-runs.ts';

@@ -1,10 +1,10 @@
 /** Sentences claim no more than was measured. The trials are those of the gallery, the conclusions are drawn anew. */
 import { expect, test } from 'vitest';
 import { readGallery } from '../../src/cli/lab/gallery.ts';
-import { concluded } from '../../src/lab/concluded.ts';
-import { confidence } from '../../src/lab/contrast.ts';
+import { concluded } from '../../src/lab/conclude/concluded.ts';
+import { confidence } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import type { Findings } from '../../src/lab/findings.ts';
 import { FirstMention } from '../../src/report/page/first-mention.ts';
 import { figureValue } from '../../src/results/figure-text.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';

@@ -1,8 +1,8 @@
 /** The labs about the hardware stay honest without pinning, without a topology and on small machines. */
 import { describe, expect, test } from 'vitest';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { planRun } from '../../src/lab/plan.ts';
+import { planRun } from '../../src/lab/plan/plan.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import type { Topology } from '../../src/machine/types.ts';
 import { syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';

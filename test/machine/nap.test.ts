@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blockMs, settingsFor, slicesOf, stopsOf } from '../../src/lab/settings.ts';
+import { blockMs, settingsFor, slicesOf, stopsOf } from '../../src/lab/plan/settings.ts';
 import { napNs } from '../../src/machine/nap.ts';
 import { napWarnings, tickMsOf } from '../../src/results/coarse-timer.ts';
 

@@ -20,7 +20,7 @@ import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { readmeExample } from '../../scripts/readme-example.ts';
 import lockBugs from '../../src/check/seeded-bugs/lock.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
-import { codeHash } from '../../src/lab/code-hash.ts';
+import { codeHash } from '../../src/lab/measure/code-hash.ts';
 
 const RAW = `import { createRing, createShared } from 'crosscore/arena';
 import type { RegisterSpec, RingSpec } from 'crosscore/contract';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { conclude } from '../../src/lab/conclude.ts';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { loadBetween } from '../../src/machine/other-load.ts';
 import { leadOf } from '../../src/report/page/lead.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { type PlannedCell, planRun } from '../../src/lab/plan.ts';
+import { type PlannedCell, planRun } from '../../src/lab/plan/plan.ts';
 import { SimulatedCell } from '../../src/simulate/cell.ts';
 import { estimateCells } from '../../src/simulate/estimate.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';

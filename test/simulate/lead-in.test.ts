@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Kind, Params } from '../../src/contract.ts';
 import { discover } from '../../src/kernel/registry.ts';
-import { measured } from '../../src/lab/measured.ts';
+import { measured } from '../../src/lab/measure/measured.ts';
 import { place } from '../../src/machine/placement.ts';
 import { SimulatedCell } from '../../src/simulate/cell.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';

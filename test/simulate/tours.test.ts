@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { planLab, type RunRequest } from '../../src/lab/measure.ts';
-import { measured } from '../../src/lab/measured.ts';
-import { STOP_MS } from '../../src/lab/settings.ts';
-import { Tour } from '../../src/lab/tour.ts';
+import { planLab, type RunRequest } from '../../src/lab/measure/measure.ts';
+import { measured } from '../../src/lab/measure/measured.ts';
+import { Tour } from '../../src/lab/measure/tour.ts';
+import { STOP_MS } from '../../src/lab/plan/settings.ts';
 import { distance, pairsByDistance, usablePlaces } from '../../src/machine/distance.ts';
 import { SimulatedCell } from '../../src/simulate/cell.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';

@@ -5,8 +5,8 @@
 import { commandLine } from '../../io/command-line.ts';
 import { CalibrationFailed } from '../../lab/calibration/calibration.ts';
 import { measureCalibration } from '../../lab/calibration/measure.ts';
-import { compilePlan } from '../../lab/compile-plan.ts';
-import { takeTurns } from '../../lab/turns.ts';
+import { compilePlan } from '../../lab/measure/compile-plan.ts';
+import { takeTurns } from '../../lab/measure/turns.ts';
 import { describeEnvironment, takeSnapshot, withOtherLoad } from '../../machine/environment.ts';
 import { describeMachine } from '../../machine/fingerprint.ts';
 import { sampleOtherLoad } from '../../machine/other-load.ts';

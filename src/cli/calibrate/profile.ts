@@ -5,7 +5,7 @@ import { commandLine } from '../../io/command-line.ts';
 import { isJsonName } from '../../io/json.ts';
 import { writeWhole } from '../../io/write.ts';
 import { findLabs } from '../../lab/find.ts';
-import { planLab } from '../../lab/measure.ts';
+import { planLab } from '../../lab/measure/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { simulatedMachine, USUAL } from '../../simulate/machine.ts';

@@ -1,6 +1,6 @@
 /** One of several runs of a calibration, in a process of its own. Its arguments are those of `npm run calibrate`. */
 import { measureCalibration } from '../../lab/calibration/measure.ts';
-import { Turn } from '../../lab/turns.ts';
+import { Turn } from '../../lab/measure/turns.ts';
 import type { Cell } from '../../results/format/schema.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';

@@ -1,7 +1,8 @@
 /** How long a lab's command takes on this host. */
-import { durationS, measureSlowdown } from '../../lab/duration.ts';
-import type { PlannedLab } from '../../lab/measure.ts';
-import { expectedS } from '../../lab/settings.ts';
+
+import type { PlannedLab } from '../../lab/measure/measure.ts';
+import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
+import { expectedS } from '../../lab/plan/settings.ts';
 import { UsageError } from '../terminal/failure.ts';
 import type { Progress } from '../terminal/progress.ts';
 

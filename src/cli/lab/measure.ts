@@ -1,6 +1,6 @@
 /** Measures a lab for a command: with its progress line, Ctrl-C and stored noise floor. */
 import { dirname } from 'node:path';
-import { type MeasureOptions, measureLab, type PlannedLab } from '../../lab/measure.ts';
+import { type MeasureOptions, measureLab, type PlannedLab } from '../../lab/measure/measure.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import type { Output } from '../terminal/output.ts';
 import { calibratedFloor } from './calibrated-floor.ts';

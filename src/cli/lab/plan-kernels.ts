@@ -1,5 +1,5 @@
 import type { KernelRequest } from '../../kernel/sources.ts';
-import { plannedKernels } from '../../lab/compile-plan.ts';
+import { plannedKernels } from '../../lab/measure/compile-plan.ts';
 import { WAITING_LOOPS } from '../../simulate/waiting-costs.ts';
 
 /** What the labs, and `npm run calibrate`, need on any machine. */

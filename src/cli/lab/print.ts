@@ -2,7 +2,7 @@
 
 import { counted } from '../../io/counted.ts';
 import { printable, wrapWidth } from '../../io/text-width.ts';
-import type { PlannedLab } from '../../lab/measure.ts';
+import type { PlannedLab } from '../../lab/measure/measure.ts';
 import { recommendedId } from '../../report/page/advice-table.ts';
 import { FirstMention } from '../../report/page/first-mention.ts';
 import { leadOf } from '../../report/page/lead.ts';

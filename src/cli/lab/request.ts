@@ -3,10 +3,10 @@
 import { join } from 'node:path';
 import type { Backend } from '../../contract.ts';
 import { discover } from '../../kernel/registry.ts';
-import { type Choice, liveLimits } from '../../lab/choice.ts';
-import { type Host, thisMachine } from '../../lab/host.ts';
-import type { RunRequest } from '../../lab/measure.ts';
-import { withOwn } from '../../lab/own-registry.ts';
+import { type Host, thisMachine } from '../../lab/measure/host.ts';
+import type { RunRequest } from '../../lab/measure/measure.ts';
+import { type Choice, liveLimits } from '../../lab/plan/choice.ts';
+import { withOwn } from '../../lab/plan/own-registry.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { whyNoBinding } from '../../machine/bind-memory.ts';
 import { memoryTarget } from '../../machine/memory-policy.ts';

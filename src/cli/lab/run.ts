@@ -1,7 +1,7 @@
 /** One run of a lab from the request to the report: measure, write, print. */
 
-import { hasFailedAnalysis } from '../../lab/concluded.ts';
-import { planLab } from '../../lab/measure.ts';
+import { hasFailedAnalysis } from '../../lab/conclude/concluded.ts';
+import { planLab } from '../../lab/measure/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { summarize } from '../../results/summary.ts';

@@ -1,12 +1,12 @@
 /** `--runs`: several runs of a lab as one series. Each writes its own result; the summary holds for any of them. */
 
 import { dirname, join } from 'node:path';
-import { concluded, hasFailedAnalysis } from '../../lab/concluded.ts';
-import { planLab } from '../../lab/measure.ts';
-import { mergeRuns } from '../../lab/merge-runs.ts';
-import { createRunId } from '../../lab/run-id.ts';
+import { concluded, hasFailedAnalysis } from '../../lab/conclude/concluded.ts';
+import { mergeRuns } from '../../lab/conclude/merge-runs.ts';
+import { planLab } from '../../lab/measure/measure.ts';
+import { createRunId } from '../../lab/measure/run-id.ts';
+import { type EndedRun, takeTurns } from '../../lab/measure/turns.ts';
 import type { LabSpec } from '../../lab/spec.ts';
-import { type EndedRun, takeTurns } from '../../lab/turns.ts';
 import { FEWEST_BLOCKS } from '../../results/doubts.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { summarize } from '../../results/summary.ts';

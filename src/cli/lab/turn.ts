@@ -1,9 +1,9 @@
 /** One run of a series, in a process of its own. */
 
 import { findLabs } from '../../lab/find.ts';
-import { planLab } from '../../lab/measure.ts';
+import { planLab } from '../../lab/measure/measure.ts';
+import { Turn } from '../../lab/measure/turns.ts';
 import type { LabSpec } from '../../lab/spec.ts';
-import { Turn } from '../../lab/turns.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { type Arguments, knownName } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';

@@ -3,7 +3,7 @@ import { requirePowerOfTwo } from '../../arena.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { table } from '../../io/table.ts';
 import type { Registry } from '../../kernel/registry.ts';
-import { withOwn } from '../../lab/own-registry.ts';
+import { withOwn } from '../../lab/plan/own-registry.ts';
 import type { LabSpec, SectionSpec } from '../../lab/spec.ts';
 import { type Parameter, parametersOf, sectionsForWorkload, subjectsOf } from '../../lab/workload/parameters.ts';
 import type { Workload } from '../../lab/workload/workload-lab.ts';

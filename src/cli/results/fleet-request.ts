@@ -5,7 +5,7 @@ import type { Measurement } from '../../compare/fleet/machine-script.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { posixWord } from '../../io/shell-word.ts';
 import { findLabs } from '../../lab/find.ts';
-import { createRunId } from '../../lab/run-id.ts';
+import { createRunId } from '../../lab/measure/run-id.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { SUITE_FOLDER } from '../../results/format/suite-result.ts';
 import { givenFlags } from '../lab/command-text.ts';

@@ -1,7 +1,7 @@
 /** Plans and measures the labs of a suite, one after another. A lab that fails costs only its own result. */
 import { dirname } from 'node:path';
-import { durationS, measureSlowdown } from '../../lab/duration.ts';
-import { type MeasureOptions, measureLab, type PlannedLab, planLab } from '../../lab/measure.ts';
+import { type MeasureOptions, measureLab, type PlannedLab, planLab } from '../../lab/measure/measure.ts';
+import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
 import { calibratedFloor } from '../lab/calibrated-floor.ts';
 import type { Output } from '../terminal/output.ts';
 import type { SuiteRequest } from './request.ts';

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { commandLine } from '../../io/command-line.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { findLabs } from '../../lab/find.ts';
-import type { RunRequest } from '../../lab/measure.ts';
+import type { RunRequest } from '../../lab/measure/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { SUITE_FOLDER } from '../../results/format/suite-result.ts';
 import { commandText } from '../lab/command-text.ts';

@@ -2,10 +2,10 @@
 import { dirname, join } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
-import { concluded } from '../../lab/concluded.ts';
-import { mergeRuns } from '../../lab/merge-runs.ts';
-import { createRunId } from '../../lab/run-id.ts';
-import { takeTurns } from '../../lab/turns.ts';
+import { concluded } from '../../lab/conclude/concluded.ts';
+import { mergeRuns } from '../../lab/conclude/merge-runs.ts';
+import { createRunId } from '../../lab/measure/run-id.ts';
+import { takeTurns } from '../../lab/measure/turns.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
 import { createRandom } from '../../stats/random.ts';
 import { printLostRuns, printRun, printTooFewRuns } from '../lab/series.ts';

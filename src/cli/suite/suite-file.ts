@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { writeBeforeAnalysis, writeWhole } from '../../io/write.ts';
-import { createRunId } from '../../lab/run-id.ts';
+import { createRunId } from '../../lab/measure/run-id.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, SUITE_SCHEMA_VERSION, type SuiteResult } from '../../results/format/suite-result.ts';
 

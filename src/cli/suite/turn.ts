@@ -1,5 +1,5 @@
 /** One run of a series of suites, in a process of its own. */
-import { Turn } from '../../lab/turns.ts';
+import { Turn } from '../../lab/measure/turns.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
 import type { RunOfSeries } from '../lab/turn.ts';
 import type { Arguments } from '../terminal/arguments.ts';

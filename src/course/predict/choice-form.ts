@@ -1,4 +1,4 @@
-import type { ChoiceAsked } from '../../lab/predictions.ts';
+import type { ChoiceAsked } from '../../lab/conclude/predictions.ts';
 import { figureClause } from '../../results/figure-text.ts';
 import { cellsOf } from '../../results/words.ts';
 import { judge } from './judge.ts';

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { PROJECT } from '../../kernel/registry.ts';
-import type { Prediction, Predictions } from '../../lab/predictions.ts';
+import type { Prediction, Predictions } from '../../lab/conclude/predictions.ts';
 import { type Question, type Round, roundsOf } from './handout.ts';
 
 /** One answer that a question asks for. */

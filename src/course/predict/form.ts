@@ -1,6 +1,6 @@
 /** Chooses the form of the answer to a prediction. */
-import { type Comparison, notModelledIn } from '../../lab/claims.ts';
-import type { Prediction } from '../../lab/predictions.ts';
+import { type Comparison, notModelledIn } from '../../lab/conclude/claims.ts';
+import type { Prediction } from '../../lab/conclude/predictions.ts';
 import { IDLE_MACHINE, isBusy } from '../../results/disturbance.ts';
 import { choiceForm } from './choice-form.ts';
 import type { Form } from './mark.ts';

@@ -1,10 +1,10 @@
 /** Decides the claim that an answer makes. */
 
 import { commandLine } from '../../io/command-line.ts';
-import type { Bound } from '../../lab/claims.ts';
-import { inNumbers, NARROWING, verdictOf, type Weighed, weigh, widerRun } from '../../lab/conclude.ts';
-import type { Findings } from '../../lab/findings.ts';
-import type { Measured } from '../../lab/predictions.ts';
+import type { Bound } from '../../lab/conclude/claims.ts';
+import { inNumbers, NARROWING, verdictOf, type Weighed, weigh, widerRun } from '../../lab/conclude/conclude.ts';
+import type { Findings } from '../../lab/conclude/findings.ts';
+import type { Measured } from '../../lab/conclude/predictions.ts';
 import type { Figure } from '../../results/format/schema.ts';
 import type { Mark, Verdict } from './mark.ts';
 

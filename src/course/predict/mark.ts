@@ -1,5 +1,5 @@
 /** What a kind of answer looks like, and the mark that a run gives it. */
-import type { Findings } from '../../lab/findings.ts';
+import type { Findings } from '../../lab/conclude/findings.ts';
 
 export type Verdict = 'right' | 'wrong' | 'undecided' | 'not measured' | 'not modelled';
 

@@ -1,5 +1,5 @@
 import { significant, times } from '../../io/quantity.ts';
-import type { NumberAsked } from '../../lab/predictions.ts';
+import type { NumberAsked } from '../../lab/conclude/predictions.ts';
 import { judge } from './judge.ts';
 import type { Form } from './mark.ts';
 import { TIME_UNITS, timeText } from './time-units.ts';

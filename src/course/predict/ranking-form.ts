@@ -1,5 +1,5 @@
-import type { Findings } from '../../lab/findings.ts';
-import type { RankingAsked } from '../../lab/predictions.ts';
+import type { Findings } from '../../lab/conclude/findings.ts';
+import type { RankingAsked } from '../../lab/conclude/predictions.ts';
 import { figureValue } from '../../results/figure-text.ts';
 import { judge } from './judge.ts';
 import type { Form, Mark } from './mark.ts';

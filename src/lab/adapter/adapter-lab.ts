@@ -9,10 +9,10 @@ import { figureValue, intervalText } from '../../results/figure-text.ts';
 import type { Figure } from '../../results/format/schema.ts';
 import { paramText } from '../../results/param-text.ts';
 import { cellsOf } from '../../results/words.ts';
-import type { TakeawaySpec } from '../claims.ts';
-import type { Findings } from '../findings.ts';
+import type { TakeawaySpec } from '../conclude/claims.ts';
+import type { Findings } from '../conclude/findings.ts';
+import { atThreads, mostOversubscribed, mostPerCpu } from '../plan/thread-counts.ts';
 import type { LabSpec, SectionSpec, SweepContext } from '../spec.ts';
-import { atThreads, mostOversubscribed, mostPerCpu } from '../thread-counts.ts';
 import { ADAPTERS, baselinesOf, COUNTERPARTS, userSubject } from './subjects.ts';
 
 /** A section without its subjects. */

@@ -1,8 +1,8 @@
 import { warmThreadPool } from '../../machine/warm-thread-pool.ts';
 import type { Cell } from '../../results/format/schema.ts';
-import { type CompileProgress, compilePlan } from '../compile-plan.ts';
-import { recordCells } from '../record.ts';
-import { type RunProgress, runPlan } from '../run.ts';
+import { type CompileProgress, compilePlan } from '../measure/compile-plan.ts';
+import { recordCells } from '../measure/record.ts';
+import { type RunProgress, runPlan } from '../measure/run.ts';
 import type { CalibrationPlan } from './plan.ts';
 
 /** The cells as one process measures them. */

@@ -7,9 +7,9 @@
 import type { Registry } from '../../kernel/registry.ts';
 import type { Topology } from '../../machine/types.ts';
 import { FEWEST_BLOCKS } from '../../results/doubts.ts';
-import { type Choice, type Plan, type PlannedCell, planRun } from '../plan.ts';
+import { type Choice, type Plan, type PlannedCell, planRun } from '../plan/plan.ts';
+import { BUDGET_S, expectedS, type Settings, settingsFor } from '../plan/settings.ts';
 import { sectionFor } from '../section-for-kind.ts';
-import { BUDGET_S, expectedS, type Settings, settingsFor } from '../settings.ts';
 import type { LabSpec } from '../spec.ts';
 import { isCachedPair, isPlainTicket, isSharedAdd } from '../subject-predicates.ts';
 

@@ -12,7 +12,7 @@ import { FEWEST_BLOCKS } from '../../results/doubts.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { withoutTopology } from '../../results/machine-key.ts';
 import { MOST_FLOOR } from '../../stats/noise-floor.ts';
-import type { Settings } from '../settings.ts';
+import type { Settings } from '../plan/settings.ts';
 
 const SCHEMA_NAME = 'crosscore-calibration';
 

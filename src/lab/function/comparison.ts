@@ -3,7 +3,7 @@ import { outcomeOf } from '../../results/advice-text.ts';
 import { correctedRatio } from '../../results/contest.ts';
 import type { Figure } from '../../results/format/schema.ts';
 import type { SummaryRow } from '../../results/summary.ts';
-import type { Findings } from '../findings.ts';
+import type { Findings } from '../conclude/findings.ts';
 import { NAMES } from './context.ts';
 import { hasThreads, type Probe } from './protocol.ts';
 import { type StartUp, startUpOf } from './single-use.ts';

@@ -1,7 +1,7 @@
 /** What fits into the budget, given how long the function takes. */
 import { FEWEST_BLOCKS } from '../../results/doubts.ts';
-import type { PlannedCell } from '../plan.ts';
-import { SETTINGS, type Settings } from '../settings.ts';
+import type { PlannedCell } from '../plan/plan.ts';
+import { SETTINGS, type Settings } from '../plan/settings.ts';
 import type { Effort } from '../spec.ts';
 import { hasThreads, isCold, type Method, type Probe, THREAD_WARMUP_MS, type Variant } from './protocol.ts';
 import type { FunctionScenario } from './registry.ts';

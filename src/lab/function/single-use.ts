@@ -2,7 +2,7 @@
 import { counted } from '../../io/counted.ts';
 import { duration } from '../../io/quantity.ts';
 import type { SummaryRow } from '../../results/summary.ts';
-import type { Findings } from '../findings.ts';
+import type { Findings } from '../conclude/findings.ts';
 import { NAMES } from './context.ts';
 import type { Probe } from './protocol.ts';
 

@@ -3,11 +3,11 @@ import type { AnySubject, Params } from '../../contract.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import { paramText, paramWords } from '../../results/param-text.ts';
 import { MIN_CURVE_POINTS } from '../../results/series.ts';
-import type { Candidates } from '../advise.ts';
-import type { Choice } from '../choice.ts';
+import type { Candidates } from '../conclude/advise.ts';
+import { crossoverOf, trendOf, winnersOf } from '../conclude/sweep-takeaways.ts';
+import { fastestOf } from '../conclude/takeaways.ts';
+import type { Choice } from '../plan/choice.ts';
 import type { LabSpec, SectionSpec, SweepContext } from '../spec.ts';
-import { crossoverOf, trendOf, winnersOf } from '../sweep-takeaways.ts';
-import { fastestOf } from '../takeaways.ts';
 import { parametersOf, subjectsOf } from './parameters.ts';
 
 /** Values by parameter, ascending. At most two parameters have several. */

@@ -3,7 +3,7 @@
 import type { Kind, ScenarioSpec } from '../../contract.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import type { ThreadTrial } from '../../lab/harness/cell.ts';
-import { measured } from '../../lab/measured.ts';
+import { measured } from '../../lab/measure/measured.ts';
 import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
 import { isSimulated } from '../../results/model-error.ts';
 import { roundTripsOf } from '../../results/phases.ts';

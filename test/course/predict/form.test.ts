@@ -1,7 +1,7 @@
 /** Answers as people type them. */
 import { expect, test } from 'vitest';
 import { formOf } from '../../../src/course/predict/form.ts';
-import type { Prediction } from '../../../src/lab/predictions.ts';
+import type { Prediction } from '../../../src/lab/conclude/predictions.ts';
 
 const of = () => [];
 const asked = (asks: 'factor' | 'change' | 'time' | 'of 100' | 'number'): Prediction => ({ asks, of });

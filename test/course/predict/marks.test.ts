@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { formOf } from '../../../src/course/predict/form.ts';
 import type { Mark } from '../../../src/course/predict/mark.ts';
 import { discover } from '../../../src/kernel/registry.ts';
-import { Findings } from '../../../src/lab/findings.ts';
-import { eachOf, named, type Prediction } from '../../../src/lab/predictions.ts';
+import { Findings } from '../../../src/lab/conclude/findings.ts';
+import { eachOf, named, type Prediction } from '../../../src/lab/conclude/predictions.ts';
 import { printed } from '../../on-this-system.ts';
 import { STORED } from './stored-result.ts';
 

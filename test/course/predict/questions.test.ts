@@ -6,9 +6,9 @@ import { expect, test } from 'vitest';
 import { labsWithQuestions, questionsOf } from '../../../src/course/predict/find.ts';
 import { importUrl } from '../../../src/io/paths.mjs';
 import { discover } from '../../../src/kernel/registry.ts';
+import type { Rows } from '../../../src/lab/conclude/findings.ts';
+import type { Prediction, Predictions } from '../../../src/lab/conclude/predictions.ts';
 import { findLabs } from '../../../src/lab/find.ts';
-import type { Rows } from '../../../src/lab/findings.ts';
-import type { Prediction, Predictions } from '../../../src/lab/predictions.ts';
 
 const subjects = (await discover()).subjects.map(({ spec }) => spec);
 const labs = await findLabs();

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { discover } from '../../../src/kernel/registry.ts';
 import { CalibrationFailed, type MeasuredPair, noiseOf } from '../../../src/lab/calibration/calibration.ts';
 import { planCalibration } from '../../../src/lab/calibration/plan.ts';
-import { BUDGET_S, expectedS } from '../../../src/lab/settings.ts';
+import { BUDGET_S, expectedS } from '../../../src/lab/plan/settings.ts';
 import type { Cell } from '../../../src/results/format/schema.ts';
 import { falsePositiveRate, LEAST_FLOOR } from '../../../src/stats/noise-floor.ts';
 import { createRandom, type Random } from '../../../src/stats/random.ts';

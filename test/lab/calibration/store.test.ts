@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { calibratedFloor } from '../../../src/cli/lab/calibrated-floor.ts';
 import { storeCalibration, usableFloor } from '../../../src/lab/calibration/store.ts';
-import { SETTINGS } from '../../../src/lab/settings.ts';
+import { SETTINGS } from '../../../src/lab/plan/settings.ts';
 import { printed } from '../../on-this-system.ts';
 import { sampleRecord } from '../../results/sample.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';

@@ -1,0 +1,114 @@
+/** What labs declare beside their sections: what to recommend, which questions to answer, and which claims to decide. */
+import type { AnySubject } from '../../contract.ts';
+import type { Cell, Figure } from '../../results/format/schema.ts';
+import type { SummaryRow } from '../../results/summary.ts';
+import type { Findings, Rows } from './findings.ts';
+import type { Quantity } from './quantities.ts';
+
+/** Declared as a method, so that a predicate over one kind of subject fits a section of any kind. */
+type Predicate<S> = { fits(subject: S): boolean }['fits'];
+
+export interface Bounds {
+  readonly above?: number;
+  readonly below?: number;
+}
+
+/** What must hold of the whole interval. `faster` and `slower`: by more than the noise floor. */
+export type Bound = 'faster' | 'slower' | 'not faster' | 'not slower' | Bounds;
+
+/** Rows in terms of others, or by themselves. */
+export interface Comparison<S extends AnySubject = AnySubject> {
+  readonly rows: Rows<S>;
+  readonly than?: Rows<S>;
+  /** Absent: speed; cost where there is nothing to compare with. */
+  readonly quantity?: Quantity;
+  /** The same change in these subjects is divided out: what the CPUs themselves gain or lose by it. */
+  control?(subject: S): boolean;
+  /** Names the figure, where the names of its cases would not say what was compared. */
+  label?(cell: Cell, than: Cell | undefined): string;
+  /** Absent: shown for comparison. */
+  readonly is?: Bound | ((found: Findings, row: SummaryRow) => Bound);
+}
+
+/** What a claim or an answer rests on: comparisons, or figures of the lab's own statistics. */
+export type Evidence<S extends AnySubject = AnySubject> =
+  | readonly Comparison<S>[]
+  | ((found: Findings) => readonly Figure[]);
+
+/** What real machines have and simulated ones lack: docs/guide/simulated.md lists the claims about each. */
+export type Unmodelled =
+  | 'thread migration'
+  | 'memory reordering'
+  | 'V8’s waiter list'
+  | 'memory bandwidth'
+  | 'overlapping cache misses'
+  | 'adjacent-line prefetching'
+  | 'latency differences within one distance'
+  | 'JavaScript';
+
+/** A claim, an answer, advice or a prediction. */
+export interface Simulable {
+  /** What it is about that simulated machines lack. Rows with `backend: 'js'` imply `JavaScript`. */
+  readonly notModelled?: Unmodelled;
+}
+
+/** What decides a claim that is not modelled. */
+export const REAL_MACHINE = 'a real machine';
+
+/** Why a simulated run cannot decide it; nothing for a real run. @param comparisons - those that it rests on. */
+export function notModelledIn(
+  { record }: Findings,
+  { notModelled }: Simulable,
+  comparisons: readonly Comparison[] = [],
+): Unmodelled | undefined {
+  if (!record.cells.some(({ simulated }) => simulated)) return undefined;
+  const isJavaScript = comparisons.some(({ rows, than }) => rows.backend === 'js' || than?.backend === 'js');
+  return notModelled ?? (isJavaScript ? 'JavaScript' : undefined);
+}
+
+export interface ClaimSpec<S extends AnySubject = AnySubject> extends Simulable {
+  readonly id: string;
+  readonly title: string;
+  readonly law: string;
+  /** What this machine lacks for the law to show: `4 CPUs`. */
+  lacks?(found: Findings): string | undefined;
+  /** What decides it where its figures leave it open: `1,000,000 outcomes`. Absent: narrower intervals. */
+  readonly needs?: string;
+  readonly holds: Evidence<S>;
+}
+
+export interface AnswerSpec<S extends AnySubject = AnySubject> extends Simulable {
+  readonly question: string;
+  /** The answer in the lab's own words, without a final full stop. The first such answer of a lab is its headline. */
+  sentence?(figures: readonly Figure[], found: Findings): string;
+  /** JavaScript to paste, which is shown below a headline. */
+  code?(found: Findings): string | undefined;
+  /** Conditions and remedies in whole sentences, which are shown with the code. */
+  note?(found: Findings): string | undefined;
+  readonly figures: Evidence<S>;
+}
+
+/** What answers a section's question: shown below it, in the report and in the terminal. */
+export type TakeawaySpec<S extends AnySubject = AnySubject> = Omit<AnswerSpec<S>, 'question' | 'code' | 'note'>;
+
+/** What to use: the best of the rows in JavaScript, where the printed code runs them. */
+export interface AdviceSpec<S extends AnySubject = AnySubject>
+  extends Omit<Rows<S>, 'take' | 'section' | 'backend'>,
+    Simulable {
+  /** Completes "Use X": `for a stack`. "one thread per CPU" becomes the count if that is lower. Absent: always. */
+  readonly when?: string;
+  /**
+   * The fixed baseline: what a program would use without the advice. Of several, the first that the run has measured, since
+   * a simulation lacks the library's objects. Where it has none, the first candidate of the plan.
+   */
+  readonly over: Predicate<S> | readonly Predicate<S>[];
+  /** Wins a tie. Absent: the package's default does, or else the fastest. */
+  prefer?(subject: S): boolean;
+  /** What to mind with the winner, a sentence. */
+  note?(subject: S, found: Findings): string | undefined;
+}
+
+/** With fewer CPUs the law does not show. */
+export function fewerCpusThan(count: number): (found: Findings) => string | undefined {
+  return ({ cpus }) => (cpus < count ? `${count} CPUs` : undefined);
+}

@@ -1,0 +1,222 @@
+/** From a finished record to what it says: the one place that decides what labs declare. */
+
+import type { AnySubject, Backend } from '../../contract.ts';
+import { listed } from '../../io/counted.ts';
+import { adviceHeadline } from '../../results/advice-text.ts';
+import { crowdedId } from '../../results/crowded-section.ts';
+import { IDLE_MACHINE, isBusy } from '../../results/disturbance.ts';
+import { figureName, isInside, isOutside } from '../../results/figure-text.ts';
+import type { Answer, Claim, Figure, LabResult } from '../../results/format/schema.ts';
+import type { SummaryRow } from '../../results/summary.ts';
+import { answerSentence, type Cells, cellsOf, claimSentence } from '../../results/words.ts';
+import { ownSubjectsOf } from '../plan/own-registry.ts';
+import type { LabSpec } from '../spec.ts';
+import { advise } from './advise.ts';
+import {
+  type AnswerSpec,
+  type Bound,
+  type Bounds,
+  type ClaimSpec,
+  type Comparison,
+  type Evidence,
+  notModelledIn,
+  REAL_MACHINE,
+} from './claims.ts';
+import { oversubscriptionCost } from './crowded-takeaway.ts';
+import { Findings, type Pair, type Rows } from './findings.ts';
+
+export type Conclusion = Pick<LabResult, 'headline' | 'highlight' | 'advice' | 'answers' | 'takeaways' | 'claims'>;
+
+/** The first that was measured decides: WebAssembly shows what the hardware charges. */
+const DECIDING: readonly Backend[] = ['wasm', 'js'];
+
+/** @param subjects - those of the run, with which the lab's predicates are asked. */
+export function conclude(lab: LabSpec, record: LabResult, subjects: readonly AnySubject[]): Conclusion {
+  const found = new Findings(record, [...subjects, ...ownSubjectsOf(lab)]);
+  const cells = cellsOf(record);
+  const measured = lab.sections.filter(({ id }) => record.sections.some((section) => section.id === id));
+  const advice = measured
+    .flatMap((section) => (section.advice ?? []).flatMap((spec) => advise(found, section, spec)))
+    // A narrower situation with the same winning case adds nothing.
+    .filter(({ use }, at, all) => all.findIndex((one) => one.use[0] === use[0]) === at);
+  const answered = measured.flatMap(({ id, answers = [] }) =>
+    answers.flatMap((spec) => answerOf(found, id, spec, cells).map((answer) => ({ section: id, answer }))),
+  );
+  const claims = lab.sections.flatMap(({ id, claims = [] }) => claims.map((spec) => decide(found, id, spec, cells)));
+  const crowded = lab.sections.flatMap(({ id }) =>
+    record.sections
+      .filter((section) => section.id === crowdedId(id) && !lab.sections.some((own) => own.id === section.id))
+      .map((section) => ({ ...section, takeaways: [oversubscriptionCost(section.id)] })),
+  );
+  const takeaways = [...measured, ...crowded].flatMap(({ id: section, question, takeaways: specs = [] }) =>
+    specs.flatMap((spec) => answerOf(found, section, { ...spec, question }, cells).map((one) => ({ section, ...one }))),
+  );
+  const conclusion = { advice, answers: answered.map(({ answer }) => answer), takeaways, claims };
+  for (const { section, answer } of answered)
+    if (answer.template !== undefined) {
+      const highlight = highlightOf(record, section, answer.figures?.flatMap((figure) => figure.cells) ?? []);
+      return { headline: answer.template, highlight, ...conclusion };
+    }
+  const [first] = advice;
+  if (first?.section !== undefined) {
+    const highlight = highlightOf(record, first.section, first.gain?.cells ?? first.use);
+    return { headline: adviceHeadline(first, cells), highlight, ...conclusion };
+  }
+  // A chosen section may recommend nothing, and no wider run is wanted.
+  const [takeaway] = record.command.includes(' --section') ? takeaways : [];
+  if (takeaway !== undefined) {
+    const highlight = highlightOf(record, takeaway.section, takeaway.figures?.flatMap((figure) => figure.cells) ?? []);
+    return { headline: takeaway.answer.replace(/\.$/, ''), highlight, ...conclusion };
+  }
+  const isUnmodelled = lab.sections.some(({ answers = [] }) => answers.some((spec) => notModelledIn(found, spec)));
+  return {
+    headline: lab.withoutAnswer ?? `No recommendation yet: it needs ${isUnmodelled ? REAL_MACHINE : widerRun(found)}`,
+    ...conclusion,
+  };
+}
+
+/** None where the run lacks its figures. */
+function answerOf(found: Findings, home: string, spec: AnswerSpec, cells: Cells): Answer[] {
+  if (notModelledIn(found, spec)) return [];
+  const { figures } = weigh(found, home, spec.figures);
+  if (figures.length === 0) return [];
+  const template = spec.sentence?.(figures, found);
+  const code = spec.code?.(found);
+  const answer = { question: spec.question, answer: '', figures, ...(template && { template }), ...(code && { code }) };
+  const note = spec.note?.(found);
+  return [{ ...answer, ...(note && { note }), answer: answerSentence(answer, cells) }];
+}
+
+/** The section `home`, unless only another one shows the first of the cells. */
+function highlightOf({ sections }: LabResult, home: string, ids: readonly string[]): Conclusion['highlight'] {
+  const showing = sections.filter(({ cells }) => cells.includes(ids[0])).map(({ id }) => id);
+  return { section: showing.includes(home) ? home : (showing[0] ?? home), cells: [...new Set(ids)] };
+}
+
+export interface Weighed {
+  readonly figures: readonly Figure[];
+  /** What a comparison that must hold did not find; absent: it found all. */
+  readonly lacks?: string;
+}
+
+/** @param home - the section of rows that name none. */
+export function weigh(found: Findings, home: string, evidence: Evidence): Weighed {
+  if (typeof evidence === 'function') {
+    const figures = evidence(found);
+    return figures.some(isRequired) ? { figures } : { figures, lacks: widerRun(found) };
+  }
+  const parts = evidence.map((comparison) => compare(found, home, comparison));
+  const lacks = parts.find((part, at) => part.lacks !== undefined && evidence[at].is)?.lacks;
+  return { figures: parts.flatMap(({ figures }) => figures), ...(lacks !== undefined && { lacks }) };
+}
+
+/** Figures of the first backend that has any must keep the bound; those of the other are there for comparison. */
+function compare(found: Findings, home: string, { rows, than, quantity, control, label, is }: Comparison): Weighed {
+  const figures: Figure[] = [];
+  let failed: string | undefined;
+  for (const backend of rows.backend ? [rows.backend] : DECIDING) {
+    if (than && !is && figures.length > 0) break;
+    const decides = is !== undefined && figures.length === 0;
+    if (decides)
+      failed ??= found.failed(rows, home, backend) ?? (than && found.failed({ ...rows, ...than }, home, backend));
+    const asked = { ...rows, take: rows.take ?? (than ? 'best' : 'each') } as const;
+    for (const row of found.select(asked, home, backend, quantity)) {
+      const other = than && found.counterpart(row, rows, than, home, quantity);
+      if (than && !other) continue;
+      const required = decides ? { required: boundsOf(is, found, row) } : {};
+      const yardstick = control && found.counterpart(row, rows, { subjects: control }, home);
+      const base = yardstick && than && found.counterpart(yardstick, rows, than, home);
+      const own = !control
+        ? found.figure(row, other, required, quantity)
+        : other && base
+          ? relative(found, [row, other], [yardstick, base], required)
+          : [];
+      if (decides && own.length === 0) failed ??= row.cell.subject;
+      figures.push(...own.map((one) => (label ? { ...one, label: label(row.cell, other?.cell) } : one)));
+    }
+  }
+  if (failed !== undefined) return { figures, lacks: `a result of ${failed}` };
+  return figures.some(isRequired) ? { figures } : { figures, lacks: missing(found, rows, home) };
+}
+
+function missing(found: Findings, rows: Rows, home: string): string {
+  const { threads } = rows;
+  const abandoned = found.abandoned(rows, home);
+  if (abandoned !== undefined) return `a case of ${abandoned} that takes too long to simulate`;
+  if (threads === 'one-per-cpu' && found.cpus < 2) return '2 CPUs';
+  return threads === 'oversubscribed' && !found.isOversubscribed ? 'more threads than CPUs' : widerRun(found);
+}
+
+/** Flags that leave something out. */
+export const NARROWING = ['--quick', '--threads', '--subjects', '--backend', '--section', '--budget'] as const;
+
+/** What would measure more. */
+export function widerRun({ record: { command, complete, config, cells } }: Findings): string {
+  if (!complete) return 'a run that is not interrupted';
+  const flags = NARROWING.filter((flag) => command.includes(` ${flag}`));
+  if (flags.includes('--threads') && cells.every(({ threads }) => threads === 1)) return '2 threads';
+  if (flags.length > 0) return `a run without ${listed(flags)}`;
+  return config.effort === 'thorough' ? 'another machine' : 'a run with --thorough';
+}
+
+function relative(found: Findings, pair: Pair, control: Pair, required: Pick<Figure, 'required'>): Figure[] {
+  const ratio = found.relativeGain(pair, control);
+  const label = `speedup of ${pair[0].cell.subject} relative to that of ${control[0].cell.subject}`;
+  const cells = pair.map(({ cell }) => cell.id);
+  return ratio ? [{ cells, label, quantity: 'speed-up', unit: 'x', ...ratio, ...required }] : [];
+}
+
+/** `more`: the least factor that is no noise. */
+const BOUNDS: Readonly<Record<Extract<Bound, string>, (more: number) => Bounds>> = {
+  faster: (more) => ({ above: more }),
+  slower: (more) => ({ below: 1 / more }),
+  'not faster': (more) => ({ below: more }),
+  'not slower': (more) => ({ above: 1 / more }),
+};
+
+function boundsOf(is: NonNullable<Comparison['is']>, found: Findings, row: SummaryRow): Bounds {
+  return inNumbers(typeof is === 'function' ? is(found, row) : is, found);
+}
+
+export function inNumbers(bound: Bound, { floor }: Findings): Bounds {
+  return typeof bound === 'string' ? BOUNDS[bound](1 + floor) : bound;
+}
+
+const isRequired = ({ required }: Figure): boolean => required !== undefined;
+
+/** `held`: every interval keeps its bounds; `did not hold`: one lies outside as a whole. */
+export function verdictOf(figures: readonly Figure[]): Claim['verdict'] {
+  const required = figures.filter(isRequired);
+  if (required.some(isOutside)) return 'did not hold';
+  return required.length > 0 && required.every(isInside) ? 'held' : 'undecided';
+}
+
+/** @param home - the section beside which the claim is declared. */
+export function decide(found: Findings, home: string, spec: ClaimSpec, cells: Cells): Claim {
+  const { id, title, law, lacks, needs: decisive, holds } = spec;
+  const notModelled = notModelledIn(found, spec, typeof holds === 'function' ? [] : holds.filter(({ is }) => is));
+  const machine = notModelled ? REAL_MACHINE : lacks?.(found);
+  const weighed = machine === undefined ? weigh(found, home, holds) : { figures: [], lacks: machine };
+  // Figures that are there for comparison decide nothing alone.
+  const figures = weighed.figures.some(isRequired) ? weighed.figures : [];
+  const hasIntervals = figures.filter(isRequired).every(({ low, high }) => low !== null || high !== null);
+  const isTimed = figures.some(
+    ({ cells: ids }) => ids.length === 0 || ids.some((id) => !cells.get(id)?.simulatedNetwork),
+  );
+  const lacking = weighed.lacks ?? (isTimed && isBusy(found.record) ? IDLE_MACHINE : undefined);
+  const verdict = lacking === undefined ? verdictOf(figures) : 'undecided';
+  const open = verdict === 'undecided' ? decisive : undefined;
+  const needs = lacking ?? (hasIntervals ? open : widerRun(found));
+  const evidence = Object.fromEntries(
+    uniqueNames(figures, cells).map((name, at) => [name, Number(figures[at].estimate.toPrecision(4))]),
+  );
+  const why = { ...(needs && { needs }), ...(notModelled && { notModelled }) };
+  const claim = { id, title, law, verdict, sentence: '', evidence, figures, ...why };
+  return { ...claim, sentence: claimSentence(claim, cells) };
+}
+
+/** A name that occurs again has its cells with it. */
+function uniqueNames(figures: readonly Figure[], cells: Cells): string[] {
+  const names = figures.map((figure) => figureName(figure, cells));
+  return names.map((name, at) => (names.indexOf(name) === at ? name : `${name} (${figures[at].cells.join(' / ')})`));
+}

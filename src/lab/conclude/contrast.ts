@@ -1,0 +1,72 @@
+/** Two cases set against each other, for a sentence such as "takes 8.88x as long: 41.1 ns against 4.63 ns". */
+import type { AnySubject, Backend } from '../../contract.ts';
+import { figureValue, intervalText, isInside } from '../../results/figure-text.ts';
+import type { Figure } from '../../results/format/schema.ts';
+import { isSimulated } from '../../results/model-error.ts';
+import { backendName } from '../../results/series-style.ts';
+import type { SummaryRow } from '../../results/summary.ts';
+import { cellsOf } from '../../results/words.ts';
+import type { Findings, Rows } from './findings.ts';
+import { COST, type Quantity } from './quantities.ts';
+
+/** The ratio, then the value of each row; none unless all three are known. */
+export function contrast(
+  found: Findings,
+  row: SummaryRow | undefined,
+  than: SummaryRow | undefined,
+  quantity: Quantity = COST,
+): Figure[] {
+  if (!row || !than) return [];
+  const figures = [
+    ...found.figure(row, than, {}, quantity),
+    ...[row, than].flatMap((one) => found.figure(one, undefined, {}, quantity)),
+  ];
+  return figures.length === 3 ? figures : [];
+}
+
+/** The best of `rows` against its counterpart, in the first backend that has both. */
+export function contrastOf<S extends AnySubject>(
+  rows: Rows<S> & { readonly section: string },
+  than: Rows<S>,
+  backends: readonly Backend[] = ['wasm', 'js'],
+): (found: Findings) => Figure[] {
+  return (found) =>
+    backends
+      .flatMap((backend) => found.select(rows, rows.section, backend))
+      .map((row) => contrast(found, row, found.counterpart(row, rows, than, rows.section)))
+      .find(({ length }) => length > 0) ?? [];
+}
+
+/** `41.1 ns against 4.63 ns`, of the figures of `contrast`. */
+export function bothValues([, one, other]: readonly Figure[]): string {
+  return `${figureValue(one)} against ${figureValue(other)}`;
+}
+
+/** Whether the whole interval of a ratio is beyond the noise floor, on either side of 1. */
+export function isSignificant({ low, high }: Figure, { floor }: Findings): boolean {
+  return (low !== null && low > 1 + floor) || (high !== null && high < 1 / (1 + floor));
+}
+
+/** Whether the whole interval of a ratio is within the noise floor. */
+export function isWithinNoise(ratio: Figure, { floor }: Findings): boolean {
+  return isInside({ ...ratio, required: { above: 1 / (1 + floor), below: 1 + floor } });
+}
+
+/** Follows a value: ` (95 % CI 0.91–1.20, inconclusive)`. Empty in a simulation, whose error is the model's. */
+export function confidence(figure: Figure, found: Findings): string {
+  if (isSimulated(found.record)) return '';
+  if (figure.low === null || figure.high === null) return ' (no confidence interval)';
+  const isOpen = figure.unit === 'x' && !isSignificant(figure, found);
+  const doubt = figure.low > 1 || figure.high < 1 ? 'not beyond the noise floor' : 'inconclusive';
+  const parts = [
+    intervalText(figure, cellsOf(found.record)),
+    isOpen && (isWithinNoise(figure, found) ? 'within the noise floor' : doubt),
+  ].filter(Boolean);
+  return parts.length === 0 ? '' : ` (${parts.join(', ')})`;
+}
+
+/** `WebAssembly`: the backend of a figure's first case. */
+export function backendOfFigure({ cells: [id] }: Figure, { record }: Findings): string {
+  const cell = cellsOf(record).get(id);
+  return cell ? backendName(cell) : '';
+}

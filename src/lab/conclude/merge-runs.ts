@@ -1,0 +1,68 @@
+/**
+ * The runs of a series as one record, to be summarized like a single run: each run stands where a block stood. The process
+ * is then the independent unit, so that intervals hold for any run and not only within one.
+ */
+import * as hdr from 'hdr-histogram-js';
+import type { Cell, LabResult } from '../../results/format/schema.ts';
+import { isMisplaced } from '../../results/placement-doubts.ts';
+import type { SeriesTrial } from '../../results/series-trial.ts';
+
+/** @param runs - at least one. Cells that an interrupted run has not reached are merged from the others. */
+export function mergeRuns(runs: readonly LabResult[]): LabResult {
+  const fullest = runs.reduce((most, run) => (run.cells.length > most.cells.length ? run : most));
+  const cells = fullest.cells.map(({ id }) =>
+    mergeCell(runs.map((run) => run.cells.find((cell) => cell.id === id) ?? null)),
+  );
+  const loadOf = ({ environment }: LabResult): number => environment.otherLoadPct ?? 0;
+  const { environment } = runs.reduce((busiest, run) => (loadOf(run) > loadOf(busiest) ? run : busiest), fullest);
+  const warnings = [...fullest.warnings];
+  for (const warning of runs.flatMap((run) => run.warnings))
+    if (warning.code.startsWith('placement/') && !warnings.some(({ code }) => code === warning.code))
+      warnings.push(warning);
+  return { ...fullest, complete: runs.every(({ complete }) => complete), environment, cells, warnings };
+}
+
+function mergeCell(ofRuns: readonly (Cell | null)[]): Cell {
+  const cells = ofRuns.filter((cell) => cell !== null);
+  const details = [...new Set(cells.flatMap(({ checks }) => checks.details))];
+  const error = cells.find((cell) => cell.error !== undefined)?.error;
+  const latency = mergeLatency(cells);
+  const pairs = Map.groupBy(
+    cells.flatMap((cell) => cell.pairs ?? []),
+    ({ cpus }) => cpus.join(),
+  );
+  const outcomes = new Map(cells.flatMap((cell) => cell.outcomes ?? []).map((outcome) => [outcome.name, outcome]));
+  return {
+    ...cells[0],
+    placement: worstPlacement(cells),
+    trials: ofRuns
+      .flatMap((cell, block) =>
+        (cell?.trials ?? []).map((trial): SeriesTrial => ({ ...trial, block, blockInRun: trial.block })),
+      )
+      .map((trial, i) => ({ ...trial, i })),
+    warmup: { ...cells[0].warmup, steady: cells.every(({ warmup }) => warmup.steady) },
+    ...(pairs.size > 0 && {
+      pairs: [...pairs.values()].map((same) => ({ cpus: same[0].cpus, ns: same.flatMap(({ ns }) => ns) })),
+    }),
+    ...(latency && { latency }),
+    ...(outcomes.size > 0 && { outcomes: [...outcomes.values()] }),
+    checks: { invariantsHeld: cells.every(({ checks }) => checks.invariantsHeld), details },
+    ...(error !== undefined && { error }),
+  };
+}
+
+/** Pinning and memory are verified only if they were in every run. */
+function worstPlacement(cells: readonly Cell[]): Cell['placement'] {
+  const unpinned = cells.find(({ placement }) => !placement.verified) ?? cells[0];
+  const elsewhere = cells.find(isMisplaced) ?? cells.find(({ placement }) => !placement.memVerified) ?? cells[0];
+  const { pinned, verified, reason } = unpinned.placement;
+  return { ...elsewhere.placement, pinned, verified, reason };
+}
+
+function mergeLatency(cells: readonly Cell[]): Cell['latency'] {
+  const [first, ...others] = cells.flatMap(({ latency }) => latency ?? []);
+  if (first === undefined) return undefined;
+  const sum = hdr.decodeFromCompressedBase64(first.hdr) as hdr.Histogram;
+  for (const { hdr: text } of others) sum.add(hdr.decodeFromCompressedBase64(text) as hdr.Histogram);
+  return { ...first, hdr: hdr.encodeIntoCompressedBase64(sum) };
+}

@@ -1,0 +1,150 @@
+/** What can be compared: each is a figure of one row, or of one row in terms of another. */
+import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
+import { readLatency } from '../../results/latency.ts';
+import type { Ratio, SummaryRow } from '../../results/summary.ts';
+import { isTooShortForFairness, threadOps } from '../../results/thread-shares.ts';
+import { type BootstrapOptions, bootstrapMedian } from '../../stats/bootstrap.ts';
+import { jainIndex } from '../../stats/jain.ts';
+import { median } from '../../stats/median.ts';
+import { wilsonInterval } from '../../stats/wilson.ts';
+
+/** What a quantity needs to know besides the rows. */
+interface Compared {
+  readonly record: LabResult;
+  readonly resampling: BootstrapOptions;
+  ratio(better: SummaryRow | undefined, worse: SummaryRow | undefined): Ratio | null;
+}
+
+export interface Quantity {
+  /** As the result file has it; readers see it with spaces. */
+  readonly id: string;
+  /** Of a figure that stands by itself; ratios are in `x`. */
+  readonly unit: string;
+  /** The best row is the one with the least of it, instead of the fastest. */
+  readonly ranks?: true;
+  /** `null`: not known. */
+  measure(found: Compared, row: SummaryRow, than: SummaryRow | undefined): Ratio | null;
+}
+
+/** How many times as fast. */
+export const SPEED: Quantity = {
+  id: 'speed',
+  unit: 'x',
+  measure: (found, row, than) => found.ratio(row, than),
+};
+
+/** The time of an operation, or how many times as long it takes. */
+export const COST: Quantity = {
+  id: 'cost',
+  unit: 'ns',
+  measure(found, row, than) {
+    if (than === undefined) return costOf(row);
+    return row.cell.metric.unit === than.cell.metric.unit
+      ? found.ratio(than, row)
+      : unpaired(costOf(row), costOf(than));
+  },
+};
+
+/** A rate and a latency have no common value by block. */
+function unpaired(one: Ratio | null, other: Ratio | null): Ratio | null {
+  if (!one || !other) return null;
+  const ends = [one.low, one.high, other.low, other.high].every((end) => end !== null);
+  return {
+    estimate: one.estimate / other.estimate,
+    low: ends ? Number(one.low) / Number(other.high) : null,
+    high: ends ? Number(one.high) / Number(other.low) : null,
+  };
+}
+
+/**
+ * How long the slowest operation in a hundred takes at least. Each sample includes the cost of the clock, which makes two tails more alike than
+ * the operations are: the upper end of a ratio also covers the ratio without it. That cost is no more than the shortest sample.
+ */
+export const TAIL: Quantity = {
+  id: 'p99',
+  unit: 'ns',
+  ranks: true,
+  measure({ record }, row, than) {
+    const tail = tailOf(row);
+    if (tail === null || than === undefined) return tail;
+    const other = tailOf(than);
+    if (other === null) return null;
+    const estimate = tail.estimate / other.estimate;
+    if (tail.low === null || tail.high === null || other.low === null || other.high === null)
+      return { estimate, low: null, high: null };
+    const shortest = [row, than].map(({ cell }) => readLatency(cell)?.at(0) ?? 0);
+    const clockNs = Math.min(2 * (record.environment.timer.overheadNs ?? 0), ...shortest);
+    const high =
+      other.low > clockNs ? Math.max(tail.high / other.low, (tail.high - clockNs) / (other.low - clockNs)) : null;
+    return { estimate, low: tail.low / other.high, high };
+  },
+};
+
+/**
+ * The 99th percentile with the interval that its samples allow; `null` with too few. They are taken for independent, which neighbours in time
+ * are not, and the interval is often no wider than a tick of the clock: ask for more than a hair between two tails.
+ */
+function tailOf({ cell }: SummaryRow): Ratio | null {
+  const latency = readLatency(cell);
+  const estimate = latency?.supported(0.99) ?? null;
+  if (latency === null || estimate === null) return null;
+  if (blocksOf(cell).length < FEWEST_BLOCKS) return { estimate, low: null, high: null };
+  const { low, high } = wilsonInterval(Math.round(0.99 * latency.samples), latency.samples);
+  return { estimate, low: latency.at(low), high: latency.at(high) };
+}
+
+const JAIN = medianOf('jain', '', (trial) => (trial.ops === 0 ? Number.NaN : jainIndex(threadOps(trial))));
+
+/** Jain's index of what the threads got: 1 is fair. */
+export const FAIRNESS: Quantity = {
+  ...JAIN,
+  measure: (found, row, than) => (isTooShortForFairness(row.cell) ? null : JAIN.measure(found, row, than)),
+};
+
+/** Which part of its operations a trial counted under `figure`. */
+export function shareOf(figure: string, id: string): Quantity {
+  return medianOf(id, 'share', ({ ops, figures }) => (figures?.[figure] ?? Number.NaN) / ops);
+}
+
+/** How often that happened in all trials: once proves that it happens, never proves nothing. */
+export function countOf(figure: string, id: string): Quantity {
+  return {
+    id,
+    unit: '',
+    measure(_found, { cell }) {
+      const counts = cell.trials.flatMap(({ figures }) => figures?.[figure] ?? []);
+      if (counts.length === 0) return null;
+      const count = counts.reduce((sum, one) => sum + one, 0);
+      return { estimate: count, low: count, high: count === 0 ? null : count };
+    },
+  };
+}
+
+/** The median over trials of what `value` finds in each; NaN: nothing. */
+export function medianOf(id: string, unit: string, value: (trial: Trial) => number): Quantity {
+  return {
+    id,
+    unit,
+    measure({ resampling }, { cell }) {
+      const blocks = blocksOf(cell)
+        .map((trials) => trials.map(value).filter(Number.isFinite))
+        .filter((values) => values.length > 0);
+      if (blocks.length === 0) return null;
+      if (blocks.length < FEWEST_BLOCKS) return { estimate: median(blocks.flat()), low: null, high: null };
+      return bootstrapMedian(blocks, resampling);
+    },
+  };
+}
+
+function blocksOf({ trials }: Cell): Trial[][] {
+  return [...Map.groupBy(trials, ({ block }) => block).values()];
+}
+
+function costOf({ cell, perOpNs, low, high }: SummaryRow): Ratio | null {
+  if (perOpNs === null || !Number.isFinite(perOpNs)) return null;
+  const [a, b] = [low, high].map((end) => (end === null || cell.metric.unit === 'ns' ? end : 1e9 / end));
+  return a === null || b === null
+    ? { estimate: perOpNs, low: null, high: null }
+    : { estimate: perOpNs, low: Math.min(a, b), high: Math.max(a, b) };
+}

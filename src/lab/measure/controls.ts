@@ -1,0 +1,51 @@
+/**
+ * Did the machine move during the run? Two figures that no subject touches, taken on the main thread before and after:
+ * dependent integer arithmetic (the clock) and an atomic add on a line that no other thread uses. Each trial has a third one.
+ */
+import type { LabResult } from '../../results/format/schema.ts';
+import { median } from '../../stats/median.ts';
+import type { Plan } from '../plan/plan.ts';
+import type { CellRun } from './run.ts';
+
+/** V8 optimizes a control on another thread, which can take longer than a few runs. */
+const MIN_DURATION_NS = 40_000_000n;
+const MIN_REPEATS = 7;
+const STEPS = 200_000;
+
+export function takeControls(): LabResult['controls'] {
+  return [
+    { name: 'alu', value: fastest(alu), unit: 'ns' },
+    { name: 'uncontended-atomic-add', value: fastest(atomicAdd), unit: 'ns' },
+  ];
+}
+
+/** The median of what the trials have as `controlNs`, with the CPUs that it was measured on. */
+export function typicalRoundTrip({ control }: Plan, runs: readonly CellRun[]): LabResult['controls'] {
+  const ns = runs.flatMap(({ trials }) => trials.flatMap(({ controlNs }) => controlNs ?? []));
+  return control && ns.length > 0
+    ? [{ name: 'round trip between two CPUs', value: median(ns), unit: 'ns', cpus: [...control.cpus] }]
+    : [];
+}
+
+/** The fastest of several short runs: interruptions only ever add. */
+function fastest(steps: (words: Int32Array) => void): number {
+  const words = new Int32Array(new SharedArrayBuffer(256));
+  let best = Number.POSITIVE_INFINITY;
+  const endNs = process.hrtime.bigint() + MIN_DURATION_NS;
+  for (let i = 0; i < MIN_REPEATS || process.hrtime.bigint() < endNs; i++) {
+    const startNs = process.hrtime.bigint();
+    steps(words);
+    best = Math.min(best, Number(process.hrtime.bigint() - startNs) / STEPS);
+  }
+  return Math.round(best * 1000) / 1000;
+}
+
+function alu(words: Int32Array): void {
+  let x = words[32] | 1;
+  for (let i = 0; i < STEPS; i++) x = (Math.imul(x, 1664525) + 1013904223) | 0;
+  words[32] = x;
+}
+
+function atomicAdd(words: Int32Array): void {
+  for (let i = 0; i < STEPS; i++) Atomics.add(words, 32, 1); // [relaxed] no other thread has this buffer
+}

@@ -1,0 +1,198 @@
+/** One run of a lab up to its record: plan, build kernels, measure, conclude. */
+
+import type { Params } from '../../contract.ts';
+import { threadSources } from '../../kernel/loader/sources.ts';
+import type { Registry } from '../../kernel/registry.ts';
+import { describeEnvironment, takeSnapshot, withNap, withOtherLoad } from '../../machine/environment.ts';
+import { slurmSeries } from '../../machine/slurm-series.ts';
+import type { MachineInfo } from '../../machine/types.ts';
+import { machineWarnings } from '../../machine/warnings.ts';
+import { napWarnings, tickMsOf } from '../../results/coarse-timer.ts';
+import { type LabResult, SCHEMA_NAME, SCHEMA_VERSION } from '../../results/format/schema.ts';
+import { withLimitsChecked } from '../../results/limits.ts';
+import { concluded, NO_CONCLUSION } from '../conclude/concluded.ts';
+import { withOwn } from '../plan/own-registry.ts';
+import { type Choice, type Plan, planRun } from '../plan/plan.ts';
+import { ONLY_JAVASCRIPT } from '../plan/plan-section.ts';
+import type { Settings } from '../plan/settings.ts';
+import type { LabSpec } from '../spec.ts';
+import { pointsOf, type Workload, withWorkload } from '../workload/workload-lab.ts';
+import type { CompileProgress } from './compile-plan.ts';
+import { cellHash, planHash } from './config-hash.ts';
+import { typicalRoundTrip } from './controls.ts';
+import type { Host } from './host.ts';
+import { identity } from './identity.ts';
+import { memoryWarnings } from './memory-warnings.ts';
+import { pinWarnings } from './pin-warnings.ts';
+import { recordCells } from './record.ts';
+import { type CellRun, type RunProgress, runPlan } from './run.ts';
+import { createRunId } from './run-id.ts';
+
+/** What to measure, and where. */
+export interface RunRequest {
+  readonly choice: Choice;
+  readonly registry: Registry;
+  /** Absent: the lab as it is declared. */
+  readonly workload?: Workload | undefined;
+  readonly host: Host;
+  readonly seed: number;
+  /** How many processes measure it. */
+  readonly runs: number;
+  /** Seconds that the run may take; `null`: what its effort may. */
+  readonly budgetS: number | null;
+  readonly label: string | null;
+  /** Reproduces the run. */
+  readonly command: string;
+}
+
+class NothingToMeasure extends Error {
+  override name = 'NothingToMeasure';
+}
+
+/** What a request means on this machine. */
+export interface PlannedLab {
+  readonly lab: LabSpec;
+  readonly request: RunRequest;
+  readonly machine: MachineInfo;
+  readonly plan: Plan;
+  readonly settings: Settings;
+}
+
+/** @throws NothingToMeasure */
+export function planLab(declared: LabSpec, request: RunRequest): PlannedLab {
+  const { host, workload } = request;
+  const lab = workload
+    ? withWorkload(declared, withOwn(declared, request.registry), workload, request.choice)
+    : declared;
+  const machine = host.describe(request.label ?? undefined);
+  const system = { l3MB: machine.topology.l3MB, tickMs: tickMsOf(host.napNs?.()), cannotPin: host.cannotPin ?? false };
+  const choice = { ...request.choice, ...system, budgetS: request.budgetS };
+  const planned = planRun(lab, request.registry, host.topology, choice);
+  const plan = host.isSimulated ? { ...planned, control: undefined } : planned;
+  if (workload) requireAllPoints(plan, workload);
+  const reasons = new Set(plan.notMeasured.map(({ reason }) => reason));
+  if (plan.cells.length === 0 && reasons.size === 1 && reasons.has(ONLY_JAVASCRIPT) && !request.choice.subjects)
+    throw new NothingToMeasure(
+      `${workload ? 'This workload' : `The lab ${lab.name}`} ${ONLY_JAVASCRIPT}: run it without --machine.`,
+    );
+  if (plan.cells.length === 0)
+    throw new NothingToMeasure(
+      `There is nothing to measure: ${plan.notMeasured.map(({ what, reason }) => `${what}: ${reason}`).join('; ')}.`,
+    );
+  const settings = host.settings(request.choice.effort, plan, request.budgetS ?? undefined);
+  return { lab, request, machine, plan, settings };
+}
+
+/** A value that the user asked for must not vanish from the sweep. */
+function requireAllPoints({ cells, refused = [] }: Plan, { values }: Workload): void {
+  if (values.size === 0) return;
+  for (const point of pointsOf(values).map((one) => Object.entries(one))) {
+    const isAt = ({ params }: { params: Params }): boolean =>
+      point.every(([name, value]) => (params[name] ?? value) === value);
+    const reason = cells.some(isAt) ? undefined : refused.find(isAt)?.reason;
+    if (reason !== undefined)
+      throw new NothingToMeasure(`Cannot measure ${point.map((entry) => entry.join('=')).join(', ')}: ${reason}.`);
+  }
+}
+
+export interface MeasureOptions {
+  readonly compiling: CompileProgress;
+  readonly progress: RunProgress;
+  /** Ends the run early, with the cells measured so far. */
+  readonly signal: AbortSignal;
+  /** The floor for its verdicts. */
+  readonly noiseFloor: LabResult['noiseFloor'];
+  /** Called when the kernels are compiled and measuring begins. */
+  readonly onStart?: () => void;
+  /** Shared by several runs. Default: the batch system's, or the run's own. */
+  readonly seriesId?: string;
+  /** Gets the record without conclusions before the analysis, to save it. */
+  readonly onMeasured?: (record: LabResult) => void;
+}
+
+export async function measureLab(
+  { lab, request, machine, plan, settings }: PlannedLab,
+  { compiling, progress, signal, noiseFloor, seriesId, onStart, onMeasured }: MeasureOptions,
+): Promise<LabResult> {
+  const startedAt = new Date();
+  const startMs = performance.now();
+  const { host } = request;
+  const before = takeSnapshot(host.read);
+  const { kernels, openCell } = await host.prepare(plan, compiling);
+  // Caches the sources that the record hashes: a file may be edited or deleted during the run.
+  threadSources(plan.cells.flatMap(({ subject, scenario }) => [subject.path, scenario.path]));
+  const controlsBefore = host.controls();
+  const subjects = request.registry.subjects.map(({ spec }) => spec);
+  const runId = createRunId(startedAt.getTime());
+  const loads: (number | null)[] = [];
+  const recordOf = (runs: readonly CellRun[], complete: boolean): LabResult => {
+    const { cells, sections, ...recorded } = recordCells(plan, runs);
+    const after = takeSnapshot(host.read, before);
+    const described = withNap(describeEnvironment(host.read, before, after), host.napNs?.() ?? null);
+    const environment = host.otherLoad ? withOtherLoad(described, loads) : described;
+    const record = withLimitsChecked({
+      schema: SCHEMA_NAME,
+      schemaVersion: SCHEMA_VERSION,
+      runId,
+      seriesId: seriesId ?? slurmSeries(process.env) ?? runId,
+      startedAt: startedAt.toISOString(),
+      durationMs: Math.round(performance.now() - startMs),
+      measuredMs: Math.round(runs.reduce((sum, run) => sum + run.measuredMs, 0)),
+      complete,
+      lab: { name: lab.name, title: lab.title, ...identity(), configHash: planHash(plan, settings) },
+      command: request.command,
+      config: {
+        seed: request.seed,
+        trials: complete && settings.timed ? mostTrials(runs) : settings.blocks * settings.trialsPerVisit,
+        trialMs: settings.trialMs,
+        warmupMs: settings.warmupTrialMs * settings.mostWarmupTrials,
+        order: 'shuffled-blocks',
+        effort: request.choice.effort,
+        cpus: plan.cpus,
+        params: { ...settings },
+      },
+      machine,
+      environment,
+      noiseFloor,
+      controls: [
+        ...controlsBefore.map((control) => ({ ...control, name: `${control.name}, before` })),
+        ...host.controls().map((control) => ({ ...control, name: `${control.name}, after` })),
+        ...typicalRoundTrip(plan, runs),
+      ],
+      ...NO_CONCLUSION,
+      ...recorded,
+      sections: sections.map((section) => ({ ...section, views: [...section.views, ...host.viewsOf(section)] })),
+      cells: cells.map((cell) => ({
+        ...cell,
+        ...(host.isSimulated && { simulated: true as const }),
+        configHash: cellHash(cell, settings),
+      })),
+      notMeasured: [
+        ...plan.notMeasured,
+        ...runs.flatMap(({ cell, refused }) => (refused === undefined ? [] : [{ what: cell.id, reason: refused }])),
+      ],
+      warnings: [
+        ...host.warnings,
+        ...machineWarnings(machine, environment),
+        ...(host.isSimulated || lab.isUnpinned ? [] : pinWarnings(runs, machine.topology, host.cannotPin)), // simulated threads never move
+        ...(lab.isUnpinned ? [] : napWarnings(host.napNs?.())), // a program's own threads take no naps of ours
+        ...(host.isSimulated ? [] : memoryWarnings(cells, machine)),
+      ],
+    });
+    onMeasured?.(record);
+    return concluded(lab, record, subjects);
+  };
+  onStart?.();
+  const cpus = plan.places.length > 0 ? plan.places.map(({ cpu }) => cpu) : undefined;
+  const block = async (): Promise<void> => {
+    await progress.block?.();
+    loads.push((await host.otherLoad?.(cpus)) ?? null);
+  };
+  const sampling = host.otherLoad ? { ...progress, block } : progress;
+  const runs = await runPlan(plan, kernels, settings, request.seed, sampling, signal, { openCell });
+  return recordOf(runs, !signal.aborted);
+}
+
+function mostTrials(runs: readonly CellRun[]): number {
+  return Math.max(0, ...runs.map(({ trials }) => trials.length));
+}

@@ -1,0 +1,232 @@
+/** From what was measured to the result file's object (schema `lab-result`). */
+
+import { createHash } from 'node:crypto';
+import * as hdr from 'hdr-histogram-js';
+import type { AnySubject } from '../../contract.ts';
+import { KINDS } from '../../kernel/kinds.ts';
+import { threadSources } from '../../kernel/loader/sources.ts';
+import { isOnNode } from '../../machine/pages.ts';
+import type { Cell, LabResult, Section, Subject, Trial } from '../../results/format/schema.ts';
+import { median } from '../../stats/median.ts';
+import type { Plan, PlannedCell } from '../plan/plan.ts';
+import { isObject } from '../subject-predicates.ts';
+import { codeHash } from './code-hash.ts';
+import type { MeasuredTrial } from './measured.ts';
+import { countOutcomes } from './outcomes.ts';
+import type { CellRun } from './run.ts';
+import type { PairCosts } from './tour.ts';
+
+/** The cells, sections and subjects of a finished or interrupted run. Cells without a trial and without an error are left out. */
+export function recordCells(plan: Plan, runs: readonly CellRun[]): Pick<LabResult, 'cells' | 'sections' | 'subjects'> {
+  const kept = runs.filter((run) => run.trials.length > 0 || run.error !== null);
+  const ids = new Set(kept.map((run) => run.cell.id));
+  const sections = plan.sections
+    .map(
+      ({ spec, cells, baseline, plan }): Section => ({
+        id: spec.id,
+        title: spec.title,
+        question: spec.question,
+        law: spec.law ?? null,
+        scenario: spec.scenario,
+        views: [...(spec.views ?? [])],
+        cells: cells.map((cell) => cell.id).filter((id) => ids.has(id)),
+        baseline: baseline && ids.has(baseline.id) ? baseline.id : null,
+        x: spec.x ?? null,
+        ...(spec.y !== undefined && { y: spec.y }),
+        plan,
+      }),
+    )
+    .filter((section) => section.cells.length > 0);
+  const baselines = new Set(sections.map((section) => section.baseline));
+  const subjects = new Map(kept.map((run) => [run.cell.subject.spec.name, run.cell.subject.spec]));
+  return {
+    cells: kept.map((run) => recordCell(run, baselines.has(run.cell.id))),
+    sections,
+    subjects: [...subjects.values()].map(recordSubject),
+  };
+}
+
+function recordCell(run: CellRun, baseline: boolean): Cell {
+  const { cell } = run;
+  const { spec } = cell.scenario;
+  const samples = run.trials.flatMap((trial) => trial.threads.map((thread) => thread.samples));
+  const pinned = run.reports.length > 0 && run.reports.every((one) => one.pinned);
+  return {
+    id: cell.id,
+    kind: spec.kind,
+    scenario: spec.name,
+    subject: cell.subject.spec.name,
+    subjectHash: cell.subject.hash ?? hashOf(cell.subject.path),
+    subjectCodeHash: cell.subject.hash ?? codeHash(cell.subject.path),
+    scenarioCodeHash: codeHash(cell.scenario.path),
+    backend: cell.backend,
+    ...(cell.scenario.driver?.isSimulation && { simulatedNetwork: true }),
+    ...(cell.label ? { label: cell.label } : {}),
+    baseline,
+    params: cell.params,
+    threads: cell.threads,
+    placement: {
+      policy: cell.placement.policy,
+      cpus: [...cell.placement.cpus],
+      ...(cell.isSplit && { split: true }),
+      pinned,
+      verified: pinned && run.reports.every((one) => one.verified),
+      ...memoryOf(run),
+      reason: run.reports.find((one) => !one.verified)?.reason ?? null,
+    },
+    metric: { ...spec.metric, ops: spec.operations },
+    warmup: { trials: run.warmupTrials, steady: run.steady },
+    trials: run.trials.map((trial, i) => recordTrial(cell, trial, i)),
+    ...(run.tour ? { pairs: run.tour.pairs.filter(({ ns }) => ns.length > 0).map(pairRecord) } : {}),
+    ...(spec.perSample === undefined ? latencyOf(samples, spec.isOpenLoop === true) : {}),
+    ...outcomesOf(run),
+    ...linesOf(run),
+    ...(spec.limits && { limits: spec.limits(cell.params, cell.subject.spec) }),
+    checks: { invariantsHeld: run.violations.size === 0, details: [...run.violations] },
+    ...(run.error === null ? {} : { error: run.error }),
+  };
+}
+
+/** Per operation of all visits, the longest wait first. */
+function linesOf({ lines }: CellRun): Pick<Cell, 'lines'> {
+  if (!lines || lines.ops === 0) return {};
+  const { ops, waits } = lines;
+  const perOperation = [...Map.groupBy(waits, ({ name }) => name)].map(([name, visits]) => ({
+    name,
+    transfers: visits.reduce((sum, { transfers }) => sum + transfers, 0) / ops,
+    ns: visits.reduce((sum, { ns }) => sum + ns, 0) / ops,
+  }));
+  return { lines: perOperation.sort((a, b) => b.ns - a.ns) };
+}
+
+/** Grades and reasons, of which a trial's figures have the counts by name: of what may occur, and of what has occurred. */
+function outcomesOf({ cell, trials }: CellRun): Pick<Cell, 'outcomes'> {
+  const outcomes = countOutcomes(
+    cell,
+    trials.flatMap(({ threads }) => threads),
+  );
+  if (outcomes.length === 0) return {};
+  const listed = outcomes.filter(({ times, unlisted }) => times > 0 || !unlisted);
+  return { outcomes: listed.map(({ name, grade, why }) => ({ name, grade, why })) };
+}
+
+/** Where the subject's words lie; where the kernel does not tell, where they were meant to be. */
+function memoryOf({
+  cell,
+  reports,
+}: CellRun): Pick<Cell['placement'], Extract<keyof Cell['placement'], `mem${string}`>> {
+  const { memory, tour, subject } = cell;
+  if (tour && memory === null) return { memNode: null, memVerified: false }; // each pair had memory of its own
+  const found = reports.find((report) => report.memory)?.memory;
+  const reported = found?.node ?? memory?.node ?? null;
+  const memNode = reported === 'several' ? null : reported;
+  if (memory === null) return { memNode, memVerified: memNode !== null };
+  const requested = memory.node === 'several' ? { memInterleaved: [...memory.nodes] } : { memRequested: memory.node };
+  if (subject.spec.peer) {
+    const memReason = `${subject.spec.name} allocates memory of its own, which is not bound.`;
+    return { ...requested, memNode: memory.node === 'several' ? null : memory.node, memVerified: false, memReason };
+  }
+  if (found && isOnNode(found, memory.node)) return { ...requested, memNode, memVerified: true };
+  const absent =
+    found && found.touched !== found.pages && `Only ${found.touched} of ${found.pages} pages were resident.`;
+  const memReason = found?.reason ?? absent;
+  return { ...requested, memNode, memVerified: false, ...(memReason && { memReason }) };
+}
+
+/** A tenth of a nanosecond is finer than any clock here. */
+function pairRecord({ cpus: [a, b], ns }: PairCosts): NonNullable<Cell['pairs']>[number] {
+  return { cpus: [a, b], ns: ns.map((one) => Math.round(one * 10) / 10) };
+}
+
+function recordTrial(cell: PlannedCell, trial: MeasuredTrial, i: number): Trial {
+  const samples = trial.threads.flatMap((thread) => [...thread.samples]).filter((ns) => ns >= 0); // as in the histogram
+  const seen = countOutcomes(cell, trial.threads).filter(({ times }) => times > 0);
+  const figures = figuresOf(cell, trial);
+  const counts = Object.fromEntries(seen.map(({ name, times }) => [name, times]));
+  // Roles that only serve others count items instead. A thread that got nothing got nothing.
+  const counting = new Set(trial.threads.filter(({ ops }) => ops > 0).map(({ role }) => role));
+  const isContest = trial.threads.length > 1 && trial.threads.every(({ role }) => counting.has(role));
+  const sampled = cell.scenario.spec.value === 'median-sample' && samples.length > 0;
+  return {
+    i,
+    block: trial.block,
+    pos: trial.pos,
+    startNs: String(trial.startNs),
+    durationNs: trial.durationNs,
+    ops: trial.ops,
+    ...(trial.slices === undefined ? {} : { slices: trial.slices }),
+    ...(trial.controlNs === undefined ? {} : { controlNs: trial.controlNs }),
+    ...(trial.value === undefined ? {} : { value: trial.value }),
+    ...(sampled ? { value: median(samples) / (cell.scenario.spec.perSample?.(cell.params) ?? 1) } : {}),
+    ...(figures || seen.length > 0 ? { figures: { ...figures, ...counts } } : {}),
+    overlap: Math.min(1, trial.overlap),
+    ...(trial.rankedOps && isContest && { rankedOps: [...trial.rankedOps] }),
+    perThread: trial.threads.map(({ role, ops, items, failedTries, times }) => ({
+      cpu: known(times.cpu),
+      role,
+      studied: cell.scenario.spec.studied?.includes(role) ?? true,
+      ops: counting.has(role) ? ops : items,
+      failedTries,
+      cpuNs: known(times.cpuNs),
+      voluntarySwitches: known(times.voluntarySwitches),
+      involuntarySwitches: known(times.involuntarySwitches),
+      runDelayNs: known(times.runDelayNs),
+      migrations: known(times.migrations),
+    })),
+    warnings: [...(trial.warnings ?? []), ...(figures === null ? ['stats/no-figures'] : [])],
+  };
+}
+
+/** The scenario's own figures, but for those that JSON cannot hold. `null`: it threw, which must not cost the trial. */
+function figuresOf({ scenario, params, subject }: PlannedCell, { threads }: MeasuredTrial): Trial['figures'] | null {
+  try {
+    const figures = scenario.spec.figures?.(threads, params, subject.spec);
+    return figures && Object.fromEntries(Object.entries(figures).filter(([, value]) => Number.isFinite(value)));
+  } catch {
+    return null;
+  }
+}
+
+/** Samples become a histogram here, long after the hot loop: one record() costs some 100 ns. */
+function latencyOf(samples: readonly Int32Array[], correctedForOmission: boolean): Pick<Cell, 'latency'> {
+  if (samples.every((one) => one.length === 0)) return {};
+  const histogram = hdr.build({
+    lowestDiscernibleValue: 1,
+    highestTrackableValue: 2 ** 31,
+    numberOfSignificantValueDigits: 3,
+  });
+  for (const one of samples) for (const ns of one) if (ns >= 0) histogram.recordValue(ns);
+  return { latency: { unit: 'ns', hdr: hdr.encodeIntoCompressedBase64(histogram), correctedForOmission } };
+}
+
+/** Descriptor fields that the kind declares are what tells its subjects apart. */
+function recordSubject(spec: AnySubject): Subject {
+  const { fields: chosen, texts = [] } = KINDS[spec.kind];
+  const fields = [...Object.keys(chosen), ...texts];
+  const values = spec as unknown as Record<string, string | number>;
+  return {
+    name: spec.name,
+    title: spec.title,
+    family: spec.family,
+    kind: spec.kind,
+    progress: spec.progress,
+    restrictions: [...spec.restrictions],
+    sources: spec.sources.map((source) => ({ ...source })),
+    facts: Object.fromEntries([
+      ...fields.map((field) => [field, values[field]]),
+      ...(spec.peer ? [isObject(spec) ? ['object', 'yes'] : ['peer', spec.peer.wraps]] : []),
+      ...(spec.control ? [['control', 'yes']] : []),
+    ]),
+  };
+}
+
+function known(value: bigint): number | null {
+  return value < 0n ? null : Number(value);
+}
+
+/** Of the subject and all that it imports, as they were loaded. */
+function hashOf(path: string): string {
+  const hash = createHash('sha256');
+  for (const code of threadSources([path]).values()) hash.update(code);
+  return `sha256:${hash.digest('hex')}`;
+}

@@ -1,0 +1,79 @@
+/** Which benchmark cases are measured together, and which of them in alternating slices. */
+import type { Random } from '../../stats/random.ts';
+import type { Plan, PlannedCell } from './plan.ts';
+
+/** Cases whose workers exist at the same time. */
+export interface Group {
+  readonly cells: readonly PlannedCell[];
+  /** Each trial is the sum of short slices. Otherwise the cases run their trials one right after the other. */
+  readonly isSliced: boolean;
+}
+
+/** The other cases of a group would evict more than this from the caches. */
+const MAX_GROUPED_MIB = 0.25;
+
+/** V8 reserves up to 10 GiB of addresses for the memory of each case. */
+const MAX_CASES = 48;
+
+/**
+ * The groups of each set of sections that share cases. Every case is in one group.
+ *
+ * @param maxWorkers - in a group of several cases; `null`: every case is alone, and none is sliced.
+ */
+export function groupsOf({ sections }: Pick<Plan, 'sections'>, maxWorkers: number | null): Group[][] {
+  const long = new Set(sections.filter(({ spec }) => spec.longTrials).flatMap(({ cells }) => cells));
+  const isAlone = ({ tour, megabytes }: PlannedCell) =>
+    maxWorkers === null || tour !== null || megabytes > MAX_GROUPED_MIB;
+  return connected(sections.map(({ cells }) => cells)).map((cells) => {
+    const grouped = Map.groupBy(
+      cells.filter((cell) => !isAlone(cell)),
+      (cell) => !long.has(cell) && isSliceable(cell),
+    );
+    return [
+      ...[...grouped].flatMap(([maySlice, alike]) => {
+        const parts = split(alike, maxWorkers ?? 0);
+        const isSliced = maySlice && parts.length < alike.length; // slices gain nothing if every case is alone
+        return parts.map((part) => ({ cells: part, isSliced }));
+      }),
+      ...cells.filter(isAlone).map((cell) => ({ cells: [cell], isSliced: false })),
+    ];
+  });
+}
+
+/** A random order in which the groups that are compared with each other stay adjacent. */
+export function blockOrder(groups: readonly (readonly Group[])[], random: Random): Group[] {
+  return random.shuffled(groups).flatMap((related) => random.shuffled(related));
+}
+
+/** Where the scheduler decides who runs, or where, a trial must span many of its time slices. */
+function isSliceable({ scenario, placement, threads }: PlannedCell): boolean {
+  const isScheduled = placement.oversubscribed || (threads > 1 && placement.cpus.includes(null));
+  return scenario.spec.sliceable === true && !isScheduled;
+}
+
+/** Merges the lists that have a case in common. */
+function connected(lists: readonly (readonly PlannedCell[])[]): PlannedCell[][] {
+  let merged: PlannedCell[][] = [];
+  for (const list of lists) {
+    const touched = merged.filter((cells) => cells.some((cell) => list.includes(cell)));
+    merged = [...merged.filter((cells) => !touched.includes(cells)), [...new Set([...touched.flat(), ...list])]];
+  }
+  return merged;
+}
+
+/** Most comparisons are between equal thread counts and backends, so such cases stay together. */
+function split(cells: readonly PlannedCell[], maxWorkers: number): PlannedCell[][] {
+  const parts: PlannedCell[][] = [];
+  const sorted = cells.toSorted((a, b) => a.threads - b.threads || a.backend.localeCompare(b.backend));
+  for (const cell of sorted) {
+    const last = parts.at(-1);
+    if (last && last.length < MAX_CASES && workersOf([...last, cell]) <= maxWorkers) last.push(cell);
+    else parts.push([cell]);
+  }
+  return parts;
+}
+
+/** A scenario with one role may start a pool of `params.threads` workers itself. */
+export function workersOf(cells: readonly Pick<PlannedCell, 'threads' | 'params'>[]): number {
+  return cells.reduce((sum, { threads, params }) => sum + Math.max(threads, params.threads ?? 1), 0);
+}

@@ -1,0 +1,21 @@
+/** The subjects and scenarios that a lab brings along (`LabSpec.own`). */
+import type { AnySubject } from '../../contract.ts';
+import type { Registry } from '../../kernel/registry.ts';
+import type { LabSpec } from '../spec.ts';
+
+export function ownSubjectsOf({ own }: Pick<LabSpec, 'own'>): AnySubject[] {
+  return own?.subjects.map(({ spec }) => spec) ?? [];
+}
+
+/** The lab's own subjects come first, so that a section prefers them as its baseline. */
+export function withOwn({ own }: Pick<LabSpec, 'own'>, found: Registry): Registry {
+  if (own === undefined) return found;
+  const subjects = [...own.subjects, ...found.subjects];
+  return {
+    subjects,
+    scenarios: [...found.scenarios, ...own.scenarios],
+    ofKind: (kind) => subjects.filter(({ spec }) => spec.kind === kind) as never,
+    scenario: (kind, name) =>
+      own.scenarios.find(({ spec }) => spec.kind === kind && spec.name === name) ?? found.scenario(kind, name),
+  };
+}

@@ -1,0 +1,135 @@
+/** From a lab's sections to the cells of one run, and what cannot be measured here. */
+import type { Registry } from '../../kernel/registry.ts';
+import { usablePlaces } from '../../machine/distance.ts';
+import { memoryTarget } from '../../machine/memory-policy.ts';
+import { usualPin } from '../../machine/pin.ts';
+import { place } from '../../machine/placement.ts';
+import type { CpuPlace, Topology } from '../../machine/types.ts';
+import { crowdedId } from '../../results/crowded-section.ts';
+import type { SectionPlan } from '../../results/format/schema.ts';
+import { wordedSection } from '../../results/thread-wording.ts';
+import { type PlannedControl, planControl } from '../measure/round-trip.ts';
+import type { LabSpec, SectionSpec } from '../spec.ts';
+import type { Choice } from './choice.ts';
+import { withOwn } from './own-registry.ts';
+import { planCases } from './plan-cases.ts';
+import {
+  type NotMeasured,
+  type PlannedCell,
+  type Planning,
+  planSection,
+  type Refused,
+  type SectionCells,
+} from './plan-section.ts';
+import { stagesOf } from './stages.ts';
+
+export interface PlannedSection {
+  /** Worded for this run. */
+  readonly spec: SectionSpec;
+  readonly cells: readonly PlannedCell[];
+  readonly baseline: PlannedCell | null;
+  /** For the result file. */
+  readonly plan: SectionPlan;
+}
+
+export interface Plan {
+  readonly lab: LabSpec;
+  /** CPUs that the run may use. */
+  readonly cpus: number;
+  /** Where those CPUs are. */
+  readonly places: readonly CpuPlace[];
+  readonly sections: readonly PlannedSection[];
+  /** Every cell once, in the order of the sections. */
+  readonly cells: readonly PlannedCell[];
+  /** Measured before each visit. */
+  readonly control?: PlannedControl | undefined;
+  readonly notMeasured: readonly NotMeasured[];
+  readonly refused?: readonly Refused[];
+}
+
+export type { Choice, NotMeasured, PlannedCell };
+
+/** A section before its cells are shared with the others. */
+interface Draft extends Omit<PlannedSection, 'baseline'> {
+  readonly notes: readonly NotMeasured[];
+  readonly refused: readonly Refused[];
+}
+
+/** @throws PlacementRefused when `choice.pin` or `choice.memory` names something that the machine does not have. */
+export function planRun(lab: LabSpec, found: Registry, machine: Topology, choice: Choice): Plan {
+  const registry = withOwn(lab, found);
+  place(machine, choice.pin, 2); // what no machine or not this one has is refused here, before any cell is looked at
+  const memory = choice.memory == null ? null : memoryTarget(machine, choice.memory);
+  const stages = stagesOf(lab, machine, choice);
+  const planning = { lab, registry, choice, usualPin: usualPin(machine), memory };
+  const drafts = lab.sections.flatMap((spec) => draftsOf(planning, spec, stages));
+  // Sections share cells: the first one describes them.
+  const byId = Map.groupBy(
+    drafts.flatMap(({ cells }) => cells),
+    ({ id }) => id,
+  );
+  const sections = drafts.map(({ spec, plan, cells: own }): PlannedSection => {
+    const cells = own.map((cell) => byId.get(cell.id)?.[0] ?? cell);
+    const baseline = cells.find((cell) => spec.baseline?.(cell.subject.spec, cell.backend, cell.params, cell.site));
+    return { spec, cells, baseline: baseline ?? firstNamed(spec, cells, choice), plan };
+  });
+  const notes = new Map(drafts.flatMap(({ notes }) => notes).map((note) => [`${note.what}: ${note.reason}`, note]));
+  const { cpus, topology } = stages.main.context;
+  return {
+    lab,
+    cpus,
+    places: usablePlaces(topology),
+    sections: sections.filter((section) => section.cells.length > 0),
+    cells: [...byId.values()].map(([first]) => first),
+    control: planControl(registry, topology),
+    notMeasured: [...(lab.notMeasured ?? []), ...notes.values()],
+    refused: drafts.flatMap(({ refused }) => refused),
+  };
+}
+
+/** Where the machine is too large to oversubscribe, a section that studies it gets cells on two CPUs. */
+function draftsOf(planning: Planning, spec: SectionSpec, { main, crowd }: ReturnType<typeof stagesOf>): Draft[] {
+  const { cpus } = main.context;
+  const draft = (own: SectionSpec, found: SectionCells, plan: SectionPlan, stageCpus: number): Draft => {
+    const hasIdleCpus = found.cells.every(({ threads }) => threads < stageCpus);
+    return { ...found, spec: { ...own, ...wordedSection(plan, { hasIdleCpus, isOnTwoCpus: true }) }, plan };
+  };
+  const onAll = planSection(planning, spec, main);
+  const whole = draft(spec, onAll, planCases(planning.lab, spec, onAll, cpus), cpus);
+  if (!spec.crowds || !crowd) return [{ ...whole, notes: notesOf(spec, onAll) }];
+  const onTwo = planSection(planning, spec, crowd, crowd.context.cpus + 1);
+  const plan = planCases(planning.lab, spec, onTwo, cpus);
+  if (onAll.cells.length === 0) {
+    const moved = draft(spec, onTwo, { ...plan, onTwoCpus: true }, crowd.context.cpus);
+    return [{ ...moved, notes: [...onAll.notes, ...notesOf(spec, onTwo)] }];
+  }
+  const apart = crowdedSpec(spec);
+  const { title, question } = apart;
+  return [whole, draft(apart, onTwo, { ...plan, title, question, partOf: spec.id }, crowd.context.cpus)];
+}
+
+function notesOf({ title }: SectionSpec, { notes, whyEmpty }: SectionCells): readonly NotMeasured[] {
+  return whyEmpty === undefined ? notes : [...notes, { what: title, reason: whyEmpty }];
+}
+
+/** Cells on two CPUs are no part of a curve over all CPUs, so they get a section of their own. */
+function crowdedSpec({ x: _x, y: _y, ...spec }: SectionSpec): SectionSpec {
+  return {
+    ...spec,
+    id: crowdedId(spec.id),
+    title: `${spec.title}: oversubscribed on 2 CPUs`,
+    question: 'What changes with several threads per CPU?',
+    views: ['strategies'],
+  };
+}
+
+/** Where `--subjects` leaves out a section's baseline, the algorithms are compared with the first one that it names. */
+function firstNamed(spec: SectionSpec, cells: readonly PlannedCell[], { subjects }: Choice): PlannedCell | null {
+  const named = (subjects ?? [])
+    .map((name) => cells.filter(({ subject }) => subject.spec.name === name))
+    .filter(({ length }) => length > 0);
+  // With several cases per backend, nothing says which one is the like-for-like baseline.
+  const isPlain = named.every((own) => new Set(own.map(({ backend }) => backend)).size === own.length);
+  if (!spec.baseline || named.length < 2 || !isPlain) return null;
+  return named[0].find(({ backend }) => backend === 'js') ?? named[0][0];
+}
