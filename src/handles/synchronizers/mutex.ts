@@ -94,6 +94,7 @@ export class Mutex extends Shared<LockSpec> {
   readonly #waiters = new Waiters(this, READY, {
     mayOthersProceed: () => !this.isHeld,
     maxBypasses: MAX_BYPASSES,
+    asksForHandoff: true,
   });
   /** This thread's seat; -1: none yet. */
   #self: i32 = -1;

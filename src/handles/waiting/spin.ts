@@ -43,8 +43,8 @@ export class Poller {
     this.#pace = pace;
   }
 
-  /** Attempts for some microseconds, unless that has failed lately. */
-  poll<T>(attempt: () => T | undefined): T | undefined {
+  /** Attempts for some microseconds and then tries `lastResort`, unless that has failed lately. */
+  poll<T>(attempt: () => T | undefined, lastResort?: () => T | undefined): T | undefined {
     if (skipsLeft > 0) {
       skipsLeft--;
       return undefined;
@@ -63,8 +63,9 @@ export class Poller {
         this.#firstPauses = Math.max(FIRST_PAUSES, Math.min(PAUSES_PER_ITEM * backlog(), MAX_FIRST_PAUSES));
       return result;
     }
-    skipsLeft = skips;
-    skips = Math.min(2 * skips, MAX_SKIPPED);
-    return undefined;
+    const result = lastResort?.();
+    skipsLeft = result === undefined ? skips : 0;
+    skips = result === undefined ? Math.min(2 * skips, MAX_SKIPPED) : 1;
+    return result;
   }
 }

@@ -1,4 +1,5 @@
 /** One call that waits. `next` is the waiter's half of the protocol in event.ts, for blocking and async calls alike. */
+import { pause } from '../../atomics/pause.ts';
 import type { i32, Words } from '../../contract.ts';
 import { HALF_EMPTY } from '../control.ts';
 import { recover } from '../shared.ts';
@@ -19,6 +20,8 @@ export interface Policy extends Pace {
   readonly mayOthersProceed?: () => boolean;
   /** Present if the calls take tickets (ticket.ts): the wake-ups in vain after which one reserves the object. */
   readonly maxBypasses?: number;
+  /** Whether a blocking call asks for a handoff before it sleeps. It needs `maxBypasses`. */
+  readonly asksForHandoff?: boolean;
   /** Present if a call may back off. It needs `maxBypasses`: each backoff counts as a wake-up in vain. */
   readonly backoff?: Backoff;
   /** Whether a reservation lapses now and then: see ticket.ts. It needs `maxBypasses`. */
@@ -28,6 +31,9 @@ export interface Policy extends Pace {
 }
 
 const MAX_SUSPENSIONS = 4;
+
+/** About 5 µs. */
+const HANDOFF_POLLS = 64; // [explored as 1] affects timing only
 
 export class Wait<T> {
   /** Where to sleep after `next` has failed: on this futex word, while it has this value. */
@@ -61,6 +67,21 @@ export class Wait<T> {
   /** Whether the next sleep must end after BACKOFF_MS, which counts as being woken. */
   get isBackingOff(): boolean {
     return this.word === HALF_EMPTY;
+  }
+
+  /**
+   * Polls briefly with a reservation. A holder that locks again at once hardly ever leaves the object free for a poll, and a
+   * handoff to a spinning thread costs far less than waking one.
+   */
+  awaitHandoff(): T | undefined {
+    this.#ticket!.reserve();
+    for (let polls = 0; polls < HANDOFF_POLLS && this.#ticket!.hasReserved; polls++) {
+      const result = this.#attempt();
+      if (result !== undefined) return result;
+      pause();
+    }
+    this.yield(); // the reservation of a sleeping thread would idle the object
+    return undefined;
   }
 
   /** Prepares to sleep, then attempts. */

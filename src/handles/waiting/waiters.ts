@@ -62,9 +62,17 @@ export class Waiters {
     recover();
     if (timeoutMs === 0) return attempt();
     suspendSleepers(this.#control);
+    // Without a ticket, polling needs no Wait. Most calls end here, and then leave no garbage.
+    const hasTicket = this.#policy.maxBypasses !== undefined;
+    const polled = hasTicket ? undefined : this.#poller.poll(attempt);
+    return polled === undefined ? this.#blockInWait(attempt, timeoutMs, call, hasTicket) : polled;
+  }
+
+  #blockInWait<T>(attempt: Attempt<T>, timeoutMs: number | undefined, call: string, polls: boolean): T | undefined {
     const wait = new Wait(this.#control, this.#event, this.#policy, attempt);
     try {
-      const soon = this.#poller.poll(wait.attempt);
+      const lastResort = this.#policy.asksForHandoff ? (): T | undefined => wait.awaitHandoff() : undefined;
+      const soon = polls ? this.#poller.poll(wait.attempt, lastResort) : undefined;
       if (soon !== undefined) return soon;
       const deadline = nowMs() + (timeoutMs ?? DEFAULT_TIMEOUT_MS);
       do {
