@@ -7,13 +7,13 @@ import { pairedRatio } from '../src/stats/ratio.ts';
 export const SEED_FLAG = { type: 'string', what: 'seed of the order' } as const;
 
 /** Measures every entry once per round. Returns the values by entry, then by round. */
-export async function interleave<Entry>(
+export async function interleave<Entry, Value>(
   entries: readonly Entry[],
   rounds: number,
   random: Random,
-  measure: (entry: Entry) => Promise<number>,
-): Promise<number[][]> {
-  const values = entries.map((): number[] => []);
+  measure: (entry: Entry) => Promise<Value>,
+): Promise<Value[][]> {
+  const values = entries.map((): Value[] => []);
   for (let round = 0; round < rounds; round++)
     for (const at of random.shuffled([...entries.keys()])) values[at].push(await measure(entries[at]));
   return values;

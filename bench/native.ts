@@ -39,7 +39,7 @@ const FLAGS = {
 const DEFAULT = { trialMs: 50, mostRounds: 14, mostMs: 170_000 };
 const QUICK = { trialMs: 25, mostRounds: 6, mostMs: 36_000 };
 /** What a trial may take with all that goes with it, on a busy machine. */
-const MOST_VISIT_MS = 300;
+const MOST_VISIT_MS = 600;
 const CONTROL_MS = 4;
 
 await runTool('bench:native', 'compare the algorithms with native code', {

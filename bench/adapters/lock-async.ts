@@ -8,7 +8,7 @@ import { begin, isGathered } from '../../src/lab/harness/gather.ts';
 import { ITEMS, OPS, SCRATCH, STOP } from '../../src/lab/harness/protocol.ts';
 import { countInside, finish, LOOK_MASK, timesInside } from '../lock/_exclusion.ts';
 import contended from '../lock/contended.ts';
-import { object } from './subject.ts';
+import { objects } from './subject.ts';
 
 const { threads, insideNs, outsideNs } = contended.params;
 /** Keeps the result of the work, so that no compiler removes or moves it. */
@@ -21,11 +21,11 @@ export async function contend(words: Words, control: Words, mine: Words, self: i
   let before = -1; // acquisitions before all threads had joined
   for (let stop = begin(control, mine[threads.word]); stop === 0; ) {
     if (before < 0 && isGathered(control, mine, beganNs)) before = times;
-    const guard = guardOf(await object.lock());
+    const guard = guardOf(await objects.last.lock());
     const seen = timesInside(control);
     mine[RESULT] = work(inside, times); // plain: own words
     countInside(control, seen);
-    const unlocked = object.unlock(guard);
+    const unlocked = objects.last.unlock(guard);
     if (unlocked instanceof Promise) await unlocked;
     mine[RESULT] = work(outside, ++times);
     if ((times & LOOK_MASK) === 0) stop = Atomics.load(control, STOP); // [acquire] pairs with the main thread's store

@@ -3,7 +3,7 @@ import { relax, STAY_AWAY } from '../../src/atomics/backoff.ts';
 import type { i32, RingSpec, ScenarioSpec, Words } from '../../src/contract.ts';
 import { ERRORS, ITEMS, LOOK_MASK, NAP, OPS, STOP } from '../../src/lab/harness/protocol.ts';
 import blocking from '../ring/blocking.ts';
-import { ITEM_OFFSET, isRefused, object, popOnce, pushOnce } from './subject.ts';
+import { ITEM_OFFSET, isRefused, objects, popOnce, pushOnce } from './subject.ts';
 
 /** The last item. The others are sequence numbers. */
 const END = -1;
@@ -20,7 +20,7 @@ export async function produce(ring: Words, control: Words, mine: Words, self: i3
     // [acquire] pairs with the main thread's store
     item = (++items & LOOK_MASK) === 0 && Atomics.load(control, STOP) !== 0 ? END : items;
   }
-  await object.flush?.();
+  await objects.last.flush?.();
   mine[ITEMS] = items; // plain: own words, published by the worker's add to FINISHED
 }
 

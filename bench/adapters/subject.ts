@@ -7,36 +7,37 @@ import { type Connection, openConnection } from '../../src/adapter/connection.ts
 import { relax, STAY_AWAY } from '../../src/atomics/backoff.ts';
 import type { i32, Peer, Words } from '../../src/contract.ts';
 import { viewOf } from '../objects/_view.ts';
+import { Attached } from '../ring/_attached.ts';
 
 /** Scenarios send -1 and 0, which a queue may reserve. */
 export const ITEM_OFFSET = 2;
 
 /** This thread's object. A semaphore has the methods of a lock. */
-export let object: Methods;
+export const objects = new Attached<Methods>();
 let guard: unknown;
 let pushMethod: 'push' | 'tryPush';
 let popMethod: 'pop' | 'tryPop';
 
 export function lock(words: Words, self: i32): i32 {
-  guard = object.lock();
+  guard = objects.last.lock();
   return 0;
 }
 
 export function unlock(words: Words, self: i32): boolean {
-  object.unlock(guardOf(guard));
+  objects.last.unlock(guardOf(guard));
   return true;
 }
 
 export function arriveAndWait(words: Words, self: i32): void {
-  object.wait();
+  objects.last.wait();
 }
 
 export function tryPush(words: Words, self: i32, value: i32): boolean {
-  return Boolean(object.tryPush((value + ITEM_OFFSET) | 0));
+  return Boolean(objects.last.tryPush((value + ITEM_OFFSET) | 0));
 }
 
 export function tryPop(words: Words, self: i32, into: Words, at: i32): boolean {
-  const item = object.tryPop();
+  const item = objects.last.tryPop();
   if (item === undefined || item === null) return false;
   into[at] = (item as i32) - ITEM_OFFSET; // plain: the caller's words
   return true;
@@ -44,11 +45,11 @@ export function tryPop(words: Words, self: i32, into: Words, at: i32): boolean {
 
 /** One call of the method that may wait, or else of the one that tries. The result may be a promise. */
 export function pushOnce(value: i32): unknown {
-  return object[pushMethod](value + ITEM_OFFSET);
+  return objects.last[pushMethod](value + ITEM_OFFSET);
 }
 
 export function popOnce(): unknown {
-  return object[popMethod]();
+  return objects.last[popMethod]();
 }
 
 export function isRefused(result: unknown): boolean {
@@ -68,21 +69,21 @@ export function blockingPop(words: Words, self: i32): i32 {
 }
 
 export function pushMany(words: Words, self: i32, from: Words, at: i32, count: i32): i32 {
-  return object.pushMany(viewOf(from, at, count)) as i32;
+  return objects.last.pushMany(viewOf(from, at, count)) as i32;
 }
 
 export function popMany(words: Words, self: i32, into: Words, at: i32, count: i32): i32 {
-  return object.popMany(viewOf(into, at, count)) as i32;
+  return objects.last.popMany(viewOf(into, at, count)) as i32;
 }
 
 export function flush(words: Words, self: i32): void {
-  object.flush?.();
+  objects.last.flush?.();
 }
 
 async function attach(words: Words, connection: unknown): Promise<void> {
   const { kind, opened } = await openConnection(connection as Connection);
   const asLock = { lock: () => opened.acquire(), unlock: (permit: unknown) => opened.release(permit) };
-  object = kind === 'semaphore' ? (asLock as Methods) : opened;
+  objects.add(words, kind === 'semaphore' ? (asLock as Methods) : opened);
   pushMethod = typeof opened.push === 'function' ? 'push' : 'tryPush';
   popMethod = typeof opened.pop === 'function' ? 'pop' : 'tryPop';
 }

@@ -39,6 +39,7 @@ export default {
   metric: { name: 'round-trip', unit: 'ns', better: 'lower' },
   operations: 'requests',
   value: 'median-sample',
+  warmupFactor: 1.5,
   instances: 1,
   params: {},
   roles: () => ['ask'],

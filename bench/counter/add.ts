@@ -50,12 +50,25 @@ function addUntilStop(counter: Words, control: Words, mine: Words, self: i32): v
       thought = work(steps, thought);
       mine[THOUGHT] = thought; // plain: own words; keeps compilers from moving the work
     }
-    if ((added & LOOK_MASK) === 0) stop = Atomics.load(control, STOP); // [acquire] pairs with the main thread's store
+    if ((added & LOOK_MASK) === 0) {
+      stop = Atomics.load(control, STOP); // [acquire] pairs with the main thread's store
+      if (LOOK_MASK !== 0 && steps === 0 && before >= 0 && stop === 0) {
+        failed = (failed + addRepeatedly(counter, self, LOOK_MASK)) | 0;
+        added = (added + LOOK_MASK) | 0;
+      }
+    }
   }
   mine[OPS] = before < 0 ? 0 : (added - before) | 0; // plain: own words, published by the worker's add to FINISHED
   mine[ITEMS] = added;
   mine[FAILED_TRIES] = failed;
   leave(control); // all additions are done
+}
+
+/** Returns the failed attempts. The caller's checks would take as long as an addition to a per-thread counter. */
+function addRepeatedly(counter: Words, self: i32, times: i32): i32 {
+  let failed: i32 = 0;
+  for (let i: i32 = 0; i < times; i++) failed = (failed + add(counter, self, 1)) | 0;
+  return failed;
 }
 
 export default {

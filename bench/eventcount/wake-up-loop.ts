@@ -33,6 +33,7 @@ export default {
     waiters: { default: 1, what: 'waiting threads; the last one to notice an advance is timed', word: WAITERS },
   },
   roles: ({ waiters }) => ['signal', ...Array<string>(waiters).fill('wait')],
+  warmupParams: ({ gapUs }) => ({ gapUs: Math.min(gapUs, 20) }),
   studied: ['wait'],
   ends: ({ waiters }) => ['producer', ...Array(waiters).fill('consumer')],
   selves: ({ waiters }) => [0, ...Array(waiters).keys()],

@@ -4,7 +4,8 @@ import { buildKernels } from '../../src/kernel/build.ts';
 import type { FoundScenario, FoundSubject, Registry } from '../../src/kernel/registry.ts';
 import { OpenCell } from '../../src/lab/harness/cell.ts';
 import { measured } from '../../src/lab/measure/measured.ts';
-import { FEWEST_WARMUP_TRIALS } from '../../src/lab/plan/settings.ts';
+import { costOf, Warmup } from '../../src/lab/measure/warm-up.ts';
+import { SETTINGS, warmupPlan } from '../../src/lab/plan/settings.ts';
 import type { Peers } from './peers.ts';
 import type { NativeRow } from './rows.ts';
 
@@ -30,9 +31,10 @@ export interface TrialSettings {
 
 const BACKENDS: readonly Backend[] = ['js', 'wasm'];
 
-const WARMUP_TRIAL_MS = 2;
-/** Threads that outnumber the CPUs take long to stop: the warm-up ends early then. */
-const MOST_WARMUP_MS = 100;
+const WARMUP = { ...SETTINGS.default, pilotMs: 500 };
+
+/** What each cell's pilot has found. */
+const coldMs = new WeakMap<Cell, number>();
 
 /** One of our subjects in a row, in one backend. */
 export interface Cell {
@@ -85,19 +87,30 @@ export async function withPeers(
   }));
 }
 
-/** Each visit has new threads, as in a lab (docs/guide/measuring.md). */
+/** Each visit has new threads, and warms up as in a lab (docs/guide/measuring.md). */
 async function measureCell(
-  { subject, scenario, params, backend }: Cell,
+  planned: Cell,
   kernel: WebAssembly.Module | null,
   { trialMs, cpus }: TrialSettings,
 ): Promise<number> {
+  const { subject, scenario, params, backend } = planned;
   const threads = scenario.spec.roles(params).map((_, rank) => cpus[rank % cpus.length]);
   const cell = new OpenCell({ subject, scenario, params, cpus: threads, kernel });
   try {
-    await cell.trial(WARMUP_TRIAL_MS); // the first one also waits for the threads
-    const endMs = performance.now() + MOST_WARMUP_MS;
-    for (let trials = 1; trials < FEWEST_WARMUP_TRIALS[backend] && performance.now() < endMs; trials++)
-      await cell.trial(WARMUP_TRIAL_MS);
+    const plan = warmupPlan(WARMUP, {
+      backend,
+      subject,
+      scenario,
+      placement: { oversubscribed: threads.length > cpus.length, cpus: threads },
+    });
+    const warmup = new Warmup(plan, coldMs.get(planned));
+    await cell.trial(plan.trialMs); // also waits for the threads
+    while (!warmup.isOver) {
+      const startMs = performance.now();
+      const cost = costOf(measured(await cell.trial(plan.trialMs), 0, 0));
+      warmup.add(performance.now() - startMs, cost);
+    }
+    if (!coldMs.has(planned)) coldMs.set(planned, warmup.coldMs);
     const trial = measured(await cell.trial(trialMs), 0, 0);
     const [violation] = scenario.spec.violations(trial.threads, params, subject.spec);
     if (violation) throw new Error(violation);

@@ -2,17 +2,18 @@
 import type { CounterSpec, i32, Words } from '../../src/contract.ts';
 import { DEFAULT_ALGORITHMS } from '../../src/handles/defaults.ts';
 import { type Counter, counter } from '../../src/handles/index.ts';
+import { Attached } from '../ring/_attached.ts';
 import { objectFields, optionsOf, threadLimit } from './_object.ts';
 
-let total: Counter;
+const totals = new Attached<Counter>();
 
 export function add(words: Words, self: i32, amount: i32): i32 {
-  total.add(amount);
+  totals.last.add(amount);
   return 0;
 }
 
 export function read(words: Words): i32 {
-  return total.value;
+  return totals.last.value;
 }
 
 /** The descriptor of `counter()` with this algorithm. @param restrictions - where they differ from the algorithm's. */
@@ -26,9 +27,7 @@ export function counterObject(spec: CounterSpec, restrictions = spec.restriction
       args: (params) => optionsOf({ threads: threadLimit(params), algorithm }),
       variable: 'total',
       algorithm,
-      attach(handle) {
-        total = handle;
-      },
+      attach: (handle, words) => totals.add(words, handle),
     }),
     title: `The library’s counter() with ${algorithm ?? `its default, ${spec.name}`}`,
     restrictions,

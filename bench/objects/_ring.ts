@@ -2,70 +2,66 @@
 import type { i32, RingSpec, Words } from '../../src/contract.ts';
 import { DEFAULT_ALGORITHMS } from '../../src/handles/defaults.ts';
 import { type Ring, type RingOptions, ring } from '../../src/handles/index.ts';
+import { Attached } from '../ring/_attached.ts';
 import { slotsFor } from '../ring/_slots.ts';
 import { objectFields, optionsOf } from './_object.ts';
 import { viewOf } from './_view.ts';
 
 const DEFAULT_CAPACITY = 1024;
 
-/** The two instances that this thread attached last: in the measured path, a comparison is cheaper than a map. */
-let firstWords: Words;
-let first: Ring;
-let second: Ring;
-
-function ringOf(words: Words): Ring {
-  return words === firstWords ? first : second;
-}
-
-function attach(queue: Ring, words: Words): void {
-  second = first;
-  first = queue;
-  firstWords = words;
-}
+const rings = new Attached<Ring>();
 
 export function init(words: Words, capacitySlots: i32, consumers: i32): void {} // done by connect
 
 export function tryPush(words: Words, self: i32, value: i32): boolean {
-  return ringOf(words).tryPush(value);
+  return rings.of(words).tryPush(value);
 }
 
 export function tryPop(words: Words, self: i32, into: Words, at: i32): boolean {
-  const item = ringOf(words).tryPop();
+  const item = rings.of(words).tryPop();
   if (item === undefined) return false;
   into[at] = item; // plain: the caller's words
   return true;
 }
 
 export function pushMany(words: Words, self: i32, from: Words, at: i32, count: i32): i32 {
-  return ringOf(words).pushMany(viewOf(from, at, count), 0);
+  return rings.of(words).pushMany(viewOf(from, at, count), 0);
 }
 
 export function popMany(words: Words, self: i32, into: Words, at: i32, count: i32): i32 {
-  return ringOf(words).popMany(viewOf(into, at, count), 0);
+  return rings.of(words).popMany(viewOf(into, at, count), 0);
 }
 
 export function blockingPush(words: Words, self: i32, value: i32): void {
-  ringOf(words).push(value);
+  rings.of(words).push(value);
 }
 
 export function blockingPop(words: Words, self: i32): i32 {
-  return ringOf(words).pop() as i32; // no scenario closes the ring
+  return rings.of(words).pop() as i32; // no scenario closes the ring
 }
 
 export function blockingPushMany(words: Words, self: i32, from: Words, at: i32, count: i32): void {
-  ringOf(words).pushMany(viewOf(from, at, count));
+  rings.of(words).pushMany(viewOf(from, at, count));
 }
 
 export function blockingPopMany(words: Words, self: i32, into: Words, at: i32, count: i32): i32 {
-  return ringOf(words).popMany(viewOf(into, at, count));
+  return rings.of(words).popMany(viewOf(into, at, count));
+}
+
+export async function listen(words: Words, onItems: (items: Words) => boolean): Promise<void> {
+  const single = new Int32Array(1);
+  for await (const item of rings.of(words)) {
+    single[0] = item;
+    if (!onItems(single)) return;
+  }
 }
 
 export function flush(words: Words, self: i32): void {
-  ringOf(words).flush();
+  rings.of(words).flush();
 }
 
 export function size(words: Words): i32 {
-  return ringOf(words).size;
+  return rings.of(words).size;
 }
 
 function unlessDefault(capacity: number): number | undefined {
@@ -89,7 +85,7 @@ export function ringObject(spec: RingSpec): RingSpec {
         }),
       variable: 'queue',
       algorithm,
-      attach,
+      attach: (queue, words) => rings.add(words, queue),
     }),
     title: `The library’s ring() with ${algorithm ?? `its default, ${spec.name}`}`,
     restrictions: [
@@ -105,6 +101,7 @@ export function ringObject(spec: RingSpec): RingSpec {
     blockingPop,
     blockingPushMany,
     blockingPopMany,
+    listen,
     flush,
     size,
   };

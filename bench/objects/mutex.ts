@@ -2,15 +2,15 @@
 import type { i32, LockSpec, Words } from '../../src/contract.ts';
 import { type Mutex, mutex } from '../../src/handles/index.ts';
 import futex from '../../src/locks/futex.ts';
+import { Attached } from '../ring/_attached.ts';
 import { objectFields, optionsOf, threadLimit } from './_object.ts';
 
 /** One for each lock of the scenario, which divides its words evenly among them. */
 const all: Mutex[] = [];
-let whole: Words;
-let first: Mutex;
+const first = new Attached<Mutex>();
 
 function mutexOf(words: Words): Mutex {
-  return words === whole ? first : all[((words.byteOffset - whole.byteOffset) / words.byteLength) | 0];
+  return words === first.words ? first.last : all[((words.byteOffset - first.words.byteOffset) / words.byteLength) | 0];
 }
 
 export function lock(words: Words, self: i32): i32 {
@@ -31,8 +31,7 @@ export default {
     count: ({ locks = 1 }) => locks,
     attach(handle, words) {
       all.push(handle);
-      whole = words;
-      first = all[0];
+      if (all.length === 1) first.add(words, handle);
     },
   }),
   kind: 'lock',

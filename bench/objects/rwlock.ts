@@ -1,18 +1,19 @@
 /** `rwlock()` as a subject: `readGuard()` and `writeGuard()`, the calls behind `using`. */
 import type { i32, RwLockSpec, Words } from '../../src/contract.ts';
 import { type Guard, type RwLock, rwlock } from '../../src/handles/index.ts';
+import { Attached } from '../ring/_attached.ts';
 import { objectFields } from './_object.ts';
 
-let shared: RwLock;
+const locks = new Attached<RwLock>();
 let guard: Guard;
 
 export function readLock(words: Words, self: i32): i32 {
-  guard = shared.readGuard();
+  guard = locks.last.readGuard();
   return 0;
 }
 
 export function writeLock(words: Words, self: i32): i32 {
-  guard = shared.writeGuard();
+  guard = locks.last.writeGuard();
   return 0;
 }
 
@@ -27,9 +28,7 @@ export default {
     create: rwlock,
     args: (): [] => [],
     variable: 'lock',
-    attach(handle) {
-      shared = handle;
-    },
+    attach: (handle, words) => locks.add(words, handle),
   }),
   kind: 'rwlock',
   title: 'The library’s rwlock(): a shared reader count; spins, then parks',

@@ -12,6 +12,7 @@ import type { CallSpec, i32, Peer, Words } from '../../src/contract.ts';
 /** Each worker gets its own port from Node: there is nothing to connect. */
 const peer: Peer = {
   wraps: 'worker',
+  isolation: 'visit',
   connect: (_params, ends) => ends.map(() => ({ connection: null })),
   attach() {},
 };

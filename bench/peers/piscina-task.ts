@@ -16,6 +16,7 @@ import type { CallSpec, i32, Peer, Words } from '../../src/contract.ts';
 /** The pool is the caller's own: only its size is passed. */
 const peer: Peer = {
   wraps: 'thread-pool',
+  isolation: 'visit',
   differs:
     'runs each request or unit as a task of its own, with tuned options; ' +
     '[chunks](results.md#beside-other-libraries) would share the cost of a task',

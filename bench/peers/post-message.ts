@@ -50,6 +50,7 @@ function endsOf(words: Words): Ends {
 
 const peer: Peer = {
   wraps: 'message-port',
+  isolation: 'subject', // once a thread has transferred a buffer, V8 checks its typed arrays for detachment
   differs:
     'posts one message per call: a single number, or a batch as one array. ' +
     '[Larger arrays](results.md#beside-other-libraries) reduce the cost per item further',

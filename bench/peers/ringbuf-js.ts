@@ -10,16 +10,10 @@
 import { RingBuffer } from 'ringbuf.js';
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import type { i32, Peer, RingSpec, Words } from '../../src/contract.ts';
+import { Attached } from '../ring/_attached.ts';
 import { slotsFor } from '../ring/_slots.ts';
 
-/** The two instances that this thread attached last: in the measured path, a comparison is cheaper than a map. */
-let firstWords: Words;
-let firstRing: RingBuffer;
-let secondRing: RingBuffer;
-
-function ringOf(words: Words): RingBuffer {
-  return words === firstWords ? firstRing : secondRing;
-}
+const rings = new Attached<RingBuffer>();
 
 const peer: Peer = {
   wraps: 'library-ring',
@@ -31,10 +25,8 @@ const peer: Peer = {
     return ends.map(() => ({ connection: storage }));
   },
   attach(words, connection) {
-    if (words === firstWords) return; // the thread has both roles
-    secondRing = firstRing;
-    firstWords = words;
-    firstRing = new RingBuffer(connection as SharedArrayBuffer, Int32Array);
+    if (words === rings.words) return; // the thread has both roles
+    rings.add(words, new RingBuffer(connection as SharedArrayBuffer, Int32Array));
   },
 };
 
@@ -45,19 +37,19 @@ export function init(words: Words, capacitySlots: i32, consumers: i32): void {} 
 
 export function tryPush(words: Words, self: i32, value: i32): boolean {
   scratch[0] = value;
-  return ringOf(words).push(scratch, 1) === 1;
+  return rings.of(words).push(scratch, 1) === 1;
 }
 
 export function tryPop(words: Words, self: i32, into: Words, at: i32): boolean {
-  return ringOf(words).pop(into, 1, at) === 1;
+  return rings.of(words).pop(into, 1, at) === 1;
 }
 
 export function pushMany(words: Words, self: i32, from: Words, at: i32, count: i32): i32 {
-  return ringOf(words).push(whole(from, at, count));
+  return rings.of(words).push(whole(from, at, count));
 }
 
 export function popMany(words: Words, self: i32, into: Words, at: i32, count: i32): i32 {
-  return ringOf(words).pop(whole(into, at, count));
+  return rings.of(words).pop(whole(into, at, count));
 }
 
 /**
@@ -80,7 +72,7 @@ let view: Words = new Int32Array(0);
 export function flush(words: Words, self: i32): void {} // every push is published at once
 
 export function size(words: Words): i32 {
-  return ringOf(words).availableRead();
+  return rings.of(words).availableRead();
 }
 
 export default {

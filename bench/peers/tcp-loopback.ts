@@ -14,6 +14,7 @@ import type { CallSpec, i32, Peer, Words } from '../../src/contract.ts';
 /** The caller starts the server: there is nothing to connect before. */
 const peer: Peer = {
   wraps: 'socket',
+  isolation: 'visit',
   connect: (_params, ends) => ends.map(() => ({ connection: null })),
   attach() {},
 };

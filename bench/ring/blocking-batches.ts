@@ -46,6 +46,7 @@ export default {
   ...batches,
   name: 'blocking-batches',
   title: 'Blocking pushMany and popMany',
+  warmupFactor: 2,
   params: { capacitySlots: batches.params.capacitySlots, batch: { ...batches.params.batch, word: BATCH } },
   refuses: (ring, params) => (ring.blockingPushMany ? batches.refuses(ring, params) : 'it has no blocking calls'),
 } satisfies ScenarioSpec<RingSpec>;

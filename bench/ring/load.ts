@@ -16,6 +16,7 @@ import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, RingSpec, ScenarioSpec, Words } from '../../src/contract.ts';
 import {
+  DURATION_US,
   ERRORS,
   EVENT,
   ITEMS,
@@ -28,7 +29,6 @@ import {
   SAMPLES_CAPACITY,
   SAMPLES_TAKEN,
   SCRATCH,
-  STOP,
   SUM,
   TRIAL,
 } from '../../src/lab/harness/protocol.ts';
@@ -37,6 +37,7 @@ import { popSome, pushSome } from './_transfer.ts';
 import messages from './messages.ts';
 
 const { blockingPush, blockingPop, blockingPushMany, blockingPopMany, listen }: Partial<RingSpec> = subject;
+const listens = listen !== undefined && blockingPop === undefined;
 
 const ITEMS_PER_SECOND: i32 = PARAM;
 const BURST_ITEMS: i32 = PARAM + 1;
@@ -49,15 +50,18 @@ const RESULT: i32 = PARAM + 5;
 /** A message's integers count up from its time stamp, which has 31 bits. One END follows the last message. */
 const STAMP_MASK: i32 = 0x7fffffff;
 const END: i32 = -1;
+/** Ends a round of the warm-up. */
+const AGAIN: i32 = -2;
 
 /**
  * V8 optimizes by call count, which a light load would take seconds to reach, and its compiler threads would then preempt the
- * measured ones. So the first trial is a warm-up at a high load. `ring()` goes on at the case's own, for its waiting code.
+ * measured ones. So the first trial is a warm-up at a high load, in short rounds that also call the outer loops often. `ring()`
+ * then gets a load at which it parks.
  */
-const WARM_UP = { itemsPerSecond: 1e6, durationNs: 10e6, waitingNs: 200e6, maxSteps: 64 };
-const UNTIL_STOP = Number.POSITIVE_INFINITY;
+const WARM_UP = { itemsPerSecond: 1e6, durationNs: 30e6, roundItems: 16, maxSteps: 64 };
+const PARKING_WARM_UP = { itemsPerSecond: 30e3, durationNs: 120e6 };
 
-/** After the stop, overdue messages are still sent until the trial has lasted this much longer. Only overload leaves any. */
+/** After the end, overdue messages are still sent until the trial has lasted this much longer. Only overload leaves any. */
 const MAX_OVERRUN = 1.25;
 
 /** Above this rate a random sample is timed, so that the samples of a trial fit their buffer. */
@@ -71,12 +75,20 @@ export function produce(ring: Words, control: Words, mine: Words, self: i32): vo
   const itemsPerSecond = mine[ITEMS_PER_SECOND]; // plain: own words
   awaitConsumer(control, mine);
   if (isFirstTrial(control)) {
-    offer(ring, control, mine, self, WARM_UP.itemsPerSecond, WARM_UP.durationNs);
-    if (blockingPush) offer(ring, control, mine, self, itemsPerSecond, WARM_UP.waitingNs);
-  } else offer(ring, control, mine, self, itemsPerSecond, UNTIL_STOP);
+    warmUp(ring, control, mine, self, WARM_UP);
+    if (blockingPush) warmUp(ring, control, mine, self, PARKING_WARM_UP);
+  } else offer(ring, control, mine, self, itemsPerSecond, 1000 * control[DURATION_US]); // plain: constant during a trial
   send(ring, control, mine, self, END, 1);
   subject.flush(ring, self);
   signal(control, EVENT);
+}
+
+function warmUp(ring: Words, control: Words, mine: Words, self: i32, load: typeof PARKING_WARM_UP): void {
+  const startNs = nowNs();
+  while ((nowNs() - startNs) >>> 0 < load.durationNs) {
+    offer(ring, control, mine, self, load.itemsPerSecond, (WARM_UP.roundItems * 1e9) / load.itemsPerSecond);
+    if (!listens) send(ring, control, mine, self, AGAIN, mine[MESSAGE_BYTES] >> 2); // plain: own words
+  }
 }
 
 function offer(ring: Words, control: Words, mine: Words, self: i32, itemsPerSecond: number, durationNs: number): void {
@@ -86,15 +98,12 @@ function offer(ring: Words, control: Words, mine: Words, self: i32, itemsPerSeco
   const periodNs = (burst * 1e9) / itemsPerSecond;
   const startNs = nowNs();
   let elapsedNs = 0;
-  let endNs = durationNs;
   let items: i32 = 0;
   for (;;) {
     const dueNs = Math.floor(Math.floor(items / burst) * periodNs);
     if (dueNs > elapsedNs || (items & LOOK_MASK) === LOOK_MASK) {
       elapsedNs += (nowNs() - startNs - elapsedNs) >>> 0;
-      // [acquire] pairs with the main thread's store
-      if (Atomics.load(control, STOP) !== 0 && endNs === UNTIL_STOP) endNs = elapsedNs;
-      if (dueNs > endNs || elapsedNs > MAX_OVERRUN * endNs) return;
+      if (dueNs > durationNs || elapsedNs > MAX_OVERRUN * durationNs) return;
       if (dueNs > elapsedNs) continue;
     }
     const stamp = (startNs + dueNs) & STAMP_MASK;
@@ -136,8 +145,8 @@ export async function consume(ring: Words, control: Words, mine: Words, self: i3
   const steps = stepsFor(mine[WORK_NS]); // plain: own words
   const reader = new Reader(mine, isFirstTrial(control) ? Math.min(steps, WARM_UP.maxSteps) : steps);
   Atomics.store(control, PRODUCING, 1); // [relaxed] pairs with awaitConsumer's load
-  if (listen) await listen(ring, (items) => reader.read(items, 0, items.length));
-  else receiveAll(ring, control, mine, self, reader);
+  if (listens) await listen(ring, (items) => reader.read(items, 0, items.length));
+  else while (!reader.hasEnded) receiveAll(ring, control, mine, self, reader);
   reader.report();
 }
 
@@ -195,10 +204,17 @@ class Reader {
     return this.#length - this.#position;
   }
 
-  /** Reads at most `missing` integers. Returns false after the last message. */
+  get hasEnded(): boolean {
+    return this.#stamp === END;
+  }
+
+  /** Reads at most `missing` integers. Returns false at the end of the trial, or of a round. */
   read(from: Words, at: i32, count: i32): boolean {
     if (this.#position === 0) this.#stamp = from[at];
-    if (this.#stamp === END) return false;
+    if (this.#stamp < 0) {
+      this.#position = (this.#position + count) % this.#length;
+      return false;
+    }
     const first = (this.#stamp + this.#position) | 0;
     let wrong: i32 = 0;
     for (let i: i32 = 0; i < count; i++) wrong |= from[at + i] ^ (first + i);
@@ -238,6 +254,8 @@ export default {
   operations: 'items',
   value: 'median-sample',
   isOpenLoop: true,
+  endsItself: true,
+  warmupFactor: 0.5,
   instances: 1,
   params: {
     capacitySlots: { default: 1024, what: 'capacity of the ring in items' },

@@ -18,7 +18,7 @@ import {
   objectsRunWasm,
   ROUND_TRIPS,
   roundTripOverFloor,
-  roundTripOverThirdParties,
+  speedOverThirdParties,
   timesOf,
   USUAL_PAUSES,
 } from './sentences.ts';
@@ -44,6 +44,7 @@ const BATCH_SIZES: Readonly<Record<Effort, readonly number[]>> = {
   default: [BATCH, 4096],
   thorough: [4, 16, 64, BATCH, 1024, 4096],
 };
+const EVENT_LOOP = 'event-loop';
 const LARGE_RING_SLOTS = 65_536;
 
 const isOwn = (ring: RingSpec): boolean => isRaw(ring) || isObject(ring);
@@ -110,7 +111,7 @@ export default {
       backends,
       baseline: isFloor,
       views: ['percentiles'],
-      takeaways: [roundTripOverFloor, roundTripOverThirdParties],
+      takeaways: [roundTripOverFloor, speedOverThirdParties(ROUND_TRIPS)],
       advice: [
         {
           when: 'for the shortest round trip',
@@ -160,6 +161,20 @@ export default {
         { when: 'for several producers with one thread per CPU', threads: 'one-per-cpu', over: UNDER_MUTEX },
         { when: 'for several producers when oversubscribed', threads: 'oversubscribed', over: UNDER_MUTEX },
       ],
+    }),
+    sectionFor('ring', {
+      id: EVENT_LOOP,
+      title: 'Into an event loop',
+      question:
+        'What does an item cost if the consumer must not block: for await on ring(), against a message listener?',
+      law: 'for await adds a promise to each item, and a listener adds an event',
+      scenario: 'event-loop',
+      effort: 'default',
+      subjects: (ring) => isPlainObject(ring) || isMessagePort(ring),
+      baseline: isMessagePort,
+      label: (_params, ring) => `${ring.name}, ${isObject(ring) ? 'for await' : 'listener'}`,
+      views: ['strategies'],
+      takeaways: [speedOverThirdParties(EVENT_LOOP)],
     }),
     capacity,
     workPerItem,

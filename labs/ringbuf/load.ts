@@ -11,6 +11,7 @@ import { listed } from '../../src/results/advice-text.ts';
 import { cpuText, deliveredText, type LoadPoint, loadPoints, OFFERED_LOAD } from '../../src/results/load.ts';
 import { paramText } from '../../src/results/param-text.ts';
 import { summarize } from '../../src/results/summary.ts';
+import { BY_MACHINE } from '../../src/results/tail.ts';
 import {
   isAdaptive,
   isLibraryRing,
@@ -236,10 +237,10 @@ function where({ row: { cell } }: LoadPoint, x: string): string {
 }
 
 function outcomeOf(point: LoadPoint): string {
-  const { isSaturated, p99Ns, p99RangeNs, cpuShare } = point;
+  const { isSaturated, p99Ns, isDecidedByMachine, cpuShare } = point;
   if (isSaturated) return briefOutcomeOf(point);
-  const trials = p99RangeNs ? ` (${p99RangeNs.map(duration).join(' to ')} in single trials)` : '';
-  const tail = p99Ns === null ? '' : ` and a p99 of ${duration(p99Ns)}${trials}`;
+  const floor = isDecidedByMachine ? ` (${BY_MACHINE})` : '';
+  const tail = p99Ns === null ? '' : ` and a p99 of ${duration(p99Ns)} in the median trial${floor}`;
   const cpu = cpuShare === null ? '' : `, and its consumer uses ${cpuText(point)} of a CPU`;
   return `has ${p50Text(point)}${tail}${cpu}`;
 }

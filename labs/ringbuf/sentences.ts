@@ -179,11 +179,13 @@ export const roundTripOverFloor: TakeawaySpec<RingSpec> = {
   },
 };
 
-export const roundTripOverThirdParties: TakeawaySpec<RingSpec> = {
-  figures: (found) => overThirdParties(found, ROUND_TRIPS, plainRow(found, ROUND_TRIPS)).slice(1),
-  sentence: (gains, found) =>
-    `${cellsIn(gains[0], found)[0].subject} is ${listed(gains.map((gain) => speedText(gain, found)))}`,
-};
+export function speedOverThirdParties(section: string): TakeawaySpec<RingSpec> {
+  return {
+    figures: (found) => overThirdParties(found, section, plainRow(found, section)).slice(1),
+    sentence: (gains, found) =>
+      `${cellsIn(gains[0], found)[0].subject} is ${listed(gains.map((gain) => speedText(gain, found)))}`,
+  };
+}
 
 /** For a section without a choice to make: the time of each case, in JavaScript if that was measured. */
 export function timesOf(section: string): TakeawaySpec {

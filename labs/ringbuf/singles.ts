@@ -58,6 +58,7 @@ export const singles: SectionSpec = sectionFor('ring', {
   scenario: 'throughput',
   scenarioFor: singlesScenario,
   subjects: measuredFrom,
+  headline: (ring) => isPlainObject(ring) || isMessagePort(ring),
   baseline: isLibraryRing,
   label: ringLabel,
   views: ['strategies', 'backends', 'trials'],

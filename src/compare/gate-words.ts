@@ -40,6 +40,7 @@ export const FINDINGS = {
     'The runs of one side measured different code',
     'Remove the older runs, or record each side into an empty folder.',
   ),
+  method: undecided('Measured by another method, which changes the times of the same code', 'Record a new baseline.'),
   scenario: undecided(
     'The benchmark loop (scenario) or code that it imports has changed, so the times may not be comparable',
     'Check the ratios of these cases (--out DIR shows all), then record a new baseline.',
@@ -73,6 +74,7 @@ export const WARNINGS: ReadonlySet<FindingKind> = new Set([
   'missing',
   'failedBefore',
   'setup',
+  'method',
   'scenario',
 ]);
 

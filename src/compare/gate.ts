@@ -5,6 +5,7 @@
 import { counted } from '../io/counted.ts';
 import { percent, ratioText } from '../io/quantity.ts';
 import type { Cell } from '../results/format/schema.ts';
+import { differInMethod } from '../results/method.ts';
 import { paramText } from '../results/param-text.ts';
 import { whyNoScore } from '../results/trial-score.ts';
 import { cpusOf } from '../results/usable-cpus.ts';
@@ -87,7 +88,7 @@ function hasPassingCase(side: NamedSide, input: GateInput): boolean {
     ({ ours, theirs, against }) =>
       labs.has(ours[0].record.lab.name) &&
       against?.excludesSlowdown &&
-      checkCase(ours, theirs, against).every(([kind]) => kind === 'scenario'),
+      checkCase(ours, theirs, against).every(([kind]) => kind === 'scenario' || kind === 'method'),
   );
 }
 
@@ -127,8 +128,10 @@ function* checkCase(ours: readonly Occurrence[], theirs: readonly Occurrence[], 
     yield before.length === 0 || isWorse ? ['failed', after[0]] : ['failedBefore', before[0]];
   } else if (before.length > 0) yield ['failedBefore', before[0]];
   const [setupBefore, setupAfter] = [ours, theirs].map((cells) => setupsOf(cells, [...ours, ...theirs]));
+  const isOtherMethod = differInMethod([...ours, ...theirs].map(({ record }) => record));
+  const cause = `${against?.isSameCode ? ', same code' : ''}${isOtherMethod ? ', by another measuring method' : ''}`;
   if (against?.verdict === 'slower' && isSameWorkload(ours[0].cell, theirs[0].cell))
-    return yield ['slower', `${speedText(against)}${against.isSameCode ? ', same code' : ''}`];
+    return yield ['slower', speedText(against) + cause];
   if (before.length + after.length > 0) return;
   // A case that counts outcomes has no speed.
   if (ours[0].cell.outcomes !== undefined) return;
@@ -136,6 +139,7 @@ function* checkCase(ours: readonly Occurrence[], theirs: readonly Occurrence[], 
   if (setupBefore !== setupAfter)
     return yield ['setup', `${setupBefore} before, now ${setupAfter}; ${speedText(against)}`];
   if (hasMixedCode(ours) || hasMixedCode(theirs)) yield ['mixed', ''];
+  else if (isOtherMethod) yield ['method', ''];
   else if (differ([...ours, ...theirs], 'scenarioCodeHash')) yield ['scenario', ''];
   if (emptyTrials(theirs) > 0 && emptyTrials(ours) === 0) yield ['stalled', counted(emptyTrials(theirs), 'trial')];
   if (!against.excludesSlowdown) yield [against.obstacle ?? 'noise', speedText(against)];

@@ -1,6 +1,7 @@
 /** The facts of machines and software that may explain a difference. */
 import { duration, significant } from '../io/quantity.ts';
 import type { LabResult } from '../results/format/schema.ts';
+import { METHOD_FACT, methodOf } from '../results/method.ts';
 import { isSimulated } from '../results/model-error.ts';
 import { usableCpus } from '../results/usable-cpus.ts';
 import { median } from '../stats/median.ts';
@@ -27,6 +28,7 @@ const FACTS: Readonly<Record<string, Fact>> = {
 
 /** A simulated run records those of the machine that simulated it, which do not matter. */
 const HOST_FACTS: Readonly<Record<string, Fact>> = {
+  [METHOD_FACT]: methodOf,
   Hypervisor: ({ machine }) => machine.os.virt ?? 'none',
   System: ({ machine }) => machine.os.distro ?? machine.os.platform,
   Kernel: ({ machine }) => machine.os.release,

@@ -1,6 +1,7 @@
 /** How the sides were measured differently. None of it prevents a comparison, so each gets a sentence. */
 import { counted, listed } from '../io/counted.ts';
 import type { LabResult } from '../results/format/schema.ts';
+import { methodOf } from '../results/method.ts';
 import { isSimulated } from '../results/model-error.ts';
 import { paramText } from '../results/param-text.ts';
 import { differInSetup, setupOf } from './cases.ts';
@@ -34,7 +35,8 @@ export function setupNotes(sides: readonly Side[], places: readonly Place[], isO
     ...differing('The kinds of trials differ', (record) =>
       isSimulated(record) ? [] : isSliced(record) ? 'sliced' : 'uninterrupted',
     ),
-    ...differing('The versions of crosscore differ, and so may the method', ({ lab }) => lab.version),
+    ...differing('The measuring methods differ', (record) => methodOf(record) ?? []),
+    ...differing('The versions of crosscore differ', ({ lab }) => lab.version),
     ...caseNotes(places),
     ...(mayBeOne
       ? ['The sides have equal hardware and no machine id. If they are one machine, add --same-machine.']

@@ -2,6 +2,7 @@
 import { counted, listed } from '../io/counted.ts';
 import { day } from '../io/moment.ts';
 import { percent, times } from '../io/quantity.ts';
+import { METHOD_FACT, METHOD_NOTICE } from '../results/method.ts';
 import { MODEL_ERROR_SENTENCE } from '../results/model-error.ts';
 import { BACKEND_NAMES } from '../results/series-style.ts';
 import { FEWEST_RUNS, type Obstacle } from '../stats/judge-runs.ts';
@@ -111,7 +112,9 @@ export function caveats(comparison: LabComparison): string[] {
       ({ name, values }) => CONDITIONS.includes(name) && new Set(values.filter((value) => value !== null)).size > 1,
     )
     .map(({ name, values }) => `${name}: ${values.map((value) => value ?? '–').join(' against ')}.`);
+  const methods = new Set(facts.find(({ name }) => name === METHOD_FACT)?.values.filter((value) => value !== null));
   return [
+    methods.size > 1 && `${METHOD_FACT}: ${[...methods].join(' against ')}. ${METHOD_NOTICE}`,
     failed > 0 && `${counted(failed, 'case')} failed on another side, but not on ${sides[0].title}.`,
     unmatched.length > 0 &&
       !comparison.isSameMachine &&

@@ -68,7 +68,7 @@ export interface RingSpec extends SubjectSpec {
   blockingPushMany?(words: Words, self: i32, from: Words, at: i32, count: i32): void;
   /** As `popMany`, but blocks while the ring is empty. */
   blockingPopMany?(words: Words, self: i32, into: Words, at: i32, count: i32): i32;
-  /** Present on a message port. Passes the items of each push to `onItems` in the event loop, until it returns false. */
+  /** Present on a message port and on `ring()`. Passes the items to `onItems` in the event loop, until it returns false. */
   listen?(words: Words, onItems: (items: Words) => boolean): Promise<void>;
 }
 

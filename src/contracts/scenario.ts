@@ -101,6 +101,12 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
   readonly rareChecks?: true;
   /** Its latency samples count from when an operation was due, not from when it began. */
   readonly isOpenLoop?: true;
+  /** The roles end after DURATION_US instead of at STOP, so the main thread sleeps through the whole trial. */
+  readonly endsItself?: true;
+  /** Scales the shortest warm-up, where V8 goes on compiling after the speed looks steady, or the roles warm themselves up. */
+  readonly warmupFactor?: number;
+  /** Values for the first warm-up trials, if the case's own make too few calls for V8 to optimize. Each needs a `word`. */
+  warmupParams?(params: Params): Params;
   /** Operations per sample; absent: 1. The value and the percentiles refer to one operation. */
   perSample?(params: Params): number;
   /** Additional figures of a trial, by name with unit (`lost`, `changedHands`), for views that show them. */

@@ -113,6 +113,11 @@ export interface Peer {
     | 'thread-pool'
     | 'worker'
     | 'socket';
+  /**
+   * `subject`: it changes how V8 compiles other code in its thread, so it shares no workers with other subjects. `visit`: it
+   * may leave threads or sockets behind, so each visit gets fresh workers. Absent: it shares the workers of a run.
+   */
+  readonly isolation?: 'subject' | 'visit';
   /** What makes a comparison with our subjects unequal; the docs print it after the peer's name. */
   readonly differs?: string;
   /** For an object: the import and the statement that create it as `connect` does. */

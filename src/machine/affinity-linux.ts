@@ -1,15 +1,11 @@
 import { readOwnFile } from './own-thread.ts';
 import type { ThreadAffinity } from './types.ts';
+import type { Libc } from './worker-libc.ts';
 
 /** The C library's affinity calls and the kernel's status file, both for the calling thread. */
-export interface LinuxCalls {
-  /** 0, or -1 with `errno` set. */
-  readonly setAffinity: (pid: number, maskBytes: number, mask: BigUint64Array) => number;
-  /** -1 on failure. */
-  readonly getCpu: () => number;
-  readonly errno: () => number;
+export interface LinuxCalls extends Omit<Libc, 'getTime'> {
   /** /proc/thread-self/status; `undefined` if it cannot be read. */
-  readonly status: () => string | undefined;
+  readonly status?: () => string | undefined;
 }
 
 /** The mask is made of whole 64-bit words. 1,024 CPUs are the usual size; a higher CPU number needs a larger mask. */
@@ -19,7 +15,12 @@ const EPERM = 1;
 const EINVAL = 22;
 
 /** `sched_setaffinity`, verified by the mask that the kernel shows and by `sched_getcpu`. */
-export function linuxAffinity({ setAffinity, getCpu, errno, status }: LinuxCalls): ThreadAffinity {
+export function linuxAffinity({
+  setAffinity,
+  getCpu,
+  errno,
+  status = () => readOwnFile('status'),
+}: LinuxCalls): ThreadAffinity {
   let mask = new BigUint64Array(MIN_MASK_WORDS);
   return {
     set(cpu) {
@@ -60,6 +61,5 @@ export function loadLinux(koffi: typeof import('koffi')): ThreadAffinity {
     ) as LinuxCalls['setAffinity'],
     getCpu: program.func('int sched_getcpu()') as LinuxCalls['getCpu'],
     errno: () => koffi.errno(),
-    status: () => readOwnFile('status'),
   });
 }

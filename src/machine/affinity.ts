@@ -2,10 +2,11 @@
  * Pins the calling thread. Workers import this first, so it imports built-in modules only and loads koffi on the first
  * call. Calls must be synchronous: koffi runs asynchronous ones on its own threads and would pin the wrong one.
  */
-import { loadLinux } from './affinity-linux.ts';
+import { linuxAffinity, loadLinux } from './affinity-linux.ts';
 import { loadWindows } from './affinity-windows.ts';
 import { withKoffi } from './koffi.ts';
 import type { ThreadAffinity } from './types.ts';
+import { workerLibc } from './worker-libc.ts';
 
 /** The outcome of a request to pin. */
 export interface PinOutcome {
@@ -69,5 +70,6 @@ function load(): ThreadAffinity | string {
   if (platform === 'darwin') return 'macOS has no thread affinity.';
   if (platform !== 'linux' && platform !== 'win32')
     return `Pinning works on Linux and Windows only, not on ${platform}.`;
-  return withKoffi(platform === 'linux' ? loadLinux : loadWindows);
+  const libc = workerLibc();
+  return libc ? linuxAffinity(libc) : withKoffi(platform === 'linux' ? loadLinux : loadWindows);
 }

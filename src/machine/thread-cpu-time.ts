@@ -1,11 +1,11 @@
 /** Measured threads load this, so it imports built-in modules only. */
-import { createRequire } from 'node:module';
+import { withKoffi } from './koffi.ts';
+import { type Libc, workerLibc } from './worker-libc.ts';
 
 /** linux/time.h */
 const CLOCK_THREAD_CPUTIME_ID = 3;
 
-/** The C library's clock_gettime: fills in seconds and nanoseconds and returns 0, or -1 on failure. */
-export type GetTime = (clock: number, time: BigInt64Array) => number;
+export type GetTime = Libc['getTime'];
 
 /**
  * Returns a clock of the nanoseconds that the calling thread has spent on a CPU; `null`: unknown. A read takes a few
@@ -17,7 +17,7 @@ export type GetTime = (clock: number, time: BigInt64Array) => number;
  *
  * @param getTime - `null`: cannot be called.
  */
-export function openThreadClock(getTime: GetTime | null = loadGetTime()): () => number | null {
+export function openThreadClock(getTime: GetTime | null = workerLibc()?.getTime ?? loadGetTime()): () => number | null {
   const time = new BigInt64Array(2);
   return () =>
     getTime?.(CLOCK_THREAD_CPUTIME_ID, time) === 0 ? Number(time[0]) * 1e9 + Number(time[1]) : threadUsageNs();
@@ -25,14 +25,12 @@ export function openThreadClock(getTime: GetTime | null = loadGetTime()): () => 
 
 function loadGetTime(): GetTime | null {
   if (process.platform !== 'linux') return null;
-  try {
-    const koffi = createRequire(import.meta.url)('koffi') as typeof import('koffi');
+  const getTime = withKoffi((koffi) => {
     if (koffi.sizeof('long') !== 8) return null; // 32-bit systems have a smaller timespec
     // null: the running program's symbols, which include the C library's (glibc or musl).
     return koffi.load(null).func('int clock_gettime(int clock, int64_t *time)') as GetTime;
-  } catch {
-    return null;
-  }
+  });
+  return typeof getTime === 'string' ? null : getTime;
 }
 
 /** Missing in older versions of Node. */

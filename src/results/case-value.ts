@@ -7,7 +7,7 @@ import { type IntervalOptions, typicalValue } from '../stats/paired-blocks.ts';
 import { geometricMean } from '../stats/welch.ts';
 import { FEWEST_BLOCKS } from './doubts.ts';
 import type { Cell } from './format/schema.ts';
-import { runsOf } from './series-trial.ts';
+import { isSeries, runsOf } from './series-trial.ts';
 import { cellValues, isEmpty, valuesByBlock } from './value.ts';
 
 /** The ends are `null` without a confidence interval. */
@@ -34,9 +34,16 @@ export function caseValue(cell: Cell, options: IntervalOptions = {}): Value {
   if (runs?.every(({ estimate }) => estimate > 0)) return acrossRuns(runs);
   // A trial without progress has no logarithm.
   if (cell.trials.some(isEmpty)) return { estimate: median(cellValues(cell)), low: null, high: null };
-  const blocks = [...valuesByBlock(cell).values()];
-  const value = typicalValue(blocks, options);
-  return blocks.length < FEWEST_BLOCKS ? { estimate: value.estimate, low: null, high: null } : value;
+  const blocks = valuesByBlock(cell);
+  const value = typicalValue([...blocks.values()], { ...options, clusters: visitsOf([cell], [...blocks.keys()]) });
+  return blocks.size < FEWEST_BLOCKS ? { estimate: value.estimate, low: null, high: null } : value;
+}
+
+/** The visit of each block, in the first of these cells whose visits last several. In a series, a block is a whole run. */
+export function visitsOf(cells: readonly Cell[], blocks: readonly number[]): (number | undefined)[] | undefined {
+  const cell = cells.find((one) => one.trials[0]?.visit !== undefined && !isSeries(one));
+  const visits = new Map(cell?.trials.map(({ block, visit }) => [block, visit]));
+  return cell && blocks.map((block) => visits.get(block));
 }
 
 /** The quotient of two printed values, with the interval of a test of that ratio, widened if it does not contain the quotient. */

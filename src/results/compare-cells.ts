@@ -2,7 +2,7 @@ import type { Interval } from '../stats/interval.ts';
 import type { IntervalOptions } from '../stats/paired-blocks.ts';
 import { pairedRatio } from '../stats/ratio.ts';
 import { judge, moreRunsNeeded, type Verdict } from '../stats/verdict.ts';
-import { caseValue, type Value } from './case-value.ts';
+import { caseValue, quotientOf, type Value, visitsOf } from './case-value.ts';
 import { FEWEST_BLOCKS } from './doubts.ts';
 import type { Cell, LabResult } from './format/schema.ts';
 import { noiseFloor } from './noise-floor.ts';
@@ -47,9 +47,14 @@ export function ratioTo(cell: Cell, other: Cell, options: IntervalOptions): Rati
   if (common.length === 0) return null;
   const a = common.map((block) => ours.get(block) ?? []);
   const b = common.map((block) => theirs.get(block) ?? []);
-  const method = { ...options, trims: !isSeries(cell) }; // as in `acrossRuns`
+  const clusters = visitsOf([cell, other], common);
+  const method = { ...options, clusters, trims: !isSeries(cell) }; // as in `acrossRuns`
   const better = cell.metric.better === 'higher' ? pairedRatio(a, b, method) : pairedRatio(b, a, method);
-  return common.length >= FEWEST_BLOCKS ? better : { estimate: better.estimate, low: null, high: null };
+  const ratio = common.length >= FEWEST_BLOCKS ? better : { estimate: better.estimate, low: null, high: null };
+  if (cell.extraBlocks === other.extraBlocks || ours.size === theirs.size) return ratio;
+  // Only one of them has extra blocks. The ratio must still be the quotient of the printed values.
+  const [own, than] = [cell, other].map((one) => caseValue(one).estimate);
+  return cell.metric.better === 'higher' ? quotientOf(own, than, ratio) : quotientOf(than, own, ratio);
 }
 
 /** The independent units of a cell: the values of each block, or in a series the one value of each run. */

@@ -65,7 +65,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'noise/throttled': 'the CPU quota throttled the threads',
   'noise/overlap': 'the threads ran together for less than 95 % of a trial, or 90 % of the median sliced trial',
   'noise/short-trial': 'a trial was shorter than 40 ms, or a sliced one shorter than 20 ms',
-  'noise/warm-up': 'trial times were not yet steady when measuring began',
+  'noise/warm-up': 'the code had not reached a steady speed when measuring began',
   'noise/outliers': 'some trials are far outside the rest; they stay in the result file, but a value is a trimmed mean',
   'placement/oversubscribed': 'more threads than CPUs',
   'placement/unverified': 'pinning was not confirmed',

@@ -24,6 +24,8 @@ export interface IntervalOptions {
   readonly level?: number;
   /** `false`: the plain geometric mean of all blocks. */
   readonly trims?: boolean;
+  /** A label for each block, equal for blocks that may share an error. Absent: all are independent. */
+  readonly clusters?: readonly unknown[] | undefined;
 }
 
 /** One block in so many is trimmed at each end. */
@@ -47,7 +49,7 @@ export function typicalValue(blocks: Blocks, options: IntervalOptions = {}): Int
  */
 export function productOverBlocks(
   factors: readonly Factor[],
-  { level = 0.95, trims = true }: IntervalOptions,
+  { level = 0.95, trims = true, clusters }: IntervalOptions,
 ): Interval {
   const lengths = factors.map(({ blocks }) => blocks.length);
   const [length] = lengths;
@@ -59,7 +61,7 @@ export function productOverBlocks(
   const trimmed = trims ? Math.floor(length / BLOCKS_PER_TRIM) : 0;
   const estimate = sumOfTrimmedMeans(samples, trims ? trimmedOfEstimate(length) : 0);
   const centre = sumOfTrimmedMeans(samples, trimmed);
-  const margin = marginOf(samples, trimmed, level);
+  const margin = marginOf(samples, trimmed, level, clusters);
   return {
     estimate: antilog(estimate),
     low: antilog(Math.min(estimate, centre - margin)),
@@ -95,7 +97,7 @@ function sumOfTrimmedMeans(samples: Samples, trimmed: number): number {
 }
 
 /** Half the width of the interval, from the sums of the winsorized samples in each block. */
-function marginOf(samples: Samples, trimmed: number, level: number): number {
+function marginOf(samples: Samples, trimmed: number, level: number, clusters: readonly unknown[] = []): number {
   const kept = samples[0].length - 2 * trimmed;
   if (kept < 2) return 0;
   const sums = samples[0].map(() => 0);
@@ -105,7 +107,30 @@ function marginOf(samples: Samples, trimmed: number, level: number): number {
   }
   const centre = mean(sums);
   const squares = sums.reduce((total, sum) => total + (sum - centre) ** 2, 0);
-  return criticalValue(level, kept - 1) * Math.sqrt(squares / (kept * (kept - 1)));
+  const { effect, df } = clustering(
+    sums.map((sum) => sum - centre),
+    clusters,
+    kept - 1,
+  );
+  return criticalValue(level, df) * Math.sqrt((effect * squares) / (kept * (kept - 1)));
+}
+
+/**
+ * The design effect: the cluster-robust variance of the mean over the usual one, and at least 1. The degrees of freedom fall
+ * towards those of the clusters as the intraclass correlation rises.
+ */
+function clustering(
+  residuals: readonly number[],
+  clusters: readonly unknown[],
+  df: number,
+): { effect: number; df: number } {
+  const groups = [...Map.groupBy(residuals, (_, block) => clusters[block]).values()];
+  const variance = (parts: readonly number[]): number =>
+    (mean(parts.map((part) => part ** 2)) * parts.length ** 2) / (parts.length - 1);
+  const effect = variance(groups.map((group) => mean(group) * group.length)) / variance(residuals);
+  if (groups.length < 2 || groups.length === residuals.length || !(effect > 1)) return { effect: 1, df };
+  const correlation = Math.min(1, (effect - 1) / (residuals.length / groups.length - 1));
+  return { effect, df: Math.round(1 / ((1 - correlation) / df + correlation / (groups.length - 1))) };
 }
 
 /** Sorted, without so many values at each end. */

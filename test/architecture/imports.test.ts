@@ -72,9 +72,16 @@ const LAYERS: Readonly<Record<string, Layer>> = {
     outside: false,
   },
   'bench/controls/': { imports: ['src/atomics/'], outside: false },
-  'bench/peers/': { imports: ['bench/ring/_slots.ts', 'src/atomics/'], outside: true },
+  'bench/peers/': { imports: ['bench/ring/_attached.ts', 'bench/ring/_slots.ts', 'src/atomics/'], outside: true },
   'bench/objects/': {
-    imports: ['bench/ring/_slots.ts', 'src/atomics/', 'src/locks/', 'src/ringbuf/', 'src/handles/'],
+    imports: [
+      'bench/ring/_attached.ts',
+      'bench/ring/_slots.ts',
+      'src/atomics/',
+      'src/locks/',
+      'src/ringbuf/',
+      'src/handles/',
+    ],
     outside: true,
   },
   'bench/call/': { imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject'], outside: false },
@@ -136,6 +143,8 @@ const LAYERS: Readonly<Record<string, Layer>> = {
   'bench/interleave.ts': { imports: ['src/'], outside: false },
   'bench/libraries': { imports: ['bench/interleave.ts', 'src/'], outside: true },
   'bench/links': { imports: ['bench/interleave.ts', 'src/'], outside: true },
+  'bench/plain.ts': { imports: ['bench/interleave.ts', 'src/'], outside: true },
+  'bench/plain/': { imports: ['src/handles/index.ts'], outside: true },
   'bench/native': { imports: ['bench/interleave.ts', 'src/'], outside: true },
   'exercises/': { imports: ['labs/', 'src/', '#subject'], outside: true },
   'labs/replication/': {
@@ -227,7 +236,7 @@ test('only what is made of subjects imports them', () => {
 test('an import against the direction would be found', () => {
   const file = (path: string, text: string) => forbidden({ path, text });
   expect(file('src/locks/x.ts', "import { readFile } from 'node:fs';")).toEqual(['src/locks/x.ts → node:fs']);
-  expect(file('src/stats/x.ts', "import {\n  median,\n} from '../lab/run.ts';")).toEqual([
+  expect(file('src/stats/x.ts', "import {\n  median,\n} from '../lab/measure/run.ts';")).toEqual([
     'src/stats/x.ts → src/lab/measure/run.ts',
   ]);
   expect(file('src/io/x.ts', "import type { A } from '../results/csv.ts';")).toHaveLength(1);

@@ -1,8 +1,11 @@
 /** Every way in which a candidate can differ from its baseline, and what the regression gate makes of it. */
 import { expect, test } from 'vitest';
+import { trendOf } from '../../src/compare/ci/trend.ts';
+import { trendSentence } from '../../src/compare/ci/trend-page.ts';
 import { compareSides, gateOf } from '../../src/compare/compare.ts';
 import { FINDINGS, type FindingKind } from '../../src/compare/gate-words.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
+import { caveats } from '../../src/compare/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { type SeriesPlan, series } from './series.ts';
 
@@ -31,6 +34,7 @@ function withCase(side: Side, change: (cell: Cell, nth: number) => Partial<Cell>
 
 const joined = (...sides: Side[]): Side => ({ from: sides[0].from, runs: sides.flatMap(({ runs }) => runs) });
 const inLab = (side: Side, name: string) => withRecords(side, ({ lab }) => ({ lab: { ...lab, name } }));
+const byMethod2 = (side: Side) => withRecords(side, ({ config }) => ({ config: { ...config, method: 2 } }));
 const onlyCached = (side: Side) => withRecords(side, ({ cells }) => ({ cells: cells.filter(isCached) }));
 const without = (side: Side) => withCase(side, () => null);
 const slowed = ({ trials }: Cell, factor: number) => ({
@@ -58,6 +62,8 @@ const CASES: Record<string, [() => Side[], ...FindingKind[]]> = {
       withCase(after({ factor: cachedTakes(0.3) }), () => ({ subjectCodeHash: 'b' })),
     ],
   ],
+  'another measuring method': [() => [before(), byMethod2(after())], 'method'],
+  'a slower case by another method': [() => [before(), byMethod2(after({ factor: () => 2 }))], 'slower'],
   'shorter trials': [() => [before(), after({ trialMs: 9 })]],
   'labels that name the sides': [() => [before({ machine: { label: 'old' } }), after({ machine: { label: 'new' } })]],
   'a new parameter': [() => [before(), withCase(after(), withNewParameter)]],
@@ -178,7 +184,7 @@ test.each(Object.entries(CASES))('%s', (_, [sides, ...kinds]) => {
   expect(outcome).toBe(kinds.length === 0 ? 'passed' : FINDINGS[kinds[0]].outcome);
 });
 
-const COVERAGE: FindingKind[] = ['missing', 'failedBefore', 'setup', 'scenario', 'interrupted'];
+const COVERAGE: FindingKind[] = ['missing', 'failedBefore', 'setup', 'method', 'scenario', 'interrupted'];
 
 test.each(Object.entries(CASES))('without --strict: %s', (_, [sides, ...kinds]) => {
   const reasons = kinds.map((kind) => ({ reason: FINDINGS[kind].reason }));
@@ -213,4 +219,15 @@ test('with a single run, the case that looks slowest is named first', () => {
 test('with --reference, both a slower reference and a lower speedup fail the gate', () => {
   const outcomeOf = (factor: number) => gate([before(), after({ factor: cachedTakes(factor) })], 'spsc-cached').outcome;
   expect([10, 1, 0.5].map(outcomeOf)).toEqual(['slower', 'passed', 'slower']);
+});
+
+test('comparisons, trends and the gate name a change of the measuring method, and only that', () => {
+  const textsOf = (sides: Side[]) => {
+    const trend = trendOf([joined(...sides.map((side) => withRecords(side, () => ({ seriesId: side.from }))))]);
+    const notices = caveats(compareSides(sides, { reference: null, isSameMachine: false }));
+    return [notices, trend.changes, trendSentence(trend.labs[0]), gate(sides).findings[0].items].map(String);
+  };
+  const slower = after({ factor: () => 2 });
+  for (const text of textsOf([before(), byMethod2(slower)])) expect(text).toMatch(/measuring method/i);
+  for (const text of textsOf([before(), slower].map(byMethod2))) expect(text).not.toMatch(/method/);
 });

@@ -83,14 +83,15 @@ describe.skipIf(!hasSignals)('a run that is', () => {
     expect(new Set(recordsIn(out).map(({ complete }) => complete))).toEqual(new Set([true]));
   });
 
-  test('killed leaves no result, whole or half, and nobody behind', async () => {
+  test('killed keeps its finished blocks, and leaves no process behind', async () => {
     const out = temporaryFolder();
     const { lab, end } = start(out);
     await measuring(lab);
     process.kill(-lab.pid!, 'SIGKILL');
     const { code } = await end;
     expect(code).not.toBe(0);
-    expect(recordsIn(out)).toEqual([]);
+    const [{ complete, cells }] = recordsIn(out);
+    expect([complete, cells[0].trials[0].block]).toEqual([false, 0]);
   });
 
   test('ended before it measures leaves no result', async () => {

@@ -74,11 +74,21 @@ test('the budget goes into blocks; where not even six fit, trials become fewer a
   const blocks = [10, 40, 60, 1000].map((count) => settingsFor('default', cells(count), 2).blocks);
   expect(blocks).toEqual(blocks.toSorted((a, b) => b - a));
   expect([blocks[0], blocks[3]]).toEqual([16, 6]);
-  expect(expectedS(settingsFor('default', cells(40), 2), cells(40), 2)).toBeGreaterThan(0.85 * BUDGET_S.default);
-  expect(settingsFor('default', cells(40), 2, 300).blocks).toBeGreaterThan(3 * blocks[1]);
-  expect(settingsFor('quick', cells(1), 2)).toEqual({ ...SETTINGS.quick, sliceMs: 4 });
-  expect(settingsFor('thorough', cells(1000), 2)).toEqual({ ...SETTINGS.thorough, sliceMs: 4 });
+  expect(expectedS(settingsFor('default', cells(60), 2), cells(60), 2)).toBeGreaterThan(0.85 * BUDGET_S.default);
+  expect(settingsFor('default', cells(60), 2, 900).blocks).toBeGreaterThan(3 * blocks[2]);
+  expect(settingsFor('quick', cells(1), 2)).toEqual({ ...SETTINGS.quick, sliceMs: 4, pilotMs: 1000 });
+  expect(settingsFor('thorough', cells(1000), 2)).toEqual({ ...SETTINGS.thorough, sliceMs: 4, pilotMs: 1000 });
   expect(settingsFor('thorough', cells(1000), 2, 60)).toMatchObject({ blocks: 12, trialsPerVisit: 1, trialMs: 52 });
+});
+
+test('with any budget a case has three visits or more, and a short one favours the headline', () => {
+  const { cells, cpus } = planOf('ringbuf', 'default', quietMachine);
+  for (const budgetS of [5, 60, 90, 120, 150, 200, 300, 900]) {
+    const { timed, blocksPerVisit = 1 } = settingsFor('default', cells, cpus, budgetS);
+    expect(Math.ceil(timed!.minBlocks / blocksPerVisit), `${budgetS} s`).toBeGreaterThanOrEqual(3);
+  }
+  expect(settingsFor('default', cells, cpus).extraBlocks).toBeGreaterThan(0);
+  expect(settingsFor('default', cells, cpus, 900)).not.toHaveProperty('extraBlocks');
 });
 
 function planOf(

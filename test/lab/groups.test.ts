@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { blockOrder, groupsOf, workersOf } from '../../src/lab/plan/groups.ts';
+import { blockOrder, groupsOf, keptWorkersOf, workersOf } from '../../src/lab/plan/groups.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
 import { readFrom } from '../../src/machine/read.ts';
-import { maxParkedWorkers } from '../../src/machine/worker-memory.ts';
+import { maxKeptMemories, maxParkedWorkers } from '../../src/machine/worker-memory.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { type SyntheticMachine, syntheticTopology } from '../machine/synthetic-machine.ts';
 
@@ -61,12 +61,30 @@ test('nothing is sliced where no workers may be parked', () => {
 });
 
 test('the threads of a pool that a case starts count as workers', () => {
-  expect(
-    workersOf([
-      { threads: 1, params: { threads: 64 } },
-      { threads: 2, params: {} },
-    ]),
-  ).toBe(66);
+  const pool = planOf('ladder').cells.find(({ subject }) => subject.spec.peer?.wraps === 'thread-pool')!;
+  expect(workersOf([{ ...pool, params: { threads: 64 } }, pool])).toBe(65);
+});
+
+test('on 256 CPUs, the workers of lab:locks grow with the CPUs, and cases on all of them are sliced', () => {
+  const plan = planOf('locks', { packages: 2, l3PerNode: 8, coresPerL3: 8, threadsPerCore: 2 });
+  expect(keptWorkersOf(plan.cells).size).toBeLessThan(300);
+  const groups = groupsOf(
+    plan,
+    maxParkedWorkers(2 ** 39, () => undefined, 256),
+  ).flat();
+  const sliced = groups.filter(({ isSliced }) => isSliced);
+  expect(Math.max(...sliced.map(({ cells }) => cells.filter(({ threads }) => threads === 256).length))).toBeGreaterThan(
+    4,
+  );
+});
+
+test.for([
+  ['47 address bits', '7ffd2c9e1000', '', 512],
+  ['39 address bits', '7fe9c21000', '', 12],
+  ['ulimit -v', '7ffd2c9e1000', 'Max address space  68719476736  unlimited  bytes', 1],
+] as const)('the memories that kept workers hold are bounded with %s', ([, stack, limits, memories]) => {
+  const maps = `00400000-00401000 r--p 0 0:0 0 node\n${stack}-${stack} rw-p 0 0:0 0   [stack]\n`;
+  expect(maxKeptMemories(readFrom({ '/proc/self/limits': limits, '/proc/self/maps': maps }))).toBe(memories);
 });
 
 test('the seed decides the order of a block', () => {
@@ -84,5 +102,5 @@ test.for([
   ['few processes', 512, 'Max processes  200  200  processes', 50],
   ['ulimit -v', 512, 'Max address space  68719476736  unlimited  bytes', 0],
 ] as const)('parked workers are bounded on %s', ([, gibibytes, limits, workers]) => {
-  expect(maxParkedWorkers(gibibytes * 2 ** 30, readFrom({ '/proc/self/limits': limits }))).toBe(workers);
+  expect(maxParkedWorkers(gibibytes * 2 ** 30, readFrom({ '/proc/self/limits': limits }), 2)).toBe(workers);
 });

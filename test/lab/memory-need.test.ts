@@ -18,7 +18,7 @@ test('the need grows with parked workers, with the CPUs and with the L3 cache', 
     memoryNeeds(labs, registry, topology, { maxParked: 0, ...limits }).default;
   expect(need(small, { maxParked: 100 }).megabytes).toBeGreaterThan(need().megabytes);
   expect(need(large).lab).toBe('locks');
-  expect(need(large).megabytes).toBeGreaterThan(2 * 256 * WORKER_MIB);
+  expect(need(large).megabytes).toBeGreaterThan(256 * WORKER_MIB);
   expect(need(small, { l3MB: 300 }).lab).toBe('numa');
   expect(need(small, { l3MB: 300 }).megabytes).toBeGreaterThan(1024);
 });

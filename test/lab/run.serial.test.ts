@@ -1,6 +1,15 @@
+import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { CannotMeasure, type CellSetup, type MeasuredCell, type ThreadTrial } from '../../src/lab/harness/cell.ts';
+import {
+  CannotMeasure,
+  type CellSetup,
+  type MeasuredCell,
+  OpenCell,
+  type ThreadTrial,
+} from '../../src/lab/harness/cell.ts';
+import { needsFreshWorkers } from '../../src/lab/harness/isolation.ts';
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
+import { KeptWorkers } from '../../src/lab/measure/kept-workers.ts';
 import { measured, sumOfSlices } from '../../src/lab/measure/measured.ts';
 import { recordCells } from '../../src/lab/measure/record.ts';
 import { type RunProgress, runPlan } from '../../src/lab/measure/run.ts';
@@ -8,9 +17,12 @@ import type { Plan, PlannedCell } from '../../src/lab/plan/plan.ts';
 import { planCases } from '../../src/lab/plan/plan-cases.ts';
 import type { Settings } from '../../src/lab/plan/settings.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
+import { caseValue } from '../../src/results/case-value.ts';
+import { ratioTo } from '../../src/results/compare-cells.ts';
 import { jainOf } from '../../src/results/thread-shares.ts';
 import { faultyCell } from './harness/fixtures/cells.ts';
 import type { FAULTS } from './harness/fixtures/faults.ts';
+import whereabouts from './harness/fixtures/whereabouts.ts';
 
 const SETTINGS = { blocks: 2, trialsPerVisit: 1, trialMs: 5, warmupTrialMs: 2, mostWarmupTrials: 3, pairsPerTrial: 8 };
 
@@ -82,6 +94,96 @@ test('a stop ends the run after the trial under way; finished cells keep their t
   expect(sections[0].cells).toEqual(seen);
 });
 
+function telling(id: string, spec = {}): PlannedCell {
+  const scenario = {
+    path: join(import.meta.dirname, 'harness/fixtures/whereabouts.ts'),
+    spec: { ...whereabouts, ...spec },
+  };
+  return { ...planned('work'), id, scenario, params: { gap: 9 } };
+}
+
+const runOf = (cells: readonly PlannedCell[], settings: Partial<Settings>) =>
+  runPlan(planOf(cells), new Map(), { ...SETTINGS, sliceMs: 4, ...settings }, 1, quiet, new AbortController().signal);
+
+test('cases share the workers of the run, and each visit has its own instance of the modules', async () => {
+  const runs = await runOf([telling('a'), telling('b')], { blocks: 4, blocksPerVisit: 2, mostWarmupTrials: 0 });
+  expect(
+    new Set(runs.flatMap(({ trials }) => trials.flatMap(({ threads }) => threads.map(({ sum }) => sum)))).size,
+  ).toBe(2);
+  for (const { trials, reports } of runs) {
+    expect(trials.map(({ visit, threads }) => `visit ${visit}, call ${threads[0].items}`)).toEqual([
+      'visit 0, call 1',
+      'visit 0, call 2',
+      'visit 1, call 1',
+      'visit 1, call 2',
+    ]);
+    expect(reports).toHaveLength(2);
+  }
+});
+
+test('a user’s module gets fresh workers in each block, and a peer that changes V8 gets kept ones of its own', async () => {
+  const [usual, users, peer] = ['usual', 'users', 'peer'].map((id) => telling(id));
+  const isolated = { isolation: 'subject', connect: () => [{}, {}] } as never;
+  const cells = [
+    usual,
+    { ...users, subject: { ...users.subject, path: users.scenario.path } },
+    { ...peer, subject: { ...peer.subject, spec: { ...peer.subject.spec, peer: isolated } } },
+  ];
+  const ids = (await runOf(cells, { blocksPerVisit: 2 })).map(({ trials }) =>
+    trials.map(({ threads }) => threads[0].sum),
+  );
+  expect([...ids, ids.flat()].map((own) => new Set(own).size)).toEqual([1, 2, 1, 4]);
+  expect(needsFreshWorkers(usual.subject, 512)).toBe(true);
+});
+
+test('a case that crashes the shared workers costs the others no block', async () => {
+  const cells = [...['a', 'b', 'c'].map((id) => telling(id)), planned('leave'), planned('fail')];
+  const runs = await runOf(cells, { blocksPerVisit: 2 });
+  expect(runs.map(({ error, trials }) => (error ? 'failed' : trials.length))).toEqual([2, 2, 2, 'failed', 'failed']);
+});
+
+test.for([{ visits: 1 }, { heapBytes: 1 }])('the pool is renewed at its limit of %j', async (limit) => {
+  const workers = new KeptWorkers({ workers: 8, visits: 8, heapBytes: 2 ** 30, ...limit });
+  const [cell, { pool }] = [planned('work'), workers];
+  const open = new OpenCell({ ...faultyCell('work'), pool });
+  await open.report();
+  workers.parked.set(cell, open);
+  await workers.prepare([cell]);
+  expect([pool.isDestroyed, workers.pool.isDestroyed, workers.parked.size]).toEqual([true, false, 0]);
+});
+
+test('the parameters of the warm-up reach no measured trial', async () => {
+  const gaps = new Set<number>();
+  const violations = ([{ failedTries }]: ThreadTrial[]) => (gaps.add(failedTries) ? [] : []);
+  const [{ trials }] = await runOf([telling('a', { warmupParams: () => ({ gap: 1 }), violations })], {});
+  expect([[...gaps], trials.map(({ threads }) => threads[0].failedTries)]).toEqual([
+    [9, 1],
+    [9, 9],
+  ]);
+});
+
+test('an open loop has the jitter beside it', async () => {
+  const [open, closed] = await runOf([telling('a', { isOpenLoop: true }), telling('b')], { blocks: 1 });
+  expect([open, closed].map(({ trials }) => typeof trials[0].jitterNs)).toEqual(['number', 'undefined']);
+});
+
+test('extra blocks have only their cases, the headline in a visit each, and ratios stay quotients of the values', async () => {
+  const extra = { hasExtraBlocks: true } as const;
+  const cells = [{ ...telling('a'), ...extra, isHeadline: true }, { ...telling('b'), ...extra }, telling('c')];
+  const runs = await runOf(cells, { extraBlocks: 2, blocksPerVisit: 2 });
+  expect(
+    runs.map(({ trials }) =>
+      trials
+        .map(({ block }) => block)
+        .sort()
+        .join(''),
+    ),
+  ).toEqual(['012345', '012345', '03']);
+  expect(runs.map(({ visits }) => visits)).toEqual([6, 1, 1]);
+  const [a, , c] = recordCells(planOf(cells), runs).cells;
+  expect(ratioTo(a, c, {})?.estimate).toBeCloseTo(caseValue(a).estimate / caseValue(c).estimate, 9);
+});
+
 /** Cases that run no thread: each call is logged, and throws if `fail` says so. */
 function fakeCases(names: readonly string[], fail = (_call: string, _nth: number) => false) {
   const calls: string[] = [];
@@ -115,7 +217,7 @@ function fakeCases(names: readonly string[], fail = (_call: string, _nth: number
 
 const SLICED = { ...SETTINGS, trialMs: 16, sliceMs: 4 };
 
-test('slices alternate: each round has every case once, in a new order, on workers that are fresh in each block', async () => {
+test('slices alternate: each round has every case once, in a new order, with a new visit in each block', async () => {
   const { calls, run } = fakeCases(['a', 'b', 'c']);
   await run();
   const slices = calls.filter((call) => call.endsWith(' 4 ms')).map(([id]) => id);
@@ -157,6 +259,16 @@ test.for([
   const runs = await run({}, quiet, stop.signal);
   expect(runs.map(({ trials }) => trials.map(({ slices }) => slices))).toEqual([kept, kept]);
   expect(calls.slice(-2).toSorted()).toEqual(['close a', 'close b']);
+});
+
+test('a case whose slices speed up in most trials is flagged', async () => {
+  const { plan, run } = fakeCases(['a', 'b']);
+  const runs = await run({ blocks: 6 });
+  const steadyWith = (count: number) => {
+    const trials = runs[0].trials.map((trial, at) => ({ ...trial, speedsUp: at < count }));
+    return recordCells(plan, [{ ...runs[0], trials }]).cells[0].warmup.steady;
+  };
+  expect([2, 5].map(steadyWith)).toEqual([true, false]);
 });
 
 test('slices add up their counts of outcomes and keep all samples', () => {

@@ -90,7 +90,7 @@ function runOf(cell: PlannedCell, doing: Doing): CellRun {
   const reports = [{ pinned, verified: pinned, reason: null, memory }];
   const tour = cell.tour && new Tour(cell.tour, createRandom(1), []);
   for (const { cpus, ns } of tour?.pairs ?? []) ns.push(doing.pairNs?.(...cpus) ?? doing.ns);
-  const run = { cell, trials, reports, tour, violations: new Set<string>(), warmupTrials: 12 };
+  const run = { cell, trials, reports, tour, violations: new Set<string>(), visits: 0, warmupTrials: 12 };
   return { ...run, measuredMs: 0, steady: true, error: null };
 }
 

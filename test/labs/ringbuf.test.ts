@@ -38,6 +38,19 @@ test('the gain of batching is over the single push of the same ring', () => {
   expect(sentencesOf(singles)).toContain('ring() is 5.00x as fast with 256 items per call as with its single push');
 });
 
+test('a p99 near the jitter is marked in the table, and the chart draws the floor', async () => {
+  const measured = runOf(['load'], ({ subject }) => (subject.spec.name === 'ring()' ? 5000 : 1000));
+  const cells = measured.cells.map((cell) => ({
+    ...cell,
+    trials: cell.trials.map((trial) => ({ ...trial, jitterNs: 800 })),
+  }));
+  const record = { ...measured, cells };
+  const table = renderTable(summarize(record)[0], { columns: 100, colour: false });
+  expect(table).toMatch(/\* 1\.0\d µs.*jitter \(p99 800 ns\)/s);
+  expect(table).not.toMatch(/\* 5\./);
+  expect(await renderPage(record, { fileName: 'run.json', sha256: '' })).toContain('"yMin":800');
+});
+
 test('a saturated case shows what it delivers, and no latency', () => {
   // An invented case delivers one item per latency: 200,000 a second.
   const record = runOf(['load'], () => 5000);
@@ -45,5 +58,7 @@ test('a saturated case shows what it delivers, and no latency', () => {
     /^At 10 k items\/s, ring\(\) has a p50 of 5\.0\d µs.* At 100 k items\/s, it has .* At 1 M items\/s, it is saturated, and delivers only \d+ k items\/s\.$/m,
   );
   const table = renderTable(summarize(record)[0], { columns: 100, colour: false });
-  expect(table).toMatch(/100 k items\/s +5\.0\d µs +5\.0\d µs +100 %\n +1 M items\/s +saturated +– +100 %/);
+  expect(table).toMatch(
+    /100 k items\/s +5\.0\d µs +5\.0\d µs +5\.0\d µs +100 %\n +1 M items\/s +saturated +– +– +100 %/,
+  );
 });

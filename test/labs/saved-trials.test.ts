@@ -19,7 +19,7 @@ const withClaim = (holds: ClaimSpec['holds']): LabSpec => ({
   sections: [{ ...numa.sections[0], claims: [{ id: 'faulty', title: 'Faulty', law: 'none', holds }] }],
 });
 
-test('the record is handed over before the analysis', async () => {
+test('the record is handed over between blocks, and before the analysis', async () => {
   const steps: string[] = [];
   const lab = withClaim(() => (steps.push('analysed') ? [] : []));
   const onMeasured = (record: LabResult) => {
@@ -27,7 +27,7 @@ test('the record is handed over before the analysis', async () => {
     steps.push(`saved ${cells.length} cells, ${complete ? 'complete' : 'incomplete'}`);
   };
   await scriptedRun(lab, {}, { onMeasured });
-  expect(steps).toEqual(['saved 2 cells, complete', 'analysed']);
+  expect([...new Set(steps)]).toEqual(['saved 2 cells, incomplete', 'saved 2 cells, complete', 'analysed']);
 });
 
 const notFinite = { cells: [], quantity: 'speed', unit: 'x', estimate: Number.NaN, low: 0, high: 1, required: {} };

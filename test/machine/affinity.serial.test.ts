@@ -74,7 +74,14 @@ test.each([-1, 0.5, Number.NaN, 65_536])('%d is no CPU number', (cpu) => {
 test('without koffi nothing is pinned and the reason says so', () => {
   const folder = mkdtempSync(join(tmpdir(), 'crosscore-affinity-'));
   try {
-    for (const name of ['affinity.ts', 'affinity-linux.ts', 'affinity-windows.ts', 'koffi.ts', 'own-thread.ts'])
+    for (const name of [
+      'affinity.ts',
+      'affinity-linux.ts',
+      'affinity-windows.ts',
+      'koffi.ts',
+      'own-thread.ts',
+      'worker-libc.ts',
+    ])
       copyFileSync(new URL(`../../src/machine/${name}`, import.meta.url), join(folder, name));
     const code = `
       const { currentCpu, pinThisThread } = await import(${JSON.stringify(pathToFileURL(join(folder, 'affinity.ts')).href)});

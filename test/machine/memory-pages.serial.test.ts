@@ -181,7 +181,7 @@ test('a range outside the view is refused', () => {
     );
 });
 
-const LIGHT = ['koffi', 'memory-calls', 'page-size', 'pages', 'huge-pages', 'thread-cpu-time'];
+const LIGHT = ['worker-libc', 'koffi', 'memory-calls', 'page-size', 'pages', 'huge-pages', 'thread-cpu-time'];
 
 test('without koffi nothing is known, and the reason says so', () => {
   const folder = mkdtempSync(join(tmpdir(), 'crosscore-memory-'));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blockMs, settingsFor, slicesOf, stopsOf } from '../../src/lab/plan/settings.ts';
+import { blocksMs, settingsFor, slicesOf, stopsOf } from '../../src/lab/plan/settings.ts';
 import { napNs } from '../../src/machine/nap.ts';
 import { napWarnings, tickMsOf } from '../../src/results/coarse-timer.ts';
 
@@ -23,5 +23,5 @@ test('with a 15.6 ms tick, a run plans fewer slices and stops, and expects longe
   expect(precise).not.toHaveProperty('tickMs');
   expect([precise, coarse].map(slicesOf)).toEqual([13, 4]);
   expect([precise, coarse].map((settings) => stopsOf(settings, 1))).toEqual([35, 3]);
-  expect(blockMs(coarse, cells, 2, 1)).toBeGreaterThan(blockMs(precise, cells, 2, 1) + 12 * 13);
+  expect(blocksMs(coarse, cells, 2, 1)[1]).toBeGreaterThan(blocksMs(precise, cells, 2, 1)[1] + 12 * 13);
 });

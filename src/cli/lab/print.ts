@@ -48,8 +48,9 @@ export function printTitle(output: Output, title: string, { machine: here, reque
 export function printMachine(output: Output, planned: PlannedLab, seconds: number): void {
   const { plan, request, settings } = planned;
   printTitle(output, plan.lab.title, planned);
-  const { blocks, trialsPerVisit, trialMs } = settings;
-  const trials = `${blocks} × ${counted(trialsPerVisit, 'trial')} of ${trialMs} ms`;
+  const { blocks, trialsPerVisit, trialMs, extraBlocks } = settings;
+  const extra = extraBlocks ? ` (headline: ${blocks * (1 + extraBlocks)})` : '';
+  const trials = `${blocks} × ${counted(trialsPerVisit, 'trial')} of ${trialMs} ms${extra}`;
   const time = roughly(seconds);
   const cells = `${request.runs > 1 ? `${request.runs} runs of ` : ''}${counted(plan.cells.length, 'case')}`;
   paragraph(output, `${cells}, ${trials}, about ${time}, seed ${request.seed}`, 'dim');

@@ -9,6 +9,7 @@ import { pageScripts } from '../../report/page/chart-scripts.ts';
 import { FRAME_SHEET, type Part, renderFrame } from '../../report/page/frame.ts';
 import { chartData, drawView, folded, renderFigure, renderTwin, type Shown } from '../../report/page/section.ts';
 import { sweptLabel } from '../../results/cell-name.ts';
+import { differInMethod, METHOD_NOTICE } from '../../results/method.ts';
 import { rowLabels, sweepValue } from '../../results/row-label.ts';
 import { backendName } from '../../results/series-style.ts';
 import { keyOf } from '../cases.ts';
@@ -52,8 +53,11 @@ export function trendSentence({ name, points }: LabTrend): string {
   const failed = [...last.times.values()].filter(({ failure }) => failure !== null).length;
   const failures = failed === 0 ? '' : ` ${counted(failed, 'case')} failed in the latest measurement.`;
   if (change === null) return `${name} has no timed case in both its first and its latest measurement.${failures}`;
+  const method = differInMethod([...first.records, ...last.records])
+    ? ` The measuring method has changed since then. ${METHOD_NOTICE}`
+    : '';
   const since = day(first.records[0].startedAt);
-  return `${name} takes ${times(change.ratio)} as long as in its first measurement on ${since} (geometric mean of ${counted(change.cases, 'case')}).${failures}`;
+  return `${name} takes ${times(change.ratio)} as long as in its first measurement on ${since} (geometric mean of ${counted(change.cases, 'case')}).${method}${failures}`;
 }
 
 /** The latest changes of the conditions, which may explain a jump as well as the code. */

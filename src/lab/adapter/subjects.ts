@@ -78,7 +78,7 @@ async function subjectOf(
     restrictions: [],
     sources: [],
     backends: ['js'],
-    peer: { ...inThread.peer, wraps, connect },
+    peer: { ...inThread.peer, wraps, isolation: 'visit', connect },
     sizeWords: () => LINE_WORDS,
   };
   return { path, spec };

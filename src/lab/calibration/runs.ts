@@ -17,7 +17,11 @@ export function mergeBlocks(runs: readonly (readonly Cell[])[]): Cell[] {
   return [...cells.values()].map((same) => ({
     ...(same.find(({ cell }) => cell.error !== undefined || !cell.checks.invariantsHeld) ?? same[0]).cell,
     trials: same.flatMap(({ cell, run }) =>
-      cell.trials.map((trial) => ({ ...trial, block: run * blocks + trial.block })),
+      cell.trials.map((trial) => ({
+        ...trial,
+        block: run * blocks + trial.block,
+        ...(trial.visit !== undefined && { visit: run * blocks + trial.visit }),
+      })),
     ),
   }));
 }

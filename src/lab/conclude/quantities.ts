@@ -3,6 +3,7 @@ import { FEWEST_BLOCKS } from '../../results/doubts.ts';
 import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
 import { readLatency } from '../../results/latency.ts';
 import type { Ratio, SummaryRow } from '../../results/summary.ts';
+import { isDecidedByStalls, typicalP99 } from '../../results/tail.ts';
 import { isTooShortForFairness, threadOps } from '../../results/thread-shares.ts';
 import { type BootstrapOptions, bootstrapMedian } from '../../stats/bootstrap.ts';
 import { jainIndex } from '../../stats/jain.ts';
@@ -83,7 +84,8 @@ export const TAIL: Quantity = {
 
 /**
  * The 99th percentile with the interval that its samples allow; `null` with too few. They are taken for independent, which neighbours in time
- * are not, and the interval is often no wider than a tick of the clock: ask for more than a hair between two tails.
+ * are not, and the interval is often no wider than a tick of the clock: ask for more than a hair between two tails. Where stalls in a few
+ * trials decide it, the interval reaches down to the median trial's.
  */
 function tailOf({ cell }: SummaryRow): Ratio | null {
   const latency = readLatency(cell);
@@ -91,7 +93,8 @@ function tailOf({ cell }: SummaryRow): Ratio | null {
   if (latency === null || estimate === null) return null;
   if (blocksOf(cell).length < FEWEST_BLOCKS) return { estimate, low: null, high: null };
   const { low, high } = wilsonInterval(Math.round(0.99 * latency.samples), latency.samples);
-  return { estimate, low: latency.at(low), high: latency.at(high) };
+  const typicalNs = isDecidedByStalls(cell, estimate) ? typicalP99(cell) : null;
+  return { estimate, low: Math.min(latency.at(low), typicalNs ?? estimate), high: latency.at(high) };
 }
 
 const JAIN = medianOf('jain', '', (trial) => (trial.ops === 0 ? Number.NaN : jainIndex(threadOps(trial))));

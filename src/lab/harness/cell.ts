@@ -1,13 +1,9 @@
-/** One cell of a plan, opened for one visit: a new pool of pinned threads, warmed up, then measured trial by trial. */
-import { createRequire } from 'node:module';
+/** One cell of a plan, opened for one visit: its memory and its pinned threads, measured trial by trial. */
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
 import { setImmediate as immediate, setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import type { Piscina } from 'piscina';
 import { Arena } from '../../arena.ts';
-import type { Params, ThreadOutcome, Words } from '../../contract.ts';
-import { sourcePath } from '../../io/paths.mjs';
+import type { Params, ScenarioSpec, ThreadOutcome, Words } from '../../contract.ts';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import type { FoundScenario, FoundSubject } from '../../kernel/registry.ts';
 import { bindTo } from '../../machine/bind-memory.ts';
@@ -16,13 +12,17 @@ import { adviseNoHugePages } from '../../machine/huge-pages.ts';
 import type { MemoryTarget } from '../../machine/memory-policy.ts';
 import { napNs } from '../../machine/nap.ts';
 import { systemPageBytes } from '../../machine/page-size.ts';
+import { whereIs } from '../../machine/pages.ts';
 import { runningTime } from '../../machine/running-time.ts';
 import { tickMsOf } from '../../results/coarse-timer.ts';
 import { hangTimeoutMs, MAX_START_MS } from './hang-timeout.ts';
+import { workerNames } from './isolation.ts';
 import { outcomeOf } from './outcome.ts';
 import { MAX_CELL_BYTES, mostMoves, slotBytes, slotLine } from './page-slots.ts';
 import * as at from './protocol.ts';
-import { type CrewTask, type Region, type ThreadReport, TIMES, TIMES_WORDS, type Times } from './task.ts';
+import { setUpOwn } from './set-up.ts';
+import { type CrewTask, nowUs, type Region, type ThreadReport, TIMES, TIMES_WORDS, type Times } from './task.ts';
+import { type PooledWorker, WorkerPool } from './worker-pool.ts';
 
 export interface CellSetup {
   readonly subject: FoundSubject;
@@ -45,6 +45,8 @@ export interface CellSetup {
   readonly napNs?: number;
   /** The compiled scenario with its subject; null: run in JavaScript. */
   readonly kernel: WebAssembly.Module | null;
+  /** Workers that outlast the visit, unless it fails. Default: fresh ones. */
+  readonly pool?: WorkerPool | undefined;
 }
 
 /** What one thread did in one trial, and when, in nanoseconds of the monotonic clock. */
@@ -60,7 +62,10 @@ export class CannotMeasure extends Error {
   override name = 'CannotMeasure';
 }
 
-const WORKER = join(sourcePath(import.meta.dirname), 'worker.ts');
+/** Another cell has failed on the same pool. This one can be opened again. */
+export class WorkersLost extends Error {
+  override name = 'WorkersLost';
+}
 
 /** The largest share of the timeout that a single check may use up. */
 const MOST_PER_LOOK = 0.1;
@@ -68,17 +73,19 @@ const MOST_PER_LOOK = 0.1;
 /** The share of the timeout in which a failed cell's threads may exit before they are terminated. */
 const GRACE_SHARE = 0.2;
 
-/** The main thread checks the threads, and handles their failures, at least this often. */
-const POLL_MS = 1;
+/** How often the main thread checks threads that are starting, and threads that are late in a trial. */
+const START_POLL_MS = 1;
+const TRIAL_POLL_MS = 50;
 
-/** For a trial this short, the main thread blocks: a turn of its event loop would take a CPU from a measured thread. */
-const MAX_BLOCKING_MS = 10;
+/** A trial that has lasted this share of its length when the main thread wakes is not extended. */
+const MIN_TRIAL_SHARE = 0.9;
 
 /** A cell that a run can measure, on whatever machine. */
-export type MeasuredCell = Pick<OpenCell, 'threads' | 'trial' | 'move' | 'close'> & {
-  /** Of the last trial, if the machine can tell: the cache lines for which threads waited. */
-  lines?(): readonly LineWaits[];
-};
+export type MeasuredCell = Pick<OpenCell, 'threads' | 'trial' | 'move' | 'close'> &
+  Partial<Pick<OpenCell, 'report' | 'setParams'>> & {
+    /** Of the last trial, if the machine can tell: the cache lines for which threads waited. */
+    lines?(): readonly LineWaits[];
+  };
 
 export interface LineWaits {
   /** The words in it, such as `TAIL`; lines with the same words in several records count together. */
@@ -88,14 +95,17 @@ export interface LineWaits {
 }
 
 export class OpenCell {
-  readonly #pool: Piscina;
+  readonly #pool: WorkerPool;
+  readonly #ownsPool: boolean;
+  readonly #visit: number;
+  readonly #workers: PooledWorker[] = [];
+  readonly #scenario: ScenarioSpec;
   readonly #roles: readonly string[];
   readonly #control: Words;
   readonly #own: readonly Words[];
   readonly #times: readonly BigInt64Array[];
-  readonly #tasks: readonly Promise<ThreadReport>[];
-  /** Rejects if any thread of the cell fails; never resolves. */
-  readonly #failure: Promise<never>;
+  /** The subject's first instance, where it is now. */
+  #words: Words;
   /** How many threads have loaded the worker's modules. */
   readonly #loaded = new Int32Array(new SharedArrayBuffer(4));
   /** The timeout for a thread that does not return; known once all threads have started. */
@@ -104,6 +114,8 @@ export class OpenCell {
   readonly #slots: { readonly offset: number; readonly count: number; readonly bytesEach: number };
   #moves = 0;
   #trial = 0;
+  /** The shortest time so far from waking the threads to their start. */
+  #leadMs: number | undefined;
   #broken = false;
 
   /**
@@ -157,6 +169,12 @@ export class OpenCell {
     this.#own = own.map(({ offset, sizeWords }) => arena.words(offset, sizeWords));
     this.#times = times.map(({ offset }) => new BigInt64Array(arena.memory.buffer, offset, TIMES.length));
 
+    this.#words = arena.words(instances[0].offset, instanceWords);
+    this.#scenario = scenario.spec;
+    this.#ownsPool = setup.pool === undefined;
+    this.#pool = setup.pool ?? new WorkerPool();
+    this.#visit = this.#pool.visits++;
+
     const { peer } = subject.spec;
     const connections = peer
       ? instances.map((_, i) => peer.connect(params, scenario.spec.ends?.(params, i) ?? selves.map(() => 'producer')))
@@ -166,6 +184,8 @@ export class OpenCell {
     const skipsNaps = tickMsOf(setup.napNs ?? napNs()) > 0 && hasCpuEach(setup.cpus);
     const tasks = this.#roles.map(
       (role, rank): CrewTask => ({
+        visit: this.#visit,
+        needsInstance: !this.#ownsPool,
         rank,
         threads,
         role,
@@ -187,50 +207,39 @@ export class OpenCell {
         selves,
         skipsNaps,
         connections: connections.map((ends) => ends[rank].connection),
+        transferred: connections.flatMap((ends) => ends[rank].transfer ?? []),
       }),
     );
-    const workerData = threadSources([WORKER, scenario.path, subject.path]);
-
-    // Loaded only here, so that `lab function` runs without it.
-    const piscina = createRequire(import.meta.url)('piscina') as typeof import('piscina');
+    const sources = threadSources([scenario.path, subject.path]);
+    if (this.#pool.isDestroyed) throw new WorkersLost();
     // Last, so that an exception above leaves no threads behind.
-    this.#pool = new piscina.Piscina({
-      filename: new URL('entry.mjs', import.meta.url).href,
-      workerData,
-      minThreads: threads,
-      maxThreads: threads,
-      idleTimeout: Number.POSITIVE_INFINITY,
-      execArgv: [],
-      env: {},
-      recordTiming: false,
-    });
-    this.#tasks = tasks.map((task, rank) => {
-      const transferList = connections.flatMap((ends) => ends[rank].transfer ?? []);
-      return this.#pool.run(task, { transferList: transferList as never });
-    });
-    this.#failure = new Promise((_, failed) => {
-      this.#tasks.forEach((running, rank) => {
-        running.catch((cause: Error) =>
-          failed(new CellFailed(`Thread ${rank} (${this.#roles[rank]}) failed: ${cause.message}`, { cause })),
-        );
-      });
-      this.#pool.on('error', (cause: Error) => failed(new CellFailed(`A thread crashed: ${cause.message}`, { cause })));
-    });
-    // The pending trial reports the failure; only note here that the pool is broken.
-    this.#failure.catch(() => {
-      this.#broken = true;
-    });
+    try {
+      for (const [rank, name] of workerNames(subject, setup.cpus.slice(0, threads), moves > 0).entries()) {
+        this.#workers.push(this.#pool.worker(name));
+        this.#workers[rank].open(tasks[rank], sources);
+      }
+    } catch (cause) {
+      this.#pool.error ??= cause as Error; // the first trial reports it
+    }
     const mebibytes = (instanceWords * scenario.spec.instances) / 2 ** 18;
     this.#hangMs = this.#startMs().then((startMs) => hangMs ?? hangTimeoutMs(startMs, mebibytes));
   }
 
-  /** Waits until all threads have started or one has failed, at most MAX_START_MS. Returns how long that took. */
+  /** Waits until all threads have started or one has failed, at most MAX_START_MS. Returns the pool's longest start. */
   async #startMs(): Promise<number> {
     const ranMs = runningTime(MOST_PER_LOOK * MAX_START_MS);
     // [relaxed] pairs with the workers' add to `loaded`; publishes nothing
-    while (Atomics.load(this.#loaded, 0) < this.threads && !this.#broken && ranMs() < MAX_START_MS)
-      await sleep(POLL_MS);
-    return ranMs();
+    while (Atomics.load(this.#loaded, 0) < this.threads && !this.#failure() && ranMs() < MAX_START_MS)
+      await sleep(START_POLL_MS);
+    this.#pool.startMs = Math.max(this.#pool.startMs, ranMs());
+    return this.#pool.startMs;
+  }
+
+  #failure(): CellFailed | null {
+    for (const [rank, { error: cause }] of this.#workers.entries())
+      if (cause) return new CellFailed(`Thread ${rank} (${this.#roles[rank]}) failed: ${cause.message}`, { cause });
+    const cause = this.#pool.error;
+    return cause && new CellFailed(`A thread crashed: ${cause.message}`, { cause });
   }
 
   get threads(): number {
@@ -238,20 +247,36 @@ export class OpenCell {
   }
 
   /**
-   * Runs one trial of at least `durationMs` milliseconds (threads poll the stop flag only now and then). Returns the
-   * threads' results in rank order.
+   * Runs one trial of about `durationMs` milliseconds, and returns the threads' results in rank order. The main thread
+   * blocks meanwhile: a turn of its event loop would take a CPU from a measured thread.
    *
    * @throws CellFailed if a thread throws, crashes, or does not return in time after the stop flag.
    */
   async trial(durationMs: number): Promise<ThreadTrial[]> {
-    const isShort = durationMs <= MAX_BLOCKING_MS && this.#trial > 0;
-    return this.#run(() => (isShort ? this.#block(durationMs) : Promise.race([sleep(durationMs), this.#failure])));
+    if (this.#pool.isDestroyed) throw new WorkersLost();
+    const hangMs = await this.#hangMs;
+    const control = this.#control;
+    const isFirst = this.#trial === 0;
+    const wokenUs = this.#wake(durationMs);
+    // One sleep spans the start and the trial, so that this thread wakes only to end it.
+    if (!isFirst) this.#sleep(durationMs + (this.#leadMs ?? 0));
+    await this.#until(at.STARTED, this.#trial, 2 * this.#trial - 1, 'reach the start line', hangMs);
+    const startedUs = control[at.STARTED_US]; // plain: published by the store of STARTED
+    const ranMs = ((nowUs() - startedUs) | 0) / 1000;
+    if (ranMs < MIN_TRIAL_SHARE * durationMs) this.#sleep(durationMs - ranMs);
+    Atomics.store(control, at.STOP, 1); // [release] pairs with the loops' load of STOP
+    await this.#until(at.FINISHED, this.threads, 2 * this.#trial, 'stop', hangMs);
+    if (!isFirst) this.#leadMs = Math.min(this.#leadMs ?? durationMs, ((startedUs - wokenUs) | 0) / 1000);
+    await immediate(); // handles signals, now that nothing is timed
+    return this.#roles.map((role, rank) => {
+      const times = Object.fromEntries(TIMES.map((name, i) => [name, this.#times[rank][i]])) as Times;
+      return { ...outcomeOf(this.#own[rank], rank, role), times }; // published by the thread's add to FINISHED
+    });
   }
 
   /**
    * Moves each thread to a CPU and initializes the subject's words on a page that no trial of this cell has touched;
-   * then runs one short trial. The main thread blocks meanwhile: a turn of its event loop would take as long as the
-   * trial. Call `trial` once before.
+   * then runs one short trial. Call `trial` once before.
    *
    * @throws CellFailed like `trial`.
    */
@@ -266,88 +291,101 @@ export class OpenCell {
     cpus.forEach((cpu, rank) => {
       this.#own[rank][at.GO_TO] = cpu + 1; // plain: as above
     });
-    return this.#run(() => this.#block(durationMs));
+    this.#words = new Int32Array(control.buffer, control[at.SLOT], this.#words.length); // plain: only this thread writes it
+    return this.trial(durationMs);
   }
 
-  #block(durationMs: number): void {
-    Atomics.wait(this.#control, at.STOP, 0, durationMs); // a sleep: never notified
+  /** Changes the parameters that the roles read. Call it between two trials. */
+  setParams(params: Params): void {
+    for (const own of this.#own) setUpOwn(this.#scenario, own, params); // published by the next store of TRIAL
   }
 
-  /** Runs a trial; `pass` waits for the trial's duration. */
-  async #run(pass: () => unknown): Promise<ThreadTrial[]> {
+  /** Sends the threads to the start line of the next trial. Returns when it has, by `nowUs`. */
+  #wake(durationMs: number): number {
     const control = this.#control;
-    // [relaxed] all threads wait for TRIAL; published by its store below
-    for (const word of [at.STOP, at.ARRIVED, at.FINISHED, at.PRODUCING]) Atomics.store(control, word, 0);
-    // [release] starts the trial; pairs with the workers' [acquire] load of TRIAL.
-    Atomics.store(control, at.TRIAL, ++this.#trial);
-    Atomics.notify(control, at.TRIAL);
-    await this.#until(at.STARTED, this.#trial, 2 * this.#trial - 1, 'reach the start line');
-    await pass();
-    Atomics.store(control, at.STOP, 1); // [release] pairs with the loops' load of STOP
-    await this.#until(at.FINISHED, this.threads, 2 * this.#trial, 'stop');
-    await immediate(); // handles signals, now that nothing is timed
-    return this.#roles.map((role, rank) => {
-      const times = Object.fromEntries(TIMES.map((name, i) => [name, this.#times[rank][i]])) as Times;
-      return { ...outcomeOf(this.#own[rank], rank, role), times }; // published by the thread's add to FINISHED
-    });
+    // plain: all threads wait for a command; published by the store of TRIAL
+    for (const word of [at.STOP, at.ARRIVED, at.FINISHED, at.PRODUCING]) control[word] = 0;
+    control[at.DURATION_US] = 1000 * durationMs;
+    control[at.WAKING] = 1;
+    Atomics.store(control, at.TRIAL, ++this.#trial); // [release] pairs with the workers' [acquire] load of TRIAL
+    for (const worker of this.#workers) worker.trial(this.#visit);
+    const wokenUs = nowUs();
+    Atomics.store(control, at.WAKING, 0); // [relaxed] pairs with awaitMainThread's load
+    return wokenUs;
+  }
+
+  #sleep(ms: number): void {
+    // Pairs with the last thread's notify. STOP is never notified.
+    if (this.#scenario.endsItself) Atomics.wait(this.#control, at.FINISHED, 0, ms + TRIAL_POLL_MS);
+    else Atomics.wait(this.#control, at.STOP, 0, ms);
   }
 
   /**
-   * Ends the threads and the pool. Returns each thread's outcome of pinning and memory placement, in rank order; null
-   * for a thread that did not exit by itself and was terminated.
+   * Ends the visit, and after a failure the pool. Returns each thread's outcome of pinning and memory placement, in rank
+   * order; null for a thread that did not reply and was terminated.
+   *
+   * @throws WorkersLost
    */
   async close(): Promise<readonly (ThreadReport | null)[]> {
     const control = this.#control;
     Atomics.store(control, at.STOP, 1); // [release] pairs with the loops' load of STOP
     Atomics.store(control, at.TRIAL, at.EXIT); // [release] pairs with the workers' [acquire] loads of TRIAL
-    Atomics.notify(control, at.TRIAL);
     // [release] opens the start line for threads that wait there for one that failed; pairs with startTogether's loads:
     // a thread that leaves the line sees EXIT and does not begin.
     Atomics.store(control, at.STARTED, this.#trial);
     Atomics.notify(control, at.STARTED);
 
-    const reports: (ThreadReport | null)[] = this.#tasks.map(() => null);
-    const exits = this.#tasks.map((task, rank) =>
-      task.then(
-        (report) => {
-          reports[rank] = report;
-        },
-        () => {}, // already reported
-      ),
-    );
+    const reports = await this.#ask('close');
+    if (this.#ownsPool || this.#broken) await this.#pool.destroy();
+    return reports;
+  }
+
+  /** As `close`, but the visit goes on. */
+  report(): Promise<readonly (ThreadReport | null)[]> {
+    return this.#ask('report');
+  }
+
+  async #ask(type: 'report' | 'close'): Promise<readonly (ThreadReport | null)[]> {
+    if (this.#pool.isDestroyed && !this.#ownsPool) throw new WorkersLost();
+    const reports: (ThreadReport | null)[] = this.#roles.map(() => null);
+    const replies = this.#workers.map(async (worker, rank) => {
+      const pinning = await worker.ask(type, this.#visit);
+      reports[rank] = pinning && { ...pinning, memory: rank === 0 ? whereIs(this.#words) : null };
+    });
     // Do not terminate threads at once: terminating one inside a native call crashes the process (the addon's exception
-    // finds no environment), and threads make such calls on their way out.
-    const hangMs = await this.#hangMs;
-    const timeoutMs = this.#broken ? GRACE_SHARE * hangMs : hangMs;
-    await Promise.race([Promise.all(exits), sleep(timeoutMs, undefined, { ref: false })]);
-    await this.#pool.destroy();
+    // finds no environment), and threads make such calls after a trial.
+    const timeoutMs = (this.#broken ? GRACE_SHARE : 1) * (await this.#hangMs);
+    const ranMs = runningTime(MOST_PER_LOOK * timeoutMs);
+    const replied = Promise.all(replies);
+    while (!(await Promise.race([replied, sleep(TRIAL_POLL_MS)])) && ranMs() < timeoutMs);
+    if (reports.includes(null)) await this.#pool.destroy();
     return reports;
   }
 
   /** Waits until a control word has its value; a thread whose stage is below `stage` is late. */
-  async #until(word: number, value: number, stage: number, what: string): Promise<void> {
-    const hangMs = await this.#hangMs;
+  async #until(word: number, value: number, stage: number, what: string, hangMs: number): Promise<void> {
     const ranMs = runningTime(MOST_PER_LOOK * hangMs);
     for (;;) {
       // [acquire] makes the threads' earlier writes visible; pairs with their [release] store of STARTED and adds to
       // FINISHED.
       const seen = Atomics.load(this.#control, word);
       if (seen === value) return;
-      if (ranMs() > hangMs) {
+      const failure = this.#failure() ?? (ranMs() > hangMs && this.#hang(stage, `${what} within ${hangMs / 1000} s`));
+      if (failure) {
         this.#broken = true;
-        const late = this.#roles.flatMap((role, rank) => {
-          const reached = Atomics.load(this.#own[rank], at.STAGE); // [relaxed] only to name the thread that hangs
-          return reached < stage ? [`${rank} (${role})`] : [];
-        });
-        throw new CellFailed(
-          `Expected all threads to ${what} within ${hangMs / 1000} s, found thread ${late.join(' and ')} hanging.`,
-        );
+        throw failure;
       }
-      // In the first trial, threads are still loading modules and may need this thread's event loop. Later the value changes
-      // within microseconds: wait on the word, and let the event loop turn only if it does not.
-      if (this.#trial > 1 && Atomics.wait(this.#control, word, seen, POLL_MS) !== 'timed-out') continue;
-      await Promise.race([this.#trial > 1 ? immediate() : sleep(POLL_MS), this.#failure]);
+      // Pairs with the notify of the last thread. Failures arrive through the event loop.
+      if (Atomics.wait(this.#control, word, seen, TRIAL_POLL_MS) === 'timed-out') await immediate();
     }
+  }
+
+  #hang(stage: number, what: string): CellFailed {
+    const late = this.#roles.flatMap((role, rank) => {
+      const reached = Atomics.load(this.#own[rank], at.STAGE); // [relaxed] pairs with the thread's stores
+      return reached < stage ? [`${rank} (${role})`] : [];
+    });
+    return new CellFailed(`Expected all threads to ${what}, found thread ${late.join(' and ')} hanging.`);
   }
 }
 

@@ -4,7 +4,7 @@
  *
  * Control (one region, shared by all): each word that several threads write has a cache line of its own.
  *   STOP       0 run, 1 stop: written by the main thread, polled by loops every few hundred operations
- *   TRIAL      number of the trial to run, EXIT to exit; written by the main thread, threads park on it
+ *   TRIAL      number of the trial to run, or EXIT; written by the main thread
  *   ARRIVED    threads at the start line of this trial
  *   STARTED    number of the trial that may start; written by the last to arrive
  *   PRODUCING  producers that have not finished; consumers drain until it is 0 and the structure is empty
@@ -21,7 +21,7 @@ import type { i32 } from '../../contract.ts';
 
 export const STOP: i32 = 0;
 export const TRIAL: i32 = LINE_WORDS;
-/** The last value of TRIAL: threads exit. */
+/** The last value of TRIAL: the visit is over. */
 export const EXIT: i32 = -1;
 export const ARRIVED: i32 = 2 * LINE_WORDS;
 export const STARTED: i32 = 3 * LINE_WORDS;
@@ -32,6 +32,12 @@ export const GUARDED: i32 = 7 * LINE_WORDS;
 export const GATHERED: i32 = 8 * LINE_WORDS;
 export const GATHERED_NS: i32 = GATHERED + 1;
 export const SLOT: i32 = 9 * LINE_WORDS;
+/** 1 while the main thread wakes the threads of a trial. */
+export const WAKING: i32 = SLOT + 1;
+/** When the start line opened, by `nowUs` of task.ts. */
+export const STARTED_US: i32 = SLOT + 2;
+/** The length of the trial, for a scenario that `endsItself`. */
+export const DURATION_US: i32 = SLOT + 3;
 export const CONTROL_WORDS: i32 = 10 * LINE_WORDS;
 
 /** Parameters of the scenario, written once before the first trial: PARAM … PARAM + 15. */

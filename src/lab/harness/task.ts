@@ -1,9 +1,31 @@
+import type { MessagePort } from 'node:worker_threads';
 import type { Params } from '../../contract.ts';
 import type { PinOutcome } from '../../machine/affinity.ts';
 import type { MemoryReport } from '../../machine/pages.ts';
 
+/** How a worker gets its commands. */
+export interface Mailbox {
+  readonly port: MessagePort;
+  /** Counts the commands; the worker sleeps on it. */
+  readonly posted: Int32Array;
+}
+
+export type Command =
+  | { readonly type: 'open'; readonly task: CrewTask; readonly sources: readonly (readonly [string, string])[] }
+  | { readonly type: 'trial' | 'report' | 'close'; readonly visit: number };
+
+/** To `report` and `close`. */
+export interface Reply {
+  readonly pinning: PinOutcome;
+  readonly heapBytes: number;
+}
+
 /** What the main thread hands to each worker of a cell. */
 export interface CrewTask {
+  /** Unique in the pool. */
+  readonly visit: number;
+  /** The worker serves other visits too: see instances.ts. */
+  readonly needsInstance: boolean;
   readonly rank: number;
   readonly threads: number;
   readonly role: string;
@@ -35,11 +57,13 @@ export interface CrewTask {
   readonly skipsNaps: boolean;
   /** A peer's connections, one per instance; empty for subjects that are made of shared words. */
   readonly connections: readonly unknown[];
+  /** The parts of them that are transferred. Ports are closed after the visit. */
+  readonly transferred: readonly object[];
 }
 
-/** A thread's report when it exits. */
+/** A thread's report after a visit. */
 export interface ThreadReport extends PinOutcome {
-  /** The placement of the subject's words, reported by rank 0; `null` for other ranks. */
+  /** The placement of the subject's words, in the report of rank 0; `null` for other ranks. */
   readonly memory: MemoryReport | null;
 }
 
@@ -62,3 +86,8 @@ export const TIMES = [
 ] as const;
 export type Times = Record<(typeof TIMES)[number], bigint>;
 export const TIMES_WORDS = 2 * TIMES.length;
+
+/** The low 32 bits of the monotonic clock in microseconds. */
+export function nowUs(): number {
+  return Number(BigInt.asIntN(32, process.hrtime.bigint() / 1000n));
+}

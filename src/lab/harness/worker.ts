@@ -1,173 +1,41 @@
-/**
- * A measured thread. Each worker runs a single task: pin, touch, bind, then a trial for each number that the main
- * thread writes to TRIAL, until it writes EXIT.
- *
- * No messages are exchanged with the main thread during a trial, only shared words.
- */
-import { registerHooks } from 'node:module';
-import type { AnySubject, ScenarioSpec, Words } from '../../contract.ts';
-import { instantiate } from '../../kernel/instantiate.ts';
-import { currentCpu, type PinOutcome, pinThisThread, verifyPinned } from '../../machine/affinity.ts';
-import { evidenceBetween, readEvidence } from '../../machine/evidence.ts';
-import { raiseQosClass } from '../../machine/full-speed.ts';
-import { touch, whereIs } from '../../machine/pages.ts';
-import { openThreadClock } from '../../machine/thread-cpu-time.ts';
-import { skipOwnNaps, skipSubjectNaps } from './naps.ts';
-import * as at from './protocol.ts';
-import { setUpInstance, setUpOwn } from './set-up.ts';
-import { type CrewTask, type Region, type ThreadReport, TIMES, type Times } from './task.ts';
+/** A measured thread. It may have several visits open, and runs one trial at a time until its pool is destroyed. */
+import { setImmediate as immediate } from 'node:timers/promises';
+import { MessagePort, receiveMessageOnPort } from 'node:worker_threads';
+import { useSources } from '../../kernel/loader/hooks.mjs';
+import type { Command, Mailbox, Reply } from './task.ts';
+import { openVisit, type ThreadVisit } from './thread-visit.ts';
 
-type Role = (...args: (Words | number)[]) => unknown;
-
-interface Bound {
-  readonly role: Role;
-  /** Initializes the subject's structures in zeroed words; called by rank 0. */
-  readonly setUp: (structures: readonly Words[]) => void;
-}
-
-/**
- * Spin iterations at the start line before parking: about 100 µs, much longer than the other threads need if there is
- * one CPU per thread.
- */
-const START_SPINS = 10_000;
-
-export default async function work(task: CrewTask): Promise<ThreadReport> {
-  Atomics.add(task.loaded, 0, 1); // [relaxed] pairs with the main thread's load of `loaded`; publishes nothing
-  let { cpu } = task;
-  let asked = cpu !== null;
-  let pinning: PinOutcome =
-    cpu === null ? { pinned: false, verified: false, reason: 'not asked for' } : pinThisThread(cpu);
-  raiseQosClass();
-
-  const view = ({ offset, sizeWords }: Region): Words => new Int32Array(task.memory.buffer, offset, sizeWords);
-  const control = view(task.control);
-  const own = view(task.own);
-  let instances = task.instances.map(view);
-  const times = new BigInt64Array(task.memory.buffer, task.times.offset, TIMES.length);
-  // First touch places the pages on this thread's NUMA node; pages of samples are touched as samples are taken.
-  own.fill(0, 0, at.SAMPLES);
-
-  const cpuClock = openThreadClock();
-  const { role, setUp } = await bind(task, own, instances);
-  const run = () => role(...instances, control, own, task.self);
-  /** Keeps the first failure. */
-  const check = () => {
-    const strayed = cpu === null || !pinning.verified ? null : verifyPinned(cpu);
-    if (strayed !== null) pinning = { ...pinning, verified: false, reason: strayed };
-  };
-
-  for (let done = 0; ; ) {
-    // [acquire] pairs with the main thread's [release] store of TRIAL: sees the words of the new trial.
-    const trial = Atomics.load(control, at.TRIAL);
-    if (trial === at.EXIT)
-      return { ...pinning, memory: task.rank === 0 && instances.length > 0 ? whereIs(instances[0]) : null };
-    if (trial === done) {
-      Atomics.wait(control, at.TRIAL, done); // wait checks the value again, so no start is lost
+export default async function serve(mailbox: Mailbox): Promise<never> {
+  process.setMaxListeners(0); // each instance of the library listens for the thread's exit
+  const visits = new Map<number, ThreadVisit>();
+  for (;;) {
+    const command = nextCommand(mailbox);
+    if (command.type === 'open') {
+      useSources(command.sources);
+      visits.set(command.task.visit, await openVisit(command.task));
       continue;
     }
-    const goTo = own[at.GO_TO]; // plain: published by the store of TRIAL
-    own.fill(0, at.OPS, at.NAP);
-    if (goTo > 0) {
-      cpu = goTo - 1;
-      const moved = pinThisThread(cpu);
-      if (pinning.verified || !asked) pinning = moved;
-      asked = true;
-      own.fill(0, at.SCRATCH, at.SCRATCH + at.SCRATCH_WORDS); // the role's state belongs to the old words
-      instances = task.instances.map(({ sizeWords }, i) =>
-        view({ offset: control[at.SLOT] + i * task.slotBytes, sizeWords }),
-      );
-      if (task.rank === 0) {
-        for (const words of instances) words.fill(0); // plain: not shared before the start line
-        setUp(instances);
-      }
+    const visit = visits.get(command.visit) as ThreadVisit;
+    if (command.type === 'trial') {
+      await visit.trial();
+      continue;
     }
-    check();
-    const before = readEvidence();
-    Atomics.store(own, at.STAGE, 2 * trial - 1); // [relaxed] read by the main thread only to name a thread that hangs
-    startTogether(control, trial, task.threads);
-    // [acquire] pairs with the main thread's [release] store of TRIAL: the line may have been opened only to let
-    // threads exit after another one failed, with the subject's words not initialized.
-    if (Atomics.load(control, at.TRIAL) === at.EXIT) continue;
-    // Outside the timed part: a read takes several times as long as one of the other clock.
-    const cpuStartNs = cpuClock();
-    const startNs = process.hrtime.bigint();
-    const running = run();
-    if (running instanceof Promise) await running;
-    const endNs = process.hrtime.bigint();
-    const cpuEndNs = cpuClock();
-    const evidence = evidenceBetween(before, readEvidence());
-    check();
-    const lateNs = BigInt(own[at.LATE_NS]); // plain: own words
-    // The OS counts the thread's whole run; subtract the share before operations began to count.
-    const counted = 1 - Number(lateNs) / Number(endNs - startNs);
-    const record: Times = {
-      startNs: startNs + lateNs,
-      endNs,
-      cpuNs: bigintOf(cpuStartNs === null || cpuEndNs === null ? null : (cpuEndNs - cpuStartNs) * counted),
-      runDelayNs: bigintOf(evidence.runDelayNs && evidence.runDelayNs * counted),
-      voluntarySwitches: bigintOf(evidence.voluntarySwitches),
-      involuntarySwitches: bigintOf(evidence.involuntarySwitches),
-      migrations: bigintOf(evidence.migrations),
-      cpu: bigintOf(currentCpu()),
-    };
-    TIMES.forEach((name, i) => {
-      times[i] = record[name]; // plain: published by the add to FINISHED below
-    });
-    done = trial;
-    Atomics.store(own, at.STAGE, 2 * trial); // [relaxed] read by the main thread only to name a thread that hangs
-    // [release] publishes outcome and times; pairs with the main thread's [acquire] load of FINISHED.
-    if (Atomics.add(control, at.FINISHED, 1) + 1 === task.threads) Atomics.notify(control, at.FINISHED);
-  }
-}
-
-/**
- * The start line. It is opened by the last thread to arrive, or by the main thread to let all threads exit. Spins
- * first, because a parked thread would start 50 µs late.
- */
-function startTogether(control: Words, trial: number, threads: number): void {
-  // [acq-rel] counts this thread in; the last one sees all the others.
-  if (Atomics.add(control, at.ARRIVED, 1) + 1 === threads) {
-    // [release] opens the line; pairs with the loads of STARTED below.
-    Atomics.store(control, at.STARTED, trial);
-    Atomics.notify(control, at.STARTED);
-    return;
-  }
-  // [acquire] pairs with the [release] store of STARTED by the last thread, or by the main thread when it closes the
-  // cell
-  for (let spins = 0; Atomics.load(control, at.STARTED) !== trial; spins++) {
-    if (spins >= START_SPINS) Atomics.wait(control, at.STARTED, trial - 1);
-  }
-}
-
-/** Binds the scenario's role to its subject, in JavaScript or WebAssembly, and initializes this thread's words. */
-async function bind(task: CrewTask, own: Words, instances: Words[]): Promise<Bound> {
-  registerHooks({
-    resolve: (specifier, context, next) => next(specifier === '#subject' ? task.subjectUrl : specifier, context),
-  });
-  const scenario = (await import(task.scenarioUrl)) as Record<string, unknown> & { default: ScenarioSpec };
-  const subject = ((await import(task.subjectUrl)) as { default: AnySubject }).default;
-
-  const { peer } = subject;
-  for (const [i, connection] of task.connections.entries()) await peer?.attach(instances[i], connection);
-  const setUp = (structures: readonly Words[]) => {
-    for (const words of structures) {
-      touch(words);
-      setUpInstance(scenario.default, subject, words, task);
-      if (task.skipsNaps) skipSubjectNaps(subject, words);
+    if (command.type === 'close') {
+      visits.delete(command.visit);
+      for (const one of visit.task.transferred) if (one instanceof MessagePort) one.close();
     }
-  };
-  // Rank 0 initializes the structures, which places their pages on its node; the start line orders this before any use.
-  if (task.rank === 0) {
-    if (task.memoryCpu !== null) pinThisThread(task.memoryCpu);
-    setUp(instances);
-    if (task.memoryCpu !== null && task.cpu !== null) pinThisThread(task.cpu);
+    await immediate(); // what the visit has left in the event loop must not run in another's trial
+    const reply: Reply = { pinning: visit.pinning(), heapBytes: process.memoryUsage().heapTotal };
+    mailbox.port.postMessage(reply);
   }
-  setUpOwn(scenario.default, own, task.params);
-  if (task.skipsNaps) skipOwnNaps(own);
-  const exports = task.kernel ? instantiate(task.kernel, task.memory) : scenario;
-  return { role: exports[task.role] as Role, setUp };
 }
 
-function bigintOf(value: number | null): bigint {
-  return BigInt(value === null ? -1 : Math.round(value));
+/** Blocks, because an idle event loop would run V8's housekeeping while other workers are measured. */
+function nextCommand({ port, posted }: Mailbox): Command {
+  for (;;) {
+    const seen = Atomics.load(posted, 0); // [acquire] before the port is read; pairs with PooledWorker's add
+    const received = receiveMessageOnPort(port);
+    if (received) return received.message;
+    Atomics.wait(posted, 0, seen); // compares again, so no command is missed; pairs with PooledWorker's notify
+  }
 }

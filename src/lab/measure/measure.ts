@@ -10,6 +10,7 @@ import { machineWarnings } from '../../machine/warnings.ts';
 import { napWarnings, tickMsOf } from '../../results/coarse-timer.ts';
 import { type LabResult, SCHEMA_NAME, SCHEMA_VERSION } from '../../results/format/schema.ts';
 import { withLimitsChecked } from '../../results/limits.ts';
+import { METHOD } from '../../results/method.ts';
 import { concluded, NO_CONCLUSION } from '../conclude/concluded.ts';
 import { withOwn } from '../plan/own-registry.ts';
 import { type Choice, type Plan, planRun } from '../plan/plan.ts';
@@ -106,9 +107,12 @@ export interface MeasureOptions {
   readonly onStart?: () => void;
   /** Shared by several runs. Default: the batch system's, or the run's own. */
   readonly seriesId?: string;
-  /** Gets the record without conclusions before the analysis, to save it. */
+  /** Gets the record without conclusions between blocks and before the analysis, to save it. */
   readonly onMeasured?: (record: LabResult) => void;
 }
+
+/** Blocks are saved in batches if saving each would take more of the run's time. */
+const MAX_CHECKPOINT_SHARE = 0.1;
 
 export async function measureLab(
   { lab, request, machine, plan, settings }: PlannedLab,
@@ -125,12 +129,12 @@ export async function measureLab(
   const subjects = request.registry.subjects.map(({ spec }) => spec);
   const runId = createRunId(startedAt.getTime());
   const loads: (number | null)[] = [];
-  const recordOf = (runs: readonly CellRun[], complete: boolean): LabResult => {
+  const recordOf = (runs: readonly CellRun[], complete: boolean, controlsAfter: LabResult['controls']): LabResult => {
     const { cells, sections, ...recorded } = recordCells(plan, runs);
     const after = takeSnapshot(host.read, before);
     const described = withNap(describeEnvironment(host.read, before, after), host.napNs?.() ?? null);
     const environment = host.otherLoad ? withOtherLoad(described, loads) : described;
-    const record = withLimitsChecked({
+    return withLimitsChecked({
       schema: SCHEMA_NAME,
       schemaVersion: SCHEMA_VERSION,
       runId,
@@ -143,7 +147,8 @@ export async function measureLab(
       command: request.command,
       config: {
         seed: request.seed,
-        trials: complete && settings.timed ? mostTrials(runs) : settings.blocks * settings.trialsPerVisit,
+        ...(settings.pilotMs !== undefined && { method: METHOD }),
+        trials: complete && settings.timed ? mostTrials(runs, settings) : settings.blocks * settings.trialsPerVisit,
         trialMs: settings.trialMs,
         warmupMs: settings.warmupTrialMs * settings.mostWarmupTrials,
         order: 'shuffled-blocks',
@@ -156,7 +161,7 @@ export async function measureLab(
       noiseFloor,
       controls: [
         ...controlsBefore.map((control) => ({ ...control, name: `${control.name}, before` })),
-        ...host.controls().map((control) => ({ ...control, name: `${control.name}, after` })),
+        ...controlsAfter.map((control) => ({ ...control, name: `${control.name}, after` })),
         ...typicalRoundTrip(plan, runs),
       ],
       ...NO_CONCLUSION,
@@ -179,8 +184,13 @@ export async function measureLab(
         ...(host.isSimulated ? [] : memoryWarnings(cells, machine)),
       ],
     });
-    onMeasured?.(record);
-    return concluded(lab, record, subjects);
+  };
+  let checkpointDueMs = 0;
+  const checkpoint = (runs: readonly CellRun[]): void => {
+    const beganMs = performance.now();
+    if (beganMs < checkpointDueMs) return;
+    onMeasured?.(recordOf(runs, false, []));
+    checkpointDueMs = beganMs + (performance.now() - beganMs) / MAX_CHECKPOINT_SHARE;
   };
   onStart?.();
   const cpus = plan.places.length > 0 ? plan.places.map(({ cpu }) => cpu) : undefined;
@@ -189,10 +199,12 @@ export async function measureLab(
     loads.push((await host.otherLoad?.(cpus)) ?? null);
   };
   const sampling = host.otherLoad ? { ...progress, block } : progress;
-  const runs = await runPlan(plan, kernels, settings, request.seed, sampling, signal, { openCell });
-  return recordOf(runs, !signal.aborted);
+  const runs = await runPlan(plan, kernels, settings, request.seed, sampling, signal, { openCell, checkpoint });
+  const record = recordOf(runs, !signal.aborted, host.controls());
+  onMeasured?.(record);
+  return concluded(lab, record, subjects);
 }
 
-function mostTrials(runs: readonly CellRun[]): number {
-  return Math.max(0, ...runs.map(({ trials }) => trials.length));
+function mostTrials(runs: readonly CellRun[], { extraBlocks = 0 }: Settings): number {
+  return Math.max(0, ...runs.map(({ trials }) => trials.filter(({ block }) => block % (1 + extraBlocks) === 0).length));
 }

@@ -5,6 +5,8 @@ import type { Times } from '../harness/task.ts';
 /** A trial as measured, in its place. */
 export interface MeasuredTrial {
   readonly block: number;
+  /** The number of its case's visit; absent: each block has its own. */
+  readonly visit?: number;
   /** Position of the visit within its block. */
   readonly pos: number;
   readonly startNs: bigint;
@@ -19,6 +21,10 @@ export interface MeasuredTrial {
   readonly rankedOps?: readonly number[];
   /** The control just before the trial, or its median between the slices; absent: the machine has none. */
   readonly controlNs?: number | undefined;
+  /** Its later slices were faster than its earlier ones. */
+  readonly speedsUp?: boolean;
+  /** For an open loop: see jitter.ts. */
+  readonly jitterNs?: number | undefined;
   /** Codes of doubts; absent: none. */
   readonly warnings?: readonly string[];
   /** Share of that time in which all threads ran. */
@@ -62,6 +68,11 @@ export function together(trials: readonly MeasuredTrial[]): MeasuredTrial {
     overlap: sum(trials.map((one) => one.overlap * one.durationNs)) / durationNs,
     threads: first.threads.map((_, rank) => addedUp(trials.map((one) => one.threads[rank]))),
   };
+}
+
+/** `undefined` with fewer than 100 samples. */
+export function p99Of(samples: Int32Array): number | undefined {
+  return samples.length < 100 ? undefined : samples.toSorted()[Math.ceil(0.99 * samples.length) - 1];
 }
 
 function addedUp(parts: readonly ThreadTrial[]): ThreadTrial {

@@ -6,12 +6,13 @@ import type { AnySubject } from '../../contract.ts';
 import { KINDS } from '../../kernel/kinds.ts';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import { isOnNode } from '../../machine/pages.ts';
+import { FEWEST_BLOCKS } from '../../results/doubts.ts';
 import type { Cell, LabResult, Section, Subject, Trial } from '../../results/format/schema.ts';
 import { median } from '../../stats/median.ts';
 import type { Plan, PlannedCell } from '../plan/plan.ts';
 import { isObject } from '../subject-predicates.ts';
 import { codeHash } from './code-hash.ts';
-import type { MeasuredTrial } from './measured.ts';
+import { type MeasuredTrial, p99Of } from './measured.ts';
 import { countOutcomes } from './outcomes.ts';
 import type { CellRun } from './run.ts';
 import type { PairCosts } from './tour.ts';
@@ -75,8 +76,13 @@ function recordCell(run: CellRun, baseline: boolean): Cell {
       reason: run.reports.find((one) => !one.verified)?.reason ?? null,
     },
     metric: { ...spec.metric, ops: spec.operations },
-    warmup: { trials: run.warmupTrials, steady: run.steady },
-    trials: run.trials.map((trial, i) => recordTrial(cell, trial, i)),
+    warmup: {
+      trials: run.warmupTrials,
+      steady: isSteady(run),
+      ...(run.coldMs !== undefined && { coldMs: Math.round(run.coldMs) }),
+    },
+    ...(cell.hasExtraBlocks && { extraBlocks: true }),
+    trials: run.trials.map((trial, i) => recorded.get(trial) ?? recordTrial(cell, trial, i)),
     ...(run.tour ? { pairs: run.tour.pairs.filter(({ ns }) => ns.length > 0).map(pairRecord) } : {}),
     ...(spec.perSample === undefined ? latencyOf(samples, spec.isOpenLoop === true) : {}),
     ...outcomesOf(run),
@@ -85,6 +91,11 @@ function recordCell(run: CellRun, baseline: boolean): Cell {
     checks: { invariantsHeld: run.violations.size === 0, details: [...run.violations] },
     ...(run.error === null ? {} : { error: run.error }),
   };
+}
+
+/** Noise makes some trials speed up, but not three in four. */
+function isSteady({ steady, trials }: CellRun): boolean {
+  return steady && trials.filter(({ speedsUp }) => speedsUp).length < 0.75 * Math.max(FEWEST_BLOCKS, trials.length);
 }
 
 /** Per operation of all visits, the longest wait first. */
@@ -138,6 +149,9 @@ function pairRecord({ cpus: [a, b], ns }: PairCosts): NonNullable<Cell['pairs']>
   return { cpus: [a, b], ns: ns.map((one) => Math.round(one * 10) / 10) };
 }
 
+/** A run is recorded after every block, and sorting a trial's samples takes milliseconds. */
+const recorded = new WeakMap<MeasuredTrial, Trial>();
+
 function recordTrial(cell: PlannedCell, trial: MeasuredTrial, i: number): Trial {
   const samples = trial.threads.flatMap((thread) => [...thread.samples]).filter((ns) => ns >= 0); // as in the histogram
   const seen = countOutcomes(cell, trial.threads).filter(({ times }) => times > 0);
@@ -147,15 +161,19 @@ function recordTrial(cell: PlannedCell, trial: MeasuredTrial, i: number): Trial 
   const counting = new Set(trial.threads.filter(({ ops }) => ops > 0).map(({ role }) => role));
   const isContest = trial.threads.length > 1 && trial.threads.every(({ role }) => counting.has(role));
   const sampled = cell.scenario.spec.value === 'median-sample' && samples.length > 0;
-  return {
+  const p99Ns = cell.scenario.spec.perSample ? undefined : p99Of(Int32Array.from(samples));
+  const record: Trial = {
     i,
     block: trial.block,
+    ...(trial.visit === undefined ? {} : { visit: trial.visit }),
     pos: trial.pos,
     startNs: String(trial.startNs),
     durationNs: trial.durationNs,
     ops: trial.ops,
     ...(trial.slices === undefined ? {} : { slices: trial.slices }),
     ...(trial.controlNs === undefined ? {} : { controlNs: trial.controlNs }),
+    ...(trial.jitterNs === undefined ? {} : { jitterNs: trial.jitterNs }),
+    ...(p99Ns === undefined ? {} : { p99Ns }),
     ...(trial.value === undefined ? {} : { value: trial.value }),
     ...(sampled ? { value: median(samples) / (cell.scenario.spec.perSample?.(cell.params) ?? 1) } : {}),
     ...(figures || seen.length > 0 ? { figures: { ...figures, ...counts } } : {}),
@@ -175,6 +193,8 @@ function recordTrial(cell: PlannedCell, trial: MeasuredTrial, i: number): Trial 
     })),
     warnings: [...(trial.warnings ?? []), ...(figures === null ? ['stats/no-figures'] : [])],
   };
+  recorded.set(trial, record);
+  return record;
 }
 
 /** The scenario's own figures, but for those that JSON cannot hold. `null`: it threw, which must not cost the trial. */

@@ -1,24 +1,28 @@
-/** Measures a plan in shuffled blocks. Each block visits every benchmark case once, on fresh workers. */
+/** Measures a plan in shuffled blocks. Each block has every benchmark case once, and an extra block those of the headline. */
 import { Bench } from 'tinybench';
 import { maxParkedWorkers } from '../../machine/worker-memory.ts';
 import { median } from '../../stats/median.ts';
 import { createRandom, type Random } from '../../stats/random.ts';
 import { type CellSetup, type MeasuredCell, OpenCell } from '../harness/cell.ts';
-import { blockOrder, type Group, groupsOf } from '../plan/groups.ts';
+import { needsFreshWorkers } from '../harness/isolation.ts';
+import { blockOrder, extraGroups, type Group, groupsOf } from '../plan/groups.ts';
 import type { Plan, PlannedCell } from '../plan/plan.ts';
 import { blocksInTime, type Settings, slicesOf } from '../plan/settings.ts';
 import { drivenCell } from './driver.ts';
+import { Jitter } from './jitter.ts';
+import { KeptWorkers } from './kept-workers.ts';
 import { type MeasuredTrial, sumOfSlices } from './measured.ts';
 import { RoundTrip } from './round-trip.ts';
 import { Tour } from './tour.ts';
 import { type CellRun, isMeasurable, Visit, type VisitContext } from './visit.ts';
+import { speedsUp } from './warm-up.ts';
 
 export type { CellRun } from './visit.ts';
 
 export interface RunProgress {
-  /** Called before each block, when all threads of the last one have exited; the run goes on when it resolves. */
+  /** Called before each block, while no thread of the run works; the run goes on when it resolves. */
   block?(): Promise<void>;
-  /** Called before the workers of a case start. */
+  /** Called before a case is opened. */
   visit(done: number, total: number, cell: PlannedCell): void;
   trial(cell: PlannedCell, trial: MeasuredTrial): void;
 }
@@ -26,16 +30,17 @@ export interface RunProgress {
 export interface RunOptions {
   /** Opens a cell on the machine that runs the plan. Default: this one, with real threads. */
   readonly openCell?: ((setup: CellSetup) => MeasuredCell) | undefined;
+  /** Called between blocks, with all that is measured so far. */
+  readonly checkpoint?: ((runs: readonly CellRun[]) => void) | undefined;
 }
 
 /** What the groups of a run share. */
 interface RunContext extends VisitContext {
-  readonly cpus: number;
   readonly progress: RunProgress;
   readonly random: Random;
   readonly control: RoundTrip | null;
-  /** The exit of the previous group's threads, which overlaps with the start of the next one's. */
-  closing: Promise<unknown>;
+  readonly jitter: Jitter | null;
+  readonly workers: KeptWorkers;
 }
 
 /**
@@ -51,7 +56,7 @@ export async function runPlan(
   seed: number,
   progress: RunProgress,
   signal: AbortSignal,
-  { openCell }: RunOptions = {},
+  { openCell, checkpoint }: RunOptions = {},
 ): Promise<CellRun[]> {
   const random = createRandom(seed);
   const runs = new Map(
@@ -59,65 +64,76 @@ export async function runPlan(
   );
   const controlKernel = plan.control && kernels.get(plan.control.id);
   const control = plan.control && controlKernel ? new RoundTrip(plan.control, controlKernel) : null;
-  const closing = Promise.resolve();
+  const jitter = openCell ? null : new Jitter();
+  const workers = new KeptWorkers();
   const firstSeed = createRandom(seed).below(2 ** 24); // the runs of a series have consecutive seeds, and must not share trials
   const context: RunContext = {
     settings,
     kernels,
     signal,
-    openCell: (setup, driver, block) =>
-      openCell?.(setup) ?? (driver ? drivenCell(driver, setup, firstSeed + block) : new OpenCell(setup)),
-    cpus: plan.cpus,
+    openCell(setup, { scenario: { driver }, subject, megabytes }, block) {
+      if (openCell) return openCell(setup);
+      if (driver) return drivenCell(driver, setup, firstSeed + block);
+      return new OpenCell({ ...setup, pool: needsFreshWorkers(subject, megabytes) ? undefined : workers.pool });
+    },
     progress,
     random,
     control,
-    closing,
+    jitter,
+    workers,
+    parked: workers.parked,
   };
-  const groups = groupsOf(plan, settings.sliceMs === undefined ? null : maxParkedWorkers());
-  const count = plan.cells.length;
-  let ownMs = 0; // without the turns of other runs
-  for (let block = 0, blocks = settings.blocks; block < blocks && !signal.aborted; block++) {
-    if (progress.block) await context.closing.then(() => progress.block?.());
-    const startMs = performance.now();
-    let pos = 0;
-    for (const group of blockOrder(groups, random)) {
-      const visits: Visit[] = [];
-      for (const cell of random.shuffled(group.cells)) {
-        if (!signal.aborted) progress.visit(block * count + pos, blocks * count, cell);
-        visits.push(new Visit(runs.get(cell) as CellRun, block, pos++, context));
+  const { extraBlocks = 0, blocksPerVisit = 1 } = settings;
+  const usual = groupsOf(plan, settings.sliceMs === undefined ? null : maxParkedWorkers());
+  // Shuffled among the other groups, extra blocks sample the whole run.
+  const groups = [...usual, ...extraGroups(usual, extraBlocks)];
+  const count = groups.flat().flatMap(({ cells }) => cells).length;
+  const blocksMs: number[] = []; // without the turns of other runs
+  try {
+    for (let block = 0, blocks = settings.blocks; block < blocks && !signal.aborted; block++) {
+      if (block % blocksPerVisit === 0) await workers.endVisits();
+      if (block > 0) checkpoint?.([...runs.values()]);
+      await progress.block?.();
+      const startMs = performance.now();
+      let pos = 0;
+      for (const group of blockOrder(groups, random)) {
+        const number = block * (1 + extraBlocks) + (group.extraBlock ?? 0);
+        const visits: Visit[] = [];
+        for (const cell of random.shuffled(group.cells)) {
+          if (!signal.aborted) progress.visit(block * count + pos, blocks * count, cell);
+          visits.push(new Visit(runs.get(cell) as CellRun, number, pos++, context));
+        }
+        await measureGroup(
+          visits.filter(({ run }) => isMeasurable(run) && block < (run.cell.singleShot?.maxBlocks ?? blocks)),
+          group,
+          context,
+        );
       }
-      await measureGroup(
-        visits.filter(({ run }) => isMeasurable(run) && block < (run.cell.singleShot?.maxBlocks ?? blocks)),
-        group,
-        context,
-      );
+      blocksMs.push(performance.now() - startMs);
+      blocks = blocksInTime(settings, blocksMs);
     }
-    ownMs += performance.now() - startMs;
-    blocks = blocksInTime(settings, ownMs / (block + 1));
+  } finally {
+    await Promise.all([workers.pool.destroy(), control?.close(), jitter?.close()]);
   }
-  await Promise.all([context.closing, control?.close()]);
   return [...runs.values()];
 }
 
 function emptyRun(cell: PlannedCell, tour: Tour | null): CellRun {
-  const counts = { warmupTrials: 0, measuredMs: 0 };
+  const counts = { visits: 0, warmupTrials: 0, measuredMs: 0 };
   return { cell, tour, trials: [], reports: [], violations: new Set(), ...counts, steady: true, error: null };
 }
 
-/** Above this, a case waits until the memory of the previous one may be collected. */
-const LARGE_MB = 64;
-
-async function measureGroup(visits: readonly Visit[], { isSliced }: Group, context: RunContext): Promise<void> {
+async function measureGroup(visits: readonly Visit[], group: Group, context: RunContext): Promise<void> {
   const { settings, progress, signal } = context;
   if (visits.length === 0 || signal.aborted) return;
-  if (visits.length > 1 || visits[0].run.cell.megabytes > LARGE_MB) await context.closing;
-  await start(visits, context);
+  await context.workers.prepare(group.cells);
+  for (const visit of visits) if (!signal.aborted) await visit.start();
   // In rounds, so that V8 compiles the code of one case in the background while the others warm up.
   while (!signal.aborted && visits.some(({ isWarm }) => !isWarm)) for (const visit of visits) await visit.warmUp();
   // tinybench drives the trials; each reports its own duration. It sorts its samples, so ours are kept in measured order.
   const bench = new Bench({ time: 0, iterations: settings.trialsPerVisit, warmup: false, throws: true });
   bench.add(visits[0].run.cell.id, async () => {
-    const trials = signal.aborted ? [] : await (isSliced ? slicedTrials : longTrials)(visits, context);
+    const trials = signal.aborted ? [] : await (group.isSliced ? slicedTrials : longTrials)(visits, context);
     for (const [{ run }, trial] of trials) {
       run.trials.push(trial);
       progress.trial(run.cell, trial);
@@ -125,28 +141,33 @@ async function measureGroup(visits: readonly Visit[], { isSliced }: Group, conte
     return { overriddenDuration: trials.reduce((ms, [, { durationNs }]) => ms + durationNs / 1e6, 0) };
   });
   await bench.run();
-  context.closing = Promise.all([context.closing, ...visits.map((visit) => visit.close())]);
-}
-
-/** Keeps the CPUs busy, but no busier: the timeouts of a case grow with the time that its threads take to start. */
-async function start(visits: readonly Visit[], { cpus, closing, signal }: RunContext): Promise<void> {
-  const waiting = [...visits];
-  const largest = Math.max(...visits.map(({ run }) => run.cell.threads));
-  const lane = async (): Promise<void> => {
-    for (let next = waiting.shift(); next && !signal.aborted; next = waiting.shift()) await next.start(closing);
-  };
-  await Promise.all(Array.from({ length: 1 + Math.ceil(cpus / largest) }, lane));
+  for (const visit of visits) await visit.end();
+  await measureGroup(
+    visits.flatMap((visit) => visit.retry() ?? []),
+    group,
+    context,
+  );
 }
 
 type Trials = (readonly [Visit, MeasuredTrial])[];
 
-async function longTrials(visits: readonly Visit[], { control, signal }: RunContext): Promise<Trials> {
+/** The jitter is measured before every n-th trial of an open loop. */
+const JITTER_TRIALS = 8;
+
+async function longTrials(
+  visits: readonly Visit[],
+  { settings, control, jitter, signal }: RunContext,
+): Promise<Trials> {
   const trials: Trials = [];
+  let openLoops = 0;
   for (const visit of visits) {
     if (signal.aborted) break;
+    const { scenario, placement } = visit.run.cell;
+    const isDue = scenario.spec.isOpenLoop && openLoops++ % JITTER_TRIALS === 0;
+    const jitterNs = isDue ? await jitter?.measure(placement.cpus, settings.trialMs) : undefined;
     const controlNs = await control?.measure(); // here, the threads of all cases are parked
     const trial = await visit.longTrial();
-    if (trial) trials.push([visit, { ...trial, controlNs }]);
+    if (trial) trials.push([visit, { ...trial, controlNs, jitterNs }]);
   }
   return trials;
 }
@@ -172,6 +193,6 @@ async function slicedTrials(
   }
   const controlNs = controls.length > 0 ? median(controls) : undefined;
   return [...slices]
-    .filter(([{ run }, own]) => isMeasurable(run) && 2 * own.length >= rounds) // a fragment must not count as a block
-    .map(([visit, own]) => [visit, { ...sumOfSlices(own), controlNs }]);
+    .filter(([{ run, isLost }, own]) => isMeasurable(run) && !isLost && 2 * own.length >= rounds) // a fragment must not count as a block
+    .map(([visit, own]) => [visit, { ...sumOfSlices(own), controlNs, speedsUp: speedsUp(own) }]);
 }

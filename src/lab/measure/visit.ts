@@ -1,14 +1,20 @@
-/** One benchmark case in one block: its fresh workers, from the warm-up until they exit. */
+/** One benchmark case in one block: it opens a visit, with its own memory and compiled code, or resumes a parked one. */
 import { isOnNode } from '../../machine/pages.ts';
-import { CannotMeasure, type CellSetup, type LineWaits, type MeasuredCell, type ThreadTrial } from '../harness/cell.ts';
+import {
+  CannotMeasure,
+  type CellSetup,
+  type LineWaits,
+  type MeasuredCell,
+  type ThreadTrial,
+  WorkersLost,
+} from '../harness/cell.ts';
 import type { ThreadReport } from '../harness/task.ts';
 import type { PlannedCell } from '../plan/plan.ts';
-import { FEWEST_WARMUP_TRIALS, type Settings, STEADY, sleptMs, stopsOf } from '../plan/settings.ts';
-import { isObject } from '../subject-predicates.ts';
-import type { Driver } from './driver.ts';
+import { isLasting, type Settings, stopsOf, type WarmupPlan, warmupPlan } from '../plan/settings.ts';
 import { type MeasuredTrial, measured } from './measured.ts';
 import { countOutcomes, forbiddenSeen } from './outcomes.ts';
 import { type Tour, tourPass } from './tour.ts';
+import { costOf, Warmup } from './warm-up.ts';
 
 /** Everything that the run learnt about one cell. */
 export interface CellRun {
@@ -19,9 +25,14 @@ export interface CellRun {
   readonly tour: Tour | null;
   /** Invariants that did not hold, a sentence each. */
   readonly violations: Set<string>;
+  /** How often it was opened. */
+  visits: number;
   warmupTrials: number;
   /** Milliseconds of trials and warm-up, all visits together. */
   measuredMs: number;
+  /** How long its code was slow in the pilot; absent before that. */
+  coldMs?: number;
+  /** The pilot ended at a steady speed. */
   steady: boolean;
   /** Of the last trial of each visit, if the machine can tell, with the operations of those trials. */
   lines?: { readonly ops: number; readonly waits: readonly LineWaits[] };
@@ -40,18 +51,12 @@ export interface VisitContext {
   readonly settings: Settings;
   readonly kernels: ReadonlyMap<string, WebAssembly.Module>;
   readonly signal: AbortSignal;
-  openCell(setup: CellSetup, driver: Driver | undefined, block: number): MeasuredCell;
+  /** The visits that stay open for another block. */
+  readonly parked: Map<PlannedCell, MeasuredCell>;
+  openCell(setup: CellSetup, cell: PlannedCell, block: number): MeasuredCell;
 }
 
-/** Threads that outnumber the CPUs may take long to stop: their warm-up ends after this many times its usual length. */
-const WARMUP_STRETCH = 4;
-
-/**
- * An object of the library is many functions and a WebAssembly kernel, which V8 optimizes by their number of calls. After the usual
- * warm-up alone, a mutex() that is acquired every 1.2 µs reads 20 % too slow.
- */
-const OBJECT_WARMUP_OPS = 200_000;
-const MAX_OBJECT_WARMUP_MS = 200;
+const FIRST_TRIAL_MS = 2;
 
 /** No method throws: a failure ends this case, is noted in its run, and the others go on. */
 export class Visit {
@@ -60,7 +65,12 @@ export class Visit {
   readonly #block: number;
   readonly #pos: number;
   #open: MeasuredCell | null = null;
-  readonly #warmup = { trials: 0, ms: 0, ops: 0, rate: 0, isOver: false };
+  readonly #isLasting: boolean;
+  readonly #plan: WarmupPlan;
+  /** `null`: it is over, or the case needs none. */
+  #warmup: Warmup | null;
+  /** Another case has failed on its workers. */
+  isLost = false;
 
   constructor(run: CellRun, block: number, pos: number, context: VisitContext) {
     this.run = run;
@@ -68,11 +78,30 @@ export class Visit {
     this.#pos = pos;
     this.#context = context;
     const { scenario, singleShot } = run.cell;
-    this.#warmup.isOver = context.settings.mostWarmupTrials === 0 || (scenario.driver ?? singleShot) !== undefined;
+    this.#isLasting = isLasting(context.settings, run.cell);
+    this.#plan = warmupPlan(context.settings, run.cell);
+    const needsNone = context.settings.mostWarmupTrials === 0 || (scenario.driver ?? singleShot) !== undefined;
+    this.#warmup = needsNone ? null : new Warmup(this.#plan, run.coldMs);
   }
 
-  /** Starts the workers and runs the first warm-up trial, after which they are parked. */
-  async start(before: Promise<unknown>): Promise<void> {
+  /** Its replacement, if it was lost before its first trial. */
+  retry(): Visit | null {
+    const isDue = this.isLost && this.run.trials.at(-1)?.block !== this.#block;
+    return isDue ? new Visit(this.run, this.#block, this.#pos, this.#context) : null;
+  }
+
+  /** Runs the case once, which loads its code or, if it was parked, refills the caches. */
+  async start(): Promise<void> {
+    const { settings, parked } = this.#context;
+    const needsTrial = this.#warmup !== null;
+    this.#open = parked.get(this.run.cell) ?? null;
+    if (parked.delete(this.run.cell)) this.#warmup = null;
+    else await this.#openCell();
+    if (needsTrial && (await this.measure(Math.min(FIRST_TRIAL_MS, settings.warmupTrialMs)))) this.run.warmupTrials++;
+  }
+
+  async #openCell(): Promise<void> {
+    this.run.visits++;
     const { settings, kernels, openCell } = this.#context;
     const { id, subject, scenario, params, placement, nodes, memory, tour } = this.run.cell;
     const cpus = tour ? tour[0] : placement.cpus;
@@ -80,36 +109,34 @@ export class Visit {
     const kernel = kernels.get(id) ?? null;
     await this.#guarded(async () => {
       const setup = { subject, scenario, params, cpus, nodes, memory, memoryCpu: memory?.cpu, moves, kernel };
-      this.#open = openCell(setup, scenario.driver, this.#block);
-      await before;
+      this.#open = openCell(setup, this.run.cell, this.#block);
     });
-    await this.warmUp();
   }
 
   get isWarm(): boolean {
-    return this.#warmup.isOver || this.#open === null;
+    return this.#warmup === null || this.#open === null;
   }
 
   /** One warm-up trial, if more are needed. */
   async warmUp(): Promise<void> {
-    if (this.isWarm) return;
-    const { warmupTrialMs, fewestWarmupTrials, mostWarmupTrials } = this.#context.settings;
+    const { run } = this;
     const warmup = this.#warmup;
+    if (warmup === null) return;
+    const { scenario, params } = run.cell;
+    const early = warmup.isEarly && scenario.spec.warmupParams?.(params);
+    if (early) this.#open?.setParams?.({ ...params, ...early });
     const startMs = performance.now();
-    const trial = await this.measure(warmupTrialMs);
+    const trial = await this.measure(this.#plan.trialMs);
+    if (early) this.#open?.setParams?.(params);
     if (trial === null) return;
-    this.run.warmupTrials++;
-    if (warmup.trials++ > 0) warmup.ms += performance.now() - startMs; // the first includes the workers' start
-    const fewest = fewestWarmupTrials ?? FEWEST_WARMUP_TRIALS[this.run.cell.backend];
-    const rate = trial.ops / trial.durationNs;
-    const isSteady = warmup.trials >= fewest && Math.abs(rate - warmup.rate) <= STEADY * warmup.rate;
-    warmup.rate = rate;
-    warmup.ops += trial.ops;
-    const maxMs = WARMUP_STRETCH * fewest * sleptMs(this.#context.settings, warmupTrialMs);
-    warmup.isOver = isSteady || warmup.trials >= mostWarmupTrials || warmup.ms >= maxMs;
-    if (warmup.isOver && !isSteady) this.run.steady = false;
-    if (warmup.isOver && warmup.ops < OBJECT_WARMUP_OPS && isObject(this.run.cell.subject.spec))
-      await this.measure(Math.min(MAX_OBJECT_WARMUP_MS, Math.ceil((OBJECT_WARMUP_OPS - warmup.ops) / rate / 1e6)));
+    run.warmupTrials++;
+    const ms = Math.max(this.#plan.trialMs, performance.now() - startMs);
+    warmup.add(ms, costOf(trial, scenario.spec.value === 'median-sample'));
+    if (!warmup.isOver) return;
+    this.#warmup = null;
+    if (run.coldMs !== undefined) return;
+    run.coldMs = warmup.coldMs;
+    run.steady = !warmup.isSpeedingUp;
   }
 
   /** Runs the workers for so long; `null`: the case has failed. */
@@ -127,8 +154,8 @@ export class Visit {
     );
   }
 
-  /** The case's pinning and memory are those of its worst visit. */
-  async close(): Promise<void> {
+  /** Parks or closes the visit. The case's pinning and memory are those of its worst one. */
+  async end(): Promise<void> {
     const { run } = this;
     const open = this.#open;
     this.#open = null;
@@ -139,11 +166,13 @@ export class Visit {
       const last = run.trials.findLast(({ block }) => block === this.#block);
       if (waits && last)
         run.lines = { ops: (run.lines?.ops ?? 0) + last.ops, waits: [...(run.lines?.waits ?? []), ...waits] };
-      const reports = (await open.close()).filter((report) => report !== null);
+      const parking = isMeasurable(run) && this.#isLasting ? await open.report?.() : undefined;
+      if (parking) this.#context.parked.set(run.cell, open);
+      const reports = (parking ?? (await open.close())).filter((report) => report !== null);
       if (reports.length < open.threads) run.error ??= 'A thread did not exit and was terminated.';
       else run.reports = reports.map((report, rank) => worseReport(run.cell, run.reports[rank] ?? report, report));
     } catch (error) {
-      run.error ??= (error as Error).message;
+      if (!(error instanceof WorkersLost)) run.error ??= (error as Error).message;
     }
   }
 
@@ -155,16 +184,17 @@ export class Visit {
     const violations = scenario.spec.violations(threads, params, subject.spec);
     for (const violation of [...violations, ...forbiddenSeen(countOutcomes(run.cell, threads))])
       run.violations.add(violation);
-    return trial;
+    return this.#isLasting ? { ...trial, visit: run.visits - 1 } : trial;
   }
 
   async #guarded<T>(step: () => Promise<T>): Promise<T | null> {
     try {
       return await step();
     } catch (error) {
-      if (error instanceof CannotMeasure) this.run.refused = error.message;
+      if (error instanceof WorkersLost) this.isLost = true;
+      else if (error instanceof CannotMeasure) this.run.refused = error.message;
       else this.run.error = (error as Error).message;
-      await this.close(); // at once: a thread that hangs would disturb the other cases
+      await this.end(); // at once: a thread that hangs would disturb the other cases
       return null;
     }
   }

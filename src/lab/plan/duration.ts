@@ -1,9 +1,9 @@
-/** How long a run on real hardware will take. Half of it goes into starting and warming up workers, at this machine's speed. */
+/** How long a run on real hardware will take. Half of it goes into loading and warming up code, at this machine's speed. */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { median } from '../../stats/median.ts';
 import type { Plan } from './plan.ts';
-import { blockMs, blocksInTime, type Settings } from './settings.ts';
+import { blocksInTime, blocksMs, type Settings, sum } from './settings.ts';
 
 /** What `startTwoWorkersMs` takes on the machine for which the costs in settings.ts hold. */
 const REFERENCE_MS = 20;
@@ -15,8 +15,10 @@ const REPORT_MS_PER_CASE = 15;
 
 /** In seconds. @param slowdown - from `measureSlowdown`. */
 export function durationS({ cells, cpus }: Pick<Plan, 'cells' | 'cpus'>, settings: Settings, slowdown: number): number {
-  const ms = blockMs(settings, cells, cpus, slowdown);
-  return (slowdown * (START_MS + REPORT_MS_PER_CASE * cells.length) + blocksInTime(settings, ms) * ms) / 1000;
+  const ms = blocksMs({ ...settings, blocks: settings.timed?.maxBlocks ?? settings.blocks }, cells, cpus, slowdown);
+  return (
+    (slowdown * (START_MS + REPORT_MS_PER_CASE * cells.length) + sum(ms.slice(0, blocksInTime(settings, ms)))) / 1000
+  );
 }
 
 let measured: Promise<number> | undefined;

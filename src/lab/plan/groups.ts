@@ -1,16 +1,18 @@
 /** Which benchmark cases are measured together, and which of them in alternating slices. */
 import type { Random } from '../../stats/random.ts';
+import { needsFreshWorkers, workerNames } from '../harness/isolation.ts';
+import { isObject } from '../subject-predicates.ts';
 import type { Plan, PlannedCell } from './plan.ts';
+import { MAX_GROUPED_MIB } from './settings.ts';
 
-/** Cases whose workers exist at the same time. */
+/** Cases that are open at the same time. */
 export interface Group {
   readonly cells: readonly PlannedCell[];
   /** Each trial is the sum of short slices. Otherwise the cases run their trials one right after the other. */
   readonly isSliced: boolean;
+  /** Which extra block it belongs to, from 1; absent: the block of all cases. */
+  readonly extraBlock?: number;
 }
-
-/** The other cases of a group would evict more than this from the caches. */
-const MAX_GROUPED_MIB = 0.25;
 
 /** V8 reserves up to 10 GiB of addresses for the memory of each case. */
 const MAX_CASES = 48;
@@ -38,6 +40,15 @@ export function groupsOf({ sections }: Pick<Plan, 'sections'>, maxWorkers: numbe
       ...cells.filter(isAlone).map((cell) => ({ cells: [cell], isSliced: false })),
     ];
   });
+}
+
+/** The groups of so many extra blocks, which have only the cases that ask for them. */
+export function extraGroups(groups: readonly (readonly Group[])[], blocks: number): Group[][] {
+  const own = groups
+    .flat()
+    .map(({ cells, isSliced }) => ({ cells: cells.filter(({ hasExtraBlocks }) => hasExtraBlocks), isSliced }))
+    .filter(({ cells }) => cells.length > 0);
+  return Array.from({ length: blocks }, (_, at) => own.map((group) => ({ ...group, extraBlock: at + 1 })));
 }
 
 /** A random order in which the groups that are compared with each other stay adjacent. */
@@ -73,7 +84,23 @@ function split(cells: readonly PlannedCell[], maxWorkers: number): PlannedCell[]
   return parts;
 }
 
-/** A scenario with one role may start a pool of `params.threads` workers itself. */
-export function workersOf(cells: readonly Pick<PlannedCell, 'threads' | 'params'>[]): number {
-  return cells.reduce((sum, { threads, params }) => sum + Math.max(threads, params.threads ?? 1), 0);
+/** The names of the kept workers that these cases run on. */
+export function keptWorkersOf(cells: readonly PlannedCell[]): Set<string> {
+  const kept = cells.filter(({ subject, megabytes }) => !needsFreshWorkers(subject, megabytes));
+  return new Set(
+    kept.flatMap(({ subject, placement, tour }) => workerNames(subject, tour?.[0] ?? placement.cpus, tour !== null)),
+  );
+}
+
+/** The memory of a module instance in a kept worker, as a share of a worker's. An object loads the whole library. */
+const INSTANCE_WORKERS = { object: 0.3, other: 0.03 };
+
+/** What these cases take when they are open together, in workers. */
+export function workersOf(cells: readonly PlannedCell[]): number {
+  const own = cells.map(({ subject, megabytes, threads, params }) =>
+    needsFreshWorkers(subject, megabytes)
+      ? Math.max(threads, params.threads ?? 1) // a scenario with one role may start a pool itself
+      : threads * INSTANCE_WORKERS[isObject(subject.spec) ? 'object' : 'other'],
+  );
+  return own.reduce((sum, workers) => sum + workers, keptWorkersOf(cells).size);
 }

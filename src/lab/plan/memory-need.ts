@@ -3,10 +3,10 @@ import type { Registry } from '../../kernel/registry.ts';
 import type { MemoryNeed, MemoryNeeds } from '../../machine/doctor/examination.ts';
 import { usualPin } from '../../machine/pin.ts';
 import type { Topology } from '../../machine/types.ts';
-import { WORKER_MIB } from '../../machine/worker-memory.ts';
+import { KEPT_HEAP_MIB, WORKER_MIB } from '../../machine/worker-memory.ts';
 import type { Effort, LabSpec } from '../spec.ts';
 import type { Choice } from './choice.ts';
-import { groupsOf, workersOf } from './groups.ts';
+import { groupsOf, keptWorkersOf, workersOf } from './groups.ts';
 import { type Plan, planRun } from './plan.ts';
 
 /** The main thread with the algorithms, their compiled kernels, the trials and the report; and the control's workers. */
@@ -14,14 +14,17 @@ const PROCESS_MIB = 300;
 /** The shared memory of earlier cases stays until the garbage collector finds it. */
 const LIVE_BUFFERS = 3;
 
-/** The peak of a run, in MiB. A case that is measured alone starts its workers while those of the previous group exit. */
+/** The peak of a run, in MiB: its largest group, beside what the kept workers hold of earlier ones. */
 function peakMiB(plan: Plan, maxParked: number): number {
-  const groups = groupsOf(plan, maxParked).flat();
-  const [largest, ...others] = groups.map(({ cells }) => cells).sort((a, b) => workersOf(b) - workersOf(a));
-  if (!largest) return PROCESS_MIB;
-  const overlapping = others.find((cells) => cells.length === 1 || largest.length === 1) ?? [];
-  const buffer = Math.max(...plan.cells.map(({ megabytes }) => megabytes));
-  return Math.ceil(PROCESS_MIB + WORKER_MIB * workersOf([...largest, ...overlapping]) + LIVE_BUFFERS * buffer);
+  const largest = Math.max(
+    0,
+    ...groupsOf(plan, maxParked)
+      .flat()
+      .map(({ cells }) => workersOf(cells)),
+  );
+  const kept = Math.min(KEPT_HEAP_MIB * keptWorkersOf(plan.cells).size, WORKER_MIB * maxParked);
+  const buffer = Math.max(0, ...plan.cells.map(({ megabytes }) => megabytes));
+  return Math.ceil(PROCESS_MIB + WORKER_MIB * largest + kept + LIVE_BUFFERS * buffer);
 }
 
 /** The lab that needs the most in a default run, and in a thorough one. */

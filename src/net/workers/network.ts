@@ -15,6 +15,7 @@ import { requestFullSpeed } from '../../machine/full-speed.ts';
 import { usualPin } from '../../machine/pin.ts';
 import { place } from '../../machine/placement.ts';
 import { readTopology } from '../../machine/topology.ts';
+import { LIBC_FLAG } from '../../machine/worker-libc.ts';
 import { checkFaults, type Fault, healed } from '../faults.ts';
 import { noRequest } from '../network.ts';
 import { frozenCopy } from '../plain.ts';
@@ -178,7 +179,7 @@ export class ThreadNetwork<State = unknown, Message extends Body = Body> {
         workerData,
         transferList,
         resourceLimits,
-        execArgv: permissionFlags(),
+        execArgv: [...permissionFlags(), LIBC_FLAG],
         env: {},
       });
       this.#threads.set(self, this.#watch(self, worker, bells[nth]));

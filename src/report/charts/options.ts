@@ -9,6 +9,14 @@ export function chartOptions(x: Json, y: Json, annotations: Json, legend: boolea
 
 /** A vertical line at `x` with a caption at its foot. */
 export function verticalLine(x: number, caption: string | readonly string[] = ''): Json {
+  return dashedLine({ xMin: x, xMax: x }, caption);
+}
+
+export function horizontalLine(y: number, caption: string): Json {
+  return dashedLine({ yMin: y, yMax: y }, caption);
+}
+
+function dashedLine(ends: Json, caption: string | readonly string[]): Json {
   const label = {
     display: true,
     content: caption,
@@ -18,7 +26,7 @@ export function verticalLine(x: number, caption: string | readonly string[] = ''
     font: { size: 11, weight: 'normal' },
     padding: 2,
   };
-  const line = { type: 'line', xMin: x, xMax: x, borderColor: 'var(--muted)', borderWidth: 1, borderDash: [4, 3] };
+  const line = { type: 'line', ...ends, borderColor: 'var(--muted)', borderWidth: 1, borderDash: [4, 3] };
   return { ...line, drawTime: 'beforeDatasetsDraw', ...(caption.length > 0 && { label }) };
 }
 

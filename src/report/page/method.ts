@@ -55,7 +55,7 @@ function renderMeasurement(record: LabResult): Html {
   const controlText = controls.map(({ name, value, unit }) => `${name}: ${controlFigure(value, unit)}`).join('; ');
   return html`
 <ul class="plain">
-<li>The cases were measured in ${config.params.keepsThreads ? 'threads that lasted for the whole run' : 'worker threads of their own'}${simulated > 0 && `, except ${simulated} that ran in virtual time on a simulated network`}. The order was ${config.order.replaceAll('-', ' ')}: the cases take turns, so that drift affects all of them alike.</li>
+<li>The cases were measured in ${threadsText(record)}${simulated > 0 && `, except ${simulated} that ran in virtual time on a simulated network`}. The order was ${config.order.replaceAll('-', ' ')}: the cases take turns, so that drift affects all of them alike.</li>
 <li>${warmupText(measured)}</li>
 <li>${verified} of ${counted(cells.length, 'case')} ran on CPUs that were confirmed after pinning.</li>
 ${isVerified && html`<li>${VERIFICATION}</li>`}
@@ -107,6 +107,12 @@ function trialValueText(cells: readonly Cell[]): string {
   if (medians === 0) return `A trial’s time per operation is ${quotient}.`;
   const others = medians < cells.length ? ` In the others it is ${quotient}.` : '';
   return `In ${medians} of ${counted(cells.length, 'case')} with trials, a trial’s time per operation is the median of its samples, which ignores rare slow ones. A sample times one operation or averages several.${others}`;
+}
+
+function threadsText({ config }: LabResult): string {
+  if (config.method !== undefined)
+    return 'worker threads, with new memory and newly compiled code for each visit. Where a visit lasted several blocks, the intervals of values and speedups allow for differences between visits';
+  return config.params.keepsThreads ? 'threads that lasted for the whole run' : 'worker threads of their own';
 }
 
 function warmupText(cells: readonly Cell[]): string {

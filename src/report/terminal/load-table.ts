@@ -3,12 +3,13 @@ import { styleText } from 'node:util';
 import { duration } from '../../io/quantity.ts';
 import { table } from '../../io/table.ts';
 import { printable, wrapWidth } from '../../io/text-width.ts';
-import { cpuText, type LoadPoint, loadPoints, OFFERED_LOAD } from '../../results/load.ts';
+import { cpuText, floorNote, type LoadPoint, loadPoints, OFFERED_LOAD, p99Text } from '../../results/load.ts';
 import { paramText } from '../../results/param-text.ts';
 import type { SectionSummary } from '../../results/summary.ts';
 
 const INDENT = '  ';
-const NOTE = 'latency from the time when an item was due; CPU use of the consumer';
+const NOTE =
+  'latency from the time when an item was due; p99 of the median and the worst trial; CPU use of the consumer';
 
 export function renderLoadTable(
   summary: SectionSummary,
@@ -23,18 +24,21 @@ export function renderLoadTable(
       ? [[INDENT + name], ...curve.map((point) => line(INDENT + paramText(x, point.row.x ?? 0), point))]
       : curve.map((point) => line(name, point)),
   );
-  const body = table([['', 'p50', 'p99', 'CPU'], ...lines], { columns });
+  const body = table([['', 'p50', 'p99', 'worst', 'CPU'], ...lines], { columns });
   const paint = (style: 'bold' | 'dim', text: string): string =>
     colour ? styleText(style, text, { validateStream: false }) : text;
   const indented = (text: string): string[] =>
     wrapWidth(printable(text), Math.max(10, columns - INDENT.length)).map((part) => INDENT + part);
   const title = wrapWidth(printable(section.title), columns).map((text) => paint('bold', text));
   const failures = rows.flatMap(({ label, failure }) => (failure === null ? [] : indented(`${label}: ${failure}`)));
-  return [...title, ...body, ...failures, ...indented(NOTE).map((text) => paint('dim', text))].join('\n');
+  const notes = [NOTE, floorNote(points)].filter(Boolean).flatMap(indented);
+  return [...title, ...body, ...failures, ...notes.map((text) => paint('dim', text))].join('\n');
 }
 
 function line(name: string, point: LoadPoint): string[] {
-  const { isSaturated, p50Ns, p99Ns } = point;
-  const latencies = isSaturated ? ['saturated', '–'] : [duration(p50Ns), p99Ns === null ? '–' : duration(p99Ns)];
+  const { isSaturated, p50Ns, p99RangeNs } = point;
+  const latencies = isSaturated
+    ? ['saturated', '–', '–']
+    : [duration(p50Ns), p99Text(point), p99RangeNs ? duration(p99RangeNs[1]) : '–'];
   return [INDENT + name, ...latencies, cpuText(point)];
 }

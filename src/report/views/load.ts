@@ -10,13 +10,14 @@ import {
   loadPoints,
   MIN_DELIVERED_SHARE,
   OFFERED_LOAD,
+  p99Text,
 } from '../../results/load.ts';
 import { exactDuration, paramValue, paramWords } from '../../results/param-text.ts';
 import { lineStyle, MIN_CURVE_POINTS } from '../../results/series.ts';
 import { seriesColour } from '../../results/series-style.ts';
-import { medianFigure } from '../../results/trial-figure.ts';
+import { BY_MACHINE } from '../../results/tail.ts';
 import { costAxis, logAxis, sweptPosition } from '../charts/axis.ts';
-import { band, chartOptions } from '../charts/options.ts';
+import { band, chartOptions, horizontalLine, verticalLine } from '../charts/options.ts';
 import { dotRows } from '../charts/row-chart.ts';
 import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
 
@@ -34,6 +35,8 @@ const P50: Panel = { scale: 'y', title: 'p50', value: ({ p50Ns }) => p50Ns, text
 const P99: Panel = { scale: 'yTail', title: 'p99', value: ({ p99Ns }) => p99Ns, text: duration };
 const CPU: Panel = { scale: 'yCpu', title: 'CPU use', value: ({ cpuShare }) => cpuShare, text: percent };
 
+const FLOOR = 'jitter';
+
 /** All series run in JavaScript, so the shape is free to tell them apart. */
 const SHAPES = ['circle', 'triangle', 'rect', 'rectRot', 'crossRot'];
 
@@ -49,13 +52,21 @@ export default {
     const sustained = points.filter(({ isSaturated }) => !isSaturated);
     const isCurve = xs.length >= MIN_CURVE_POINTS;
     const chart = sustained.length === 0 ? null : isCurve ? curves(sustained, xs, section) : rows(points, section);
-    return { sentence: caption(sustained.length < points.length), chart, table: table(points, section) };
+    return {
+      sentence: caption(sustained.length < points.length, points[0].floorNs),
+      chart,
+      table: table(points, section),
+    };
   },
 } satisfies View;
 
-function caption(hasSaturated: boolean): string {
+function caption(hasSaturated: boolean, floorNs: number | null): string {
+  const floor =
+    floorNs === null
+      ? ''
+      : ` The dashed line is the p99 of threads that only read the clock, ${duration(floorNs)}. A p99 with a hollow point, or a * in the table, is ${BY_MACHINE}, and ranks no queue.`;
   const saturated = ` A case whose median trial delivers less than ${percent(MIN_DELIVERED_SHARE)} of its load is saturated and has no point: its latency grows for as long as the load lasts, so its time under “All measurements” depends on the length of a trial.`;
-  return `Latency runs from the time when an item was due until the consumer is done with it, and includes up to 2 clock reads. The p99 covers all trials, so a few interruptions by the system, the JIT compiler or the garbage collector can decide it. CPU use is the consumer’s.${hasSaturated ? saturated : ''}`;
+  return `Latency runs from the time when an item was due until the consumer is done with it, and includes up to 2 clock reads. The chart has the p99 of the median trial, since a few stalls can decide that of all trials.${floor} CPU use is the consumer’s.${hasSaturated ? saturated : ''}`;
 }
 
 function curves(points: readonly LoadPoint[], xs: readonly number[], section: Section): ChartSpec {
@@ -68,6 +79,7 @@ function curves(points: readonly LoadPoint[], xs: readonly number[], section: Se
       borderWidth: 1.75,
       yAxisID: panel.scale,
       legend: panel === P50,
+      ...(panel === P99 && hollow(line, seriesColour(at))),
       data: line.flatMap((point) => {
         const y = panel.value(point);
         if (y === null) return [];
@@ -79,15 +91,24 @@ function curves(points: readonly LoadPoint[], xs: readonly number[], section: Se
   const marks = xs.map((x) => ({ value: sweptPosition(x, xs), label: paramValue(parameter, x) }));
   const title = parameter === OFFERED_LOAD ? 'offered load, items per second' : paramWords(parameter);
   const x = { ...logAxis(marks[0].value, marks[marks.length - 1].value, { title }), marks };
-  const { plugins } = chartOptions(x, {}, { middle: band({ yScaleID: P99.scale }) }, true);
+  const [{ floorNs }] = points;
+  const floor = floorNs !== null && { floor: { ...horizontalLine(floorNs, FLOOR), yScaleID: P99.scale } };
+  const { plugins } = chartOptions(x, {}, { middle: band({ yScaleID: P99.scale }), ...floor }, true);
   // Chart.js stacks scales from the bottom up.
   const scales = {
     x,
     [CPU.scale]: stacked(cpuAxis(), 2),
-    [P99.scale]: stacked(latencyAxis(points, P99), 3),
+    [P99.scale]: stacked(latencyAxis(points, P99, floorNs), 3),
     [P50.scale]: stacked(latencyAxis(points, P50), 3),
   };
   return { type: 'scatter', heightPx: 640, data: { datasets }, options: { scales, plugins } };
+}
+
+/** For the p99s that the machine has decided. */
+function hollow(points: readonly LoadPoint[], colour: string): Json {
+  const drawn = points.filter(({ isSaturated, p99Ns }) => !isSaturated && p99Ns !== null);
+  const pointBackgroundColor = drawn.map(({ isDecidedByMachine }) => (isDecidedByMachine ? 'var(--paper)' : colour));
+  return { pointBackgroundColor, pointBorderColor: colour };
 }
 
 function stacked(axis: Json, height: number): Json {
@@ -95,8 +116,8 @@ function stacked(axis: Json, height: number): Json {
 }
 
 /** With room above the largest value, which separates the panels. */
-function latencyAxis(points: readonly LoadPoint[], panel: Panel): Json {
-  const values = points.map((point) => panel.value(point) ?? point.p50Ns);
+function latencyAxis(points: readonly LoadPoint[], panel: Panel, floorNs: number | null = null): Json {
+  const values = points.map((point) => panel.value(point) ?? point.p50Ns).concat(floorNs ?? []);
   const [least, most] = [Math.min(...values) / 1.5, Math.max(...values) * 1.5];
   const axis = logAxis(least, most, { title: `${panel.title} latency` });
   const marks = axis.marks.map(({ value }) => ({ value, label: exactDuration(value) }));
@@ -115,6 +136,7 @@ function rows(points: readonly LoadPoint[], section: Section): ChartSpec {
     pointStyle: SHAPES[at],
     backgroundColor: seriesColour(at),
     borderColor: seriesColour(at),
+    ...(panel === P99 && hollow(points, seriesColour(at))),
     data: points.flatMap((point, y) => {
       const x = point.isSaturated ? null : panel.value(point);
       if (x === null) return [];
@@ -122,8 +144,10 @@ function rows(points: readonly LoadPoint[], section: Section): ChartSpec {
       return { x, y, text: `${names[y]}, ${panel.title}: ${duration(x)}`, ...cpu };
     }),
   }));
-  const values = datasets.flatMap(({ data }) => data.map(({ x }) => x));
-  return dotRows({ names, datasets, x: costAxis(values, { title: 'of latency' }) });
+  const [{ floorNs }] = points;
+  const values = datasets.flatMap(({ data }) => data.map(({ x }) => x)).concat(floorNs ?? []);
+  const annotations = floorNs === null ? {} : { floor: verticalLine(floorNs) };
+  return dotRows({ names, datasets, annotations, x: costAxis(values, { title: 'of latency' }) });
 }
 
 function nameOf({ name, row }: LoadPoint, section: Section): string {
@@ -131,16 +155,25 @@ function nameOf({ name, row }: LoadPoint, section: Section): string {
 }
 
 function table(points: readonly LoadPoint[], section: Section): TextTwin {
-  const latencies = ({ isSaturated, p50Ns, p99Ns, p99RangeNs, row }: LoadPoint): string[] =>
-    isSaturated
+  const latencies = (point: LoadPoint): string[] =>
+    point.isSaturated
       ? ['saturated', '–', '–', '–']
       : [
-          duration(p50Ns),
-          ...[p99Ns, medianFigure(row, 'p99Ns')].map((ns) => (ns === null ? '–' : duration(ns))),
-          p99RangeNs?.map(duration).join(' to ') ?? '–',
+          duration(point.p50Ns),
+          point.pooledP99Ns === null ? '–' : duration(point.pooledP99Ns),
+          p99Text(point),
+          point.p99RangeNs?.map(duration).join(' to ') ?? '–',
         ];
   return {
-    head: ['case', 'delivered, median trial', 'p50', 'p99', 'p99, median trial', 'p99, single trials', 'CPU use'],
+    head: [
+      'case',
+      'delivered, median trial',
+      'p50',
+      'p99, all trials',
+      'p99, median trial',
+      'p99, single trials',
+      'CPU use',
+    ],
     rows: points.map((point) => [nameOf(point, section), deliveredText(point), ...latencies(point), cpuText(point)]),
   };
 }

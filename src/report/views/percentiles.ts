@@ -1,10 +1,12 @@
 /** The whole distribution of latencies, tail stretched out: x = 1/(1-q), so each decade is another nine. */
 
+import { listed } from '../../io/counted.ts';
 import { duration } from '../../io/quantity.ts';
 import { cellName, sharedTraits } from '../../results/cell-name.ts';
 import { type Latency, readLatency } from '../../results/latency.ts';
 import { lineStyle } from '../../results/series.ts';
 import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { isDecidedByStalls } from '../../results/tail.ts';
 import { costAxis, logAxis } from '../charts/axis.ts';
 import { greatest, smallest } from '../charts/extremes.ts';
 import { chartOptions } from '../charts/options.ts';
@@ -44,11 +46,14 @@ function linesOf(summary: SectionSummary): Line[] {
 
 /** On the tail: what is typical, the section's own table says. */
 function sentence(lines: readonly Line[]): string {
-  const known = lines.flatMap(({ name, latency }) => {
+  const known = lines.flatMap(({ name, row, latency }) => {
     const ns = latency.supported(0.99);
-    return ns === null ? [] : [{ name, ns }];
+    return ns === null ? [] : [{ name, ns, isStalled: isDecidedByStalls(row.cell, ns) }];
   });
   if (known.length === 0) return 'No case has the 100 samples that a p99 needs.';
+  const stalled = known.filter(({ isStalled }) => isStalled).map(({ name }) => name);
+  if (stalled.length > 0)
+    return `Stalls in a few trials decide the p99 of ${listed(stalled)}, so the cases are not ranked.`;
   const [best, worst] = [smallest(known, ({ ns }) => ns), greatest(known, ({ ns }) => ns)];
   const lowest = `${best.name} has the lowest p99: ${duration(best.ns)}.`;
   return best.ns === worst.ns ? lowest : `${lowest} ${worst.name} has the highest: ${duration(worst.ns)}.`;

@@ -26,8 +26,10 @@ const threadEvidence = z.looseObject({
 /** One trial. `startNs` is a decimal string because hrtime stamps outgrow the integers that JSON numbers hold. */
 export const trial = z.looseObject({
   i: z.number().int().nonnegative(),
-  /** Which round of the shuffled order the trial belongs to; every block visits every cell once. */
+  /** Which round of the shuffled order the trial belongs to; a block visits a cell at most once. */
   block: z.number().int().nonnegative(),
+  /** Trials of one visit share their memory and compiled code. Absent: each block is a visit. Since 1.4. */
+  visit: z.number().int().nonnegative().optional(),
   /** Position of the cell's visit within its block. */
   pos: z.number().int().nonnegative(),
   startNs: z.string().regex(/^\d+$/, 'expected a decimal number of nanoseconds'),
@@ -39,6 +41,10 @@ export const trial = z.looseObject({
    * (`controls` names them). On a virtual machine it tells phases apart: compare trials with similar controls.
    */
   controlNs: z.number().positive().optional(),
+  /** Before some trials of an open loop: the p99 lateness of threads that only polled the clock on the same CPUs. Since 1.4. */
+  jitterNs: z.number().nonnegative().optional(),
+  /** Of the trial's latency samples, if it has at least 100. Since 1.4. */
+  p99Ns: z.number().nonnegative().optional(),
   ops: z.number().nonnegative(),
   /** The trial's value in the metric's unit, where it is not operations over duration (the median of a latency). */
   value: z.number().optional(),
@@ -110,7 +116,14 @@ export const cell = z.looseObject({
     /** What an operation is, in the plural: `items`, `round trips`. Without it: `ops`. */
     ops: z.string().optional(),
   }),
-  warmup: z.looseObject({ trials: z.number().int().nonnegative(), steady: z.boolean() }),
+  warmup: z.looseObject({
+    trials: z.number().int().nonnegative(),
+    steady: z.boolean(),
+    /** How long the code took to reach its steady speed in the first visit. Since 1.4. */
+    coldMs: z.number().nonnegative().optional(),
+  }),
+  /** It takes part in the run's extra blocks, if there are any. Since 1.4. */
+  extraBlocks: z.literal(true).optional(),
   trials: z.array(trial),
   /** A cell that tours pairs of CPUs: for each pair the nanoseconds of one operation, one figure a pass, in measured order. */
   pairs: z.array(z.looseObject({ cpus: z.tuple([z.number(), z.number()]), ns: z.array(z.number()) })).optional(),

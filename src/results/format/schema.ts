@@ -1,5 +1,5 @@
 /**
- * The result file `lab-result` 1.3: one file per run. This definition gives the types, the validation and the JSON Schema.
+ * The result file `lab-result` 1.4: one file per run. This definition gives the types, the validation and the JSON Schema.
  *
  * Within 1.x keys are only added, and unknown keys survive. Every number in a report is computed from the raw trials here.
  */
@@ -10,7 +10,7 @@ import { environment, machine } from './machine-schema.ts';
 import { sectionPlan } from './plan-schema.ts';
 
 export const SCHEMA_NAME = 'lab-result';
-export const SCHEMA_VERSION = '1.3';
+export const SCHEMA_VERSION = '1.4';
 
 /** A plot with its question: the cells it compares and the views that show them. */
 const section = z.looseObject({
@@ -86,7 +86,9 @@ const warning = z.looseObject({
 
 const config = z.looseObject({
   seed: z.number().int().nonnegative(),
-  /** Trials per cell. */
+  /** The measuring method (src/results/method.ts). Since 1.4; absent: 1. */
+  method: z.number().int().positive().optional(),
+  /** Trials per cell, without extra blocks. */
   trials: z.number().int().nonnegative(),
   trialMs: z.number(),
   warmupMs: z.number(),

@@ -35,6 +35,7 @@ function simulate(spread: number, seed = 3): CellRun[] {
     reports: [],
     tour: null,
     violations: new Set(),
+    visits: 0,
     warmupTrials: 6,
     measuredMs: 0,
     steady: true,

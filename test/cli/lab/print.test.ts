@@ -53,6 +53,8 @@ test('a run says how long it takes, and longer than its budget with many subject
 });
 
 test('the speed of the machine changes the announced duration only where six blocks do not fit the budget', async () => {
-  for (const slowdown of [0.5, 1.3]) expect((await announced(0, slowdown)) / BUDGET_S.default).toBeCloseTo(0.95, 0.7);
-  expect(await announced(0, 10)).toBeGreaterThan(4 * BUDGET_S.default);
+  // A block that opens visits takes a fifth of the budget.
+  for (const slowdown of [0.5, 1.3])
+    expect(Math.abs((await announced(0, slowdown)) / BUDGET_S.default - 0.95)).toBeLessThan(0.2);
+  expect(await announced(0, 12)).toBeGreaterThan(4 * BUDGET_S.default);
 });

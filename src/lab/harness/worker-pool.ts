@@ -1,0 +1,116 @@
+/** The main thread's side of the measured threads. Each is one long task of a Piscina pool (worker.ts). */
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { MessageChannel, type MessagePort, type Transferable } from 'node:worker_threads';
+import type { Piscina } from 'piscina';
+import { sourcePath } from '../../io/paths.mjs';
+import { threadSources } from '../../kernel/loader/sources.ts';
+import type { PinOutcome } from '../../machine/affinity.ts';
+import { LIBC_FLAG } from '../../machine/worker-libc.ts';
+import type { Command, CrewTask, Mailbox, Reply } from './task.ts';
+
+const WORKER = join(sourcePath(import.meta.dirname), 'worker.ts');
+
+/** Workers start when a case first asks for them. */
+export class WorkerPool {
+  /** How many visits it has served. */
+  visits = 0;
+  /** The longest that workers have taken to start. */
+  startMs = 0;
+  /** A failure that Piscina could not assign to a worker. */
+  error: Error | null = null;
+  isDestroyed = false;
+  #piscina: Piscina | undefined;
+  readonly #workers = new Map<string, PooledWorker>();
+
+  /** @param name - from `workerNames`. */
+  worker(name: string): PooledWorker {
+    this.#piscina ??= this.#start();
+    const worker = this.#workers.get(name) ?? new PooledWorker(this.#piscina);
+    this.#workers.set(name, worker);
+    return worker;
+  }
+
+  get names(): string[] {
+    return [...this.#workers.keys()];
+  }
+
+  /** The heaps of all workers, as of their last visits. */
+  get heapBytes(): number {
+    return this.#workers.values().reduce((sum, worker) => sum + worker.heapBytes, 0);
+  }
+
+  async destroy(): Promise<void> {
+    if (this.isDestroyed) return;
+    this.isDestroyed = true;
+    await this.#piscina?.destroy();
+  }
+
+  #start(): Piscina {
+    // Loaded only here, so that `lab function` runs without it.
+    const { Piscina } = createRequire(import.meta.url)('piscina') as typeof import('piscina');
+    return new Piscina({
+      filename: new URL('entry.mjs', import.meta.url).href,
+      workerData: threadSources([WORKER]),
+      minThreads: 0,
+      maxThreads: Number.MAX_SAFE_INTEGER,
+      idleTimeout: Number.POSITIVE_INFINITY,
+      execArgv: [LIBC_FLAG],
+      env: {},
+      recordTiming: false,
+    }).on('error', (error: Error) => {
+      this.error ??= error;
+    });
+  }
+}
+
+export class PooledWorker {
+  /** Why it has ended. */
+  error: Error | null = null;
+  heapBytes = 0;
+  readonly #port: MessagePort;
+  readonly #posted = new Int32Array(new SharedArrayBuffer(4));
+  /** The URLs of the sources that it has. */
+  readonly #known = new Set<string>();
+  /** The callers of `ask`, in order. */
+  readonly #asking: ((pinning: PinOutcome | null) => void)[] = [];
+
+  constructor(piscina: Piscina) {
+    const { port1, port2 } = new MessageChannel();
+    this.#port = port1.on('message', ({ pinning, heapBytes }: Reply) => {
+      this.heapBytes = heapBytes;
+      this.#asking.shift()?.(pinning);
+    });
+    const mailbox: Mailbox = { port: port2, posted: this.#posted };
+    piscina.run(mailbox, { transferList: [port2] as never }).catch((error: unknown) => {
+      this.error = error instanceof Error ? error : new Error(String(error));
+      port1.close();
+      for (const resolve of this.#asking.splice(0)) resolve(null);
+    });
+  }
+
+  /** @param sources - from `threadSources`. */
+  open(task: CrewTask, sources: ReadonlyMap<string, string>): void {
+    const missing = [...sources].filter(([url]) => !this.#known.has(url));
+    this.#post({ type: 'open', task, sources: missing }, task.transferred as Transferable[]);
+    for (const [url] of missing) this.#known.add(url);
+  }
+
+  /** The visit's control words tell when the trial has ended. */
+  trial(visit: number): void {
+    this.#post({ type: 'trial', visit });
+  }
+
+  /** `null`: the worker has ended. */
+  ask(type: 'report' | 'close', visit: number): Promise<PinOutcome | null> {
+    if (this.error) return Promise.resolve(null);
+    this.#post({ type, visit });
+    return new Promise((resolve) => this.#asking.push(resolve));
+  }
+
+  #post(command: Command, transfer: Transferable[] = []): void {
+    this.#port.postMessage(command, transfer);
+    Atomics.add(this.#posted, 0, 1); // [release] after the message; pairs with the worker's load in nextCommand
+    Atomics.notify(this.#posted, 0); // pairs with its wait
+  }
+}
