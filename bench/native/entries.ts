@@ -5,7 +5,8 @@ import type { FoundScenario, FoundSubject, Registry } from '../../src/kernel/reg
 import { OpenCell } from '../../src/lab/harness/cell.ts';
 import { measured } from '../../src/lab/measure/measured.ts';
 import { costOf, Warmup } from '../../src/lab/measure/warm-up.ts';
-import { SETTINGS, warmupPlan } from '../../src/lab/plan/settings.ts';
+import { SETTINGS } from '../../src/lab/plan/settings.ts';
+import { warmupPlan } from '../../src/lab/plan/warm-up-plan.ts';
 import type { Peers } from './peers.ts';
 import type { NativeRow } from './rows.ts';
 

@@ -3,8 +3,10 @@ import { expect, test } from 'vitest';
 import SUITE from '../../labs/suite.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
+import { settingsFor } from '../../src/lab/plan/budget.ts';
+import { expectedS } from '../../src/lab/plan/costs.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
-import { BUDGET_S, expectedS, SETTINGS, settingsFor } from '../../src/lab/plan/settings.ts';
+import { BUDGET_S, SETTINGS } from '../../src/lab/plan/settings.ts';
 import { type SyntheticMachine, syntheticTopology } from '../machine/synthetic-machine.ts';
 
 const MACHINES: Readonly<Record<string, SyntheticMachine>> = {

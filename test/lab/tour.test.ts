@@ -5,15 +5,9 @@ import { CellFailed, type OpenCell, type ThreadTrial } from '../../src/lab/harne
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
 import { measured } from '../../src/lab/measure/measured.ts';
 import { type CpuPair, Tour, tourPass } from '../../src/lab/measure/tour.ts';
-import {
-  expectedS,
-  pairsVisited,
-  SETTINGS,
-  type Settings,
-  STOP_MS,
-  settingsFor,
-  tourRounds,
-} from '../../src/lab/plan/settings.ts';
+import { settingsFor } from '../../src/lab/plan/budget.ts';
+import { expectedS } from '../../src/lab/plan/costs.ts';
+import { pairsVisited, SETTINGS, type Settings, STOP_MS, tourRounds } from '../../src/lab/plan/settings.ts';
 import { createRandom } from '../../src/stats/random.ts';
 
 const pairsOf = (cpus: number): CpuPair[] =>

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { blocksMs, settingsFor, slicesOf, stopsOf } from '../../src/lab/plan/settings.ts';
+import { settingsFor } from '../../src/lab/plan/budget.ts';
+import { blocksMs } from '../../src/lab/plan/costs.ts';
+import { slicesOf, stopsOf } from '../../src/lab/plan/settings.ts';
 import { napNs } from '../../src/machine/nap.ts';
 import { napWarnings, tickMsOf } from '../../src/results/coarse-timer.ts';
 

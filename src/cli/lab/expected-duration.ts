@@ -1,8 +1,8 @@
 /** How long a lab's command takes on this host. */
 
 import type { PlannedLab } from '../../lab/measure/measure.ts';
+import { expectedS } from '../../lab/plan/costs.ts';
 import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
-import { expectedS } from '../../lab/plan/settings.ts';
 import { UsageError } from '../terminal/failure.ts';
 import type { Progress } from '../terminal/progress.ts';
 

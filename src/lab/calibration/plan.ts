@@ -7,8 +7,10 @@
 import type { Registry } from '../../kernel/registry.ts';
 import type { Topology } from '../../machine/types.ts';
 import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { settingsFor } from '../plan/budget.ts';
+import { expectedS } from '../plan/costs.ts';
 import { type Choice, type Plan, type PlannedCell, planRun } from '../plan/plan.ts';
-import { BUDGET_S, expectedS, type Settings, settingsFor } from '../plan/settings.ts';
+import { BUDGET_S, type Settings } from '../plan/settings.ts';
 import { sectionFor } from '../section-for-kind.ts';
 import type { LabSpec } from '../spec.ts';
 import { isCachedPair, isPlainTicket, isSharedAdd } from '../subject-predicates.ts';

@@ -10,7 +10,8 @@ import {
 } from '../harness/cell.ts';
 import type { ThreadReport } from '../harness/task.ts';
 import type { PlannedCell } from '../plan/plan.ts';
-import { isLasting, type Settings, stopsOf, type WarmupPlan, warmupPlan } from '../plan/settings.ts';
+import { isLasting, type Settings, stopsOf } from '../plan/settings.ts';
+import { type WarmupPlan, warmupPlan } from '../plan/warm-up-plan.ts';
 import { type MeasuredTrial, measured } from './measured.ts';
 import { countOutcomes, forbiddenSeen } from './outcomes.ts';
 import { type Tour, tourPass } from './tour.ts';

@@ -5,7 +5,7 @@
  */
 import { median } from '../../stats/median.ts';
 import { quantile } from '../../stats/quantile.ts';
-import type { WarmupPlan } from '../plan/settings.ts';
+import type { WarmupPlan } from '../plan/warm-up-plan.ts';
 import type { MeasuredTrial } from './measured.ts';
 
 /** A time within this factor of the final one is steady. */

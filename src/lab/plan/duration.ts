@@ -2,10 +2,12 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { median } from '../../stats/median.ts';
+import { blocksInTime } from './budget.ts';
+import { blocksMs, sum } from './costs.ts';
 import type { Plan } from './plan.ts';
-import { blocksInTime, blocksMs, type Settings, sum } from './settings.ts';
+import type { Settings } from './settings.ts';
 
-/** What `startTwoWorkersMs` takes on the machine for which the costs in settings.ts hold. */
+/** What `startTwoWorkersMs` takes on the machine for which the costs in costs.ts hold. */
 const REFERENCE_MS = 20;
 const PILOTS = 5;
 
