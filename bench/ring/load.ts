@@ -256,6 +256,9 @@ export default {
   isOpenLoop: true,
   endsItself: true,
   warmupFactor: 0.5,
+  // With work per item, a higher load would only fill the ring.
+  warmupParams: ({ itemsPerSecond, workNs }) =>
+    workNs === 0 ? { itemsPerSecond: Math.max(itemsPerSecond, WARM_UP.itemsPerSecond) } : {},
   instances: 1,
   params: {
     capacitySlots: { default: 1024, what: 'capacity of the ring in items' },

@@ -9,7 +9,7 @@ import { modulesOf } from '../release/package.ts';
 import { filesOf, pathOf, RELEASES, readTable } from '../release/releases.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 
-const COURSE = /^(?:course|exercise|net|replication)\b/;
+const TOOLS = /^(?:check|course|exercise|net|replication)\b/;
 const MAX_INSTALLED_BYTES = 2_000_000;
 
 /** A user's project. */
@@ -44,10 +44,10 @@ test('its code and types import only Node.js and each other', () => {
   expect(imported.filter((name) => !name.startsWith('node:'))).toEqual([]);
 });
 
-test.each(RELEASES)('it exports the modules of %s, except those of the course', (release) => {
+test.each(RELEASES)('it exports the modules of %s, except those of the course and the model checker', (release) => {
   const modules = readTable(release, 'exports.json').map(([module]) => module);
   const now = modulesOf(project);
-  expect(modules.filter((module) => now.includes(module))).toEqual(modules.filter((module) => !COURSE.test(module)));
+  expect(modules.filter((module) => now.includes(module))).toEqual(modules.filter((module) => !TOOLS.test(module)));
 });
 
 test('the types of an algorithm have the documentation of its contract', () => {
@@ -67,7 +67,7 @@ test.each([
 
 const programs = RELEASES.flatMap((release) =>
   filesOf(release, 'programs').map((path) => ({ release, name: basename(path), text: readFileSync(path, 'utf8') })),
-).filter(({ text }) => ![...text.matchAll(/from 'crosscore\/(.*)'/g)].some(([, module]) => COURSE.test(module)));
+).filter(({ text }) => ![...text.matchAll(/from 'crosscore\/(.*)'/g)].some(([, module]) => TOOLS.test(module)));
 
 test.each(programs)('the program $name of $release runs', ({ release, name }) => {
   const { status, stderr } = spawnSync(process.execPath, [name], {

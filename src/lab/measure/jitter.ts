@@ -1,4 +1,4 @@
-/** Measures the machine's own jitter between the trials of open loops: no queue can have a lower p99. */
+/** Measures the machine's own jitter between the trials of open loops: a p99 near it says nothing about the queue. */
 import { join } from 'node:path';
 import type { AnySubject } from '../../contract.ts';
 import { sourcePath } from '../../io/paths.mjs';

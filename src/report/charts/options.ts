@@ -12,8 +12,8 @@ export function verticalLine(x: number, caption: string | readonly string[] = ''
   return dashedLine({ xMin: x, xMax: x }, caption);
 }
 
-export function horizontalLine(y: number, caption: string): Json {
-  return dashedLine({ yMin: y, yMax: y }, caption);
+export function horizontalLine(y: number): Json {
+  return dashedLine({ yMin: y, yMax: y }, '');
 }
 
 function dashedLine(ends: Json, caption: string | readonly string[]): Json {

@@ -35,10 +35,8 @@ const P50: Panel = { scale: 'y', title: 'p50', value: ({ p50Ns }) => p50Ns, text
 const P99: Panel = { scale: 'yTail', title: 'p99', value: ({ p99Ns }) => p99Ns, text: duration };
 const CPU: Panel = { scale: 'yCpu', title: 'CPU use', value: ({ cpuShare }) => cpuShare, text: percent };
 
-const FLOOR = 'jitter';
-
 /** All series run in JavaScript, so the shape is free to tell them apart. */
-const SHAPES = ['circle', 'triangle', 'rect', 'rectRot', 'crossRot'];
+const SHAPES = ['circle', 'triangle', 'rect', 'rectRot', 'rectRounded'];
 
 export default {
   name: 'load',
@@ -92,7 +90,7 @@ function curves(points: readonly LoadPoint[], xs: readonly number[], section: Se
   const title = parameter === OFFERED_LOAD ? 'offered load, items per second' : paramWords(parameter);
   const x = { ...logAxis(marks[0].value, marks[marks.length - 1].value, { title }), marks };
   const [{ floorNs }] = points;
-  const floor = floorNs !== null && { floor: { ...horizontalLine(floorNs, FLOOR), yScaleID: P99.scale } };
+  const floor = floorNs !== null && { floor: { ...horizontalLine(floorNs), yScaleID: P99.scale } };
   const { plugins } = chartOptions(x, {}, { middle: band({ yScaleID: P99.scale }), ...floor }, true);
   // Chart.js stacks scales from the bottom up.
   const scales = {
@@ -107,8 +105,8 @@ function curves(points: readonly LoadPoint[], xs: readonly number[], section: Se
 /** For the p99s that the machine has decided. */
 function hollow(points: readonly LoadPoint[], colour: string): Json {
   const drawn = points.filter(({ isSaturated, p99Ns }) => !isSaturated && p99Ns !== null);
-  const pointBackgroundColor = drawn.map(({ isDecidedByMachine }) => (isDecidedByMachine ? 'var(--paper)' : colour));
-  return { pointBackgroundColor, pointBorderColor: colour };
+  const fills = drawn.map(({ isDecidedByMachine }) => (isDecidedByMachine ? 'var(--paper)' : colour));
+  return { backgroundColor: fills, pointBackgroundColor: fills, pointBorderColor: colour };
 }
 
 function stacked(axis: Json, height: number): Json {

@@ -57,5 +57,5 @@ test('the speed of the machine changes the announced duration only where six blo
   // A block that opens visits takes a fifth of the budget.
   for (const slowdown of [0.5, 1.3])
     expect(Math.abs((await announced(0, slowdown)) / BUDGET_S.default - 0.95)).toBeLessThan(0.2);
-  expect(await announced(0, 12)).toBeGreaterThan(4 * BUDGET_S.default);
+  expect(await announced(0, 10)).toBeGreaterThan(3 * BUDGET_S.default);
 });

@@ -115,7 +115,10 @@ test('a full disk takes the files, not the table; exit code 2', async ({ skip })
   expect(stderr.trimEnd().split('\n').at(-1)).toMatch(
     /^Cannot write .*\.json: the disk is full; free some space or choose another folder\.$/,
   );
-  expect(readdirSync(join(disk.folder, 'ringbuf'))).toEqual([]);
+  // The first blocks may have fitted.
+  const folder = join(disk.folder, 'ringbuf');
+  for (const name of readdirSync(folder))
+    expect(JSON.parse(readFileSync(join(folder, name), 'utf8'))).toMatchObject({ complete: false });
 });
 
 test('a reader of stderr that goes away changes nothing', async () => {
