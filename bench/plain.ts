@@ -33,7 +33,7 @@ const RUNS: readonly LabRun[] = [
   { lab: 'barriers', section: 'own-cpu', subjects: ['barrier()', 'central'], programs: ['barrier'] },
 ];
 const NAMES = [...new Set(RUNS.map(({ lab }) => lab))];
-const ROUNDS = 12;
+const ROUNDS = 10;
 
 await runTool('bench:plain', 'compare the labs with plain, long-running programs', {
   usage: '[flags]',
@@ -47,7 +47,7 @@ async function run(args: Arguments): Promise<number> {
   const names = nameList('only', args.text('only') ?? NAMES.join(), NAMES);
   // The programs can pin their threads only on Linux.
   const cpus = process.platform === 'linux' ? place(readTopology(), 'cores', 2).cpus.map(String) : [];
-  process.stdout.write(`Seed ${seed}. Time per operation in ${ROUNDS} rounds, over a minute per program.\n`);
+  process.stdout.write(`Seed ${seed}. Time per operation in ${ROUNDS} rounds, about a minute per program.\n`);
   const random = createRandom(seed);
   const rows = [['', 'lab', 'plain', 'lab / plain (95 % CI)']];
   for (const one of RUNS.filter(({ lab }) => names.includes(lab))) {

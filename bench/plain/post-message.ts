@@ -1,12 +1,12 @@
 import { receiveMessageOnPort } from 'node:worker_threads';
-import { postNumbers, receivedCount } from './_post.ts';
+import { backOff, postNumbers, receivedCount } from './_post.ts';
 import { twoThreads } from './_two-threads.ts';
 
 await twoThreads(receivedCount, postNumbers, ({ shared, port, count }) => {
   for (let i = 0; ; ) {
     const received = receiveMessageOnPort(port);
     if (received === undefined) {
-      for (let pauses = 0; pauses < 32; pauses++) Atomics.pause(); // each poll takes the port's lock from the sender
+      backOff(); // each poll takes the port's lock from the sender
       continue;
     }
     if (received.message !== i) throw new Error('An item is out of order.');

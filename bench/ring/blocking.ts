@@ -1,11 +1,11 @@
 /**
  * Producers and one consumer that call the blocking methods of `ring()`, one item at a time, as fast as they can. The ring
- * decides how they wait. JavaScript only.
+ * decides how they wait. The inner loops only push or pop and compare, as any more would add a tenth to the time. JavaScript only.
  */
 
 import { blockingPop, blockingPush, flush } from '#subject';
 import type { i32, RingSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { ERRORS, ITEMS, LOOK_MASK, OPS, PARAM, STOP, SUM } from '../../src/lab/harness/protocol.ts';
+import { ERRORS, ITEMS, LOOK_MASK, OPS, PARAM, SCRATCH, STOP, SUM } from '../../src/lab/harness/protocol.ts';
 
 const PRODUCERS: i32 = PARAM;
 
@@ -13,15 +13,18 @@ const PRODUCERS: i32 = PARAM;
 const END: i32 = -1;
 const SEQUENCE_MASK: i32 = 0x3fffffff;
 
+/** Items between two polls of STOP. */
+const RUN_ITEMS: i32 = LOOK_MASK + 1;
+
 export function produce(ring: Words, control: Words, mine: Words, self: i32): void {
   let items: i32 = 0;
   let sum: i32 = 0;
   let stop: i32 = 0;
   while (stop === 0) {
-    blockingPush(ring, self, items & SEQUENCE_MASK);
-    sum = (sum + (items & SEQUENCE_MASK)) | 0;
-    items = (items + 1) | 0;
-    if ((items & LOOK_MASK) === 0) stop = Atomics.load(control, STOP); // [acquire] pairs with the main thread's store
+    pushRun(ring, self, items & SEQUENCE_MASK);
+    sum = (sum + sumOfRun(items & SEQUENCE_MASK, RUN_ITEMS)) | 0;
+    items = (items + RUN_ITEMS) | 0;
+    stop = Atomics.load(control, STOP); // [acquire] pairs with the main thread's store
   }
   blockingPush(ring, self, END);
   flush(ring, self);
@@ -35,7 +38,10 @@ export function consume(ring: Words, control: Words, mine: Words, self: i32): vo
   let sum: i32 = 0;
   let unordered: i32 = 0;
   while (producing > 0) {
-    const value = blockingPop(ring, self);
+    const count = popRun(ring, self, mine, items & SEQUENCE_MASK);
+    sum = (sum + sumOfRun(items & SEQUENCE_MASK, count)) | 0;
+    items = (items + count) | 0;
+    const value = mine[SCRATCH]; // plain: own words
     if (value === END) producing = (producing - 1) | 0;
     else {
       if (value !== (items & SEQUENCE_MASK)) unordered = (unordered + 1) | 0;
@@ -48,6 +54,26 @@ export function consume(ring: Words, control: Words, mine: Words, self: i32): vo
   mine[ITEMS] = items;
   mine[SUM] = sum;
   mine[ERRORS] = mine[PRODUCERS] === 1 ? unordered : 0;
+}
+
+function pushRun(ring: Words, self: i32, first: i32): void {
+  const push = blockingPush; // V8 would load an import again for each call
+  for (let item = first, end = first + RUN_ITEMS; item < end; item++) push(ring, self, item);
+}
+
+/** Pops up to RUN_ITEMS items that count up from `first`, and returns their number. The next item is popped into SCRATCH. */
+function popRun(ring: Words, self: i32, mine: Words, first: i32): i32 {
+  const pop = blockingPop; // as in pushRun
+  for (let expected = first, end = first + RUN_ITEMS; ; expected++) {
+    const value = pop(ring, self);
+    if (value === expected && expected < end) continue;
+    mine[SCRATCH] = value; // plain: own words
+    return expected - first;
+  }
+}
+
+function sumOfRun(first: i32, count: i32): i32 {
+  return (Math.imul(first, count) + (Math.imul(count, count - 1) >> 1)) | 0;
 }
 
 export default {
