@@ -11,7 +11,7 @@ import { duration } from '../src/io/quantity.ts';
 import { table } from '../src/io/table.ts';
 import { place } from '../src/machine/placement.ts';
 import { readTopology } from '../src/machine/topology.ts';
-import { summarize } from '../src/results/summary.ts';
+import { summarize } from '../src/results/values/summary.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { interleave, pairedRatioText, SEED_FLAG, typicalOf } from './interleave.ts';
 

@@ -1,6 +1,7 @@
 /** From visits to figures: the machine's phases, the best peer of each row, and how our subjects compare with it. */
-import { quotientOf } from '../../src/results/case-value.ts';
+
 import type { Phase, Ratio, RowResult } from '../../src/results/format/native-result.ts';
+import { quotientOf } from '../../src/results/values/case-value.ts';
 import { bimodal } from '../../src/stats/bimodal.ts';
 import { median } from '../../src/stats/median.ts';
 import { pairedRatio } from '../../src/stats/ratio.ts';

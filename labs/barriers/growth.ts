@@ -4,8 +4,8 @@ import type { Bounds, TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { cpusOf } from '../../src/results/usable-cpus.ts';
-import { answerSentence, cellsOf } from '../../src/results/words.ts';
+import { answerSentence, cellsOf } from '../../src/results/text/words.ts';
+import { cpusOf } from '../../src/results/values/usable-cpus.ts';
 import { type Growth, whereLawsDiffer } from './laws.ts';
 
 const BACKENDS: readonly Backend[] = ['wasm', 'js'];

@@ -2,13 +2,13 @@
 import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import { confidence, contrast } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { type BatchCost, batchLines, hasKnee, KNEE_SHARE } from '../../src/results/batch-costs.ts';
-import { figureValue, intervalText } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { costBounds } from '../../src/results/series.ts';
-import { backendName } from '../../src/results/series-style.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
-import { cellsOf as cellsById } from '../../src/results/words.ts';
+import { figureValue, intervalText } from '../../src/results/text/figure-text.ts';
+import { backendName } from '../../src/results/text/series-style.ts';
+import { cellsOf as cellsById } from '../../src/results/text/words.ts';
+import { type BatchCost, batchLines, hasKnee, KNEE_SHARE } from '../../src/results/values/batch-costs.ts';
+import { costBounds } from '../../src/results/values/series.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 import type { Interval } from '../../src/stats/interval.ts';
 
 /** The sections, in the order in which sentences name them. */

@@ -4,8 +4,8 @@ import { ownCores } from '../../src/lab/plan/distance-sites.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isCachedPair, isPlainTicket } from '../../src/lab/subject-predicates.ts';
-import { kneeText } from '../../src/results/batch-costs.ts';
-import { statedValue } from '../../src/results/figure-text.ts';
+import { statedValue } from '../../src/results/text/figure-text.ts';
+import { kneeText } from '../../src/results/values/batch-costs.ts';
 import {
   barrierOverRing,
   gainBeyondKnee,

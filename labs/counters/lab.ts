@@ -9,10 +9,10 @@ import { atThreads, curveFor, MAX_THREADS, scalingCounts } from '../../src/lab/p
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isObject, isSharedAdd } from '../../src/lab/subject-predicates.ts';
-import { figureClause, figureValue, intervalText } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { backendName } from '../../src/results/series-style.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { figureClause, figureValue, intervalText } from '../../src/results/text/figure-text.ts';
+import { backendName } from '../../src/results/text/series-style.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
 import { LOST_SHARE } from './lost-share.ts';
 
 /** Counts every addition and is there to be used. */

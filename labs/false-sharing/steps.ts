@@ -6,10 +6,10 @@ import { backendOfFigure, bothValues, confidence, contrast, isSignificant } from
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
 import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
-import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { knee } from '../../src/stats/knee.ts';
 
 const SECTIONS = { 'plain-stores': 'plain stores', 'atomic-adds': 'atomic adds' } as const;

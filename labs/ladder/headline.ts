@@ -4,9 +4,9 @@ import { duration } from '../../src/io/quantity.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
 import { lacksPinning, lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
-import { statedValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { LAN } from '../../src/results/network-latencies.ts';
+import { statedValue } from '../../src/results/text/figure-text.ts';
+import { LAN } from '../../src/results/values/network-latencies.ts';
 
 export const isFunction = ({ callee }: CallSpec): boolean => callee === 'same-thread';
 

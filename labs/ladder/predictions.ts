@@ -1,7 +1,7 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
 import { eachOf, type Measured, named, nextOver, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
-import { LAN } from '../../src/results/network-latencies.ts';
+import { LAN } from '../../src/results/values/network-latencies.ts';
 
 const SECOND_NS = 1e9;
 /** The reply from the other side of the Earth. */

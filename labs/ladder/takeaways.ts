@@ -4,9 +4,9 @@ import { listed } from '../../src/io/counted.ts';
 import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import { backendOfFigure, bothValues, confidence, contrastOf } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { figureValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
+import { figureValue } from '../../src/results/text/figure-text.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 
 /** The states of a line in bench/operation/line-state.ts: what another core has of it. */
 export const OWN = 0;

@@ -1,10 +1,10 @@
 /** What the matrix says beyond its own values: the machine's structure, and its place among published machines. */
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { bestMatrix } from '../../src/results/best-matrix.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { topologyText, whyNoGroups } from '../../src/results/group-text.ts';
-import { inferLevels } from '../../src/results/latency-groups.ts';
-import { rangeOf, standingText } from '../../src/results/published-latencies.ts';
+import { topologyText, whyNoGroups } from '../../src/results/text/group-text.ts';
+import { bestMatrix } from '../../src/results/values/best-matrix.ts';
+import { inferLevels } from '../../src/results/values/latency-groups.ts';
+import { rangeOf, standingText } from '../../src/results/values/published-latencies.ts';
 
 /** None for a single pair, whose value the headline has. */
 export function medianPair({ record }: Findings): Figure[] {

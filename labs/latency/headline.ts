@@ -2,9 +2,9 @@
 import { bothValues } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { lacksPinning, lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
-import { DISTANCE_NAMES } from '../../src/results/cpu-distance.ts';
-import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
+import { DISTANCE_NAMES } from '../../src/results/text/cpu-distance.ts';
+import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
 import { distances, matrixOf } from './pairs.ts';
 import { referenceHandoff } from './takeaways.ts';
 

@@ -2,12 +2,12 @@
 
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { lacksPinning } from '../../src/lab/plan/placement-needs.ts';
-import { DISTANCE_NAMES } from '../../src/results/cpu-distance.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { whyNoGroups } from '../../src/results/group-text.ts';
-import { cpusOf, inferLevels, MIN_CPUS, sharesGroup } from '../../src/results/latency-groups.ts';
-import { classesOf, type DistanceClass, type Pair, pairsOf } from '../../src/results/pair-matrix.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
+import { DISTANCE_NAMES } from '../../src/results/text/cpu-distance.ts';
+import { whyNoGroups } from '../../src/results/text/group-text.ts';
+import { cpusOf, inferLevels, MIN_CPUS, sharesGroup } from '../../src/results/values/latency-groups.ts';
+import { classesOf, type DistanceClass, type Pair, pairsOf } from '../../src/results/values/pair-matrix.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { median } from '../../src/stats/median.ts';
 import { quantile } from '../../src/stats/quantile.ts';
 

@@ -7,11 +7,11 @@ import { backendOfFigure, confidence, contrast } from '../../src/lab/conclude/co
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
 import { distanceIn } from '../../src/lab/plan/placement-needs.ts';
-import { DISTANCES } from '../../src/results/cpu-distance.ts';
-import { figureValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { DISTANCES } from '../../src/results/text/cpu-distance.ts';
+import { figureValue } from '../../src/results/text/figure-text.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { distances, matrixOf } from './pairs.ts';
 
 export const isCas = (signal: SignalSpec): boolean => signal.writes === 'compare-exchange';

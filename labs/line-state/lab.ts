@@ -4,7 +4,7 @@ import { distanceSites, lacksTwoDistances, ownCores } from '../../src/lab/plan/d
 import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, Site, SweepContext } from '../../src/lab/spec.ts';
-import { DISTANCE_NAMES, DISTANCES } from '../../src/results/cpu-distance.ts';
+import { DISTANCE_NAMES, DISTANCES } from '../../src/results/text/cpu-distance.ts';
 import { lacksPool } from './pool.ts';
 import { isPooled, STATES, type State } from './states.ts';
 import {

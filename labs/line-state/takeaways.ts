@@ -6,11 +6,11 @@ import type { AnswerSpec, TakeawaySpec } from '../../src/lab/conclude/claims.ts'
 import { backendOfFigure, bothValues, confidence, contrast, contrastOf } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { distanceIn, lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
-import { DISTANCES } from '../../src/results/cpu-distance.ts';
-import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { withDetails } from '../../src/results/row-label.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
+import { DISTANCES } from '../../src/results/text/cpu-distance.ts';
+import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
+import { withDetails } from '../../src/results/text/row-label.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { lacksPool } from './pool.ts';
 import { isPooled, numberOf, STATES, type State } from './states.ts';
 

@@ -1,7 +1,7 @@
 /** Outcomes of a section as figures for claims: what was seen, and in how many. */
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Cell, Figure, Subject } from '../../src/results/format/schema.ts';
-import { countText, outcomesOf, reorderedOf } from '../../src/results/outcomes.ts';
+import { countText, outcomesOf, reorderedOf } from '../../src/results/values/outcomes.ts';
 import { wilsonInterval } from '../../src/stats/wilson.ts';
 
 /** Fewer outcomes without a violation prove little. litmus7 makes as many by default. */

@@ -3,7 +3,7 @@ import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
 import { ownCores } from '../../src/lab/plan/distance-sites.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { FORMS, type LitmusForm } from '../../src/results/outcomes.ts';
+import { FORMS, type LitmusForm } from '../../src/results/values/outcomes.ts';
 import { MORE_OUTCOMES, noneForbidden, reorderedShare, someReordered } from './figures.ts';
 import { headlineOf, reorderings } from './takeaways.ts';
 

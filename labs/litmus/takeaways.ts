@@ -3,9 +3,9 @@ import { listed } from '../../src/io/counted.ts';
 import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { countText, outcomesOf, reorderedOf, type SeenOutcome, shareText } from '../../src/results/outcomes.ts';
-import { backendName } from '../../src/results/series-style.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { backendName } from '../../src/results/text/series-style.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
+import { countText, outcomesOf, reorderedOf, type SeenOutcome, shareText } from '../../src/results/values/outcomes.ts';
 import { casesOf } from './figures.ts';
 
 /** @param figures - the share of reordered outcomes in each case, the largest first. */

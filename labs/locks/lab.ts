@@ -18,7 +18,7 @@ import {
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isObject, isPlainQueue, isPlainTicket, isSharedLock } from '../../src/lab/subject-predicates.ts';
-import { isTooShortForFairness, MIN_OPERATIONS_PER_THREAD } from '../../src/results/thread-shares.ts';
+import { isTooShortForFairness, MIN_OPERATIONS_PER_THREAD } from '../../src/results/values/thread-shares.ts';
 import {
   isAlgorithm,
   isFifo,

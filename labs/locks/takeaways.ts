@@ -5,14 +5,14 @@ import { bothValues, confidence, contrast } from '../../src/lab/conclude/contras
 import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
 import { medianOf } from '../../src/lab/conclude/quantities.ts';
 import { isObject, isPlainTicket } from '../../src/lab/subject-predicates.ts';
-import { listed } from '../../src/results/advice-text.ts';
-import { outcomeOfGain } from '../../src/results/contest.ts';
-import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { exactDuration } from '../../src/results/param-text.ts';
-import { backendName } from '../../src/results/series-style.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { listed } from '../../src/results/text/advice-text.ts';
+import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
+import { exactDuration } from '../../src/results/text/param-text.ts';
+import { backendName } from '../../src/results/text/series-style.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
+import { outcomeOfGain } from '../../src/results/values/contest.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { backsOff, isFutex } from './subjects.ts';
 
 const CHANGED_HANDS = medianOf('changed-hands', 'share', ({ figures }) => figures?.changedHands ?? Number.NaN);

@@ -7,12 +7,12 @@ import { bothValues, contrast } from '../../src/lab/conclude/contrast.ts';
 import type { Findings, Pair } from '../../src/lab/conclude/findings.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
 import { distanceIn, lacksPinning } from '../../src/lab/plan/placement-needs.ts';
-import { DISTANCE_NAMES } from '../../src/results/cpu-distance.ts';
-import { placesByCpu } from '../../src/results/cpu-order.ts';
-import { statedValue } from '../../src/results/figure-text.ts';
+import { isMisplaced, memoryDoubt } from '../../src/results/caveats/placement-doubts.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { isMisplaced, memoryDoubt } from '../../src/results/placement-doubts.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
+import { DISTANCE_NAMES } from '../../src/results/text/cpu-distance.ts';
+import { statedValue } from '../../src/results/text/figure-text.ts';
+import { placesByCpu } from '../../src/results/values/cpu-order.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { LINES_PER_MB, MIN_TIMES_L3 } from './sites.ts';
 
 interface Walk {

@@ -8,7 +8,7 @@ import { outermost } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, SectionSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isPlainQueue, isPlainTicket, isSharedLock } from '../../src/lab/subject-predicates.ts';
-import { statedValue } from '../../src/results/figure-text.ts';
+import { statedValue } from '../../src/results/text/figure-text.ts';
 import {
   fartherOverNearer,
   handoffBetweenNodes,

@@ -3,9 +3,9 @@ import { listed } from '../../src/io/counted.ts';
 import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import { bothValues, confidence } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { figureValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { figureValue } from '../../src/results/text/figure-text.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
 import {
   backendOf,
   handoffContrast,

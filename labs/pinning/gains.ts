@@ -2,8 +2,8 @@
 import type { AnySubject } from '../../src/contract.ts';
 import type { Bounds } from '../../src/lab/conclude/claims.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { movesOf } from '../../src/results/caveats/moves.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { movesOf } from '../../src/results/moves.ts';
 import { farthest, type Place, pairsAt, rowsAt } from './places.ts';
 
 const WHERE: Readonly<Record<Place, string>> = {

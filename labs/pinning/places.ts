@@ -1,10 +1,10 @@
 /** The rows that the claims are about, by where their threads ran. */
 import type { AnySubject, Backend } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { DISTANCE_NAMES, distanceOf } from '../../src/results/cpu-distance.ts';
-import { placesByCpu } from '../../src/results/cpu-order.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
+import { DISTANCE_NAMES, distanceOf } from '../../src/results/text/cpu-distance.ts';
+import { placesByCpu } from '../../src/results/values/cpu-order.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { isApart } from './sites.ts';
 
 const BACKENDS: readonly Backend[] = ['js', 'wasm'];

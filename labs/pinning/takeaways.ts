@@ -4,9 +4,9 @@ import type { AnswerSpec, TakeawaySpec } from '../../src/lab/conclude/claims.ts'
 import { backendOfFigure, confidence, isSignificant, isWithinNoise } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { type Quantity, SPEED } from '../../src/lab/conclude/quantities.ts';
-import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
 import { between } from './gains.ts';
 import { farthest, lacksPlacements, type Place, pairsAt, rowsAt } from './places.ts';
 

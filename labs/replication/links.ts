@@ -1,6 +1,6 @@
 /** The simulated links. Their times are lower bounds: nodes compute in no time, and cables run straight. */
 import type { LinkLatency } from '../../src/net/latency.ts';
-import { FIBRE_NS_PER_KM, LAN } from '../../src/results/network-latencies.ts';
+import { FIBRE_NS_PER_KM, LAN } from '../../src/results/values/network-latencies.ts';
 
 export interface Links {
   readonly latency: LinkLatency;

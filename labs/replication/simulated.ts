@@ -7,7 +7,7 @@ import type { DrivenScenario, Driver } from '../../src/lab/measure/driver.ts';
 import type { PlannedFault } from '../../src/replication/nemesis.ts';
 import type { Protocol } from '../../src/replication/protocol.ts';
 import { runTrial } from '../../src/replication/trial.ts';
-import { LAN } from '../../src/results/network-latencies.ts';
+import { LAN } from '../../src/results/values/network-latencies.ts';
 import { median } from '../../src/stats/median.ts';
 import { ONE_LAN, THREE_CONTINENTS } from './links.ts';
 import { clientsTrial, DRIVEN, isUpdate, latencyMs, type Observed, succeeded, UPDATE_LATENCY } from './outcome.ts';

@@ -7,11 +7,11 @@ import { COST } from '../../src/lab/conclude/quantities.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, SectionSpec } from '../../src/lab/spec.ts';
 import { isCachedPair } from '../../src/lab/subject-predicates.ts';
-import { listed } from '../../src/results/advice-text.ts';
-import { cpuText, deliveredText, type LoadPoint, loadPoints, OFFERED_LOAD } from '../../src/results/load.ts';
-import { paramText } from '../../src/results/param-text.ts';
-import { summarize } from '../../src/results/summary.ts';
-import { BY_MACHINE } from '../../src/results/tail.ts';
+import { BY_MACHINE } from '../../src/results/caveats/tail.ts';
+import { listed } from '../../src/results/text/advice-text.ts';
+import { paramText } from '../../src/results/text/param-text.ts';
+import { cpuText, deliveredText, type LoadPoint, loadPoints, OFFERED_LOAD } from '../../src/results/values/load.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import {
   isAdaptive,
   isLibraryRing,

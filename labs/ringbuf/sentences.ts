@@ -4,14 +4,14 @@ import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import { bothValues, confidence, contrast } from '../../src/lab/conclude/contrast.ts';
 import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
 import { isCachedPair, isObject } from '../../src/lab/subject-predicates.ts';
-import { listed } from '../../src/results/advice-text.ts';
-import { figureClause, figureValue } from '../../src/results/figure-text.ts';
+import { isSimulated } from '../../src/results/caveats/model-error.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { isSimulated } from '../../src/results/model-error.ts';
-import { paramText } from '../../src/results/param-text.ts';
-import { backendName } from '../../src/results/series-style.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { listed } from '../../src/results/text/advice-text.ts';
+import { figureClause, figureValue } from '../../src/results/text/figure-text.ts';
+import { paramText } from '../../src/results/text/param-text.ts';
+import { backendName } from '../../src/results/text/series-style.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 import {
   isAdaptive,
   isFloor,

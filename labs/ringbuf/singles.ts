@@ -6,7 +6,7 @@ import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { MeasuredFrom, SectionSpec } from '../../src/lab/spec.ts';
 import { isCachedPair, isObject } from '../../src/lab/subject-predicates.ts';
-import { isSimulated } from '../../src/results/model-error.ts';
+import { isSimulated } from '../../src/results/caveats/model-error.ts';
 import {
   ADAPTIVE_NOT_MODELLED,
   adaptiveInSimulation,

@@ -21,15 +21,15 @@ import {
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isObject } from '../../src/lab/subject-predicates.ts';
-import { listed } from '../../src/results/advice-text.ts';
-import { figureClause, figureValue } from '../../src/results/figure-text.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { exactDuration } from '../../src/results/param-text.ts';
-import { bracketed } from '../../src/results/row-label.ts';
-import { backendName } from '../../src/results/series-style.ts';
-import { isTooShortForFairness, threadOps } from '../../src/results/thread-shares.ts';
-import { medianTrialNs } from '../../src/results/value.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { listed } from '../../src/results/text/advice-text.ts';
+import { figureClause, figureValue } from '../../src/results/text/figure-text.ts';
+import { exactDuration } from '../../src/results/text/param-text.ts';
+import { bracketed } from '../../src/results/text/row-label.ts';
+import { backendName } from '../../src/results/text/series-style.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
+import { isTooShortForFairness, threadOps } from '../../src/results/values/thread-shares.ts';
+import { medianTrialNs } from '../../src/results/values/value.ts';
 
 /** To be used: a read returns what one write wrote. */
 const isWhole = (register: RegisterSpec) => register.values === 'whole' && register.control === undefined;

@@ -3,12 +3,12 @@ import type { Backend, DispatchSpec } from '../../src/contract.ts';
 import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import { confidence } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { listed } from '../../src/results/advice-text.ts';
-import { figureValue } from '../../src/results/figure-text.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { exactDuration } from '../../src/results/param-text.ts';
-import { backendName } from '../../src/results/series-style.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
+import { listed } from '../../src/results/text/advice-text.ts';
+import { figureValue } from '../../src/results/text/figure-text.ts';
+import { exactDuration } from '../../src/results/text/param-text.ts';
+import { backendName } from '../../src/results/text/series-style.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 
 const BACKENDS: readonly Backend[] = ['wasm', 'js'];
 

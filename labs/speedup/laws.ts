@@ -3,7 +3,7 @@ import type { Backend, DispatchSpec } from '../../src/contract.ts';
 import type { AnswerSpec, ClaimSpec } from '../../src/lab/conclude/claims.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { scalingLaws } from '../../src/results/scaling-laws.ts';
+import { scalingLaws } from '../../src/results/values/scaling-laws.ts';
 import type { Interval } from '../../src/stats/interval.ts';
 import { FEWEST_COUNTS, type ScalingFit } from '../../src/stats/scaling-fit.ts';
 

@@ -4,7 +4,7 @@ import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import { type Compared, compared, excessOf, type Stated } from '../../src/lab/conclude/compared.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { medianOf } from '../../src/lab/conclude/quantities.ts';
-import { figureValue } from '../../src/results/figure-text.ts';
+import { figureValue } from '../../src/results/text/figure-text.ts';
 
 type Subjects = (dispatch: DispatchSpec) => boolean;
 

@@ -5,8 +5,8 @@ import { bothValues } from '../../src/lab/conclude/contrast.ts';
 import { TAIL } from '../../src/lab/conclude/quantities.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { figureValue, statedValue } from '../../src/results/figure-text.ts';
-import { slowShare } from '../../src/results/slow-requests.ts';
+import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
+import { slowShare } from '../../src/results/values/slow-requests.ts';
 import { againstLaw, EXTRA_LOAD, gainAndPrice, MEAN_OF_P99S, SLOW_SHARE, slowestFanOut } from './laws.ts';
 import { lackedFinerTimer, lackedPreciseTimer, lacksFinerTimer, tickNote, WITHOUT_SERVERS } from './timer.ts';
 

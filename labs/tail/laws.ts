@@ -6,12 +6,12 @@ import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import { contrast } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { medianOf, type Quantity, TAIL } from '../../src/lab/conclude/quantities.ts';
-import { figureValue, intervalText } from '../../src/results/figure-text.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { paramText } from '../../src/results/param-text.ts';
-import { type SlowRequests, slowRequests, slowShare } from '../../src/results/slow-requests.ts';
-import type { SummaryRow } from '../../src/results/summary.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { figureValue, intervalText } from '../../src/results/text/figure-text.ts';
+import { paramText } from '../../src/results/text/param-text.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
+import { type SlowRequests, slowRequests, slowShare } from '../../src/results/values/slow-requests.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { wilsonInterval } from '../../src/stats/wilson.ts';
 
 /** Within this factor the law holds: of 300 slow requests the interval is 11 % wide each way. */

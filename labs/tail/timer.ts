@@ -4,7 +4,7 @@ import { duration } from '../../src/io/quantity.ts';
 import type { AnswerSpec } from '../../src/lab/conclude/claims.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { SweepContext } from '../../src/lab/spec.ts';
-import { SLOW_TICK_MS, tickMsOf } from '../../src/results/coarse-timer.ts';
+import { SLOW_TICK_MS, tickMsOf } from '../../src/results/caveats/coarse-timer.ts';
 
 const FINER_TIMER = 'a timer that can end a sleep after 1 ms';
 

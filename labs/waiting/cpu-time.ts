@@ -2,9 +2,9 @@
 import type { EventcountSpec } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Quantity } from '../../src/lab/conclude/quantities.ts';
-import { cpuNsByBlock, typicalCpuNs } from '../../src/results/cpu-per-operation.ts';
-import { FEWEST_BLOCKS } from '../../src/results/doubts.ts';
+import { FEWEST_BLOCKS } from '../../src/results/caveats/doubts.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
+import { cpuNsByBlock, typicalCpuNs } from '../../src/results/values/cpu-per-operation.ts';
 import { pairedRatio } from '../../src/stats/ratio.ts';
 
 /** Parking wakes later than spinning, so it pays only where it saves this factor of CPU time. */

@@ -7,9 +7,9 @@ import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { curveFor, MAX_THREADS, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { figureValue, statedValue } from '../../src/results/figure-text.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
-import { paramValue } from '../../src/results/param-text.ts';
+import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
+import { paramValue } from '../../src/results/text/param-text.ts';
 import { CPU_TIME, lacksCpuTime, paysFrom, WORTHWHILE } from './cpu-time.ts';
 
 const isEventLoop = (subject: EventcountSpec) => subject.waiting === 'event-loop';

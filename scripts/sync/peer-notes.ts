@@ -1,12 +1,12 @@
 /** What the docs say beside a gain over a third-party baseline, so that its slowest form does not stand for the library. */
 import type { AnySubject } from '../../src/contract.ts';
-import { ratioTo } from '../../src/results/compare-cells.ts';
-import { figureClause, figureRange } from '../../src/results/figure-text.ts';
 import type { Cell, Figure, LabResult } from '../../src/results/format/schema.ts';
-import { paramText } from '../../src/results/param-text.ts';
-import { resamplingOf } from '../../src/results/resampling.ts';
-import { summarize } from '../../src/results/summary.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { figureClause, figureRange } from '../../src/results/text/figure-text.ts';
+import { paramText } from '../../src/results/text/param-text.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
+import { ratioTo } from '../../src/results/values/compare-cells.ts';
+import { resamplingOf } from '../../src/results/values/resampling.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 
 function isPeer({ subject }: Cell, record: LabResult): boolean {
   return record.subjects.some(({ name, facts }) => name === subject && 'peer' in facts);

@@ -5,8 +5,8 @@ import { markdownTable } from '../../src/io/markdown-table.ts';
 import { ratioText, significant } from '../../src/io/quantity.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { resamplingOf } from '../../src/results/resampling.ts';
-import { ratioTo, type SummaryRow, summarize } from '../../src/results/summary.ts';
+import { resamplingOf } from '../../src/results/values/resampling.ts';
+import { ratioTo, type SummaryRow, summarize } from '../../src/results/values/summary.ts';
 import { hardware } from './record-origin.ts';
 
 const OBJECT = 'ring()';

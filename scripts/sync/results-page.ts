@@ -4,7 +4,7 @@ import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import type { AnySubject } from '../../src/contract.ts';
 import { anchor, markdownTable } from '../../src/io/markdown-table.ts';
 import type { NativeResult } from '../../src/results/format/native-result.ts';
-import { adviceSentence, answerSentence, cellsOf } from '../../src/results/words.ts';
+import { adviceSentence, answerSentence, cellsOf } from '../../src/results/text/words.ts';
 import { renderNative } from './native-section.ts';
 import { fastestFormNote, peerDifferences } from './peer-notes.ts';
 import { recordOrigin } from './record-origin.ts';

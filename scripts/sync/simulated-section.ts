@@ -4,7 +4,7 @@ import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import { counted } from '../../src/io/counted.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { duration, singular } from '../../src/io/quantity.ts';
-import { type SectionSummary, type SummaryRow, summarize } from '../../src/results/summary.ts';
+import { type SectionSummary, type SummaryRow, summarize } from '../../src/results/values/summary.ts';
 
 const MEANING = `On *simulated* machines, a [cache-coherence model](guide/simulated.md) times the same algorithms on many more CPUs. Compare simulated values only
 with each other. Core-to-core latencies are inputs of the model, not results.`;

@@ -1,13 +1,13 @@
 /** What a cell measures, in terms that hold on any machine: its section and its role, not its thread count or its CPUs. */
 import { counted } from '../io/counted.ts';
-import { fixedParams, threadsOf } from '../results/case-roles.ts';
-import { siteOf } from '../results/case-site.ts';
+import { requestedNode } from '../results/caveats/placement-doubts.ts';
 import type { Cell, LabResult, Role, Section, SectionPlan } from '../results/format/schema.ts';
-import { requestedNode } from '../results/placement-doubts.ts';
-import { sweepValue } from '../results/row-label.ts';
-import { type CpuUse, ONE_PER_CPU } from '../results/thread-wording.ts';
-import { planOf } from '../results/upgrade.ts';
-import { cpusOf, usableCpus } from '../results/usable-cpus.ts';
+import { planOf } from '../results/format/upgrade.ts';
+import { sweepValue } from '../results/text/row-label.ts';
+import { type CpuUse, ONE_PER_CPU } from '../results/text/thread-wording.ts';
+import { fixedParams, threadsOf } from '../results/values/case-roles.ts';
+import { siteOf } from '../results/values/case-site.ts';
+import { cpusOf, usableCpus } from '../results/values/usable-cpus.ts';
 
 /** A cell in one run. */
 export interface Occurrence {

@@ -1,10 +1,10 @@
 /** What the labs concluded on one side and not on the other. */
 import { listed } from '../io/counted.ts';
-import { threadsOf } from '../results/case-roles.ts';
 import type { Cell, LabResult } from '../results/format/schema.ts';
-import { BACKEND_NAMES } from '../results/series-style.ts';
-import { worded } from '../results/thread-wording.ts';
-import { cellsOf, claimSentence, VERDICT_WORDS, verdictWord } from '../results/words.ts';
+import { BACKEND_NAMES } from '../results/text/series-style.ts';
+import { worded } from '../results/text/thread-wording.ts';
+import { cellsOf, claimSentence, VERDICT_WORDS, verdictWord } from '../results/text/words.ts';
+import { threadsOf } from '../results/values/case-roles.ts';
 import { cpuUseOf } from './cases.ts';
 import { pairAdvice, whenOf } from './pair-advice.ts';
 import type { Side } from './read-sides.ts';

@@ -1,8 +1,9 @@
 /** The runs of all sides as tables for pandas and R. */
-import { CELL_HEADER, cellLine, csvLine, paramsText } from '../results/csv.ts';
-import { placementMarks } from '../results/placement-doubts.ts';
-import { resamplingOf } from '../results/resampling.ts';
-import { trialValue } from '../results/value.ts';
+
+import { placementMarks } from '../results/caveats/placement-doubts.ts';
+import { CELL_HEADER, cellLine, csvLine, paramsText } from '../results/format/csv.ts';
+import { resamplingOf } from '../results/values/resampling.ts';
+import { trialValue } from '../results/values/value.ts';
 import { figuresOf } from './collect/figures.ts';
 import type { LoadedRun } from './read-sides.ts';
 

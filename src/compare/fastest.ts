@@ -1,5 +1,5 @@
 /** A side's fastest algorithm in one situation, among all that it measured: in any section, and whatever the other sides have. */
-import { partsOf } from '../results/row-label.ts';
+import { partsOf } from '../results/text/row-label.ts';
 import { agreeInParams, keyOf, type Occurrence } from './cases.ts';
 import type { Candidate, Place } from './plan-tables.ts';
 import { costsOf } from './samples.ts';

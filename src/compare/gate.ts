@@ -4,12 +4,12 @@
  */
 import { counted } from '../io/counted.ts';
 import { percent, ratioText } from '../io/quantity.ts';
+import { differInMethod } from '../results/format/method.ts';
 import type { Cell } from '../results/format/schema.ts';
-import { differInMethod } from '../results/method.ts';
-import { paramText } from '../results/param-text.ts';
-import { whyNoScore } from '../results/trial-score.ts';
-import { cpusOf } from '../results/usable-cpus.ts';
-import { failureOf } from '../results/value.ts';
+import { paramText } from '../results/text/param-text.ts';
+import { whyNoScore } from '../results/values/trial-score.ts';
+import { cpusOf } from '../results/values/usable-cpus.ts';
+import { failureOf } from '../results/values/value.ts';
 import { agreeInParams, setupOf } from './cases.ts';
 import { FINDINGS, type FindingKind, WARNINGS } from './gate-words.ts';
 import { distinctCells, type Match, type Occurrence } from './match-cells.ts';

@@ -1,9 +1,9 @@
 /** The facts of machines and software that may explain a difference. */
 import { duration, significant } from '../io/quantity.ts';
+import { isSimulated } from '../results/caveats/model-error.ts';
+import { METHOD_FACT, methodOf } from '../results/format/method.ts';
 import type { LabResult } from '../results/format/schema.ts';
-import { METHOD_FACT, methodOf } from '../results/method.ts';
-import { isSimulated } from '../results/model-error.ts';
-import { usableCpus } from '../results/usable-cpus.ts';
+import { usableCpus } from '../results/values/usable-cpus.ts';
 import { median } from '../stats/median.ts';
 import type { Side } from './read-sides.ts';
 import type { LabComparison } from './schema.ts';

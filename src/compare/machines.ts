@@ -1,7 +1,7 @@
 /** Which runs are of one machine, and what it is called. */
 import { counted } from '../io/counted.ts';
+import { machineKey, withoutTopology } from '../results/format/machine-key.ts';
 import type { LabResult } from '../results/format/schema.ts';
-import { machineKey, withoutTopology } from '../results/machine-key.ts';
 
 type Machine = LabResult['machine'];
 

@@ -1,7 +1,7 @@
 /** Means of speed ratios in words and as a table: for the terminal, the page and Markdown. */
 import { counted } from '../io/counted.ts';
 import { times } from '../io/quantity.ts';
-import { MODEL_ERROR } from '../results/model-error.ts';
+import { MODEL_ERROR } from '../results/caveats/model-error.ts';
 import type { LabComparison, LabOverview, Mean, Means, Workload, WorkloadMean } from './schema.ts';
 
 type Context = Pick<LabComparison, 'sides' | 'isSameMachine' | 'noiseFloor'>;

@@ -2,8 +2,8 @@
  * Geometric means of speed ratios. A barrier of 2 threads and one of 192 are different work, so cases are averaged
  * within a workload: one thread, equal thread counts, or the whole machine.
  */
-import { threadsOf } from '../results/case-roles.ts';
-import { usableCpus } from '../results/usable-cpus.ts';
+import { threadsOf } from '../results/values/case-roles.ts';
+import { usableCpus } from '../results/values/usable-cpus.ts';
 import { isOversubscribed, type Occurrence } from './cases.ts';
 import { type Mean, type Means, WORKLOADS, type Workload, type WorkloadMean } from './schema.ts';
 import type { ComparedCase } from './sections.ts';

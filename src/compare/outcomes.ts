@@ -1,6 +1,6 @@
 /** Cases that count outcomes instead of time, as litmus tests do: how often each side saw a reordering. */
 import { counted, listed } from '../io/counted.ts';
-import { reorderedOf, shareText } from '../results/outcomes.ts';
+import { reorderedOf, shareText } from '../results/values/outcomes.ts';
 import type { Match } from './match-cells.ts';
 import { candidateOf, cellsKey, sweptName } from './plan-tables.ts';
 import type { ComparedOutcome, LabComparison } from './schema.ts';

@@ -1,8 +1,8 @@
 /** Each lab in brief: the geometric mean of its speed ratios, and who is fastest in its main section. */
 
-import { threadsOf } from '../results/case-roles.ts';
-import { partsOf } from '../results/row-label.ts';
-import { ONE_PER_CPU } from '../results/thread-wording.ts';
+import { partsOf } from '../results/text/row-label.ts';
+import { ONE_PER_CPU } from '../results/text/thread-wording.ts';
+import { threadsOf } from '../results/values/case-roles.ts';
 import { type Contender, contendersOf } from './fastest.ts';
 import { meansOf } from './means.ts';
 import type { LabOverview, Ranking } from './schema.ts';

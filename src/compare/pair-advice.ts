@@ -1,7 +1,7 @@
 /** Which advice of several runs is for the same situation. Its wording depends on the version and on the thread count. */
 import type { LabResult } from '../results/format/schema.ts';
-import { worded } from '../results/thread-wording.ts';
-import { declaredWhenOf, planOf } from '../results/upgrade.ts';
+import { declaredWhenOf, planOf } from '../results/format/upgrade.ts';
+import { worded } from '../results/text/thread-wording.ts';
 import { agreeInParams, cpuUseOf, isOversubscribed, type Occurrence } from './cases.ts';
 
 /** A run's advice, with the recommended cell. */

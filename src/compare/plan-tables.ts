@@ -1,13 +1,13 @@
 /** Which cells stand in which table, and what is computed from them. */
 
-import { threadsOf } from '../results/case-roles.ts';
+import { labelMarks } from '../results/caveats/placement-doubts.ts';
 import type { Cell, LabResult, Section } from '../results/format/schema.ts';
-import { paramText } from '../results/param-text.ts';
-import { labelMarks } from '../results/placement-doubts.ts';
-import { rowLabels, sweepValue, withBackend, withDetails } from '../results/row-label.ts';
-import { BACKEND_NAMES } from '../results/series-style.ts';
-import { worded, wordedSection } from '../results/thread-wording.ts';
-import { planOf } from '../results/upgrade.ts';
+import { planOf } from '../results/format/upgrade.ts';
+import { paramText } from '../results/text/param-text.ts';
+import { rowLabels, sweepValue, withBackend, withDetails } from '../results/text/row-label.ts';
+import { BACKEND_NAMES } from '../results/text/series-style.ts';
+import { worded, wordedSection } from '../results/text/thread-wording.ts';
+import { threadsOf } from '../results/values/case-roles.ts';
 import { cpuUseOf, isOversubscribed } from './cases.ts';
 import type { Match, Occurrence } from './match-cells.ts';
 import { costsOf, type Sample, speedupsOf } from './samples.ts';

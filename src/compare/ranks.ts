@@ -1,9 +1,9 @@
 /** Sections in which one subject is the fastest on one side, and another one on another side. */
 
 import { ratioRange, times } from '../io/quantity.ts';
-import { MODEL_ERROR } from '../results/model-error.ts';
-import { partsOf } from '../results/row-label.ts';
-import { BACKEND_NAMES } from '../results/series-style.ts';
+import { MODEL_ERROR } from '../results/caveats/model-error.ts';
+import { partsOf } from '../results/text/row-label.ts';
+import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { contendersOf } from './fastest.ts';
 import type { Candidate, Place } from './plan-tables.ts';
 import { speedupsOf } from './samples.ts';

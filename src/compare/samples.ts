@@ -1,12 +1,13 @@
 /** From the cells of a side to what the statistics take: for each run, its blocks. */
-import { acrossRuns } from '../results/case-value.ts';
-import { compareCells } from '../results/compare-cells.ts';
+
+import { roundTripsOf } from '../results/caveats/phases.ts';
 import type { Cell, LabResult } from '../results/format/schema.ts';
-import { roundTripsOf } from '../results/phases.ts';
-import { costBounds, isPositive } from '../results/series.ts';
-import { type SummaryRow, summarize } from '../results/summary.ts';
-import { scoreOf, whyNoScore } from '../results/trial-score.ts';
-import { nsPerOp } from '../results/value.ts';
+import { acrossRuns } from '../results/values/case-value.ts';
+import { compareCells } from '../results/values/compare-cells.ts';
+import { costBounds, isPositive } from '../results/values/series.ts';
+import { type SummaryRow, summarize } from '../results/values/summary.ts';
+import { scoreOf, whyNoScore } from '../results/values/trial-score.ts';
+import { nsPerOp } from '../results/values/value.ts';
 import type { Block, Run } from '../stats/compare-runs.ts';
 import { median } from '../stats/median.ts';
 import type { Occurrence } from './match-cells.ts';

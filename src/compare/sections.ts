@@ -1,5 +1,5 @@
 /** The sections of a comparison with all their cases and results. Its tables have each cell only once. */
-import { partsOf } from '../results/row-label.ts';
+import { partsOf } from '../results/text/row-label.ts';
 import type { Occurrence } from './cases.ts';
 import { type Candidate, cellsKey, type Place, pointOf } from './plan-tables.ts';
 import type { Row, Table } from './schema.ts';

@@ -1,9 +1,9 @@
 /** How the sides were measured differently. None of it prevents a comparison, so each gets a sentence. */
 import { counted, listed } from '../io/counted.ts';
+import { isSimulated } from '../results/caveats/model-error.ts';
+import { methodOf } from '../results/format/method.ts';
 import type { LabResult } from '../results/format/schema.ts';
-import { methodOf } from '../results/method.ts';
-import { isSimulated } from '../results/model-error.ts';
-import { paramText } from '../results/param-text.ts';
+import { paramText } from '../results/text/param-text.ts';
 import { differInSetup, setupOf } from './cases.ts';
 import { hostKey } from './machines.ts';
 import { type Occurrence, recordsByLab } from './match-cells.ts';

@@ -1,6 +1,6 @@
 /** Matching cases whose sides did different work. Their values are shown, but their ratio is in no mean. */
-import { pairsOf } from '../results/pair-matrix.ts';
-import { cpusOf } from '../results/usable-cpus.ts';
+import { pairsOf } from '../results/values/pair-matrix.ts';
+import { cpusOf } from '../results/values/usable-cpus.ts';
 import { isOversubscribed, type Occurrence } from './cases.ts';
 import type { Match } from './match-cells.ts';
 

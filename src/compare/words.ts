@@ -2,9 +2,9 @@
 import { counted, listed } from '../io/counted.ts';
 import { day } from '../io/moment.ts';
 import { percent, times } from '../io/quantity.ts';
-import { METHOD_FACT, METHOD_NOTICE } from '../results/method.ts';
-import { MODEL_ERROR_SENTENCE } from '../results/model-error.ts';
-import { BACKEND_NAMES } from '../results/series-style.ts';
+import { MODEL_ERROR_SENTENCE } from '../results/caveats/model-error.ts';
+import { METHOD_FACT, METHOD_NOTICE } from '../results/format/method.ts';
+import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { FEWEST_RUNS, type Obstacle } from '../stats/judge-runs.ts';
 import { meanSentences } from './mean-words.ts';
 import type { Against, ComparedSide, LabComparison, Ranking, Row, Table } from './schema.ts';

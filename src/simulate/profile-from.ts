@@ -2,7 +2,7 @@
 import { commandLine } from '../io/command-line.ts';
 import { distanceOf, type Located } from '../machine/distance.ts';
 import type { Cell, LabResult } from '../results/format/schema.ts';
-import { cellValues, nsPerOp } from '../results/value.ts';
+import { cellValues, nsPerOp } from '../results/values/value.ts';
 import { median } from '../stats/median.ts';
 import type { MachineProfile } from './profile.ts';
 

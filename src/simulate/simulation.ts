@@ -12,7 +12,7 @@ import { codeFault } from '../check/explore/fault.ts';
 import { OP, SLOT } from '../check/explore/thread-code.ts';
 import { CannotMeasure } from '../lab/harness/cell.ts';
 import { LATE_NS } from '../lab/harness/protocol.ts';
-import { TOO_LONG_TO_SIMULATE } from '../results/not-measured.ts';
+import { TOO_LONG_TO_SIMULATE } from '../results/caveats/not-measured.ts';
 import { Ahead } from './ahead.ts';
 import { Cores } from './cores.ts';
 import { LineStalls } from './line-stalls.ts';

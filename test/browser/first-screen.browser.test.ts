@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { readGallery, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { namedSubjects } from '../../src/report/page/first-mention.ts';
 import { renderPage } from '../../src/report/page/page.ts';
-import { isSimulated, MODEL_ERROR_SENTENCE } from '../../src/results/model-error.ts';
+import { isSimulated, MODEL_ERROR_SENTENCE } from '../../src/results/caveats/model-error.ts';
 import { describeInBrowser } from './pages.ts';
 
 const SCREEN = { width: 1280, height: 800 };

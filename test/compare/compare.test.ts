@@ -3,7 +3,7 @@ import { compareSides } from '../../src/compare/compare.ts';
 import { labComparison } from '../../src/compare/schema.ts';
 import { hasFailed, remarks } from '../../src/compare/words.ts';
 import type { Claim } from '../../src/results/format/schema.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { series, sideOf } from './series.ts';
 
 const OPTIONS = { reference: null, isSameMachine: false };

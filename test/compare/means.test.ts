@@ -6,7 +6,7 @@ import type { Side } from '../../src/compare/read-sides.ts';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { fastestDetails } from '../../src/compare/words.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { planOf } from '../../src/results/upgrade.ts';
+import { planOf } from '../../src/results/format/upgrade.ts';
 import { type MachinePlan, runOn, sideOf, smallAndLarge } from './series.ts';
 
 const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });

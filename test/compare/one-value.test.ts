@@ -11,13 +11,13 @@ import { costRows, verdictText } from '../../src/compare/words.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { costTexts } from '../../src/report/terminal/native-text.ts';
-import { caseValue } from '../../src/results/case-value.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { pairsOf } from '../../src/results/pair-matrix.ts';
-import { costBounds } from '../../src/results/series.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { caseValue } from '../../src/results/values/case-value.ts';
+import { pairsOf } from '../../src/results/values/pair-matrix.ts';
+import { costBounds } from '../../src/results/values/series.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { sideOf } from './series.ts';
 
 const MACHINE = join(PROJECT, 'reports/gallery/epyc-kvm-2c');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readGallery } from '../../src/cli/lab/gallery.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
 
 const rows = readFileSync(join(PROJECT, 'docs/choosing.md'), 'utf8')
   .split('\n')

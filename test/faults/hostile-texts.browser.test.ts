@@ -16,7 +16,7 @@ import { renderPage } from '../../src/report/page/page.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { HOSTILE, planted } from './fixtures/hostile-texts.ts';
 

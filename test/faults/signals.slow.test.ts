@@ -4,7 +4,7 @@ import { closeSync, existsSync, openSync, readdirSync, readFileSync } from 'node
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { findDoubts } from '../../src/results/doubts.ts';
+import { findDoubts } from '../../src/results/caveats/doubts.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { commandOf, ended, startLab } from '../cli/lab-process.ts';

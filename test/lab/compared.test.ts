@@ -4,7 +4,7 @@ import delegation from '../../labs/delegation/lab.ts';
 import speedup from '../../labs/speedup/lab.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { exceededLimits } from '../../src/results/limits.ts';
+import { exceededLimits } from '../../src/results/caveats/limits.ts';
 import { invent, recordOf, subjects } from '../labs/invented-runs.ts';
 
 function run(whole: LabSpec, ids: string[], doing: Parameters<typeof recordOf>[1]) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { sampleRecord } from '../results/sample.ts';
 
 const sample = sampleRecord();

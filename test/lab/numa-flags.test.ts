@@ -7,7 +7,7 @@ import { bindTo, whyNoBinding } from '../../src/machine/bind-memory.ts';
 import { type MemoryCalls, MPOL_INTERLEAVE } from '../../src/machine/memory-calls.ts';
 import { type MemoryReport, whereIs } from '../../src/machine/pages.ts';
 import type { NumaNode, Topology } from '../../src/machine/types.ts';
-import { placementMarks } from '../../src/results/placement-doubts.ts';
+import { placementMarks } from '../../src/results/caveats/placement-doubts.ts';
 import { registry } from '../labs/invented-runs.ts';
 import { scriptedRun } from '../labs/scripted-machine.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';

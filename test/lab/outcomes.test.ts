@@ -11,7 +11,7 @@ import { countOutcomes, forbiddenSeen } from '../../src/lab/measure/outcomes.ts'
 import { recordCells } from '../../src/lab/measure/record.ts';
 import { runPlan } from '../../src/lab/measure/run.ts';
 import { type PlannedCell, planRun } from '../../src/lab/plan/plan.ts';
-import { failureOf } from '../../src/results/value.ts';
+import { failureOf } from '../../src/results/values/value.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';
 
 const SEES_NOTHING = join(PROJECT, 'test/lab/fixtures/sees-nothing.ts');

@@ -11,10 +11,10 @@ import waiting from '../../labs/waiting/lab.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { batchLines, hasKnee } from '../../src/results/batch-costs.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { summarize } from '../../src/results/summary.ts';
-import { typicalFigure } from '../../src/results/trial-figure.ts';
+import { batchLines, hasKnee } from '../../src/results/values/batch-costs.ts';
+import { summarize } from '../../src/results/values/summary.ts';
+import { typicalFigure } from '../../src/results/values/trial-figure.ts';
 import { type Doing, invent, recordOf, subjects } from './invented-runs.ts';
 
 function runOf(whole: LabSpec, ids: string[], doing: (cell: PlannedCell) => Doing, cores = 2): LabResult {

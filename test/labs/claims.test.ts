@@ -5,7 +5,7 @@ import { decide } from '../../src/lab/conclude/conclude.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { Claim, Figure, LabResult } from '../../src/results/format/schema.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
 import { cellOf, type Invented, invent, recordOf, subjects } from './invented-runs.ts';
 
 /** Every distance exists, and there are CPUs for every claim, and fewer than the most threads. */

@@ -15,7 +15,7 @@ import { renderPage } from '../../src/report/page/page.ts';
 import { loadView, viewNames } from '../../src/report/page/view-folder.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { subjects } from './invented-runs.ts';
 import { type Script, scriptedRun } from './scripted-machine.ts';

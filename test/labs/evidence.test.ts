@@ -15,7 +15,7 @@ import type { LabSpec } from '../../src/lab/spec.ts';
 import { namedSubjects } from '../../src/report/page/first-mention.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { subjects } from './invented-runs.ts';
 
 const read = (path: string) => readFileSync(join(PROJECT, path), 'utf8');

@@ -13,9 +13,9 @@ import type { LabSpec } from '../../src/lab/spec.ts';
 import { FirstMention } from '../../src/report/page/first-mention.ts';
 import { measurementsTable } from '../../src/report/page/measurements.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
+import { reasonText, TOO_SMALL } from '../../src/results/caveats/not-measured.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
-import { reasonText, TOO_SMALL } from '../../src/results/not-measured.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 
 function published(lab: string, id: string) {

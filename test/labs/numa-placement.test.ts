@@ -7,8 +7,8 @@ import { cellTable, trialTable } from '../../src/compare/csv.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { summarize } from '../../src/results/summary.ts';
-import { whyNoScore } from '../../src/results/trial-score.ts';
+import { summarize } from '../../src/results/values/summary.ts';
+import { whyNoScore } from '../../src/results/values/trial-score.ts';
 import { type Script, scriptedRun } from './scripted-machine.ts';
 
 const REMOTE = 'CPU 0 with memory of node 1';

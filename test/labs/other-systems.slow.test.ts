@@ -11,7 +11,7 @@ import type { LabSpec } from '../../src/lab/spec.ts';
 import { withWorkload } from '../../src/lab/workload/workload-lab.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import type { Topology } from '../../src/machine/types.ts';
-import { tickMsOf } from '../../src/results/coarse-timer.ts';
+import { tickMsOf } from '../../src/results/caveats/coarse-timer.ts';
 import { syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';
 import { recordOf, registry, subjects, withFigures } from './invented-runs.ts';
 

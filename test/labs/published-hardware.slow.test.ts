@@ -8,7 +8,7 @@ import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { readLatencyCsv } from '../../src/results/format/latency-csv.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { cpusOf } from '../../src/results/latency-groups.ts';
+import { cpusOf } from '../../src/results/values/latency-groups.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 
 const labs = await findLabs();

@@ -15,7 +15,7 @@ import type { NodeProgram } from '../../src/net/program.ts';
 import { PARTS } from '../../src/net/workers/stopwatch.ts';
 import raft from '../../src/replication/protocols/raft.ts';
 import agreement from '../../src/report/views/agreement.ts';
-import { failureOf } from '../../src/results/value.ts';
+import { failureOf } from '../../src/results/values/value.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { invent, recordOf } from './invented-runs.ts';
 

@@ -6,7 +6,7 @@ import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 
 function runOf(ids: readonly string[], nsOf: (cell: PlannedCell) => number): LabResult {

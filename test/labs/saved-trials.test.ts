@@ -9,7 +9,7 @@ import type { ClaimSpec } from '../../src/lab/conclude/claims.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { tinyRing } from '../tiny-ring.ts';
 import { scriptedRun } from './scripted-machine.ts';

@@ -6,9 +6,9 @@ import { confidence } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { FirstMention } from '../../src/report/page/first-mention.ts';
-import { figureValue } from '../../src/results/figure-text.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { answerSentence, cellsOf, takeawaysOf } from '../../src/results/words.ts';
+import { figureValue } from '../../src/results/text/figure-text.ts';
+import { answerSentence, cellsOf, takeawaysOf } from '../../src/results/text/words.ts';
 import { subjects } from './invented-runs.ts';
 
 const labs = await findLabs();

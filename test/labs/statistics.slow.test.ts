@@ -5,7 +5,7 @@ import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import type { Claim, LabResult } from '../../src/results/format/schema.ts';
-import { cellsOf } from '../../src/results/words.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
 import { type Doing, type Invented, invent, recordOf, subjects, withFigures } from './invented-runs.ts';
 
 const MACHINE = { packages: 2, coresPerL3: 4 };

@@ -3,7 +3,7 @@ import { settingsFor } from '../../src/lab/plan/budget.ts';
 import { blocksMs } from '../../src/lab/plan/costs.ts';
 import { slicesOf, stopsOf } from '../../src/lab/plan/settings.ts';
 import { napNs } from '../../src/machine/nap.ts';
-import { napWarnings, tickMsOf } from '../../src/results/coarse-timer.ts';
+import { napWarnings, tickMsOf } from '../../src/results/caveats/coarse-timer.ts';
 
 test('a nap is measured once', () => {
   expect(napNs()).toBeGreaterThan(0);

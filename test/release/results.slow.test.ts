@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readNativeResult } from '../../src/results/format/native-result.ts';
 import { readResult, readResults } from '../../src/results/format/read-result.ts';
-import { answerSentence, cellsOf, claimSentence, isTable } from '../../src/results/words.ts';
+import { answerSentence, cellsOf, claimSentence, isTable } from '../../src/results/text/words.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { npmRun, PROJECT } from './checkout.ts';
 import { filesOf, pathOf, RELEASES, readRecorded, releasesWith } from './releases.ts';

@@ -5,16 +5,16 @@ import { expect, test } from 'vitest';
 import { labPaths } from '../../src/cli/lab/gallery.ts';
 import { duration, percent, times } from '../../src/io/quantity.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
-import { isBusy } from '../../src/results/disturbance.ts';
-import { figureValue } from '../../src/results/figure-text.ts';
+import { isBusy } from '../../src/results/caveats/disturbance.ts';
+import { exceededLimits } from '../../src/results/caveats/limits.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
-import { exceededLimits } from '../../src/results/limits.ts';
-import { paramValue } from '../../src/results/param-text.ts';
-import { PUBLISHED } from '../../src/results/published-latencies.ts';
-import { resamplingOf } from '../../src/results/resampling.ts';
-import { noiseFloor, ratioTo, summarize } from '../../src/results/summary.ts';
-import { failureOf } from '../../src/results/value.ts';
-import { adviceSentence, cellsOf } from '../../src/results/words.ts';
+import { figureValue } from '../../src/results/text/figure-text.ts';
+import { paramValue } from '../../src/results/text/param-text.ts';
+import { adviceSentence, cellsOf } from '../../src/results/text/words.ts';
+import { PUBLISHED } from '../../src/results/values/published-latencies.ts';
+import { resamplingOf } from '../../src/results/values/resampling.ts';
+import { noiseFloor, ratioTo, summarize } from '../../src/results/values/summary.ts';
+import { failureOf } from '../../src/results/values/value.ts';
 
 const files = labPaths();
 /** Numbers that a sentence defines itself: a threshold, and a typical LAN with its rounded factor. */

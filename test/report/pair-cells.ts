@@ -1,6 +1,7 @@
 /** Cells that toured pairs of CPUs, on machines of a planned shape: made from a seed, in the style of sample.ts. */
-import type { CpuPlace } from '../../src/results/cpu-order.ts';
+
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
+import type { CpuPlace } from '../../src/results/values/cpu-order.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { sampleRecord } from '../results/sample.ts';
 import { threadCell } from './thread-cells.ts';

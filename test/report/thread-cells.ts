@@ -3,7 +3,7 @@
 import type { ViewResult } from '../../src/report/charts/view.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import type { Cell, LabResult, Trial } from '../../src/results/format/schema.ts';
-import { type SectionSummary, summarize } from '../../src/results/summary.ts';
+import { type SectionSummary, summarize } from '../../src/results/values/summary.ts';
 import { createRandom, type Random } from '../../src/stats/random.ts';
 import { type CellPlan, sampleCell, sampleRecord } from '../results/sample.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadView, viewNames } from '../../src/report/page/view-folder.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { type SectionSummary, summarize } from '../../src/results/summary.ts';
+import { type SectionSummary, summarize } from '../../src/results/values/summary.ts';
 import { sampleRecord } from '../results/sample.ts';
 
 const record = sampleRecord();

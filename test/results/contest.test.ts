@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { contestOf } from '../../src/results/contest.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { contestOf } from '../../src/results/values/contest.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { sampleCell, sampleRecord } from './sample.ts';
 

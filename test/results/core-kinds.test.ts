@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
-import { coreKindsSentence } from '../../src/results/core-kinds.ts';
+import { coreKindsSentence } from '../../src/results/values/core-kinds.ts';
 import { appleSilicon, HYBRID, macOf } from '../machine/mac.ts';
 import { recordOf, threadCell } from '../report/thread-cells.ts';
 

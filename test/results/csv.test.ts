@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CELL_HEADER, cellLine, csvLine } from '../../src/results/csv.ts';
+import { CELL_HEADER, cellLine, csvLine } from '../../src/results/format/csv.ts';
 import { sampleRecord } from './sample.ts';
 
 test('numbers stay numbers, and what is missing is empty', () => {

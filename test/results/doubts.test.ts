@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findDoubts, meaning } from '../../src/results/doubts.ts';
+import { findDoubts, meaning } from '../../src/results/caveats/doubts.ts';
 import type { Cell, Trial } from '../../src/results/format/schema.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { sampleCell, sampleRecord } from './sample.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { groupsResult } from '../../src/report/charts/groups-result.ts';
-import type { CpuPlace } from '../../src/results/cpu-order.ts';
-import { inferLevels } from '../../src/results/latency-groups.ts';
-import { pairsOf } from '../../src/results/pair-matrix.ts';
+import type { CpuPlace } from '../../src/results/values/cpu-order.ts';
+import { inferLevels } from '../../src/results/values/latency-groups.ts';
+import { pairsOf } from '../../src/results/values/pair-matrix.ts';
 import { byDistance, type Cost, machineWith, placesOf, tourCell } from '../report/pair-cells.ts';
 
 const TWO_SOCKETS = placesOf({ packages: 2, coresPerPackage: 8, coresPerL3: 4, smt: 2 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { exceededLimits, withLimitsChecked } from '../../src/results/caveats/limits.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
-import { exceededLimits, withLimitsChecked } from '../../src/results/limits.ts';
-import { failureOf } from '../../src/results/value.ts';
+import { failureOf } from '../../src/results/values/value.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { type CellPlan, sampleCell, sampleRecord } from './sample.ts';
 

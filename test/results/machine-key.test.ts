@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isOneHost } from '../../src/compare/machines.ts';
-import { machineKey } from '../../src/results/machine-key.ts';
+import { machineKey } from '../../src/results/format/machine-key.ts';
 import { sampleRecord } from './sample.ts';
 
 const topology = { source: 'sysfs' };

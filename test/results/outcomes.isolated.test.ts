@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { outcomesTable } from '../../src/report/page/outcomes.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
-import { outcomesOf, shareRange, shareText } from '../../src/results/outcomes.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { outcomesOf, shareRange, shareText } from '../../src/results/values/outcomes.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { outcomeCell } from '../report/outcome-cells.ts';
 import { build, recordOf, threadCell } from '../report/thread-cells.ts';
 

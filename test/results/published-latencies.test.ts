@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readLatencyCsv } from '../../src/results/format/latency-csv.ts';
-import { inferLevels } from '../../src/results/latency-groups.ts';
-import { PUBLISHED, rangeOf } from '../../src/results/published-latencies.ts';
+import { inferLevels } from '../../src/results/values/latency-groups.ts';
+import { PUBLISHED, rangeOf } from '../../src/results/values/published-latencies.ts';
 import { machineWith, placesOf, tourCell } from '../report/pair-cells.ts';
 import { build, recordOf } from '../report/thread-cells.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { caseWarnings, noiseSentence, runWarnings } from '../../src/results/caveats/relevant-warnings.ts';
 import type { Cell, Claim, LabResult, Trial } from '../../src/results/format/schema.ts';
-import { caseWarnings, noiseSentence, runWarnings } from '../../src/results/relevant-warnings.ts';
-import { summarize } from '../../src/results/summary.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { sampleCell, sampleRecord } from './sample.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
-import { type SummaryRow, summarize } from '../../src/results/summary.ts';
+import { type SummaryRow, summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { type CellPlan, sampleCell, sampleRecord } from './sample.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { answerSentence, claimSentence } from '../../src/results/words.ts';
+import { answerSentence, claimSentence } from '../../src/results/text/words.ts';
 import { sampleRecord } from './sample.ts';
 
 const {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { isDecidedByMachine, isDecidedByStalls, typicalP99 } from '../../src/results/caveats/tail.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
-import { isDecidedByMachine, isDecidedByStalls, typicalP99 } from '../../src/results/tail.ts';
 
 const FLOOR_NS = 25e3;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { threadTime } from '../../src/results/thread-time.ts';
-import { usableCpus } from '../../src/results/usable-cpus.ts';
+import { threadTime } from '../../src/results/values/thread-time.ts';
+import { usableCpus } from '../../src/results/values/usable-cpus.ts';
 import { machineOf, recordOf, threadCell } from '../report/thread-cells.ts';
 
 const PLAN = { scenario: 'contended', subject: 'tas', backend: 'wasm', value: 1e6, noise: 0 } as const;

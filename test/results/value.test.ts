@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cellValues, failureOf, nsPerOp, trialValue, valuesByBlock } from '../../src/results/value.ts';
+import { cellValues, failureOf, nsPerOp, trialValue, valuesByBlock } from '../../src/results/values/value.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { sampleCell } from './sample.ts';
 

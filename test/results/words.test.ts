@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { adviceHeadline } from '../../src/results/advice-text.ts';
 import type { Advice, Cell, Claim, Figure } from '../../src/results/format/schema.ts';
-import { adviceSentence, answerSentence, type Cells, claimSentence, isTable } from '../../src/results/words.ts';
+import { adviceHeadline } from '../../src/results/text/advice-text.ts';
+import { adviceSentence, answerSentence, type Cells, claimSentence, isTable } from '../../src/results/text/words.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { sampleCell } from './sample.ts';
 

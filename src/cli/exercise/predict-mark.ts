@@ -4,7 +4,7 @@ import { formOf } from '../../course/predict/form.ts';
 import type { Mark } from '../../course/predict/mark.ts';
 import { printable, wrapWidth } from '../../io/text-width.ts';
 import type { Findings } from '../../lab/conclude/findings.ts';
-import { notModelledSentence, VERDICT_WORDS } from '../../results/words.ts';
+import { notModelledSentence, VERDICT_WORDS } from '../../results/text/words.ts';
 import type { Output } from '../terminal/output.ts';
 import { paint, type TextOutput } from '../terminal/output-text.ts';
 

@@ -8,13 +8,10 @@ import { FirstMention } from '../../report/page/first-mention.ts';
 import { leadOf } from '../../report/page/lead.ts';
 import { shownWarnings, warningText } from '../../report/page/warnings.ts';
 import { renderTable } from '../../report/terminal/table.ts';
-import { coreKindsSentence } from '../../results/core-kinds.ts';
-import { disturbanceNotice } from '../../results/disturbance.ts';
+import { disturbanceNotice } from '../../results/caveats/disturbance.ts';
+import { isSimulated, simulationNotice } from '../../results/caveats/model-error.ts';
+import { noiseSentence } from '../../results/caveats/relevant-warnings.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { atLastStep, lineWaits, waitsSentence } from '../../results/line-waits.ts';
-import { isSimulated, simulationNotice } from '../../results/model-error.ts';
-import { noiseSentence } from '../../results/relevant-warnings.ts';
-import type { SectionSummary } from '../../results/summary.ts';
 import {
   adviceSentence,
   type Cells,
@@ -26,7 +23,10 @@ import {
   takeawaysOf,
   VERDICT_WORDS,
   verdictWord,
-} from '../../results/words.ts';
+} from '../../results/text/words.ts';
+import { coreKindsSentence } from '../../results/values/core-kinds.ts';
+import { atLastStep, lineWaits, waitsSentence } from '../../results/values/line-waits.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import type { Output } from '../terminal/output.ts';
 import { paint, paragraph } from '../terminal/output-text.ts';

@@ -4,7 +4,7 @@ import { hasFailedAnalysis } from '../../lab/conclude/concluded.ts';
 import { planLab } from '../../lab/measure/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { summarize } from '../../results/summary.ts';
+import { summarize } from '../../results/values/summary.ts';
 import { EXIT } from '../terminal/failure.ts';
 import { openFile } from '../terminal/open-file.ts';
 import { Output } from '../terminal/output.ts';

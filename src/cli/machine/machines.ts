@@ -7,7 +7,7 @@ import { duration } from '../../io/quantity.ts';
 import { type TableOptions, table } from '../../io/table.ts';
 import { discover } from '../../kernel/registry.ts';
 import { pairsByDistance, usablePlaces } from '../../machine/distance.ts';
-import { isSimulated } from '../../results/model-error.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import { agreementOf, factorOf, geometricMean } from '../../simulate/check/agreement.ts';
 import { type ComparedCell, comparePublished, PUBLISHED, PUBLISHED_CELLS } from '../../simulate/check/published.ts';
 import { comparableCells, compareRecord, type RecordedCell } from '../../simulate/check/records.ts';

@@ -1,6 +1,6 @@
 /** Draws a machine's units as an indented tree. If the tree would get long, equal units share a line. */
 import { formatList } from '../../machine/parse-list.ts';
-import { LEVEL_NAMES, type Level, type Placed, type Unit } from '../../results/topology-tree.ts';
+import { LEVEL_NAMES, type Level, type Placed, type Unit } from '../../results/text/topology-tree.ts';
 import { wrapTokens } from './wrap-tokens.ts';
 
 /** Notes that the tree adds to a unit's name. */

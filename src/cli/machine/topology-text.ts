@@ -6,7 +6,7 @@ import type { Cache } from '../../machine/cache-sizes.ts';
 import { nameCpus } from '../../machine/name-cpus.ts';
 import { formatList } from '../../machine/parse-list.ts';
 import type { NumaNode, Topology, Trust } from '../../machine/types.ts';
-import { topologyTree } from '../../results/topology-tree.ts';
+import { topologyTree } from '../../results/text/topology-tree.ts';
 import { countUnits } from './topology-json.ts';
 import { drawTree, type PictureNotes } from './topology-picture.ts';
 import { wrapTokens } from './wrap-tokens.ts';

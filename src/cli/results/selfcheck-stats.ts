@@ -12,7 +12,7 @@ import { checkGates, checkVerdicts, type EqualSides, GATE_CASES, PLANTED } from 
 import { counted } from '../../io/counted.ts';
 import { percent } from '../../io/quantity.ts';
 import { table } from '../../io/table.ts';
-import { ASSUMED_FLOOR } from '../../results/noise-floor.ts';
+import { ASSUMED_FLOOR } from '../../results/caveats/noise-floor.ts';
 import { EXCLUDED_SLOWDOWN, FEWEST_RUNS } from '../../stats/judge-runs.ts';
 import { createRandom } from '../../stats/random.ts';
 import type { Arguments } from '../terminal/arguments.ts';

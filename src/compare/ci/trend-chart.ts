@@ -2,7 +2,7 @@
 import { day, moment } from '../../io/moment.ts';
 import { chartOptions, verticalLine } from '../../report/charts/options.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
-import { lineStyle } from '../../results/series.ts';
+import { lineStyle } from '../../results/values/series.ts';
 import type { FigureWithin } from '../schema.ts';
 import type { Trend } from './trend.ts';
 

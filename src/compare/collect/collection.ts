@@ -1,13 +1,13 @@
 /** Many runs by machine: keeps the figures of each cell, not the records, so that thousands fit in memory. */
 import { createHash } from 'node:crypto';
-import type { Ratio } from '../../results/compare-cells.ts';
-import { CELL_HEADER, cellLine, csvLine } from '../../results/csv.ts';
+import { labelMarks } from '../../results/caveats/placement-doubts.ts';
+import { CELL_HEADER, cellLine, csvLine } from '../../results/format/csv.ts';
 import type { Cell, LabResult, Section, SectionPlan } from '../../results/format/schema.ts';
-import { reorderedOf, type SeenOutcome } from '../../results/outcomes.ts';
-import { labelMarks } from '../../results/placement-doubts.ts';
-import { resamplingOf } from '../../results/resampling.ts';
-import { type CpuUse, wordedSection } from '../../results/thread-wording.ts';
-import { planOf } from '../../results/upgrade.ts';
+import { planOf } from '../../results/format/upgrade.ts';
+import { type CpuUse, wordedSection } from '../../results/text/thread-wording.ts';
+import type { Ratio } from '../../results/values/compare-cells.ts';
+import { reorderedOf, type SeenOutcome } from '../../results/values/outcomes.ts';
+import { resamplingOf } from '../../results/values/resampling.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
 import { machineIdentity, machineNames } from '../machines.ts';
 import { type CellFigures, figuresOf } from './figures.ts';

@@ -1,8 +1,9 @@
 /** The values of a cell as its report has them, without the diagnostics, which take too long for thousands of runs. */
-import { ratioTo } from '../../results/compare-cells.ts';
+
 import type { Cell } from '../../results/format/schema.ts';
-import { estimateBeside, type SummaryRow } from '../../results/summary.ts';
-import { whyNoScore } from '../../results/trial-score.ts';
+import { ratioTo } from '../../results/values/compare-cells.ts';
+import { estimateBeside, type SummaryRow } from '../../results/values/summary.ts';
+import { whyNoScore } from '../../results/values/trial-score.ts';
 import type { IntervalOptions } from '../../stats/paired-blocks.ts';
 
 export type CellFigures = Pick<SummaryRow, 'cell' | 'n' | 'median' | 'low' | 'high' | 'ratio' | 'failure'>;

@@ -1,9 +1,9 @@
 /** What machines have seen, for labs that count outcomes: on how many of them, and how often. */
 import { type Html, html } from '../../io/html/html.ts';
 import { scrolling } from '../../report/page/section.ts';
-import { shareText } from '../../results/outcomes.ts';
-import { rowLabels } from '../../results/row-label.ts';
-import { BACKEND_NAMES } from '../../results/series-style.ts';
+import { rowLabels } from '../../results/text/row-label.ts';
+import { BACKEND_NAMES } from '../../results/text/series-style.ts';
+import { shareText } from '../../results/values/outcomes.ts';
 import type { Comparison, Observation } from './collection.ts';
 
 export function renderObservations({ section, observations }: Comparison): Html {

@@ -1,6 +1,7 @@
 /** Machines whose figures are far from the others', and what their records have that the others' have not. */
-import type { Ratio } from '../../results/compare-cells.ts';
-import { ASSUMED_FLOOR } from '../../results/noise-floor.ts';
+
+import { ASSUMED_FLOOR } from '../../results/caveats/noise-floor.ts';
+import type { Ratio } from '../../results/values/compare-cells.ts';
 import { quantile } from '../../stats/quantile.ts';
 import type { Machine } from './collection.ts';
 import type { Line, Table } from './table.ts';

@@ -4,7 +4,7 @@ import { renderDocument } from '../../io/html/document.ts';
 import { type Html, html } from '../../io/html/html.ts';
 import { FRAME_SHEET, renderFrame } from '../../report/page/frame.ts';
 import { folded, scrolling } from '../../report/page/section.ts';
-import { BACKEND_NAMES } from '../../results/series-style.ts';
+import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { median } from '../../stats/median.ts';
 import { quantile } from '../../stats/quantile.ts';
 import type { Collected } from './collect.ts';

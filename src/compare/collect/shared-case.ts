@@ -1,9 +1,9 @@
 /** What the machines have in common in one case: they match by role, so threads and sizes may differ. */
 import { counted } from '../../io/counted.ts';
-import { threadsOf } from '../../results/case-roles.ts';
 import type { Cell } from '../../results/format/schema.ts';
-import { type CpuUse, worded } from '../../results/thread-wording.ts';
-import { cpusOf } from '../../results/usable-cpus.ts';
+import { type CpuUse, worded } from '../../results/text/thread-wording.ts';
+import { threadsOf } from '../../results/values/case-roles.ts';
+import { cpusOf } from '../../results/values/usable-cpus.ts';
 import { type Case, cpuUseOf, isOversubscribed, type Occurrence } from '../cases.ts';
 
 export class SharedCase {

@@ -1,9 +1,10 @@
 /** What a page and a terminal show of a collection: a line for each cell, with a figure for each machine. */
-import { acrossRuns } from '../../results/case-value.ts';
-import { sweptLabel } from '../../results/cell-name.ts';
-import type { Ratio } from '../../results/compare-cells.ts';
+
 import type { Cell, Section } from '../../results/format/schema.ts';
-import { rowLabels, sweepValue, withDetails } from '../../results/row-label.ts';
+import { sweptLabel } from '../../results/text/cell-name.ts';
+import { rowLabels, sweepValue, withDetails } from '../../results/text/row-label.ts';
+import { acrossRuns } from '../../results/values/case-value.ts';
+import type { Ratio } from '../../results/values/compare-cells.ts';
 import { median } from '../../stats/median.ts';
 import type { Collection, Comparison, Machine, Row } from './collection.ts';
 

@@ -1,8 +1,8 @@
 /** Sentences about a collection, for page and terminal. */
 import { counted } from '../../io/counted.ts';
 import { duration, scaleFor, significant, times } from '../../io/quantity.ts';
-import { exactDuration } from '../../results/param-text.ts';
-import { BACKEND_NAMES } from '../../results/series-style.ts';
+import { exactDuration } from '../../results/text/param-text.ts';
+import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import type { Collection, Kind } from './collection.ts';
 import type { Missing } from './missing.ts';
 import type { Outlier } from './outliers.ts';

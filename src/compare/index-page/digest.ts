@@ -1,14 +1,14 @@
 /** What the index keeps of a run: the texts of its row, and what two runs are compared by. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { threadsOf } from '../../results/case-roles.ts';
-import { sweptLabel } from '../../results/cell-name.ts';
-import { compareCells } from '../../results/compare-cells.ts';
+import { noiseFloor } from '../../results/caveats/noise-floor.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { noiseFloor } from '../../results/noise-floor.ts';
-import { withBackend } from '../../results/row-label.ts';
-import { summarize } from '../../results/summary.ts';
-import { whyNoScore } from '../../results/trial-score.ts';
+import { sweptLabel } from '../../results/text/cell-name.ts';
+import { withBackend } from '../../results/text/row-label.ts';
+import { threadsOf } from '../../results/values/case-roles.ts';
+import { compareCells } from '../../results/values/compare-cells.ts';
+import { summarize } from '../../results/values/summary.ts';
+import { whyNoScore } from '../../results/values/trial-score.ts';
 import { casesOf } from '../cases.ts';
 import { differingFacts } from '../machine-facts.ts';
 import { machineIdentity } from '../machines.ts';

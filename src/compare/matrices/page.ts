@@ -8,11 +8,11 @@ import { publishedChart, rangeTable } from '../../report/charts/published-chart.
 import { pageScripts } from '../../report/page/chart-scripts.ts';
 import { FRAME_SHEET, renderFrame } from '../../report/page/frame.ts';
 import { chartData, drawView, folded, renderFigure, renderTwin } from '../../report/page/section.ts';
-import { distanceOf } from '../../results/cpu-distance.ts';
-import { type CpuPlace, orderCpus, placesByCpu } from '../../results/cpu-order.ts';
-import { cpusOf, inferLevels } from '../../results/latency-groups.ts';
-import { classesOf, type Tour } from '../../results/pair-matrix.ts';
-import { PUBLISHED_NOTE } from '../../results/published-latencies.ts';
+import { distanceOf } from '../../results/text/cpu-distance.ts';
+import { type CpuPlace, orderCpus, placesByCpu } from '../../results/values/cpu-order.ts';
+import { cpusOf, inferLevels } from '../../results/values/latency-groups.ts';
+import { classesOf, type Tour } from '../../results/values/pair-matrix.ts';
+import { PUBLISHED_NOTE } from '../../results/values/published-latencies.ts';
 import { type Matrix, matricesHeadline, matricesNote } from './matrices.ts';
 
 export function renderMatrices(matrices: readonly Matrix[]): string {

@@ -5,7 +5,7 @@ import { type Bar, groupedBars } from '../../report/charts/grouped-bars.ts';
 import { floorBand, verticalLine } from '../../report/charts/options.ts';
 import { dotRows } from '../../report/charts/row-chart.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
-import { seriesColour } from '../../results/series-style.ts';
+import { seriesColour } from '../../results/text/series-style.ts';
 import type { FigureWithin, LabComparison, Measured } from '../schema.ts';
 import { inUnit, type Metric, scaleOf } from '../values.ts';
 

@@ -2,8 +2,8 @@
 import { duration } from '../../io/quantity.ts';
 import { heatChart, stepsOf } from '../../report/charts/heat-chart.ts';
 import type { ViewResult } from '../../report/charts/view.ts';
-import { orderCpus } from '../../results/cpu-order.ts';
-import { classesOf, pairsAcrossRuns } from '../../results/pair-matrix.ts';
+import { orderCpus } from '../../results/values/cpu-order.ts';
+import { classesOf, pairsAcrossRuns } from '../../results/values/pair-matrix.ts';
 import type { LabComparison } from '../schema.ts';
 import type { ComparedSection } from '../sections.ts';
 

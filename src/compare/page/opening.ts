@@ -4,7 +4,7 @@ import { counted, listed } from '../../io/counted.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import { percent } from '../../io/quantity.ts';
 import { renderTwin, scrolling } from '../../report/page/section.ts';
-import { BACKEND_NAMES } from '../../results/series-style.ts';
+import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { headlineOf, leadersOf } from '../headline.ts';
 import {
   hasSingleScore,

@@ -3,7 +3,7 @@ import { type Content, type Html, html } from '../../io/html/html.ts';
 import { ratioText } from '../../io/quantity.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
 import { folded, scrolling } from '../../report/page/section.ts';
-import { BACKEND_NAMES } from '../../results/series-style.ts';
+import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { differInSetup } from '../cases.ts';
 import { meanSentences } from '../mean-words.ts';
 import { meansOf } from '../means.ts';

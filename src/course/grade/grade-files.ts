@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeWhole } from '../../io/write.ts';
-import { csvLine } from '../../results/csv.ts';
+import { csvLine } from '../../results/format/csv.ts';
 import type { Effort } from '../exercise.ts';
 import { json } from '../handed-out.ts';
 import type { Limits } from '../judge.ts';

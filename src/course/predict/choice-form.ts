@@ -1,6 +1,6 @@
 import type { ChoiceAsked } from '../../lab/conclude/predictions.ts';
-import { figureClause } from '../../results/figure-text.ts';
-import { cellsOf } from '../../results/words.ts';
+import { figureClause } from '../../results/text/figure-text.ts';
+import { cellsOf } from '../../results/text/words.ts';
 import { judge } from './judge.ts';
 import type { Form } from './mark.ts';
 import { nameIn } from './names.ts';

@@ -1,7 +1,7 @@
 /** Chooses the form of the answer to a prediction. */
 import { type Comparison, notModelledIn } from '../../lab/conclude/claims.ts';
 import type { Prediction } from '../../lab/conclude/predictions.ts';
-import { IDLE_MACHINE, isBusy } from '../../results/disturbance.ts';
+import { IDLE_MACHINE, isBusy } from '../../results/caveats/disturbance.ts';
 import { choiceForm } from './choice-form.ts';
 import type { Form } from './mark.ts';
 import { numberForm } from './number-form.ts';

@@ -1,6 +1,6 @@
 import type { Findings } from '../../lab/conclude/findings.ts';
 import type { RankingAsked } from '../../lab/conclude/predictions.ts';
-import { figureValue } from '../../results/figure-text.ts';
+import { figureValue } from '../../results/text/figure-text.ts';
 import { judge } from './judge.ts';
 import type { Form, Mark } from './mark.ts';
 import { nameIn } from './names.ts';

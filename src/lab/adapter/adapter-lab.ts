@@ -5,10 +5,10 @@ import { type AdapterKind, type MethodName, queueMethods, type Shape } from '../
 import { type FoundAdapter, findAsyncMethods } from '../../adapter/inspect.ts';
 import type { AnySubject, Params, RingSpec } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
-import { figureValue, intervalText } from '../../results/figure-text.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import { paramText } from '../../results/param-text.ts';
-import { cellsOf } from '../../results/words.ts';
+import { figureValue, intervalText } from '../../results/text/figure-text.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { cellsOf } from '../../results/text/words.ts';
 import type { TakeawaySpec } from '../conclude/claims.ts';
 import type { Findings } from '../conclude/findings.ts';
 import { atThreads, mostOversubscribed, mostPerCpu } from '../plan/thread-counts.ts';

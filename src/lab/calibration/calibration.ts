@@ -3,11 +3,11 @@
  * measured and then in many ways that would have been as likely: six of its blocks, drawn, as many as a verdict needs, and in
  * each of them a coin says which visit was the first cell's. Both visits ran the same code, so no draw is better than another.
  */
-import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
+import { ASSUMED_FLOOR } from '../../results/caveats/noise-floor.ts';
 import type { Cell } from '../../results/format/schema.ts';
-import { ASSUMED_FLOOR } from '../../results/noise-floor.ts';
-import { ratioTo } from '../../results/summary.ts';
-import { failureOf, isEmpty } from '../../results/value.ts';
+import { ratioTo } from '../../results/values/summary.ts';
+import { failureOf, isEmpty } from '../../results/values/value.ts';
 import type { Interval } from '../../stats/interval.ts';
 import { falsePositiveRate, noiseFloorOf } from '../../stats/noise-floor.ts';
 import { createRandom, type Random } from '../../stats/random.ts';

@@ -6,7 +6,7 @@
 
 import type { Registry } from '../../kernel/registry.ts';
 import type { Topology } from '../../machine/types.ts';
-import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import { settingsFor } from '../plan/budget.ts';
 import { expectedS } from '../plan/costs.ts';
 import { type Choice, type Plan, type PlannedCell, planRun } from '../plan/plan.ts';

@@ -1,6 +1,6 @@
 /** Calibrations of several runs: what identical code differs by from one process to another. */
 import type { Cell } from '../../results/format/schema.ts';
-import { nsPerOp, trialValue } from '../../results/value.ts';
+import { nsPerOp, trialValue } from '../../results/values/value.ts';
 import { compareRuns, type Run } from '../../stats/compare-runs.ts';
 import { median } from '../../stats/median.ts';
 import { noiseFloorOf } from '../../stats/noise-floor.ts';

@@ -8,9 +8,9 @@ import { parseJson } from '../../io/json.ts';
 import { decodeText, readUserFile, UnreadableFile } from '../../io/user-file.ts';
 import { writeWhole } from '../../io/write.ts';
 import type { MachineInfo } from '../../machine/types.ts';
-import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
+import { withoutTopology } from '../../results/format/machine-key.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { withoutTopology } from '../../results/machine-key.ts';
 import { MOST_FLOOR } from '../../stats/noise-floor.ts';
 import type { Settings } from '../plan/settings.ts';
 

@@ -1,10 +1,10 @@
 /** Picks the algorithm to recommend in one situation, by its speed in JavaScript, where the printed code runs it. */
 import type { AnySubject, Backend } from '../../contract.ts';
-import { type Contest, contestOf } from '../../results/contest.ts';
 import type { Advice } from '../../results/format/schema.ts';
-import type { SummaryRow } from '../../results/summary.ts';
-import { worded } from '../../results/thread-wording.ts';
-import { isEmpty } from '../../results/value.ts';
+import { worded } from '../../results/text/thread-wording.ts';
+import { type Contest, contestOf } from '../../results/values/contest.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
+import { isEmpty } from '../../results/values/value.ts';
 import type { SectionSpec } from '../spec.ts';
 import { type AdviceSpec, notModelledIn } from './claims.ts';
 import type { Findings } from './findings.ts';

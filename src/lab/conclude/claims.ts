@@ -1,7 +1,7 @@
 /** What labs declare beside their sections: what to recommend, which questions to answer, and which claims to decide. */
 import type { AnySubject } from '../../contract.ts';
 import type { Cell, Figure } from '../../results/format/schema.ts';
-import type { SummaryRow } from '../../results/summary.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings, Rows } from './findings.ts';
 import type { Quantity } from './quantities.ts';
 

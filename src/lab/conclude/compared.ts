@@ -1,12 +1,12 @@
 /** Takeaways that state a factor. Their wording holds for a gain and for a loss, and says when the difference is not significant. */
 import type { AnySubject, Backend } from '../../contract.ts';
-import { listed } from '../../results/advice-text.ts';
-import { figureValue, intervalText } from '../../results/figure-text.ts';
+import { superlinearCaveat } from '../../results/caveats/superlinear.ts';
 import type { Cell, Figure } from '../../results/format/schema.ts';
-import { paramValue } from '../../results/param-text.ts';
-import { backendName } from '../../results/series-style.ts';
-import { superlinearCaveat } from '../../results/superlinear.ts';
-import { cellsOf } from '../../results/words.ts';
+import { listed } from '../../results/text/advice-text.ts';
+import { figureValue, intervalText } from '../../results/text/figure-text.ts';
+import { paramValue } from '../../results/text/param-text.ts';
+import { backendName } from '../../results/text/series-style.ts';
+import { cellsOf } from '../../results/text/words.ts';
 import type { TakeawaySpec } from './claims.ts';
 import { bothValues, isSignificant } from './contrast.ts';
 import type { Findings, Rows } from './findings.ts';

@@ -2,13 +2,13 @@
 
 import type { AnySubject, Backend } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
-import { adviceHeadline } from '../../results/advice-text.ts';
-import { crowdedId } from '../../results/crowded-section.ts';
-import { IDLE_MACHINE, isBusy } from '../../results/disturbance.ts';
-import { figureName, isInside, isOutside } from '../../results/figure-text.ts';
+import { IDLE_MACHINE, isBusy } from '../../results/caveats/disturbance.ts';
+import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { Answer, Claim, Figure, LabResult } from '../../results/format/schema.ts';
-import type { SummaryRow } from '../../results/summary.ts';
-import { answerSentence, type Cells, cellsOf, claimSentence } from '../../results/words.ts';
+import { adviceHeadline } from '../../results/text/advice-text.ts';
+import { figureName, isInside, isOutside } from '../../results/text/figure-text.ts';
+import { answerSentence, type Cells, cellsOf, claimSentence } from '../../results/text/words.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
 import { ownSubjectsOf } from '../plan/own-registry.ts';
 import type { LabSpec } from '../spec.ts';
 import { advise } from './advise.ts';

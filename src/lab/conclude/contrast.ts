@@ -1,11 +1,11 @@
 /** Two cases set against each other, for a sentence such as "takes 8.88x as long: 41.1 ns against 4.63 ns". */
 import type { AnySubject, Backend } from '../../contract.ts';
-import { figureValue, intervalText, isInside } from '../../results/figure-text.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import { isSimulated } from '../../results/model-error.ts';
-import { backendName } from '../../results/series-style.ts';
-import type { SummaryRow } from '../../results/summary.ts';
-import { cellsOf } from '../../results/words.ts';
+import { figureValue, intervalText, isInside } from '../../results/text/figure-text.ts';
+import { backendName } from '../../results/text/series-style.ts';
+import { cellsOf } from '../../results/text/words.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings, Rows } from './findings.ts';
 import { COST, type Quantity } from './quantities.ts';
 

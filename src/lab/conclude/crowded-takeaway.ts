@@ -1,5 +1,5 @@
 /** The takeaway of the section that a large machine adds for the oversubscribed cases of a curve. */
-import { cpusOf } from '../../results/usable-cpus.ts';
+import { cpusOf } from '../../results/values/usable-cpus.ts';
 import type { TakeawaySpec } from './claims.ts';
 import { COST } from './quantities.ts';
 

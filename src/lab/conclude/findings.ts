@@ -1,10 +1,10 @@
 /** A finished record, asked by what its subjects say about themselves: what advice, answers and claims are made from. */
 import type { AnySubject, Backend, Params } from '../../contract.ts';
-import { crowdedId } from '../../results/crowded-section.ts';
-import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
+import { TOO_LONG_TO_SIMULATE } from '../../results/caveats/not-measured.ts';
+import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { Figure, LabResult } from '../../results/format/schema.ts';
-import { TOO_LONG_TO_SIMULATE } from '../../results/not-measured.ts';
-import { resamplingOf } from '../../results/resampling.ts';
+import { resamplingOf } from '../../results/values/resampling.ts';
 import {
   noiseFloor,
   type Ratio,
@@ -12,9 +12,9 @@ import {
   type SectionSummary,
   type SummaryRow,
   summarize,
-} from '../../results/summary.ts';
-import { cpusOf, usableCpus } from '../../results/usable-cpus.ts';
-import { isEmpty, valuesByBlock } from '../../results/value.ts';
+} from '../../results/values/summary.ts';
+import { cpusOf, usableCpus } from '../../results/values/usable-cpus.ts';
+import { isEmpty, valuesByBlock } from '../../results/values/value.ts';
 import type { BootstrapOptions } from '../../stats/bootstrap.ts';
 import { ratioOfRatios } from '../../stats/ratio-of-ratios.ts';
 import { COST, type Quantity, SPEED } from './quantities.ts';

@@ -3,9 +3,9 @@
  * is then the independent unit, so that intervals hold for any run and not only within one.
  */
 import * as hdr from 'hdr-histogram-js';
+import { isMisplaced } from '../../results/caveats/placement-doubts.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
-import { isMisplaced } from '../../results/placement-doubts.ts';
-import type { SeriesTrial } from '../../results/series-trial.ts';
+import type { SeriesTrial } from '../../results/format/series-trial.ts';
 
 /** @param runs - at least one. Cells that an interrupted run has not reached are merged from the others. */
 export function mergeRuns(runs: readonly LabResult[]): LabResult {

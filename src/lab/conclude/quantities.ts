@@ -1,10 +1,10 @@
 /** What can be compared: each is a figure of one row, or of one row in terms of another. */
-import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
+import { isDecidedByStalls, typicalP99 } from '../../results/caveats/tail.ts';
 import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
-import { readLatency } from '../../results/latency.ts';
-import type { Ratio, SummaryRow } from '../../results/summary.ts';
-import { isDecidedByStalls, typicalP99 } from '../../results/tail.ts';
-import { isTooShortForFairness, threadOps } from '../../results/thread-shares.ts';
+import { readLatency } from '../../results/values/latency.ts';
+import type { Ratio, SummaryRow } from '../../results/values/summary.ts';
+import { isTooShortForFairness, threadOps } from '../../results/values/thread-shares.ts';
 import { type BootstrapOptions, bootstrapMedian } from '../../stats/bootstrap.ts';
 import { jainIndex } from '../../stats/jain.ts';
 import { median } from '../../stats/median.ts';

@@ -1,15 +1,15 @@
 /** What a swept section shows: who wins where, and how the baseline itself changes. */
 import type { AnySubject } from '../../contract.ts';
 import { singular } from '../../io/quantity.ts';
-import { listed } from '../../results/advice-text.ts';
-import { type Contest, correctedRatio, MAX_TIE_RATIO } from '../../results/contest.ts';
-import { figureValue, intervalText } from '../../results/figure-text.ts';
 import type { Figure, Section } from '../../results/format/schema.ts';
-import { paramRange, paramText } from '../../results/param-text.ts';
-import { sweepValue } from '../../results/row-label.ts';
-import { backendName } from '../../results/series-style.ts';
-import type { SummaryRow } from '../../results/summary.ts';
-import { cellsOf } from '../../results/words.ts';
+import { listed } from '../../results/text/advice-text.ts';
+import { figureValue, intervalText } from '../../results/text/figure-text.ts';
+import { paramRange, paramText } from '../../results/text/param-text.ts';
+import { sweepValue } from '../../results/text/row-label.ts';
+import { backendName } from '../../results/text/series-style.ts';
+import { cellsOf } from '../../results/text/words.ts';
+import { type Contest, correctedRatio, MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
 import { type Candidates, contestIn } from './advise.ts';
 import type { TakeawaySpec } from './claims.ts';
 import type { Findings } from './findings.ts';

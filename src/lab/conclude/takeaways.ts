@@ -1,14 +1,14 @@
 /** The usual answers to a section's question. Each changes one thing at a time, within one backend. */
 import type { AnySubject, Backend, Params } from '../../contract.ts';
 import { singular } from '../../io/quantity.ts';
-import { floorCaveat, listed, outcomeOf, rivalRole } from '../../results/advice-text.ts';
-import type { Contest } from '../../results/contest.ts';
-import { figureValue, intervalText } from '../../results/figure-text.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import { sweepValue } from '../../results/row-label.ts';
-import { backendName } from '../../results/series-style.ts';
-import type { SummaryRow } from '../../results/summary.ts';
-import { cellsOf } from '../../results/words.ts';
+import { floorCaveat, listed, outcomeOf, rivalRole } from '../../results/text/advice-text.ts';
+import { figureValue, intervalText } from '../../results/text/figure-text.ts';
+import { sweepValue } from '../../results/text/row-label.ts';
+import { backendName } from '../../results/text/series-style.ts';
+import { cellsOf } from '../../results/text/words.ts';
+import type { Contest } from '../../results/values/contest.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
 import { type Candidates, contestIn } from './advise.ts';
 import type { TakeawaySpec } from './claims.ts';
 import type { Findings } from './findings.ts';

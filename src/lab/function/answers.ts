@@ -1,12 +1,12 @@
 /** What to use for the function, and how much of the work is copying. */
 import { counted } from '../../io/counted.ts';
 import { duration, percent, times } from '../../io/quantity.ts';
-import { outcomeOf } from '../../results/advice-text.ts';
-import { copyShare } from '../../results/copy-share.ts';
-import { intervalText } from '../../results/figure-text.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import type { SummaryRow } from '../../results/summary.ts';
-import { cellsOf } from '../../results/words.ts';
+import { outcomeOf } from '../../results/text/advice-text.ts';
+import { intervalText } from '../../results/text/figure-text.ts';
+import { cellsOf } from '../../results/text/words.ts';
+import { copyShare } from '../../results/values/copy-share.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
 import type { AnswerSpec } from '../conclude/claims.ts';
 import type { Findings } from '../conclude/findings.ts';
 import { copyAdvice, problemOf } from './causes.ts';

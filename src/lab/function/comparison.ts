@@ -1,8 +1,9 @@
 /** Picks the best alternative to the loop. */
-import { outcomeOf } from '../../results/advice-text.ts';
-import { correctedRatio } from '../../results/contest.ts';
+
 import type { Figure } from '../../results/format/schema.ts';
-import type { SummaryRow } from '../../results/summary.ts';
+import { outcomeOf } from '../../results/text/advice-text.ts';
+import { correctedRatio } from '../../results/values/contest.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings } from '../conclude/findings.ts';
 import { NAMES } from './context.ts';
 import { hasThreads, type Probe } from './protocol.ts';

@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import type { CallSpec, Params } from '../../contract.ts';
 import { counted } from '../../io/counted.ts';
-import { functionLabName } from '../../results/function-lab.ts';
+import { functionLabName } from '../../results/format/function-lab.ts';
 import { sectionFor } from '../section-for-kind.ts';
 import type { LabSpec } from '../spec.ts';
 import { COPYING, recommendation } from './answers.ts';

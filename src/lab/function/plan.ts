@@ -1,5 +1,5 @@
 /** What fits into the budget, given how long the function takes. */
-import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import type { PlannedCell } from '../plan/plan.ts';
 import { SETTINGS, type Settings } from '../plan/settings.ts';
 import type { Effort } from '../spec.ts';

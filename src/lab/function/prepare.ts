@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { maxParkedWorkers } from '../../machine/worker-memory.ts';
-import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import type { RunRequest } from '../measure/measure.ts';
 import { planRun } from '../plan/plan.ts';
 import { BUDGET_S } from '../plan/settings.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { CallSpec, ScenarioSpec } from '../../contract.ts';
 import { sourcePath } from '../../io/paths.mjs';
 import type { Registry } from '../../kernel/registry.ts';
-import { functionLabName } from '../../results/function-lab.ts';
+import { functionLabName } from '../../results/format/function-lab.ts';
 import type { Method, Probe, Variant } from './protocol.ts';
 
 const CHILD = join(sourcePath(import.meta.dirname), 'child');

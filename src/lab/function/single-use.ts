@@ -1,7 +1,7 @@
 /** What the time per item leaves out: the start-up of threads, and how long a map blocks the event loop. */
 import { counted } from '../../io/counted.ts';
 import { duration } from '../../io/quantity.ts';
-import type { SummaryRow } from '../../results/summary.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings } from '../conclude/findings.ts';
 import { NAMES } from './context.ts';
 import type { Probe } from './protocol.ts';

@@ -14,7 +14,7 @@ import { napNs } from '../../machine/nap.ts';
 import { systemPageBytes } from '../../machine/page-size.ts';
 import { whereIs } from '../../machine/pages.ts';
 import { runningTime } from '../../machine/running-time.ts';
-import { tickMsOf } from '../../results/coarse-timer.ts';
+import { tickMsOf } from '../../results/caveats/coarse-timer.ts';
 import { hangTimeoutMs, MAX_START_MS } from './hang-timeout.ts';
 import { workerNames } from './isolation.ts';
 import { outcomeOf } from './outcome.ts';

@@ -11,7 +11,7 @@ import { readTopology } from '../../machine/topology.ts';
 import type { MachineInfo, MachineWarning, Topology } from '../../machine/types.ts';
 import { warmThreadPool } from '../../machine/warm-thread-pool.ts';
 import { systemWarnings } from '../../machine/warnings.ts';
-import { tickMsOf } from '../../results/coarse-timer.ts';
+import { tickMsOf } from '../../results/caveats/coarse-timer.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { settingsFor } from '../plan/budget.ts';
 import type { Plan, PlannedCell } from '../plan/plan.ts';

@@ -7,10 +7,10 @@ import { describeEnvironment, takeSnapshot, withNap, withOtherLoad } from '../..
 import { slurmSeries } from '../../machine/slurm-series.ts';
 import type { MachineInfo } from '../../machine/types.ts';
 import { machineWarnings } from '../../machine/warnings.ts';
-import { napWarnings, tickMsOf } from '../../results/coarse-timer.ts';
+import { napWarnings, tickMsOf } from '../../results/caveats/coarse-timer.ts';
+import { withLimitsChecked } from '../../results/caveats/limits.ts';
+import { METHOD } from '../../results/format/method.ts';
 import { type LabResult, SCHEMA_NAME, SCHEMA_VERSION } from '../../results/format/schema.ts';
-import { withLimitsChecked } from '../../results/limits.ts';
-import { METHOD } from '../../results/method.ts';
 import { concluded, NO_CONCLUSION } from '../conclude/concluded.ts';
 import { withOwn } from '../plan/own-registry.ts';
 import { type Choice, type Plan, planRun } from '../plan/plan.ts';

@@ -1,6 +1,6 @@
 import { counted } from '../../io/counted.ts';
+import { isMisplaced, memoryDoubt } from '../../results/caveats/placement-doubts.ts';
 import type { Cell, LabResult, Warning } from '../../results/format/schema.ts';
-import { isMisplaced, memoryDoubt } from '../../results/placement-doubts.ts';
 
 /** Warnings about memory that was requested on a NUMA node and not verified there. */
 export function memoryWarnings(cells: readonly Cell[], machine: LabResult['machine']): Warning[] {

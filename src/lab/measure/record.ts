@@ -6,7 +6,7 @@ import type { AnySubject } from '../../contract.ts';
 import { KINDS } from '../../kernel/kinds.ts';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import { isOnNode } from '../../machine/pages.ts';
-import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import type { Cell, LabResult, Section, Subject, Trial } from '../../results/format/schema.ts';
 import { median } from '../../stats/median.ts';
 import type { Plan, PlannedCell } from '../plan/plan.ts';

@@ -26,7 +26,7 @@ export interface Choice {
   readonly l3MB?: number | null;
   /** `--budget`, in seconds; `null` or absent: that of the effort. */
   readonly budgetS?: number | null;
-  /** The timer's tick (src/results/coarse-timer.ts); 0 or absent: the timer is precise. */
+  /** The timer's tick (src/results/caveats/coarse-timer.ts); 0 or absent: the timer is precise. */
   readonly tickMs?: number;
   /** The most workers that the machine's memory holds; absent: any number. */
   readonly maxWorkers?: number;

@@ -1,7 +1,7 @@
 import { distance, pairsByDistance, usablePlaces } from '../../machine/distance.ts';
 import { PlacementRefused, place } from '../../machine/placement.ts';
 import type { Topology } from '../../machine/types.ts';
-import { DISTANCE_NAMES, DISTANCES } from '../../results/cpu-distance.ts';
+import { DISTANCE_NAMES, DISTANCES } from '../../results/text/cpu-distance.ts';
 import type { Site, SweepContext } from '../spec.ts';
 import { PINNING } from './placement-needs.ts';
 

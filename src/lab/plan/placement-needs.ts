@@ -1,7 +1,8 @@
 /** What a finished run lacked for a hypothesis about cache lines that move between cores. */
-import { DISTANCE_NAMES, distanceOf } from '../../results/cpu-distance.ts';
-import { placesByCpu } from '../../results/cpu-order.ts';
+
 import type { Cell } from '../../results/format/schema.ts';
+import { DISTANCE_NAMES, distanceOf } from '../../results/text/cpu-distance.ts';
+import { placesByCpu } from '../../results/values/cpu-order.ts';
 import type { Findings } from '../conclude/findings.ts';
 
 export const PINNING = 'pinned threads and a known topology';

@@ -1,6 +1,7 @@
 /** What the result file says about the cases of a section, so that no reader has to infer it. */
-import { fixedParams, rolesOf, threadsOf } from '../../results/case-roles.ts';
+
 import type { SectionPlan } from '../../results/format/schema.ts';
+import { fixedParams, rolesOf, threadsOf } from '../../results/values/case-roles.ts';
 import type { LabSpec, SectionSpec, Site } from '../spec.ts';
 import type { PlannedCell, SectionCells } from './plan-section.ts';
 import { siteName } from './spots.ts';

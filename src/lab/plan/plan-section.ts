@@ -3,7 +3,7 @@ import type { AnySubject, Backend, Params } from '../../contract.ts';
 import type { FoundScenario, FoundSubject, Registry } from '../../kernel/registry.ts';
 import type { MemoryTarget } from '../../machine/memory-policy.ts';
 import { isSelection } from '../../machine/pin.ts';
-import { TOO_SMALL } from '../../results/not-measured.ts';
+import { TOO_SMALL } from '../../results/caveats/not-measured.ts';
 import type { DrivenScenario } from '../measure/driver.ts';
 import { EFFORTS, type LabSpec, type MeasuredFrom, type SectionSpec, type Site } from '../spec.ts';
 import { cellId, whereOf } from './cell-id.ts';

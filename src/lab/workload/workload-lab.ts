@@ -1,8 +1,8 @@
 /** A lab narrowed by `--section`, and with the user's values from `--param` in place of its own. */
 import type { AnySubject, Params } from '../../contract.ts';
 import type { Registry } from '../../kernel/registry.ts';
-import { paramText, paramWords } from '../../results/param-text.ts';
-import { MIN_CURVE_POINTS } from '../../results/series.ts';
+import { paramText, paramWords } from '../../results/text/param-text.ts';
+import { MIN_CURVE_POINTS } from '../../results/values/series.ts';
 import type { Candidates } from '../conclude/advise.ts';
 import { crossoverOf, trendOf, winnersOf } from '../conclude/sweep-takeaways.ts';
 import { fastestOf } from '../conclude/takeaways.ts';

@@ -1,7 +1,7 @@
 /** Axes for chart specifications: marks are placed and written here, so that page and picture show the same ones. */
 
 import { significant } from '../../io/quantity.ts';
-import { paramTitle } from '../../results/param-text.ts';
+import { paramTitle } from '../../results/text/param-text.ts';
 
 type Json = Record<string, unknown>;
 

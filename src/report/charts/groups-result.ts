@@ -2,8 +2,8 @@
 import { significant } from '../../io/quantity.ts';
 import { formatList } from '../../machine/parse-list.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { canCountGroups, levelName, topologyText, whyNoGroups } from '../../results/group-text.ts';
-import { cpusOf, inferLevels, type Latency, type Level } from '../../results/latency-groups.ts';
+import { canCountGroups, levelName, topologyText, whyNoGroups } from '../../results/text/group-text.ts';
+import { cpusOf, inferLevels, type Latency, type Level } from '../../results/values/latency-groups.ts';
 import { median } from '../../stats/median.ts';
 import type { ViewResult } from './view.ts';
 

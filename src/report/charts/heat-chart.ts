@@ -1,7 +1,7 @@
 /** The matrix of pairs as a chart: a dataset for each colour step, so that the legend is the scale. */
 
-import type { CpuOrder } from '../../results/cpu-order.ts';
-import type { Pair, Tour } from '../../results/pair-matrix.ts';
+import type { CpuOrder } from '../../results/values/cpu-order.ts';
+import type { Pair, Tour } from '../../results/values/pair-matrix.ts';
 import { rowAxis } from './axis.ts';
 import { type HeatStep, heatSteps, stepOf } from './heat-steps.ts';
 import { chartOptions } from './options.ts';

@@ -1,8 +1,8 @@
 /** The matrix of pairs in words: whole where it is small, else by distance and by CPU. */
 
 import { duration, percent, significant } from '../../io/quantity.ts';
-import type { CpuOrder } from '../../results/cpu-order.ts';
-import { type Pair, spreadOf, type Tour } from '../../results/pair-matrix.ts';
+import type { CpuOrder } from '../../results/values/cpu-order.ts';
+import { type Pair, spreadOf, type Tour } from '../../results/values/pair-matrix.ts';
 import { median } from '../../stats/median.ts';
 import { greatest, smallest } from './extremes.ts';
 import type { TextTwin } from './view.ts';

@@ -1,11 +1,11 @@
 /** The rungs from a function call to a network: every row of a record, and the references, by median. */
 
 import type { Cell } from '../../results/format/schema.ts';
-import { type Latency, readLatency } from '../../results/latency.ts';
-import { REFERENCES } from '../../results/network-latencies.ts';
-import { withBackend } from '../../results/row-label.ts';
-import { isPositive } from '../../results/series.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import { withBackend } from '../../results/text/row-label.ts';
+import { type Latency, readLatency } from '../../results/values/latency.ts';
+import { REFERENCES } from '../../results/values/network-latencies.ts';
+import { isPositive } from '../../results/values/series.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 
 export interface LatencyRung {
   /** Without the backend. */

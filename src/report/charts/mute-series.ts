@@ -1,8 +1,9 @@
 /** In a chart of many lines, colours the few that the section speaks of and greys the rest. */
-import { cellName } from '../../results/cell-name.ts';
+
 import type { LabResult } from '../../results/format/schema.ts';
-import { pointShape, seriesColour } from '../../results/series-style.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import { cellName } from '../../results/text/cell-name.ts';
+import { pointShape, seriesColour } from '../../results/text/series-style.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import type { ViewResult } from './view.ts';
 
 type Dataset = Record<string, unknown>;

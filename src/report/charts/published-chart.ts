@@ -1,7 +1,7 @@
 /** Machines among the published ones: a row for each, from its nearest to its farthest pair, with a dot at the median. */
 import { duration, significant } from '../../io/quantity.ts';
-import { type LatencyRange, PUBLISHED } from '../../results/published-latencies.ts';
-import { seriesColour } from '../../results/series-style.ts';
+import { seriesColour } from '../../results/text/series-style.ts';
+import { type LatencyRange, PUBLISHED } from '../../results/values/published-latencies.ts';
 import { costAxis } from './axis.ts';
 import { dotRows } from './row-chart.ts';
 import type { TextTwin, ViewResult } from './view.ts';

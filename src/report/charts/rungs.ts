@@ -1,14 +1,14 @@
 /** The rungs of a ladder of costs: every operation of a record once, with a unique name. */
 
-import { sweptLabel } from '../../results/cell-name.ts';
-import { distanceOf } from '../../results/cpu-distance.ts';
-import type { CpuPlace } from '../../results/cpu-order.ts';
 import type { Cell, Section } from '../../results/format/schema.ts';
-import { classesOf, pairsOf } from '../../results/pair-matrix.ts';
-import { paramText } from '../../results/param-text.ts';
-import { withBackend, withDetails } from '../../results/row-label.ts';
-import { costBounds, isPositive } from '../../results/series.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { sweptLabel } from '../../results/text/cell-name.ts';
+import { distanceOf } from '../../results/text/cpu-distance.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { withBackend, withDetails } from '../../results/text/row-label.ts';
+import type { CpuPlace } from '../../results/values/cpu-order.ts';
+import { classesOf, pairsOf } from '../../results/values/pair-matrix.ts';
+import { costBounds, isPositive } from '../../results/values/series.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { median } from '../../stats/median.ts';
 
 export interface Rung {

@@ -1,6 +1,6 @@
 /** Points out, in a chart with a named row for each case, the cases that a sentence is about. */
-import { cellName } from '../../results/cell-name.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import { cellName } from '../../results/text/cell-name.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import { rowBand } from './options.ts';
 import type { ViewResult } from './view.ts';
 

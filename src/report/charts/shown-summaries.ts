@@ -1,10 +1,10 @@
 /** What readers see of a record's statistics: a simulated run shows the model's error instead of confidence intervals. */
 import { range } from '../../io/quantity.ts';
-import { type Ratio, ratioTo } from '../../results/compare-cells.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
-import { isSimulated } from '../../results/model-error.ts';
-import { resamplingOf } from '../../results/resampling.ts';
-import { type SectionSummary, summarize } from '../../results/summary.ts';
+import { type Ratio, ratioTo } from '../../results/values/compare-cells.ts';
+import { resamplingOf } from '../../results/values/resampling.ts';
+import { type SectionSummary, summarize } from '../../results/values/summary.ts';
 
 const NO_INTERVAL = { low: null, high: null } as const;
 

@@ -1,11 +1,11 @@
 /** The cost of an operation over the swept parameter, as lines and as a table. */
 
 import { duration, singular } from '../../io/quantity.ts';
-import { sharedTraits } from '../../results/cell-name.ts';
-import { paramText } from '../../results/param-text.ts';
-import { withDetails } from '../../results/row-label.ts';
-import { costBounds, lineStyle, type Series, sweptValues } from '../../results/series.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import { sharedTraits } from '../../results/text/cell-name.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { withDetails } from '../../results/text/row-label.ts';
+import { costBounds, lineStyle, type Series, sweptValues } from '../../results/values/series.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import { costAxis, sweptAxis, sweptPosition } from './axis.ts';
 import { chartOptions } from './options.ts';
 import type { ChartSpec, TextTwin } from './view.ts';

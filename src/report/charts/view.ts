@@ -1,6 +1,6 @@
 /** What a view is: one way to show a section. `views/<name>.ts` default-exports one; the folder is the list. */
 import type { LabResult, Section } from '../../results/format/schema.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 
 /**
  * A Chart.js configuration as plain JSON, so that the page can carry it and the picture writer can draw the same one.

@@ -1,8 +1,8 @@
 /** What to use in each further situation, a row each, with its code folded below. */
 import { type Content, type Html, html } from '../../io/html/html.ts';
-import { adviceParts, outcomeOf } from '../../results/advice-text.ts';
-import type { Cells } from '../../results/figure-text.ts';
 import type { Advice } from '../../results/format/schema.ts';
+import { adviceParts, outcomeOf } from '../../results/text/advice-text.ts';
+import type { Cells } from '../../results/text/figure-text.ts';
 import type { FirstMention } from './first-mention.ts';
 import { folded } from './section.ts';
 

@@ -1,7 +1,7 @@
 /** The views of a section, as both a lab's report and a suite's summary show them. */
 import type { LabResult } from '../../results/format/schema.ts';
-import { hasEnoughForCurve } from '../../results/series.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import { hasEnoughForCurve } from '../../results/values/series.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import { muteSeries } from '../charts/mute-series.ts';
 import { shadeRows } from '../charts/shade-rows.ts';
 import { type Lead, sectionOf } from './lead.ts';

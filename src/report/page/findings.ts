@@ -1,11 +1,18 @@
 /** What a run found besides its main finding: advice for other situations, answers, and the verdicts on hypotheses. */
 import { type Content, type Html, html } from '../../io/html/html.ts';
-import { type Cells, figureName, figureRange, figureValue, requirement, rowNames } from '../../results/figure-text.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Answer, Claim, Figure, LabResult } from '../../results/format/schema.ts';
-import { isSimulated } from '../../results/model-error.ts';
-import { paramText } from '../../results/param-text.ts';
-import { BACKEND_NAMES } from '../../results/series-style.ts';
-import { answerSentence, cellsOf, claimSentence, hasFinding, isTable, verdictWord } from '../../results/words.ts';
+import {
+  type Cells,
+  figureName,
+  figureRange,
+  figureValue,
+  requirement,
+  rowNames,
+} from '../../results/text/figure-text.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { BACKEND_NAMES } from '../../results/text/series-style.ts';
+import { answerSentence, cellsOf, claimSentence, hasFinding, isTable, verdictWord } from '../../results/text/words.ts';
 import type { TextTwin } from '../charts/view.ts';
 import { renderAdviceTable } from './advice-table.ts';
 import { factText } from './facts.ts';

@@ -1,10 +1,10 @@
 /** The main finding of a run, with which the page opens and the terminal ends. */
 
-import { adviceHeadline } from '../../results/advice-text.ts';
-import { isBusy } from '../../results/disturbance.ts';
+import { isBusy } from '../../results/caveats/disturbance.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Advice, Answer, LabResult, Section } from '../../results/format/schema.ts';
-import { isSimulated } from '../../results/model-error.ts';
-import { cellsOf } from '../../results/words.ts';
+import { adviceHeadline } from '../../results/text/advice-text.ts';
+import { cellsOf } from '../../results/text/words.ts';
 
 export interface Lead {
   readonly sentence: string;

@@ -2,13 +2,13 @@
 import { counted } from '../../io/counted.ts';
 import { type Html, html } from '../../io/html/html.ts';
 import { duration, percent, scaleFor, significant, singular } from '../../io/quantity.ts';
-import { MAX_TIE_RATIO } from '../../results/contest.ts';
-import { FEWEST_BLOCKS } from '../../results/doubts.ts';
+import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
+import { noiseFloor } from '../../results/caveats/noise-floor.ts';
 import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
-import { isSimulated } from '../../results/model-error.ts';
-import { noiseFloor } from '../../results/noise-floor.ts';
-import { threadOps } from '../../results/thread-shares.ts';
-import { medianTrialNs } from '../../results/value.ts';
+import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { threadOps } from '../../results/values/thread-shares.ts';
+import { medianTrialNs } from '../../results/values/value.ts';
 import { quantile } from '../../stats/quantile.ts';
 import { facts } from './section.ts';
 

@@ -2,11 +2,11 @@
 import { counted } from '../../io/counted.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import { day } from '../../io/moment.ts';
-import { disturbanceNotice } from '../../results/disturbance.ts';
+import { disturbanceNotice } from '../../results/caveats/disturbance.ts';
+import { isSimulated, simulationNotice } from '../../results/caveats/model-error.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { isSimulated, simulationNotice } from '../../results/model-error.ts';
-import type { SectionSummary } from '../../results/summary.ts';
-import { failureOf } from '../../results/value.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
+import { failureOf } from '../../results/values/value.ts';
 import { recommendedId, renderUsage } from './advice-table.ts';
 import type { FirstMention } from './first-mention.ts';
 import { type Lead, sectionOf, titleOf } from './lead.ts';

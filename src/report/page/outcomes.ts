@@ -1,9 +1,9 @@
 /** The page's table of a section that counted outcomes: for each test its program, and each outcome with its grade. */
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { outcomesOf, type SeenOutcome, shareRange, shareText } from '../../results/outcomes.ts';
-import { backendName } from '../../results/series-style.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { backendName } from '../../results/text/series-style.ts';
+import { outcomesOf, type SeenOutcome, shareRange, shareText } from '../../results/values/outcomes.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 
 const BACKENDS = ['js', 'wasm'] as const;
 

@@ -2,10 +2,10 @@
 import { renderDocument } from '../../io/html/document.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { countsOutcomes } from '../../results/outcomes.ts';
-import { placementSentence, smtCaveat } from '../../results/placement-span.ts';
-import type { SectionSummary } from '../../results/summary.ts';
-import { takeawaysOf } from '../../results/words.ts';
+import { placementSentence, smtCaveat } from '../../results/text/placement-span.ts';
+import { takeawaysOf } from '../../results/text/words.ts';
+import { countsOutcomes } from '../../results/values/outcomes.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import { shownSummaries } from '../charts/shown-summaries.ts';
 import { buildViews } from './build-views.ts';
 import { pageScripts } from './chart-scripts.ts';

@@ -2,7 +2,7 @@
 import { type Html, html } from '../../io/html/html.ts';
 import { significant } from '../../io/quantity.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { LEVEL_NAMES, type Placed, topologyTree, type Unit } from '../../results/topology-tree.ts';
+import { LEVEL_NAMES, type Placed, topologyTree, type Unit } from '../../results/text/topology-tree.ts';
 
 type Machine = LabResult['machine'];
 

@@ -1,14 +1,14 @@
 /** What limits a run's results: warnings about the machine and the trials, and what was not measured. */
 import { counted } from '../../io/counted.ts';
 import { type Content, html } from '../../io/html/html.ts';
-import { coreKindsSentence } from '../../results/core-kinds.ts';
-import { meaning } from '../../results/doubts.ts';
+import { meaning } from '../../results/caveats/doubts.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
+import { reasonText } from '../../results/caveats/not-measured.ts';
+import { noiseSentence, runWarnings } from '../../results/caveats/relevant-warnings.ts';
 import type { LabResult, Warning } from '../../results/format/schema.ts';
-import { isSimulated } from '../../results/model-error.ts';
-import { reasonText } from '../../results/not-measured.ts';
-import { noiseSentence, runWarnings } from '../../results/relevant-warnings.ts';
-import type { SectionSummary } from '../../results/summary.ts';
-import { hasFinding, repeatSentence } from '../../results/words.ts';
+import { hasFinding, repeatSentence } from '../../results/text/words.ts';
+import { coreKindsSentence } from '../../results/values/core-kinds.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import type { FirstMention } from './first-mention.ts';
 import { facts, folded } from './section.ts';
 

@@ -5,7 +5,7 @@ import { readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult } from '../../results/format/suite-result.ts';
-import { cellValues } from '../../results/value.ts';
+import { cellValues } from '../../results/values/value.ts';
 import { type PageSource, renderPage } from './page.ts';
 import { renderSummary } from './suite/summary.ts';
 import { loadView } from './view-folder.ts';

@@ -3,9 +3,9 @@ import { styleText } from 'node:util';
 import { duration } from '../../io/quantity.ts';
 import { table } from '../../io/table.ts';
 import { printable, wrapWidth } from '../../io/text-width.ts';
-import { cpuText, floorNote, type LoadPoint, loadPoints, OFFERED_LOAD, p99Text } from '../../results/load.ts';
-import { paramText } from '../../results/param-text.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { cpuText, floorNote, type LoadPoint, loadPoints, OFFERED_LOAD, p99Text } from '../../results/values/load.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 
 const INDENT = '  ';
 const NOTE =

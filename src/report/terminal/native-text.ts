@@ -1,8 +1,8 @@
 /** What the terminal and docs/results.md write alike about a `native-result`. */
 
 import { ratioRange, significant } from '../../io/quantity.ts';
-import { quotientOf } from '../../results/case-value.ts';
 import type { Cost, NativeResult } from '../../results/format/native-result.ts';
+import { quotientOf } from '../../results/values/case-value.ts';
 
 /**
  * `9.75` and `0.825 (0.610–1.21)`; a dash for what was not measured. The ratio is the quotient of the printed times, also

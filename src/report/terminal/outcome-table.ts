@@ -1,9 +1,9 @@
 /** For a terminal: a line for each test, and how often an outcome occurred that no interleaving explains. */
 import { styleText } from 'node:util';
 import { padWidth, printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
-import { outcomesOf, overlapSentence, reorderedOf, shareText } from '../../results/outcomes.ts';
-import { backendName } from '../../results/series-style.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { backendName } from '../../results/text/series-style.ts';
+import { outcomesOf, overlapSentence, reorderedOf, shareText } from '../../results/values/outcomes.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 
 const GAP = 2;
 const INDENT = '  ';

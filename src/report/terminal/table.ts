@@ -6,12 +6,12 @@ import { styleText } from 'node:util';
 import { duration, scaleFor, significant, singular, times } from '../../io/quantity.ts';
 import { padWidth, printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
 import type { Section } from '../../results/format/schema.ts';
-import { isOpenLoop } from '../../results/load.ts';
-import { countsOutcomes } from '../../results/outcomes.ts';
-import { paramText, paramValue } from '../../results/param-text.ts';
-import { backendName } from '../../results/series-style.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
-import { emptyTrialsText } from '../../results/value.ts';
+import { paramText, paramValue } from '../../results/text/param-text.ts';
+import { backendName } from '../../results/text/series-style.ts';
+import { isOpenLoop } from '../../results/values/load.ts';
+import { countsOutcomes } from '../../results/values/outcomes.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
+import { emptyTrialsText } from '../../results/values/value.ts';
 import { renderLoadTable } from './load-table.ts';
 import { renderOutcomeTable } from './outcome-table.ts';
 

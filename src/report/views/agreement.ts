@@ -1,10 +1,10 @@
 /** The latency of one update on one logarithmic axis: a row for each way to keep a value, a point for each network. */
 import { duration } from '../../io/quantity.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { isPositive } from '../../results/series.ts';
-import { seriesColour } from '../../results/series-style.ts';
-import type { SummaryRow } from '../../results/summary.ts';
-import { cpusOf } from '../../results/usable-cpus.ts';
+import { seriesColour } from '../../results/text/series-style.ts';
+import { isPositive } from '../../results/values/series.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
+import { cpusOf } from '../../results/values/usable-cpus.ts';
 import { latencyAxis } from '../charts/latency-axes.ts';
 import { dotRows } from '../charts/row-chart.ts';
 import { shownSummaries } from '../charts/shown-summaries.ts';

@@ -1,11 +1,11 @@
 /** How much faster the same source is in WebAssembly: a ratio for each subject, paired by block. */
 
 import { percent, ratioRange, ratioText, times } from '../../io/quantity.ts';
-import { cellName } from '../../results/cell-name.ts';
-import { type Comparison, compareCells, type Ratio } from '../../results/compare-cells.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { backendStyles } from '../../results/series-style.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import { cellName } from '../../results/text/cell-name.ts';
+import { backendStyles } from '../../results/text/series-style.ts';
+import { type Comparison, compareCells, type Ratio } from '../../results/values/compare-cells.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import { median } from '../../stats/median.ts';
 import { logAxis } from '../charts/axis.ts';
 import { floorBand, verticalLine } from '../charts/options.ts';

@@ -1,8 +1,15 @@
 /** How many units should share a coordination step: all lines of the record that follow a + b/k, with their knees. */
 
 import { duration, percent, significant } from '../../io/quantity.ts';
-import { type BatchCost, batchLines, hasKnee, KNEE_SHARE, kneeText, type NoKnee } from '../../results/batch-costs.ts';
-import { costBounds, lineStyle, sweptValues } from '../../results/series.ts';
+import {
+  type BatchCost,
+  batchLines,
+  hasKnee,
+  KNEE_SHARE,
+  kneeText,
+  type NoKnee,
+} from '../../results/values/batch-costs.ts';
+import { costBounds, lineStyle, sweptValues } from '../../results/values/series.ts';
 import { logAxis } from '../charts/axis.ts';
 import { chartOptions } from '../charts/options.ts';
 import { withInterval } from '../charts/shown-summaries.ts';

@@ -4,12 +4,12 @@
  */
 
 import { duration, percent, significant, singular } from '../../io/quantity.ts';
-import { cellName, sharedTraits } from '../../results/cell-name.ts';
 import type { Cell } from '../../results/format/schema.ts';
-import { paramText } from '../../results/param-text.ts';
-import { backendName } from '../../results/series-style.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
-import { perOperation, type ThreadTime, threadTime } from '../../results/thread-time.ts';
+import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { backendName } from '../../results/text/series-style.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
+import { perOperation, type ThreadTime, threadTime } from '../../results/values/thread-time.ts';
 import { greatest } from '../charts/extremes.ts';
 import { stackedBars } from '../charts/stacked-bars.ts';
 import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';

@@ -4,12 +4,12 @@
  */
 
 import { duration, range, singular } from '../../io/quantity.ts';
-import { cellName, sharedTraits } from '../../results/cell-name.ts';
-import { paramText } from '../../results/param-text.ts';
-import { partsOf } from '../../results/row-label.ts';
-import { costBounds, isPositive } from '../../results/series.ts';
-import { pointShape, seriesColour } from '../../results/series-style.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { partsOf } from '../../results/text/row-label.ts';
+import { pointShape, seriesColour } from '../../results/text/series-style.ts';
+import { costBounds, isPositive } from '../../results/values/series.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { costAxis, rowAxis } from '../charts/axis.ts';
 import { chartOptions, rowBands } from '../charts/options.ts';
 import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';

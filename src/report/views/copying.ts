@@ -1,8 +1,8 @@
 /** How the work on an item divides into computing, and the copying that the section's control measures. */
 import { duration, percent } from '../../io/quantity.ts';
-import { copyShare } from '../../results/copy-share.ts';
-import { isPositive } from '../../results/series.ts';
-import { seriesColour } from '../../results/series-style.ts';
+import { seriesColour } from '../../results/text/series-style.ts';
+import { copyShare } from '../../results/values/copy-share.ts';
+import { isPositive } from '../../results/values/series.ts';
 import { stackedBars } from '../charts/stacked-bars.ts';
 import { noChart, type View } from '../charts/view.ts';
 

@@ -7,13 +7,13 @@
 
 import { counted } from '../../io/counted.ts';
 import { duration, percent, significant } from '../../io/quantity.ts';
-import { listed } from '../../results/advice-text.ts';
-import { cellName, sharedTraits } from '../../results/cell-name.ts';
-import { readLatency } from '../../results/latency.ts';
-import { hasLowOverlap, medianOperations } from '../../results/model-error.ts';
-import { seriesColour } from '../../results/series-style.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
-import { isTooShortForFairness, jainOf, threadOps } from '../../results/thread-shares.ts';
+import { hasLowOverlap, medianOperations } from '../../results/caveats/model-error.ts';
+import { listed } from '../../results/text/advice-text.ts';
+import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { seriesColour } from '../../results/text/series-style.ts';
+import { readLatency } from '../../results/values/latency.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
+import { isTooShortForFairness, jainOf, threadOps } from '../../results/values/thread-shares.ts';
 import { jainIndex } from '../../stats/jain.ts';
 import { median } from '../../stats/median.ts';
 import { linearAxis } from '../charts/axis.ts';

@@ -2,9 +2,9 @@
 
 import { percent } from '../../io/quantity.ts';
 import type { Cell } from '../../results/format/schema.ts';
-import { paramText } from '../../results/param-text.ts';
-import { type SlowRequests, slowRequests, slowShare } from '../../results/slow-requests.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { type SlowRequests, slowRequests, slowShare } from '../../results/values/slow-requests.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import { linearAxis, sweptAxis } from '../charts/axis.ts';
 import { chartOptions } from '../charts/options.ts';
 import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';

@@ -1,5 +1,5 @@
 /** The groups of CPUs that the latencies alone show, checked against the reported topology. */
-import { bestMatrix } from '../../results/best-matrix.ts';
+import { bestMatrix } from '../../results/values/best-matrix.ts';
 import { groupsResult } from '../charts/groups-result.ts';
 import { noChart, type View } from '../charts/view.ts';
 

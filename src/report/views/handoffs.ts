@@ -2,10 +2,10 @@
 
 import { percent } from '../../io/quantity.ts';
 import type { Cell, Section } from '../../results/format/schema.ts';
-import { paramText } from '../../results/param-text.ts';
-import { sweepValue } from '../../results/row-label.ts';
-import { BACKEND_NAMES, pointShape, seriesColour } from '../../results/series-style.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { sweepValue } from '../../results/text/row-label.ts';
+import { BACKEND_NAMES, pointShape, seriesColour } from '../../results/text/series-style.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import { median } from '../../stats/median.ts';
 import { linearAxis } from '../charts/axis.ts';
 import { rowBands } from '../charts/options.ts';

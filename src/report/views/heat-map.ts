@@ -1,12 +1,19 @@
 /** What a line transfer costs between any two CPUs: the matrix of all pairs in the order of the machine. */
 
 import { duration } from '../../io/quantity.ts';
-import { cellName } from '../../results/cell-name.ts';
-import { type CpuOrder, orderCpus } from '../../results/cpu-order.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { classesOf, type Pair, pairsOf, type Stranger, strangersOf, type Tour } from '../../results/pair-matrix.ts';
-import type { SectionSummary } from '../../results/summary.ts';
-import { takeawaysOf } from '../../results/words.ts';
+import { cellName } from '../../results/text/cell-name.ts';
+import { takeawaysOf } from '../../results/text/words.ts';
+import { type CpuOrder, orderCpus } from '../../results/values/cpu-order.ts';
+import {
+  classesOf,
+  type Pair,
+  pairsOf,
+  type Stranger,
+  strangersOf,
+  type Tour,
+} from '../../results/values/pair-matrix.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import { bimodal } from '../../stats/bimodal.ts';
 import { greatest, smallest } from '../charts/extremes.ts';
 import { heatChart } from '../charts/heat-chart.ts';

@@ -2,8 +2,8 @@
 
 import { times } from '../../io/quantity.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { paramText, paramValue } from '../../results/param-text.ts';
-import { type Series, seriesOf, sweptValues } from '../../results/series.ts';
+import { paramText, paramValue } from '../../results/text/param-text.ts';
+import { type Series, seriesOf, sweptValues } from '../../results/values/series.ts';
 import { type Knee, knee } from '../../stats/knee.ts';
 import { verticalLine } from '../charts/options.ts';
 import { sweptChart, sweptTable } from '../charts/swept-chart.ts';

@@ -1,8 +1,8 @@
 /** What things cost here, cheapest first: all operations of the record on one scale. */
 
 import { duration, range, significant, times } from '../../io/quantity.ts';
-import { isSimulated } from '../../results/model-error.ts';
-import { backendName, backendStyles, pointShape } from '../../results/series-style.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
+import { backendName, backendStyles, pointShape } from '../../results/text/series-style.ts';
 import { costAxis } from '../charts/axis.ts';
 import { dotRows } from '../charts/row-chart.ts';
 import { type Ladder, ladderOf, type Rung } from '../charts/rungs.ts';

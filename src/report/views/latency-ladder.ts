@@ -1,9 +1,9 @@
 /** From a function call to a network on one logarithmic axis: each row is a rung, and the margin has its step. */
 
 import { duration, significant, times } from '../../io/quantity.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { isSimulated } from '../../results/model-error.ts';
-import { backendStyles } from '../../results/series-style.ts';
+import { backendStyles } from '../../results/text/series-style.ts';
 import { ladderSlide } from '../charts/ladder-slide.ts';
 import { latencyAxis, type MarginMark, marginAxis } from '../charts/latency-axes.ts';
 import { type LatencyRung, latencyRungs } from '../charts/latency-rungs.ts';

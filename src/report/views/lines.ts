@@ -2,8 +2,8 @@
 
 import { counted } from '../../io/counted.ts';
 import { duration, significant, singular } from '../../io/quantity.ts';
-import { sharedTraits } from '../../results/cell-name.ts';
-import { atLastStep, type LineWaits, lineWaits, waitsSentence } from '../../results/line-waits.ts';
+import { sharedTraits } from '../../results/text/cell-name.ts';
+import { atLastStep, type LineWaits, lineWaits, waitsSentence } from '../../results/values/line-waits.ts';
 import { stackedBars } from '../charts/stacked-bars.ts';
 import { noChart, type View } from '../charts/view.ts';
 

@@ -1,8 +1,11 @@
 /** Latency against offered load: p50, p99 and the consumer's CPU use in three panels, or in rows where there is no curve. */
 
 import { duration, percent } from '../../io/quantity.ts';
-import { sweptLabel } from '../../results/cell-name.ts';
+import { BY_MACHINE } from '../../results/caveats/tail.ts';
 import type { Section } from '../../results/format/schema.ts';
+import { sweptLabel } from '../../results/text/cell-name.ts';
+import { exactDuration, paramValue, paramWords } from '../../results/text/param-text.ts';
+import { seriesColour } from '../../results/text/series-style.ts';
 import {
   cpuText,
   deliveredText,
@@ -11,11 +14,8 @@ import {
   MIN_DELIVERED_SHARE,
   OFFERED_LOAD,
   p99Text,
-} from '../../results/load.ts';
-import { exactDuration, paramValue, paramWords } from '../../results/param-text.ts';
-import { lineStyle, MIN_CURVE_POINTS } from '../../results/series.ts';
-import { seriesColour } from '../../results/series-style.ts';
-import { BY_MACHINE } from '../../results/tail.ts';
+} from '../../results/values/load.ts';
+import { lineStyle, MIN_CURVE_POINTS } from '../../results/values/series.ts';
 import { costAxis, logAxis, sweptPosition } from '../charts/axis.ts';
 import { band, chartOptions, horizontalLine, verticalLine } from '../charts/options.ts';
 import { dotRows } from '../charts/row-chart.ts';

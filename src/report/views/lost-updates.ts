@@ -1,11 +1,11 @@
 /** What a counter lost: the share of its additions that never arrived, as a bar from zero with the range of its trials. */
 
 import { significant } from '../../io/quantity.ts';
-import { cellName } from '../../results/cell-name.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Cell } from '../../results/format/schema.ts';
-import { isSimulated } from '../../results/model-error.ts';
-import { backendStyles } from '../../results/series-style.ts';
-import type { SectionSummary } from '../../results/summary.ts';
+import { cellName } from '../../results/text/cell-name.ts';
+import { backendStyles } from '../../results/text/series-style.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
 import { median } from '../../stats/median.ts';
 import { linearAxis } from '../charts/axis.ts';
 import { greatest } from '../charts/extremes.ts';

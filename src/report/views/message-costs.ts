@@ -1,7 +1,7 @@
 /** Where the threads of a cluster spend their working time, from the figures `jsonShare` … of each trial. */
 import { percent } from '../../io/quantity.ts';
-import { seriesColour } from '../../results/series-style.ts';
-import { medianShares } from '../../results/trial-figure.ts';
+import { seriesColour } from '../../results/text/series-style.ts';
+import { medianShares } from '../../results/values/trial-figure.ts';
 import { stackedBars } from '../charts/stacked-bars.ts';
 import { noChart, type View } from '../charts/view.ts';
 

@@ -1,7 +1,7 @@
 /** What an operation costs in messages, from the figure `messagesPerOp` of each trial. */
 import { significant } from '../../io/quantity.ts';
-import { seriesColour } from '../../results/series-style.ts';
-import { medianFigure } from '../../results/trial-figure.ts';
+import { seriesColour } from '../../results/text/series-style.ts';
+import { medianFigure } from '../../results/values/trial-figure.ts';
 import { linearAxis } from '../charts/axis.ts';
 import { barRows } from '../charts/row-chart.ts';
 import { noChart, type View } from '../charts/view.ts';

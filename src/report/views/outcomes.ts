@@ -3,8 +3,10 @@
  * that never did are in the section's table, with the limit that this sets.
  */
 
-import { cellName } from '../../results/cell-name.ts';
 import type { Cell } from '../../results/format/schema.ts';
+import { cellName } from '../../results/text/cell-name.ts';
+import { withDetails } from '../../results/text/row-label.ts';
+import { backendStyles, pointShape } from '../../results/text/series-style.ts';
 import {
   countText,
   outcomesOf,
@@ -13,10 +15,8 @@ import {
   type SeenOutcome,
   shareRange,
   shareText,
-} from '../../results/outcomes.ts';
-import { withDetails } from '../../results/row-label.ts';
-import { backendStyles, pointShape } from '../../results/series-style.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+} from '../../results/values/outcomes.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import type { Interval } from '../../stats/interval.ts';
 import { wilsonInterval } from '../../stats/wilson.ts';
 import { logAxis } from '../charts/axis.ts';

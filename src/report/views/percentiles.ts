@@ -2,11 +2,11 @@
 
 import { listed } from '../../io/counted.ts';
 import { duration } from '../../io/quantity.ts';
-import { cellName, sharedTraits } from '../../results/cell-name.ts';
-import { type Latency, readLatency } from '../../results/latency.ts';
-import { lineStyle } from '../../results/series.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
-import { isDecidedByStalls } from '../../results/tail.ts';
+import { isDecidedByStalls } from '../../results/caveats/tail.ts';
+import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { type Latency, readLatency } from '../../results/values/latency.ts';
+import { lineStyle } from '../../results/values/series.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { costAxis, logAxis } from '../charts/axis.ts';
 import { greatest, smallest } from '../charts/extremes.ts';
 import { chartOptions } from '../charts/options.ts';

@@ -4,12 +4,12 @@
  */
 
 import { percent, range, ratioRange, significant, times } from '../../io/quantity.ts';
-import { cellName, sharedTraits } from '../../results/cell-name.ts';
-import type { Ratio } from '../../results/compare-cells.ts';
+import { delayShare, endedTogether, type Moves, movesOf } from '../../results/caveats/moves.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
-import { delayShare, endedTogether, type Moves, movesOf } from '../../results/moves.ts';
-import { sectionScale } from '../../results/section-scale.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { sectionScale } from '../../results/text/section-scale.ts';
+import type { Ratio } from '../../results/values/compare-cells.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { coefficientOfVariation } from '../../stats/coefficient-of-variation.ts';
 import { logAxis } from '../charts/axis.ts';
 import { greatest } from '../charts/extremes.ts';

@@ -1,6 +1,6 @@
 /** The machine's core-to-core latency among those that others have published. */
-import { bestMatrix } from '../../results/best-matrix.ts';
-import { PUBLISHED_NOTE, rangeOf, standingText } from '../../results/published-latencies.ts';
+import { bestMatrix } from '../../results/values/best-matrix.ts';
+import { PUBLISHED_NOTE, rangeOf, standingText } from '../../results/values/published-latencies.ts';
 import { publishedChart } from '../charts/published-chart.ts';
 import { noChart, type View } from '../charts/view.ts';
 

@@ -1,8 +1,8 @@
 /** The latency of a read beside that of an update, from the figure `readNs` of each trial. */
 import { duration, significant } from '../../io/quantity.ts';
-import { isPositive } from '../../results/series.ts';
-import { seriesColour } from '../../results/series-style.ts';
-import { typicalFigure } from '../../results/trial-figure.ts';
+import { seriesColour } from '../../results/text/series-style.ts';
+import { isPositive } from '../../results/values/series.ts';
+import { typicalFigure } from '../../results/values/trial-figure.ts';
 import { latencyAxis } from '../charts/latency-axes.ts';
 import { dotRows } from '../charts/row-chart.ts';
 import { noChart, type View } from '../charts/view.ts';

@@ -5,16 +5,23 @@
 
 import { counted } from '../../io/counted.ts';
 import { ratioRange, type Scale, scaleFor, significant, times } from '../../io/quantity.ts';
-import { sharedTraits } from '../../results/cell-name.ts';
-import type { Ratio } from '../../results/compare-cells.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
-import { paramText } from '../../results/param-text.ts';
-import { spanOf } from '../../results/placement-span.ts';
-import { withDetails } from '../../results/row-label.ts';
-import { LAW_COLUMNS, lawLines, lawSentence, lawTexts, scalingLaws } from '../../results/scaling-laws.ts';
-import { costBounds, lineStyle, type Series, type SweptRow, seriesOf, sweptValues } from '../../results/series.ts';
-import type { SectionSummary } from '../../results/summary.ts';
-import { usableCpus } from '../../results/usable-cpus.ts';
+import { sharedTraits } from '../../results/text/cell-name.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { spanOf } from '../../results/text/placement-span.ts';
+import { withDetails } from '../../results/text/row-label.ts';
+import type { Ratio } from '../../results/values/compare-cells.ts';
+import { LAW_COLUMNS, lawLines, lawSentence, lawTexts, scalingLaws } from '../../results/values/scaling-laws.ts';
+import {
+  costBounds,
+  lineStyle,
+  type Series,
+  type SweptRow,
+  seriesOf,
+  sweptValues,
+} from '../../results/values/series.ts';
+import type { SectionSummary } from '../../results/values/summary.ts';
+import { usableCpus } from '../../results/values/usable-cpus.ts';
 import { median } from '../../stats/median.ts';
 import type { ScalingFit } from '../../stats/scaling-fit.ts';
 import { logAxis, sweptAxis } from '../charts/axis.ts';

@@ -1,8 +1,8 @@
 /** The speedup over the section's baseline by the number of threads. Unlike `scaling`, it shows what the first thread costs. */
 import { ratioText, times } from '../../io/quantity.ts';
-import { paramText } from '../../results/param-text.ts';
-import { withDetails } from '../../results/row-label.ts';
-import { lineStyle, seriesOf, sweptValues } from '../../results/series.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { withDetails } from '../../results/text/row-label.ts';
+import { lineStyle, seriesOf, sweptValues } from '../../results/values/series.ts';
 import { logAxis, sweptAxis } from '../charts/axis.ts';
 import { greatest } from '../charts/extremes.ts';
 import { chartOptions } from '../charts/options.ts';

@@ -2,10 +2,10 @@
 
 import { singular } from '../../io/quantity.ts';
 import { wrapWidth } from '../../io/text-width.ts';
-import { cellName, sharedTraits } from '../../results/cell-name.ts';
-import { sectionScale } from '../../results/section-scale.ts';
-import { backendStyles } from '../../results/series-style.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { sectionScale } from '../../results/text/section-scale.ts';
+import { backendStyles } from '../../results/text/series-style.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { type Bar, groupedBars } from '../charts/grouped-bars.ts';
 import { type ChartSpec, noChart, type View } from '../charts/view.ts';
 

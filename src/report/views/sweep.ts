@@ -1,11 +1,11 @@
 /** How the cost of one operation depends on the swept parameter, with the law y = a + b/k where the section states it. */
 
 import { percent, significant, singular } from '../../io/quantity.ts';
-import { fitLine, statesInverseLaw } from '../../results/inverse-law.ts';
-import { paramWords } from '../../results/param-text.ts';
-import { resamplingOf } from '../../results/resampling.ts';
-import { type Series, seriesOf, sweptValues } from '../../results/series.ts';
-import { seriesColour, seriesDash } from '../../results/series-style.ts';
+import { paramWords } from '../../results/text/param-text.ts';
+import { seriesColour, seriesDash } from '../../results/text/series-style.ts';
+import { fitLine, statesInverseLaw } from '../../results/values/inverse-law.ts';
+import { resamplingOf } from '../../results/values/resampling.ts';
+import { type Series, seriesOf, sweptValues } from '../../results/values/series.ts';
 import type { BootstrapOptions } from '../../stats/bootstrap.ts';
 import type { InverseFit } from '../../stats/inverse-fit.ts';
 import { withInterval } from '../charts/shown-summaries.ts';

@@ -1,10 +1,10 @@
 /** What an operation usually takes and what the slowest in a hundred take, for each cell. */
 
 import { duration, singular } from '../../io/quantity.ts';
-import { cellName, sharedTraits } from '../../results/cell-name.ts';
-import { readLatency } from '../../results/latency.ts';
-import { partsOf } from '../../results/row-label.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { partsOf } from '../../results/text/row-label.ts';
+import { readLatency } from '../../results/values/latency.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { median } from '../../stats/median.ts';
 import { costAxis } from '../charts/axis.ts';
 import { dotRows } from '../charts/row-chart.ts';

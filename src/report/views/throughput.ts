@@ -1,5 +1,5 @@
 /** The cases of `scaling` in absolute terms: an algorithm that is slow with one thread can scale well and still lose. */
-import { hasEnoughForCurve } from '../../results/series.ts';
+import { hasEnoughForCurve } from '../../results/values/series.ts';
 import { noChart, type View } from '../charts/view.ts';
 import { scalingChart } from './scaling.ts';
 import strategies from './strategies.ts';

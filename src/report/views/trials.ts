@@ -1,11 +1,11 @@
 /** Every trial where it happened: drift, noisy minutes and second modes show as patterns that a median hides. */
 
 import { percent, significant, times } from '../../io/quantity.ts';
-import { cellName } from '../../results/cell-name.ts';
-import { isSimulated } from '../../results/model-error.ts';
-import { sectionScale } from '../../results/section-scale.ts';
-import { backendStyles, pointShape } from '../../results/series-style.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
+import { cellName } from '../../results/text/cell-name.ts';
+import { sectionScale } from '../../results/text/section-scale.ts';
+import { backendStyles, pointShape } from '../../results/text/series-style.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { median } from '../../stats/median.ts';
 import { quantile } from '../../stats/quantile.ts';
 import { linearAxis, logAxis } from '../charts/axis.ts';

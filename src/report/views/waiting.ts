@@ -4,10 +4,10 @@
  */
 
 import { duration, percent, singular } from '../../io/quantity.ts';
-import { cellName, sharedTraits } from '../../results/cell-name.ts';
-import { typicalCpuNs } from '../../results/cpu-per-operation.ts';
-import { type Latency, readLatency } from '../../results/latency.ts';
-import type { SectionSummary, SummaryRow } from '../../results/summary.ts';
+import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
+import { typicalCpuNs } from '../../results/values/cpu-per-operation.ts';
+import { type Latency, readLatency } from '../../results/values/latency.ts';
+import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { costAxis } from '../charts/axis.ts';
 import { dotRows } from '../charts/row-chart.ts';
 import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';

@@ -1,12 +1,12 @@
 /** The winner at each pair of two swept parameters, with its factor over the baseline: the figures of the section's takeaway. */
 import { percent, times } from '../../io/quantity.ts';
-import { MAX_TIE_RATIO, outcomeOfGain } from '../../results/contest.ts';
-import { figureValue, intervalText } from '../../results/figure-text.ts';
 import type { Cell, Figure, LabResult } from '../../results/format/schema.ts';
-import { paramText, paramValue, paramWords } from '../../results/param-text.ts';
-import { sweepValue } from '../../results/row-label.ts';
-import { seriesColour } from '../../results/series-style.ts';
-import { cellsOf } from '../../results/words.ts';
+import { figureValue, intervalText } from '../../results/text/figure-text.ts';
+import { paramText, paramValue, paramWords } from '../../results/text/param-text.ts';
+import { sweepValue } from '../../results/text/row-label.ts';
+import { seriesColour } from '../../results/text/series-style.ts';
+import { cellsOf } from '../../results/text/words.ts';
+import { MAX_TIE_RATIO, outcomeOfGain } from '../../results/values/contest.ts';
 import { rowAxis } from '../charts/axis.ts';
 import { chartOptions } from '../charts/options.ts';
 import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';

@@ -5,7 +5,7 @@
  */
 import { counted } from '../../io/counted.ts';
 import { decodeText, UnreadableFile } from '../../io/user-file.ts';
-import type { Latency } from '../latency-groups.ts';
+import type { Latency } from '../values/latency-groups.ts';
 
 const NUMBER = /^\+?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
 /** Excel's hint at the separator, and comments. */

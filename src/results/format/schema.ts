@@ -86,7 +86,7 @@ const warning = z.looseObject({
 
 const config = z.looseObject({
   seed: z.number().int().nonnegative(),
-  /** The measuring method (src/results/method.ts). Since 1.4; absent: 1. */
+  /** The measuring method (src/results/format/method.ts). Since 1.4; absent: 1. */
   method: z.number().int().positive().optional(),
   /** Trials per cell, without extra blocks. */
   trials: z.number().int().nonnegative(),

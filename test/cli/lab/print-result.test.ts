@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { printResult } from '../../../src/cli/lab/print.ts';
 import type { Output } from '../../../src/cli/terminal/output.ts';
 import { textWidth } from '../../../src/io/text-width.ts';
+import { MODEL_ERROR_SENTENCE } from '../../../src/results/caveats/model-error.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
-import { MODEL_ERROR_SENTENCE } from '../../../src/results/model-error.ts';
-import { summarize } from '../../../src/results/summary.ts';
+import { summarize } from '../../../src/results/values/summary.ts';
 import { advisedRecord, CODE, HEADLINE, HOST_WARNING, simulated } from '../../report/advised-record.ts';
 
 function printed(record: LabResult, columns = 200, isTerminal = true): string[] {

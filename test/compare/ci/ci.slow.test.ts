@@ -6,7 +6,7 @@ import { trendOf } from '../../../src/compare/ci/trend.ts';
 import { changeSentences, renderTrend, trendSentence } from '../../../src/compare/ci/trend-page.ts';
 import { compareSides } from '../../../src/compare/compare.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
-import { summarize } from '../../../src/results/summary.ts';
+import { summarize } from '../../../src/results/values/summary.ts';
 import { callAll } from '../../cli/calls.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { hostileSides, type SeriesPlan, series, seriesRun } from '../series.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderPicture } from '../../../src/report/charts/picture.ts';
 import { loadView } from '../../../src/report/page/view-folder.ts';
-import { summarize } from '../../../src/results/summary.ts';
+import { summarize } from '../../../src/results/values/summary.ts';
 import { sampleRecord } from '../../results/sample.ts';
 import { pictureSize } from '../picture-size.ts';
 

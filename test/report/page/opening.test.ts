@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderPage } from '../../../src/report/page/page.ts';
+import { MODEL_ERROR_SENTENCE } from '../../../src/results/caveats/model-error.ts';
 import type { Figure, LabResult } from '../../../src/results/format/schema.ts';
-import { MODEL_ERROR_SENTENCE } from '../../../src/results/model-error.ts';
 import { advisedRecord, CODE, HEADLINE, HOST_WARNING, simulated } from '../advised-record.ts';
 
 const record = advisedRecord();

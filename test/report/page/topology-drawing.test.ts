@@ -6,7 +6,7 @@ import { readTopology } from '../../../src/machine/topology.ts';
 import { renderTopologyDrawing } from '../../../src/report/page/topology-drawing.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
-import { type Placed, topologyTree, type Unit } from '../../../src/results/topology-tree.ts';
+import { type Placed, topologyTree, type Unit } from '../../../src/results/text/topology-tree.ts';
 import { sampleRecord } from '../../results/sample.ts';
 
 function recordOn(spec: string, extras?: SyntheticExtras): LabResult {

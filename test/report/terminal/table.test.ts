@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { textWidth } from '../../../src/io/text-width.ts';
 import { renderTable } from '../../../src/report/terminal/table.ts';
 import type { Cell, LabResult } from '../../../src/results/format/schema.ts';
-import { summarize } from '../../../src/results/summary.ts';
+import { summarize } from '../../../src/results/values/summary.ts';
 import { sampleRecord } from '../../results/sample.ts';
 
 const record = sampleRecord();

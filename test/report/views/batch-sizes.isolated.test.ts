@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summarize } from '../../../src/results/summary.ts';
+import { summarize } from '../../../src/results/values/summary.ts';
 import { build, recordOf, threadCell } from '../thread-cells.ts';
 
 const A_NS = 15;

@@ -6,9 +6,9 @@ import { labPaths } from '../../../src/cli/lab/gallery.ts';
 import { PROJECT } from '../../../src/kernel/registry.ts';
 import type { TextTwin } from '../../../src/report/charts/view.ts';
 import { loadView } from '../../../src/report/page/view-folder.ts';
-import { cellName } from '../../../src/results/cell-name.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';
-import { type SectionSummary, summarize } from '../../../src/results/summary.ts';
+import { cellName } from '../../../src/results/text/cell-name.ts';
+import { type SectionSummary, summarize } from '../../../src/results/values/summary.ts';
 
 const files = labPaths();
 

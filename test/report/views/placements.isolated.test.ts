@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderPicture } from '../../../src/report/charts/picture.ts';
+import { movesOf } from '../../../src/results/caveats/moves.ts';
 import type { Cell } from '../../../src/results/format/schema.ts';
-import { movesOf } from '../../../src/results/moves.ts';
 import { pictureSize } from '../picture-size.ts';
 import { build, recordOf, type ThreadCellPlan, threadCell } from '../thread-cells.ts';
 

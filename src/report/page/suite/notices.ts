@@ -1,9 +1,9 @@
 /** What limits a suite's answers, for its page and the terminal. */
 import { counted } from '../../../io/counted.ts';
+import { isSimulated, simulationNotice } from '../../../results/caveats/model-error.ts';
 import type { Warning } from '../../../results/format/schema.ts';
 import type { SuiteResult } from '../../../results/format/suite-result.ts';
-import { isSimulated, simulationNotice } from '../../../results/model-error.ts';
-import { failureOf } from '../../../results/value.ts';
+import { failureOf } from '../../../results/values/value.ts';
 import { shownWarnings } from '../warnings.ts';
 
 /** The model's error, then labs that are missing, interrupted or have failed cases. */

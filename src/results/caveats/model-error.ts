@@ -1,0 +1,54 @@
+/** The uncertainty of a simulated run is the model's error. Resampling its trials says nothing about that. */
+import { counted } from '../../io/counted.ts';
+import { percent } from '../../io/quantity.ts';
+import { median } from '../../stats/median.ts';
+import type { Cell, LabResult } from '../format/schema.ts';
+
+/**
+ * Factors between simulated and measured times: the range of geometric means, the largest mean for rings, and the worst case seen.
+ * docs/guide/simulated.md, "Accuracy", has the method.
+ */
+export const MODEL_ERROR = { low: 1.3, high: 1.6, rings: 2.9, worst: 8 } as const;
+
+export const MODEL_ERROR_SENTENCE = `Simulated times typically differ from real ones by ${MODEL_ERROR.low}x to ${MODEL_ERROR.high}x; rings have differed by ${MODEL_ERROR.rings}x, and single cases by ${MODEL_ERROR.worst}x.`;
+
+export function isSimulated({ cells }: Pick<LabResult, 'cells'>): boolean {
+  return cells.some(({ simulated }) => simulated);
+}
+
+export const MIN_SIMULATED_OVERLAP = 0.9;
+
+/** The share of the median trial in which all threads ran. */
+export function medianOverlap({ trials }: Cell): number {
+  return trials.length === 0 ? 1 : median(trials.map(({ overlap }) => overlap ?? 1));
+}
+
+/** A simulated trial lasts about a millisecond, so the time that many threads need to start or stop can be much of it. */
+export function hasLowOverlap(cell: Cell): boolean {
+  return cell.simulated === true && medianOverlap(cell) < MIN_SIMULATED_OVERLAP;
+}
+
+/** With fewer, one operation more or less changes a trial's value by over 5 %. */
+export const MIN_SIMULATED_OPERATIONS = 20;
+
+export function medianOperations({ trials }: Cell): number {
+  return median(trials.map(({ ops }) => ops));
+}
+
+export function hasFewOperations(cell: Cell): boolean {
+  return cell.simulated === true && cell.trials.length > 0 && medianOperations(cell) < MIN_SIMULATED_OPERATIONS;
+}
+
+/** What limits the results of simulated runs. */
+export function simulationNotice(runs: readonly LabResult[]): string {
+  const cells = runs.flatMap((run) => run.cells);
+  const overlaps = cells.filter(hasLowOverlap).map(medianOverlap);
+  return [
+    MODEL_ERROR_SENTENCE,
+    runs.some(({ machine }) => (machine.topology.packages ?? 1) > 1) && 'Costs between sockets are barely validated.',
+    overlaps.length > 0 &&
+      `Short trials can distort ${overlaps.length} of ${counted(cells.length, 'case')} further: the time from the last thread’s start to the first one’s end is as little as ${percent(Math.min(...overlaps))} of a case’s median trial.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}

@@ -1,0 +1,119 @@
+/**
+ * The warnings that a reader must see. The noise of a case is one only where it could alter a verdict, a ranking, the advice or a
+ * hypothesis; the rest stays in `SummaryRow.doubts` as diagnostics.
+ */
+import { counted } from '../../io/counted.ts';
+import type { Figure, LabResult, Warning } from '../format/schema.ts';
+import { isInconclusive } from '../text/advice-text.ts';
+import { isInside, isOutside } from '../text/figure-text.ts';
+import { outcomeOfGain } from '../values/contest.ts';
+import { noiseFloor, type SummaryRow, summarize } from '../values/summary.ts';
+import type { Doubt } from './doubts.ts';
+
+/** Noise that can shift all trials of a case alike, so that its confidence interval does not show it. */
+const BIASES: ReadonlySet<string> = new Set([
+  'noise/preempted',
+  'noise/steal',
+  'noise/throttled',
+  'noise/overlap',
+  'noise/warm-up',
+]);
+/** A decided comparison is open to such a bias if its interval is within this factor of its bound. */
+const BIAS_MARGIN = 1.1;
+/** What sharing a CPU causes by design. */
+const OF_OVERSUBSCRIPTION: ReadonlySet<string> = new Set(['noise/preempted', 'noise/overlap']);
+
+/** Ids of the cases in inconclusive comparisons, and in narrowly decided ones. */
+interface Exposure {
+  readonly inconclusive: ReadonlySet<string>;
+  readonly narrow: ReadonlySet<string>;
+}
+
+const isNoise = ({ code }: { readonly code: string }): boolean => code.startsWith('noise/');
+
+/** Those of `row.doubts` to show. */
+export function caseWarnings(record: LabResult, { cell, doubts }: SummaryRow): Doubt[] {
+  const { inconclusive, narrow } = exposureOf(record);
+  const isOversubscribed = doubts.some(({ code }) => code === 'placement/oversubscribed');
+  return doubts.filter((doubt) => {
+    if (!isNoise(doubt)) return true;
+    if (isOversubscribed && OF_OVERSUBSCRIPTION.has(doubt.code)) return false;
+    return inconclusive.has(cell.id) || (narrow.has(cell.id) && BIASES.has(doubt.code));
+  });
+}
+
+/** Those of `record.warnings` to show. Load and steal time bias all trials alike, so they always count. */
+export function runWarnings({ warnings }: LabResult): Warning[] {
+  return warnings.filter(({ severity }) => severity === 'warn');
+}
+
+/** `null`: noise could alter no conclusion. */
+export function noiseSentence(record: LabResult): string | null {
+  const rows = summarize(record).flatMap(({ rows }) => rows);
+  const { size } = new Set(rows.filter((row) => caseWarnings(record, row).some(isNoise)).map(({ cell }) => cell.id));
+  return size === 0
+    ? null
+    : `Noise could alter a conclusion in at least ${size} of ${counted(record.cells.length, 'case')}.`;
+}
+
+const known = new WeakMap<LabResult, Exposure>();
+
+function exposureOf(record: LabResult): Exposure {
+  const exposure = known.get(record) ?? findExposure(record);
+  known.set(record, exposure);
+  return exposure;
+}
+
+function findExposure(record: LabResult): Exposure {
+  const { advice = [], takeaways = [], claims } = record;
+  const inconclusive: string[] = [];
+  const narrow: string[] = [];
+  for (const { rows, baseline, floor } of summarize(record))
+    for (const row of rows) {
+      const { cell, verdict, ratio } = row;
+      // The baseline is left out: it would be named in nearly every section.
+      if (ratio === null || ratio.low === null || (baseline && isConfounded(row, baseline))) continue;
+      const required = verdict === 'faster' ? { above: 1 + floor.ratio } : { below: 1 / (1 + floor.ratio) };
+      if (verdict === 'inconclusive') inconclusive.push(cell.id);
+      else if (verdict === 'same' || isNarrow({ ...ratio, required })) narrow.push(cell.id);
+    }
+  for (const one of advice) {
+    const compared = [one.use[0], ...(one.inconclusive ?? one.gain?.cells ?? [])];
+    if (isInconclusive(one)) inconclusive.push(...compared);
+    if (one.gain && isNarrow(one.gain)) narrow.push(...one.gain.cells);
+    if (one.use.length > 1) narrow.push(...one.use);
+  }
+  for (const figure of takeaways.flatMap(({ figures = [] }) => figures)) {
+    const isOpen =
+      figure.comparisons === undefined
+        ? isOpenRatio(figure, noiseFloor(record).ratio)
+        : outcomeOfGain(figure) === 'open';
+    if (isOpen) inconclusive.push(...figure.cells);
+    else if (isNarrow(figure)) narrow.push(...figure.cells);
+  }
+  for (const { verdict, figures = [] } of claims)
+    for (const figure of figures.filter(({ required }) => required !== undefined)) {
+      // One result outside its bounds refutes a hypothesis, whatever the others are.
+      if (verdict === 'did not hold' && !isOutside(figure)) continue;
+      if (!isInside(figure) && !isOutside(figure)) inconclusive.push(...figure.cells);
+      else if (isNarrow(figure)) narrow.push(...figure.cells);
+    }
+  return { inconclusive: new Set(inconclusive), narrow: new Set(narrow) };
+}
+
+/** Whether a ratio's interval includes 1, and also a difference beyond the noise floor. */
+function isOpenRatio({ unit, low, high }: Figure, floor: number): boolean {
+  if (unit !== 'x' || low === null || high === null) return false;
+  return low <= 1 && high >= 1 && Math.max(high, 1 / low) > 1 + floor;
+}
+
+/** A ratio across both backends and values of the swept parameter supports no conclusion. */
+function isConfounded(row: SummaryRow, baseline: SummaryRow): boolean {
+  return row.cell.backend !== baseline.cell.backend && row.x !== baseline.x;
+}
+
+function isNarrow({ low, high, required: { above, below } = {} }: Pick<Figure, 'low' | 'high' | 'required'>): boolean {
+  return [above, below].some(
+    (bound) => bound && [low, high].some((end) => end && Math.max(end / bound, bound / end) < BIAS_MARGIN),
+  );
+}

@@ -1,0 +1,179 @@
+/** One measured figure in words: its name, its value, its interval, and what is required of it. */
+
+import { duration, percent, ratioRange, times } from '../../io/quantity.ts';
+import type { Cell, Figure } from '../format/schema.ts';
+import { paramText } from './param-text.ts';
+import { bracketed } from './row-label.ts';
+import { backendName } from './series-style.ts';
+
+export type Cells = ReadonlyMap<string, Cell>;
+
+const UNITS: Readonly<Record<string, (value: number) => string>> = {
+  x: times,
+  ns: duration,
+  share: percent,
+  '': plain,
+};
+
+function plain(value: number): string {
+  return Number(value.toPrecision(3)).toLocaleString('en-GB');
+}
+
+function valueText(value: number, unit: string): string {
+  return UNITS[unit]?.(value) ?? `${plain(value)} ${unit}`;
+}
+
+/** Jain's index has three decimals, as in the table of the view `fairness`. An exact count keeps all its digits. */
+function measuredText(value: number, { quantity, unit, low, high }: Figure): string {
+  if (quantity === 'jain' && unit === '') return value.toFixed(3);
+  const isCount = unit === '' && low === value && high === value && Number.isInteger(value);
+  return isCount ? value.toLocaleString('en-GB') : valueText(value, unit);
+}
+
+/** `14.3x`, `118 ns` */
+export function figureValue(figure: Figure): string {
+  return measuredText(figure.estimate, figure);
+}
+
+/** `13.1–15.9`, `690 ns to 5.30 µs`, or an empty string without an interval. */
+export function figureRange(figure: Figure): string {
+  const { low, high, unit } = figure;
+  if (low === null || high === null || low === high) return '';
+  return unit === 'x' ? ratioRange(low, high) : `${measuredText(low, figure)} to ${measuredText(high, figure)}`;
+}
+
+/** `95 % CI 1.72–2.33`; empty without an interval. A simulation has none: its error is the model's, not that of its trials. */
+export function intervalText(figure: Figure, cells: Cells): string {
+  const text = figureRange(figure);
+  if (text === '' || (figure.range === undefined && cells.values().some(({ simulated }) => simulated))) return '';
+  const correction = figure.comparisons === undefined ? '' : `, corrected for ${figure.comparisons} comparisons`;
+  return `${figure.range ?? '95 % CI'} ${text}${correction}`;
+}
+
+/** An interval whose ends are this far apart makes its estimate approximate. */
+const WIDE_INTERVAL = 1.5;
+
+/** For a sentence without an interval: `14.3x`, `about 118 ns`. */
+export function statedValue(figure: Figure): string {
+  const { low, high } = figure;
+  return `${low !== null && high !== null && high > WIDE_INTERVAL * low ? 'about ' : ''}${figureValue(figure)}`;
+}
+
+/** `> 1.05x`, `0.8x to 1.25x`; empty where nothing is required. */
+export function requirement({ required: { above, below } = {}, unit }: Figure): string {
+  const exact = (end: number) => (unit === 'x' ? `${Number(end.toPrecision(3))}x` : valueText(end, unit));
+  if (above !== undefined && below !== undefined) return `${exact(above)} to ${exact(below)}`;
+  if (above !== undefined) return `> ${exact(above)}`;
+  return below === undefined ? '' : `< ${exact(below)}`;
+}
+
+/** Does the whole interval break what is required? */
+export function isOutside({ low, high, required: { above, below } = {} }: Figure): boolean {
+  return (
+    (above !== undefined && high !== null && high <= above) || (below !== undefined && low !== null && low >= below)
+  );
+}
+
+/** Whether the interval as a whole keeps what is required. */
+export function isInside({ low, high, required: { above, below } = {} }: Figure): boolean {
+  return (
+    (above === undefined || (low !== null && low > above)) && (below === undefined || (high !== null && high < below))
+  );
+}
+
+/** For tables: `spsc-cached / ringbuf-js`, `futex: 8 threads / 2 threads`, with the backend where it is one. */
+export function figureName(figure: Figure, cells: Cells): string {
+  const { label, cells: ids } = figure;
+  const [cell, than] = ids.map((id) => cells.get(id));
+  if (label !== undefined || cell === undefined || than === undefined)
+    return `${rowName(figure, cells)}${inBackend(figure, cells)}`;
+  const [name, other] = namesOf(cell, than);
+  if (name !== other) return `${name} / ${other}${inBackend(figure, cells)}`;
+  const [one, two] = differing(cell, than);
+  return `${name}: ${one} / ${two}${inBackend(figure, cells)}`;
+}
+
+function rowName({ label, cells: ids }: Figure, cells: Cells): string {
+  const cell = cells.get(ids[0] ?? '');
+  return label ?? cell?.label ?? cell?.subject ?? ids.join(' / ');
+}
+
+/** For figures beside each other: subjects, where these tell them apart. */
+export function rowNames(figures: readonly Figure[], cells: Cells): string[] {
+  const subjects = figures.map(({ label, cells: [id = ''] }) => label ?? cells.get(id)?.subject ?? id);
+  return new Set(subjects).size === subjects.length ? subjects : figures.map((figure) => rowName(figure, cells));
+}
+
+const QUANTITIES: Readonly<Record<string, string>> = {
+  p99: 'p99 latency',
+  'cpu-time': 'CPU time',
+  jain: 'Jain’s index',
+  'mean-of-p99s': 'mean of the p99s / p99 of all requests',
+};
+
+function quantityName({ quantity }: Figure): string {
+  return QUANTITIES[quantity] ?? quantity.replaceAll('-', ' ');
+}
+
+const VERBS: Readonly<Record<string, readonly [verb: string, link: string]>> = {
+  speed: ['is', 'as fast'],
+  cost: ['takes', 'as long'],
+};
+
+/** As a clause: `spsc-cached is 4.02x as fast as ringbuf-js in JavaScript`, `futex is 0.95x as fast with 8 threads as with 2 threads`. */
+export function figureClause(figure: Figure, cells: Cells): string {
+  const [cell, than] = figure.cells.map((id) => cells.get(id));
+  const value = figureValue(figure);
+  const where = inBackend(figure, cells);
+  if (figure.label !== undefined || cell === undefined || than === undefined) {
+    const what = figure.label !== undefined || figure.quantity in VERBS ? '' : `, ${quantityName(figure)}`;
+    return `${figureName(figure, cells)}${what}: ${value}`;
+  }
+  const [verb, link] = VERBS[figure.quantity] ?? ['has', `the ${quantityName(figure)}`];
+  const joint = figure.quantity in VERBS ? 'as' : 'of';
+  const [name, other] = namesOf(cell, than);
+  if (name !== other) return `${asNoun(name, cell)} ${verb} ${value} ${link} ${joint} ${asNoun(other, than)}${where}`;
+  const [one, two] = differing(cell, than);
+  return `${name} ${verb} ${value} ${link} ${one} as ${two}${where}`;
+}
+
+/** A label must read as one thing in a clause: `chase-lev (no thief)`, `“timed from when it was due”`. */
+function asNoun(name: string, cell: Cell): string {
+  if (name === cell.subject || !name.includes(' ')) return name;
+  return bracketed(cell) === name ? `“${name}”` : bracketed(cell);
+}
+
+/** ` in JavaScript`; empty where a figure compares backends, or names none. */
+function inBackend({ cells: ids }: Figure, cells: Cells): string {
+  const names = new Set(ids.flatMap((id) => cells.get(id) ?? []).map(backendName));
+  return names.size === 1 ? ` in ${[...names][0]}` : '';
+}
+
+/** Two cells of one subject have their labels, where these differ. */
+function namesOf(...pair: readonly [Cell, Cell]): string[] {
+  const names = pair.map(({ subject }) => subject);
+  return names[0] === names[1] ? pair.map(({ label, subject }) => label ?? subject) : names;
+}
+
+/** What tells two cells of one name apart: `with 8 threads`, `with 2 threads`. */
+function differing(...pair: readonly [Cell, Cell]): string[] {
+  const [one, other] = pair.map(traitsOf);
+  // Oversubscribed threads on the CPUs of the others have another policy, but no other place.
+  const [cpus, otherCpus] = pair.map(({ placement }) => [...new Set(placement.cpus)].sort().join());
+  if (pair[0].threads !== pair[1].threads && cpus === otherCpus) one.delete('placement');
+  const names = [...one.keys()].filter((name) => one.get(name) !== other.get(name));
+  const text = (traits: ReadonlyMap<string, string>) => names.flatMap((name) => traits.get(name) ?? []).join(', ');
+  return [one, other].map((traits) => text(traits).replaceAll(', with ', ', '));
+}
+
+function traitsOf(cell: Cell): Map<string, string> {
+  const { params, threads, placement } = cell;
+  return new Map([
+    ['threads', `with ${paramText('threads', threads)}`],
+    ...Object.entries(params)
+      .filter(([name]) => name !== 'threads')
+      .map(([name, value]) => [name, `with ${paramText(name, value)}`] as const),
+    ['placement', `on ${placement.policy}`],
+    ['backend', `in ${backendName(cell)}`],
+  ]);
+}

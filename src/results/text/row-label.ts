@@ -1,0 +1,61 @@
+import type { Cell, Section } from '../format/schema.ts';
+import { paramText } from './param-text.ts';
+import { backendName } from './series-style.ts';
+
+/** The value of the swept parameter in this cell; `threads` is one too. `null` where the section has no sweep. */
+export function sweepValue(cell: Cell, x: string | null): number | null {
+  if (x === null) return null;
+  if (x === 'threads') return cell.threads;
+  return Object.hasOwn(cell.params, x) ? cell.params[x] : null;
+}
+
+/**
+ * What readers call each cell of a section, by cell id: the lab's label or the subject, followed by whatever else
+ * tells the cells apart. Backend and swept parameter are left out, as they have columns of their own.
+ */
+export function rowLabels(cells: readonly Cell[], section: Section): Map<string, string> {
+  const groups = Map.groupBy(cells, (cell) => `${cell.subject}\0${cell.backend}\0${sweepValue(cell, section.x)}`);
+  const labels = new Map<string, string>();
+  for (const alike of groups.values()) {
+    const traits = alike.map((cell) => traitsOf(cell, section.x));
+    const varying = [...traits[0].keys()].filter((name) => new Set(traits.map((one) => one.get(name))).size > 1);
+    alike.forEach((cell, at) => {
+      const rest = varying.flatMap((name) => traits[at].get(name) ?? []);
+      labels.set(cell.id, cell.label === undefined ? withDetails(cell.subject, rest) : bracketed(cell));
+    });
+  }
+  return labels;
+}
+
+/** Labs write `SUBJECT, CASE` or `CASE, SUBJECT`; in a sentence `SUBJECT (CASE)` stays one thing. */
+export function bracketed({ label = '', subject }: Cell): string {
+  if (label.startsWith(`${subject}, `)) return withDetails(subject, [label.slice(subject.length + 2)]);
+  if (label.endsWith(`, ${subject}`)) return withDetails(subject, [label.slice(0, -subject.length - 2)]);
+  return label;
+}
+
+/** `load` → `load (own)` → `load (own, 2 threads)` */
+export function withDetails(name: string, details: readonly string[]): string {
+  if (details.length === 0) return name;
+  const [subject, inner] = partsOf(name);
+  return `${subject} (${[...inner, ...details].join(', ')})`;
+}
+
+/** `load (own)` → `load in WebAssembly (own)` */
+export function withBackend(name: string, cell: Pick<Cell, 'backend' | 'simulated'>): string {
+  const [subject, inner] = partsOf(name);
+  return withDetails(`${subject} in ${backendName(cell)}`, inner);
+}
+
+/** `load (own)` → `load`, [`own`] */
+export function partsOf(name: string): [subject: string, details: string[]] {
+  const [, subject, details] = name.match(/^(.+?) \((.+)\)$/) ?? [];
+  return details === undefined ? [name, []] : [subject, [details]];
+}
+
+function traitsOf(cell: Cell, x: string | null): Map<string, string> {
+  const traits = [...Object.entries(cell.params), ['threads', cell.threads] as const]
+    .filter(([name]) => name !== x)
+    .map(([name, value]) => [name, paramText(name, value)] as const);
+  return new Map([...traits, ['placement', cell.placement.policy]]);
+}

@@ -1,0 +1,51 @@
+/** How cells look in charts: colour by subject, shape by backend, so that no distinction rests on colour alone. */
+import type { Cell } from '../format/schema.ts';
+
+/** Colours of Okabe and Ito's palette, in two sets for light and dark pages (see the style sheet). */
+const SERIES_COLOURS = 7;
+
+export const BACKEND_NAMES: Readonly<Record<Cell['backend'], string>> = { js: 'JavaScript', wasm: 'WebAssembly' };
+
+/** `JavaScript`, `WebAssembly` or `simulation`: completes "in …". */
+export function backendName({
+  backend,
+  simulated,
+}: Pick<Cell, 'backend'> & { readonly simulated?: boolean | undefined }): string {
+  return simulated ? 'simulation' : BACKEND_NAMES[backend];
+}
+
+export function seriesColour(index: number): string {
+  return `var(--series-${(index % SERIES_COLOURS) + 1})`;
+}
+
+/** Legend and colours of a dataset for each backend that occurs, JavaScript first. */
+export function backendStyles(
+  present: readonly Cell['backend'][],
+  simulated = false,
+): { readonly backend: Cell['backend']; readonly style: Readonly<Record<string, string>> }[] {
+  return (['js', 'wasm'] as const)
+    .filter((backend) => present.includes(backend))
+    .map((backend) => {
+      const colour = `var(--${backend})`;
+      return {
+        backend,
+        style: { label: backendName({ backend, simulated }), backgroundColor: colour, borderColor: colour },
+      };
+    });
+}
+
+const SHAPES: Readonly<Record<Cell['backend'], readonly string[]>> = {
+  js: ['triangle', 'rectRot', 'crossRot', 'dash'],
+  wasm: ['circle', 'rect', 'star', 'cross'],
+};
+
+/** Beyond seven subjects colours repeat, and each backend has another shape. */
+export function pointShape(backend: Cell['backend'], index = 0): string {
+  const shapes = SHAPES[backend];
+  return shapes[Math.floor(index / SERIES_COLOURS) % shapes.length];
+}
+
+/** Beyond seven subjects colours repeat; the dashes then differ. */
+export function seriesDash(index: number): number[] {
+  return [[], [6, 3], [2, 3]][Math.floor(index / SERIES_COLOURS) % 3];
+}

@@ -1,0 +1,54 @@
+/**
+ * The value of a case with its confidence interval: in one run, and across runs. Every command takes them from here, so
+ * that the same runs give the same value everywhere.
+ */
+import { median } from '../../stats/median.ts';
+import { type IntervalOptions, typicalValue } from '../../stats/paired-blocks.ts';
+import { geometricMean } from '../../stats/welch.ts';
+import { FEWEST_BLOCKS } from '../caveats/doubts.ts';
+import type { Cell } from '../format/schema.ts';
+import { isSeries, runsOf } from '../format/series-trial.ts';
+import { cellValues, isEmpty, valuesByBlock } from './value.ts';
+
+/** The ends are `null` without a confidence interval. */
+export interface Value {
+  readonly estimate: number;
+  readonly low: number | null;
+  readonly high: number | null;
+}
+
+/**
+ * A single run's own value, whose interval holds within that run. Of several, the geometric mean, with an interval that
+ * includes the variation between processes. It is the same for times, rates and speedups: inverses stay inverses, and
+ * quotients stay quotients.
+ *
+ * @param runs - at least one, each positive.
+ */
+export function acrossRuns(runs: readonly Value[]): Value {
+  return runs.length === 1 ? runs[0] : geometricMean(runs.map(({ estimate }) => estimate));
+}
+
+/** In the unit of the metric, for a cell with a score: that of a run, or of a merged series. */
+export function caseValue(cell: Cell, options: IntervalOptions = {}): Value {
+  const runs = runsOf(cell)?.map((run) => caseValue(run, options));
+  if (runs?.every(({ estimate }) => estimate > 0)) return acrossRuns(runs);
+  // A trial without progress has no logarithm.
+  if (cell.trials.some(isEmpty)) return { estimate: median(cellValues(cell)), low: null, high: null };
+  const blocks = valuesByBlock(cell);
+  const value = typicalValue([...blocks.values()], { ...options, clusters: visitsOf([cell], [...blocks.keys()]) });
+  return blocks.size < FEWEST_BLOCKS ? { estimate: value.estimate, low: null, high: null } : value;
+}
+
+/** The visit of each block, in the first of these cells whose visits last several. In a series, a block is a whole run. */
+export function visitsOf(cells: readonly Cell[], blocks: readonly number[]): (number | undefined)[] | undefined {
+  const cell = cells.find((one) => one.trials[0]?.visit !== undefined && !isSeries(one));
+  const visits = new Map(cell?.trials.map(({ block, visit }) => [block, visit]));
+  return cell && blocks.map((block) => visits.get(block));
+}
+
+/** The quotient of two printed values, with the interval of a test of that ratio, widened if it does not contain the quotient. */
+export function quotientOf(over: number, under: number, tested: Pick<Value, 'low' | 'high'> | null): Value {
+  const estimate = over / under;
+  if (tested?.low == null || tested.high === null) return { estimate, low: null, high: null };
+  return { estimate, low: Math.min(tested.low, estimate), high: Math.max(tested.high, estimate) };
+}

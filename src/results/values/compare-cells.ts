@@ -1,0 +1,69 @@
+import type { Interval } from '../../stats/interval.ts';
+import type { IntervalOptions } from '../../stats/paired-blocks.ts';
+import { pairedRatio } from '../../stats/ratio.ts';
+import { judge, moreRunsNeeded, type Verdict } from '../../stats/verdict.ts';
+import { FEWEST_BLOCKS } from '../caveats/doubts.ts';
+import { noiseFloor } from '../caveats/noise-floor.ts';
+import type { Cell, LabResult } from '../format/schema.ts';
+import { isSeries, runsOf } from '../format/series-trial.ts';
+import { caseValue, quotientOf, type Value, visitsOf } from './case-value.ts';
+import { resamplingOf } from './resampling.ts';
+import { failureOf, isEmpty, valuesByBlock } from './value.ts';
+
+/** The quotient of two cells' typical values in their common blocks. The ends are `null` with too few blocks for an interval. */
+export type Ratio = Value;
+
+export interface Comparison {
+  /** How many times better; above 1 is better whatever the metric. `null` where there is nothing to compare. */
+  readonly ratio: Ratio | null;
+  readonly verdict: Verdict;
+  /** About how many more trials would decide; `null` where decided, or where that cannot be said. */
+  readonly moreTrials: number | null;
+}
+
+/**
+ * One cell against another of the same metric, within one process. Paired by block, so that what slows a whole block
+ * down cancels: a machine that changes its speed changes both. Inconclusive without an interval.
+ */
+export function compareCells(cell: Cell, other: Cell, record: LabResult): Comparison {
+  const ratio = ratioTo(cell, other, resamplingOf(record));
+  if (!hasInterval(ratio)) return { ratio, verdict: 'inconclusive', moreTrials: null };
+  const floor = noiseFloor(record).ratio;
+  const verdict = judge(ratio, floor);
+  const moreTrials = verdict === 'inconclusive' ? moreRunsNeeded(ratio, floor, cell.trials.length) : null;
+  return { ratio, verdict, moreTrials };
+}
+
+/**
+ * The ratio of `compareCells` alone. `null`: a side without a score, no common block, or a trial without progress, which
+ * has no logarithm.
+ */
+export function ratioTo(cell: Cell, other: Cell, options: IntervalOptions): Ratio | null {
+  if (failureOf(cell) !== null || failureOf(other) !== null) return null;
+  if ([...cell.trials, ...other.trials].some(isEmpty)) return null;
+  const ours = unitsOf(cell);
+  const theirs = unitsOf(other);
+  const common = [...ours.keys()].filter((block) => theirs.has(block));
+  if (common.length === 0) return null;
+  const a = common.map((block) => ours.get(block) ?? []);
+  const b = common.map((block) => theirs.get(block) ?? []);
+  const clusters = visitsOf([cell, other], common);
+  const method = { ...options, clusters, trims: !isSeries(cell) }; // as in `acrossRuns`
+  const better = cell.metric.better === 'higher' ? pairedRatio(a, b, method) : pairedRatio(b, a, method);
+  const ratio = common.length >= FEWEST_BLOCKS ? better : { estimate: better.estimate, low: null, high: null };
+  if (cell.extraBlocks === other.extraBlocks || ours.size === theirs.size) return ratio;
+  // Only one of them has extra blocks. The ratio must still be the quotient of the printed values.
+  const [own, than] = [cell, other].map((one) => caseValue(one).estimate);
+  return cell.metric.better === 'higher' ? quotientOf(own, than, ratio) : quotientOf(than, own, ratio);
+}
+
+/** The independent units of a cell: the values of each block, or in a series the one value of each run. */
+function unitsOf(cell: Cell): Map<number, number[]> {
+  const blocks = valuesByBlock(cell);
+  const runs = runsOf(cell);
+  return runs === null ? blocks : new Map([...blocks.keys()].map((run, at) => [run, [caseValue(runs[at]).estimate]]));
+}
+
+function hasInterval(ratio: Ratio | null): ratio is Interval {
+  return ratio !== null && ratio.low !== null && ratio.high !== null;
+}

@@ -1,0 +1,89 @@
+/**
+ * Whether any of several cases beats a fixed baseline. The challenger is picked after seeing the data, so each confidence
+ * interval is widened for the number of comparisons (Bonferroni's correction).
+ */
+
+import { noiseFloor } from '../caveats/noise-floor.ts';
+import type { Figure, LabResult } from '../format/schema.ts';
+import { type Ratio, ratioTo } from './compare-cells.ts';
+import { resamplingOf } from './resampling.ts';
+import type { SummaryRow } from './summary.ts';
+
+/** A case whose estimate is further than this behind another is no tie, even if its interval allows one. */
+export const MAX_TIE_RATIO = 1.25;
+
+export interface Contest {
+  readonly baseline: SummaryRow;
+  /** The fastest of the others, or a preferred one that ties with it and also beats the baseline. */
+  readonly challenger: SummaryRow;
+  /** The challenger over the baseline. */
+  readonly gain: Figure;
+  /** The challenger or the baseline; `null`: the run cannot tell. */
+  readonly winner: SummaryRow | null;
+  /** Not significantly slower than the fastest, and close to it. Without the winner, or else the challenger. */
+  readonly ties: readonly SummaryRow[];
+  /** Measured slower than a tie, but too noisily to rule them out. */
+  readonly inconclusive: readonly SummaryRow[];
+}
+
+/**
+ * @param others - fastest first, all with a result.
+ * @param isPreferred - wins a tie.
+ * @returns `null` where none of the others can be compared with the baseline.
+ */
+export function contestOf(
+  record: LabResult,
+  baseline: SummaryRow,
+  others: readonly SummaryRow[],
+  isPreferred: (row: SummaryRow) => boolean = () => false,
+): Contest | null {
+  const above = 1 + noiseFloor(record).ratio;
+  const ratio = (row: SummaryRow, than: SummaryRow): Ratio | null => correctedRatio(record, row, than, others.length);
+  const gains = new Map(others.map((row) => [row, ratio(row, baseline)]));
+  const [fastest] = others.filter((row) => gains.get(row));
+  if (fastest === undefined) return null;
+  const beatsBaseline = (row: SummaryRow): boolean => (gains.get(row)?.low ?? 0) > above;
+  const lead = gains.get(fastest) as Ratio;
+  const best = lead.estimate > 1 ? fastest : baseline;
+  // Without an interval nothing is known to be as fast.
+  const close = [baseline, ...others].filter((row) => row === best || (ratio(best, row)?.low ?? Infinity) <= above);
+  const tied = close.filter((row) => (ratio(best, row)?.estimate ?? 1) <= Math.max(MAX_TIE_RATIO, above));
+  const winners = tied.filter(beatsBaseline);
+  const challenger = winners.find(isPreferred) ?? winners[0] ?? fastest;
+  const gain = {
+    cells: [challenger.cell.id, baseline.cell.id],
+    quantity: 'speed',
+    unit: 'x',
+    ...(gains.get(challenger) as Ratio),
+    required: { above },
+    ...(others.length > 1 && { comparisons: others.length }),
+  };
+  const winner = { challenger, baseline, open: null }[outcomeOfGain(gain)];
+  const named = winner === baseline ? [baseline] : [challenger, baseline];
+  return {
+    baseline,
+    challenger,
+    gain,
+    winner,
+    ties: tied.filter((row) => !named.includes(row)),
+    inconclusive: close.filter((row) => !tied.includes(row) && !named.includes(row)),
+  };
+}
+
+/** The baseline wins only if the interval rules out a large gain, so that another run will hardly find one. */
+export function outcomeOfGain({ estimate, low, high, required }: Figure): 'challenger' | 'baseline' | 'open' {
+  const above = required?.above ?? 1;
+  if (low !== null && low > above) return 'challenger';
+  return high !== null && high <= (estimate <= above ? Math.max(MAX_TIE_RATIO, above) : above) ? 'baseline' : 'open';
+}
+
+/** How many times better `row` is, with an interval that holds for so many comparisons at once. */
+export function correctedRatio(
+  record: LabResult,
+  row: SummaryRow,
+  than: SummaryRow,
+  comparisons: number,
+): Ratio | null {
+  const { level = 0.95, ...options } = resamplingOf(record);
+  return ratioTo(row.cell, than.cell, { ...options, level: 1 - (1 - level) / comparisons });
+}
