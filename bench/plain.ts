@@ -1,19 +1,22 @@
 /** `npm run bench:plain`: the labs' headline cases beside long-running programs that share no code with the harness. */
-import { execFileSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { RunOfSeries } from '../src/cli/lab/turn.ts';
 import { type Arguments, nameList, seedOf } from '../src/cli/terminal/arguments.ts';
 import { runTool } from '../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../src/cli/terminal/failure.ts';
 import { LAUNCHER } from '../src/cli/terminal/launcher.ts';
 import { duration } from '../src/io/quantity.ts';
 import { table } from '../src/io/table.ts';
+import { createRunId } from '../src/lab/measure/run-id.ts';
+import { RunProcess } from '../src/lab/measure/turns.ts';
 import { place } from '../src/machine/placement.ts';
 import { readTopology } from '../src/machine/topology.ts';
 import { summarize } from '../src/results/values/summary.ts';
-import { createRandom } from '../src/stats/random.ts';
-import { interleave, pairedRatioText, SEED_FLAG, typicalOf } from './interleave.ts';
+import { pairedRatioText, SEED_FLAG, typicalOf } from './interleave.ts';
 
 interface LabRun {
   readonly lab: string;
@@ -22,6 +25,15 @@ interface LabRun {
   readonly subjects: readonly string[];
   /** In bench/plain, in the order of the subjects. */
   readonly programs: readonly string[];
+}
+
+interface Times {
+  readonly labNs: readonly number[];
+  readonly plainNs: readonly number[];
+}
+
+interface Program extends Disposable {
+  sampleNs(): Promise<number>;
 }
 
 const RINGS = ['ring()', 'post-message'];
@@ -43,19 +55,19 @@ await runTool('bench:plain', 'compare the labs with plain, long-running programs
 
 async function run(args: Arguments): Promise<number> {
   if (args.words.length > 0) throw new UsageError(`Expected only flags, found '${args.words[0]}': use --only.`);
+  if (process.platform === 'win32') throw new UsageError('bench:plain needs SIGSTOP, which Windows lacks.');
   const seed = seedOf(args);
   const names = nameList('only', args.text('only') ?? NAMES.join(), NAMES);
   // The programs can pin their threads only on Linux.
   const cpus = process.platform === 'linux' ? place(readTopology(), 'cores', 2).cpus.map(String) : [];
   process.stdout.write(`Seed ${seed}. Time per operation in ${ROUNDS} rounds, about a minute per program.\n`);
-  const random = createRandom(seed);
   const rows = [['', 'lab', 'plain', 'lab / plain (95 % CI)']];
   for (const one of RUNS.filter(({ lab }) => names.includes(lab))) {
-    const plainNs = (): number[] =>
-      one.programs.map((name) => Number(node(join(import.meta.dirname, 'plain', `${name}.ts`), ...cpus)));
-    const sides = await interleave([() => labNs(one, cpus), plainNs], ROUNDS, random, async (measure) => measure());
+    const rounds: Times[] = [];
+    for (let round = 0; round < ROUNDS; round++) rounds.push(await alternate(one, cpus, (seed + round) % 2 ** 31));
     for (const [at, name] of one.programs.entries()) {
-      const [lab, plain] = sides.map((rounds) => rounds.map((times) => times[at]));
+      const lab = rounds.map(({ labNs }) => labNs[at]);
+      const plain = rounds.map(({ plainNs }) => plainNs[at]);
       rows.push([name, duration(typicalOf(lab)), duration(typicalOf(plain)), pairedRatioText(lab, plain)]);
     }
   }
@@ -63,32 +75,59 @@ async function run(args: Arguments): Promise<number> {
   return EXIT.done;
 }
 
-/** The default preset, with the smallest budget. */
-function labNs({ lab, section, subjects }: LabRun, cpus: readonly string[]): number[] {
-  using out = mkdtempDisposableSync(join(tmpdir(), 'crosscore-'));
-  const flags = `--section ${section} --subjects ${subjects} --backend js --threads 2 --budget 5 --json`;
-  const events = node(
-    LAUNCHER,
-    'lab',
-    lab,
-    ...flags.split(' '),
-    '--pin',
-    cpus.length > 0 ? 'cores' : 'none',
-    '--out',
-    out.path,
-  );
-  const { record } = events
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line))
-    .find((event) => 'record' in event);
-  return subjects.map((subject) => {
-    const ns = summarize(record)[0].rows.find(({ cell }) => cell.subject === subject && cell.threads === 2)?.perOpNs;
-    if (!ns) throw new Error(`The lab ${lab} has no result for ${subject} on two threads.`);
+/**
+ * Runs the lab's default preset with the smallest budget, and samples the programs after each block: a shared machine changes
+ * its speed within seconds.
+ */
+async function alternate(
+  { lab, section, subjects, programs }: LabRun,
+  cpus: readonly string[],
+  seed: number,
+): Promise<Times> {
+  using stack = new DisposableStack();
+  const out = stack.use(mkdtempDisposableSync(join(tmpdir(), 'crosscore-')));
+  const running: Program[] = [];
+  for (const name of programs) running.push(stack.use(await startProgram(name, cpus)));
+
+  const cases = `--section ${section} --subjects ${subjects} --backend js --threads 2 --pin ${cpus.length > 0 ? 'cores' : 'none'}`;
+  const command = `lab-turn ${lab} ${cases} --budget 5 --seed ${seed} --series ${createRunId()}`;
+  const labRun = new RunProcess<RunOfSeries>(LAUNCHER, [...command.split(' '), '--out', out.path], () => {});
+  stack.defer(() => labRun.tell('stop'));
+  const samples = programs.map((): number[] => []);
+  for (let hasBlock = await labRun.paused; hasBlock; ) {
+    labRun.go();
+    hasBlock = await labRun.paused;
+    for (const [at, program] of running.entries()) samples[at].push(await program.sampleNs());
+  }
+
+  const { result, stderr } = await labRun.ended();
+  const rows = result ? summarize(result.record)[0].rows : [];
+  const labNs = subjects.map((subject) => {
+    const ns = rows.find(({ cell }) => cell.subject === subject && cell.threads === 2)?.perOpNs;
+    if (!ns) throw new Error(`The lab ${lab} has no result for ${subject} on two threads. ${stderr}`);
     return ns;
   });
+  return { labNs, plainNs: samples.map(typicalOf) };
 }
 
-function node(...args: readonly string[]): string {
-  return execFileSync(process.execPath, args, { encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 26 });
+/** Resolves when the program is warm. It is suspended between samples. */
+async function startProgram(name: string, cpus: readonly string[]): Promise<Program> {
+  const path = join(import.meta.dirname, 'plain', `${name}.ts`);
+  const child = spawn(process.execPath, [path, ...cpus], { stdio: ['pipe', 'pipe', 'inherit'] });
+  const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
+  const nextNs = async (): Promise<number> => {
+    const { done, value } = await lines.next();
+    if (done) throw new Error(`The program ${name} has ended.`);
+    child.kill('SIGSTOP');
+    return Number(value);
+  };
+  await nextNs();
+  return {
+    sampleNs() {
+      child.kill('SIGCONT');
+      child.stdin.write('\n');
+      return nextNs();
+    },
+    [Symbol.dispose]: () => child.kill('SIGKILL'),
+  };
 }

@@ -1,14 +1,15 @@
 /** `barrier()` as a subject: `wait()`. */
 import type { BarrierSpec, i32, Words } from '../../src/contract.ts';
 import { type Barrier, barrier } from '../../src/handles/index.ts';
+import { Attached } from '../ring/_attached.ts';
 import { objectFields } from './_object.ts';
 
-let step: Barrier;
+const barriers = new Attached<Barrier>();
 
 export function init(words: Words, threads: i32): void {} // done by connect
 
 export function arriveAndWait(words: Words, self: i32): void {
-  step.wait();
+  barriers.last.wait();
 }
 
 export default {
@@ -16,9 +17,7 @@ export default {
     create: barrier,
     args: ({ threads }): [number] => [threads],
     variable: 'step',
-    attach(handle) {
-      step = handle;
-    },
+    attach: (step, words) => barriers.add(words, step),
   }),
   kind: 'barrier',
   title: 'The library’s barrier(): a central counter; spins, then parks',

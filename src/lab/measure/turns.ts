@@ -55,7 +55,7 @@ export interface EndedRun<Result> {
 }
 
 /** The series' side of one run. */
-class RunProcess<Result> {
+export class RunProcess<Result> {
   readonly #child: ChildProcess;
   readonly #closed: Promise<unknown>;
   #result: Result | null = null;
