@@ -1,7 +1,7 @@
 /**
  * Types of subjects and scenarios; the spec of each kind is in contracts/.
  *
- * A subject is one algorithm in one file of the kernel dialect (docs/guide/dialect.md): plain functions over `words`
+ * A subject is one algorithm in one file of the kernel dialect (docs/reference/dialect.md): plain functions over `words`
  * and 32-bit integers, run in JavaScript and compiled to WebAssembly from the same source.
  */
 export type * from './contracts/any-subject.ts';

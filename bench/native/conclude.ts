@@ -9,7 +9,7 @@ import { typicalOf } from '../interleave.ts';
 import type { RowEntries } from './entries.ts';
 import type { Visit } from './rounds.ts';
 
-/** Fewer pairs give no interval (docs/guide/measuring.md). */
+/** Fewer pairs give no interval (docs/reference/method.md). */
 const FEWEST_PAIRS = 6;
 
 /** Controls on each side of a visit that count for it: a single one is too noisy, and a phase lasts for seconds. */

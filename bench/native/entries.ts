@@ -88,7 +88,7 @@ export async function withPeers(
   }));
 }
 
-/** Each visit has new threads, and warms up as in a lab (docs/guide/measuring.md). */
+/** Each visit has new threads, and warms up as in a lab (docs/reference/method.md). */
 async function measureCell(
   planned: Cell,
   kernel: WebAssembly.Module | null,

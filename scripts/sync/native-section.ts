@@ -14,7 +14,7 @@ dominate it.
 "The same ring in C++" is a translation of \`spsc-cached\`. With JavaScript's sequentially consistent stores, its ratio is the overhead of the backend. With
 release stores, the ratio also includes the cost of that stronger memory order.
 
-The core-to-core round trip [varies on virtual machines](guide/measuring.md#noise-on-virtual-machines), so the table has the trials of its most common state.`;
+The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so the table has the trials of its most common state.`;
 
 export function renderNative(one: GalleryRecord<NativeResult>): string {
   const [longest] = one.record.phases.toSorted((a, b) => b.share - a.share);

@@ -6,7 +6,7 @@ import { markdownTable } from '../../src/io/markdown-table.ts';
 import { duration, singular } from '../../src/io/quantity.ts';
 import { type SectionSummary, type SummaryRow, summarize } from '../../src/results/values/summary.ts';
 
-const MEANING = `On *simulated* machines, a [cache-coherence model](guide/simulated.md) times the same algorithms on many more CPUs. Compare simulated values only
+const MEANING = `On *simulated* machines, a [cache-coherence model](reference/simulated.md) times the same algorithms on many more CPUs. Compare simulated values only
 with each other. Core-to-core latencies are inputs of the model, not results.`;
 
 /** @param titles - of the labs, by name. */

@@ -95,7 +95,7 @@ export function tableNote({ quantity, reference }: Table): string {
 /** The facts that change results although the hardware is the same. */
 const CONDITIONS: readonly string[] = ['Node.js', 'Pinning', 'Hypervisor', 'System', 'Governor'];
 
-/** docs/guide/simulated.md, "The model", has the details. */
+/** docs/reference/simulated.md, "The model", has the details. */
 const MODEL_LIMITS =
   'Costs between sockets are barely validated. The built-in simulated machines share one set of instruction costs, so their one-thread results, apart from memory latency, say nothing about the processors that they are named after. With SMT, atomic operations and work of a fixed duration keep their full speed in the model, so in such cases each hardware thread counts as a full core.';
 

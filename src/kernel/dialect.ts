@@ -1,6 +1,6 @@
 /**
  * The kernel dialect: the subset of TypeScript that gives the same results in JavaScript and in 32-bit WebAssembly
- * (docs/guide/dialect.md).
+ * (docs/reference/dialect.md).
  *
  * The checker assumes that tsc accepts the file. It rejects what tsc allows but WebAssembly lacks, arithmetic that
  * wraps in one backend only, and anything that it cannot decide.

@@ -61,7 +61,7 @@ const SOURCES: Plugin = {
   },
 };
 
-/** Applies `[explored as N]` and `[racy: NAME]` (docs/guide/dialect.md), as the model checker of the algorithms does. */
+/** Applies `[explored as N]` and `[racy: NAME]` (docs/reference/dialect.md), as the model checker of the algorithms does. */
 function withMarks(source: string): string {
   const text = source.includes('[explored as')
     ? source.replace(/ = [^;\n]+;(?=.*\[explored as (-?\d+)\])/g, ' = $1;')

@@ -41,6 +41,9 @@ const REFUSED: Readonly<Record<string, readonly string[]>> = {
 };
 
 export function refuseSyntax(check: Check, node: AnyNode): void {
-  const [found, instead] = REFUSED[node.type] ?? [quote(check, node), 'see docs/guide/dialect.md for what is allowed'];
+  const [found, instead] = REFUSED[node.type] ?? [
+    quote(check, node),
+    'see docs/reference/dialect.md for what is allowed',
+  ];
   report(check, node, 'syntax', `Found ${found}, which is outside the dialect; ${instead}.`);
 }

@@ -35,7 +35,7 @@ export type Evidence<S extends AnySubject = AnySubject> =
   | readonly Comparison<S>[]
   | ((found: Findings) => readonly Figure[]);
 
-/** What real machines have and simulated ones lack: docs/guide/simulated.md lists the claims about each. */
+/** What real machines have and simulated ones lack: docs/reference/simulated.md lists the claims about each. */
 export type Unmodelled =
   | 'thread migration'
   | 'memory reordering'

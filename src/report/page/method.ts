@@ -23,7 +23,7 @@ function renderSimulation(record: LabResult): Html {
   const { config } = record;
   const measured = record.cells.filter(({ trials }) => trials.length > 0);
   return html`<ul class="plain">
-<li>The algorithms ran in virtual time on a model of the machine’s caches and scheduler. docs/guide/simulated.md describes the model and how the error of its times was measured. Other quantities, such as fairness or the share of lost updates, have not been validated.</li>
+<li>The algorithms ran in virtual time on a model of the machine’s caches and scheduler. docs/reference/simulated.md describes the model and how the error of its times was measured. Other quantities, such as fairness or the share of lost updates, have not been validated.</li>
 <li>The model has no TLB and no cache capacities, so remarks about them apply only to real hardware. SMT does not slow atomic writes or work of a fixed duration, so these can scale with hardware threads as if they were cores.</li>
 <li>A cache line is named after the words in it. Lines without a named word, such as most of an array, count towards the last name before them (“SLOTS onwards”). Transfers for non-atomic stores that the store buffer absorbs are not counted, nor is the wait for that buffer to drain. A case’s value is a trimmed geometric mean of its trials, whereas stall times are not trimmed.</li>
 <li>${trialValueText(measured)}</li>

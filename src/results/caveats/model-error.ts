@@ -6,7 +6,7 @@ import type { Cell, LabResult } from '../format/schema.ts';
 
 /**
  * Factors between simulated and measured times: the range of geometric means, the largest mean for rings, and the worst case seen.
- * docs/guide/simulated.md, "Accuracy", has the method.
+ * docs/reference/simulated.md, "Accuracy", has the method.
  */
 export const MODEL_ERROR = { low: 1.3, high: 1.6, rings: 2.9, worst: 8 } as const;
 
