@@ -27,6 +27,12 @@ export const PAPER: Colours = {
   '--series-5': '#a87400',
   '--series-6': '#2f8fc4',
   '--series-7': '#33373d',
+  '--series-8': '#7a55d6',
+  '--series-9': '#c92a45',
+  '--series-10': '#739000',
+  '--series-11': '#8a5636',
+  '--series-12': '#009aa8',
+  '--series-13': '#7d8590',
 };
 
 export const NIGHT: Colours = {
@@ -50,6 +56,12 @@ export const NIGHT: Colours = {
   '--series-5': '#f0e442',
   '--series-6': '#f0773a',
   '--series-7': '#e6e7e4',
+  '--series-8': '#a08cf5',
+  '--series-9': '#f5607a',
+  '--series-10': '#9cc43c',
+  '--series-11': '#b98f70',
+  '--series-12': '#45d3dc',
+  '--series-13': '#8f98a3',
 };
 
 /** `--ink: #1b1f24; …` */

@@ -2,7 +2,6 @@
 
 import type { LabResult } from '../../results/format/schema.ts';
 import { cellName } from '../../results/text/cell-name.ts';
-import { pointShape, seriesColour } from '../../results/text/series-style.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import type { ViewResult } from './view.ts';
 
@@ -26,7 +25,7 @@ export function muteSeries(result: ViewResult, summary: SectionSummary, record: 
     HIGHLIGHTED,
   );
   const isMuted = ({ series }: Dataset): boolean => series !== undefined && !kept.includes(series);
-  const coloured = datasets.filter((one) => !isMuted(one)).map((one) => recoloured(one, kept.indexOf(one.series)));
+  const coloured = datasets.filter((one) => !isMuted(one));
   const muted = datasets.filter(isMuted);
   const inLegend = muted.find(({ legend }) => legend !== false);
   const grey = muted.map((one) => ({
@@ -53,12 +52,4 @@ function namesByImportance(summary: SectionSummary, { takeaways = [] }: LabResul
   const spoken = ids.flatMap((id) => rows.filter(({ cell }) => cell.id === id));
   const fastest = rows.toSorted((a, b) => (b.x ?? 0) - (a.x ?? 0) || (a.perOpNs ?? Infinity) - (b.perOpNs ?? Infinity));
   return [...spoken, ...(baseline ? [baseline] : []), ...fastest].map((row) => cellName(row, summary, 'parameter'));
-}
-
-function recoloured(dataset: Dataset, index: number): Dataset {
-  if (index < 0) return dataset;
-  const colour = seriesColour(index);
-  const { backend } = dataset;
-  const shape = (backend === 'js' || backend === 'wasm') && { pointStyle: pointShape(backend, index) };
-  return { ...dataset, backgroundColor: colour, borderColor: colour, borderDash: [], ...shape };
 }

@@ -14,11 +14,15 @@ export async function buildViews(record: LabResult, summary: SectionSummary, lea
   const marked = section.id === sectionOf(lead, record) ? (record.highlight?.cells ?? []) : [];
   const named = await Promise.all(section.views.map(loadView));
   const companions = await Promise.all(named.flatMap(({ companions = [] }) => companions).map(loadView));
+  const cases = await loadView('cases');
   return [...new Set([...named, ...companions])]
     .map((view): Shown => {
       const { name, title, isCurve, isDiagnostic = false, isSupporting = false } = view;
       const built = muteSeries(shadeRows(view.build(record, section, summary), summary, marked), summary, record);
-      const result = isCurve && !hasEnoughForCurve(summary) ? { ...built, chart: null } : built;
+      const result =
+        isCurve && !hasEnoughForCurve(summary)
+          ? { ...built, chart: cases.build(record, section, summary).chart }
+          : built;
       return { id: `${anchor(section.id)}-${name}`, title, isDiagnostic, isSupporting, result, image: null };
     })
     .filter(({ result }) => result.chart !== null || result.table !== null);

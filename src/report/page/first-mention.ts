@@ -8,6 +8,10 @@ export function namedSubjects({ subjects, cells }: LabResult): readonly Subject[
   return subjects.length > 1 || isNamed ? subjects : [];
 }
 
+export function sentencesOf(text: string): string[] {
+  return text.split(/(?<=[.?]) /);
+}
+
 export class FirstMention {
   readonly #unexplained: Map<string, Subject>;
   /** A lab that mostly has controls, such as single instructions, does not mark them. */
@@ -43,7 +47,7 @@ export class FirstMention {
   /** The text without the sentences that the page has had. */
   unsaid(text: string): string {
     const fresh: string[] = [];
-    for (const sentence of text.split(/(?<=[.?]) /)) {
+    for (const sentence of sentencesOf(text)) {
       if (!this.#sentences.has(sentence)) fresh.push(sentence);
       this.#sentences.add(sentence);
     }

@@ -1,13 +1,10 @@
 /** The chart of a recommendation: the algorithms that competed in its situation, best first, as a table with bars. */
-import { isDeepStrictEqual } from 'node:util';
 import { type Content, type Html, html } from '../../io/html/html.ts';
-import { duration, range, type Scale, significant, singular, times } from '../../io/quantity.ts';
+import { duration, range, ratioRange, type Scale, significant, singular, times } from '../../io/quantity.ts';
 import type { Advice, Cell, LabResult, Subject } from '../../results/format/schema.ts';
-import { intervalText } from '../../results/text/figure-text.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
-import { backendName } from '../../results/text/series-style.ts';
-import { cellsOf } from '../../results/text/words.ts';
+import { algorithmColour, backendName } from '../../results/text/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { shownRatio } from '../charts/shown-summaries.ts';
 import { recommendedId } from './advice-table.ts';
@@ -20,8 +17,6 @@ export interface Ranking {
   readonly advice: Advice;
   /** The case that the advice names first. */
   readonly best: SummaryRow;
-  /** The algorithm of `best` as a WebAssembly loop, where the rows are what JavaScript programs call. */
-  readonly loop: SummaryRow | undefined;
   /** What speedups refer to. */
   readonly reference: SummaryRow;
   /** `2 threads`: what tells these rows from the others of the section. */
@@ -31,8 +26,6 @@ export interface Ranking {
   /** Whether the section has nothing else but controls and the other backend. */
   readonly isWholeSection: boolean;
 }
-
-const LOOP_NOTE = 'For comparison: the whole loop in WebAssembly';
 
 const MAX_ROWS = 12;
 /** A confidence interval is cut off at this multiple of the longest bar, so that it does not shrink all bars. */
@@ -67,7 +60,6 @@ export function rankingOf(advice: Advice, record: LabResult, summaries: readonly
     rows: all.filter((row) => kept.has(row)),
     advice,
     best,
-    loop: isOfLibraries ? loopOf(best, summary, varied, record) : undefined,
     reference,
     situation: [...new Set(['threads', ...(x === null ? varied : [x])])].flatMap((name) => own.get(name) ?? []),
     omitted: all.length - kept.size,
@@ -82,21 +74,6 @@ export function rankingOf(advice: Advice, record: LabResult, summaries: readonly
 
 function hasFact(cell: Cell, fact: 'control' | 'peer' | 'object', record: LabResult): boolean {
   return factsOf(cell, record)[fact] !== undefined;
-}
-
-/** An object has the properties of its algorithm. */
-function loopOf(
-  best: SummaryRow,
-  { rows }: SectionSummary,
-  varied: readonly string[],
-  record: LabResult,
-): SummaryRow | undefined {
-  const { object: _, ...facts } = factsOf(best.cell, record);
-  const inWasm: Cell = { ...best.cell, backend: 'wasm' };
-  return rows.find(
-    ({ cell, median }) =>
-      median !== null && isDeepStrictEqual(factsOf(cell, record), facts) && competes(cell, inWasm, varied, record),
-  );
 }
 
 function factsOf({ subject }: Cell, { subjects }: LabResult): Subject['facts'] {
@@ -128,34 +105,34 @@ function competes(cell: Cell, best: Cell, varied: readonly string[], record: Lab
 }
 
 export function renderRanking(ranking: Ranking, record: LabResult, first: FirstMention): Html {
-  const { summary, advice, best, loop, reference, situation } = ranking;
-  const rows = loop ? [...ranking.rows, loop] : ranking.rows;
+  const { summary, rows, advice, best, reference, situation } = ranking;
   const { metric, backend, simulated } = best.cell;
   const recommended = recommendedId(advice);
   const scale = sectionScale({ rows });
   const longest = Math.max(...rows.map(({ median }) => median ?? 0));
   const largest = Math.min(MAX_REACH * longest, Math.max(longest, ...rows.map(({ high }) => high ?? 0)));
+  const hasIntervals = rows.some(({ low }) => low !== null);
   const line = (row: SummaryRow) => {
     const { cell, median } = row;
-    const ratio = row === loop ? null : row === reference ? { estimate: 1 } : shownRatio(cell, reference.cell, record);
+    const ratio = row === reference ? { estimate: 1, low: null, high: null } : shownRatio(cell, reference.cell, record);
     const mark = cell.id === recommended ? 'recommended' : recommended === best.cell.id ? tieMark(advice, cell) : null;
-    const notes = row === loop ? [LOOP_NOTE] : notesOf(cell, backend, record, first);
-    const kind = row === loop ? 'loop' : cell.id === recommended && 'recommended';
-    return html`<tr${kind && html` class="${kind}"`}>
+    const notes = notesOf(cell, backend, record, first);
+    return html`<tr${cell.id === recommended && html` class="recommended"`}>
 <th scope="row"><b>${cell.subject}</b>${mark !== null && html` <mark>${mark}</mark>`} <span>${notes.join(', ')}</span></th>
 <td class="bar">${bar(row, largest, scale)}</td>
 <td class="number">${metric.unit === 'ns' ? duration(median ?? 0) : significant((median ?? 0) / scale.divisor)}</td>
-<td class="number">${ratio === null ? '–' : times(ratio.estimate)}</td></tr>`;
+<td class="number">${ratio === null ? '–' : times(ratio.estimate)}</td>
+${hasIntervals && html`<td class="number interval">${ratio?.low != null && ratio.high !== null && ratioRange(ratio.low, ratio.high)}</td>`}</tr>`;
   };
   const setting = [...situation, ...(simulated ? [] : [backendName(best.cell)])].join(', ');
-  const whiskers = rows.some(({ low }) => low !== null) && ' · lines: 95 % CI';
+  const remarks = caption(ranking, record);
   return html`<figure class="ranking"><table>
 <thead><tr><th scope="col"><b>${summary.section.title}</b> <span>${setting}</span></th>
-<th scope="col" class="bar">${metric.better} is better${whiskers}</th>
+<th scope="col" class="bar">${metric.better} is better</th>
 <th scope="col" class="number unit">${metric.unit === 'ns' ? `per ${singular(metric.ops)}` : scale.unit}</th>
-<th scope="col" class="number">speedup</th></tr></thead>
+<th scope="col" class="number">speedup</th>${hasIntervals && html`<th scope="col" class="number interval">95 % CI</th>`}</tr></thead>
 <tbody>${rows.map(line)}</tbody></table>
-<figcaption>${caption(ranking, record)}</figcaption></figure>`;
+${remarks !== '' && html`<figcaption>${remarks}</figcaption>`}</figure>`;
 }
 
 function notesOf(cell: Cell, backend: Cell['backend'], record: LabResult, first: FirstMention): string[] {
@@ -166,9 +143,8 @@ function notesOf(cell: Cell, backend: Cell['backend'], record: LabResult, first:
   ].filter((note) => note !== null);
 }
 
-function caption({ summary, rows, advice, best, loop, reference, omitted }: Ranking, record: LabResult): string {
-  const interval = advice.gain === null ? '' : intervalText(advice.gain, cellsOf(record));
-  // Advice is stored, while the rows are estimated anew from the trials.
+function caption({ summary, rows, advice, best, reference, omitted }: Ranking, record: LabResult): string {
+  // Advice may be stored, while the rows are estimated anew from the trials.
   const ratio = advice.gain?.cells[1] === reference.cell.id ? shownRatio(best.cell, reference.cell, record) : null;
   const isRevised = ratio !== null && times(ratio.estimate) !== times(advice.gain?.estimate ?? 0);
   const excluded = rows
@@ -176,10 +152,8 @@ function caption({ summary, rows, advice, best, loop, reference, omitted }: Rank
     .filter((row) => row !== reference && !advice.use.includes(row.cell.id))
     .map(({ cell }) => cell.subject);
   return [
-    `Speedups are relative to ${reference.cell.subject}${interval && ` (${best.cell.subject}: ${interval})`}.`,
     isRevised && 'The recommendation keeps the estimate of the version that recorded the run; the table uses today’s.',
     excluded.length > 0 && `Not among the candidates for this use: ${excluded.join(', ')}.`,
-    loop && `The last row runs the algorithm of ${best.cell.subject} without a call from JavaScript.`,
     omitted > 0 && `“${summary.section.title}” below has ${omitted} more.`,
   ]
     .filter(Boolean)
@@ -192,10 +166,11 @@ function tieMark({ use, inconclusive = [] }: Advice, { id }: Cell): string | nul
 }
 
 /** The page's policy forbids style attributes, so lengths are SVG attributes. */
-function bar({ median, low, high }: SummaryRow, largest: number, { unit, divisor }: Scale): Content {
+function bar({ median, low, high, style }: SummaryRow, largest: number, { unit, divisor }: Scale): Content {
   const at = (value: number | null) => `${(100 * Math.min(1, (value ?? 0) / largest)).toFixed(2)}%`;
-  const rect = html`<rect width="${at(median)}" height="100%" rx="2"/>`;
+  const rect = html`<rect width="${at(median)}" height="100%" rx="2" fill="${algorithmColour(style)}"/>`;
   if (low === null || high === null) return html`<svg aria-hidden="true">${rect}</svg>`;
+  const cap = (value: number): Html => html`<line x1="${at(value)}" x2="${at(value)}" y1="25%" y2="75%"/>`;
   const arrow = high > largest && html`<svg x="100%" y="50%"><path d="M1 0l-6-3v6z"/></svg>`;
-  return html`<svg role="img"><title>95 % CI ${range(low, high, divisor)} ${unit}</title>${rect}<line x1="${at(low)}" x2="${at(high)}" y1="50%" y2="50%"/>${arrow}</svg>`;
+  return html`<svg role="img"><title>95 % CI ${range(low, high, divisor)} ${unit}</title>${rect}<line x1="${at(low)}" x2="${at(high)}" y1="50%" y2="50%"/>${cap(low)}${arrow || cap(high)}</svg>`;
 }

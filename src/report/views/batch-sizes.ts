@@ -43,8 +43,8 @@ function sentence(costs: readonly BatchCost[], others: readonly NoKnee[]): strin
 
 function chart(costs: readonly BatchCost[]): ChartSpec {
   const ks = sweptValues(costs.map(({ series }) => series));
-  const points = costs.map(({ name, series }, at) => ({
-    ...lineStyle({ name, subject: at, backend: series.backend }),
+  const points = costs.map(({ name, series }) => ({
+    ...lineStyle({ ...series, name }),
     showLine: false,
     data: series.rows.map((row) => {
       const [yMin, yMax] = costBounds(row);
@@ -57,9 +57,9 @@ function chart(costs: readonly BatchCost[]): ChartSpec {
   const least = Math.min(...ys);
   const byKnee = [...costs].sort((a, b) => b.knee.estimate - a.knee.estimate);
   const rowOf = (row: number) => least / 10 ** (ROW_DECADES * (row + 1));
-  const curves = costs.map((cost, at) => ({ ...quietLine(at), data: curveOf(cost, first, last) }));
-  const knees = costs.map((cost, at) => ({
-    ...quietLine(at),
+  const curves = costs.map((cost) => ({ ...quietLine(cost), data: curveOf(cost, first, last) }));
+  const knees = costs.map((cost) => ({
+    ...quietLine(cost),
     ...KNEE_STYLE,
     data: kneeOf(cost, rowOf(byKnee.indexOf(cost))),
   }));
@@ -77,8 +77,8 @@ function chart(costs: readonly BatchCost[]): ChartSpec {
   };
 }
 
-function quietLine(at: number): Json {
-  const { borderColor, backgroundColor } = lineStyle({ name: '', subject: at, backend: 'js' });
+function quietLine({ series }: BatchCost): Json {
+  const { borderColor, backgroundColor } = lineStyle(series);
   return { legend: false, showLine: true, borderColor, backgroundColor, borderWidth: 1.25 };
 }
 

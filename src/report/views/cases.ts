@@ -7,7 +7,7 @@ import { duration, range, singular } from '../../io/quantity.ts';
 import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { partsOf } from '../../results/text/row-label.ts';
-import { pointShape, seriesColour } from '../../results/text/series-style.ts';
+import { algorithmColour, pointShape } from '../../results/text/series-style.ts';
 import { costBounds, isPositive } from '../../results/values/series.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { costAxis, rowAxis } from '../charts/axis.ts';
@@ -54,11 +54,9 @@ const casesOf = (points: readonly Point[]) => [...new Set(points.map((point) => 
 function chart(points: readonly Point[], summary: SectionSummary, labelled: readonly string[]): ChartSpec {
   const series = namesOf(points);
   const cases = casesOf(points);
-  const subjects = [...new Set(points.map(({ row }) => row.cell.subject))];
   const datasets = series.map((name, i) => {
     const own = points.filter((point) => point.series === name);
-    const { cell } = own[0].row;
-    const nth = subjects.indexOf(cell.subject);
+    const { cell, style } = own[0].row;
     const shift = series.length === 1 ? 0 : (i / (series.length - 1) - 0.5) * SPREAD;
     const data = own.map((point) => {
       const [xMin, xMax] = costBounds({ ...point.row, perOpNs: point.ns });
@@ -67,11 +65,11 @@ function chart(points: readonly Point[], summary: SectionSummary, labelled: read
       const figure = labelled.includes(point.row.cell.id) && { figure: duration(point.ns) };
       return { x: point.ns, y: cases.indexOf(point.case) + shift, xMin, xMax, text, ...figure };
     });
-    const colour = seriesColour(nth);
+    const colour = algorithmColour(style);
     return {
       label: name,
       data,
-      pointStyle: pointShape(cell.backend, nth),
+      pointStyle: pointShape(cell.backend, style),
       backgroundColor: colour,
       borderColor: colour,
     };

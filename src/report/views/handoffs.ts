@@ -4,7 +4,7 @@ import { percent } from '../../io/quantity.ts';
 import type { Cell, Section } from '../../results/format/schema.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
-import { BACKEND_NAMES, pointShape, seriesColour } from '../../results/text/series-style.ts';
+import { algorithmColour, BACKEND_NAMES, pointShape } from '../../results/text/series-style.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { median } from '../../stats/median.ts';
 import { linearAxis } from '../charts/axis.ts';
@@ -14,6 +14,8 @@ import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/vie
 
 interface Share {
   readonly lock: string;
+  readonly style: number;
+  readonly backend: Cell['backend'];
   /** The swept parameters; empty in a section without any. */
   readonly workload: string;
   /** Median over the trials. */
@@ -39,14 +41,14 @@ export default {
 
 /** In the order of the plan. */
 function sharesOf(section: Section, { rows }: SectionSummary): Share[] {
-  const cells = section.cells.flatMap(
-    (id) => rows.find((row) => row.cell.id === id && row.failure === null)?.cell ?? [],
-  );
-  const hasBothBackends = new Set(cells.map(({ backend }) => backend)).size > 1;
-  return cells.flatMap((cell) => {
+  const scored = rows.filter(({ failure }) => failure === null);
+  const hasBothBackends = new Set(scored.map(({ cell }) => cell.backend)).size > 1;
+  return scored.flatMap(({ cell, style }) => {
     const shares = cell.trials.flatMap(({ figures }) => figures?.changedHands ?? []);
     const lock = hasBothBackends ? `${cell.subject} in ${BACKEND_NAMES[cell.backend]}` : cell.subject;
-    return shares.length === 0 ? [] : { lock, workload: workloadOf(cell, section), share: median(shares) };
+    return shares.length === 0
+      ? []
+      : { lock, style, backend: cell.backend, workload: workloadOf(cell, section), share: median(shares) };
   });
 }
 
@@ -71,8 +73,15 @@ function chart(shares: readonly Share[]): ChartSpec {
       text: `${[one.lock, one.workload].filter(Boolean).join(', ')}: ${percent(one.share)}`,
       ...(!isSwept && { figure: percent(one.share) }),
     }));
-    const colour = seriesColour(at);
-    return { label, data, pointStyle: pointShape('wasm', at), backgroundColor: colour, borderColor: colour };
+    const colour = isSwept ? algorithmColour(own[0].style) : own.map(({ style }) => algorithmColour(style));
+    return {
+      label,
+      data,
+      pointStyle: pointShape(own[0].backend, isSwept ? own[0].style : 0),
+      errorBarColor: 'transparent',
+      backgroundColor: colour,
+      borderColor: colour,
+    };
   });
   const x = linearAxis(1, { title: ['% of acquisitions that change hands'], divisor: 0.01 });
   return dotRows({ names, datasets, x, annotations: rowBands(names.length), rowPx: 18 + 8 * series.length });

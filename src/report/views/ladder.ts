@@ -37,7 +37,7 @@ function chart(rungs: readonly Rung[], simulated: boolean): ChartSpec {
   }));
   const only = datasets.length === 1 ? [`in ${backendName({ backend: rungs[0].backend, simulated })}`] : [];
   const x = costAxis(
-    rungs.map(({ ns }) => ns),
+    rungs.flatMap(({ ns, lowNs, highNs }) => [lowNs ?? ns, highNs ?? ns]),
     { title: ['per operation', ...only] },
   );
   // Colour, shape and legend say the backend.
@@ -46,7 +46,14 @@ function chart(rungs: readonly Rung[], simulated: boolean): ChartSpec {
 
 function dot({ name, ns, lowNs, highNs }: Rung, y: number): Record<string, unknown> {
   const interval = lowNs === null || highNs === null ? '' : ` (${duration(lowNs)} to ${duration(highNs)})`;
-  return { x: ns, y, figure: duration(ns), text: `${name}: ${duration(ns)}${interval}` };
+  return {
+    x: ns,
+    xMin: lowNs ?? ns,
+    xMax: highNs ?? ns,
+    y,
+    figure: duration(ns),
+    text: `${name}: ${duration(ns)}${interval}`,
+  };
 }
 
 function table(rungs: readonly Rung[], simulated: boolean): TextTwin {

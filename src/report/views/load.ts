@@ -5,7 +5,7 @@ import { BY_MACHINE } from '../../results/caveats/tail.ts';
 import type { Section } from '../../results/format/schema.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
 import { exactDuration, paramValue, paramWords } from '../../results/text/param-text.ts';
-import { seriesColour } from '../../results/text/series-style.ts';
+import { algorithmColour, seriesColour } from '../../results/text/series-style.ts';
 import {
   cpuText,
   deliveredText,
@@ -72,12 +72,12 @@ function curves(points: readonly LoadPoint[], xs: readonly number[], section: Se
   const lines = [...Map.groupBy(points, ({ name }) => name)];
   const datasets = [P50, P99, CPU].flatMap((panel) =>
     lines.map(([name, line], at) => ({
-      ...lineStyle({ name, subject: at, backend: 'js' }),
+      ...lineStyle({ name, subject: line[0].row.style, backend: 'js' }),
       pointStyle: SHAPES[at % SHAPES.length],
       borderWidth: 1.75,
       yAxisID: panel.scale,
       legend: panel === P50,
-      ...(panel === P99 && hollow(line, seriesColour(at))),
+      ...(panel === P99 && hollow(line, algorithmColour(line[0].row.style))),
       data: line.flatMap((point) => {
         const y = panel.value(point);
         if (y === null) return [];

@@ -33,14 +33,11 @@ export default {
 } satisfies View;
 
 function linesOf(summary: SectionSummary): Line[] {
-  const subjects = [...new Set(summary.rows.map((row) => row.label))];
   return summary.rows
     .filter((row) => row.failure === null)
     .flatMap((row) => {
       const latency = readLatency(row.cell);
-      return latency === null
-        ? []
-        : [{ name: cellName(row, summary), row, subject: subjects.indexOf(row.label), latency }];
+      return latency === null ? [] : [{ name: cellName(row, summary), row, subject: row.style, latency }];
     });
 }
 

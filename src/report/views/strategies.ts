@@ -4,7 +4,7 @@ import { singular } from '../../io/quantity.ts';
 import { wrapWidth } from '../../io/text-width.ts';
 import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
-import { backendStyles } from '../../results/text/series-style.ts';
+import { algorithmColour, backendName } from '../../results/text/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { type Bar, groupedBars } from '../charts/grouped-bars.ts';
 import { type ChartSpec, noChart, type View } from '../charts/view.ts';
@@ -15,10 +15,11 @@ const MAX_TITLE_COLUMNS = 30;
 export default {
   name: 'strategies',
   title: 'Comparison',
-  build(_record, _section, summary) {
+  build({ subjects }, _section, summary) {
     const scored = summary.rows.filter((row) => row.median !== null).sort(bestFirst);
     if (scored.length === 0) return noChart('no case has a result');
-    return { sentence: caption(summary, scored), chart: chart(summary, scored), table: null };
+    const controls = new Set(subjects.flatMap(({ name, facts }) => (facts.control === undefined ? [] : name)));
+    return { sentence: caption(summary, scored), chart: chart(summary, scored, controls), table: null };
   },
 } satisfies View;
 
@@ -35,23 +36,32 @@ function caption({ rows }: SectionSummary, scored: readonly SummaryRow[]): strin
   return `${what}; ${metric.better} is better.${missing}`;
 }
 
-function chart(summary: SectionSummary, scored: readonly SummaryRow[]): ChartSpec {
+function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls: ReadonlySet<string>): ChartSpec {
   const { baseline } = summary;
   const scale = sectionScale(summary);
   // Cells without a score come last and are named as such.
   const rows = [...scored, ...summary.rows.filter((row) => row.median === null)];
   const byName = Map.groupBy(rows, (row) => cellName(row, summary, 'backend'));
-  const series = backendStyles(
-    rows.map(({ cell }) => cell.backend),
-    rows[0].cell.simulated,
-  ).map(({ backend, style }) => ({
-    style,
+  const isControl = ({ cell }: SummaryRow): boolean => controls.has(cell.subject);
+  const isReference = (row: SummaryRow): boolean => isControl(row) && !rows.every(isControl);
+  const backends = (['js', 'wasm'] as const).filter((backend) => rows.some(({ cell }) => cell.backend === backend));
+  const colours = [...byName.values()].map(([{ style }]) => algorithmColour(style));
+  const series = backends.map((backend, at) => ({
+    style: {
+      label: backendName({ ...rows[0].cell, backend }),
+      // The colour is the algorithm's, so a second backend has hollow bars.
+      backgroundColor: at === 0 ? colours : 'var(--paper)',
+      borderColor: colours,
+      borderWidth: 1.5,
+      borderSkipped: false,
+      pointStyle: 'rect',
+    },
     bars: [...byName.values()].map((own) => {
       const row = own.find(({ cell }) => cell.backend === backend);
-      return row === undefined ? null : bar(row, cellName(row, summary));
+      return row === undefined ? null : { ...bar(row, cellName(row, summary)), isReference: isReference(row) };
     }),
   }));
-  const hasLine = baseline?.median != null && scored.length > 1;
+  const hasLine = baseline?.median != null && scored.length > 1 && !isReference(baseline);
   const traits = sharedTraits(summary);
   const oneLine = [scale.unit, ...traits].join(' · ');
   const title = [

@@ -4,9 +4,10 @@ import type { Cell, Figure, LabResult } from '../../results/format/schema.ts';
 import { figureValue, intervalText } from '../../results/text/figure-text.ts';
 import { paramText, paramValue, paramWords } from '../../results/text/param-text.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
-import { seriesColour } from '../../results/text/series-style.ts';
+import { algorithmColour } from '../../results/text/series-style.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import { MAX_TIE_RATIO, outcomeOfGain } from '../../results/values/contest.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
 import { rowAxis } from '../charts/axis.ts';
 import { chartOptions } from '../charts/options.ts';
 import { type ChartSpec, noChart, type TextTwin, type View } from '../charts/view.ts';
@@ -36,7 +37,7 @@ const TIE_RULE = ` A * marks a tie: another algorithm is within ${percent(MAX_TI
 export default {
   name: 'winner-map',
   title: 'The winner of each workload',
-  build(record, { id, x, y }) {
+  build(record, { id, x, y }, { rows }) {
     const map = record.takeaways?.find(({ section, figures }) => section === id && figures?.[0]?.ties !== undefined);
     if (x === null || y === undefined || map?.figures === undefined) return noChart('no two algorithms were compared');
     const axes = { x, y };
@@ -44,7 +45,7 @@ export default {
     const tie = places.some(isTie) ? TIE_RULE : '';
     return {
       sentence: `Each mark shows the winner, and its speedup over ${places[0].baseline}.${tie}${keptRule(places)}`,
-      chart: chart(places, axes),
+      chart: chart(places, axes, rows),
       table: table(places, axes, record),
     };
   },
@@ -77,12 +78,13 @@ function isTie({ winner, ties }: Place): boolean {
   return winner !== NO_WINNER && ties.length > 0;
 }
 
-function chart(places: readonly Place[], axes: Axes): ChartSpec {
+function chart(places: readonly Place[], axes: Axes, rows: readonly SummaryRow[]): ChartSpec {
   const [xs, ys] = (['x', 'y'] as const).map((axis) =>
     [...new Set(places.map((place) => place[axis]))].sort((a, b) => a - b),
   );
   const datasets = [...Map.groupBy(places, ({ winner }) => winner)].map(([label, own], at) => {
-    const colour = label === NO_WINNER ? 'var(--muted)' : seriesColour(at);
+    const row = rows.find(({ cell }) => cell.subject === label);
+    const colour = row ? algorithmColour(row.style) : 'var(--muted)';
     return {
       label,
       pointStyle: label === NO_WINNER ? 'crossRot' : SHAPES[at % SHAPES.length],
@@ -97,17 +99,22 @@ function chart(places: readonly Place[], axes: Axes): ChartSpec {
       })),
     };
   });
-  const axis = (name: string, values: readonly number[]): Record<string, unknown> => ({
+  const axis = (name: string, values: readonly number[], ...notes: string[]): Record<string, unknown> => ({
     ...rowAxis(values.map((value) => paramValue(name, value))),
     reverse: false,
     rows: false,
-    title: { display: true, text: paramWords(name) },
+    title: { display: true, text: [paramWords(name), ...notes] },
   });
   return {
     type: 'scatter',
-    heightPx: 120 + ROW_PX * ys.length,
+    heightPx: 135 + ROW_PX * ys.length,
     data: { datasets },
-    options: chartOptions(axis(axes.x, xs), axis(axes.y, ys), {}, true),
+    options: chartOptions(
+      axis(axes.x, xs, `speedup over ${places[0].baseline}${places.some(isTie) ? '; * tie' : ''}`),
+      axis(axes.y, ys),
+      {},
+      true,
+    ),
   };
 }
 

@@ -18,6 +18,15 @@ export function seriesColour(index: number): string {
   return `var(--series-${(index % SERIES_COLOURS) + 1})`;
 }
 
+/** The most distinct first. Colour 7 is left out: it is that of the whiskers. */
+const ALGORITHM_PALETTE: readonly number[] = [1, 2, 3, 4, 5, 8, 12, 9, 10, 11, 13, 6];
+export const ALGORITHM_COLOURS = ALGORITHM_PALETTE.length;
+
+/** @param style - of a row (row-styles.ts). */
+export function algorithmColour(style: number): string {
+  return `var(--series-${ALGORITHM_PALETTE[style % ALGORITHM_COLOURS]})`;
+}
+
 /** Legend and colours of a dataset for each backend that occurs, JavaScript first. */
 export function backendStyles(
   present: readonly Cell['backend'][],
@@ -39,13 +48,13 @@ const SHAPES: Readonly<Record<Cell['backend'], readonly string[]>> = {
   wasm: ['circle', 'rect', 'star', 'cross'],
 };
 
-/** Beyond seven subjects colours repeat, and each backend has another shape. */
+/** Differs between backends, and between styles of one colour. */
 export function pointShape(backend: Cell['backend'], index = 0): string {
   const shapes = SHAPES[backend];
-  return shapes[Math.floor(index / SERIES_COLOURS) % shapes.length];
+  return shapes[Math.floor(index / ALGORITHM_COLOURS) % shapes.length];
 }
 
-/** Beyond seven subjects colours repeat; the dashes then differ. */
+/** Differs between styles of one colour. */
 export function seriesDash(index: number): number[] {
-  return [[], [6, 3], [2, 3]][Math.floor(index / SERIES_COLOURS) % 3];
+  return [[], [6, 3], [2, 3]][Math.floor(index / ALGORITHM_COLOURS) % 3];
 }

@@ -2,7 +2,7 @@
 
 import type { Cell } from '../format/schema.ts';
 import { cellName } from '../text/cell-name.ts';
-import { pointShape, seriesColour, seriesDash } from '../text/series-style.ts';
+import { algorithmColour, pointShape, seriesDash } from '../text/series-style.ts';
 import type { SectionSummary, SummaryRow } from './summary.ts';
 import { nsPerOp } from './value.ts';
 
@@ -14,14 +14,14 @@ export interface SweptRow extends SummaryRow {
 
 export interface Series {
   readonly name: string;
-  /** Number of its subject within the chart: both backends of a subject have one colour. */
+  /** The style of its rows: both backends of a subject have one colour. */
   readonly subject: number;
   readonly backend: Cell['backend'];
   /** At least one, in the order of x. */
   readonly rows: readonly SweptRow[];
 }
 
-/** Fewer values of the swept parameter are shown as a table. */
+/** Fewer values of the swept parameter are not joined by lines. */
 export const MIN_CURVE_POINTS = 4;
 
 export function hasEnoughForCurve({ rows }: SectionSummary): boolean {
@@ -35,10 +35,9 @@ export function hasEnoughForCurve({ rows }: SectionSummary): boolean {
  */
 export function seriesOf(summary: SectionSummary, { withZero = false }: { withZero?: boolean } = {}): Series[] {
   const scored = summary.rows.filter(isSwept).filter(({ x }) => x > 0 || withZero);
-  const subjects = [...new Set(scored.map((row) => row.label))];
   return [...Map.groupBy(scored, (row) => cellName(row, summary, 'parameter'))].map(([name, line]) => ({
     name,
-    subject: subjects.indexOf(line[0].label),
+    subject: line[0].style,
     backend: line[0].cell.backend,
     rows: line.sort((a, b) => a.x - b.x),
   }));
@@ -61,13 +60,12 @@ export function costBounds({
   return [Math.min(...ends), Math.max(...ends)];
 }
 
-/** Line and points: colour and dashes by subject, shape and width by backend. `series` and `backend` are for mute-series.ts. */
+/** Line and points: colour and dashes by subject, shape and width by backend. `series` is for mute-series.ts. */
 export function lineStyle({ name, subject, backend }: Omit<Series, 'rows'>): Record<string, unknown> {
-  const colour = seriesColour(subject);
+  const colour = algorithmColour(subject);
   return {
     label: name,
     series: subject,
-    backend,
     showLine: true,
     pointStyle: pointShape(backend, subject),
     backgroundColor: colour,

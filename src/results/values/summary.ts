@@ -9,6 +9,7 @@ import { labelMarks } from '../caveats/placement-doubts.ts';
 import type { Cell, LabResult, Section } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 import { rowLabels, sweepValue, withDetails } from '../text/row-label.ts';
+import { rowStyles } from '../text/row-styles.ts';
 import { caseValue } from './case-value.ts';
 import { compareCells, type Ratio } from './compare-cells.ts';
 import { resamplingOf } from './resampling.ts';
@@ -23,6 +24,8 @@ export type VerdictWord = Verdict | 'baseline' | 'broken' | 'no result';
 export interface SummaryRow {
   readonly cell: Cell;
   readonly label: string;
+  /** Its colour, shape and dashes in charts (../text/row-styles.ts). */
+  readonly style: number;
   /** Value of the section's swept parameter. */
   readonly x: number | null;
   /** Trials. */
@@ -67,16 +70,29 @@ export function summarize(record: LabResult): SectionSummary[] {
 
 function summarizeSections(record: LabResult): SectionSummary[] {
   const cells = new Map(record.cells.map((cell) => [cell.id, cell]));
-  return record.sections.map((section) => {
-    const chosen = section.cells.map((id) => cells.get(id)).filter((cell) => cell !== undefined);
-    const labels = rowLabels(chosen, section);
+  const labelled = record.sections.map((section) => labelledCells(section, cells, record));
+  const styles = rowStyles(labelled.map((own) => own.map(({ label }) => label)));
+  return record.sections.map((section, at) => {
     const baseline = scoredBaseline(section, cells);
-    const rows = chosen.map((cell) => {
-      const marks = failureOf(cell) === null ? labelMarks(cell, chosen, record) : [];
-      return summarizeCell(cell, withDetails(labels.get(cell.id) ?? cell.subject, marks), section, baseline, record);
-    });
+    const rows = labelled[at].map(({ cell, label }) => ({
+      ...summarizeCell(cell, label, section, baseline, record),
+      style: styles[at].get(label) ?? 0,
+    }));
     const row = rows.find(({ cell }) => cell === baseline) ?? null;
     return { section, rows, baseline: row, floor: noiseFloor(record) };
+  });
+}
+
+function labelledCells(
+  section: Section,
+  cells: ReadonlyMap<string, Cell>,
+  record: LabResult,
+): Pick<SummaryRow, 'cell' | 'label'>[] {
+  const chosen = section.cells.map((id) => cells.get(id)).filter((cell) => cell !== undefined);
+  const labels = rowLabels(chosen, section);
+  return chosen.map((cell) => {
+    const marks = failureOf(cell) === null ? labelMarks(cell, chosen, record) : [];
+    return { cell, label: withDetails(labels.get(cell.id) ?? cell.subject, marks) };
   });
 }
 
@@ -91,7 +107,7 @@ function summarizeCell(
   section: Section,
   baseline: Cell | null,
   record: LabResult,
-): SummaryRow {
+): Omit<SummaryRow, 'style'> {
   const row = { cell, label, x: sweepValue(cell, section.x), n: cell.trials.length };
   const failure = failureOf(cell);
   if (failure !== null) {

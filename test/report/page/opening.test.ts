@@ -36,9 +36,9 @@ test('the page opens with the title, the headline, the ranking and the code', ()
 
 test('the ranking has the competitors of the advised situation, best first, and no control', () => {
   expect(rankingIn(body)).toEqual([
-    'fast recommended How fast works 40.0 4.00x',
-    'twin tie How twin works 39.0 3.90x',
-    'middle How middle works 20.0 2.00x',
+    'fast recommended How fast works 40.0 4.00x 4.00–4.00',
+    'twin tie How twin works 39.0 3.90x 3.90–3.90',
+    'middle How middle works 20.0 2.00x 2.00–2.00',
     'usual How usual works 10.0 1.00x',
   ]);
 });

@@ -62,15 +62,15 @@ test('the template escapes text, keeps markup, and leaves nothing for what is ab
   expect(safeLink('https://example.org')).toBe('https://example.org');
 });
 
-test('the page keeps its order: title, findings, sections, hypotheses, warnings, machine', () => {
+test('the page keeps its order: title, sections, findings, hypotheses, warnings, machine', () => {
   const headings = [...page.matchAll(/<h[12][^>]*>(.*?)<\/h[12]>/gs)].map(([, text]) => text);
   expect(headings).toEqual([
     'The ringbuf lab',
-    'More findings',
     'One item at a time',
     'What batching pays',
     'Round trips',
     'How to wait',
+    'More findings',
     'Hypotheses',
     'Warnings',
     'Machine and method',
