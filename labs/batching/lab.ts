@@ -36,6 +36,7 @@ const BATCH_SIZES: Readonly<Record<Effort, readonly number[]>> = {
 
 const common = {
   law: 'time per unit = a + b/k, with a for the unit and b for the synchronization that k units share',
+  fitsInverseLaw: true,
   backends: { wasm: 'thorough' },
   sites: ownCores,
   x: 'batch',

@@ -18,10 +18,13 @@ const overFarthest = (strideBytes: number): Measured => ({
   quantity: COST,
 });
 
+const atomicSteps: Measured = (found) => {
+  const section = found.record.sections.find(({ id }) => id === 'atomic-adds');
+  return farEnough(found).filter(({ cells }) => section?.cells.includes(cells[0]));
+};
+
 export default {
-  1: [
-    { asks: 'number', within: 1.5, of: (found) => farEnough(found).filter(({ label }) => label?.includes('atomic')) },
-  ],
+  1: [{ asks: 'number', within: 1.5, of: atomicSteps }],
   2: [{ asks: 'factor', of: overFarthest(4) }],
   3: [{ asks: 'factor', of: overFarthest(32) }],
   4: [

@@ -57,9 +57,7 @@ export function loadSentence(figures: readonly Figure[], found: Findings): strin
   const tlb = record.cells.some(({ simulated }) => simulated) ? '' : ', including any TLB miss';
   if (figures.length === 1)
     return `A random load from main memory takes ${statedValue(first)}${tlb}. ${whyNoRemote(found)}`;
-  const isVerified = record.cells.every((cell) => !first.cells.includes(cell.id) || memoryDoubt(cell, record) === null);
-  const doubt = isVerified ? '' : '. The memory placement was not verified';
-  return `A load from remote memory takes ${statedValue(first)} as long as from local memory: ${bothValues(figures)}${doubt}`;
+  return `A load from remote memory takes ${statedValue(first)} as long as from local memory: ${bothValues(figures)}`;
 }
 
 function whyNoRemote(found: Findings): string {

@@ -1,7 +1,7 @@
 /** The speedup over one thread, in sentences. */
 import type { DispatchSpec } from '../../src/contract.ts';
 import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
-import { type Compared, compared, excessOf, type Stated } from '../../src/lab/conclude/compared.ts';
+import { type Compared, compared, type Stated } from '../../src/lab/conclude/compared.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { medianOf } from '../../src/lab/conclude/quantities.ts';
 import { figureValue } from '../../src/results/text/figure-text.ts';
@@ -26,7 +26,7 @@ export function speedupOf(section: string, subjects: Subjects, verb: string = 'a
     section,
     subjects,
     (one) =>
-      `With ${one.cell.subject} in ${one.backend}, ${one.cell.threads} threads ${verb} ${one.factor} as fast as one${one.interval}${excessOf(one)}`,
+      `With ${one.cell.subject} in ${one.backend}, ${one.cell.threads} threads ${verb} ${one.factor} as fast as one${one.interval}`,
   );
 }
 
@@ -36,13 +36,12 @@ export function controlOf(section: string, control: Subjects, divided: Subjects)
     const { cell, ratio, factor, interval } = one;
     const [speedup] = speedupOf(section, divided).figures(found);
     const sentence = `If each thread does the whole job (${cell.subject}), ${cell.threads} threads complete ${factor} as much as one${interval}`;
-    if (!speedup || speedup.estimate <= ratio.estimate || figureValue(speedup) === factor)
-      return `${sentence}${excessOf(one)}`;
+    if (!speedup || speedup.estimate <= ratio.estimate || figureValue(speedup) === factor) return sentence;
     const isApart = speedup.low !== null && ratio.high !== null && speedup.low > ratio.high;
     const reading = isApart
       ? 'is possible because this control waits for its slowest thread'
       : 'may be noise, or idle time in this control';
-    return `${sentence}; the divided job’s higher ${figureValue(speedup)} ${reading}${excessOf(one)}`;
+    return `${sentence}; the divided job’s higher ${figureValue(speedup)} ${reading}`;
   });
 }
 

@@ -1,7 +1,7 @@
 import type { AnySubject, DequeSpec, MapSpec, Params, RingSpec, StackSpec } from '../../src/contract.ts';
 import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
 import { fewerCpusThan, type TakeawaySpec } from '../../src/lab/conclude/claims.ts';
-import { clockNote, compared, excessOf, spreadOf } from '../../src/lab/conclude/compared.ts';
+import { clockNote, compared, spreadOf } from '../../src/lab/conclude/compared.ts';
 import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
 import { COST, medianOf, TAIL } from '../../src/lab/conclude/quantities.ts';
 import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
@@ -125,7 +125,7 @@ function scalingOf<S extends AnySubject>(section: string, subjects: (subject: S)
     rows: { section, subjects, threads: 'one-per-cpu' },
     than: { threads: 1 },
     sentence: (one) =>
-      `In ${one.backend}, ${one.cell.threads} threads on ${one.cell.subject} have ${one.factor} the throughput of one${one.interval}${excessOf(one)}`,
+      `In ${one.backend}, ${one.cell.threads} threads on ${one.cell.subject} have ${one.factor} the throughput of one${one.interval}`,
   });
 }
 

@@ -32,13 +32,13 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
   const { subjects } = await discover();
   const specs = subjects.map(({ spec }) => spec);
   const labs = await findLabs();
-  const gallery = readGallery();
+  const gallery = await readGallery();
   const native = readNative();
   const titles = new Map([...labs.values()].map(({ name, title }) => [name, title]));
   const manifest = await read('package.json');
   return Promise.all([
     whole('docs/catalogue.md', renderCatalogue(subjects)),
-    withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, readSimulated(), specs) }),
+    withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated(), specs) }),
     withBlocks('README.md', { headlines: renderHeadlines(gallery) }),
     withBlocks('docs/choosing.md', { labs: renderLabs(labs.values()) }),
     withBlocks('docs/guide/replication.md', protocolBlocks(await findProtocols())),

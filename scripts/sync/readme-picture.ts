@@ -16,7 +16,7 @@ const CHROMIUM = process.env.CHROMIUM ?? '/usr/bin/chromium';
 
 /** @returns the path of the picture, relative to the project. */
 export async function writeReadmePicture(): Promise<string> {
-  const found = readGallery().find(({ record }) => record.lab.name === LAB);
+  const found = (await readGallery()).find(({ record }) => record.lab.name === LAB);
   if (found === undefined) throw new UsageError(`The gallery has no run of ${LAB}: record one.`);
   if (!existsSync(CHROMIUM)) throw new UsageError(`Chromium is not at ${CHROMIUM}: install it or set CHROMIUM.`);
   const report = await renderPage(found.record, { fileName: found.path, sha256: '' });

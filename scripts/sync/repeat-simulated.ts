@@ -13,8 +13,14 @@ import { type ResultFile, readResults } from '../../src/results/format/read-resu
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import { SUITE_FOLDER } from '../../src/results/format/suite-result.ts';
 
-/** What a seed repeats, unless the model, an algorithm or the lab has changed. */
-const repeated = ({ runs }: ResultFile) => runs.map(({ cells, sections, claims }) => ({ cells, sections, claims }));
+/** What a seed repeats, unless the model, an algorithm or a workload has changed. Wording is no part of it. */
+function repeated({ runs }: ResultFile): unknown {
+  return runs.map(({ request, sections, cells }) => ({
+    workloads: request?.workloadHashes,
+    sections: new Map(sections.map(({ id, cells }) => [id, new Set(cells)])),
+    cells: cells.map(({ id, trials, pairs, latency, lines }) => ({ id, trials, pairs, latency, lines })),
+  }));
+}
 
 /** Files with the same figures stay as they are. Returns the paths of the others. */
 export function repeatSimulated(): string[] {

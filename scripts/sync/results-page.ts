@@ -3,6 +3,7 @@
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import type { AnySubject } from '../../src/contract.ts';
 import { anchor, markdownTable } from '../../src/io/markdown-table.ts';
+import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import type { NativeResult } from '../../src/results/format/native-result.ts';
 import { adviceSentence, answerSentence, cellsOf } from '../../src/results/text/words.ts';
 import { renderNative } from './native-section.ts';
@@ -36,6 +37,7 @@ function renderRecord(one: GalleryRecord, title: string, subjects: readonly AnyS
   const notes = [...advice.map(({ gain }) => gain), ...answers.map(({ figures }) => figures?.[0])]
     .map((figure) => fastestFormNote(figure, record))
     .map((note, at, all) => (all.indexOf(note) === at ? note : ''));
+  const stored = storedTextNotice([record]);
   const sentences = [
     ...advice.map((one) => adviceSentence(one, cells)),
     ...answers.map((answer) => `${answer.question} ${answerSentence(answer, cells, Infinity)}`),
@@ -43,7 +45,7 @@ function renderRecord(one: GalleryRecord, title: string, subjects: readonly AnyS
   return [
     `## ${title}`,
     '',
-    recordOrigin(one),
+    `${recordOrigin(one)}${stored === null ? '' : ` ${stored}.`}`,
     '',
     ...sentences.map((sentence, at) => `- ${sentence}${notes[at]}`),
     ...peerDifferences(record, subjects).flatMap((text) => ['', text]),

@@ -4,6 +4,7 @@ import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import { counted } from '../../src/io/counted.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { duration, singular } from '../../src/io/quantity.ts';
+import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import { type SectionSummary, type SummaryRow, summarize } from '../../src/results/values/summary.ts';
 
 const MEANING = `On *simulated* machines, a [cache-coherence model](reference/simulated.md) times the same algorithms on many more CPUs. Compare simulated values only
@@ -20,7 +21,7 @@ function renderRun({ path, record }: GalleryRecord, title: string): string {
   return [
     `### ${title}, simulated`,
     `\`${record.command}\`. ${record.machine.cpu.model}. [Result file](../${path}).`,
-    sweep ? renderSweep(sweep) : `${record.headline}.`,
+    sweep ? renderSweep(sweep) : `${[record.headline, storedTextNotice([record]) ?? []].flat().join('. ')}.`,
   ].join('\n\n');
 }
 

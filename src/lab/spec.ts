@@ -79,6 +79,8 @@ export interface SectionSpec {
   readonly question: string;
   /** The law that the section tests, as a formula or a phrase. */
   readonly law?: string;
+  /** Charts and sentences fit time = a + b/k, where k is the swept parameter. */
+  readonly fitsInverseLaw?: true;
   readonly kind: Kind;
   readonly scenario: string;
   /** Where subjects of one section need another driver for the same question (callbacks instead of calls): its scenario. */

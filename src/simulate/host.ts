@@ -34,6 +34,5 @@ export function simulatedHost(machine: SimulatedMachine, seed: number): Host {
     }),
     controls: () => [],
     warnings: [SIMULATED_WARNING],
-    viewsOf: ({ x }) => (x === null || x === 'threads' ? ['lines'] : []),
   };
 }

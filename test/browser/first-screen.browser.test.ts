@@ -9,6 +9,7 @@ import { renderPage } from '../../src/report/page/page.ts';
 import { isSimulated, MODEL_ERROR_SENTENCE } from '../../src/results/caveats/model-error.ts';
 import { describeInBrowser } from './pages.ts';
 
+const gallery = [...(await readGallery()), ...(await readSimulated())];
 const SCREEN = { width: 1280, height: 800 };
 
 /** Runs in the page. Folded text counts; the phrases in tables and the evidence of each hypothesis do not. */
@@ -21,7 +22,7 @@ function repeatedSentences(): string[] {
 }
 
 describeInBrowser('the reports of the gallery', ({ folder, visit }) => {
-  test.for([...readGallery(), ...readSimulated()])('$path', async ({ path, record }) => {
+  test.for(gallery)('$path', async ({ path, record }) => {
     const file = join(folder(), 'page.html');
     writeFileSync(file, await renderPage(record, { fileName: path, sha256: '' }));
     const { messages } = await visit(pathToFileURL(file).href, { viewport: SCREEN }, async (page) => {

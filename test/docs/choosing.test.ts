@@ -10,7 +10,7 @@ const rows = readFileSync(join(PROJECT, 'docs/choosing.md'), 'utf8')
   .split('\n')
   .map((line) => line.split(' | '));
 
-const advice = readGallery().flatMap(({ record }) =>
+const advice = (await readGallery()).flatMap(({ record }) =>
   (record.advice ?? []).map(({ when = '', use }) => ({
     lab: record.lab.name,
     when,

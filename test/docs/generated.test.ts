@@ -7,6 +7,9 @@ import { readGallery, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { sampleNative } from '../bench/native-sample.ts';
 
+const gallery = await readGallery();
+const simulations = await readSimulated();
+
 const { subjects } = await discover();
 
 test('what npm run sync writes is current', async () => {
@@ -30,7 +33,6 @@ test('a bar in a descriptor does not break a table', () => {
 });
 
 test('results come from the newest record of each lab', () => {
-  const gallery = readGallery();
   expect(new Set(gallery.map(({ record }) => record.lab.name)).size).toBe(gallery.length);
   const results = renderResults(gallery, new Map(), null);
   for (const { record, path } of gallery) for (const text of [path, record.command]) expect(results).toContain(text);
@@ -38,7 +40,6 @@ test('results come from the newest record of each lab', () => {
 });
 
 test('the results open with the headline of every lab', () => {
-  const gallery = readGallery();
   const [summary] = renderResults(gallery, new Map([['ringbuf', 'Ring buffers']]), null).split('\n## ');
   for (const { record } of gallery) expect(summary).toContain(`| ${record.headline} |`);
   expect(summary).toContain('[Ring buffers](#ring-buffers)');
@@ -46,7 +47,7 @@ test('the results open with the headline of every lab', () => {
 
 /** The recorded ring buffer lab, with a recommendation of spsc-cached over ringbuf.js for single items. */
 function adviceOverPeer(low: number) {
-  const { path, record } = readGallery().find(({ record }) => record.lab.name === 'ringbuf')!;
+  const { path, record } = gallery.find(({ record }) => record.lab.name === 'ringbuf')!;
   const { cells: ids } = record.sections.find(({ title }) => title === 'One item at a time')!;
   const cells = ['spsc-cached', 'ringbuf-js'].map(
     (name) =>
@@ -57,7 +58,7 @@ function adviceOverPeer(low: number) {
 }
 
 test('the README compares ring() with the fastest form of each peer, and has a row that it loses', () => {
-  const rows = renderHeadlines(readGallery())
+  const rows = renderHeadlines(gallery)
     .split('\n')
     .filter((line) => line.startsWith('| `ring()`'))
     .map((line) => line.split(' | '));
@@ -77,13 +78,13 @@ test('a gain over a peer is followed by the comparison with its fastest form', (
   const batched =
     /The speedup over ringbuf-js is for the workload "One item at a time"\. In the workload where ringbuf-js is fastest \(batch \d+ for both\), \S+ is [\d.]+x as fast as ringbuf-js in JavaScript \(95 % CI/;
   expect(renderResults(adviceOverPeer(2), new Map(), null)).toMatch(batched);
-  const results = renderResults(readGallery(), new Map(), null);
+  const results = renderResults(gallery, new Map(), null);
   expect(results).toContain('The speedup over post-message');
   expect(results).not.toContain('The speedup over fetch-add');
 });
 
 test('the section of a lab says how the peers that it measured differ', () => {
-  const speedup = readGallery().filter(({ record }) => record.lab.name === 'speedup');
+  const speedup = gallery.filter(({ record }) => record.lab.name === 'speedup');
   const results = renderResults(
     speedup,
     new Map(),
@@ -96,7 +97,7 @@ test('the section of a lab says how the peers that it measured differ', () => {
 });
 
 test('simulated results have a section of their own, and say so in each table', () => {
-  const [measured, simulated] = [readGallery(), readSimulated()];
+  const [measured, simulated] = [gallery, simulations];
   for (const { record, path } of measured)
     expect(
       record.cells.some((cell) => cell.simulated),

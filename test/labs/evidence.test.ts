@@ -14,12 +14,11 @@ import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { namedSubjects } from '../../src/report/page/first-mention.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
 import { summarize } from '../../src/results/values/summary.ts';
+import { recordedRun as published } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
 
 const read = (path: string) => readFileSync(join(PROJECT, path), 'utf8');
-const published = (lab: string) => readResult(read(`reports/gallery/epyc-kvm-2c/${lab}.json`));
 const concluded = (lab: LabSpec) => conclude(lab, published(lab.name), subjects);
 const claim = (lab: LabSpec, id: string) => concluded(lab).claims?.find((one) => one.id === id);
 

@@ -1,25 +1,22 @@
 /** Sentences say what else differs between the cases that they compare, and explain what looks impossible. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import barriers from '../../labs/barriers/lab.ts';
 import counters from '../../labs/counters/lab.ts';
 import delegation from '../../labs/delegation/lab.ts';
 import rwlocks from '../../labs/rwlocks/lab.ts';
 import waiting from '../../labs/waiting/lab.ts';
-import { PROJECT } from '../../src/kernel/registry.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { FirstMention } from '../../src/report/page/first-mention.ts';
 import { measurementsTable } from '../../src/report/page/measurements.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { reasonText, TOO_SMALL } from '../../src/results/caveats/not-measured.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
 import { summarize } from '../../src/results/values/summary.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 
 function published(lab: string, id: string) {
-  const record = readResult(readFileSync(join(PROJECT, `reports/gallery/epyc-kvm-2c/${lab}.json`), 'utf8'));
+  const record = recordedRun(lab);
   const [summary] = summarize(record).filter(({ section }) => section.id === id);
   const view = async (name: string) => (await loadView(name)).build(record, summary.section, summary);
   return { table: measurementsTable(summary, record, new FirstMention([])).text, view };

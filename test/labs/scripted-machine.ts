@@ -56,7 +56,6 @@ export function scriptedRun(lab: LabSpec, script: Script = {}, options: Partial<
     ...simulatedHost(simulatedMachine(TWO_NODES), 1),
     isSimulated: false,
     warnings: [],
-    viewsOf: () => [],
     settings: () => ({ ...SETTINGS.quick, trialMs: 1, mostWarmupTrials: 0 }),
     prepare: async () => ({ kernels: new Map(), openCell }),
   };

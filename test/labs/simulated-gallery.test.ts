@@ -21,11 +21,11 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { placementSentence, smtCaveat } from '../../src/results/text/placement-span.ts';
 import { takeawaysOf } from '../../src/results/text/words.ts';
 import { summarize } from '../../src/results/values/summary.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
 
 const runsIn = (path: string) => readResults(readResultFile(join(PROJECT, path))).runs;
-const runOf = (machine: string, file: string, name = file) =>
-  runsIn(`reports/gallery/${machine}.simulated/${file}.json.gz`).find(({ lab }) => lab.name === name)!;
+const runOf = (machine: string, file: string, name = file) => recordedRun(`${machine}.${file}`, name);
 const takeaways = (record: LabResult) => record.sections.flatMap((section) => takeawaysOf(record, section)).join(' ');
 
 async function viewOf(record: LabResult, name: string) {
@@ -109,7 +109,7 @@ test('the read/write ratio reports starvation, and only where a thread starves',
   expect(takeaways(record)).toMatch(
     /starvation in 2 cases. With left-right \(50.% reads\).* 94(\.0)?.% of the threads/,
   );
-  expect(takeaways(runsIn('reports/gallery/epyc-kvm-2c/rwlocks.json')[0])).not.toContain('starvation');
+  expect(takeaways(recordedRun('rwlocks'))).not.toContain('starvation');
 });
 
 test('a time per operation of many threads is not presented as a latency', () => {
@@ -143,9 +143,10 @@ test('a case that takes too long to simulate is not blamed on --quick', () => {
 });
 
 test('a quick simulation plans the cases of the suite, and offers a queue lock for many threads', async () => {
-  const { command, cells, advice } = runOf('xeon-2s', 'suite', 'locks');
+  const suite = runsIn('reports/gallery/xeon-2s.simulated/suite.json.gz');
+  const { command, cells } = suite.find(({ lab }) => lab.name === 'locks')!;
   const request = await readRunRequest(locks, readArguments(command.split(' ').slice(4), FLAGS));
   const plan = planRun(locks, await discover(), request.host.topology, request.choice);
   expect(plan.cells.map(({ id }) => id).sort()).toEqual(cells.map(({ id }) => id).sort());
-  expect(advice?.[0].use[0]).toContain('/mcs/wasm/88/');
+  expect(plan.cells.map(({ id }) => id).join()).toContain('/mcs/wasm/88/');
 });

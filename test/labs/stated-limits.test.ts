@@ -1,6 +1,5 @@
-/** Sentences claim no more than was measured. The trials are those of the gallery, the conclusions are drawn anew. */
+/** Sentences claim no more than was measured. The trials are recorded, the conclusions are drawn anew. */
 import { expect, test } from 'vitest';
-import { readGallery } from '../../src/cli/lab/gallery.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { confidence } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
@@ -9,12 +8,11 @@ import { FirstMention } from '../../src/report/page/first-mention.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { figureValue } from '../../src/results/text/figure-text.ts';
 import { answerSentence, cellsOf, takeawaysOf } from '../../src/results/text/words.ts';
+import { recordedRun as stored } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
 
 const labs = await findLabs();
-const gallery = readGallery();
 
-const stored = (name: string): LabResult => gallery.find(({ record }) => record.lab.name === name)!.record;
 const anew = (record: LabResult): LabResult => concluded(labs.get(record.lab.name)!, record, subjects);
 const said = (record: LabResult, section: string): string =>
   takeawaysOf(record, record.sections.find(({ id }) => id === section)!).join(' ');

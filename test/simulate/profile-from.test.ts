@@ -1,22 +1,13 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { calibrateProfile, MEASURED } from '../../src/cli/calibrate/profile.ts';
-import { PROJECT } from '../../src/kernel/registry.ts';
-import type { LabResult } from '../../src/results/format/schema.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { machineProfile } from '../../src/simulate/profile.ts';
 import { profileFrom } from '../../src/simulate/profile-from.ts';
+import { recordedRun as recorded } from '../results/recorded-runs.ts';
 
-const gallery = join(PROJECT, 'reports/gallery');
-const [folder] = readdirSync(gallery, { withFileTypes: true }).filter(
-  (entry) => entry.isDirectory() && !entry.name.endsWith('.simulated'),
-);
-const recorded = (lab: string): LabResult =>
-  JSON.parse(readFileSync(join(gallery, folder.name, `${lab}.json`), 'utf8'));
 const usual = simulatedMachine('xeon-2s').profile;
 
-test('the gallery’s machine becomes a profile with its own latencies', () => {
+test('a recorded machine becomes a profile with its own latencies', () => {
   const profile = profileFrom(recorded('latency'), recorded('line-state'), usual);
   expect(machineProfile.parse(profile)).toEqual(profile);
   expect(profile.topology).toBe('package:1 node:1 l3:1 core:2 pu:1');

@@ -1,23 +1,18 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { discover, PROJECT } from '../../src/kernel/registry.ts';
+import { discover } from '../../src/kernel/registry.ts';
 import { place } from '../../src/machine/placement.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
-import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { comparableCells, compareRecord } from '../../src/simulate/check/records.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
 
-const GALLERY = join(PROJECT, 'reports/gallery');
 const registry = await discover();
 const machine = simulatedMachine('xeon-2s');
 const modified = machine.profile.costs.transfer['same-l3']?.modified ?? 0;
 
 /** A cell of handoffs: 21 trials of 1000 to 1200 ns each with round trips of 800 ns, then 9 in which CPUs were nearer. */
 function recorded(): LabResult {
-  const folder = readdirSync(GALLERY).find((name) => name.startsWith('epyc')) ?? '';
-  const record = readResult(readResultFile(join(GALLERY, folder, 'latency.json')));
+  const record = recordedRun('latency');
   const found = record.cells.find((cell) => cell.subject === 'cas-one-line' && cell.backend === 'wasm' && !cell.pairs);
   if (!found) throw new Error('no handoffs');
   const trials = Array.from({ length: 30 }, (_, i) => {
@@ -49,7 +44,7 @@ test.each([
 });
 
 test('a simulated run is no measurement to compare a simulation with', () => {
-  const record = readResult(readResultFile(join(GALLERY, 'xeon-4s.simulated/locks.json.gz')));
+  const record = recordedRun('xeon-4s.locks');
   expect(record.cells.length).toBeGreaterThan(0);
   expect(comparableCells(record)).toEqual([]);
 });

@@ -6,6 +6,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { PROJECT } from '../../kernel/registry.ts';
+import { reconcluded } from '../../lab/conclude/reconclude.ts';
 import { type NativeResult, readNativeResult } from '../../results/format/native-result.ts';
 import { readResult } from '../../results/format/read-result.ts';
 import { readResultFile } from '../../results/format/result-file.ts';
@@ -27,8 +28,8 @@ export function labPaths(): string[] {
 }
 
 /** Those of single labs on simulated machines. */
-export function readSimulated(): GalleryRecord[] {
-  return runPaths().filter(isSimulated).sort().map(read);
+export function readSimulated(): Promise<GalleryRecord[]> {
+  return Promise.all(runPaths().filter(isSimulated).sort().map(read));
 }
 
 /** The files of single labs and of suites that were simulated. Relative to the project, with `/`. */
@@ -40,8 +41,8 @@ function isSimulated(path: string): boolean {
   return dirname(path).endsWith('.simulated');
 }
 
-function read(path: string): GalleryRecord {
-  return { path, record: readResult(readResultFile(join(PROJECT, path))) };
+async function read(path: string): Promise<GalleryRecord> {
+  return { path, record: await reconcluded(readResult(readResultFile(join(PROJECT, path)))) };
 }
 
 /** The runs for the index of a results folder, relative to it; none unless the gallery is in it. */
@@ -55,8 +56,8 @@ function runPaths(): string[] {
 }
 
 /** The newest record of each lab on a real machine, by the name of the lab. */
-export function readGallery(): GalleryRecord[] {
-  const byLab = Map.groupBy(labPaths().map(read), ({ record }) => record.lab.name);
+export async function readGallery(): Promise<GalleryRecord[]> {
+  const byLab = Map.groupBy(await Promise.all(labPaths().map(read)), ({ record }) => record.lab.name);
   return [...byLab.keys()].sort().flatMap((lab) => newest(byLab.get(lab) ?? []) ?? []);
 }
 

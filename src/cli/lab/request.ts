@@ -155,6 +155,7 @@ export async function readRunRequest(lab: LabSpec, args: Arguments): Promise<Run
     registry,
     workload: readWorkload(lab, registry, args, threads, subjects),
     host,
+    machine,
     seed,
     runs: wholeNumber('runs', args.text('runs') ?? '1', 1, MOST_RUNS),
     budgetS,

@@ -11,6 +11,7 @@ import { commandLine } from '../../io/command-line.ts';
 import { printable } from '../../io/text-width.ts';
 import { WriteFailed, writeWhole } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
+import { reconcluded } from '../../lab/conclude/reconclude.ts';
 import { type Arguments, type Flags, knownName } from '../terminal/arguments.ts';
 import { fromCaller, REPORTS, toCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -93,7 +94,7 @@ async function compare(args: Arguments): Promise<number> {
   const named = words.map((word) => [word, fromCaller(word)] as const);
   const { sides: own, problems } = await readSides(named, identityOf(args));
   for (const problem of problems) process.stderr.write(`${printable(problem)}\n`);
-  const all = [...own, ...chosenReferences(args, labsOf(own))];
+  const all = await Promise.all([...own, ...chosenReferences(args, labsOf(own))].map(reconcludedSide));
   // Labels may be commits, so they split a folder only where there would be nothing to compare otherwise.
   const sides = all.length === 1 && failOn === undefined ? sidesByLabel(all[0]) : all;
   const out = folder === undefined ? null : writableFolder(fromCaller(folder));
@@ -118,6 +119,11 @@ async function compare(args: Arguments): Promise<number> {
   if (gate) printGate(output, gate);
   await output.flush();
   return gate ? GATE_EXIT[gate.outcome] : EXIT.done;
+}
+
+async function reconcludedSide(side: Side): Promise<Side> {
+  const runs = side.runs.map(async (run) => ({ ...run, record: await reconcluded(run.record) }));
+  return { ...side, runs: await Promise.all(runs) };
 }
 
 /** A side for each label, unless these have nothing in common: then the folder is one side, which `--out` tabulates. */

@@ -5,13 +5,15 @@ import { basename, dirname, join, relative, sep } from 'node:path';
 import { handedIn } from '../../compare/collect/handed-in.ts';
 import { readRun } from '../../compare/collect/read-run.ts';
 import { RUN_FOLDERS } from '../../compare/index-page/read-folder.ts';
-import { writeIndex } from '../../compare/index-page/write-index.ts';
+import { type Headlines, writeIndex } from '../../compare/index-page/write-index.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { printable } from '../../io/text-width.ts';
 import { WriteFailed } from '../../io/write.ts';
 import { isOwnPage } from '../../io/write-page.ts';
+import { reconcluded } from '../../lab/conclude/reconclude.ts';
 import { writeReport } from '../../report/page/write-report.ts';
-import { InvalidResult } from '../../results/format/result-file.ts';
+import { type ResultFile, readResults } from '../../results/format/read-result.ts';
+import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
 import { samplesIn } from '../lab/gallery.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
@@ -37,14 +39,26 @@ async function run(args: Arguments): Promise<number> {
   const written: boolean[] = [];
   for (const typed of words) {
     const path = fromCaller(typed);
-    written.push(await (isFolder(path) ? reportFolder(typed, path) : printPage(typed, () => writeReport(path))));
+    written.push(
+      await (isFolder(path)
+        ? reportFolder(typed, path)
+        : printPage(typed, () => report(path, readResults(readResultFile(path))))),
+    );
   }
   return written.includes(false) ? EXIT.usage : EXIT.done;
+}
+
+/** @param headlines - gets those of the file's runs, for the index. */
+async function report(path: string, file: ResultFile, headlines?: Headlines): Promise<string> {
+  const runs = await Promise.all(file.runs.map(reconcluded));
+  headlines?.set(path, new Map(runs.map(({ lab, headline }) => [lab.name, headline])));
+  return writeReport(path, file.suite ? { ...file.suite, runs } : runs[0]);
 }
 
 /** @returns whether all pages were written. */
 async function reportFolder(typed: string, folder: string): Promise<boolean> {
   const results: string[] = [];
+  const headlines: Headlines = new Map();
   const written: boolean[] = [];
   for await (const file of handedIn(folder)) {
     const found = readRun(file);
@@ -53,7 +67,7 @@ async function reportFolder(typed: string, folder: string): Promise<boolean> {
     if (found.kind !== 'runs') continue;
     if (existsSync(file.path)) {
       results.push(file.path);
-      written.push(await printPage(name, () => writeReport(file.path, found.suite ?? found.runs[0])));
+      written.push(await printPage(name, () => report(file.path, found, headlines)));
     } else
       written.push(
         complain(name, 'Expected a file beside which to write the report, found one in an archive: unpack it.'),
@@ -65,7 +79,7 @@ async function reportFolder(typed: string, folder: string): Promise<boolean> {
   if (results.length === 0 && !isOwnPage(join(top, 'index.html')))
     return complain(typed, 'This folder has no result files: name the folder that a lab has written to.');
   const listed = [...samplesIn(top), ...results.map((path) => relative(top, path).split(sep).join('/'))];
-  written.push(await printPage(typed, async () => writeIndex(top, listed)));
+  written.push(await printPage(typed, async () => writeIndex(top, listed, headlines)));
   return !written.includes(false);
 }
 

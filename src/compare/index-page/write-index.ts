@@ -14,16 +14,22 @@ import { CONTENTS_ID, type Contents, readFolder } from './read-folder.ts';
 
 const SCRIPT = new URL('script.ts', import.meta.url);
 
+/** By the path of a result file, and by lab. */
+export type Headlines = Map<string, ReadonlyMap<string, string>>;
+
 /**
  * Write `index.html` into a results folder and return its path. `readFolder` says which files it lists.
  *
  * @param samples - further result files, relative to the folder, with `/`.
+ * @param headlines - replace those in the files, where a report has drawn its conclusions again.
  * @throws ForeignPage, WriteFailed.
  */
-export function writeIndex(folder: string, samples: readonly string[] = []): string {
+export function writeIndex(folder: string, samples: readonly string[] = [], headlines?: Headlines): string {
   const target = join(folder, 'index.html');
   const isWritten = lstatSync(target, { throwIfNoEntry: false })?.isFile();
   const contents = readFolder(folder, isWritten ? readFileSync(target, 'utf8') : '', samples);
+  for (const { path, run } of contents.files)
+    if (run) run.headline = headlines?.get(join(folder, path))?.get(run.lab) ?? run.headline;
   writePage(target, renderIndex(folder, contents));
   return target;
 }

@@ -1,17 +1,17 @@
 /** Decides the claim that an answer makes. */
 
 import { commandLine } from '../../io/command-line.ts';
+import { shellWord } from '../../io/shell-word.ts';
 import type { Bound } from '../../lab/conclude/claims.ts';
-import { inNumbers, NARROWING, verdictOf, type Weighed, weigh, widerRun } from '../../lab/conclude/conclude.ts';
+import { inNumbers, verdictOf, type Weighed, weigh, widerRun } from '../../lab/conclude/conclude.ts';
 import type { Findings } from '../../lab/conclude/findings.ts';
 import type { Measured } from '../../lab/conclude/predictions.ts';
+import { narrowingFlags } from '../../results/format/narrowing.ts';
 import type { Figure } from '../../results/format/schema.ts';
+import { simulatedMachineOf } from '../../results/format/upgrade.ts';
 import type { Mark, Verdict } from './mark.ts';
 
 const VERDICTS = { held: 'right', 'did not hold': 'wrong', undecided: 'undecided' } as const;
-
-/** The simulated machine of a command. */
-const MACHINE = /--machine (?:'[^']*'|"[^"]*"|\S+)/;
 
 export interface Judged extends Omit<Mark, 'measured'> {
   /** Absent: not measured. */
@@ -34,14 +34,15 @@ function weighed(found: Findings, of: Measured, is: Bound): Weighed {
 
 /** What the machine lacks, or else the command that measures more. @param lacks - absent: the interval is too wide. */
 function remedy(found: Findings, of: Measured, lacks?: string): Pick<Mark, 'needs' | 'command'> {
-  const { lab, command, complete, config } = found.record;
+  const { lab, complete, config } = found.record;
   const wider = widerRun(found);
   if (lacks !== undefined && lacks !== wider) return { needs: lacks };
   const threads = threadsOf(found, of);
-  const isNarrow = !complete || NARROWING.some((flag) => command.includes(` ${flag}`));
+  const isNarrow = !complete || narrowingFlags(found.record).length > 0;
   const isEnough = isNarrow || (lacks !== undefined && threads.length > 0);
   if (!isEnough && config.effort === 'thorough') return { needs: wider };
-  const machine = MACHINE.exec(command) ?? [];
+  const simulated = simulatedMachineOf(found.record);
+  const machine = simulated === undefined ? [] : [`--machine ${shellWord(simulated)}`];
   const flags = [...machine, ...(isEnough ? [] : ['--thorough']), ...threads];
   return { command: commandLine(`lab:${lab.name}`, flags.join(' ')) };
 }

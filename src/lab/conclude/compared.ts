@@ -1,6 +1,5 @@
 /** Takeaways that state a factor. Their wording holds for a gain and for a loss, and says when the difference is not significant. */
 import type { AnySubject, Backend } from '../../contract.ts';
-import { superlinearCaveat } from '../../results/caveats/superlinear.ts';
 import type { Cell, Figure } from '../../results/format/schema.ts';
 import { listed } from '../../results/text/advice-text.ts';
 import { figureValue, intervalText } from '../../results/text/figure-text.ts';
@@ -98,11 +97,6 @@ export function spreadOf(section: string, parameter: string, noun: string, what:
       return `In ${backendName(slowest[0])}, the slowest ${noun} takes ${listed(parts)}. The measured difference ${verdict}`;
     },
   };
-}
-
-/** For a speedup over one thread, whose noisy estimate may exceed the number of threads: a sentence that follows, or nothing. */
-export function excessOf({ cell, ratio }: Compared): string {
-  return superlinearCaveat(ratio, cell.threads);
 }
 
 /**

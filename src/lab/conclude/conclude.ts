@@ -4,6 +4,7 @@ import type { AnySubject, Backend } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import { IDLE_MACHINE, isBusy } from '../../results/caveats/disturbance.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
+import { narrowingFlags } from '../../results/format/narrowing.ts';
 import type { Answer, Claim, Figure, LabResult } from '../../results/format/schema.ts';
 import { adviceHeadline } from '../../results/text/advice-text.ts';
 import { figureName, isInside, isOutside } from '../../results/text/figure-text.ts';
@@ -55,7 +56,7 @@ export function conclude(lab: LabSpec, record: LabResult, subjects: readonly Any
   for (const { section, answer } of answered)
     if (answer.template !== undefined) {
       const highlight = highlightOf(record, section, answer.figures?.flatMap((figure) => figure.cells) ?? []);
-      return { headline: answer.template, highlight, ...conclusion };
+      return { headline: answer.answer.replace(/\.$/, ''), highlight, ...conclusion };
     }
   const [first] = advice;
   if (first?.section !== undefined) {
@@ -63,7 +64,7 @@ export function conclude(lab: LabSpec, record: LabResult, subjects: readonly Any
     return { headline: adviceHeadline(first, cells), highlight, ...conclusion };
   }
   // A chosen section may recommend nothing, and no wider run is wanted.
-  const [takeaway] = record.command.includes(' --section') ? takeaways : [];
+  const [takeaway] = record.request?.workload ? takeaways : [];
   if (takeaway !== undefined) {
     const highlight = highlightOf(record, takeaway.section, takeaway.figures?.flatMap((figure) => figure.cells) ?? []);
     return { headline: takeaway.answer.replace(/\.$/, ''), highlight, ...conclusion };
@@ -147,13 +148,11 @@ function missing(found: Findings, rows: Rows, home: string): string {
   return threads === 'oversubscribed' && !found.isOversubscribed ? 'more threads than CPUs' : widerRun(found);
 }
 
-/** Flags that leave something out. */
-export const NARROWING = ['--quick', '--threads', '--subjects', '--backend', '--section', '--budget'] as const;
-
 /** What would measure more. */
-export function widerRun({ record: { command, complete, config, cells } }: Findings): string {
+export function widerRun({ record }: Findings): string {
+  const { complete, config, cells } = record;
   if (!complete) return 'a run that is not interrupted';
-  const flags = NARROWING.filter((flag) => command.includes(` ${flag}`));
+  const flags = narrowingFlags(record);
   if (flags.includes('--threads') && cells.every(({ threads }) => threads === 1)) return '2 threads';
   if (flags.length > 0) return `a run without ${listed(flags)}`;
   return config.effort === 'thorough' ? 'another machine' : 'a run with --thorough';

@@ -1,7 +1,7 @@
 /** A finished record, asked by what its subjects say about themselves: what advice, answers and claims are made from. */
 import type { AnySubject, Backend, Params } from '../../contract.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
-import { TOO_LONG_TO_SIMULATE } from '../../results/caveats/not-measured.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { Figure, LabResult } from '../../results/format/schema.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
@@ -107,7 +107,8 @@ export class Findings {
   /** A subject that `rows` asks for, and that has a case which took too long to simulate. */
   abandoned(rows: Rows, home: string): string | undefined {
     if (!this.#sections.has(this.#sectionOf(rows, home))) return undefined;
-    const ids = this.record.notMeasured.flatMap(({ what, reason }) => (reason === TOO_LONG_TO_SIMULATE ? what : []));
+    // A simulation lists a case by its id for no other reason.
+    const ids = isSimulated(this.record) ? this.record.notMeasured.map(({ what }) => what) : [];
     const hasCase = ({ name }: AnySubject): boolean => ids.some((id) => id.includes(`/${name}/`));
     return this.#subjects.values().find((subject) => hasCase(subject) && rows.subjects?.(subject))?.name;
   }

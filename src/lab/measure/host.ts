@@ -44,8 +44,6 @@ export interface Host {
   /** How long a nap lasts. Absent: time is virtual. */
   napNs?(): number;
   readonly warnings: readonly MachineWarning[];
-  /** Besides those that the lab names. */
-  viewsOf(section: LabResult['sections'][number]): readonly string[];
 }
 
 export function thisMachine(): Host {
@@ -66,6 +64,5 @@ export function thisMachine(): Host {
     controls: takeControls,
     otherLoad: sampleOtherLoad,
     warnings: systemWarnings(liveRead(LAYOUT_FILES.failure) ?? null, requestFullSpeed()),
-    viewsOf: () => [],
   };
 }

@@ -16,6 +16,7 @@ import { withOwn } from '../plan/own-registry.ts';
 import { type Choice, type Plan, planRun } from '../plan/plan.ts';
 import { ONLY_JAVASCRIPT } from '../plan/plan-section.ts';
 import type { Settings } from '../plan/settings.ts';
+import { storedRequest } from '../plan/stored-request.ts';
 import type { LabSpec } from '../spec.ts';
 import { pointsOf, type Workload, withWorkload } from '../workload/workload-lab.ts';
 import type { CompileProgress } from './compile-plan.ts';
@@ -36,6 +37,8 @@ export interface RunRequest {
   /** Absent: the lab as it is declared. */
   readonly workload?: Workload | undefined;
   readonly host: Host;
+  /** `--machine`, if the host is simulated. */
+  readonly machine?: string | undefined;
   readonly seed: number;
   /** How many processes measure it. */
   readonly runs: number;
@@ -53,6 +56,7 @@ class NothingToMeasure extends Error {
 /** What a request means on this machine. */
 export interface PlannedLab {
   readonly lab: LabSpec;
+  /** Its `choice` includes what the system limits. */
   readonly request: RunRequest;
   readonly machine: MachineInfo;
   readonly plan: Plan;
@@ -81,7 +85,7 @@ export function planLab(declared: LabSpec, request: RunRequest): PlannedLab {
       `There is nothing to measure: ${plan.notMeasured.map(({ what, reason }) => `${what}: ${reason}`).join('; ')}.`,
     );
   const settings = host.settings(request.choice.effort, plan, request.budgetS ?? undefined);
-  return { lab, request, machine, plan, settings };
+  return { lab, request: { ...request, choice }, machine, plan, settings };
 }
 
 /** A value that the user asked for must not vanish from the sweep. */
@@ -128,9 +132,10 @@ export async function measureLab(
   const controlsBefore = host.controls();
   const subjects = request.registry.subjects.map(({ spec }) => spec);
   const runId = createRunId(startedAt.getTime());
+  const stored = storedRequest(request, host.topology, plan);
   const loads: (number | null)[] = [];
   const recordOf = (runs: readonly CellRun[], complete: boolean, controlsAfter: LabResult['controls']): LabResult => {
-    const { cells, sections, ...recorded } = recordCells(plan, runs);
+    const { cells, ...recorded } = recordCells(plan, runs, host.isSimulated);
     const after = takeSnapshot(host.read, before);
     const described = withNap(describeEnvironment(host.read, before, after), host.napNs?.() ?? null);
     const environment = host.otherLoad ? withOtherLoad(described, loads) : described;
@@ -145,6 +150,7 @@ export async function measureLab(
       complete,
       lab: { name: lab.name, title: lab.title, ...identity(), configHash: planHash(plan, settings) },
       command: request.command,
+      request: stored,
       config: {
         seed: request.seed,
         ...(settings.pilotMs !== undefined && { method: METHOD }),
@@ -166,7 +172,6 @@ export async function measureLab(
       ],
       ...NO_CONCLUSION,
       ...recorded,
-      sections: sections.map((section) => ({ ...section, views: [...section.views, ...host.viewsOf(section)] })),
       cells: cells.map((cell) => ({
         ...cell,
         ...(host.isSimulated && { simulated: true as const }),

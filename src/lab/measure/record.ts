@@ -9,7 +9,7 @@ import { isOnNode } from '../../machine/pages.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import type { Cell, LabResult, Section, Subject, Trial } from '../../results/format/schema.ts';
 import { median } from '../../stats/median.ts';
-import type { Plan, PlannedCell } from '../plan/plan.ts';
+import type { Plan, PlannedCell, PlannedSection } from '../plan/plan.ts';
 import { isObject } from '../subject-predicates.ts';
 import { codeHash } from './code-hash.ts';
 import { type MeasuredTrial, p99Of } from './measured.ts';
@@ -18,25 +18,15 @@ import type { CellRun } from './run.ts';
 import type { PairCosts } from './tour.ts';
 
 /** The cells, sections and subjects of a finished or interrupted run. Cells without a trial and without an error are left out. */
-export function recordCells(plan: Plan, runs: readonly CellRun[]): Pick<LabResult, 'cells' | 'sections' | 'subjects'> {
+export function recordCells(
+  plan: Plan,
+  runs: readonly CellRun[],
+  isSimulated: boolean = false,
+): Pick<LabResult, 'cells' | 'sections' | 'subjects'> {
   const kept = runs.filter((run) => run.trials.length > 0 || run.error !== null);
   const ids = new Set(kept.map((run) => run.cell.id));
   const sections = plan.sections
-    .map(
-      ({ spec, cells, baseline, plan }): Section => ({
-        id: spec.id,
-        title: spec.title,
-        question: spec.question,
-        law: spec.law ?? null,
-        scenario: spec.scenario,
-        views: [...(spec.views ?? [])],
-        cells: cells.map((cell) => cell.id).filter((id) => ids.has(id)),
-        baseline: baseline && ids.has(baseline.id) ? baseline.id : null,
-        x: spec.x ?? null,
-        ...(spec.y !== undefined && { y: spec.y }),
-        plan,
-      }),
-    )
+    .map((section) => recordSection(section, ids, isSimulated))
     .filter((section) => section.cells.length > 0);
   const baselines = new Set(sections.map((section) => section.baseline));
   const subjects = new Map(kept.map((run) => [run.cell.subject.spec.name, run.cell.subject.spec]));
@@ -44,6 +34,30 @@ export function recordCells(plan: Plan, runs: readonly CellRun[]): Pick<LabResul
     cells: kept.map((run) => recordCell(run, baselines.has(run.cell.id))),
     sections,
     subjects: [...subjects.values()].map(recordSubject),
+  };
+}
+
+/** @param ids - of the cells that were measured. */
+export function recordSection(
+  { spec, cells, baseline, plan }: PlannedSection,
+  ids: ReadonlySet<string>,
+  isSimulated: boolean,
+): Section {
+  // Only a simulation knows which cache lines the threads wait for.
+  const showsLines = isSimulated && (spec.x ?? 'threads') === 'threads';
+  return {
+    id: spec.id,
+    title: spec.title,
+    question: spec.question,
+    law: spec.law ?? null,
+    fitsInverseLaw: spec.fitsInverseLaw ?? false,
+    scenario: spec.scenario,
+    views: [...(spec.views ?? []), ...(showsLines ? ['lines'] : [])],
+    cells: cells.map((cell) => cell.id).filter((id) => ids.has(id)),
+    baseline: baseline && ids.has(baseline.id) ? baseline.id : null,
+    x: spec.x ?? null,
+    ...(spec.y !== undefined && { y: spec.y }),
+    plan,
   };
 }
 

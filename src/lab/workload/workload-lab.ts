@@ -40,7 +40,16 @@ export function withWorkload(
 }
 
 function withValues(section: SectionSpec, registry: Registry, values: Values, choice: Choice): SectionSpec {
-  const { x: _x, y: _y, law: _law, claims: _claims, baseline: _baseline, crowds, ...kept } = section;
+  const {
+    x: _x,
+    y: _y,
+    law: _law,
+    fitsInverseLaw: _fit,
+    claims: _claims,
+    baseline: _baseline,
+    crowds,
+    ...kept
+  } = section;
   const [x, y] = [...values].filter(([, list]) => list.length > 1).map(([name]) => name);
   const parameters = parametersOf(section, registry);
   const tuned = [...values.keys()].flatMap((name) => parameters.get(name)?.subjects ?? []);

@@ -4,6 +4,7 @@ import { type Content, type Html, html } from '../../io/html/html.ts';
 import { day } from '../../io/moment.ts';
 import { disturbanceNotice } from '../../results/caveats/disturbance.ts';
 import { isSimulated, simulationNotice } from '../../results/caveats/model-error.ts';
+import { storedTextNotice } from '../../results/caveats/stored-text.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { failureOf } from '../../results/values/value.ts';
@@ -61,7 +62,13 @@ ${advice !== undefined && recommendedId(advice) === advice.use[0] && renderUsage
 
 function origin(record: LabResult): Content {
   const { machine, startedAt } = record;
-  const parts = [machine.label, machine.cpu.model, counted(machine.topology.cpus, 'CPU'), day(startedAt)];
+  const parts = [
+    machine.label,
+    machine.cpu.model,
+    counted(machine.topology.cpus, 'CPU'),
+    day(startedAt),
+    storedTextNotice([record]),
+  ];
   const warnings = shownWarnings(record).length;
   const link = warnings > 0 && html` · <a href="#warnings">${counted(warnings, 'warning')}</a>`;
   return [parts.filter((part) => part !== null).join(' · '), link];
@@ -84,6 +91,5 @@ function renderMain(main: MainChart, record: LabResult, first: FirstMention): Ht
   const { view, summary } = main;
   return html`<p class="caption"><b>${summary.section.title}</b> ${view.title !== summary.section.title && view.title}</p>
 ${renderChartOrTable(summary.section.title, view)}
-<p class="note">${first.unsaid(view.result.sentence)}</p>
 ${first.key(summary.rows.map(({ cell }) => cell.subject))}`;
 }

@@ -1,9 +1,10 @@
 /** How the cost of one operation depends on the swept parameter, with the law y = a + b/k where the section states it. */
 
 import { percent, significant, singular } from '../../io/quantity.ts';
+import { statesInverseLaw } from '../../results/format/upgrade.ts';
 import { paramWords } from '../../results/text/param-text.ts';
-import { seriesColour, seriesDash } from '../../results/text/series-style.ts';
-import { fitLine, statesInverseLaw } from '../../results/values/inverse-law.ts';
+import { algorithmColour, seriesDash } from '../../results/text/series-style.ts';
+import { fitLine } from '../../results/values/inverse-law.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { type Series, seriesOf, sweptValues } from '../../results/values/series.ts';
 import type { BootstrapOptions } from '../../stats/bootstrap.ts';
@@ -47,7 +48,7 @@ function curve({ subject }: Series, { a, b }: InverseFit, ks: readonly number[])
     const k = ks[0] * (ks[ks.length - 1] / ks[0]) ** (i / steps);
     return { x: k, y: a.estimate + b.estimate / k };
   }).filter(({ y }) => y > 0);
-  const style = { borderColor: seriesColour(subject), borderDash: seriesDash(subject), borderWidth: 1.25 };
+  const style = { borderColor: algorithmColour(subject), borderDash: seriesDash(subject), borderWidth: 1.25 };
   return { type: 'line', legend: false, series: subject, data, ...style };
 }
 

@@ -26,7 +26,7 @@ const cpu = z.looseObject({
 });
 
 /** Where one CPU is: numbers of groups, unique machine-wide; what is absent is not known or no level of its own. */
-const cpuPlace = z.looseObject({
+export const cpuPlace = z.looseObject({
   cpu: z.number(),
   core: z.number(),
   smtRank: z.number(),

@@ -8,6 +8,7 @@ import { cell, type trial } from './cell-schema.ts';
 import { advice, figure } from './evidence-schema.ts';
 import { environment, machine } from './machine-schema.ts';
 import { sectionPlan } from './plan-schema.ts';
+import { request } from './request-schema.ts';
 
 export const SCHEMA_NAME = 'lab-result';
 export const SCHEMA_VERSION = '1.4';
@@ -19,6 +20,8 @@ const section = z.looseObject({
   question: z.string(),
   /** The law behind the section: `cost per item = a + b/k`. */
   law: z.string().nullable(),
+  /** Readers fit time = a + b/k, where k is `x`. Since 1.4. */
+  fitsInverseLaw: z.boolean().optional(),
   scenario: z.string(),
   /** Names of files in `views/`. */
   views: z.array(z.string()),
@@ -126,6 +129,8 @@ const shape = z.looseObject({
   }),
   /** Reproduces the run. */
   command: z.string(),
+  /** Since 1.4. */
+  request: request.optional(),
   config,
   machine,
   environment,
@@ -226,7 +231,11 @@ export type Plain<T> = T extends readonly (infer Item)[]
       : { readonly [K in keyof T as string extends K ? never : K]: Plain<T[K]> }
     : T;
 
-export type LabResult = Plain<z.infer<typeof labResult>>;
+export type LabResult = Plain<z.infer<typeof labResult>> & {
+  /** In no file: a reader could not draw all conclusions again, and kept those of `lab.version`. */
+  readonly hasStoredText?: true;
+};
+export type StoredRequest = Plain<z.infer<typeof request>>;
 export type Cell = Plain<z.infer<typeof cell>>;
 export type Trial = Plain<z.infer<typeof trial>>;
 export type Section = Plain<z.infer<typeof section>>;

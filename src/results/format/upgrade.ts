@@ -1,6 +1,7 @@
 /**
- * What `lab-result` 1.3 stores about cases, inferred for older files. Only this module may go by names and wording: it
- * describes the labs of the versions that wrote those files, and never needs to learn a new one.
+ * What `lab-result` stores about cases (1.3) and the request (1.4), inferred for older files. Only this module may go by
+ * names, wording and the command line: it describes the labs of the versions that wrote those files, and never needs
+ * to learn a new one.
  */
 
 import { sweepValue } from '../text/row-label.ts';
@@ -48,6 +49,21 @@ export function planOf(section: Section, record: LabResult): SectionPlan {
 export function declaredWhenOf({ when = '', declaredWhen }: Advice, { sections }: LabResult): string {
   const isOld = sections.some(({ plan }) => plan === undefined);
   return declaredWhen ?? (isOld ? when.replace(/\b\d+ threads\b/, ONE_PER_CPU) : when);
+}
+
+export function statesInverseLaw({ fitsInverseLaw, law }: Section): boolean {
+  return fitsInverseLaw ?? /b\s*\/\s*k/.test(law ?? '');
+}
+
+export function inferNarrowingFlags({ command }: LabResult): string[] {
+  const flags = ['--quick', '--threads', '--subjects', '--backend', '--section', '--budget'];
+  return flags.filter((flag) => command.includes(` ${flag}`));
+}
+
+/** The value of `--machine`; `undefined` for a real machine. */
+export function simulatedMachineOf({ request, command }: LabResult): string | undefined {
+  if (request) return request.machine;
+  return /--machine (?:'([^']*)'|"([^"]*)"|(\S+))/.exec(command)?.slice(1).find(Boolean);
 }
 
 function inferPlan(section: Section, record: LabResult): SectionPlan {

@@ -1,8 +1,7 @@
 /** What a run found, in sentences: from the figures of the record, or as the version that wrote it worded them. */
 
+import { withCaveats } from '../caveats/figure-caveats.ts';
 import { isSimulated } from '../caveats/model-error.ts';
-import { comparesUnverified } from '../caveats/placement-doubts.ts';
-import { superlinearCaveatAmong } from '../caveats/superlinear.ts';
 import type { Answer, Claim, Figure, LabResult, Section } from '../format/schema.ts';
 import { isInconclusive } from './advice-text.ts';
 import {
@@ -84,12 +83,8 @@ export function claimSentence({ figures, needs, notModelled, sentence }: Claim, 
   const others = required.length > 1 ? ` (the ${which} of ${required.length} ${results})` : '';
   const need = requirement(shown) === '' ? '' : `; required: ${requirement(shown)}`;
   const why = needs === undefined ? '' : ` Deciding it needs ${needs}.`;
-  const isDoubtful = among.some(({ cells: ids }) => {
-    const [one, other] = ids.map((id) => cells.get(id));
-    return one && other && comparesUnverified(one, other);
-  });
-  const doubt = isDoubtful ? ' The placement was not verified.' : '';
-  return `${figureClause(shown, cells)}${threadsOf(shown, figures, cells)}${range(shown, cells)}${need}${others}${superlinearCaveatAmong([shown], cells)}.${doubt}${why}`;
+  const stated = `${figureClause(shown, cells)}${threadsOf(shown, figures, cells)}${range(shown, cells)}${need}${others}.`;
+  return `${withCaveats(stated, among, cells)}${why}`;
 }
 
 /** ` with 8 threads`, where only that tells the value of one case from another of the same name. */
@@ -122,16 +117,16 @@ function noisyRange(figure: Figure, cells: Cells): string {
 }
 
 /** Comparisons as clauses; rankings as short lists without intervals, one for each backend. */
-export function answerSentence(
-  { figures, lead, template, answer }: Answer,
-  cells: Cells,
-  maxNamed: number = MOST_NAMED,
-): string {
-  if (figures === undefined) return answer;
+export function answerSentence(answer: Answer, cells: Cells, maxNamed: number = MOST_NAMED): string {
+  const { figures } = answer;
+  return figures === undefined ? answer.answer : withCaveats(statement(answer, cells, maxNamed), figures, cells);
+}
+
+function statement({ figures = [], lead, template }: Answer, cells: Cells, maxNamed: number): string {
   if (template !== undefined) return `${filledIn(template, figures)}.`;
   const [first] = figures;
   if (lead !== undefined && first !== undefined)
-    return `${includesOne(first) ? 'Inconclusive:' : lead} ${figureValue(first)}${noisyRange(first, cells)}${superlinearCaveatAmong([first], cells)}.`;
+    return `${includesOne(first) ? 'Inconclusive:' : lead} ${figureValue(first)}${noisyRange(first, cells)}.`;
   const [ranked, compared] = [true, false].map((single) => figures.filter((one) => one.cells.length < 2 === single));
   const lists = [...BACKENDS, undefined].flatMap((backend) => {
     const own = ranked.filter((figure) => cells.get(figure.cells[0] ?? '')?.backend === backend);
@@ -142,7 +137,7 @@ export function answerSentence(
     return own.length === 0 ? [] : `${cell === undefined ? '' : `${backendName(cell)}: `}${told.join(', ')}`;
   });
   const clauses = compared.map((figure) => `${figureClause(figure, cells)}${noisyRange(figure, cells)}`);
-  return `${[...lists, ...clauses].join('; ')}${superlinearCaveatAmong(compared, cells)}.`;
+  return `${[...lists, ...clauses].join('; ')}.`;
 }
 
 /** Two digits of each factor: `takes 24 times as long`. */

@@ -3,7 +3,8 @@
 import type { Interval } from '../../stats/interval.ts';
 import type { InverseFit } from '../../stats/inverse-fit.ts';
 import type { LabResult, Section } from '../format/schema.ts';
-import { fitLine, statesInverseLaw } from './inverse-law.ts';
+import { statesInverseLaw } from '../format/upgrade.ts';
+import { fitLine } from './inverse-law.ts';
 import { resamplingOf } from './resampling.ts';
 import { type Series, seriesOf } from './series.ts';
 import { summarize } from './summary.ts';

@@ -2,13 +2,8 @@
 import type { BootstrapOptions } from '../../stats/bootstrap.ts';
 import { fitInverse, type InverseFit } from '../../stats/inverse-fit.ts';
 import { createTypicalResampler } from '../../stats/paired-blocks.ts';
-import type { Section } from '../format/schema.ts';
 import type { SweptRow } from './series.ts';
 import { nsPerOp, valuesByBlock } from './value.ts';
-
-export function statesInverseLaw({ law }: Pick<Section, 'law'>): boolean {
-  return /b\s*\/\s*k/.test(law ?? '');
-}
 
 /** There is a curve through any two points. */
 const FEWEST_POINTS = 3;

@@ -36,7 +36,7 @@ export async function scriptedRun({ ns, wrong = () => 0, machine = 'core:4 pu:1'
     release: async () => {},
     close: async () => {},
   };
-  const host = { ...simulatedHost(simulatedMachine(machine), 1), isSimulated: false, viewsOf: () => [] };
+  const host = { ...simulatedHost(simulatedMachine(machine), 1), isSimulated: false };
   const choice = {
     effort: 'default',
     subjects: null,

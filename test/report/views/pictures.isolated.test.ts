@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { readGallery } from '../../../src/cli/lab/gallery.ts';
 import { categoryAxis, labelLines } from '../../../src/report/charts/axis.ts';
 import { renderPicture } from '../../../src/report/charts/picture.ts';
 import { renderPage } from '../../../src/report/page/page.ts';
+import { recordedRun } from '../../results/recorded-runs.ts';
 import { pictureSize } from '../picture-size.ts';
 import { build, recordOf, threadCell } from '../thread-cells.ts';
 
@@ -36,8 +36,7 @@ test.for(VIEWS)('%s: plain JSON, a sentence with numbers, and a picture of its s
 });
 
 test('the page of a run with ten charts stays below 700 kB', async () => {
-  const newest = readGallery().find(({ record }) => record.lab.name === 'ringbuf')!;
-  const page = await renderPage(newest.record, { fileName: 'ringbuf.json', sha256: '' });
+  const page = await renderPage(recordedRun('ringbuf'), { fileName: 'ringbuf.json', sha256: '' });
   expect(Buffer.byteLength(page)).toBeLessThan(700_000);
 });
 

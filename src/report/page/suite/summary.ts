@@ -4,6 +4,7 @@ import { renderDocument } from '../../../io/html/document.ts';
 import { type Html, html } from '../../../io/html/html.ts';
 import { day } from '../../../io/moment.ts';
 import { isSimulated } from '../../../results/caveats/model-error.ts';
+import { storedTextNotice } from '../../../results/caveats/stored-text.ts';
 import type { LabResult } from '../../../results/format/schema.ts';
 import type { SuiteResult } from '../../../results/format/suite-result.ts';
 import { shownSummaries } from '../../charts/shown-summaries.ts';
@@ -65,7 +66,12 @@ function labTitle({ lab }: LabResult): string {
 
 function renderAnswers(suite: SuiteResult, title: string, warnings: number): Html {
   const { machine, startedAt } = suite.runs[0];
-  const meta = [machine.label === null ? null : machine.cpu.model, topologyText(machine.topology), day(startedAt)];
+  const meta = [
+    machine.label === null ? null : machine.cpu.model,
+    topologyText(machine.topology),
+    day(startedAt),
+    storedTextNotice(suite.runs),
+  ];
   const answer = (record: LabResult, at: number) =>
     html`<div><dt><a href="#lab-${at}">${labTitle(record)}</a></dt><dd>${leadOf(record).sentence}</dd></div>`;
   return html`<h1>${title}</h1>

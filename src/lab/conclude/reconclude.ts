@@ -1,0 +1,99 @@
+/**
+ * Draws the conclusions of a stored run again. A lab's sentences describe the workload that it plans today, so they apply
+ * only to sections that measured that workload.
+ */
+import { discover, type Registry } from '../../kernel/registry.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
+import type { Cell, LabResult, Section } from '../../results/format/schema.ts';
+import { findLabs } from '../find.ts';
+import { recordSection } from '../measure/record.ts';
+import type { Plan, PlannedCell, PlannedSection } from '../plan/plan.ts';
+import { planAgain, scenarioParams, workloadHashes } from '../plan/stored-request.ts';
+import type { LabSpec } from '../spec.ts';
+import { concluded, hasFailedAnalysis } from './concluded.ts';
+
+let project: Promise<[Map<string, LabSpec>, Registry]> | undefined;
+
+/** The run in this version's words. Where it keeps conclusions of the version that wrote it, it `hasStoredText`. */
+export async function reconcluded(record: LabResult): Promise<LabResult> {
+  if (record.request === undefined && hasConclusions(record)) return asStored(record);
+  project ??= Promise.all([findLabs(), discover()]);
+  const [labs, registry] = await project;
+  const lab = labs.get(record.lab.name);
+  return lab ? reconcludedBy(lab, registry, record) : asStored(record);
+}
+
+export function reconcludedBy(lab: LabSpec, registry: Registry, record: LabResult): LabResult {
+  let plan: Plan;
+  try {
+    plan = planAgain(lab, registry, record);
+  } catch {
+    return asStored(record); // such as a placement policy that this version lacks
+  }
+  const changed = changedSections(plan, record);
+  const current = reworded(record, plan, changed);
+  const sections = current.sections.filter(({ id }) => !changed.has(id));
+  if (sections.length === 0) return asStored(record);
+  const drawn = concluded(
+    { ...plan.lab, sections: plan.lab.sections.filter(({ id }) => !changed.has(id)) },
+    { ...current, sections, cells: current.cells.filter(({ id }) => sections.some(({ cells }) => cells.includes(id))) },
+    registry.subjects.map(({ spec }) => spec),
+  );
+  const whole = { ...drawn, sections: current.sections, cells: current.cells };
+  if (!hasConclusions(record)) return whole;
+  if (hasFailedAnalysis(drawn)) return asStored(record);
+  // Today's headline may need an algorithm or a section that the run did not have.
+  const losesAnswer = record.highlight !== undefined && drawn.highlight === undefined;
+  if (sections.length === record.sections.length && !losesAnswer) return whole;
+  // The headline, advice and hypotheses draw on several sections, so they stay together.
+  const kept = (record.takeaways ?? []).filter(({ section }) => changed.has(section));
+  return asStored({ ...current, takeaways: [...(drawn.takeaways ?? []), ...kept] });
+}
+
+/** `false` for a checkpoint, and after a failed analysis. */
+function hasConclusions({ takeaways, advice = [], answers, claims }: LabResult): boolean {
+  return takeaways !== undefined || advice.length + answers.length + claims.length > 0;
+}
+
+function asStored(record: LabResult): LabResult {
+  return hasConclusions(record) ? { ...record, hasStoredText: true } : record;
+}
+
+/** Ids of the sections that were added or removed, have another workload, or hold a case that the plan lacks. */
+function changedSections(plan: Plan, record: LabResult): Set<string> {
+  const planned = workloadHashes(plan);
+  const stored = record.request?.workloadHashes ?? planned;
+  const cells = new Map(record.cells.map((cell) => [cell.id, cell]));
+  const isPlanned = (section: Section): boolean => {
+    const own = new Map(plan.sections.find(({ spec }) => spec.id === section.id)?.cells.map((cell) => [cell.id, cell]));
+    return section.cells.every((id) => isSameCase(own.get(id), cells.get(id)));
+  };
+  return new Set([
+    ...Object.keys({ ...planned, ...stored }).filter((id) => planned[id] !== stored[id]),
+    ...record.sections.filter((section) => !isPlanned(section)).map(({ id }) => id),
+  ]);
+}
+
+/** An id leaves out the parameters that have their default, and a default may have changed. */
+function isSameCase(planned: PlannedCell | undefined, cell: Cell | undefined): boolean {
+  if (planned === undefined || cell === undefined) return false;
+  return Object.entries(scenarioParams(planned)).every(([name, value]) => cell.params[name] === value);
+}
+
+/** With today's titles, views, baselines and labels in the unchanged sections. */
+function reworded(record: LabResult, plan: Plan, changed: ReadonlySet<string>): LabResult {
+  const planned = new Map(plan.sections.filter(({ spec }) => !changed.has(spec.id)).map((one) => [one.spec.id, one]));
+  const labels = new Map(planned.values().flatMap(({ cells }) => cells.map(({ id, label }) => [id, label] as const)));
+  const sections = record.sections.map((section) => rewordedSection(section, planned.get(section.id), record));
+  const cells = record.cells.map(({ label: stored, ...cell }): Cell => {
+    const label = labels.has(cell.id) ? labels.get(cell.id) : stored;
+    return { ...cell, ...(label && { label }), baseline: sections.some(({ baseline }) => baseline === cell.id) };
+  });
+  return { ...record, lab: { ...record.lab, title: plan.lab.title }, sections, cells };
+}
+
+function rewordedSection(stored: Section, planned: PlannedSection | undefined, record: LabResult): Section {
+  if (planned === undefined) return stored;
+  const section = recordSection(planned, new Set(stored.cells), isSimulated(record));
+  return { ...section, baseline: section.baseline ?? (planned.baseline && stored.baseline) };
+}

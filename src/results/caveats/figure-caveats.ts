@@ -1,0 +1,46 @@
+/** What limits a figure that a sentence states. Labs word their findings, and never these. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Cell, Figure } from '../format/schema.ts';
+import { comparesUnverified } from './placement-doubts.ts';
+
+interface Comparison {
+  readonly figure: Figure;
+  readonly cell: Cell;
+  readonly than: Cell;
+}
+
+/** Each gives a sentence, or `null` where it does not apply. */
+const CAVEATS: readonly ((comparisons: readonly Comparison[]) => string | null)[] = [superlinear, unverified];
+
+/** @param sentence - with its full stop. Before 1.4, a stored one may have its caveat already. */
+export function withCaveats(sentence: string, figures: readonly Figure[], cells: ReadonlyMap<string, Cell>): string {
+  const comparisons = figures.flatMap((figure) => {
+    const [cell, than] = figure.cells.map((id) => cells.get(id));
+    return cell && than ? { figure, cell, than } : [];
+  });
+  const caveats = CAVEATS.flatMap((caveat) => caveat(comparisons) ?? []);
+  return [sentence, ...caveats.filter((caveat) => !sentence.includes(caveat))].join(' ');
+}
+
+/** A speedup over one thread exceeds the thread count. Of several, the one with the highest lower bound is explained. */
+function superlinear(comparisons: readonly Comparison[]): string | null {
+  const [worst] = comparisons
+    .filter(({ figure, cell }) => figure.quantity === 'speed' && Number(figure.estimate.toPrecision(3)) > cell.threads)
+    .filter(({ cell, than }) => cell.threads > 1 && than.threads === 1 && isDeepStrictEqual(workOf(cell), workOf(than)))
+    .sort((a, b) => (b.figure.low ?? 0) - (a.figure.low ?? 0));
+  if (worst === undefined) return null;
+  const { threads } = worst.cell;
+  const isNoise = (worst.figure.low ?? 0) <= threads;
+  const cause = isNoise ? 'is noise' : 'means that the single thread was slowed down, or had less cache';
+  return `The CPUs allow ${threads}x; the excess ${cause}.`;
+}
+
+function workOf({ scenario, subject, backend, params }: Cell): unknown[] {
+  return [scenario, subject, backend, { ...params, threads: 1 }];
+}
+
+function unverified(comparisons: readonly Comparison[]): string | null {
+  return comparisons.some(({ cell, than }) => comparesUnverified(cell, than))
+    ? 'The placement was not verified.'
+    : null;
+}

@@ -1,0 +1,26 @@
+/**
+ * Runs of crosscore 0.4.0 that are never recorded again, for tests that rely on particular measurements. A test of
+ * reports/gallery may assert only what holds for any recording.
+ */
+import { join } from 'node:path';
+import { readNamed, type Side } from '../../src/compare/read-sides.ts';
+import { readResults } from '../../src/results/format/read-result.ts';
+import { readResultFile } from '../../src/results/format/result-file.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+
+/** @param name - a lab, measured on two virtual CPUs; or a simulation, such as `xeon-4s.locks` and `laptop.suite`. */
+export function recordedPath(name: string): string {
+  return join(import.meta.dirname, 'recorded', `${name}.json.gz`);
+}
+
+/** With its stored conclusions. @param lab - of a suite. */
+export function recordedRun(name: string, lab?: string): LabResult {
+  return readResults(readResultFile(recordedPath(name))).runs.find((run) => (lab ?? run.lab.name) === run.lab.name)!;
+}
+
+/** As `referenceSide`. @param machine - `epyc-kvm-2c`, or one with a suite, such as `laptop.simulated`. */
+export function recordedSide(machine: string, labs: ReadonlySet<string>): Side {
+  const names = machine.endsWith('.simulated') ? [machine.replace('simulated', 'suite')] : [...labs];
+  const runs = names.flatMap((name) => readNamed(recordedPath(name), name));
+  return { from: machine, runs: runs.filter(({ record }) => labs.has(record.lab.name)) };
+}
