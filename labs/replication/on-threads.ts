@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Params } from '../../src/contract.ts';
 import { sourcePath } from '../../src/io/paths.mjs';
-import { CannotMeasure } from '../../src/lab/harness/cell.ts';
+import { CannotMeasure } from '../../src/lab/harness/errors.ts';
 import type { DrivenScenario, Driver } from '../../src/lab/measure/driver.ts';
 import type { Profile } from '../../src/net/workers/stopwatch.ts';
 import { violationOf } from '../../src/replication/consistency.ts';

@@ -1,6 +1,7 @@
 /** What the lab's scenarios share: how a client history becomes a trial. */
 import type { ScenarioSpec, ThreadOutcome } from '../../src/contract.ts';
-import { CannotMeasure, type ThreadTrial } from '../../src/lab/harness/cell.ts';
+import type { ThreadTrial } from '../../src/lab/harness/cell.ts';
+import { CannotMeasure } from '../../src/lab/harness/errors.ts';
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
 import type { Violation } from '../../src/replication/consistency.ts';
 import type { Call, History } from '../../src/replication/history.ts';

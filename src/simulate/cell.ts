@@ -1,13 +1,7 @@
 /** A cell of a plan on a simulated machine: lab/harness/cell.ts with virtual time. */
 import type { Words } from '../contract.ts';
-import {
-  CannotMeasure,
-  CellFailed,
-  type CellSetup,
-  type LineWaits,
-  type MeasuredCell,
-  type ThreadTrial,
-} from '../lab/harness/cell.ts';
+import type { CellSetup, LineWaits, MeasuredCell, ThreadTrial } from '../lab/harness/cell.ts';
+import { CannotMeasure, CellFailed } from '../lab/harness/errors.ts';
 import { outcomeOf } from '../lab/harness/outcome.ts';
 import * as at from '../lab/harness/protocol.ts';
 import { setUpInstance, setUpOwn } from '../lab/harness/set-up.ts';

@@ -10,7 +10,7 @@ import { setImmediate as immediate } from 'node:timers/promises';
 import { CHANGED, TIMED_OUT, WOKEN } from '../atomics/wait.ts';
 import { codeFault } from '../check/explore/fault.ts';
 import { OP, SLOT } from '../check/explore/thread-code.ts';
-import { CannotMeasure } from '../lab/harness/cell.ts';
+import { CannotMeasure } from '../lab/harness/errors.ts';
 import { LATE_NS } from '../lab/harness/protocol.ts';
 import { TOO_LONG_TO_SIMULATE } from '../results/caveats/not-measured.ts';
 import { Ahead } from './ahead.ts';

@@ -4,7 +4,8 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { CellFailed, OpenCell } from '../../src/lab/harness/cell.ts';
+import { OpenCell } from '../../src/lab/harness/cell.ts';
+import { CellFailed } from '../../src/lab/harness/errors.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { slipCell } from './fixtures/slip-cell.ts';
 

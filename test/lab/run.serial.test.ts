@@ -1,12 +1,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import {
-  CannotMeasure,
-  type CellSetup,
-  type MeasuredCell,
-  OpenCell,
-  type ThreadTrial,
-} from '../../src/lab/harness/cell.ts';
+import { type CellSetup, type MeasuredCell, OpenCell, type ThreadTrial } from '../../src/lab/harness/cell.ts';
+import { CannotMeasure } from '../../src/lab/harness/errors.ts';
 import { needsFreshWorkers } from '../../src/lab/harness/isolation.ts';
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
 import { KeptWorkers } from '../../src/lab/measure/kept-workers.ts';

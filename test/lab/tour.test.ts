@@ -1,7 +1,8 @@
 /** Where touring cells go, what a pass keeps, and how much time tours may take. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CellFailed, type OpenCell, type ThreadTrial } from '../../src/lab/harness/cell.ts';
+import type { OpenCell, ThreadTrial } from '../../src/lab/harness/cell.ts';
+import { CellFailed } from '../../src/lab/harness/errors.ts';
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
 import { measured } from '../../src/lab/measure/measured.ts';
 import { type CpuPair, Tour, tourPass } from '../../src/lab/measure/tour.ts';

@@ -2,7 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { moduleUrl } from '../../io/paths.mjs';
-import { CannotMeasure } from '../harness/cell.ts';
+import { CannotMeasure } from '../harness/errors.ts';
 import {
   LAST_WORDS_FD,
   type Probe,

@@ -1,7 +1,8 @@
 /** This machine, with the function's process in place of the harness's threads. */
 import { duration } from '../../io/quantity.ts';
 import type { MachineWarning } from '../../machine/types.ts';
-import { CannotMeasure, type MeasuredCell, type ThreadTrial } from '../harness/cell.ts';
+import type { MeasuredCell, ThreadTrial } from '../harness/cell.ts';
+import { CannotMeasure } from '../harness/errors.ts';
 import { TIMES, type Times } from '../harness/task.ts';
 import type { Host } from '../measure/host.ts';
 import type { Settings } from '../plan/settings.ts';

@@ -2,26 +2,24 @@
 import { availableParallelism } from 'node:os';
 import { setImmediate as immediate, setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { Arena } from '../../arena.ts';
 import type { Params, ScenarioSpec, ThreadOutcome, Words } from '../../contract.ts';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import type { FoundScenario, FoundSubject } from '../../kernel/registry.ts';
-import { bindTo } from '../../machine/bind-memory.ts';
 import { requestFullSpeed } from '../../machine/full-speed.ts';
-import { adviseNoHugePages } from '../../machine/huge-pages.ts';
 import type { MemoryTarget } from '../../machine/memory-policy.ts';
 import { napNs } from '../../machine/nap.ts';
-import { systemPageBytes } from '../../machine/page-size.ts';
 import { whereIs } from '../../machine/pages.ts';
 import { runningTime } from '../../machine/running-time.ts';
 import { tickMsOf } from '../../results/caveats/coarse-timer.ts';
+import { allocateCell, type CellMemory } from './cell-memory.ts';
+import { CellFailed, WorkersLost } from './errors.ts';
 import { hangTimeoutMs, MAX_START_MS } from './hang-timeout.ts';
 import { workerNames } from './isolation.ts';
 import { outcomeOf } from './outcome.ts';
-import { MAX_CELL_BYTES, mostMoves, slotBytes, slotLine } from './page-slots.ts';
+import { slotLine } from './page-slots.ts';
 import * as at from './protocol.ts';
 import { setUpOwn } from './set-up.ts';
-import { type CrewTask, nowUs, type Region, type ThreadReport, TIMES, TIMES_WORDS, type Times } from './task.ts';
+import { type CrewTask, nowUs, type ThreadReport, TIMES, type Times } from './task.ts';
 import { type PooledWorker, WorkerPool } from './worker-pool.ts';
 
 export interface CellSetup {
@@ -51,21 +49,6 @@ export interface CellSetup {
 
 /** What one thread did in one trial, and when, in nanoseconds of the monotonic clock. */
 export type ThreadTrial = ThreadOutcome & { readonly times: Times };
-
-/** A thread threw, crashed or hung. The message is one sentence with the thread's rank and role. */
-export class CellFailed extends Error {
-  override name = 'CellFailed';
-}
-
-/** The machine cannot measure the cell. The message is the reason: `it takes too long to simulate`. */
-export class CannotMeasure extends Error {
-  override name = 'CannotMeasure';
-}
-
-/** Another cell has failed on the same pool. This one can be opened again. */
-export class WorkersLost extends Error {
-  override name = 'WorkersLost';
-}
 
 /** The largest share of the timeout that a single check may use up. */
 const MOST_PER_LOOK = 0.1;
@@ -110,8 +93,7 @@ export class OpenCell {
   readonly #loaded = new Int32Array(new SharedArrayBuffer(4));
   /** The timeout for a thread that does not return; known once all threads have started. */
   readonly #hangMs: Promise<number>;
-  /** The page slots, which successive moves use in turn. */
-  readonly #slots: { readonly offset: number; readonly count: number; readonly bytesEach: number };
+  readonly #slots: CellMemory['slots'];
   #moves = 0;
   #trial = 0;
   /** The shortest time so far from waking the threads to their start. */
@@ -131,40 +113,9 @@ export class OpenCell {
     this.#roles = scenario.spec.roles(params);
     const threads = this.#roles.length;
     const selves = scenario.spec.selves(params);
-    const instanceWords = scenario.spec.sizeWords(subject.spec, params);
-
-    const moves = setup.moves ?? 0;
-    const pageBytes = systemPageBytes() ?? 4096; // if unknown, memory cannot be placed anyway
-    const slot = slotBytes(instanceWords, pageBytes);
-    const most = mostMoves(slot * scenario.spec.instances);
-    if (moves > most) throw new RangeError(`Expected at most ${most} moves, found ${moves}: open a new cell.`);
-    const slotWords = (slot * scenario.spec.instances) / 4;
-    const sizes = [
-      at.CONTROL_WORDS,
-      ...Array<number>(scenario.spec.instances).fill(instanceWords),
-      ...Array<number>(threads).fill(TIMES_WORDS),
-      ...Array<number>(threads).fill(at.OWN_WORDS),
-      ...(moves > 0 ? [moves * slotWords + pageBytes / 4] : []),
-    ];
-    const arena = new Arena(sizes, pageBytes);
-    const { byteLength } = arena.memory.buffer;
-    if (byteLength > MAX_CELL_BYTES)
-      throw new CannotMeasure(
-        `It needs ${Math.ceil(byteLength / 2 ** 20)} MiB; the limit is ${MAX_CELL_BYTES / 2 ** 20} MiB.`,
-      );
-    // A huge page would put the words of all threads on the node of the first thread that touches it.
-    if (moves > 0 || setup.memory || setup.memoryCpu !== undefined || new Set(setup.nodes).size > 1)
-      adviseNoHugePages(arena.memory.buffer);
-    const regions: Region[] = sizes.map((sizeWords, i) => ({ offset: arena.offsets[i], sizeWords }));
-    const [control] = regions;
-    const instances = regions.slice(1, 1 + scenario.spec.instances);
-    bindInstances(setup, arena, moves > 0 ? [...instances, ...regions.slice(-1)] : instances, pageBytes);
-    const [times, own] = [0, threads].map((from) => {
-      const start = 1 + scenario.spec.instances + from;
-      return regions.slice(start, start + threads);
-    });
-    const slotsFrom = Math.ceil((arena.offsets.at(-1) ?? 0) / pageBytes) * pageBytes;
-    this.#slots = { offset: slotsFrom, count: moves, bytesEach: slotWords * 4 };
+    const { arena, control, instances, times, own, slots } = allocateCell(setup, threads);
+    const instanceWords = instances[0].sizeWords;
+    this.#slots = slots;
     this.#control = arena.words(control.offset, control.sizeWords);
     this.#own = own.map(({ offset, sizeWords }) => arena.words(offset, sizeWords));
     this.#times = times.map(({ offset }) => new BigInt64Array(arena.memory.buffer, offset, TIMES.length));
@@ -201,7 +152,7 @@ export class OpenCell {
         own: own[rank],
         times: times[rank],
         instances,
-        slotBytes: slot,
+        slotBytes: slots.bytesEach / instances.length,
         memoryCpu: setup.memoryCpu ?? null,
         nodes: setup.nodes ?? selves.map(() => null),
         selves,
@@ -391,17 +342,4 @@ export class OpenCell {
 
 function hasCpuEach(cpus: CellSetup['cpus']): boolean {
   return cpus.length <= (cpus.includes(null) ? availableParallelism() : new Set(cpus).size);
-}
-
-/** Where mbind is not available, the first touch on `memoryCpu` places the words instead. */
-function bindInstances(setup: CellSetup, arena: Arena, instances: readonly Region[], pageBytes: number): void {
-  const { memory, memoryCpu } = setup;
-  if (!memory) return;
-  for (const { offset, sizeWords } of instances) {
-    const into = offset % pageBytes; // regions share no page
-    const pages = new Uint8Array(arena.memory.buffer, offset - into, into + 4 * sizeWords);
-    const { isBound, notes } = bindTo(pages, memory);
-    if (!isBound && memoryCpu === undefined)
-      throw new CannotMeasure(`No thread can place this memory by first touch, so it needs mbind. ${notes.join(' ')}`);
-  }
 }

@@ -1,7 +1,8 @@
 /** Scenarios that the harness cannot run, because they start threads of their own or are simulations. */
 import type { FoundScenario } from '../../kernel/registry.ts';
 import type { PinOutcome } from '../../machine/affinity.ts';
-import { CannotMeasure, type CellSetup, type MeasuredCell, type ThreadTrial } from '../harness/cell.ts';
+import type { CellSetup, MeasuredCell, ThreadTrial } from '../harness/cell.ts';
+import { CannotMeasure } from '../harness/errors.ts';
 
 export interface DrivenScenario extends FoundScenario {
   readonly driver: Driver;

@@ -4,7 +4,8 @@ import { commandLine } from '../../io/command-line.ts';
 import { type Distance, distanceOf, type Located } from '../../machine/distance.ts';
 import { median } from '../../stats/median.ts';
 import type { Random } from '../../stats/random.ts';
-import { CellFailed, type MeasuredCell, type ThreadTrial } from '../harness/cell.ts';
+import type { MeasuredCell, ThreadTrial } from '../harness/cell.ts';
+import { CellFailed } from '../harness/errors.ts';
 import { pairsVisited, type Settings, STOP_MS, tourRounds } from '../plan/settings.ts';
 import { type MeasuredTrial, together } from './measured.ts';
 

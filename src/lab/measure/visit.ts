@@ -1,13 +1,7 @@
 /** One benchmark case in one block: it opens a visit, with its own memory and compiled code, or resumes a parked one. */
 import { isOnNode } from '../../machine/pages.ts';
-import {
-  CannotMeasure,
-  type CellSetup,
-  type LineWaits,
-  type MeasuredCell,
-  type ThreadTrial,
-  WorkersLost,
-} from '../harness/cell.ts';
+import type { CellSetup, LineWaits, MeasuredCell, ThreadTrial } from '../harness/cell.ts';
+import { CannotMeasure, WorkersLost } from '../harness/errors.ts';
 import type { ThreadReport } from '../harness/task.ts';
 import type { PlannedCell } from '../plan/plan.ts';
 import { isLasting, type Settings, stopsOf } from '../plan/settings.ts';

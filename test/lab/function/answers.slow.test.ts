@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareSides } from '../../../src/compare/compare.ts';
 import type { Variant } from '../../../src/lab/function/protocol.ts';
-import { CannotMeasure } from '../../../src/lab/harness/cell.ts';
+import { CannotMeasure } from '../../../src/lab/harness/errors.ts';
 import { renderPage } from '../../../src/report/page/page.ts';
 import { type LabResult, labResult } from '../../../src/results/format/schema.ts';
 import { scriptedRun } from './scripted-run.ts';

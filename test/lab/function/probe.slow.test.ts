@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { CannotMeasure } from '../../../src/lab/harness/cell.ts';
+import { CannotMeasure } from '../../../src/lab/harness/errors.ts';
 import { ITEMS, probed, TIMEOUT_S } from './modules.ts';
 
 test.each([

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { CellFailed, type CellSetup, OpenCell } from '../../../src/lab/harness/cell.ts';
+import { type CellSetup, OpenCell } from '../../../src/lab/harness/cell.ts';
+import { CellFailed } from '../../../src/lab/harness/errors.ts';
 import type { PinOutcome } from '../../../src/machine/affinity.ts';
 import { readTopology } from '../../../src/machine/topology.ts';
 import { TIMEOUT_MS } from '../../timeout.ts';

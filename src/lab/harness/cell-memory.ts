@@ -1,0 +1,80 @@
+/** The shared memory of a visit: its regions, and their NUMA nodes. */
+import { Arena } from '../../arena.ts';
+import { bindTo } from '../../machine/bind-memory.ts';
+import { adviseNoHugePages } from '../../machine/huge-pages.ts';
+import { systemPageBytes } from '../../machine/page-size.ts';
+import type { CellSetup } from './cell.ts';
+import { CannotMeasure } from './errors.ts';
+import { MAX_CELL_BYTES, mostMoves, slotBytes } from './page-slots.ts';
+import * as at from './protocol.ts';
+import { type Region, TIMES_WORDS } from './task.ts';
+
+export interface CellMemory {
+  readonly arena: Arena;
+  readonly control: Region;
+  readonly instances: readonly Region[];
+  /** By rank, like `own`. */
+  readonly times: readonly Region[];
+  readonly own: readonly Region[];
+  /** The page slots, which successive moves use in turn. Each holds all instances. */
+  readonly slots: { readonly offset: number; readonly count: number; readonly bytesEach: number };
+}
+
+/** @throws CannotMeasure if the memory is too large, or cannot be placed on the requested node. */
+export function allocateCell(setup: CellSetup, threads: number): CellMemory {
+  const { subject, scenario, params } = setup;
+  const instanceWords = scenario.spec.sizeWords(subject.spec, params);
+
+  const moves = setup.moves ?? 0;
+  const pageBytes = systemPageBytes() ?? 4096; // if unknown, memory cannot be placed anyway
+  const slot = slotBytes(instanceWords, pageBytes);
+  const most = mostMoves(slot * scenario.spec.instances);
+  if (moves > most) throw new RangeError(`Expected at most ${most} moves, found ${moves}: open a new cell.`);
+  const slotWords = (slot * scenario.spec.instances) / 4;
+  const sizes = [
+    at.CONTROL_WORDS,
+    ...Array<number>(scenario.spec.instances).fill(instanceWords),
+    ...Array<number>(threads).fill(TIMES_WORDS),
+    ...Array<number>(threads).fill(at.OWN_WORDS),
+    ...(moves > 0 ? [moves * slotWords + pageBytes / 4] : []),
+  ];
+  const arena = new Arena(sizes, pageBytes);
+  const { byteLength } = arena.memory.buffer;
+  if (byteLength > MAX_CELL_BYTES)
+    throw new CannotMeasure(
+      `It needs ${Math.ceil(byteLength / 2 ** 20)} MiB; the limit is ${MAX_CELL_BYTES / 2 ** 20} MiB.`,
+    );
+  // A huge page would put the words of all threads on the node of the first thread that touches it.
+  if (moves > 0 || setup.memory || setup.memoryCpu !== undefined || new Set(setup.nodes).size > 1)
+    adviseNoHugePages(arena.memory.buffer);
+  const regions: Region[] = sizes.map((sizeWords, i) => ({ offset: arena.offsets[i], sizeWords }));
+  const [control] = regions;
+  const instances = regions.slice(1, 1 + scenario.spec.instances);
+  bindInstances(setup, arena, moves > 0 ? [...instances, ...regions.slice(-1)] : instances, pageBytes);
+  const [times, own] = [0, threads].map((from) => {
+    const start = 1 + scenario.spec.instances + from;
+    return regions.slice(start, start + threads);
+  });
+  const slotsFrom = Math.ceil((arena.offsets.at(-1) ?? 0) / pageBytes) * pageBytes;
+  return {
+    arena,
+    control,
+    instances,
+    times,
+    own,
+    slots: { offset: slotsFrom, count: moves, bytesEach: slotWords * 4 },
+  };
+}
+
+/** Where mbind is not available, the first touch on `memoryCpu` places the words instead. */
+function bindInstances(setup: CellSetup, arena: Arena, instances: readonly Region[], pageBytes: number): void {
+  const { memory, memoryCpu } = setup;
+  if (!memory) return;
+  for (const { offset, sizeWords } of instances) {
+    const into = offset % pageBytes; // regions share no page
+    const pages = new Uint8Array(arena.memory.buffer, offset - into, into + 4 * sizeWords);
+    const { isBound, notes } = bindTo(pages, memory);
+    if (!isBound && memoryCpu === undefined)
+      throw new CannotMeasure(`No thread can place this memory by first touch, so it needs mbind. ${notes.join(' ')}`);
+  }
+}

@@ -1,0 +1,16 @@
+/** Why a visit has no result. */
+
+/** A thread threw, crashed or hung. The message is one sentence with the thread's rank and role. */
+export class CellFailed extends Error {
+  override name = 'CellFailed';
+}
+
+/** The machine cannot measure the cell. The message is the reason: `it takes too long to simulate`. */
+export class CannotMeasure extends Error {
+  override name = 'CannotMeasure';
+}
+
+/** Another cell has failed on the same pool. This one can be opened again. */
+export class WorkersLost extends Error {
+  override name = 'WorkersLost';
+}
