@@ -79,7 +79,7 @@ export async function simulate(
   const [{ SimulatedCell }, { simulatedMachine }, { CannotMeasure, CellFailed }] = await Promise.all([
     import('../simulate/cell.ts'),
     import('../simulate/machine.ts'),
-    import('../lab/harness/cell.ts'),
+    import('../lab/harness/errors.ts'),
   ]);
   const { scenario, params } = await scenarioOf(spec, name, given);
   const machine = simulatedMachine(preset);

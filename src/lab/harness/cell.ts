@@ -165,7 +165,7 @@ export class OpenCell {
     if (this.#pool.isDestroyed) throw new WorkersLost();
     // Last, so that an exception above leaves no threads behind.
     try {
-      for (const [rank, name] of workerNames(subject, setup.cpus.slice(0, threads), moves > 0).entries()) {
+      for (const [rank, name] of workerNames(subject, setup.cpus.slice(0, threads), slots.count > 0).entries()) {
         this.#workers.push(this.#pool.worker(name));
         this.#workers[rank].open(tasks[rank], sources);
       }
