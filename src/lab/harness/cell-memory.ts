@@ -1,13 +1,34 @@
 /** The shared memory of a visit: its regions, and their NUMA nodes. */
 import { Arena } from '../../arena.ts';
+import type { Params } from '../../contract.ts';
+import type { FoundScenario, FoundSubject } from '../../kernel/registry.ts';
 import { bindTo } from '../../machine/bind-memory.ts';
 import { adviseNoHugePages } from '../../machine/huge-pages.ts';
+import type { MemoryTarget } from '../../machine/memory-policy.ts';
 import { systemPageBytes } from '../../machine/page-size.ts';
-import type { CellSetup } from './cell.ts';
 import { CannotMeasure } from './errors.ts';
 import { MAX_CELL_BYTES, mostMoves, slotBytes } from './page-slots.ts';
 import * as at from './protocol.ts';
 import { type Region, TIMES_WORDS } from './task.ts';
+
+export interface MemorySetup {
+  readonly subject: FoundSubject;
+  readonly scenario: FoundScenario;
+  readonly params: Params;
+  /** One entry per thread; null: not pinned. */
+  readonly cpus: readonly (number | null)[];
+  /** Each thread's NUMA node, if known, for NUMA-aware locks. */
+  readonly nodes?: readonly (number | null)[];
+  /** The NUMA nodes that the subject's words are bound to. Default: none. */
+  readonly memory?: MemoryTarget | null;
+  /** The CPU that first touches the subject's words, which places them unless they are bound. Default: rank 0's. */
+  readonly memoryCpu?: number | undefined;
+  /**
+   * Untouched page slots for the subject's words, one per `move`, at most `mostMoves`; further moves reuse them.
+   * Default: the cell cannot move.
+   */
+  readonly moves?: number;
+}
 
 export interface CellMemory {
   readonly arena: Arena;
@@ -21,7 +42,7 @@ export interface CellMemory {
 }
 
 /** @throws CannotMeasure if the memory is too large, or cannot be placed on the requested node. */
-export function allocateCell(setup: CellSetup, threads: number): CellMemory {
+export function allocateCell(setup: MemorySetup, threads: number): CellMemory {
   const { subject, scenario, params } = setup;
   const instanceWords = scenario.spec.sizeWords(subject.spec, params);
 
@@ -67,7 +88,7 @@ export function allocateCell(setup: CellSetup, threads: number): CellMemory {
 }
 
 /** Where mbind is not available, the first touch on `memoryCpu` places the words instead. */
-function bindInstances(setup: CellSetup, arena: Arena, instances: readonly Region[], pageBytes: number): void {
+function bindInstances(setup: MemorySetup, arena: Arena, instances: readonly Region[], pageBytes: number): void {
   const { memory, memoryCpu } = setup;
   if (!memory) return;
   for (const { offset, sizeWords } of instances) {

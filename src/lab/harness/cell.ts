@@ -4,14 +4,12 @@ import { setImmediate as immediate, setTimeout as sleep } from 'node:timers/prom
 import { pathToFileURL } from 'node:url';
 import type { Params, ScenarioSpec, ThreadOutcome, Words } from '../../contract.ts';
 import { threadSources } from '../../kernel/loader/sources.ts';
-import type { FoundScenario, FoundSubject } from '../../kernel/registry.ts';
 import { requestFullSpeed } from '../../machine/full-speed.ts';
-import type { MemoryTarget } from '../../machine/memory-policy.ts';
 import { napNs } from '../../machine/nap.ts';
 import { whereIs } from '../../machine/pages.ts';
 import { runningTime } from '../../machine/running-time.ts';
 import { tickMsOf } from '../../results/caveats/coarse-timer.ts';
-import { allocateCell, type CellMemory } from './cell-memory.ts';
+import { allocateCell, type CellMemory, type MemorySetup } from './cell-memory.ts';
 import { CellFailed, WorkersLost } from './errors.ts';
 import { hangTimeoutMs, MAX_START_MS } from './hang-timeout.ts';
 import { workerNames } from './isolation.ts';
@@ -22,23 +20,7 @@ import { setUpOwn } from './set-up.ts';
 import { type CrewTask, nowUs, type ThreadReport, TIMES, type Times } from './task.ts';
 import { type PooledWorker, WorkerPool } from './worker-pool.ts';
 
-export interface CellSetup {
-  readonly subject: FoundSubject;
-  readonly scenario: FoundScenario;
-  readonly params: Params;
-  /** One entry per thread; null: not pinned. */
-  readonly cpus: readonly (number | null)[];
-  /** Each thread's NUMA node, if known, for NUMA-aware locks. */
-  readonly nodes?: readonly (number | null)[];
-  /** The NUMA nodes that the subject's words are bound to. Default: none. */
-  readonly memory?: MemoryTarget | null;
-  /** The CPU that first touches the subject's words, which places them unless they are bound. Default: rank 0's. */
-  readonly memoryCpu?: number | undefined;
-  /**
-   * Untouched page slots for the subject's words, one per `move`, at most `mostMoves`; further moves reuse them.
-   * Default: the cell cannot move.
-   */
-  readonly moves?: number;
+export interface CellSetup extends MemorySetup {
   /** How long a nap lasts. Default: as measured on this machine. */
   readonly napNs?: number;
   /** The compiled scenario with its subject; null: run in JavaScript. */
