@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import './src/cli/preload.mjs';
 import { TIMEOUT_MS } from './test/timeout.ts';
@@ -17,6 +18,9 @@ const PROJECTS = [
   { name: 'slow-serial', suffix: '.slow.serial', ...SERIAL },
   { name: 'browser', suffix: '.browser', ...PARALLEL },
 ];
+
+// Inherited by every process and thread that a test starts, which then loads the sources three times sooner.
+process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'node_modules/.cache/crosscore/code');
 
 const filesWith = (suffix: string): string => `test/**/*${suffix}.test.ts`;
 

@@ -5,7 +5,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { TIMEOUT_MS } from '../timeout.ts';
-import { CACHE_ENV } from './in-worker.ts';
 
 /** `args` are sent as JSON. */
 export async function inProcess(
@@ -17,7 +16,7 @@ export async function inProcess(
   const { stdout } = await promisify(execFile)(
     process.execPath,
     ['--expose-gc', import.meta.filename, module.href, scenario, JSON.stringify(args)],
-    { timeout, env: { ...process.env, ...CACHE_ENV } },
+    { timeout },
   );
   if (stdout) console.log(stdout.trim());
 }

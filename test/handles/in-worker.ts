@@ -1,16 +1,10 @@
 /** Runs a function in a new thread, as the module of a user's worker would run. */
 import { once } from 'node:events';
-import { fileURLToPath } from 'node:url';
 import { MessagePort, Worker } from 'node:worker_threads';
 
 type Crosscore = typeof import('../../src/handles/index.ts');
 
 const INDEX = new URL('../../src/handles/index.ts', import.meta.url).href;
-
-/** With a compile cache, a thread loads the package three times sooner. */
-export const CACHE_ENV = {
-  NODE_COMPILE_CACHE: fileURLToPath(new URL('../../node_modules/.cache/crosscore/tests', import.meta.url)),
-};
 
 /**
  * The thread, which posts what `code` returns.
@@ -25,7 +19,7 @@ export function start<D, R>(
   return new Worker(
     `const { parentPort, workerData: { data, index } } = require('node:worker_threads');
      import(index).then(async (crosscore) => parentPort.postMessage(await (${code})(data, crosscore)));`,
-    { eval: true, workerData: { data, index: INDEX }, transferList, env: { ...process.env, ...CACHE_ENV } },
+    { eval: true, workerData: { data, index: INDEX }, transferList },
   );
 }
 

@@ -1,7 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { test } from 'vitest';
-import { CACHE_ENV } from './in-worker.ts';
 import { allFieldTypes } from './typed-ring-scenarios.ts';
 
 const SCENARIOS = new URL('./typed-ring-scenarios.ts', import.meta.url).href;
@@ -13,7 +12,7 @@ async function run(scenario: string, ...flags: string[]): Promise<void> {
     '--eval',
     `await (await import(${JSON.stringify(SCENARIOS)})).${scenario}()`,
   ];
-  await promisify(execFile)(process.execPath, args, { env: { ...process.env, ...CACHE_ENV } });
+  await promisify(execFile)(process.execPath, args);
 }
 
 test('a record keeps fields of all types apart', allFieldTypes);

@@ -12,6 +12,7 @@ import { compactOrder } from '../../src/machine/placement-order.ts';
 import { readFrom } from '../../src/machine/read.ts';
 import { type SyntheticExtras, syntheticFiles } from '../../src/machine/synthetic.ts';
 import { readTopology } from '../../src/machine/topology.ts';
+import { DISTANCE_NAMES } from '../../src/results/text/cpu-distance.ts';
 
 const machine = (spec: string, extras?: SyntheticExtras) =>
   readTopology(readFrom(syntheticFiles(spec, extras)), 'synthetic');
@@ -41,7 +42,10 @@ function pairByPair(places: readonly Located[]) {
   return DISTANCES.flatMap((name) => found.get(name) ?? []);
 }
 
-test('every distance has a phrase', () => {});
+test('every distance has a phrase of its own', () => {
+  const phrases = DISTANCES.flatMap((name) => DISTANCE_NAMES[name] || []);
+  expect(new Set(phrases).size).toBe(DISTANCES.length);
+});
 
 test('two CPUs are as far apart as the nearest thing that they share', () => {
   const topology = machine('package:2 node:2 l3:2 l2:2 core:2 pu:2', { numbering: 'siblings-adjacent' });

@@ -123,12 +123,20 @@ test.each(releasesWith('mine.ts.txt'))(
   },
 );
 
+/** A solution that several releases share is graded once. */
+const seenSolutions = new Set<string>();
+
 describe.each(releasesWith('learner'))('the workspace of a learner of %s', (release) => {
   const progress = readTable<{ hasPassed: boolean; rungs: number; hints: number }>(
     release,
     'learner/progress.json.txt',
   );
   const passed = progress.filter(([, { hasPassed }]) => hasPassed).map(([id]) => id);
+  const changed = passed.filter((id) => {
+    const files = filesOf(release, 'learner').filter((path) => basename(path).startsWith(`${id}-`));
+    const solution = JSON.stringify([id, ...files.map((path) => [basename(path), readRecorded(path)])]);
+    return !seenSolutions.has(solution) && seenSolutions.add(solution);
+  });
   const [[unfinished, { rungs, hints }]] = progress.filter(([, { hasPassed }]) => !hasPassed);
 
   beforeEach(() => {
@@ -149,7 +157,7 @@ describe.each(releasesWith('learner'))('the workspace of a learner of %s', (rele
     expect(npmRun(checkout, `exercise ${unfinished} --quick`, { exitCode: 4 })).toContain('TODO');
   });
 
-  test.for(passed)('still passes exercise %s', (id, { skip }) => {
+  test.for(changed)('still passes exercise %s', (id, { skip }) => {
     try {
       expect(npmRun(checkout, `exercise ${id} --quick`)).toContain(id);
     } catch (error) {
