@@ -39,7 +39,7 @@ jobs:
           npm run --silent --prefix after compare -- results/before results/after \
             --fail-on regression --strict --threshold 15 --markdown --out results >> "$GITHUB_STEP_SUMMARY" || code=$?
           if [ "$code" = 5 ]; then echo '::warning::The benchmark is inconclusive.'; else exit "$code"; fi
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: results
@@ -61,7 +61,7 @@ jobs:
       - name: Identify the type of machine
         id: machine
         run: echo "type=$({ lscpu | grep -E '^(Model name|CPU family|Model):'; nproc; } | sha256sum | cut -c1-12)" >> "$GITHUB_OUTPUT"
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         id: history
         with:
           path: history
@@ -74,7 +74,7 @@ jobs:
           external-data-json-path: history/data.json
           fail-on-alert: true
       # Also after an alert: otherwise every later push would be compared with the same old run.
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: ${{ !cancelled() && steps.history.outcome == 'success' }}
         with:
           path: history
