@@ -1,4 +1,5 @@
 import { cpus as osCpus } from 'node:os';
+import { armName } from './arm-names.ts';
 import { cacheLineBytes } from './cache-line.ts';
 import { fieldOf, type Read, readCount } from './read.ts';
 import type { MachineInfo, Topology } from './types.ts';
@@ -10,7 +11,7 @@ export function describeCpu(read: Read, topology: Topology): Omit<MachineInfo['c
   const text = (...names: string[]): string | null => names.map((name) => fieldOf(info, name)).find(Boolean) ?? null;
   const number = (name: string): number | null => {
     const value = fieldOf(info, name);
-    return value !== undefined && /^\d+$/.test(value) ? Number(value) : null;
+    return value !== undefined && /^(?:\d+|0x[\da-f]+)$/.test(value) ? Number(value) : null;
   };
   const highestMHz = (name: string): number | null => {
     const online = topology.cpus.filter((cpu) => cpu.online);
@@ -22,7 +23,7 @@ export function describeCpu(read: Read, topology: Topology): Omit<MachineInfo['c
     vendor: text('vendor_id', 'CPU implementer'),
     model: readModel(read, topology),
     family: number('cpu family'),
-    modelId: number('model'),
+    modelId: number('model') ?? number('CPU part'),
     stepping: number('stepping'),
     microcode: text('microcode'),
     baseMHz: highestMHz('base_frequency'),
@@ -35,7 +36,11 @@ export function describeCpu(read: Read, topology: Topology): Omit<MachineInfo['c
 /** The processor's name; `null` if unknown. `os.cpus()` describes this machine only, never a recorded one. */
 export function readModel(read: Read, { source }: Pick<Topology, 'source'>): string | null {
   const info = read('/proc/cpuinfo');
-  const named = ['model name', 'cpu', 'Model Name', 'CPU part'].map((name) => fieldOf(info, name)).find(Boolean);
+  const named = ['model name', 'cpu', 'Model Name'].map((name) => fieldOf(info, name)).find(Boolean);
+  const implementer = fieldOf(info, 'CPU implementer');
+  const parts = Array.from(info?.matchAll(/^CPU part\s*:\s*(\S+)/gm) ?? [], ([, part]) => part);
+  // Some kernels call every Arm core "ARMv8 Processor".
+  if (implementer && parts.length > 0 && (!named || /^ARMv\d/.test(named))) return armName(implementer, parts);
   if (named) return named;
   const here = source !== 'case' && source !== 'synthetic';
   return (here && info === undefined && osCpus()[0]?.model.trim()) || null;

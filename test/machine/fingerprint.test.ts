@@ -6,6 +6,9 @@ import { liveRead, readFrom } from '../../src/machine/read.ts';
 import { describeRuntime } from '../../src/machine/runtime.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import { readHypervisor } from '../../src/machine/virtual.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import { cpuCountText } from '../../src/results/text/cpu-count.ts';
+import { sampleRecord } from '../results/sample.ts';
 import { type SyntheticMachine, syntheticRead } from './synthetic-machine.ts';
 
 const describeSynthetic = (
@@ -149,4 +152,31 @@ test.each([
 test('a device tree of a virtual board is a virtual machine', () => {
   expect(readHypervisor(readFrom({ '/proc/device-tree/compatible': 'linux,dummy-virt\0' }))).toBe('unknown');
   expect(readHypervisor(readFrom({ '/proc/device-tree/compatible': 'raspberrypi,5-model-b\0' }))).toBeNull();
+});
+
+const armServer = (part: string) =>
+  describeSynthetic({}, (files) => {
+    files['/proc/cpuinfo'] = `CPU implementer\t: 0x41\nCPU part\t: ${part}\n`;
+  });
+
+test('generations of Arm servers have their own names and profiles', () => {
+  const machines = ['0xd0c', '0xd40', '0xfff'].map(armServer);
+  expect(machines.map(({ cpu }) => cpu.model)).toEqual(['Arm Neoverse N1', 'Arm Neoverse V1', 'Arm part 0xfff']);
+  expect(new Set(machines.map(({ profile }) => profile)).size).toBe(3);
+});
+
+test('an Arm server in a file of 0.4.0 is the same machine as today', () => {
+  const today = armServer('0xd0c');
+  const profile = today.profile.split('|').with(2, '-.-.-').join('|');
+  const machine = { ...today, profile, cpu: { ...today.cpu, model: '0xd0c', modelId: null } };
+  expect(readResult(JSON.stringify({ ...sampleRecord(), machine })).machine).toEqual(today);
+});
+
+test.for([
+  ['1', '1 of 4 CPUs'],
+  ['0,2-3', '3 of 4 CPUs'],
+  ['0-3', '4 CPUs'],
+  [null, '4 CPUs'],
+])('a heading counts the allowed CPUs %s as %s', ([cpus, text]) => {
+  expect(cpuCountText({ allowed: { cpus }, topology: { cpus: 4 } })).toBe(text);
 });

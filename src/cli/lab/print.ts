@@ -12,6 +12,7 @@ import { disturbanceNotice } from '../../results/caveats/disturbance.ts';
 import { isSimulated, simulationNotice } from '../../results/caveats/model-error.ts';
 import { noiseSentence } from '../../results/caveats/relevant-warnings.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { cpuCountText } from '../../results/text/cpu-count.ts';
 import {
   adviceSentence,
   type Cells,
@@ -33,10 +34,10 @@ import { paint, paragraph } from '../terminal/output-text.ts';
 import type { Saved } from './save.ts';
 
 export function printTitle(output: Output, title: string, { machine: here, request }: PlannedLab): void {
-  const { cpu, topology, os, runtime } = here;
+  const { cpu, os, runtime } = here;
   const virtual = os.virt === null ? '' : ` (${os.virt})`;
   const name = cpu.model ?? cpu.vendor ?? 'CPU of unknown model';
-  const machine = `${name}, ${counted(topology.cpus, 'CPU')}${virtual}`;
+  const machine = `${name}, ${cpuCountText(here)}${virtual}`;
   paragraph(
     output,
     request.host.isSimulated ? `${title} (simulated) · ${machine}` : `${title} · ${machine} · Node ${runtime.node}`,

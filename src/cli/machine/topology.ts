@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { shellWord } from '../../io/shell-word.ts';
 import { readCaches } from '../../machine/cache-sizes.ts';
+import { readModel } from '../../machine/cpu-info.ts';
 import { readQuota } from '../../machine/quota.ts';
 import { readTopology } from '../../machine/topology.ts';
 import { openSource } from '../../machine/topology-source.ts';
@@ -12,7 +13,6 @@ import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { topologyJson } from './topology-json.ts';
-import { modelText } from './topology-model.ts';
 import { topologyText } from './topology-text.ts';
 
 const FLAGS = {
@@ -48,7 +48,7 @@ async function run(args: Arguments): Promise<number> {
   const path = from && fromCaller(from);
   const { read, source, title } = openSource(path && existsSync(path) ? path : from);
   const topology = readTopology(read, source);
-  const about = { title, model: modelText(read, topology), caches: readCaches(read, topology), quota: readQuota(read) };
+  const about = { title, model: readModel(read, topology), caches: readCaches(read, topology), quota: readQuota(read) };
   const output = new Output(false, new AbortController());
   const lines = args.has('json')
     ? [JSON.stringify(topologyJson(topology, about.caches, about.model, about.quota))]

@@ -6,6 +6,7 @@ import { disturbanceNotice } from '../../results/caveats/disturbance.ts';
 import { isSimulated, simulationNotice } from '../../results/caveats/model-error.ts';
 import { storedTextNotice } from '../../results/caveats/stored-text.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { cpuCountText } from '../../results/text/cpu-count.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { failureOf } from '../../results/values/value.ts';
 import { recommendedId, renderUsage } from './advice-table.ts';
@@ -62,13 +63,7 @@ ${advice !== undefined && recommendedId(advice) === advice.use[0] && renderUsage
 
 function origin(record: LabResult): Content {
   const { machine, startedAt } = record;
-  const parts = [
-    machine.label,
-    machine.cpu.model,
-    counted(machine.topology.cpus, 'CPU'),
-    day(startedAt),
-    storedTextNotice([record]),
-  ];
+  const parts = [machine.label, machine.cpu.model, cpuCountText(machine), day(startedAt), storedTextNotice([record])];
   const warnings = shownWarnings(record).length;
   const link = warnings > 0 && html` · <a href="#warnings">${counted(warnings, 'warning')}</a>`;
   return [parts.filter((part) => part !== null).join(' · '), link];

@@ -3,6 +3,7 @@
 import { duration, significant, times } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { cpuCountText } from '../../results/text/cpu-count.ts';
 import { backendStyles } from '../../results/text/series-style.ts';
 import { ladderSlide } from '../charts/ladder-slide.ts';
 import { latencyAxis, type MarginMark, marginAxis } from '../charts/latency-axes.ts';
@@ -42,9 +43,10 @@ const CAPTION =
   'A dot is the typical value, a trimmed mean over the trials. Where operations were timed one by one, each trial contributes its median, and a line shows the range of all samples, thinner above the 95th and the 99th percentile. A fast trial has more samples than a slow one, so p50 can be well below the typical value. Hollow dots are references, not measured. The LAN round trip is only an order-of-magnitude estimate: slow wake-ups can make a loopback round trip take longer.';
 
 /** `lab-03 · AMD EPYC`, `2 CPUs · Node.js 26.10.0` */
-function machineOf({ machine: { label, cpu, topology, runtime } }: LabResult): [name: string, parts: string] {
+function machineOf({ machine }: LabResult): [name: string, parts: string] {
+  const { label, cpu, runtime } = machine;
   const name = [label, cpu.model ?? 'unknown processor'].filter((part) => part !== null).join(' · ');
-  return [name, `${topology.cpus} CPUs · Node.js ${runtime.node}`];
+  return [name, `${cpuCountText(machine)} · Node.js ${runtime.node}`];
 }
 
 function chart(rungs: readonly LatencyRung[], simulated: boolean): ChartSpec {

@@ -1,6 +1,7 @@
 import { InvalidResult, parseResult, validResult } from './result-file.ts';
 import { type LabResult, labResult, SCHEMA_NAME } from './schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult, suiteResult } from './suite-result.ts';
+import { upgradeMachine } from './upgrade-machine.ts';
 
 /** Far more than labs plan. With 200,000 in a cell, the statistics alone would take minutes. */
 const MOST_TRIALS = 1000;
@@ -29,12 +30,13 @@ export function readResults(content: string | Buffer): ResultFile {
   if (value.schema === SCHEMA_NAME) return { runs: [validRun(value)], suite: null };
   if (Array.isArray(value.runs)) for (const [at, run] of value.runs.entries()) requireFewTrials(run, `runs[${at}].`);
   const suite = validResult(value, suiteResult) as SuiteResult;
-  return { runs: suite.runs, suite };
+  const runs = suite.runs.map(upgradeMachine);
+  return { runs, suite: { ...suite, runs } };
 }
 
 function validRun(value: Record<string, unknown>): LabResult {
   requireFewTrials(value, '');
-  return validResult(value, labResult) as LabResult;
+  return upgradeMachine(validResult(value, labResult) as LabResult);
 }
 
 /** @param place - the path of the run in its file. */

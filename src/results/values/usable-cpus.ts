@@ -2,7 +2,15 @@ import type { Cell, LabResult } from '../format/schema.ts';
 
 /** How many CPUs the run's threads could have: those that it chose from; where the record does not tell, those that it was allowed to use; else all. */
 export function usableCpus({ config, machine }: LabResult): number {
-  if (config.cpus !== undefined) return config.cpus;
+  return config.cpus ?? allowedCpuCount(machine);
+}
+
+export interface MachineCpus {
+  readonly allowed: { readonly cpus: string | null };
+  readonly topology: { readonly cpus: number };
+}
+
+export function allowedCpuCount(machine: MachineCpus): number {
   const list = machine.allowed.cpus ?? '';
   if (!/^\d+(-\d+)?(,\d+(-\d+)?)*$/.test(list)) return machine.topology.cpus;
   return list

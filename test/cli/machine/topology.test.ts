@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { topologyJson } from '../../../src/cli/machine/topology-json.ts';
-import { modelText } from '../../../src/cli/machine/topology-model.ts';
 import { topologyText } from '../../../src/cli/machine/topology-text.ts';
 import { textWidth } from '../../../src/io/text-width.ts';
 import { readCaches } from '../../../src/machine/cache-sizes.ts';
+import { readModel } from '../../../src/machine/cpu-info.ts';
 import { readQuota } from '../../../src/machine/quota.ts';
 import { readFrom } from '../../../src/machine/read.ts';
 import { type SyntheticExtras, syntheticFiles } from '../../../src/machine/synthetic.ts';
@@ -157,13 +157,14 @@ test.each([
   ['model name\t: A Processor\nCPU part\t: 0xd01\n', 'A Processor'],
   [
     'CPU implementer\t: 0x48\nCPU part\t: 0xd01\n\nCPU implementer\t: 0x48\nCPU part\t: 0xd01\n',
-    'HiSilicon part 0xd01',
+    'HiSilicon Kunpeng 920',
   ],
-  ['CPU implementer\t: 0x41\nCPU part\t: 0xd46\n\nCPU part\t: 0xd4d\n', 'ARM parts 0xd46, 0xd4d'],
-  ['CPU implementer\t: 0x99\nCPU part\t: 0x001\n', 'ARM implementer 0x99 part 0x001'],
+  ['CPU implementer\t: 0x41\nCPU part\t: 0xd05\n\nCPU part\t: 0xd4d\n', 'Arm Cortex-A55 + part 0xd4d'],
+  ['model name\t: ARMv8 Processor rev 1 (v8l)\nCPU implementer\t: 0x41\nCPU part\t: 0xd0c\n', 'Arm Neoverse N1'],
+  ['CPU implementer\t: 0x99\nCPU part\t: 0x001\n', 'Arm implementer 0x99 part 0x001'],
   ['processor\t: 0\n', null],
 ])('the model in %j is %j', (info, model) => {
-  expect(modelText(readFrom({ '/proc/cpuinfo': info }), { source: 'case' })).toBe(model);
+  expect(readModel(readFrom({ '/proc/cpuinfo': info }), { source: 'case' })).toBe(model);
 });
 
 test('distances between nodes are a matrix, or lines where it is too wide', () => {
