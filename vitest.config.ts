@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import './src/cli/preload.mjs';
+import { linkedTmpdir } from './test/linked-tmpdir.ts';
 import { TIMEOUT_MS } from './test/timeout.ts';
 
 /** Threads that pin themselves and spin must not compete for CPUs: one file at a time, after all others. */
@@ -9,11 +10,13 @@ const PARALLEL = { pool: 'forks', maxWorkers: '100%', isolate: false, sequence: 
 /** Each file needs a worker of its own, and threads start sooner than processes. */
 const ISOLATED = { ...PARALLEL, pool: 'threads', isolate: true } as const;
 
+const env = linkedTmpdir();
+
 /** A file's suffix alone chooses its project. `npm test` runs the projects whose names start with `fast`. */
 const PROJECTS = [
-  { name: 'fast', suffix: '', ...PARALLEL },
-  { name: 'fast-serial', suffix: '.serial', ...SERIAL },
-  { name: 'fast-isolated', suffix: '.isolated', ...ISOLATED },
+  { name: 'fast', suffix: '', env, ...PARALLEL },
+  { name: 'fast-serial', suffix: '.serial', env, ...SERIAL },
+  { name: 'fast-isolated', suffix: '.isolated', env, ...ISOLATED },
   { name: 'slow', suffix: '.slow', ...PARALLEL },
   { name: 'slow-serial', suffix: '.slow.serial', ...SERIAL },
   { name: 'browser', suffix: '.browser', ...PARALLEL },

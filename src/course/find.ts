@@ -1,4 +1,4 @@
-import { existsSync, globSync } from 'node:fs';
+import { existsSync, globSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ContractError, PROJECT } from '../kernel/registry.ts';
@@ -42,7 +42,8 @@ export async function exerciseIn(folder: string): Promise<FoundExercise> {
 /** An error in one line, with the first place in `folder` that its stack names. */
 export function placed(error: unknown, folder: string): string {
   const stack = error instanceof Error ? String(error.stack) : '';
-  const after = [`${pathToFileURL(folder).href}/`, folder + sep].flatMap((start) => stack.split(start).slice(1));
+  const real = realpathSync(folder); // as Node.js names modules
+  const after = [`${pathToFileURL(real).href}/`, real + sep].flatMap((start) => stack.split(start).slice(1));
   const place = after.map((rest) => /^[^\s:]+:\d+/.exec(rest)?.[0]).find(Boolean);
   return `${String(error).split('\n')[0]}${place ? ` (${place})` : ''}`;
 }

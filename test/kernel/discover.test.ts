@@ -122,7 +122,7 @@ test.for(BROKEN)(
     expect(error).toBeInstanceOf(ContractError);
     const sentence = (error as Error).message;
     expect(sentence).toMatch(message);
-    expect(sentence.startsWith(join(folder, file))).toBe(true);
+    expect(sentence.startsWith(realpathSync(join(folder, file)))).toBe(true);
     expect(sentence).toMatch(/^[^\n]*\.$/);
   },
 );
