@@ -6,6 +6,7 @@ import { PROJECT } from '../../io/paths.mjs';
 import { MOST_BYTES, UnreadableFile } from '../../io/user-file.ts';
 import type { FoundExercise } from '../find.ts';
 import { isNamedFor, SOURCE, withoutExercise } from './file-names.ts';
+import { areFromCanvas, platformName } from './platform-names.ts';
 
 export interface StudentFile {
   /** Below the student's folder, with `/`. An archive counts as a folder. */
@@ -35,14 +36,6 @@ interface Entry extends Omit<StudentFile, 'path'> {
 const ARCHIVE = new RegExp(`${TAR.source}|\\.(?:zip|7z|rar|tar\\.\\w+)$`, 'i');
 const MAX_SOURCE_BYTES = 2 ** 20;
 
-/** How course platforms name the files and folders of a bulk download. */
-const PLATFORM_NAMES = [
-  /^(?<student>.+_\d+)_assignsubmission_(?:file|onlinetext)_?(?<file>.*)$/, // Moodle
-  /^[^_]+_(?<student>.+)_attempt_\d{4}(?:-\d\d){5}_?(?<file>.*)$/, // Blackboard
-  /^(?<student>[^_]+(?:_LATE)?_\d{3,})_\d{3,}_(?<file>.+)$/, // Canvas
-  /^(?<student>\d+-\d+ - .+?) - .+?\d ?[AP]M(?: - (?<file>.+))?$/, // Brightspace
-];
-
 /** @param isSingle - all files are one student's. That is also so if the top looks like a submission. */
 export async function classFiles(
   root: string,
@@ -62,22 +55,21 @@ export async function classFiles(
     const name = basename(root).replace(ARCHIVE, '');
     byStudent.set(name.normalize(), []);
     for (const entry of inside) add(name, entry.parts, entry);
-  } else
-    for (const entry of unwrapped(inside, exercises) ?? inside) {
+  } else {
+    const entries = unwrapped(inside, exercises) ?? inside;
+    const isCanvas = areFromCanvas(new Set(entries.filter(({ content }) => content).map(({ parts }) => parts[0])));
+    for (const entry of entries) {
       const [top, ...below] = entry.parts;
-      const { student, file } = platformName(top) ?? {};
-      if (student) add(student.replace('_LATE', ''), file ? [file, ...below] : below, entry);
+      const { student, file } = platformName(top, isCanvas) ?? {};
+      if (student) add(student, file ? [file, ...below] : below, entry);
       else if (below.length > 0) add(top.replace(ARCHIVE, ''), below, entry);
       else if (ARCHIVE.test(top)) add(top.replace(ARCHIVE, ''), [top], entry);
       else if (SOURCE.test(top) && withoutExercise(top, exercises)) add(withoutExercise(top, exercises), [top], entry);
       else if (top !== '') ignored.push(entry.origin);
     }
+  }
   const students = [...byStudent].map(([name, files]) => ({ name, files }));
   return { students: students.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })), ignored };
-}
-
-function platformName(name: string): Partial<Record<'student' | 'file', string>> | undefined {
-  return PLATFORM_NAMES.map((pattern) => pattern.exec(name)?.groups).find(Boolean);
 }
 
 /** Nothing is unpacked to the disk, so the names in an archive can do no harm. */
@@ -136,7 +128,7 @@ function isClass(entries: readonly Entry[], exercises: readonly FoundExercise[])
 function unwrapped(entries: readonly Entry[], exercises: readonly FoundExercise[]): readonly Entry[] | null {
   const owned = entries.filter(({ parts, content }) => parts.length > 1 || content || platformName(parts[0]));
   const tops = new Set(owned.map(({ parts }) => parts[0]));
-  if (tops.size > 1 || [...tops].some(platformName)) return entries;
+  if (tops.size > 1 || [...tops].some((top) => platformName(top))) return entries;
   const below = owned.filter(({ parts }) => parts.length > 1).map((one) => ({ ...one, parts: one.parts.slice(1) }));
   if (below.length === 0 || (isSubmission(below, exercises) && !isClass(below, exercises))) return null;
   return unwrapped(below, exercises);

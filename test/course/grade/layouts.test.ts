@@ -53,6 +53,29 @@ test.for<[string, string, string, string?, string?]>([
   expect(await graded({ 'all.tar.gz': tarOf(tree) }, 'all.tar.gz')).toEqual({ [ada]: A, [bob]: B });
 });
 
+test.for([
+  ['anon_aB3xZ', 'anon_aB3xZ_900#_'],
+  ['anon_Qw7pL', 'LATE_anon_Qw7pL_900#_'],
+  ['anon_12345', 'anon_12345_900#_'],
+  ['team_a_101', 'team_a_LATE_101_900#_'],
+  ['ada_7', 'ada_7_#_'],
+  ['Participant_11', 'Participant_11_assignsubmission_file_'],
+  ['1-2 - ada', '1-2 - ada - 2 janvier 2026 14h1# - '],
+])('%s has one row for several files', async ([student, prefix]) => {
+  const files = Object.entries({ [FILE]: A, '13.1-units-per-worker.ts': B, 'queue.ts': '', 'notes.pdf': '' });
+  const tree = Object.fromEntries(files.map(([name, text], at) => [prefix.replace('#', String(at)) + name, text]));
+  expect(await graded(tree, '', false)).toEqual({ [student]: A });
+});
+
+test('a text entry or a URL in Canvas has a row', async () => {
+  const tree = { [`ada_101_9001_${FILE}`]: A, 'bob_LATE_102_text.html': '', 'anon_aB3xZ_link.html': '' };
+  expect(await graded(tree)).toEqual({ ada_101: A, bob_102: 'missing', anon_aB3xZ: 'missing' });
+});
+
+test("an exercise's number is not taken for Canvas's IDs", async () => {
+  expect(await graded({ 'ada_3_1_reliable_link.ts': A, 'bob_3_1_reliable_link.ts': B })).toEqual({ ada: A, bob: B });
+});
+
 test('every student has a row, whatever they handed in', async () => {
   const zip = await zipOf({ [`homework/${FILE}`]: A });
   const tree = {
