@@ -145,6 +145,8 @@ export interface Table<Program = unknown> {
   /** The question that it answers. */
   readonly title: string;
   readonly head: readonly string[];
+  /** `rows` times real threads, so that other programs bias it. */
+  readonly isTimed?: true;
   /** The first cell of a row is its name. */
   rows(submission: Submission<Program>): readonly (readonly string[])[] | Promise<readonly (readonly string[])[]>;
 }
@@ -152,6 +154,8 @@ export interface Table<Program = unknown> {
 /** A table as plain data. */
 export interface FilledTable extends Pick<Table, 'title' | 'head'> {
   readonly rows: readonly (readonly string[])[];
+  /** Why its times may be wrong. */
+  readonly warning?: string;
 }
 
 export interface Point {

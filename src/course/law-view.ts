@@ -1,10 +1,10 @@
 /** A measured curve beside the law that predicts it and that of the solution. */
 
 import { significant } from '../io/quantity.ts';
-import { loadWarning } from '../machine/warnings.ts';
 import { linearAxis, logAxis } from '../report/charts/axis.ts';
 import { chartOptions } from '../report/charts/options.ts';
 import type { ViewResult } from '../report/charts/view.ts';
+import { busyWarning } from './busy-machine.ts';
 import type { Axis } from './exercise.ts';
 
 /** What a `LawChart` has measured, as plain data. */
@@ -42,6 +42,8 @@ const SERIES = [
 ] as const;
 
 const OTHER_SHAPES = ['triangle', 'rect', 'crossRot', 'star'];
+/** A curve within this share of one on top of it is drawn wider, so that both are visible. */
+const OVERLAP = 0.02;
 
 export function lawView(curves: LawCurves): ViewResult {
   const { x, y, law, beside = [], points } = inMillions(curves);
@@ -55,6 +57,13 @@ export function lawView(curves: LawCurves): ViewResult {
   ];
   const heightsAt = (point: LawPoint): number[] => [...SERIES.map(({ of }) => point[of]), ...(point.beside ?? [])];
   const last = points[points.length - 1];
+  const isCovered = (nth: number): boolean =>
+    series
+      .slice(0, nth)
+      .some(
+        ({ of }, above) =>
+          of !== 'law' && points.map(heightsAt).every((ys) => Math.abs(ys[nth] - ys[above]) <= OVERLAP * ys[above]),
+      );
   const datasets = series.map(({ of, name, colour, dash, shape }, nth) => ({
     type: 'line',
     label: name,
@@ -67,9 +76,10 @@ export function lawView(curves: LawCurves): ViewResult {
     })),
     ...{ borderColor: colour, backgroundColor: colour, borderWidth: 1.5, borderDash: dash, pointStyle: shape },
     ...(of === 'law' && { cubicInterpolationMode: 'monotone' }),
+    ...(of === 'beside' && isCovered(nth) && { borderWidth: 7, pointRadius: 6 }),
   }));
-  const warning = loadWarning(curves.otherLoadPct ?? null);
-  const busy = warning ? ` ${warning.message} These times may be far too long.` : '';
+  const warning = busyWarning(curves.otherLoadPct ?? null);
+  const busy = warning ? ` ${warning}` : '';
   const across = points.map((point) => point.x);
   const marks = across.map((value) => ({ value, label: String(value) }));
   return {

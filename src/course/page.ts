@@ -59,7 +59,7 @@ ${failed?.state && part('state', 'The state', html`<p>${failed.state.title}</p>$
 ${failed?.story && part('story', 'What happened', [play && html`<p><a href="${play.href}">${play.title}</a></p>`, renderStory(failed.story, failed.sentence, id)])}
 ${part('printed', 'What your program printed', printed.lines.length > 0 && html`<pre tabindex="0">${[...printed.lines, ...(printed.more > 0 ? [`… and ${printed.more} more lines`] : [])].join('\n')}</pre>`)}
 ${part('law', 'The law', shown.length > 0 && shown.map((view) => renderView(title, view)))}
-${tables.map((table, nth) => part(`table-${nth + 1}`, table.title, renderTwin(table.title, table)))}
+${tables.map((table, nth) => part(`table-${nth + 1}`, table.title, [table.warning && html`<p class="result unknown">${table.warning}</p>`, renderTwin(table.title, table)]))}
 ${part('measured', 'Compared with the solution', costs.length > 0 && renderTwin('Measured', { head: COST_HEAD, rows: costs }))}
 ${part('repeat', 'Repeat', html`<pre tabindex="0"><code>${command}</code></pre>`)}
 </main>

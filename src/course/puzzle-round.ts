@@ -6,15 +6,16 @@ import { stepText } from '../check/explore/step-text.ts';
 import { SLOT } from '../check/explore/thread-code.ts';
 import { Session } from '../check/play/session.ts';
 import { counted } from '../io/counted.ts';
-import { fitWidth, padWidth, wrapWidth } from '../io/text-width.ts';
+import { padWidth, wrapWidth } from '../io/text-width.ts';
 import { valueText } from '../kernel/legend.ts';
 import { type FoundPuzzle, programOf } from './puzzle.ts';
-import { HOLDS, judgeSchedule, scoreText } from './schedule-rung.ts';
+import { type CodeLine, codeRows } from './puzzle-code.ts';
+import { HOLDS, judgeSchedule, pendingFault, scoreText } from './schedule-rung.ts';
 
 const INDENT = '  ';
-const LEAST_STEPS = 2;
-/** Without code and steps: the promise, the words, the note and the keys. */
-const OTHER_ROWS = 13;
+/** Between the parts of the screen. Older steps do not displace them. */
+const BLANK_ROWS = 5;
+const MIN_STEPS = 2;
 
 export class PuzzleRound {
   readonly puzzle: FoundPuzzle;
@@ -56,6 +57,7 @@ export class PuzzleRound {
       this.solved = session.path.join('');
       this.#note = `${fault.sentence} ${scoreText(fault.preemptions, fewest)}. ${why}`;
     } else if (session.hasEnded) this.#note = 'All threads have ended, and nothing is broken. b: back, r: restart.';
+    else this.#note = pendingFault(session) ?? '';
   }
 
   #claim(): void {
@@ -71,36 +73,30 @@ export class PuzzleRound {
     return this.#note || `${counted(preemptions, 'preemption')} so far.`;
   }
 
-  /** @param rows - the oldest steps are left out if there are fewer. */
+  /** @param rows - at most this many lines are not blank. The oldest steps are left out first. */
   lines(columns: number, rows = Number.POSITIVE_INFINITY): string[] {
     const { steps } = this.#session;
-    const width = Math.floor(columns / this.puzzle.threads.length) - 2;
-    const row = (thread: number, text: string): string =>
-      `${' '.repeat((width + 2) * thread)}${fitWidth(text, width)}`.trimEnd();
-    const code = this.#code(columns);
-    const room = Math.max(LEAST_STEPS, rows - code.length - OTHER_ROWS);
-    return [
-      ...code,
-      '',
-      ...wrapWidth(`Must hold: ${this.puzzle.promise}`, columns),
-      this.#words(),
-      '',
-      this.puzzle.threads
-        .map((_, thread) => padWidth(`thread ${thread}`, width + 2, 'left'))
-        .join('')
-        .trimEnd(),
-      ...steps.slice(-room).map((step) => row(step.thread, `${INDENT}${stepText(step)}`)),
-    ];
+    const width = Math.floor(columns / this.puzzle.threads.length);
+    const state = [`Must hold: ${this.puzzle.promise}`, this.#words()].flatMap((text) => wrapWidth(text, columns));
+    const head = this.puzzle.threads.map((_, thread) => padWidth(`thread ${thread}`, width, 'left')).join('');
+    const trace = steps.flatMap((step) =>
+      wrapWidth(INDENT + stepText(step), width).map((text) => ' '.repeat(width * step.thread) + text),
+    );
+    const room = rows - state.length - 1;
+    const code = codeRows(this.#code(), columns, room - 1, steps.at(-1)?.thread ?? 0);
+    const free = room - code.filter(Boolean).length;
+    const shown = Math.max(1, Math.min(MIN_STEPS, free), room - code.length - BLANK_ROWS);
+    return [...code, '', ...state, '', head.trimEnd(), ...trace.slice(-shown)];
   }
 
-  /** The functions; before a line stands the number of each thread whose next step is there. */
-  #code(columns: number): string[] {
+  /** The functions, and where each thread is. */
+  #code(): CodeLine[] {
     const from = this.#source.findIndex((line) => /^(?:export )?function /.test(line));
     const to = this.#source.findIndex((line) => line.startsWith('export default'));
     const next = this.puzzle.threads.map((_, thread) => this.#nextLine(thread));
     return this.#source.slice(from, to - 1).map((text, at) => {
       const marks = next.map((line, thread) => (line === from + at + 1 ? String(thread) : ' ')).join('');
-      return fitWidth(`${marks}${INDENT}${text}`.trimEnd(), columns);
+      return { marks, text };
     });
   }
 

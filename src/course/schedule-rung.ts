@@ -49,7 +49,20 @@ export function judgeSchedule(puzzle: FoundPuzzle, answer: unknown): Outcome {
     );
   const [fault] = session.faults;
   if (fault) return { verdict: 'pass', costs: { preemptions: fault.preemptions } };
-  return told(session, session.hasEnded ? 'All threads have ended, and nothing is broken.' : 'Nothing is broken yet.');
+  if (session.hasEnded) return told(session, 'All threads have ended, and nothing is broken.');
+  return told(session, pendingFault(session) ?? 'Nothing is broken yet.');
+}
+
+/** Some properties are checked only at the end. If one thread is left and will run into a fault, this says so. */
+export function pendingFault({ game, path, choices }: Session): string | null {
+  if (choices.length !== 1) return null;
+  const [{ thread }] = choices;
+  const ahead = new Session(game);
+  ahead.play(path);
+  ahead.run(thread);
+  return ahead.faults.length > 0
+    ? `You have found the bug. Keep running thread ${thread} to complete the schedule.`
+    : null;
 }
 
 /** Plays a link of the page. */

@@ -11,7 +11,7 @@ import { type Variant, verdictOf } from './variants.ts';
 
 // After variants.ts, whose hooks resolve `crosscore/exercise`.
 const { planOf, STEPS } = await import('../../labs/numa/exercises/13.2-make-it-scale/plans.ts');
-const { itemsPerMicrosecond } = await import('../../labs/numa/exercises/13.2-make-it-scale/results.ts');
+const { itemsPerMicrosecond, PLACEMENTS } = await import('../../labs/numa/exercises/13.2-make-it-scale/results.ts');
 
 /** Every variable gets `stride` words from word `from`, and the inputs begin at multiples of `align`. */
 const spaced = (stride: string, align: string, from = 0): string => `
@@ -116,4 +116,13 @@ test('every step computes the right result on real threads, also with bound page
   expect(timings.map(({ elapsedMs }) => elapsedMs.length)).toEqual([5, 5, 5, 5]);
   const overlapping = { ...plans[1], layout: { ...plans[1].layout, count: plans[1].layout.sum } };
   await expect(measure([overlapping], host)).rejects.toThrow('wrong result');
+});
+
+test('placement matters for memory-bound work, up to the ratio of the memory latencies', async () => {
+  const [compute, memory] = (await PLACEMENTS.rows({ path: '', program: solution })).map(([, own, ...others]) =>
+    others.map((cell) => Number.parseFloat(cell) / Number(own)),
+  );
+  expect(Math.max(...compute)).toBeLessThan(1.05);
+  expect(memory[0]).toBeGreaterThan(1.15);
+  expect(memory[1]).toBeCloseTo(137 / 95, 1);
 });

@@ -63,3 +63,33 @@ test('answers are read from the learner’s file and written into it', () => {
   }
   expect(withAnswer(stub, 'unknown', '0')).toBeNull();
 });
+
+test.for([
+  ['ring', '0111', 0],
+  ['once', '0000111', 0],
+  ['seqlock', '0110000', 1],
+] as const)('%s says that the bug has happened before the last thread has ended', ([name, keys, left]) => {
+  const round = new PuzzleRound(puzzle(name));
+  for (const key of keys) round.press(key);
+  expect([round.note, round.solved]).toEqual([expect.stringContaining(`Keep running thread ${left}`), null]);
+});
+
+test.for(found.exercise.puzzles ?? [])(
+  '$name shows all its statements at 80 by 24, and fits a smaller window',
+  (one) => {
+    const round = new PuzzleRound(one);
+    for (const key of '01') round.press(key);
+    const codeIn = (lines: string[]) => lines.join('').split('Must hold')[0].replaceAll(/[\s}]/g, '');
+    // The title, the note, the keys and the cursor take four rows.
+    expect(codeIn(round.lines(80, 20))).toBe(codeIn(round.lines(200)));
+    for (const [columns, rows] of [
+      [80, 20],
+      [50, 12],
+    ]) {
+      const lines = round.lines(columns, rows).filter(Boolean);
+      expect(lines.length).toBeLessThanOrEqual(rows);
+      expect(lines.filter((line) => line.length > columns)).toEqual([]);
+      expect(lines).toContainEqual(expect.stringMatching(/^.1 /));
+    }
+  },
+);

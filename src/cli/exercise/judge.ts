@@ -5,7 +5,7 @@ import { basename, isAbsolute, join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Climb, replayOf } from '../../course/climb.ts';
 import { counterexamplePage } from '../../course/counterexample/page.ts';
-import type { FoundExercise } from '../../course/find.ts';
+import { exerciseIn, type FoundExercise } from '../../course/find.ts';
 import { type Judgement, type JudgeOptions, judge } from '../../course/judge.ts';
 import { coursePage, type Link } from '../../course/page.ts';
 import type { Workspace } from '../../course/workspace.ts';
@@ -17,6 +17,7 @@ import type { Output } from '../terminal/output.ts';
 import { paint } from '../terminal/output-text.ts';
 import { exerciseCommand } from './choose.ts';
 import { printFailure, printPass, printRung } from './print.ts';
+import { continueCommand } from './start.ts';
 import { handoutOf } from './starter-repository.ts';
 
 const CODES = { pass: EXIT.done, fail: EXIT.incorrect, unknown: EXIT.inconclusive } as const;
@@ -71,7 +72,16 @@ export async function judgeExercise(output: Output, judged: Judged, options: Jud
   else output.line(`Not all was tried. Go on with ${exerciseCommand(found, ...file)}`);
   const passed = judgement.results.filter((result) => result.outcome.verdict === 'pass').length;
   if (isWhole) workspace?.record(found, { rungs: passed, ...(hasPassed && { hasPassed }) });
+  if (hasPassed && isWhole && judged.next) await printNext(output, judged.next, workspace);
   return CODES[outcome.verdict];
+}
+
+async function printNext(output: Output, folder: string, workspace: Workspace | null): Promise<void> {
+  // A teacher's unfinished exercise must not turn this pass into an error.
+  const next = await exerciseIn(folder).catch(() => null);
+  if (!next) return;
+  output.line(`Next:     ${next.exercise.id} ${next.exercise.title}`);
+  output.line(`          ${continueCommand(next, workspace)}`);
 }
 
 function flagsOf({ effort, seed }: Climb): string[] {

@@ -4,8 +4,7 @@ import type { Workspace } from '../../course/workspace.ts';
 import { table } from '../../io/table.ts';
 import type { Output } from '../terminal/output.ts';
 import { paint, paragraph } from '../terminal/output-text.ts';
-import { exerciseCommand } from './choose.ts';
-import { beginning } from './start.ts';
+import { continueCommand } from './start.ts';
 
 export function listExercises(output: Output, found: readonly FoundExercise[], workspace: Workspace): void {
   const all = inSuggestedOrder(found, ({ exercise }) => exercise.id);
@@ -25,7 +24,7 @@ export function listExercises(output: Output, found: readonly FoundExercise[], w
     paragraph(output, '* The core path, in its order. The others are optional.');
   const open = all.filter((_, i) => states[i] !== PASSED);
   const next = open.find(({ exercise }) => isOnCorePath(exercise)) ?? open[0];
-  if (next) output.line(`Next: ${exerciseCommand(next)}${workspace.fileOf(next) ? '' : ` ${beginning(next)}`}`);
+  if (next) output.line(`Next: ${continueCommand(next, workspace)}`);
   else output.line('You have passed all of them.');
 }
 

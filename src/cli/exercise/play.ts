@@ -18,6 +18,7 @@ import { toCaller } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import type { Output } from '../terminal/output.ts';
 import { paint } from '../terminal/output-text.ts';
+import { exerciseCommand } from './choose.ts';
 
 const CTRL_C = '\x03';
 const KEYS = '0 1 run a thread · b back · r restart · h it holds · n p next, previous · q quit';
@@ -37,17 +38,20 @@ export async function playExercise(output: Output, found: FoundExercise, workspa
       clearScreenDown(process.stdout);
     }
     const { columns } = output;
+    const heading = wrapWidth(`${id} ${title}: ${round.puzzle.title}, ${at + 1} of ${puzzles.length}`, columns);
+    const [note, keys] = [round.note, KEYS].map((text) => wrapWidth(text, columns));
+    const rows = (process.stdout.rows || Number.POSITIVE_INFINITY) - 1; // the cursor takes the last one
     const lines = [
-      paint(output, 'bold', `${id} ${title}: ${round.puzzle.title}, ${at + 1} of ${puzzles.length}`),
+      ...heading.map((line) => paint(output, 'bold', line)),
       '',
-      ...round.lines(columns, process.stdout.rows),
+      ...round.lines(columns, rows - heading.length - note.length - keys.length),
       '',
-      ...wrapWidth(round.note, columns).map((line) => paint(output, round.solved === null ? 'reset' : 'green', line)),
+      ...note.map((line) => paint(output, round.solved === null ? 'reset' : 'green', line)),
       '',
-      ...wrapWidth(KEYS, columns),
+      ...keys,
     ];
     // Better without blank lines than without the first ones.
-    const isLow = lines.length >= process.stdout.rows;
+    const isLow = lines.length > rows;
     for (const line of lines) if (line.trim() !== '' || !isLow) output.line(line);
   };
   let isInterrupted = false;
@@ -71,6 +75,7 @@ export async function playExercise(output: Output, found: FoundExercise, workspa
   for (const line of table(rows, { columns: output.columns, wrapLast: true })) output.line(line);
   output.line();
   output.line(`${solved} of ${puzzles.length}. Your schedules: ${toCaller(path)}`);
+  if (solved === puzzles.length) output.line(`For the report and the next exercise, run ${exerciseCommand(found)}`);
   return isInterrupted ? EXIT.interrupted : EXIT.done;
 }
 

@@ -60,10 +60,11 @@ export function printPass(output: TextOutput, rungs: readonly Rung[], judgement:
   printPrinted(output, judgement.printed);
 }
 
-function printTable(output: TextOutput, { title, head, rows }: FilledTable): void {
+function printTable(output: TextOutput, { title, head, rows, warning }: FilledTable): void {
   const { columns } = output;
   output.line();
   paragraph(output, title, 'bold');
+  if (warning) paragraph(output, warning, 'yellow');
   if (tableWidth([head, ...rows]) <= columns) {
     for (const line of table([head, ...rows])) output.line(line);
     return;

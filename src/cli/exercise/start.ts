@@ -14,6 +14,11 @@ export function beginning({ exercise }: FoundExercise): string {
   return exercise.puzzles ? '--play' : '--start';
 }
 
+/** The command that begins an exercise, or grades it if it is begun. */
+export function continueCommand(found: FoundExercise, workspace: Workspace | null): string {
+  return workspace?.fileOf(found) ? exerciseCommand(found) : exerciseCommand(found, beginning(found));
+}
+
 export function startExercise(output: Output, found: FoundExercise, workspace: Workspace): void {
   const { exercise } = found;
   const before = workspace.fileOf(found);
@@ -30,6 +35,7 @@ export function startExercise(output: Output, found: FoundExercise, workspace: W
     );
   output.line();
   output.line(`Read:   ${toCaller(handoutOf(found))}`);
+  if (exercise.puzzles) output.line(`Play:   ${exerciseCommand(found, '--play')}`);
   output.line(`Write:  ${toCaller(path)}`);
   output.line(`Check:  ${exerciseCommand(found)}`);
 }

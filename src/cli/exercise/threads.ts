@@ -1,5 +1,6 @@
 /** `exercise ID --threads`: runs a node program that has passed on real threads, and prints what was measured. */
 import { realpathSync } from 'node:fs';
+import { LOAD_WINDOW_MS } from '../../course/busy-machine.ts';
 import type { OnThreads, ThreadResult } from '../../course/exercise.ts';
 import { faultIn } from '../../course/fault-in.ts';
 import type { FoundExercise } from '../../course/find.ts';
@@ -11,9 +12,6 @@ import { loadWarning } from '../../machine/warnings.ts';
 import { NodeFailed } from '../../net/workers/network.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
-
-/** A single sample needs more ticks than one of several. */
-const LOAD_WINDOW_MS = 200;
 
 /** @throws UsageError if the exercise declares no run on threads. */
 export function threadsOf({ exercise }: FoundExercise): OnThreads {

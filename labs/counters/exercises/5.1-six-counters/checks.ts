@@ -17,6 +17,8 @@ export type Which = 0 | 1;
 /** How often another thread gets in the way of one addition. */
 const CONFLICTS = 1000;
 
+const OVERFLOW = 'The sum overflows 32 bits and must wrap around, as in WebAssembly: write (a + b) | 0.';
+
 const refuse = (sentence: string) => (): never => {
   throw new Error(sentence);
 };
@@ -62,8 +64,9 @@ export function wrongCount(spec: CounterSpec, which: Which, { size, random }: Ge
     story.push(`thread ${self} added ${amount}`);
     sum = (sum + amount) | 0;
     const found = countOf(spec, words);
-    if (found !== sum)
-      return `Of ${counted(size, 'thread')}, ${listed(story)}. The count must be ${sum}, but it is ${found}.`;
+    if (found === sum) continue;
+    const cause = Number.isInteger(found) && (found | 0) === sum ? ` ${OVERFLOW}` : '';
+    return `Of ${counted(size, 'thread')}, ${listed(story)}. The count must be ${sum}, but it is ${found}.${cause}`;
   }
 }
 

@@ -115,6 +115,12 @@ export default defineExercise<CounterSpec>({
       says: 'but it is 0',
     },
     {
+      name: 'does not wrap the sum',
+      replace: [['sum = (sum + words[cellOf(i)]) | 0;', 'sum += words[cellOf(i)];']],
+      stage: 'cells, one thread',
+      says: 'overflows 32 bits',
+    },
+    {
       name: 'reads past the last cell',
       replace: [['i < words[THREADS]; i++)', 'i <= words[THREADS]; i = (i + 1) | 0)']],
       stage: 'cells, one thread',

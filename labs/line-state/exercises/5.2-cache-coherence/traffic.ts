@@ -39,11 +39,11 @@ export function lockTraffic(cache: Program, cores: number, poll: 'swap' | 'load'
   return network.counts.messages / releases;
 }
 
-/** By the names that the lab uses: the scenario's number, and the accesses of this core and the other that lead there. */
+/** The state's number in the scenario, and the accesses of this core and the other that lead there. */
 const STATES = [
-  { name: 'own', state: 0, mine: 'store', theirs: null },
-  { name: 'shared', state: 1, mine: 'load', theirs: 'load' },
-  { name: 'modified', state: 3, mine: null, theirs: 'store' },
+  { name: 'modified in this cache', state: 0, mine: 'store', theirs: null },
+  { name: 'shared by both caches', state: 1, mine: 'load', theirs: 'load' },
+  { name: 'modified in the other cache', state: 3, mine: null, theirs: 'store' },
 ] as const;
 
 function messagesOf(cache: Program, { mine, theirs }: (typeof STATES)[number], type: 'load' | 'add'): number {
@@ -61,6 +61,7 @@ function messagesOf(cache: Program, { mine, theirs }: (typeof STATES)[number], t
 export const ON_THIS_MACHINE: Table<Program> = {
   title: 'What does one access cost? Your protocol, and a brief run of the scenario of lab:line-state in JavaScript',
   head: ['access, state of the line', 'your messages', 'ns on this machine'],
+  isTimed: true,
   async rows({ program }) {
     const rows: string[][] = [];
     for (const type of ['load', 'add'] as const)

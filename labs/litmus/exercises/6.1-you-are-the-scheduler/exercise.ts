@@ -35,7 +35,7 @@ export default defineExercise({
       name: 'stops too early',
       replace: [["'0 111 0'", "'0 111'"]],
       stage: 'Ring',
-      says: 'Nothing is broken yet',
+      says: 'Keep running thread 0',
     },
     {
       name: 'lets the threads run one after the other',

@@ -17,6 +17,9 @@ const TESTS = [
 ];
 const OUTCOMES = ['0,0', '0,1', '1,0', '1,1'];
 
+/** An x86 CPU implements TSO, which leaves only the compiler. */
+const REORDERED = process.arch === 'x64' ? 'reordered by V8' : 'V8 or CPU reordered';
+
 const outcomeOf = ({ values }: Result): string => values.flat().join();
 
 export const ON_THIS_MACHINE: Table<Program> = {
@@ -37,7 +40,7 @@ export const ON_THIS_MACHINE: Table<Program> = {
           `${name}: ${outcome}`,
           interleaved.includes(outcome) ? 'yes' : 'no',
           buffered.has(outcome) ? 'yes' : 'no',
-          `${times?.toLocaleString('en') ?? 'needs two cores'}${isBeyondTso ? ' (not TSO)' : ''}`,
+          `${times?.toLocaleString('en') ?? 'needs two cores'}${isBeyondTso ? ` (${REORDERED})` : ''}`,
         ]);
       }
     }

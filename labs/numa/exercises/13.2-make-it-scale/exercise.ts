@@ -4,7 +4,7 @@ import { checkLocality, checkSharing, checkUnits, LOCALITY_BUDGET, UNITS_BUDGET 
 import { MISTAKES } from './mistakes.ts';
 import { type Program, planOf, type Step } from './plans.ts';
 import type { Plan } from './program.ts';
-import { itemsPerMicrosecond, MEASURED, SIMULATED } from './results.ts';
+import { itemsPerMicrosecond, MEASURED, PLACEMENTS, SIMULATED } from './results.ts';
 import type { Machine } from './solution.ts';
 
 interface PlanStage {
@@ -126,5 +126,5 @@ export default defineExercise<Program>({
       { label: 'only your layout', measure: ({ program }, threads) => itemsPerMicrosecond(program, threads, 'layout') },
     ],
   },
-  tables: [SIMULATED, MEASURED],
+  tables: [SIMULATED, MEASURED, PLACEMENTS],
 });

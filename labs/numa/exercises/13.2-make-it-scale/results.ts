@@ -7,7 +7,7 @@ import { type Case, usualCase } from './cases.ts';
 import { hostOf } from './host.ts';
 import { measure } from './measure.ts';
 import { type Program, planOf, STEPS, type Step } from './plans.ts';
-import type { Plan } from './program.ts';
+import { type Plan, wordsOf } from './program.ts';
 import { simulate } from './simulation.ts';
 
 const SIMULATED_ITEMS = 10_000;
@@ -43,9 +43,26 @@ export const SIMULATED: Table<Program> = {
   },
 };
 
+export const PLACEMENTS: Table<Program> = {
+  title: 'When does placement matter? Simulated ms, with your layout and work units',
+  head: ['work per item', 'your placement', 'slow placement', 'all memory remote'],
+  rows({ program }) {
+    const usual = usualCase(16, SIMULATED_ITEMS);
+    const own = validPlan(program, usual, 'placement');
+    const length = Math.ceil(wordsOf(own) / usual.machine.pageWords);
+    const pages = Array.from({ length }, (_, page) => 1 - (own.placement.pages[page] ?? 0));
+    const plans = [own, validPlan(program, usual, 'work units'), { ...own, placement: { ...own.placement, pages } }];
+    return (['compute-bound', 'memory-bound'] as const).map((work) => {
+      const [ownMs, ...others] = plans.map((plan) => Math.max(...simulate(plan, usual.machine, work).endsNs) / 1e6);
+      return [work, significant(ownMs), ...others.map((ms) => `${significant(ms)} (${(ms / ownMs).toFixed(2)}x)`)];
+    });
+  },
+};
+
 export const MEASURED: Table<Program> = {
   title: 'And on this machine? Measured: 320,000 items, the median and the range of 5 trials',
   head: ['program', 'ms', 'threads', 'pages'],
+  isTimed: true,
   async rows({ program }) {
     const host = hostOf(readTopology());
     if (!host) return [['all', 'not measured', 'needs two cores', '']];

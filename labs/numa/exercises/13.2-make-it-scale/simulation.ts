@@ -31,7 +31,10 @@ export interface Simulation {
   readonly endsNs: readonly number[];
 }
 
-export function simulate(plan: Plan, machine: Machine): Simulation {
+/** `memory-bound`: instead of hashing, each item fetches an uncached record from the node of its input word. */
+export type Work = 'compute-bound' | 'memory-bound';
+
+export function simulate(plan: Plan, machine: Machine, work: Work = 'compute-bound'): Simulation {
   const { job, unitSize, placement } = plan;
   const words = new Int32Array(wordsOf(plan));
   initialize(words, plan);
@@ -45,8 +48,9 @@ export function simulate(plan: Plan, machine: Machine): Simulation {
     let [thread] = running;
     for (const other of running) if (other.nowNs < thread.nowNs) thread = other;
     if (thread.item < thread.end) {
+      const input = plan.layout.input[job.teamOf[thread.index]] + thread.item;
       const rounds = processItem(thread, plan, thread.index, thread.item++);
-      thread.nowNs += rounds * ROUND_NS;
+      thread.nowNs += work === 'memory-bound' ? MEMORY_NS[thread.isRemote(input) ? 'far' : 'near'] : rounds * ROUND_NS;
       continue;
     }
     claims++;
@@ -98,9 +102,14 @@ class Thread implements Memory {
     return before;
   }
 
+  isRemote(word: number): boolean {
+    const { machine, plan } = this.#shared;
+    return (plan.placement.pages[Math.floor(word / machine.pageWords)] ?? 0) !== this.#cpu.node;
+  }
+
   /** MESI, in which memory supplies unmodified lines. Caches never run out of room. */
   #access(word: number, isWrite: boolean): void {
-    const { machine, plan, lines } = this.#shared;
+    const { machine, lines } = this.#shared;
     const { core, node } = this.#cpu;
     const number = Math.floor(word / machine.lineWords);
     let line = lines.get(number);
@@ -120,7 +129,7 @@ class Thread implements Memory {
       if (isWrite) copies.clear();
     } else if (hasCopy) this.nowNs += HIT_NS;
     else {
-      const isFar = (plan.placement.pages[Math.floor(word / machine.pageWords)] ?? 0) !== node;
+      const isFar = this.isRemote(word);
       this.nowNs += MEMORY_NS[isFar ? 'far' : 'near'];
       line.crossings += Number(isFar);
     }
