@@ -1,4 +1,6 @@
+import { realpathSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 import type { Worker } from 'node:worker_threads';
 
 const WATCHED_MS = 200;
@@ -13,8 +15,9 @@ interface Profile {
 }
 
 /** The line of a file at which a thread spends its time. `null`: none, or it cannot be watched. */
-export async function busyLine(worker: Worker, url: string): Promise<number | null> {
+export async function busyLine(worker: Worker, path: string): Promise<number | null> {
   const watched = async (): Promise<number | null> => {
+    const url = pathToFileURL(realpathSync(path)).href; // as Node.js names modules
     const profile = await worker.startCpuProfile();
     await sleep(WATCHED_MS);
     const { nodes } = JSON.parse(await profile.stop()) as Profile;

@@ -1,5 +1,4 @@
 /** Judges a learner's file in a thread with limits: it may loop forever, or take all memory. */
-import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { moduleUrl } from '../io/paths.mjs';
 import { permissionFlags } from '../io/permissions.ts';
@@ -110,7 +109,7 @@ export async function judge(
     if (grading && process.memoryUsage.rss() > memoryMb * 2 ** 20) outOfMemory();
     else if (used > seconds) {
       clearInterval(watch);
-      const line = await busyLine(worker, pathToFileURL(path).href);
+      const line = await busyLine(worker, path);
       giveUp(line === null ? 'unknown' : 'fail', line, `this is still running after ${seconds} s of CPU time.`);
     } else if (passed > seconds * (used < IDLE_SHARE * passed ? 1 : MAX_SLOWDOWN)) {
       const had = `in ${Math.round(passed)} s it got only ${used.toFixed(1)} s of CPU time`;

@@ -1,5 +1,4 @@
 /** Tries the seeds of one protocol in a thread with limits, because its program may loop forever or take all memory. */
-import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { busyLine } from '../course/busy-line.ts';
 import { FaultyFile } from '../course/fault-in.ts';
@@ -102,7 +101,7 @@ export async function search(
     const limit = maxSeconds * (result.failure ? SHRINKING_FACTOR : 1);
     if (process.cpuUsage(since.cpu).user / 1e6 > limit) {
       since = null;
-      const line = await busyLine(worker, pathToFileURL(path).href);
+      const line = await busyLine(worker, path);
       const advice = 'If that is not an endless loop, raise --timeout.';
       const sentence = about(line, `this is still running after ${limit} s of CPU time. ${advice}`);
       if (since === null) giveUp(line !== null, sentence);

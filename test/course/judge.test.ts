@@ -2,7 +2,6 @@
 
 import { once } from 'node:events';
 import { join, sep } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
 import { busyLine } from '../../src/course/busy-line.ts';
@@ -143,9 +142,9 @@ const hang = () =>
   /^(a+)+$/.test('a'.repeat(60) + 'b');
 parentPort.postMessage('busy');
 hang();`;
-  const url = pathToFileURL(join(temporaryFolder({ 'busy.mjs': text }), 'busy.mjs'));
-  const worker = new Worker(url);
+  const path = join(temporaryFolder({ 'busy.mjs': text }), 'busy.mjs');
+  const worker = new Worker(path);
   await once(worker, 'message');
-  expect(await busyLine(worker, url.href)).toBe(3);
+  expect(await busyLine(worker, path)).toBe(3);
   await worker.terminate();
 });
