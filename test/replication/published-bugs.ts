@@ -5,7 +5,7 @@ export interface PublishedBug {
   readonly protocol: string;
   readonly name: string;
   readonly source: string;
-  /** The first seed that fails. `null`: the default seeds miss it. After a change of the mix, search for it again. */
+  /** A seed that fails. `null`: the default seeds miss it. After a change of the mix, search for it again. */
   readonly seed: number | null;
   readonly replace: readonly Replacement[];
 }
@@ -82,13 +82,13 @@ export const TUNED: readonly PublishedBug[] = [
   },
 ];
 
-/** Written after the tuning. docs/guide/replication.md reports how many are found. */
+/** Written after the tuning. docs/reference/replication.md reports how many are found. */
 export const HELD_OUT: readonly PublishedBug[] = [
   {
     protocol: 'raft',
     name: 'keeps-truncated-configuration',
     source: 'github.com/camunda/camunda/issues/57393',
-    seed: 139,
+    seed: 215,
     replace: [
       [
         '=> disk.log[state.configurationIndex].members!;',
@@ -101,7 +101,7 @@ export const HELD_OUT: readonly PublishedBug[] = [
     protocol: 'raft',
     name: 'restarts-with-committed-configuration',
     source: 'github.com/camunda/camunda/issues/57389',
-    seed: 340,
+    seed: 520,
     replace: [
       ['node.disk.log.findLastIndex(({ members }) => members),', 'node.disk.committed ?? 0,'],
       [
@@ -133,7 +133,7 @@ export const HELD_OUT: readonly PublishedBug[] = [
     protocol: 'raft',
     name: 'ignores-term-of-reply',
     source: 'github.com/redpanda-data/redpanda/pull/31547',
-    seed: 134,
+    seed: null,
     replace: [
       [
         '    if (message.term > disk.term) stepDown',
