@@ -1,4 +1,4 @@
-/** `crosscore/exercise`: all that the author of an exercise imports. docs/guide/writing-exercises.md is the guide. */
+/** `crosscore/exercise`: all that the author of an exercise imports. docs/reference/writing-exercises.md is the guide. */
 export type { Failure, Returned } from './check/explore/exploration.ts';
 export type { Model } from './check/linearizable/model.ts';
 export { always } from './check/linearizable/models/always.ts';

@@ -41,7 +41,7 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated(), specs) }),
     withBlocks('README.md', { headlines: renderHeadlines(gallery) }),
     withBlocks('docs/choosing.md', { labs: renderLabs(labs.values()) }),
-    withBlocks('docs/guide/replication.md', protocolBlocks(await findProtocols())),
+    withBlocks('docs/reference/replication.md', protocolBlocks(await findProtocols())),
     withBlocks('docs/reference/cli.md', await cliBlocks(COMMANDS)),
     withBlocks('docs/reference/api.md', apiBlocks(await readDeclarations())),
     ...jsonSchemas().map(([name, text]) => whole(`docs/reference/schemas/${name}`, text)),

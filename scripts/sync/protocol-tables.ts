@@ -1,4 +1,4 @@
-/** The generated blocks of docs/guide/replication.md. */
+/** The generated blocks of docs/reference/replication.md. */
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import type { FoundProtocol } from '../../src/replication/find.ts';
 

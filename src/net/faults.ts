@@ -5,7 +5,7 @@
  * Links: a fault acts when a message is sent; those on their way still arrive. Traffic with clients is not affected.
  *
  * Nodes: a node is down while any of its crashes lasts, and paused while any of its pauses lasts. In either case it takes
- * no step, not even `init`. docs/guide/nodes.md lists the combinations.
+ * no step, not even `init`. docs/reference/nodes.md lists the combinations.
  */
 import type { Random } from '../stats/random.ts';
 import { nodeNamed, type Topology } from './topologies.ts';

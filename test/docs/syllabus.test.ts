@@ -8,6 +8,8 @@ import { withSlashes } from '../on-this-system.ts';
 
 const labs = join(PROJECT, 'labs');
 const syllabus = readFileSync(join(labs, 'README.md'), 'utf8');
+const forTeachers = readFileSync(join(labs, 'teachers.md'), 'utf8');
+const sectionOf = (heading: string) => (syllabus + forTeachers).split(`# ${heading}\n`)[1].split('\n#')[0];
 
 test('the syllabus has every lab and every exercise', () => {
   const handouts = globSync(['*/README.md', '*/exercises/*/README.md'], { cwd: labs }).map(withSlashes);
@@ -34,7 +36,7 @@ const idsOf = (some: typeof exercises) => some.map(({ id }) => id).sort();
 
 /** The exercises that the given columns of a section's table link to. */
 function idsIn(heading: string, ...columns: number[]) {
-  const section = syllabus.split(`# ${heading}\n`)[1].split('\n#')[0];
+  const section = sectionOf(heading);
   const rows = section.split('\n').filter((line) => /^\| \d/.test(line));
   const cells = rows.flatMap((row) => columns.map((column) => row.split('|')[column]));
   return [...cells.join().matchAll(/\[(\d+\.\d+)\]/g)].map(([, id]) => id).sort();
@@ -50,9 +52,7 @@ test('the syllabus agrees with the list on the core path and on the hours', () =
 
 test('the core path pairs each exercise in the machine with one on the network, and a term follows its order', () => {
   const idsOfRows = (heading: string) =>
-    syllabus
-      .split(`# ${heading}\n`)[1]
-      .split('\n#')[0]
+    sectionOf(heading)
       .split('\n')
       .filter((line) => /^\| \d/.test(line))
       .map((row) => [...row.matchAll(/\[(\d+\.\d+)\]/g)].map(([, id]) => id));
@@ -79,7 +79,7 @@ test.each(
 });
 
 test.each(['Two hours', 'One day', 'A term'])('the plan "%s" includes pinning', (heading) => {
-  expect(syllabus.split(`# ${heading}\n`)[1].split('\n#')[0]).toMatch(/^\|.*pinning/m);
+  expect(sectionOf(heading)).toMatch(/^\|.*pinning/m);
 });
 
 test('the class plans require only the core path, and a term has all of it', () => {
@@ -92,16 +92,16 @@ test('the syllabus names the exercises that run on threads', () => {
   expect(listed.split(/, | and /).sort()).toEqual(idsOf(exercises.filter(({ hasThreads }) => hasThreads)));
 });
 
-test('the answers have a row for every exercise, with its minutes', () => {
-  for (const [id, stated] of minutes) expect(syllabus).toContain(`\n| [${id}] | ${stated} | `);
+test('the common mistakes have a row for every exercise, with its minutes', () => {
+  for (const [id, stated] of minutes) expect(forTeachers).toContain(`\n| [${id}] | ${stated} | `);
 });
 
 test('class plans give each exercise at least its minutes', () => {
-  const hours = [...syllabus.matchAll(/^\| (\d+)–(\d+) \| \[([\d.]+)\]/gm)].map(([, from, to, id]) => ({
+  const hours = [...forTeachers.matchAll(/^\| (\d+)–(\d+) \| \[([\d.]+)\]/gm)].map(([, from, to, id]) => ({
     id,
     given: Number(to) - Number(from),
   }));
-  const starts = [...syllabus.matchAll(/^\| (\d+):(\d+) \| (?:\[([\d.]+)\])?/gm)];
+  const starts = [...forTeachers.matchAll(/^\| (\d+):(\d+) \| (?:\[([\d.]+)\])?/gm)];
   const day = starts.slice(0, -1).map(([, hour, minute, id], i) => ({
     id,
     given: (Number(starts[i + 1][1]) - Number(hour)) * 60 + Number(starts[i + 1][2]) - Number(minute),
@@ -119,6 +119,8 @@ test('the table of topics has every section of the notes, and every short link h
   );
   expect(sections.length).toBeGreaterThan(15);
   expect(sections.filter((link) => !syllabus.includes(link))).toEqual([]);
-  const short = [...syllabus.matchAll(/\[([\w.-]+)\](?![(:])/g)].map(([, label]) => label);
-  expect(short.filter((label) => !syllabus.includes(`\n[${label}]: `))).toEqual([]);
+  for (const page of [syllabus, forTeachers]) {
+    const short = [...page.matchAll(/\[([\w.-]+)\](?![(:])/g)].map(([, label]) => label);
+    expect(short.filter((label) => !page.includes(`\n[${label}]: `))).toEqual([]);
+  }
 });

@@ -1,4 +1,4 @@
-/** The example of docs/guide/writing-exercises.md, as a teacher uses it: in a folder outside the checkout. */
+/** The example of docs/reference/writing-exercises.md, as a teacher uses it: in a folder outside the checkout. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +10,7 @@ import selfcheckIn from '../../src/course/selfcheck-worker.ts';
 import { Workspace } from '../../src/course/workspace.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
 
-const guide = readFileSync(join(PROJECT, 'docs/guide/writing-exercises.md'), 'utf8');
+const guide = readFileSync(join(PROJECT, 'docs/reference/writing-exercises.md'), 'utf8');
 const [solution, exercise] = [...guide.matchAll(/^```ts\n([\s\S]*?)^```/gm)].map(([, code]) => code);
 const root = mkdtempSync(join(tmpdir(), 'crosscore-teacher-'));
 afterAll(() => rmSync(root, { recursive: true }));

@@ -56,14 +56,12 @@ export function recordCopiedAlgorithm(checkout: string, release: string): void {
 /** A teacher's exercise and a replication protocol: the examples of the guides. */
 export function recordGuideExamples(checkout: string, release: string): void {
   const examplesOf = (guide: string): string[] =>
-    [...readFileSync(join(checkout, 'docs/guide', guide), 'utf8').matchAll(/^```ts\n(.*?)^```/gms)].map(
-      ([, code]) => code,
-    );
-  const [solution, grader] = examplesOf('writing-exercises.md');
+    [...readFileSync(join(checkout, 'docs', guide), 'utf8').matchAll(/^```ts\n(.*?)^```/gms)].map(([, code]) => code);
+  const [solution, grader] = examplesOf('reference/writing-exercises.md');
   mkdirSync(join(release, 'own-exercise'));
   writeFileSync(join(release, 'own-exercise/solution.ts.txt'), solution);
   writeFileSync(join(release, 'own-exercise/exercise.ts.txt'), grader);
-  writeFileSync(join(release, 'protocol.ts.txt'), examplesOf('replication.md')[0]);
+  writeFileSync(join(release, 'protocol.ts.txt'), examplesOf('guide/replication.md')[0]);
 }
 
 export function recordResults(checkout: string, release: string): void {
