@@ -15,11 +15,11 @@ import {
 } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { isObject } from '../../src/lab/subject-predicates.ts';
+import { isObject, named } from '../../src/lab/subject-predicates.ts';
 import { growthOf, oversubscriptionOf } from './growth.ts';
 
 /** Spins, all threads on one counter. */
-const isCentral = (barrier: BarrierSpec) => barrier.path === 'linear' && barrier.waiting === 'spin';
+const isCentral = named('central');
 const spins = (barrier: BarrierSpec) => barrier.waiting === 'spin';
 const parks = (barrier: BarrierSpec) => !spins(barrier) && !isObject(barrier);
 const isDissemination = (barrier: BarrierSpec) => barrier.family === 'dissemination';

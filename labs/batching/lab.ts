@@ -1,9 +1,9 @@
-import type { AnySubject, BarrierSpec, Params, RecordRingSpec } from '../../src/contract.ts';
+import type { AnySubject, Params, RecordRingSpec } from '../../src/contract.ts';
 import type { Comparison } from '../../src/lab/conclude/claims.ts';
 import { ownCores } from '../../src/lab/plan/distance-sites.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isCachedPair, isPlainTicket } from '../../src/lab/subject-predicates.ts';
+import { isCachedPair, isPlainTicket, named } from '../../src/lab/subject-predicates.ts';
 import { statedValue } from '../../src/results/text/figure-text.ts';
 import { kneeText } from '../../src/results/values/batch-costs.ts';
 import {
@@ -18,7 +18,7 @@ import {
   workPerStep,
 } from './knees.ts';
 
-const isCentral = (barrier: BarrierSpec) => barrier.path === 'linear' && barrier.waiting === 'spin';
+const isCentral = named('central');
 const isOneToOne = (ring: RecordRingSpec) => ring.producers === 1;
 
 /** Dependent multiplications, 10 to 20 ns: short, so that all knees lie within the sweep. */

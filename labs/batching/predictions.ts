@@ -1,5 +1,6 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import type { Predictions } from '../../src/lab/conclude/predictions.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import { workPerStep } from './knees.ts';
 
 const single = (section: string): Rows => ({ section, params: { batch: 1 }, backend: 'js' });

@@ -8,7 +8,7 @@ import { objectsOf } from '../../src/lab/objects.ts';
 import { atThreads, curveFor, MAX_THREADS, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject, isSharedAdd } from '../../src/lab/subject-predicates.ts';
+import { isObject, isSharedAdd, named } from '../../src/lab/subject-predicates.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { figureClause, figureValue, intervalText } from '../../src/results/text/figure-text.ts';
 import { backendName } from '../../src/results/text/series-style.ts';
@@ -19,8 +19,7 @@ import { LOST_SHARE } from './lost-share.ts';
 const isExact = (counter: CounterSpec) => counter.updates === 'exact' && counter.control === undefined;
 const isAlgorithm = (counter: CounterSpec) => isExact(counter) && !isObject(counter);
 const isOneWord = (counter: CounterSpec) => isAlgorithm(counter) && counter.cells === 'one';
-const isRetry = (backsOff: boolean) => (counter: CounterSpec) =>
-  isOneWord(counter) && counter.family === 'compare-and-swap' && (counter.tunables !== undefined) === backsOff;
+const isRetry = (backsOff: boolean) => named(backsOff ? 'cas-backoff' : 'cas-loop');
 const isSharded = (counter: CounterSpec) => isAlgorithm(counter) && counter.cells !== 'one';
 /** Waits for one result after another, as the control does; plain additions keep a core busier than two threads of it can share. */
 const isAtomicSharded = (counter: CounterSpec) => isAlgorithm(counter) && counter.cells === 'several';
@@ -32,9 +31,9 @@ const isLossy = (counter: CounterSpec) => counter.updates === 'lossy';
 /** The curves of the others have only their ends in a default run. */
 const isTextbook = (counter: CounterSpec) => isSharedAdd(counter) || isAtomicSharded(counter) || isYardstick(counter);
 
-const isObjectWithOneWord = (counter: CounterSpec) => isObject(counter) && counter.cells === 'one';
+const isObjectWithOneWord = named('counter(fetch-add)');
 /** `counter()` without options. */
-const isDefaultObject = (counter: CounterSpec) => isObject(counter) && counter.cells === 'per-thread';
+const isDefaultObject = named('counter()');
 /** The fixed baseline: one word and an atomic add. A simulated machine cannot run `counter()`. */
 const ATOMIC_ADD = [isObjectWithOneWord, isSharedAdd];
 

@@ -1,6 +1,7 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { eachOf, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { eachOf, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import { LOST_SHARE } from './lost-share.ts';
 
 const two = (section: string, name: string): Rows => ({ section, subjects: named(name), threads: 2, backend: 'wasm' });

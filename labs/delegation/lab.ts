@@ -15,12 +15,12 @@ import {
 } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 
 /** To be used. */
 const isOwn = (subject: DelegationSpec) => subject.control === undefined;
 /** What a program takes when it has no reason for another: the caller runs its section itself, under a lock that spins, then parks. */
-const isMutex = (subject: DelegationSpec) =>
-  isOwn(subject) && subject.runs === 'caller' && subject.waiting === 'spin-then-park';
+const isMutex = named('inside-futex');
 
 const locks = (subject: DelegationSpec) => isOwn(subject) && subject.runs === 'caller';
 const spinsInLock = (subject: DelegationSpec) => locks(subject) && subject.waiting === 'spin';

@@ -1,6 +1,7 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { eachOf, type Measured, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { eachOf, type Measured, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 
 const inside = (insideNs: number): Omit<Rows, 'subjects'> => ({ section: 'section-length', params: { insideNs } });
 const serverOverLock = (insideNs: number): Measured => ({

@@ -1,6 +1,7 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { eachOf, type Measured, named, nextOver, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { eachOf, type Measured, nextOver, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import { LAN } from '../../src/results/values/network-latencies.ts';
 
 const SECOND_NS = 1e9;

@@ -1,6 +1,7 @@
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { eachOf, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { eachOf, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { distances, lacksDistances } from './pairs.ts';
 

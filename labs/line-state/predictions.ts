@@ -1,6 +1,7 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { type Measured, named, type Prediction, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import type { Measured, Prediction, Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import { numberOf, type State } from './states.ts';
 
 const inState = (section: string, operation: string, state: State): Rows => ({

@@ -17,7 +17,7 @@ import {
 } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject, isPlainQueue, isPlainTicket, isSharedLock } from '../../src/lab/subject-predicates.ts';
+import { isObject, isPlainQueue, isPlainTicket, isSharedLock, named } from '../../src/lab/subject-predicates.ts';
 import { isTooShortForFairness, MIN_OPERATIONS_PER_THREAD } from '../../src/results/values/thread-shares.ts';
 import {
   isAlgorithm,
@@ -56,9 +56,7 @@ const FEW_INSIDE_NS = [0, 20_000];
 /** Queue locks are made for this many threads or more. */
 const MANY_THREADS = 8;
 
-/** MCS: a spinning queue of linked nodes that has a tryLock. */
-const isLinkedQueue = (lock: LockSpec) =>
-  isPlainQueue(lock) && lock.tryLock !== undefined && lock.legend?.pointers !== undefined;
+const isLinkedQueue = named('mcs');
 /** One of each way to wait. */
 const isTextbook = (lock: LockSpec) => isFutex(lock) || isPlainTicket(lock) || isLinkedQueue(lock);
 const isNumaAware = (lock: LockSpec) => lock.setNode !== undefined;

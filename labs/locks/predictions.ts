@@ -1,6 +1,7 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import type { Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST, FAIRNESS } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 
 const contended = (...names: string[]): Rows => ({ section: 'contended', subjects: named(...names), threads: 2 });
 const crowded = (...names: string[]): Rows => ({ section: 'crowded', subjects: named(...names) });

@@ -1,6 +1,7 @@
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import type { Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { lacksNodes, locksOn, remoteOverLocal } from './nodes.ts';
 

@@ -6,20 +6,13 @@ import { siteName } from '../../src/lab/plan/spots.ts';
 import { ascending, curveEnd, mostOversubscribed, overAllCpus } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, Site, SweepContext } from '../../src/lab/spec.ts';
-import { isCachedPair, isPlainTicket, isSharedLock } from '../../src/lab/subject-predicates.ts';
+import { isCachedPair, isPlainTicket, named } from '../../src/lab/subject-predicates.ts';
 import { between, moves } from './gains.ts';
 import { farthest, lacksPlacements, rowsAt } from './places.ts';
 import { canCompare, crowdSites, groupSites, isApart, pairSites } from './sites.ts';
 import { ANSWERS, byPlacement } from './takeaways.ts';
 
-/** Spins up to a fixed limit, then parks, and keeps no queue. An adaptive lock tunes the most that it may learn. */
-const isMutex = (lock: LockSpec) =>
-  isSharedLock(lock) &&
-  lock.waiting === 'spin-then-park' &&
-  lock.fairness === 'none' &&
-  lock.detects === 'free-unlock' &&
-  lock.tunables?.spins !== undefined &&
-  lock.tunables.spins.default < lock.tunables.spins.max;
+const isMutex = named('futex');
 const isOneOfTwo = (lock: LockSpec) => isPlainTicket(lock) || isMutex(lock);
 
 /** Losing one of two CPUs explains a loss of speed down to this. */

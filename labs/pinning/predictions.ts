@@ -1,7 +1,8 @@
 import type { AnySubject } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { type Measured, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import type { Measured, Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST, type Quantity, SPEED } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { farthest, lacksPlacements as lacks, pairsAt } from './places.ts';
 

@@ -1,4 +1,4 @@
-import type { AnySubject, CounterSpec, DelegationSpec, Params } from '../../src/contract.ts';
+import type { AnySubject, DelegationSpec, Params } from '../../src/contract.ts';
 import { ADD } from '../../src/delegation/_object.ts';
 import { counted } from '../../src/io/counted.ts';
 import { significant } from '../../src/io/quantity.ts';
@@ -8,6 +8,7 @@ import { COST, type Quantity } from '../../src/lab/conclude/quantities.ts';
 import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, MeasuredFrom } from '../../src/lab/spec.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import abd from '../../src/replication/protocols/abd.ts';
 import raft from '../../src/replication/protocols/raft.ts';
 import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
@@ -17,7 +18,7 @@ import { ON_THREADS, SHARES, type Share } from './on-threads.ts';
 import { isProtocol, PROTOCOLS } from './protocols.ts';
 import { FAULTS, SIMULATED } from './simulated.ts';
 
-const isCas = ({ family, tunables }: CounterSpec) => family === 'compare-and-swap' && tunables === undefined;
+const isCas = named('cas-loop');
 const isMutex = ({ runs, waiting }: DelegationSpec) => runs === 'caller' && waiting === 'spin-then-park';
 const isOwner = ({ runs }: DelegationSpec) => runs === 'server';
 

@@ -1,6 +1,7 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { eachOf, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { eachOf, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST, medianOf } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 
 /** The points are orders of magnitude apart. */
 const within = 3;

@@ -1,7 +1,8 @@
 import type { RingSpec } from '../../src/contract.ts';
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { eachOf, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { eachOf, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import { USUAL_PAUSES } from './sentences.ts';
 import { isRaw, takesLock } from './subjects.ts';
 

@@ -5,7 +5,7 @@ import { COST } from '../../src/lab/conclude/quantities.ts';
 import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { MeasuredFrom, SectionSpec } from '../../src/lab/spec.ts';
-import { isCachedPair, isObject } from '../../src/lab/subject-predicates.ts';
+import { isCachedPair, isObject, named } from '../../src/lab/subject-predicates.ts';
 import { isSimulated } from '../../src/results/caveats/model-error.ts';
 import {
   ADAPTIVE_NOT_MODELLED,
@@ -30,7 +30,7 @@ import {
 } from './subjects.ts';
 
 /** The cached ring with both indices on one line. */
-const isPacked = (ring: RingSpec): boolean => ring.control !== undefined && ring.indexLines === 'shared';
+const isPacked = named('spsc-cached-packed');
 const isRawAtOnce = (ring: RingSpec): boolean => isRawPair(ring) && !withholds(ring);
 const isRawWithholding = (ring: RingSpec): boolean => isRawPair(ring) && withholds(ring);
 

@@ -1,6 +1,6 @@
-/** The rings of this lab, by what their descriptors say. A raw ring is an algorithm's own functions, without `ring()`. */
+/** The rings of this lab. A raw ring is an algorithm's own functions, without `ring()`. */
 import type { Params, RingSpec } from '../../src/contract.ts';
-import { isObject } from '../../src/lab/subject-predicates.ts';
+import { isObject, named } from '../../src/lab/subject-predicates.ts';
 
 const oneToOne = (ring: RingSpec): boolean => ring.producers === 1 && ring.consumers === 1;
 export const isRaw = (ring: RingSpec): boolean => ring.peer === undefined && ring.control === undefined;
@@ -17,8 +17,7 @@ export const withholds = (ring: RingSpec): boolean => ring.publishes === 'severa
 export const isAdaptive = (ring: RingSpec): boolean => ring.atOnce !== undefined;
 
 /** `ring()` without options. */
-export const isPlainObject = (ring: RingSpec): boolean =>
-  isObjectPair(ring) && ring.otherSide === 'cached-index' && !withholds(ring);
+export const isPlainObject = named('ring()');
 
 /** `ring()` first: a simulated machine has only the raw one. */
 export const UNDER_MUTEX = [

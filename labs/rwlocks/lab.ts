@@ -20,7 +20,7 @@ import {
 } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject } from '../../src/lab/subject-predicates.ts';
+import { isObject, named } from '../../src/lab/subject-predicates.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
 import { listed } from '../../src/results/text/advice-text.ts';
 import { figureClause, figureValue } from '../../src/results/text/figure-text.ts';
@@ -41,17 +41,15 @@ const takesNoLock = (register: RegisterSpec) =>
   isWhole(register) && register.readersWrite !== 'shared-line' && register.writersWaitFor !== 'readers';
 const writes = (what: RegisterSpec['readersWrite']) => (register: RegisterSpec) =>
   isWhole(register) && register.readersWrite === what;
-/** The fixed baseline for a shared value: a mutex, which is the only lock here that can park. */
-const isUnderMutex = (register: RegisterSpec) =>
-  takesLock(register) && register.readersWrite === 'shared-line' && register.tunables !== undefined;
+/** The fixed baseline for a shared value. */
+const isUnderMutex = named('under-futex');
 const isSeqlock = (register: RegisterSpec) => register.readersMeetWriter === 'wait-and-retry';
 const counts = (what: RwLockSpec['readersWrite']) => (lock: RwLockSpec) => lock.readersWrite === what;
 const isFifo = (lock: RwLockSpec) => lock.prefers === 'arrival';
 /** The fixed baseline for a lock. A simulated machine cannot run `rwlock()`. */
 const RWLOCK = [isObject, isFifo];
 /** A reader-writer lock whose readers share a count, and a sequence number. */
-const isTextbook = (register: RegisterSpec) =>
-  isSeqlock(register) || (writes('shared-line')(register) && register.tunables === undefined);
+const isTextbook = named('seqlock', 'under-rw-ticket', 'under-rw-phase-fair');
 /** No shared value, read with plain loads: what copying the words costs at least, and how reads scale on these CPUs. */
 const isYardstick = (register: RegisterSpec) => register.values === 'none';
 

@@ -1,6 +1,7 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { type Measured, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import type { Measured, Predictions } from '../../src/lab/conclude/predictions.ts';
 import { shareOf } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 
 const overMutex = (name: string): Measured => ({
   rows: { section: 'shares', subjects: named(name), threads: 2, params: { readPercent: 99 } },

@@ -1,6 +1,7 @@
 import type { DispatchSpec } from '../../src/contract.ts';
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { type Measured, named, type Prediction, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import type { Measured, Prediction, Predictions } from '../../src/lab/conclude/predictions.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import { breakEvens, LENGTH_SECTIONS } from './break-even.ts';
 
 /** Two threads gain at most a factor of 2. */

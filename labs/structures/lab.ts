@@ -17,7 +17,7 @@ import {
 } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject } from '../../src/lab/subject-predicates.ts';
+import { isObject, named } from '../../src/lab/subject-predicates.ts';
 
 /** Items of the scenarios distinguish no more threads. */
 const MOST_THREADS = 16;
@@ -33,10 +33,8 @@ const isQueueObject = (ring: RingSpec) => isObject(ring) && isManyToMany(ring);
 /** All that the threads do is done under one lock. */
 const isLocked = (subject: StackSpec | DequeSpec | MapSpec) => isOwn(subject) && subject.family === 'locked';
 const isFree = (subject: StackSpec | DequeSpec | MapSpec) => isOwn(subject) && subject.family !== 'locked';
-/** All threads use the top; a thread that fails there retries at once, or backs off in the control. */
-const isTopOnly = (stack: StackSpec) => stack.meets === 'top' && stack.family !== 'locked';
-const backsOffOnly = (stack: StackSpec) => isTopOnly(stack) && stack.control !== undefined;
-const retriesAtOnce = (stack: StackSpec) => isTopOnly(stack) && stack.control === undefined;
+const backsOffOnly = named('treiber-backoff');
+const retriesAtOnce = named('treiber');
 const eliminates = (stack: StackSpec) => stack.meets === 'top-or-pairs';
 const isLockedQueue = (ring: RingSpec) => isQueue(ring) && ring.otherSide === 'lock';
 const isLockedObject = (ring: RingSpec) => isQueueObject(ring) && ring.otherSide === 'lock';

@@ -1,6 +1,7 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { eachOf, named, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { eachOf, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 
 const STACK: Rows = { section: 'stack', threads: 2 };
 const STACKS = ['stack-futex', 'treiber', 'elimination'];

@@ -1,6 +1,7 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { eachOf, named, nextOver, type Predictions } from '../../src/lab/conclude/predictions.ts';
+import { eachOf, nextOver, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import { lacksCpuTime, paysFrom } from './cpu-time.ts';
 
 const THREE = ['pause', 'park', 'message-event'];

@@ -89,7 +89,7 @@ export interface SectionSpec {
   readonly effort?: Effort;
   /** What the run lacks to answer the question: `2 NUMA nodes`. The section is then not measured. */
   lacks?(context: SweepContext): string | undefined;
-  /** Ask the descriptor, never the name. */
+  /** Baselines by name; classes of algorithms by descriptor, so that a new one is measured too. */
   subjects(subject: AnySubject): MeasuredFrom;
   /** Absent: in all runs. A subject that has one backend only is measured in it. */
   readonly backends?: Readonly<Partial<Record<Backend, MeasuredFrom>>>;

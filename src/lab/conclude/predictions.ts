@@ -1,9 +1,5 @@
-/**
- * What the numbered questions of a handout ask for: `labs/<name>/predictions.ts` default-exports it. An answer is a claim
- * about the same rows that the lab's own claims compare, so a run decides it in the same way.
- */
-import type { AnySubject } from '../../contract.ts';
 import type { Figure } from '../../results/format/schema.ts';
+import { named } from '../subject-predicates.ts';
 import type { Bound, Comparison, Simulable } from './claims.ts';
 import type { Findings, Rows } from './findings.ts';
 import { COST } from './quantities.ts';
@@ -52,11 +48,6 @@ export type Prediction = NumberAsked | RankingAsked | ChoiceAsked | TextAsked;
 
 /** By the numbers of the handout. */
 export type Predictions = Readonly<Record<number, readonly Prediction[]>>;
-
-/** Handouts name subjects, where claims describe them. */
-export function named(...names: readonly string[]): (subject: AnySubject) => boolean {
-  return ({ name }) => names.includes(name);
-}
 
 /** One row for each subject. */
 export function eachOf(names: readonly string[], rows: Omit<Rows, 'subjects'>): Record<string, Rows> {

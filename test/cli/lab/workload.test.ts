@@ -7,11 +7,11 @@ import { FLAGS, readRunRequest } from '../../../src/cli/lab/request.ts';
 import { printParameters } from '../../../src/cli/lab/workload.ts';
 import { readArguments } from '../../../src/cli/terminal/arguments.ts';
 import { concluded } from '../../../src/lab/conclude/concluded.ts';
-import { named } from '../../../src/lab/conclude/predictions.ts';
 import { planLab } from '../../../src/lab/measure/measure.ts';
 import type { PlannedCell } from '../../../src/lab/plan/plan.ts';
 import { sectionFor } from '../../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../../src/lab/spec.ts';
+import { named } from '../../../src/lab/subject-predicates.ts';
 import { renderPage } from '../../../src/report/page/page.ts';
 import { recordOf, subjects } from '../../labs/invented-runs.ts';
 

@@ -5,7 +5,8 @@ import { formOf } from '../../../src/course/predict/form.ts';
 import type { Mark } from '../../../src/course/predict/mark.ts';
 import { discover } from '../../../src/kernel/registry.ts';
 import { Findings } from '../../../src/lab/conclude/findings.ts';
-import { eachOf, named, type Prediction } from '../../../src/lab/conclude/predictions.ts';
+import { eachOf, type Prediction } from '../../../src/lab/conclude/predictions.ts';
+import { named } from '../../../src/lab/subject-predicates.ts';
 import { printed } from '../../on-this-system.ts';
 import { STORED } from './stored-result.ts';
 
