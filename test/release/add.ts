@@ -7,6 +7,7 @@ import { cloneProject, PROJECT } from './checkout.ts';
 import { askForHelp, callOf, npmScripts } from './commands.ts';
 import { outputOf, PARSED_COMMANDS } from './outputs.ts';
 import { exportsOf, exportsOfFile, installedCommands, installPackage, modulesOf } from './package.ts';
+import { recordPlans } from './plans.ts';
 import { predictionKeys } from './questions.ts';
 import {
   recordCalibration,
@@ -59,6 +60,7 @@ try {
 
 write('exit-codes.json', EXIT);
 write('questions.json', await predictionKeys());
+recordPlans(version);
 
 const scripts = [...Object.keys(npmScripts()), ...SUBCOMMANDS];
 const called = scripts.map((name) => ({ name, call: callOf(name) })).filter(({ call }) => call.length > 0);

@@ -9,7 +9,7 @@ import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { SectionPlan } from '../../results/format/schema.ts';
 import { wordedSection } from '../../results/text/thread-wording.ts';
 import { type PlannedControl, planControl } from '../measure/round-trip.ts';
-import type { LabSpec, SectionSpec } from '../spec.ts';
+import { EFFORTS, type LabSpec, type SectionSpec } from '../spec.ts';
 import type { Choice } from './choice.ts';
 import { withOwn } from './own-registry.ts';
 import { planCases } from './plan-cases.ts';
@@ -62,7 +62,7 @@ export function planRun(lab: LabSpec, found: Registry, machine: Topology, choice
   const memory = choice.memory == null ? null : memoryTarget(machine, choice.memory);
   const stages = stagesOf(lab, machine, choice);
   const planning = { lab, registry, choice, usualPin: usualPin(machine), memory };
-  const drafts = lab.sections.flatMap((spec) => draftsOf(planning, spec, stages));
+  const drafts = draftsOfLab(planning, stages);
   // Sections share cells: the first one describes them.
   const byId = Map.groupBy(
     drafts.flatMap(({ cells }) => cells),
@@ -85,6 +85,23 @@ export function planRun(lab: LabSpec, found: Registry, machine: Topology, choice
     notMeasured: [...(lab.notMeasured ?? []), ...notes.values()],
     refused: drafts.flatMap(({ refused }) => refused),
   };
+}
+
+/** An algorithm that `--subjects` names and the preset lacks gets its sections from the shortest preset that has any. */
+function draftsOfLab(planning: Planning, stages: ReturnType<typeof stagesOf>): Draft[] {
+  const { lab, choice } = planning;
+  const measures = (drafts: readonly Draft[], name: string): boolean =>
+    drafts.some(({ cells }) => cells.some(({ subject }) => subject.spec.name === name));
+  const bySection = lab.sections.map((spec) => draftsOf(planning, spec, stages));
+  for (const longer of EFFORTS.slice(EFFORTS.indexOf(choice.effort) + 1)) {
+    const missing = choice.subjects?.filter((name) => !measures(bySection.flat(), name)) ?? [];
+    if (missing.length === 0) break;
+    for (const [at, { effort, ...spec }] of lab.sections.entries()) {
+      const drafts = effort === longer ? draftsOf(planning, spec, stages) : [];
+      if (missing.some((name) => measures(drafts, name))) bySection[at] = drafts;
+    }
+  }
+  return bySection.flat();
 }
 
 /** Where the machine is too large to oversubscribe, a section that studies it gets cells on two CPUs. */
