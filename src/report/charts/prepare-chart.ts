@@ -120,6 +120,9 @@ function smallOnPhones({ chart }: { chart: { width: number } }): Json {
   return { size: chart.width < 350 ? 11 : 12 };
 }
 
+/** A tinted bar is filled with its border's colour at 60 %, so that its whisker shows. */
+const TINT_ALPHA = '99';
+
 /** Error bars have the colour of the points, unless the dataset names another. */
 function prepareDataset(dataset: Json): Json {
   const colour = dataset.errorBarColor ?? dataset.borderColor;
@@ -131,12 +134,33 @@ function prepareDataset(dataset: Json): Json {
     errorBarWhiskerSize: 7,
     radius: ({ raw }: { raw?: Point }) => (raw?.text === undefined ? 0 : 4),
     ...dataset,
+    ...(dataset.isTinted === true && {
+      backgroundColor: (dataset.borderColor as string[]).map((hex) => hex + TINT_ALPHA),
+    }),
   };
 }
 
 function legendOf(datasets: readonly Json[], colourOf: ColourOf): Json {
   const filter = (item: { datasetIndex: number }) => datasets[item.datasetIndex].legend !== false;
-  const labels = { usePointStyle: true, boxHeight: 7, color: colourOf('--ink'), filter };
+  // Where each row has its algorithm's colour, the legend explains only shapes and fills.
+  const isByRow = datasets.every(({ borderColor }) => Array.isArray(borderColor));
+  const generateLabels = (chart: DrawnChart): Json[] =>
+    datasets.map(({ label, pointStyle, backgroundColor }, datasetIndex) => ({
+      text: label,
+      datasetIndex,
+      pointStyle,
+      hidden: !chart.isDatasetVisible(datasetIndex),
+      fontColor: colourOf('--ink'),
+      strokeStyle: colourOf('--muted'),
+      fillStyle: Array.isArray(backgroundColor) ? colourOf('--muted') : backgroundColor,
+    }));
+  const labels = {
+    usePointStyle: true,
+    boxHeight: 7,
+    color: colourOf('--ink'),
+    filter,
+    ...(isByRow && { generateLabels }),
+  };
   return { position: 'top', align: 'start', labels };
 }
 

@@ -38,7 +38,7 @@ export interface View {
   readonly isDiagnostic?: boolean;
   /** Explains a result without showing it, so a page does not open with it. */
   readonly isSupporting?: boolean;
-  /** It joins the values of the swept parameter by lines; with too few of them, the page draws the view `cases` instead. */
+  /** It joins the values of the swept parameter by lines; with too few of them, its companions or else `cases` draw them. */
   readonly isCurve?: true;
   /** Names of views that always go with it. */
   readonly companions?: readonly string[];

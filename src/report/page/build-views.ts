@@ -1,9 +1,11 @@
 /** The views of a section, as both a lab's report and a suite's summary show them. */
 import type { LabResult } from '../../results/format/schema.ts';
+import { countsOutcomes } from '../../results/values/outcomes.ts';
 import { hasEnoughForCurve } from '../../results/values/series.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { muteSeries } from '../charts/mute-series.ts';
 import { shadeRows } from '../charts/shade-rows.ts';
+import type { ChartSpec } from '../charts/view.ts';
 import { type Lead, sectionOf } from './lead.ts';
 import { anchor, type Shown } from './section.ts';
 import { loadView } from './view-folder.ts';
@@ -12,18 +14,23 @@ import { loadView } from './view-folder.ts';
 export async function buildViews(record: LabResult, summary: SectionSummary, lead: Lead): Promise<Shown[]> {
   const { section } = summary;
   const marked = section.id === sectionOf(lead, record) ? (record.highlight?.cells ?? []) : [];
-  const named = await Promise.all(section.views.map(loadView));
+  const named = await Promise.all(viewNames(summary).map(loadView));
   const companions = await Promise.all(named.flatMap(({ companions = [] }) => companions).map(loadView));
   const cases = await loadView('cases');
   return [...new Set([...named, ...companions])]
     .map((view): Shown => {
       const { name, title, isCurve, isDiagnostic = false, isSupporting = false } = view;
       const built = muteSeries(shadeRows(view.build(record, section, summary), summary, marked), summary, record);
-      const result =
-        isCurve && !hasEnoughForCurve(summary)
-          ? { ...built, chart: cases.build(record, section, summary).chart }
-          : built;
+      const dots = (): ChartSpec | null => (view.companions ? null : cases.build(record, section, summary).chart);
+      const result = isCurve && !hasEnoughForCurve(summary) ? { ...built, chart: dots() } : built;
       return { id: `${anchor(section.id)}-${name}`, title, isDiagnostic, isSupporting, result, image: null };
     })
     .filter(({ result }) => result.chart !== null || result.table !== null);
+}
+
+/** A section that names no view gets the plain one, if it has times to compare. */
+function viewNames(summary: SectionSummary): readonly string[] {
+  const { views, x } = summary.section;
+  if (views.length > 0 || summary.rows.length < 2 || countsOutcomes(summary)) return views;
+  return [x === null ? 'strategies' : 'sweep'];
 }

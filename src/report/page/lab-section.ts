@@ -26,7 +26,9 @@ export function renderSection(
   const isRanked =
     main !== null && 'ranking' in main && main.ranking.summary === summary && main.ranking.isWholeSection;
   const isAbove = above !== undefined || isRanked;
-  const open = isAbove ? undefined : views.find(({ isDiagnostic }) => !isDiagnostic);
+  const candidates = isAbove ? [] : views.filter(({ isDiagnostic }) => !isDiagnostic);
+  const open =
+    candidates.find(({ result, isSupporting }) => result.chart !== null && !isSupporting) ?? candidates.at(0);
   const isBare = open === undefined && !isAbove && !countsOutcomes(summary);
   const isTableOpen = isBare || rows.some(({ failure }) => failure !== null);
   const [takeaway = '', ...more] = takeawaysOf(record, section).flatMap(sentencesOf);
@@ -41,8 +43,8 @@ export function renderSection(
   return html`${isAbove && html`<div class="note"><a href="#content">↑ Chart in the summary</a></div>`}
 ${open !== undefined && renderChartOrTable(title, open)}
 ${isTableOpen && table}
-${takeaway !== '' && html`<p class="takeaway">${takeaway}</p>`}
-<div class="folds">
+${takeaway !== '' && html`<p>${takeaway}</p>`}
+<div class="folds inline">
 ${folded('Notes', notes)}
 ${views.map(fold)}
 ${countsOutcomes(summary) && folded('All outcomes', scrolling(`${title}, outcomes`, outcomesTable(record, summary)))}

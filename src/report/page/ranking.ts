@@ -5,7 +5,7 @@ import type { Advice, Cell, LabResult, Subject } from '../../results/format/sche
 import { paramText } from '../../results/text/param-text.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
 import { algorithmColour, backendName } from '../../results/text/series-style.ts';
-import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
+import type { Ratio, SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { shownRatio } from '../charts/shown-summaries.ts';
 import { recommendedId } from './advice-table.ts';
 import type { FirstMention } from './first-mention.ts';
@@ -105,7 +105,7 @@ function competes(cell: Cell, best: Cell, varied: readonly string[], record: Lab
 }
 
 export function renderRanking(ranking: Ranking, record: LabResult, first: FirstMention): Html {
-  const { summary, rows, advice, best, reference, situation } = ranking;
+  const { summary, rows, advice, best, situation } = ranking;
   const { metric, backend, simulated } = best.cell;
   const recommended = recommendedId(advice);
   const scale = sectionScale({ rows });
@@ -114,7 +114,7 @@ export function renderRanking(ranking: Ranking, record: LabResult, first: FirstM
   const hasIntervals = rows.some(({ low }) => low !== null);
   const line = (row: SummaryRow) => {
     const { cell, median } = row;
-    const ratio = row === reference ? { estimate: 1, low: null, high: null } : shownRatio(cell, reference.cell, record);
+    const ratio = speedupOf(row, ranking, record);
     const mark = cell.id === recommended ? 'recommended' : recommended === best.cell.id ? tieMark(advice, cell) : null;
     const notes = notesOf(cell, backend, record, first);
     return html`<tr${cell.id === recommended && html` class="recommended"`}>
@@ -133,6 +133,14 @@ ${hasIntervals && html`<td class="number interval">${ratio?.low != null && ratio
 <th scope="col" class="number">speedup</th>${hasIntervals && html`<th scope="col" class="number interval">95 % CI</th>`}</tr></thead>
 <tbody>${rows.map(line)}</tbody></table>
 ${remarks !== '' && html`<figcaption>${remarks}</figcaption>`}</figure>`;
+}
+
+/** The advice's own figure goes first: its interval allows for having picked the best of several. */
+function speedupOf({ cell }: SummaryRow, { advice, reference }: Ranking, record: LabResult): Ratio | null {
+  if (cell === reference.cell) return { estimate: 1, low: null, high: null };
+  const ratio = shownRatio(cell, reference.cell, record);
+  const stated = advice.gain ?? advice.closest;
+  return stated?.cells[0] === cell.id && stated.estimate === ratio?.estimate ? stated : ratio;
 }
 
 function notesOf(cell: Cell, backend: Cell['backend'], record: LabResult, first: FirstMention): string[] {
@@ -168,7 +176,8 @@ function tieMark({ use, inconclusive = [] }: Advice, { id }: Cell): string | nul
 /** The page's policy forbids style attributes, so lengths are SVG attributes. */
 function bar({ median, low, high, style }: SummaryRow, largest: number, { unit, divisor }: Scale): Content {
   const at = (value: number | null) => `${(100 * Math.min(1, (value ?? 0) / largest)).toFixed(2)}%`;
-  const rect = html`<rect width="${at(median)}" height="100%" rx="2" fill="${algorithmColour(style)}"/>`;
+  const colour = algorithmColour(style);
+  const rect = html`<rect width="${at(median)}" height="100%" rx="2" fill="${colour}" stroke="${colour}"/>`;
   if (low === null || high === null) return html`<svg aria-hidden="true">${rect}</svg>`;
   const cap = (value: number): Html => html`<line x1="${at(value)}" x2="${at(value)}" y1="25%" y2="75%"/>`;
   const arrow = high > largest && html`<svg x="100%" y="50%"><path d="M1 0l-6-3v6z"/></svg>`;

@@ -22,7 +22,7 @@ interface Point {
 }
 
 /** Height of a row that the points of a case share. */
-const SPREAD = 0.7;
+const SPREAD = 0.85;
 
 export default {
   name: 'cases',
@@ -57,7 +57,7 @@ function chart(points: readonly Point[], summary: SectionSummary, labelled: read
   const datasets = series.map((name, i) => {
     const own = points.filter((point) => point.series === name);
     const { cell, style } = own[0].row;
-    const shift = series.length === 1 ? 0 : (i / (series.length - 1) - 0.5) * SPREAD;
+    const shift = ((i + 0.5) / series.length - 0.5) * SPREAD;
     const data = own.map((point) => {
       const [xMin, xMax] = costBounds({ ...point.row, perOpNs: point.ns });
       const interval = xMin === xMax ? '' : ` (${range(xMin, xMax)})`;

@@ -5,7 +5,7 @@ import { BY_MACHINE } from '../../results/caveats/tail.ts';
 import type { Section } from '../../results/format/schema.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
 import { exactDuration, paramValue, paramWords } from '../../results/text/param-text.ts';
-import { algorithmColour, seriesColour } from '../../results/text/series-style.ts';
+import { algorithmColour } from '../../results/text/series-style.ts';
 import {
   cpuText,
   deliveredText,
@@ -77,7 +77,8 @@ function curves(points: readonly LoadPoint[], xs: readonly number[], section: Se
       borderWidth: 1.75,
       yAxisID: panel.scale,
       legend: panel === P50,
-      ...(panel === P99 && hollow(line, algorithmColour(line[0].row.style))),
+      ...coloursOf(line, panel),
+      borderColor: algorithmColour(line[0].row.style),
       data: line.flatMap((point) => {
         const y = panel.value(point);
         if (y === null) return [];
@@ -102,11 +103,14 @@ function curves(points: readonly LoadPoint[], xs: readonly number[], section: Se
   return { type: 'scatter', heightPx: 640, data: { datasets }, options: { scales, plugins } };
 }
 
-/** For the p99s that the machine has decided. */
-function hollow(points: readonly LoadPoint[], colour: string): Json {
-  const drawn = points.filter(({ isSaturated, p99Ns }) => !isSaturated && p99Ns !== null);
-  const fills = drawn.map(({ isDecidedByMachine }) => (isDecidedByMachine ? 'var(--paper)' : colour));
-  return { backgroundColor: fills, pointBackgroundColor: fills, pointBorderColor: colour };
+/** Each point has its algorithm's colour. A p99 that the machine has decided is hollow. */
+function coloursOf(points: readonly LoadPoint[], panel: Panel): Json {
+  const drawn = points.filter((point) => !point.isSaturated && panel.value(point) !== null);
+  const colours = drawn.map(({ row }) => algorithmColour(row.style));
+  const fills = drawn.map(({ isDecidedByMachine }, at) =>
+    panel === P99 && isDecidedByMachine ? 'var(--paper)' : colours[at],
+  );
+  return { backgroundColor: fills, pointBackgroundColor: fills, borderColor: colours, pointBorderColor: colours };
 }
 
 function stacked(axis: Json, height: number): Json {
@@ -132,9 +136,7 @@ function rows(points: readonly LoadPoint[], section: Section): ChartSpec {
   const datasets = [P50, P99].map((panel, at) => ({
     label: panel.title,
     pointStyle: SHAPES[at],
-    backgroundColor: seriesColour(at),
-    borderColor: seriesColour(at),
-    ...(panel === P99 && hollow(points, seriesColour(at))),
+    ...coloursOf(points, panel),
     data: points.flatMap((point, y) => {
       const x = point.isSaturated ? null : panel.value(point);
       if (x === null) return [];

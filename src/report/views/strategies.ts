@@ -50,7 +50,7 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls:
     style: {
       label: backendName({ ...rows[0].cell, backend }),
       // The colour is the algorithm's, so a second backend has hollow bars.
-      backgroundColor: at === 0 ? colours : 'var(--paper)',
+      ...(at === 0 ? { isTinted: true } : { backgroundColor: 'var(--paper)' }),
       borderColor: colours,
       borderWidth: 1.5,
       borderSkipped: false,
@@ -63,9 +63,11 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls:
   }));
   const hasLine = baseline?.median != null && scored.length > 1 && !isReference(baseline);
   const traits = sharedTraits(summary);
-  const oneLine = [scale.unit, ...traits].join(' · ');
+  const { metric } = rows[0].cell;
+  const unit = metric.unit === 'ns' ? `${scale.unit} per ${singular(metric.ops)}` : scale.unit;
+  const oneLine = [unit, ...traits].join(' · ');
   const title = [
-    ...(oneLine.length <= MAX_TITLE_COLUMNS ? [oneLine] : [scale.unit, traits.join(' · ')]),
+    ...(oneLine.length <= MAX_TITLE_COLUMNS ? [oneLine] : [unit, traits.join(' · ')]),
     ...(hasLine ? [`dashed: ${cellName(baseline, summary)}`] : []),
   ].flatMap((line) => wrapWidth(line, MAX_TITLE_COLUMNS));
   return groupedBars({ names: [...byName.keys()], series, scale, title, baseline: hasLine ? baseline.median : null });

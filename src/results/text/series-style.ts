@@ -18,8 +18,8 @@ export function seriesColour(index: number): string {
   return `var(--series-${(index % SERIES_COLOURS) + 1})`;
 }
 
-/** The most distinct first. Colour 7 is left out: it is that of the whiskers. */
-const ALGORITHM_PALETTE: readonly number[] = [1, 2, 3, 4, 5, 8, 12, 9, 10, 11, 13, 6];
+/** The most distinct first. Colour 6 is too close to others, and 7 is that of the whiskers. */
+const ALGORITHM_PALETTE: readonly number[] = [1, 2, 3, 4, 8, 5, 12, 9, 10, 11, 13];
 export const ALGORITHM_COLOURS = ALGORITHM_PALETTE.length;
 
 /** @param style - of a row (row-styles.ts). */

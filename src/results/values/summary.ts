@@ -71,7 +71,7 @@ export function summarize(record: LabResult): SectionSummary[] {
 function summarizeSections(record: LabResult): SectionSummary[] {
   const cells = new Map(record.cells.map((cell) => [cell.id, cell]));
   const labelled = record.sections.map((section) => labelledCells(section, cells, record));
-  const styles = rowStyles(labelled.map((own) => own.map(({ label }) => label)));
+  const styles = rowStyles(labelled);
   return record.sections.map((section, at) => {
     const baseline = scoredBaseline(section, cells);
     const rows = labelled[at].map(({ cell, label }) => ({
