@@ -6,6 +6,7 @@ import { counted } from '../io/counted.ts';
 import { percent } from '../io/quantity.ts';
 import { isSimulated } from '../results/caveats/model-error.ts';
 import { ASSUMED_FLOOR } from '../results/caveats/noise-floor.ts';
+import { storedTextNotice } from '../results/caveats/stored-text.ts';
 import { isFunctionLab } from '../results/format/function-lab.ts';
 import { quotientOf } from '../results/values/case-value.ts';
 import { usableCpus } from '../results/values/usable-cpus.ts';
@@ -75,7 +76,10 @@ export function compareSides(
   const ranks = places.flatMap((place) => differingRanks(place, noiseFloor.ratio));
   // Sections share cells.
   const ranksOnce = [...Map.groupBy(ranks, ({ lab, answers }) => `${lab} ${answers}`).values()].map(([one]) => one);
-  const conclusions = [...differingConclusions(sides), ...ranksOnce];
+  const differing = differingConclusions(sides);
+  const conclusions = [...differing, ...ranksOnce];
+  const stored =
+    differing.length > 0 && storedTextNotice(sides.flatMap(({ runs }) => runs.map(({ record }) => record)));
   const described = sides.map((side, at) => describeSide(side, at, titles[at]));
   const sections = withResults(places, tables);
   const labs = overviewOf(sections, sides.length, noiseFloor.ratio);
@@ -109,6 +113,7 @@ export function compareSides(
       ...leftOutNotes(sections),
       ...sides.flatMap((side) => mixedHardware(side) ?? []),
       ...setupNotes(sides, places, isOneMachine),
+      ...(stored ? [`${stored} are compared.`] : []),
     ],
   };
 }
