@@ -1,16 +1,12 @@
-/** Every chart of the gallery on a phone: its texts are whole, and none covers another or stands on a bar. */
-import { readFileSync, writeFileSync } from 'node:fs';
+/** Every chart of the recorded runs on a phone: its texts are whole, and none covers another or stands on a bar. */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Chart as ChartClass } from 'chart.js';
 import { expect, test } from 'vitest';
-import { labPaths } from '../../src/cli/lab/gallery.ts';
-import { PROJECT } from '../../src/kernel/registry.ts';
 import { renderPage } from '../../src/report/page/page.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
+import { RECORDED_LABS, recordedRun } from '../results/recorded-runs.ts';
 import { describeInBrowser, unfold } from './pages.ts';
-
-const files = labPaths();
 
 interface Box {
   readonly left: number;
@@ -89,11 +85,11 @@ function faultsOfTexts(): string[] {
   });
 }
 
-describeInBrowser('the charts of the gallery on a phone', ({ folder, visit }) => {
-  test.for(files)('%s', async (path) => {
+describeInBrowser('the charts of the recorded runs on a phone', ({ folder, visit }) => {
+  test.for(RECORDED_LABS)('%s', async (lab) => {
     const page = join(folder(), 'page.html');
-    const record = readResult(readFileSync(join(PROJECT, path), 'utf8'));
-    writeFileSync(page, await renderPage(record, { fileName: path, sha256: '' }));
+    const record = recordedRun(lab);
+    writeFileSync(page, await renderPage(record, { fileName: lab, sha256: '' }));
     const viewport = { width: 400, height: 900 };
     await visit('about:blank', { viewport, deviceScaleFactor: 1 }, async (tab) => {
       await tab.addInitScript(recordTexts);

@@ -100,7 +100,7 @@ describeInBrowser('the report in a browser', ({ folder, visit }) => {
   test('without scripts, and in print, there are pictures instead of canvases', async () => {
     const visible = (page: Page, selector: string) => page.locator(selector).filter({ visible: true }).count();
     await visit(report, { javaScriptEnabled: false }, async (page) => {
-      expect([await visible(page, 'figure img'), await visible(page, 'canvas')]).toEqual([5, 0]);
+      expect([await visible(page, 'figure img'), await visible(page, 'canvas')]).toEqual([4, 0]);
     });
     await visit(report, {}, async (page) => {
       await unfold(page);

@@ -4,15 +4,15 @@ import { compareSides, sectionsOf } from '../../src/compare/compare.ts';
 import { meanSentences, workloadTable } from '../../src/compare/mean-words.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
-import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { caveats, fastestDetails } from '../../src/compare/words.ts';
+import { recordedSide } from '../results/recorded-runs.ts';
 import { withoutLibraries } from './page-text.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';
 
 const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });
 const machines = (...plans: MachinePlan[]) => plans.map((plan) => sideOf([runOn(plan)]));
 const references = (lab: string, ...names: string[]) =>
-  names.flatMap((name) => referenceSide(`${name}.simulated`, new Set([lab])) ?? []);
+  names.map((name) => recordedSide(`${name}.simulated`, new Set([lab])));
 
 test('oversubscribed cases have a mean only on equal numbers of CPUs', () => {
   const small = { cpus: 4, contended: [4], crowded: [16] };

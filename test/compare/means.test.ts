@@ -7,6 +7,7 @@ import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { fastestDetails } from '../../src/compare/words.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { planOf } from '../../src/results/format/upgrade.ts';
+import { recordedSide } from '../results/recorded-runs.ts';
 import { type MachinePlan, runOn, sideOf, smallAndLarge } from './series.ts';
 
 const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });
@@ -59,7 +60,7 @@ test('a lab or a case that one side lacks is in no mean over all sides', () => {
 });
 
 test('what the simulation does not model is shown, but is in no mean', () => {
-  const sides = ['epyc-kvm-2c', 'laptop.simulated'].flatMap((name) => referenceSide(name, new Set(['numa'])) ?? []);
+  const sides = ['epyc-kvm-2c', 'laptop.simulated'].map((name) => recordedSide(name, new Set(['numa'])));
   const { tables, means, notes } = compare(sides);
   const rows = (isBandwidth: boolean) =>
     tables.flatMap(({ quantity, section, rows }) =>

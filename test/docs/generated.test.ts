@@ -6,10 +6,12 @@ import { renderResults } from '../../scripts/sync/results-page.ts';
 import { readGallery, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { sampleNative } from '../bench/native-sample.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
 
 const gallery = await readGallery();
 const simulations = await readSimulated();
 
+const recorded = ['ringbuf', 'counters'].map((path) => ({ path, record: recordedRun(path) }));
 const { subjects } = await discover();
 
 test('what npm run sync writes is current', async () => {
@@ -47,7 +49,7 @@ test('the results open with the headline of every lab', () => {
 
 /** The recorded ring buffer lab, with a recommendation of spsc-cached over ringbuf.js for single items. */
 function adviceOverPeer(low: number) {
-  const { path, record } = gallery.find(({ record }) => record.lab.name === 'ringbuf')!;
+  const [{ path, record }] = recorded;
   const { cells: ids } = record.sections.find(({ title }) => title === 'One item at a time')!;
   const cells = ['spsc-cached', 'ringbuf-js'].map(
     (name) =>
@@ -78,7 +80,7 @@ test('a gain over a peer is followed by the comparison with its fastest form', (
   const batched =
     /The speedup over ringbuf-js is for the workload "One item at a time"\. In the workload where ringbuf-js is fastest \(batch \d+ for both\), \S+ is [\d.]+x as fast as ringbuf-js in JavaScript \(95 % CI/;
   expect(renderResults(adviceOverPeer(2), new Map(), null)).toMatch(batched);
-  const results = renderResults(gallery, new Map(), null);
+  const results = renderResults(recorded, new Map(), null);
   expect(results).toContain('The speedup over post-message');
   expect(results).not.toContain('The speedup over fetch-add');
 });

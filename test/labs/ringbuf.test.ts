@@ -23,14 +23,13 @@ const singles = runOf(['one-at-a-time', 'batching'], ({ subject, backend, params
 
 const sentencesOf = ({ takeaways = [] }: LabResult) => takeaways.map(({ answer }) => answer).join('\n');
 
-test('the first chart has what JavaScript programs call, and then the WebAssembly loop without a speedup', async () => {
+test('the first chart has what JavaScript programs call, and nothing else that would set its scale', async () => {
   const page = await renderPage(singles, { fileName: 'run.json', sha256: '' });
   const [chart] = page.match(/<figure class="ranking">.*?<\/figure>/s) ?? [''];
   const rows = chart.split('<tr').slice(2);
   const names = rows.map((row) => row.match(/<b>(.*?)<\/b>/)?.[1]);
-  expect(names).toEqual(['ring()', 'ring(spsc-adaptive)', 'ringbuf-js', 'post-message', 'spsc-cached']);
-  expect(rows.map((row) => row.includes('withholds items'))).toEqual([false, true, false, false, false]);
-  expect(rows[4]).toMatch(/the whole loop in WebAssembly.*>200<.*>–</s);
+  expect(names).toEqual(['ring()', 'ring(spsc-adaptive)', 'ringbuf-js', 'post-message']);
+  expect(rows.map((row) => row.includes('withholds items'))).toEqual([false, true, false, false]);
   expect(singles.headline).toContain('25.0x as fast as post-message');
 });
 

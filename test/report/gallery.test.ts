@@ -1,4 +1,4 @@
-/** Every number that a headline or an answer of the gallery names is the one in the table that it stands for. */
+/** Every number that a headline or an answer names is the one in its table, and the gallery is fit to publish. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -15,13 +15,14 @@ import { PUBLISHED } from '../../src/results/values/published-latencies.ts';
 import { resamplingOf } from '../../src/results/values/resampling.ts';
 import { noiseFloor, ratioTo, summarize } from '../../src/results/values/summary.ts';
 import { failureOf } from '../../src/results/values/value.ts';
+import { RECORDED_LABS, recordedRun } from '../results/recorded-runs.ts';
 
 const files = labPaths();
 /** Numbers that a sentence defines itself: a threshold, and a typical LAN with its rounded factor. */
 const CONSTANTS: Record<string, readonly string[]> = { batching: ['10 %'], ladder: ['100 µs', '2,000x'] };
 
-test.for(files)('%s', (path) => {
-  const record = readResult(readFileSync(join(PROJECT, path), 'utf8'));
+test.for(RECORDED_LABS)('%s', (lab) => {
+  const record = recordedRun(lab);
   const cells = cellsOf(record);
   const rows = new Map(summarize(record).flatMap(({ rows }) => rows.map((row) => [row.cell.id, row] as const)));
   const { advice = [], answers, headline } = record;

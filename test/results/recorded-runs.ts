@@ -2,11 +2,17 @@
  * Runs of crosscore 0.4.0 that are never recorded again, for tests that rely on particular measurements. A test of
  * reports/gallery may assert only what holds for any recording.
  */
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readNamed, type Side } from '../../src/compare/read-sides.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+
+/** Those that were measured on a real machine. */
+export const RECORDED_LABS = readdirSync(join(import.meta.dirname, 'recorded')).flatMap(
+  (file) => /^([\w-]+)\.json/.exec(file)?.[1] ?? [],
+);
 
 /** @param name - a lab, measured on two virtual CPUs; or a simulation, such as `xeon-4s.locks` and `laptop.suite`. */
 export function recordedPath(name: string): string {

@@ -1,16 +1,10 @@
-/** Each extreme that a view's sentence names is the extreme of its own table, in every record of the gallery. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** Each extreme that a view's sentence names is the extreme of its own table, in every recorded run. */
 import { expect, test } from 'vitest';
-import { labPaths } from '../../../src/cli/lab/gallery.ts';
-import { PROJECT } from '../../../src/kernel/registry.ts';
 import type { TextTwin } from '../../../src/report/charts/view.ts';
 import { loadView } from '../../../src/report/page/view-folder.ts';
-import { readResult } from '../../../src/results/format/read-result.ts';
 import { cellName } from '../../../src/results/text/cell-name.ts';
 import { type SectionSummary, summarize } from '../../../src/results/values/summary.ts';
-
-const files = labPaths();
+import { RECORDED_LABS, recordedRun } from '../../results/recorded-runs.ts';
 
 /** Names a row, which must have the largest size. */
 type Claim = readonly [pattern: RegExp, sizeOf: (row: readonly string[], head: readonly string[]) => number];
@@ -107,8 +101,8 @@ function withinScope({ sentence, table }: { sentence: string; table: TextTwin | 
   return { sentence: sentence.slice(scope.length), table: { ...table, rows } };
 }
 
-test.for(files)('%s', async (path) => {
-  const record = readResult(readFileSync(join(PROJECT, path), 'utf8'));
+test.for(RECORDED_LABS)('%s', async (lab) => {
+  const record = recordedRun(lab);
   const controls = new Set(record.subjects.flatMap(({ name, facts }) => (facts.control === undefined ? [] : name)));
   for (const summary of summarize(record)) {
     for (const name of summary.section.views) {

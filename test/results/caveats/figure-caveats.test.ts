@@ -1,31 +1,43 @@
 import { expect, test } from 'vitest';
-import type { Cell } from '../../../src/results/format/schema.ts';
-import { answerSentence } from '../../../src/results/text/words.ts';
+import type { Cell, Figure } from '../../../src/results/format/schema.ts';
+import { answerSentence, claimSentence } from '../../../src/results/text/words.ts';
 import { sampleRecord } from '../sample.ts';
 
-const [cell] = sampleRecord().cells;
+const {
+  cells: [cell],
+  claims: [claim],
+} = sampleRecord();
+const SPEEDUP = { cells: ['two', 'one'], quantity: 'speed', unit: 'x', estimate: 2.27, low: 1.91, high: 2.65 };
 
-function said(estimate: number, low: number, change: Partial<Cell> = {}, template = 'It scales'): string {
-  const cells = new Map([
-    ['two', { ...cell, threads: 2, ...change }],
-    ['one', { ...cell, threads: 1 }],
+function sentences(figure: Partial<Figure>, baseline: Partial<Cell> = {}) {
+  const cells = new Map<string, Cell>([
+    ['two', { ...cell, threads: 2, params: { threads: 2 } }],
+    ['one', { ...cell, threads: 1, params: { threads: 1 }, ...baseline }],
   ]);
-  const figures = [{ cells: [...cells.keys()], quantity: 'speed', unit: 'x', estimate, low, high: 3 }];
-  return answerSentence({ question: '', answer: '', template, figures }, cells);
+  const answer = { question: '', answer: '', figures: [{ ...SPEEDUP, ...figure }] };
+  return [
+    answerSentence(answer, cells),
+    answerSentence({ ...answer, lead: 'Speedup:' }, cells),
+    answerSentence({ ...answer, template: 'It scales' }, cells),
+    claimSentence({ ...claim, figures: answer.figures }, cells),
+  ];
 }
 
-test('a lab’s sentence gets the caveat of a superlinear speedup, once', () => {
-  const qualified = 'It scales. The CPUs allow 2x; the excess is noise';
-  expect(said(2.1, 1.9)).toBe(`${qualified}.`);
-  expect(said(2.1, 1.9, {}, qualified)).toBe(`${qualified}.`);
-  expect(said(2.5, 2.2)).toContain('the single thread was slowed down');
+test('a speedup above the number of threads is noise only if its interval includes that number', () => {
+  for (const text of sentences({})) expect(text).toContain('. The CPUs allow 2x; the excess is noise.');
+  for (const text of sentences({ low: 2.1 })) expect(text).toContain('the single thread was slowed down');
 });
 
-test('a possible speedup, and one over another algorithm, get none', () => {
-  expect([said(1.9, 1.8), said(2.5, 2.2, { subject: 'other' })]).toEqual(['It scales.', 'It scales.']);
+test.for<[string, Partial<Figure>, Partial<Cell>]>([
+  ['a speedup that rounds to the limit', { estimate: 2.004 }, {}],
+  ['a cost', { quantity: 'cost' }, {}],
+  ['another algorithm', {}, { subject: 'other' }],
+  ['another workload', {}, { params: { threads: 1, batch: 4 } }],
+])('%s needs no caveat', ([, figure, baseline]) => {
+  expect(sentences(figure, baseline).join(' ')).not.toContain('The CPUs allow');
 });
 
 test('a comparison with an unverified placement says so', () => {
   const placement = { ...cell.placement, policy: 'scatter', verified: false };
-  expect(said(1.5, 1.4, { placement })).toBe('It scales. The placement was not verified.');
+  for (const text of sentences({}, { placement })) expect(text).toContain('. The placement was not verified.');
 });
