@@ -2,6 +2,7 @@
 import type { AnySubject, Backend, Params } from '../../contract.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
+import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { Figure, LabResult } from '../../results/format/schema.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
@@ -94,7 +95,8 @@ export class Findings {
     const found = this.rows(section, backend, this.#fits(rows, section));
     const ranked = quantity?.ranks ? this.#ranked(found, quantity) : found;
     if (rows.take === 'each') return ranked;
-    return rows.take === 'worst' ? ranked.slice(-1) : ranked.slice(0, 1);
+    const eligible = ranked.filter(({ cell }) => isRankable(cell, this.record));
+    return rows.take === 'worst' ? eligible.slice(-1) : eligible.slice(0, 1);
   }
 
   /** A subject that `rows` asks for and that has no score: it could have been the best of them, or the worst. */
@@ -127,9 +129,10 @@ export class Findings {
       .at(than.take === 'worst' ? -1 : 0);
   }
 
-  /** How many times better the first row is; `null` where one of them has no score. */
+  /** How many times better the first row is; `null` unless both may be ranked. */
   ratio(better: SummaryRow | undefined, worse: SummaryRow | undefined): Ratio | null {
-    return better && worse ? ratioTo(better.cell, worse.cell, this.resampling) : null;
+    if (!better || !worse || ![better, worse].every(({ cell }) => isRankable(cell, this.record))) return null;
+    return ratioTo(better.cell, worse.cell, this.resampling);
   }
 
   /** How much one pair gains over what another one gains by the same change; `null` without a common block with progress. */

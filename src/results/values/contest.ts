@@ -4,6 +4,7 @@
  */
 
 import { noiseFloor } from '../caveats/noise-floor.ts';
+import { isRankable } from '../caveats/ranking-rule.ts';
 import type { Figure, LabResult } from '../format/schema.ts';
 import { type Ratio, ratioTo } from './compare-cells.ts';
 import { resamplingOf } from './resampling.ts';
@@ -77,13 +78,14 @@ export function outcomeOfGain({ estimate, low, high, required }: Figure): 'chall
   return high !== null && high <= (estimate <= above ? Math.max(MAX_TIE_RATIO, above) : above) ? 'baseline' : 'open';
 }
 
-/** How many times better `row` is, with an interval that holds for so many comparisons at once. */
+/** How many times better `row` is, with an interval that holds for so many comparisons at once; `null` unless both may be ranked. */
 export function correctedRatio(
   record: LabResult,
   row: SummaryRow,
   than: SummaryRow,
   comparisons: number,
 ): Ratio | null {
+  if (!isRankable(row.cell, record) || !isRankable(than.cell, record)) return null;
   const { level = 0.95, ...options } = resamplingOf(record);
   return ratioTo(row.cell, than.cell, { ...options, level: 1 - (1 - level) / comparisons });
 }

@@ -1,6 +1,6 @@
 /** The cases of an open loop: latency and CPU use at an offered load, or saturation. */
 import { duration, percent, scaleFor, significant } from '../../io/quantity.ts';
-import { median } from '../../stats/median.ts';
+import { deliveredPerSecond, hasOfferedLoad, isSaturated } from '../caveats/saturation.ts';
 import { BY_MACHINE, isDecidedByMachine, jitterFloorNs, trialP99s, typicalP99 } from '../caveats/tail.ts';
 import type { Cell } from '../format/schema.ts';
 import { paramText } from '../text/param-text.ts';
@@ -8,11 +8,7 @@ import { withDetails } from '../text/row-label.ts';
 import { readLatency } from './latency.ts';
 import type { SectionSummary, SummaryRow } from './summary.ts';
 
-/** The parameter that holds the offered load. */
-export const OFFERED_LOAD = 'itemsPerSecond';
-
-/** A case that delivers less of its offered load is saturated: its latency grows for as long as the trial lasts. */
-export const MIN_DELIVERED_SHARE = 0.95;
+export { MIN_DELIVERED_SHARE, OFFERED_LOAD } from '../caveats/saturation.ts';
 
 export interface LoadPoint {
   readonly row: SummaryRow;
@@ -38,7 +34,7 @@ export interface LoadPoint {
 }
 
 export function isOpenLoop({ rows }: Pick<SectionSummary, 'rows'>): boolean {
-  return rows.some(({ cell }) => cell.latency?.correctedForOmission && OFFERED_LOAD in cell.params);
+  return rows.some(({ cell }) => hasOfferedLoad(cell));
 }
 
 /** Those with a result, in the section's order. */
@@ -49,15 +45,14 @@ export function loadPoints({ section, rows }: Pick<SectionSummary, 'section' | '
   return rows.flatMap((row) => {
     const { cell, label, perOpNs } = row;
     if (perOpNs === null) return [];
-    const deliveredPerSecond = median(cell.trials.map(({ ops, durationNs }) => (1e9 * ops) / durationNs));
     const p99s = trialP99s(cell);
     const pooledP99Ns = readLatency(cell)?.supported(0.99) ?? null;
     const p99Ns = pooledP99Ns && (typicalP99(cell) ?? pooledP99Ns);
     return {
       row,
       name: withDetails(label, y ? [paramText(y, cell.params[y])] : []),
-      deliveredPerSecond,
-      isSaturated: deliveredPerSecond < MIN_DELIVERED_SHARE * cell.params[OFFERED_LOAD],
+      deliveredPerSecond: deliveredPerSecond(cell),
+      isSaturated: isSaturated(cell),
       p50Ns: perOpNs,
       p99Ns,
       pooledP99Ns,
