@@ -8,6 +8,7 @@ import { shellWord } from '../../io/shell-word.ts';
 import { FunctionFailed } from '../../lab/function/function-process.ts';
 import { FUNCTION_LAB } from '../../lab/function/lab.ts';
 import { prepareLab } from '../../lab/function/prepare.ts';
+import { PEERS } from '../../lab/function/protocol.ts';
 import { thisMachine } from '../../lab/measure/host.ts';
 import { liveLimits } from '../../lab/plan/choice.ts';
 import { type Arguments, type Flags, seedOf, wholeNumber } from '../terminal/arguments.ts';
@@ -37,7 +38,7 @@ export default {
   examples: ['function ./work.js --quick', 'function src/resize.ts --export resize --threads 1,4,8'],
   notes: [
     'MODULE is a JavaScript or TypeScript file that exports the function, and sample items under the name items. The function is called many times, also on other threads.',
-    'The exit code is 2 if the function cannot be measured, and 4 if it fails or returns other results during the run. docs/guide/function.md has an example.',
+    'The exit code is 2 if the function cannot be measured, and 4 if it fails or returns other results during the run, unless only with Piscina. docs/guide/function.md has an example.',
   ],
   run,
 } satisfies Command & { summary: string };
@@ -75,7 +76,7 @@ async function run(args: Arguments): Promise<number> {
     .finally(() => progress.end());
   try {
     const command = commandText(SCRIPT, FUNCTION_FLAGS, args, request.seed, [shellWord(specifier)]);
-    return await runLab(lab, { ...request, ...prepared, command });
+    return await runLab(lab, { ...request, ...prepared, command, mayFail: PEERS });
   } finally {
     await close();
   }

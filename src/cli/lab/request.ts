@@ -83,6 +83,8 @@ export interface LabRequest extends RunRequest {
   readonly json: boolean;
   readonly open: boolean;
   readonly strict: boolean;
+  /** Subjects whose failure does not affect the exit code. */
+  readonly mayFail?: readonly string[];
 }
 
 /** Their processes stay in memory, with 200 MB each. */

@@ -48,8 +48,9 @@ export async function runLab(lab: LabSpec, request: LabRequest): Promise<number>
 }
 
 /** 4 beats all others. */
-export function exitCode(record: LabResult, request: Pick<LabRequest, 'strict'>): number {
-  if (record.cells.some((cell) => !cell.checks.invariantsHeld || cell.error !== undefined)) return EXIT.incorrect;
+export function exitCode(record: LabResult, request: Pick<LabRequest, 'strict' | 'mayFail'>): number {
+  const cells = record.cells.filter(({ subject }) => !request.mayFail?.includes(subject));
+  if (cells.some((cell) => !cell.checks.invariantsHeld || cell.error !== undefined)) return EXIT.incorrect;
   if (hasFailedAnalysis(record)) return EXIT.usage;
   if (!record.complete) return EXIT.interrupted;
   const inconclusive = summarize(record).some(({ rows }) => rows.some((row) => row.verdict === 'inconclusive'));

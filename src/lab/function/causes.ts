@@ -1,7 +1,7 @@
 /** Why threads fail, return other results or lose to copying, and what to change. */
 import type { Cell } from '../../results/format/schema.ts';
 import { type Context, capitalized, describe } from './context.ts';
-import { hasThreads, type Payload, type Probe } from './protocol.ts';
+import { hasThreads, type Payload, PEERS, type Probe } from './protocol.ts';
 
 export interface Problem {
   readonly sentence: string;
@@ -19,7 +19,7 @@ const OTHER_SET_UP =
 export function problemOf(all: readonly Cell[], { probe, mismatches }: Context): Problem | null {
   if (probe.dependsOnEarlierCalls)
     return { sentence: 'Keep the loop: the results depend on earlier calls', note: EARLIER_CALLS };
-  const cells = all.filter((cell) => !losesBuffers(cell, probe));
+  const cells = all.filter((cell) => !failsByItself(cell, probe));
   const failed = cells.find(({ error }) => error !== undefined);
   if (failed)
     return {
@@ -37,9 +37,9 @@ export function problemOf(all: readonly Cell[], { probe, mismatches }: Context):
   return { sentence, note: wrong.subject === 'promise-all' ? OVERLAPPING_CALLS : (lostClass(probe) ?? OTHER_SET_UP) };
 }
 
-/** Piscina passes a Buffer as a Uint8Array, which says nothing about pool(). */
-function losesBuffers({ subject }: Cell, { alteredItem }: Probe): boolean {
-  return subject === 'piscina' && alteredItem === 'Buffer';
+/** A peer may throw for reasons of its own, and passes a Buffer as a Uint8Array. Neither says anything about pool(). */
+function failsByItself({ subject, error }: Cell, { alteredItem }: Probe): boolean {
+  return PEERS.includes(subject) && (error !== undefined || alteredItem === 'Buffer');
 }
 
 function lostClass({ alteredItem }: Probe): string | undefined {

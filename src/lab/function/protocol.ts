@@ -12,6 +12,9 @@ export interface Variant {
   readonly quantity?: 'start-up' | 'stall' | undefined;
 }
 
+/** The methods of other libraries, which are measured only for comparison. */
+export const PEERS: readonly string[] = ['piscina'] satisfies Method[];
+
 export function hasThreads(method: string): boolean {
   return method === 'pool' || method === 'piscina';
 }

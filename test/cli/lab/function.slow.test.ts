@@ -53,6 +53,15 @@ test('other results on threads exit with 4, and what the function prints stays o
   expect(stdout + stderr).not.toContain('chatter');
 });
 
+test('a function that fails only with Piscina exits with 0', async () => {
+  const source = 'export default (bytes) => bytes.readUInt8(0); export const items = [Buffer.of(1), Buffer.of(2)];';
+  const out = temporaryFolder({ 'work.mjs': source });
+  const { code, stderr } = await ended(startOn(join(out, 'work.mjs'), out, ...SHORT));
+  expect(code, stderr).toBe(0);
+  const failed = recordIn(out).cells.filter(({ error }) => error !== undefined);
+  expect(new Set(failed.map(({ subject }) => subject))).toEqual(new Set(['piscina']));
+});
+
 test('Ctrl-C keeps the finished cases', async () => {
   const out = temporaryFolder();
   const lab = startOn(EXAMPLE, out, '--threads', '2', '--budget', '600', '--json');
