@@ -27,7 +27,19 @@ export interface Methods {
   acquire(): unknown;
   tryAcquire(): unknown;
   release(guard?: unknown): unknown;
-  wait(): unknown;
+  /** Each takes or returns several permits at once. */
+  acquireMany(permits: number): unknown;
+  releaseMany(permits: number, guard?: unknown): unknown;
+  readLock(): unknown;
+  tryReadLock(): unknown;
+  readUnlock(guard?: unknown): unknown;
+  writeLock(): unknown;
+  tryWriteLock(): unknown;
+  writeUnlock(guard?: unknown): unknown;
+  /** Of a barrier, or of a condition variable, which releases its lock meanwhile. */
+  wait(guard?: unknown): unknown;
+  notifyOne(): unknown;
+  notifyAll(): unknown;
   /** Waits while the queue is full, or returns `false` or 0. */
   push(item: number): unknown;
   tryPush(item: number): unknown;
@@ -46,7 +58,7 @@ export type MethodName = keyof Methods;
 /** For each kind, the methods of which it needs one in each group, and those that are used if present. */
 export const KIND_METHODS = {
   lock: { required: [['lock'], ['unlock']], optional: ['tryLock'] },
-  semaphore: { required: [['acquire'], ['release']], optional: ['tryAcquire'] },
+  semaphore: { required: [['acquire'], ['release']], optional: ['tryAcquire', 'acquireMany', 'releaseMany'] },
   barrier: { required: [['wait']], optional: [] },
   queue: {
     required: [
@@ -55,9 +67,17 @@ export const KIND_METHODS = {
     ],
     optional: ['pushMany', 'popMany', 'flush'],
   },
+  rwlock: {
+    required: [['readLock'], ['readUnlock'], ['writeLock'], ['writeUnlock']],
+    optional: ['tryReadLock', 'tryWriteLock'],
+  },
+  condition: { required: [['lock'], ['unlock'], ['wait'], ['notifyOne', 'notifyAll']], optional: [] },
 } as const satisfies Record<string, { required: readonly MethodName[][]; optional: readonly MethodName[] }>;
 
 export type AdapterKind = keyof typeof KIND_METHODS;
+
+/** The kinds that a lab can benchmark. */
+export type MeasuredKind = Exclude<AdapterKind, 'rwlock' | 'condition'>;
 
 /** The default export of such a module, or its named exports. */
 export interface Adapter<Shared = unknown> {
@@ -72,8 +92,8 @@ export interface Adapter<Shared = unknown> {
 }
 
 /** What an adapter turned out to be. */
-export interface Shape {
-  readonly kind: AdapterKind;
+export interface Shape<Kind = AdapterKind> {
+  readonly kind: Kind;
   readonly methods: readonly MethodName[];
   readonly producers: 1 | 'many';
   readonly consumers: 1 | 'many';

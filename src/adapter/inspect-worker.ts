@@ -1,6 +1,7 @@
 /** Loads a user's module and reports what it is or, given its shape, which methods are async.
  * The module may change globals, leave timers behind or never return. */
-import { parentPort, workerData } from 'node:worker_threads';
+import { syncBuiltinESMExports } from 'node:module';
+import workerThreads, { parentPort, workerData } from 'node:worker_threads';
 import { adapterIn } from './adapter.ts';
 import { asyncMethods } from './async-methods.ts';
 import { load } from './load.ts';
@@ -8,7 +9,11 @@ import { type Inspected, inspectExports } from './shape.ts';
 
 const port = parentPort!;
 port.ref(); // an async method may wait without keeping the thread alive
-const { prepared, shape } = workerData;
+const { prepared, shape, posesAsMain } = workerData;
+if (posesAsMain) {
+  Object.assign(workerThreads, { isMainThread: true, parentPort: null, workerData: null });
+  syncBuiltinESMExports();
+}
 const inspected = await load(prepared)
   .then<Inspected | string[]>((exports) => (shape ? asyncMethods(adapterIn(exports), shape) : inspectExports(exports)))
   .catch((error): Inspected => ({ complaints: [`It throws ${error}`] }));

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { moduleUrl, PROJECT } from '../io/paths.mjs';
 import { ContractError } from '../kernel/registry.ts';
-import { GUIDE, type MethodName, type Shape } from './adapter.ts';
+import { type AdapterKind, GUIDE, type MethodName, type Shape } from './adapter.ts';
 import { buildErrors, type Prepared, prepare } from './prepare.ts';
 import type { Inspected } from './shape.ts';
 
@@ -17,8 +17,8 @@ interface Found {
 
 export type FoundModule = Found & Exclude<Inspected, Complaints>;
 
-export interface FoundAdapter extends Found {
-  readonly shape: Shape;
+export interface FoundAdapter<Kind = AdapterKind> extends Found {
+  readonly shape: Shape<Kind>;
 }
 
 const EXTENSION = /\.[cm]?[jt]sx?$/;
@@ -39,7 +39,7 @@ export async function findModule(given: string): Promise<FoundModule> {
     const errors = buildErrors(error);
     throw errors ? refusal(path, errors) : error;
   });
-  const inspected = await inspect<Inspected>(prepared);
+  const inspected = await inspectModule(prepared);
   if ('complaints' in inspected) throw refusal(path, inspected.complaints);
   return { path, name: basename(path).replace(EXTENSION, ''), prepared, ...inspected };
 }
@@ -54,7 +54,7 @@ export async function findAdapter(given: string): Promise<FoundAdapter> {
 
 /** Calls the object's methods in one thread. @throws ContractError if one throws or does not return. */
 export async function findAsyncMethods({ path, prepared, shape }: FoundAdapter): Promise<readonly MethodName[]> {
-  const methods = await inspect<MethodName[]>(prepared, shape);
+  const methods = await inspect<MethodName[]>({ prepared, shape });
   if ('complaints' in methods) throw refusal(path, methods.complaints);
   return methods;
 }
@@ -67,9 +67,24 @@ export function refusal(path: string, complaints: readonly string[]): ContractEr
   return new ContractError([...lines, help].join('\n'));
 }
 
-async function inspect<Result>(prepared: Prepared, shape?: Shape): Promise<Result | Complaints> {
+/** A scenario may be its own worker, whose code must not run here. */
+async function inspectModule(prepared: Prepared): Promise<Inspected> {
+  if ([...prepared.files.values()].some(({ source }) => /\b(?:isMainThread|parentPort)\b/.test(source))) {
+    const inspected = await inspect<Inspected>({ prepared, posesAsMain: true });
+    if ('scenarios' in inspected) return inspected;
+  }
+  return inspect<Inspected>({ prepared });
+}
+
+interface Request {
+  readonly prepared: Prepared;
+  readonly shape?: Shape;
+  readonly posesAsMain?: boolean;
+}
+
+async function inspect<Result>(workerData: Request): Promise<Result | Complaints> {
   const url = moduleUrl(new URL('./inspect-worker.ts', import.meta.url));
-  const worker = new Worker(url, { workerData: { prepared, shape }, execArgv: ['--no-warnings'], stdout: true });
+  const worker = new Worker(url, { workerData, execArgv: ['--no-warnings'], stdout: true });
   const { promise, resolve } = Promise.withResolvers<Result | Complaints>();
   const complain = (complaint: string): void => resolve({ complaints: [complaint] });
   const timer = setTimeout(complain, TIMEOUT_MS, `A first call in a single thread takes over ${TIMEOUT_MS / 1000} s.`);

@@ -5,7 +5,9 @@ import type { Prepared } from './prepare.ts';
 export function load({ url, files }: Prepared): Promise<unknown> {
   registerHooks({
     resolve(specifier, context, next) {
-      return next(files.get(context.parentURL ?? '')?.imports.get(specifier) ?? specifier, context);
+      const known = files.get(context.parentURL ?? '')?.imports.get(specifier);
+      // The resolver of require() takes no URL.
+      return known ? { url: known, shortCircuit: true } : next(specifier, context);
     },
     load(found, context, next) {
       const file = files.get(found);

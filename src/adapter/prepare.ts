@@ -46,8 +46,10 @@ export async function prepare(path: string): Promise<Prepared> {
       one.external || !one.original ? [] : [[one.original, urlOf(one.path)] as const],
     );
     const source = /\.[cm]?js$/.test(file) ? readFileSync(file, 'utf8') : await withoutTypes(resolve(file));
+    // esbuild gives no format to a file without exports.
+    const isScript = format === undefined && /\b(?:require|__dirname|__filename)\b/.test(source);
     files.set(urlOf(file), {
-      format: format === 'cjs' ? 'commonjs' : 'module',
+      format: format === 'cjs' || isScript ? 'commonjs' : 'module',
       source,
       imports: new Map([...ownImports, ...local]),
     });

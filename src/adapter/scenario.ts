@@ -9,12 +9,25 @@ export interface Scenario<Shared = unknown> {
   after?(shared: Shared, results: unknown[]): unknown;
 }
 
+/** A scenario that starts its own workers, or uses a package that does. */
+export interface MainScenario {
+  /** Runs on the main thread, and may be async. It fails by throwing. */
+  main(): unknown;
+}
+
 export const MAX_SCENARIO_THREADS = 7;
 
+export function isMainScenario(value: object): value is MainScenario {
+  return 'main' in value && typeof value.main === 'function' && !('threads' in value);
+}
+
 /** The exports that look like scenarios, by name. */
-export function scenariosIn(exports: unknown): Map<string, Scenario> {
+export function scenariosIn(exports: unknown): Map<string, Scenario | MainScenario> {
   const isScenario = (value: unknown): boolean =>
-    typeof value === 'object' && value !== null && ('setup' in value || 'threads' in value) && !('open' in value);
+    typeof value === 'object' &&
+    value !== null &&
+    ('setup' in value || 'threads' in value || isMainScenario(value)) &&
+    !('open' in value);
   const found = Object.entries(exports as object).filter(
     ([name, value]) => name !== 'module.exports' && isScenario(value),
   );

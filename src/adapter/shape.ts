@@ -2,11 +2,11 @@
 import { types } from 'node:util';
 import { listed } from '../io/counted.ts';
 import { type Adapter, adapterIn, KIND_METHODS, type MethodName, type OpenOptions, type Shape } from './adapter.ts';
-import { MAX_SCENARIO_THREADS, type Scenario, scenariosIn } from './scenario.ts';
+import { isMainScenario, MAX_SCENARIO_THREADS, type MainScenario, type Scenario, scenariosIn } from './scenario.ts';
 
 export type Inspected =
   | { readonly shape: Shape }
-  /** The names of the exports, with their numbers of threads. */
+  /** The names of the exports, with their numbers of threads: 0 for one with `main`. */
   | { readonly scenarios: readonly { readonly name: string; readonly threads: number }[] }
   | { readonly complaints: readonly string[] };
 
@@ -22,10 +22,32 @@ export function inspectExports(exports: unknown): Inspected {
   if (scenarios.length === 0) return inspectAdapter(adapter);
   const complaints = scenarios.flatMap(([name, scenario]) => scenarioComplaints(name, scenario));
   if (complaints.length > 0) return { complaints };
-  return { scenarios: scenarios.map(([name, { threads }]) => ({ name, threads: threads.length })) };
+  return {
+    scenarios: scenarios.map(([name, one]) => ({ name, threads: isMainScenario(one) ? 0 : one.threads.length })),
+  };
 }
 
-function scenarioComplaints(name: string, { setup, threads, after }: Scenario): string[] {
+function scenarioComplaints(name: string, scenario: Scenario | MainScenario): string[] {
+  const problems = isMainScenario(scenario)
+    ? uncalled(scenario, ['main']).map((key) => `has ${key}(), which would never run: move its code into main()`)
+    : threadProblems(scenario);
+  return problems.map((problem) => `The scenario '${name}' ${problem}.`);
+}
+
+/** The methods that neither the checker nor the scenario's own code calls. */
+function uncalled(scenario: object, known: readonly string[]): string[] {
+  const code = Object.values(scenario)
+    .flat()
+    .filter((value) => typeof value === 'function')
+    .join();
+  return Object.entries(scenario)
+    .filter(([key, value]) => typeof value === 'function' && !known.includes(key) && !code.includes(`.${key}`))
+    .map(([key]) => key);
+}
+
+function threadProblems(scenario: Scenario): string[] {
+  const { setup, threads, after } = scenario;
+  const unknown = uncalled(scenario, ['setup', 'threads', 'after']).filter((key) => !after || key === 'main');
   const isList = Array.isArray(threads) && threads.every((body) => typeof body === 'function');
   const problems = [
     typeof setup !== 'function' && 'needs a function setup(), which returns what the threads share',
@@ -33,8 +55,9 @@ function scenarioComplaints(name: string, { setup, threads, after }: Scenario): 
     !(isList && threads.length > 0 && threads.length <= MAX_SCENARIO_THREADS) &&
       `needs threads, an array of 1 to ${MAX_SCENARIO_THREADS} functions`,
     after !== undefined && typeof after !== 'function' && 'has an after that is not a function',
+    ...unknown.map((key) => `has ${key}(), which would never run: with threads, only setup() and after() do`),
   ];
-  return problems.flatMap((problem) => (problem ? `The scenario '${name}' ${problem}.` : []));
+  return problems.filter((problem) => problem !== false);
 }
 
 function inspectAdapter(adapter: Adapter): Inspected {
@@ -44,6 +67,9 @@ function inspectAdapter(adapter: Adapter): Inspected {
     complaints.push(`Expected kind to be one of '${KINDS.join("', '")}', found ${shown(kind)}.`);
   for (const [name, value] of Object.entries({ producers, consumers }))
     if (value !== 1 && value !== 'many') complaints.push(`Expected ${name} to be 1 or 'many', found ${shown(value)}.`);
+  for (const [name, value] of Object.entries(adapter))
+    if (value === 'many' && name !== 'producers' && name !== 'consumers')
+      complaints.push(`It has ${name}: 'many', which would be ignored: write producers or consumers.`);
   if (typeof adapter.create !== 'function')
     complaints.push('It needs a function create(), which returns what the threads share, such as a SharedArrayBuffer.');
   if (typeof adapter.open !== 'function')
@@ -79,6 +105,8 @@ function inspectAdapter(adapter: Adapter): Inspected {
     const found = listed(methodsOf(objectFor(group[0]))) || 'no methods';
     complaints.push(`A ${kind} needs ${group.join('() or ')}(), but what open() returns has ${found}.`);
   }
+  if (methods.includes('acquireMany') && !methods.includes('releaseMany'))
+    complaints.push('A semaphore with acquireMany() also needs releaseMany().');
   if (complaints.length > 0) return { complaints: [...complaints, ...(notShared ? [notShared] : [])] };
   return { shape: { kind, methods, producers, consumers, ...(notShared && { notShared }) } };
 }

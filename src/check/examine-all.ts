@@ -34,7 +34,7 @@ export async function examineAll<Job = ExamineJob>(
     filename: moduleUrl(worker).href,
     maxThreads: Math.max(1, Math.min(threads, jobs.length)),
     idleTimeout: Number.POSITIVE_INFINITY,
-    execArgv: ['--no-warnings'],
+    execArgv: ['--no-warnings', '--experimental-import-meta-resolve'], // for js/modules/resolve.ts
   });
   pool.on('message', onBegin);
   const stop = (): unknown => pool.destroy();

@@ -48,7 +48,7 @@ export interface TraceStep {
   readonly afterText: string;
   /** The step's result; null for stores, pauses and waits that sleep. */
   readonly result: number | null;
-  /** The step that wrote the value read; null: the initial value, or not a read. */
+  /** The step that wrote the value read, or sent the message; null: the initial value, or not a read. */
   readonly readsFrom: number | null;
   /** The step that woke this thread before this step, or null. */
   readonly wokenBy: number | null;
@@ -113,4 +113,6 @@ export interface Exploration {
   /** There, whether any run needed a timer to continue, and whether any had a polling loop. */
   readonly hasNeededTimer?: boolean;
   readonly hasPolled?: boolean;
+  /** There, what a pass does not cover, apart from its bound. */
+  readonly untried?: readonly string[];
 }

@@ -28,7 +28,7 @@ export function spaceTimeDiagram(title: string, failure: Failure): string {
 /** For a page with `DIAGRAM_SHEET`. */
 export function executionDiagram(failure: Failure): Html {
   const { steps, preemptions } = failure;
-  return html`<p class="note">Time runs downwards. Filled dots are atomic accesses, hollow dots plain ones. Solid arrows lead from a write to a read of its value by another thread, dashed arrows from a notify to the thread that wakes. ${steps.length} steps, ${preemptions} ${preemptions === 1 ? 'preemption' : 'preemptions'}.</p>
+  return html`<p class="note">Time runs downwards. Filled dots are atomic accesses, hollow dots plain ones. Solid arrows lead from a write or a message to the thread that reads it, dashed arrows from a notify to the thread that wakes. ${steps.length} steps, ${preemptions} ${preemptions === 1 ? 'preemption' : 'preemptions'}.</p>
 <div class="scroll execution wide" tabindex="0" role="region" aria-label="Diagram of the execution">${diagram(failure, false)}</div>
 <div class="execution narrow">${diagram(failure, true)}</div>`;
 }

@@ -2,12 +2,13 @@
 import { type Kind, readEvent, UPDATES } from './history.ts';
 import { fitted } from './memory.ts';
 import { running } from './running.ts';
-import { type View, viewBehind } from './views.ts';
+import { VIEW_TYPES, type View, viewBehind } from './views.ts';
 
 const OUTCOMES = ['ok', 'timed-out'];
+const INTEGER_TYPES = new Set<unknown>(VIEW_TYPES.filter(({ name }) => !/Float|Clamped/.test(name)));
 
 function cellOf(view: View, index: number): number {
-  if (!view.type || /Float|Clamped/.test(view.type.name)) throw new TypeError('Atomics need an integer typed array.');
+  if (!INTEGER_TYPES.has(view.type)) throw new TypeError('Atomics need an integer typed array.');
   const at = Math.trunc(index) || 0;
   if (!view.has(at)) throw new RangeError('Invalid atomic access index');
   running().lastIndex = at;
@@ -60,7 +61,7 @@ const MODELS: Readonly<Record<string, Model>> = {
   load: (view, index) => fromCell(view, running().perform({ kind: 'load', cell: cellOf(view, index) })),
   store(view, index, value) {
     update('store', view, index, value);
-    return value;
+    return view.size === 8 ? BigInt(value) : Math.trunc(value) || 0;
   },
   compareExchange: (view, index, expected, value) =>
     fromCell(view, update('compareExchange', view, index, value, toCell(view, expected))),
@@ -73,7 +74,13 @@ const MODELS: Readonly<Record<string, Model>> = {
   waitAsync(...args) {
     const task = beginWait('waitAsync', ...args);
     if (typeof task === 'string') return { async: false, value: task };
-    return { async: true, value: new Promise((resolve) => running().onTask(task, (flag) => resolve(OUTCOMES[flag]))) };
+    const { promise, resolve } = Promise.withResolvers<string>();
+    running().asyncWaits++;
+    running().onTask(task, (flag) => {
+      running().asyncWaits--;
+      resolve(OUTCOMES[flag]);
+    });
+    return { async: true, value: promise };
   },
 };
 

@@ -6,10 +6,11 @@ import { dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { build, type Loader, type Plugin } from 'esbuild';
-import { ownSource, PROJECT } from '../../io/paths.mjs';
+import { PROJECT } from '../../io/paths.mjs';
 import type { KernelSource } from '../../kernel/dialect/source.ts';
 import { isRacy } from '../explore/compile/racy.ts';
-import { FOR_LIBRARY } from './host.ts';
+import { builtin, FOR_LIBRARY } from './node/builtins.ts';
+import type { MainModule } from './node/worker.ts';
 import { type Instrumenter, rewrite, type Source } from './rewrite.ts';
 
 export interface Place {
@@ -25,6 +26,8 @@ export interface Bundle {
   readonly identity: string;
   /** Evaluates all modules again, which ends the last instance, and returns the exports. `globals` must have the same keys in each call. */
   evaluate(globals: Readonly<Record<string, unknown>>): unknown;
+  /** Likewise for a thread's main module, by default the entry. It may await. Absent: there is only the bundled code. */
+  run?(globals: Readonly<Record<string, unknown>>, main?: MainModule): Promise<unknown>;
   /** The places in the sources and in crosscore's tests that a stack trace passes through, innermost first. */
   placesIn(stack: string): Place[];
 }
@@ -37,21 +40,16 @@ export interface BundleOptions {
 }
 
 const FILE_NAME = 'interleavings-bundle';
-const LIBRARY = join(PROJECT, 'src') + sep;
+export const LIBRARY = join(PROJECT, 'src') + sep;
 const TESTS = join(PROJECT, 'test') + sep;
 const LOADERS: Readonly<Record<string, Loader>> = { '.ts': 'ts', '.mts': 'ts', '.cts': 'ts', '.tsx': 'tsx' };
 
 const SOURCES: Plugin = {
   name: 'sources',
   setup(builder) {
-    builder.onResolve({ filter: /^crosscore(?:\/|$)/ }, ({ path, importer }) => {
-      const source = ownSource(path, importer);
-      return source === null ? undefined : { path: source };
-    });
     builder.onResolve({ filter: /^node:/ }, ({ path, importer }) =>
       importer.startsWith(LIBRARY) ? { path: FOR_LIBRARY + path, external: true } : undefined,
     );
-    builder.onResolve({ filter: /\.node$/ }, ({ path }) => ({ path, external: true }));
     builder.onLoad({ filter: /\.(?:[cm]?[jt]s|tsx)$/ }, ({ path }) => {
       const text = withMarks(readFileSync(path, 'utf8'));
       // Without WebAssembly, the library runs its algorithms in JavaScript.
@@ -62,7 +60,7 @@ const SOURCES: Plugin = {
 };
 
 /** Applies `[explored as N]` and `[racy: NAME]` (docs/reference/dialect.md), as the model checker of the algorithms does. */
-function withMarks(source: string): string {
+export function withMarks(source: string): string {
   const text = source.includes('[explored as')
     ? source.replace(/ = [^;\n]+;(?=.*\[explored as (-?\d+)\])/g, ' = $1;')
     : source;
@@ -71,11 +69,14 @@ function withMarks(source: string): string {
   return text.includes('[racy:') ? text.replace(/([\w.#]+)\[(\w+)\]/g, markRacy) : text;
 }
 
-/** @throws Error of esbuild, also for top-level `await`. */
-export async function bundle(entry: string, options: BundleOptions = {}): Promise<Bundle> {
+/** @param entries - of a list, the exports are the modules, named `m0`, `m1` and so on. */
+export async function bundle(entries: string | readonly string[], options: BundleOptions = {}): Promise<Bundle> {
+  const paths = [entries].flat();
+  const [entry] = paths;
   const [filename, folder] = [entry, dirname(entry)].map((path) => JSON.stringify(path));
+  const contents = paths.map((path, i) => `export * as m${i} from ${JSON.stringify(path)};`).join('');
   const { outputFiles } = await build({
-    entryPoints: [entry],
+    ...(typeof entries === 'string' ? { entryPoints: paths } : { stdin: { contents, resolveDir: PROJECT } }),
     absWorkingDir: PROJECT,
     outfile: resolve(PROJECT, 'bundle.js'),
     write: false,
@@ -88,8 +89,6 @@ export async function bundle(entry: string, options: BundleOptions = {}): Promis
     logLevel: 'silent',
     define: {
       'import.meta': `{ "url": "${pathToFileURL(entry)}", "filename": ${filename}, "dirname": ${folder} }`,
-      __filename: filename,
-      __dirname: folder,
     },
     plugins: [SOURCES],
   });
@@ -99,9 +98,7 @@ export async function bundle(entry: string, options: BundleOptions = {}): Promis
   const lines = text.split('\n');
   const originOf = (line: number): Omit<Place, 'text'> | undefined => {
     if (line > lines.length) return undefined; // added by `compile`
-    // The brace before `else if` may come from an earlier line.
-    const column = /^\s*(?:\} else if \()?/.exec(lines[line - 1])![0].length;
-    const found = sourceMap.findEntry(line - 1, column);
+    const found = sourceMap.findEntry(line - 1, firstColumn(lines[line - 1]));
     return 'originalSource' in found ? { file: found.originalSource, line: found.originalLine + 1 } : undefined;
   };
   const textAt = ({ file, line }: Omit<Place, 'text'>): string =>
@@ -133,9 +130,14 @@ export async function bundle(entry: string, options: BundleOptions = {}): Promis
   };
 }
 
+/** Where to look a line of esbuild's output up in its source map. The brace before `else if` may come from an earlier line. */
+export function firstColumn(line: string): number {
+  return /^\s*(?:\} else if \()?/.exec(line)![0].length;
+}
+
 /** Returns a function that assigns the globals and runs the steps of rewrite.ts. It adds no line to the code. */
 function compile(code: string, globals: readonly string[]): (globals: object) => unknown {
   const before = `'use strict'; let ${globals}, $exports; const $steps = [];`;
   const after = `return (all) => { ({ ${globals} } = all); for (const step of $steps) step(); return $exports; };`;
-  return compileFunction(`${before} {${code}} ${after}`, [], { filename: FILE_NAME })();
+  return compileFunction(`${before} {${code}} ${after}`, ['require'], { filename: FILE_NAME })(builtin);
 }

@@ -16,6 +16,8 @@ interface Access {
 export function cellNames(replayed: Replayed): Map<number, string> {
   const names = new Map<number, string>();
   const accesses = accessesOf(replayed);
+  for (const { step } of replayed.log)
+    if (step?.kind === 'receive') names.set(step.cell, 'the length of a message queue');
   for (const { cell } of accesses) {
     const { buffer, byte } = replayed.machine.memory.cells[cell];
     if (buffer === DATA_BUFFER) names.set(cell, `data[${byte / 4}]`);
@@ -28,6 +30,8 @@ export function cellNames(replayed: Replayed): Map<number, string> {
     // Two instances of one class. Plain accesses are not numbered: one element may be several cells.
     else if (!isPlain) names.set(cell, `${name}#${earlier + 1}`);
   };
+  // A line that names the index comes first.
+  for (const access of accesses) if (/\[[A-Z]/.test(access.candidates[0])) assign(access, access.candidates);
   for (const access of accesses) assign(access, access.candidates);
   // In `items[state[HEAD]]`, the cell that is not `state[HEAD]` is the item.
   for (const access of accesses) {
@@ -58,8 +62,8 @@ function isPlain(kind: Kind): boolean {
 /** `state[LOCKED]` for `Atomics.load(this.state, LOCKED)`, `slots[3]` for `slots[i]`. Includes nested expressions. */
 function namesInSource(kind: Kind, { places, index }: Origin): string[] {
   const view = isPlain(kind)
-    ? String.raw`([\w$]+)\[`
-    : String.raw`Atomics\.${kind}(?:Async)?\(\s*(?:[\w$]+\.#?)*([\w$]+),\s*`;
+    ? String.raw`([\w$]+)\[(?![\w$]+\]\.)`
+    : String.raw`Atomics\.${kind}(?:Async)?\(\s*(?:[\w$[\]]+\.#?)*([\w$]+),\s*`;
   const pattern = new RegExp(String.raw`${view}([A-Z][A-Z\d_]*(?=\s*[\],)]))?`, 'g');
   const matches = [...(places[0]?.text ?? '').matchAll(pattern)];
   return [...new Set(matches.map(([, name, constant]) => `${name}[${constant ?? index}]`))];

@@ -10,10 +10,10 @@ import { createRandom } from '../../stats/random.ts';
 import { readSchedule, ScheduleError, scheduleText } from '../explore/schedule.ts';
 import type { Bundle, Place } from './bundle.ts';
 import { type Mark, type Responder, repeating } from './execution.ts';
-import { Step } from './history.ts';
+import { MAX_THREADS, Step } from './history.ts';
 import type { Machine, Thread } from './machine.ts';
 import { running } from './running.ts';
-import type { Scenario } from './scenario.ts';
+import { type Scenario, threadNames } from './scenario.ts';
 import { type Entry, Scheduler, type Snapshot, type Strategy } from './scheduler.ts';
 import { BoundedSearch, Pct, replaying } from './strategies.ts';
 import { ThreadRunner } from './thread.ts';
@@ -41,6 +41,12 @@ export interface Result {
   /** Whether any run needed a timer to continue, and whether any had a polling loop. */
   readonly hasNeededTimer: boolean;
   readonly hasPolled: boolean;
+  /** Whether any had a timeout that was too long to expire while a thread could run. */
+  readonly hasLongTimeout: boolean;
+  /** Whether two threads have used the same buffer or channel. */
+  readonly isAnyShared: boolean;
+  /** What the runs have left out. */
+  readonly untried: readonly string[];
 }
 
 /** Where a step comes from. */
@@ -55,6 +61,7 @@ export interface Origin {
 
 export interface Replayed {
   readonly failure: string | undefined;
+  readonly isOutOfTimeouts: boolean;
   readonly log: readonly Entry[];
   /** As the run has left it. */
   readonly machine: Machine;
@@ -75,7 +82,20 @@ export function check<Library, Data>(
   scenario: Scenario<Library, Data>,
   budget: Budget,
 ): Promise<Result> {
-  return simulating(0, () => new Checker(bundle, scenario as Scenario).search(budget));
+  const deadline = performance.now() + (budget.required?.timeoutMs ?? Number.POSITIVE_INFINITY);
+  // Stack traces take time, but packages read them to find their caller.
+  return simulating(bundle.run ? Error.stackTraceLimit : 0, async () => {
+    // Each thread makes all states larger, so the search starts again when it needs one more.
+    for (let workers = 0; ; workers++) {
+      const checker = new Checker(bundle, scenario as Scenario, workers);
+      const result = await checker.search(budget, deadline);
+      if (!checker.lacksWorker || workers === maxWorkers(scenario as Scenario)) return result;
+    }
+  });
+}
+
+function maxWorkers(scenario: Scenario): number {
+  return MAX_THREADS - threadNames(scenario).length;
 }
 
 /** Repeats one run. @throws ScheduleError */
@@ -84,17 +104,22 @@ export function replay<Library, Data>(
   scenario: Scenario<Library, Data>,
   schedule: string,
 ): Promise<Replayed> {
-  return simulating(Number.POSITIVE_INFINITY, () => new Checker(bundle, scenario as Scenario).replay(schedule));
+  const checker = new Checker(bundle, scenario as Scenario, maxWorkers(scenario as Scenario));
+  return simulating(Number.POSITIVE_INFINITY, () => checker.replay(schedule));
 }
 
-const UNCAUGHT = ['uncaughtException', 'unhandledRejection'];
+const UNCAUGHT = ['uncaughtException', 'unhandledRejection'] as const;
 
 /** Meanwhile, uncaught errors are those of the simulated threads: the test runner must not see them. */
 async function simulating<T>(stackTraceLimit: number, body: () => Promise<T>): Promise<T> {
   const events: EventEmitter = process;
   const listeners = UNCAUGHT.map((name) => events.listeners(name));
   const limit = Error.stackTraceLimit;
-  for (const name of UNCAUGHT) events.removeAllListeners(name).on(name, (error) => running().fail(error));
+  for (const name of UNCAUGHT)
+    events.removeAllListeners(name).on(name, (error, promise) => {
+      running().hasTicksLeft = true;
+      running().uncaught(error, name, promise);
+    });
   Error.stackTraceLimit = stackTraceLimit;
   try {
     return await body();
@@ -114,22 +139,39 @@ class Checker {
   readonly #machine: Machine;
   readonly #runner: ThreadRunner;
 
-  constructor(bundle: Bundle, scenario: Scenario) {
+  constructor(bundle: Bundle, scenario: Scenario, workers: number) {
     this.#bundle = bundle;
     this.#scenario = scenario;
-    this.#scheduler = new Scheduler(scenario);
+    this.#scheduler = new Scheduler(scenario, workers);
     this.#machine = this.#scheduler.machine;
     this.#runner = new ThreadRunner(bundle, scenario, this.#machine);
   }
 
-  async search({ searchRuns, randomRuns, seed, required, shorteningRuns = 0 }: Budget): Promise<Result> {
+  get lacksWorker(): boolean {
+    return this.#machine.lacksWorker;
+  }
+
+  async search(
+    { searchRuns, randomRuns, seed, required, shorteningRuns = 0 }: Budget,
+    deadline: number,
+  ): Promise<Result> {
     const scheduler = this.#scheduler;
-    const deadline = performance.now() + (required?.timeoutMs ?? Number.POSITIVE_INFINITY);
     let runs = 0;
     let bound = -1;
     const result = (): Result => {
       const { steps, hasNeededTimer, hasPolled } = scheduler;
-      return { runs, steps, bound, hasNeededTimer, hasPolled };
+      const { hasLongTimeout } = scheduler.timeouts;
+      const { isAnyShared } = scheduler.conflicts;
+      return {
+        runs,
+        steps,
+        bound,
+        hasNeededTimer,
+        hasPolled,
+        hasLongTimeout,
+        isAnyShared,
+        untried: [...scheduler.untried],
+      };
     };
     const failed = ({ failure, moves }: Failed): Result => {
       return { ...result(), failure, schedule: scheduleText(packed(moves), this.#bundle.identity) };
@@ -190,7 +232,7 @@ class Checker {
       let marks: Mark[] = [];
       const locate = (step: Step): void => {
         const { thrown, lastIndex } = running();
-        const { stack = '' } = thrown instanceof Error ? thrown : new Error();
+        const stack = String((thrown instanceof Error ? thrown : new Error()).stack);
         marks = [];
         origins.set(step, { places: this.#bundle.placesIn(stack), index: lastIndex, marks });
       };
@@ -198,7 +240,7 @@ class Checker {
       const responder = repeating(path, undefined, () => undefined, locate);
       if (path.length > 1) await this.#runner.execute(thread, responder, (mark) => marks.push(mark));
     }
-    return { failure, log, machine: this.#machine, origins };
+    return { failure, isOutOfTimeouts: this.#scheduler.isOutOfTimeouts, log, machine: this.#machine, origins };
   }
 
   /** Returns the failure, if there is one. */

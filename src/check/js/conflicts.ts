@@ -3,17 +3,20 @@
  *
  * That is learned from the runs, so a search that has found a new conflict must be repeated.
  */
-import type { Step } from './history.ts';
-import { MAX_WORDS, type Memory } from './memory.ts';
+import type { Kind, Step } from './history.ts';
+import { MAX_CELLS, MAX_WORDS, type Memory } from './memory.ts';
 
 /** For each word, a bit for each thread that reads it, and one for each that writes it. */
 const WRITERS = 8;
+const ON_PORTS: ReadonlySet<Kind> = new Set(['channel', 'send', 'receive', 'deliver', 'listen', 'close']);
 
 export class Conflicts {
   readonly #seen = new Uint16Array(MAX_WORDS);
   /** What was seen before the last `update`. */
   readonly #known = new Uint16Array(MAX_WORDS);
 
+  /** For each cell, a bit for each thread that accesses it in any way. */
+  readonly #users = new Uint8Array(MAX_CELLS);
   readonly #memory: Memory;
   readonly #includesPlain: boolean;
 
@@ -24,6 +27,7 @@ export class Conflicts {
   }
 
   record(thread: number, step: Step): void {
+    if (step.cell >= 0) this.#users[step.cell] |= 1 << thread;
     if (!this.#counts(step)) return;
     const { word, lastWord } = this.#memory.cells[step.cell];
     const bit = 1 << (thread + (writes(step) ? WRITERS : 0));
@@ -32,11 +36,19 @@ export class Conflicts {
   }
 
   has(thread: number, step: Step): boolean {
-    if (step.kind === 'ghost') return step.operand === 1;
-    if (!this.#counts(step)) return false;
+    if (step.kind === 'ghost' || step.kind === 'woken') return step.operand === 1;
+    if (!this.#counts(step)) return isAlwaysVisible(step);
     const { word, lastWord } = this.#memory.cells[step.cell];
     const others = (this.#known[word] | this.#known[lastWord]) & ~(0x101 << thread);
     return (writes(step) ? others : others >> WRITERS) !== 0;
+  }
+
+  /** Whether two threads have used the same buffer or channel. */
+  get isAnyShared(): boolean {
+    const users = new Map<number, number>();
+    for (const [cell, { buffer }] of this.#memory.cells.entries())
+      users.set(buffer, (users.get(buffer) ?? 0) | this.#users[cell]);
+    return [...users.values()].some((threads) => (threads & (threads - 1)) !== 0);
   }
 
   /** For a replay, which must be able to preempt anywhere. */
@@ -52,8 +64,14 @@ export class Conflicts {
   }
 
   #counts({ kind, cell }: Step): boolean {
-    return cell >= 0 && (this.#includesPlain || (kind !== 'read' && kind !== 'write'));
+    if (kind === 'read' || kind === 'write') return this.#includesPlain;
+    return cell >= 0 && !ON_PORTS.has(kind);
   }
+}
+
+/** The event loop's own `listen` and `deliver` are not: it can take its ready tasks in any order. */
+function isAlwaysVisible({ kind }: Step): boolean {
+  return kind === 'exit' || kind === 'send' || kind === 'receive' || kind === 'close';
 }
 
 /** `wait` and `notify` change the word's list of waiters. */

@@ -3,7 +3,7 @@ import { listed } from '../../io/counted.ts';
 import type { Failure } from '../explore/exploration.ts';
 import { OP } from '../explore/thread-code.ts';
 import type { Replayed } from './check.ts';
-import type { Step, Watched } from './history.ts';
+import { eventOf, IDLE, LAST_TASK, type Step, type Watched } from './history.ts';
 import { isDone, type Thread, type Wait } from './machine.ts';
 import { type Evidence, missedNotify } from './missed-notify.ts';
 import type { ModuleProgram } from './module-programs.ts';
@@ -16,19 +16,21 @@ type Diagnosis = Pick<Failure, 'kind' | 'sentence' | 'culprits'>;
 const SHOWN_RETRIES = 12;
 
 export function counterexample(replayed: Replayed, program: ModuleProgram, schedule: string): Failure {
-  const { log, machine } = replayed;
-  const trace = new TraceSteps(replayed);
-  const workers = machine.threads.slice(1);
+  const { log } = replayed;
+  const trace = new TraceSteps(replayed, program.scenario.isProcess ?? false);
   const diagnosis = diagnose(replayed, trace, program);
   const { rows } = trace;
-  const isRetrying = rows.filter(isTimeout).length > SHOWN_RETRIES;
+  const isRetrying = replayed.isOutOfTimeouts && rows.filter(isTimeout).length > SHOWN_RETRIES;
   const lastChange = rows.findLastIndex(({ before, after, returned }) => before !== after || returned.length > 0);
   const shown = isRetrying ? rows.slice(0, lastChange + 1 + SHOWN_RETRIES) : rows;
-  const spins = workers.map(({ next }) => (next?.kind === 'spin' ? next : undefined));
+  const spins = trace.lanes.map(({ next }) => (next?.kind === 'spin' ? next : undefined));
+  const lastShown = (index: number): number =>
+    shown.findLastIndex(({ thread, place }) => thread === rows[index].thread && place === rows[index].place);
   return {
     ...diagnosis,
+    culprits: diagnosis.culprits.map((index) => (index < shown.length ? index : lastShown(index))),
     steps: shown.map(({ step, ...row }) => row),
-    ends: workers.map((thread) => endOf(thread, replayed, trace)),
+    ends: trace.lanes.map((thread) => endOf(thread, replayed, trace)),
     preemptions: log.filter(({ isPreemption }) => isPreemption).length,
     schedule,
     sources: trace.sourceLines([...shown.map(({ step }) => step), ...spins, log.at(-1)?.step]),
@@ -42,12 +44,13 @@ function isTimeout({ text }: Row): boolean {
 function diagnose(replayed: Replayed, trace: TraceSteps, program: ModuleProgram): Diagnosis {
   const { log, machine, failure = '' } = replayed;
   const { thread, step } = log.at(-1)!;
-  const last = trace.rows.findLastIndex((row) => row.thread === thread.id - 1);
+  const lane = trace.laneOf(thread.id);
+  const last = trace.rows.findLastIndex((row) => row.thread === lane);
   const culprits = last < 0 ? [] : [last];
   if (step?.kind === 'violation') return { kind: 'invariant', sentence: failure, culprits };
   if (step?.kind === 'fail') {
-    const hasSpawned = step.path().some(({ kind }) => kind === 'spawn');
-    const who = thread.id > 0 ? `Thread ${thread.id - 1}` : hasSpawned ? 'after()' : 'The main thread';
+    const isAfter = log.some((one) => one.step?.kind === 'idle' && one.response === eventOf(LAST_TASK, 0));
+    const who = isAfter && thread.id === 0 ? 'after()' : lane >= 0 ? `Thread ${lane}` : 'The main thread';
     return { kind: 'invariant', sentence: `${who}${at(step, trace)} ${String(step.detail).trim()}`, culprits };
   }
   if (machine.memory.racesWith >= 0) return race(replayed, trace, program);
@@ -68,7 +71,7 @@ function race({ log, machine: { memory } }: Replayed, trace: TraceSteps, program
   const isPlain = ({ op }: Row): boolean => op === OP.READ || op === OP.WRITE;
   const first = rows.findLast(
     (row) =>
-      row.thread === memory.racesWith - 1 &&
+      row.thread === trace.laneOf(memory.racesWith) &&
       row.op !== OP.NOTIFY &&
       [cell, ...memory.cells[cell].overlaps].includes(row.step.cell) &&
       (writes(row) || writes(second!)) &&
@@ -87,7 +90,9 @@ function race({ log, machine: { memory } }: Replayed, trace: TraceSteps, program
 function stuck({ machine }: Replayed, trace: TraceSteps): Diagnosis {
   const { rows } = trace;
   const { memory } = machine;
-  const waits = machine.threads.filter((one) => !isDone(one)).flatMap((thread) => machine.waitsOf(thread));
+  const waits = machine.threads
+    .filter((one) => one.isWorker || !isDone(one))
+    .flatMap((thread) => machine.waitsOf(thread));
   const sleeps = waits.filter(({ step }) => step.kind === 'wait');
   const rowOf = ({ step }: Wait): number => rows.findLastIndex((row) => row.step === step);
   const evidenceOf = (wait: Wait): Evidence[] => {
@@ -111,24 +116,31 @@ function stuck({ machine }: Replayed, trace: TraceSteps): Diagnosis {
     const until = Number.isFinite(timeoutUs) ? `until its timeout of ${timeoutUs / 1000} ms` : 'forever';
     const unless = Number.isFinite(timeoutUs) ? ', unless it polls by design' : '';
     const why = changed.includes(late) ? `although ${trace.nameOf(step.cell)} has changed` : 'after missing a notify';
-    const summary = `Thread ${thread.id - 1} sleeps${at(step, trace)} ${until} ${why}: a lost wake-up${unless}.`;
+    const summary = `Thread ${trace.laneOf(thread.id)} sleeps${at(step, trace)} ${until} ${why}: a lost wake-up${unless}.`;
     return explained('lost-wake-up', summary, [late]);
   }
   if (disabled.length > 0) {
     const [{ thread, step }] = disabled;
     const what = step.kind === 'timer' ? 'timer' : 'timeout';
-    const summary = `Thread ${thread.id - 1} waits for a ${what} of ${step.operand / 1000} ms${at(step, trace)}, but ${what}s are disabled in this check. If it is a backoff or a polling interval, this is not a bug.`;
+    const summary = `Thread ${trace.laneOf(thread.id)} waits for a ${what} of ${step.operand / 1000} ms${at(step, trace)}, but ${what}s are disabled in this check. If it is a backoff or a polling interval, this is not a bug.`;
     if (step.kind === 'wait') return explained('needs-timeout', summary, [disabled[0]]);
     return { kind: 'needs-timeout', sentence: summary, culprits: [rowOf(disabled[0])] };
   }
   const blocked = machine.threads.filter((one) => !isDone(one) && one.next?.kind !== 'untilNoted');
-  const who = `${blocked.length === 1 ? 'Thread' : 'Threads'} ${listed(blocked.map(({ id }) => id - 1))}`;
+  const lanes = blocked.map(({ id }) => trace.laneOf(id)).filter((lane) => lane >= 0);
+  const who = lanes.length === 0 ? 'after()' : `${lanes.length === 1 ? 'Thread' : 'Threads'} ${listed(lanes)}`;
   const hasTimers = waits.some(({ step }) => Number.isFinite(step.operand));
   const what = sleeps.length > 0 ? 'a lost wake-up or a deadlock' : 'a deadlock';
   const sentence = hasTimers
     ? `${who} can only wait for timeouts, and no other thread is left to run: ${what}.`
     : `${who} cannot continue, and no other thread is left to run: ${what}.`;
-  return explained('deadlock', sentence, sleeps);
+  const own = sleeps.filter(({ thread }) => blocked.includes(thread));
+  const retry = own.find(({ step }) => Number.isFinite(step.operand));
+  if (!retry) return explained('deadlock', sentence, own.length > 0 ? own : sleeps);
+  const { cell } = retry.step;
+  const value = memory.valueText(cell, memory.valueIn(cell));
+  const where = `Thread ${trace.laneOf(retry.thread.id)} keeps waiting${at(retry.step, trace)} on ${trace.nameOf(cell)}, which stays ${value}.`;
+  return { kind: 'deadlock', sentence: `${sentence} ${where}`, culprits: [rowOf(retry)] };
 }
 
 function endOf(thread: Thread, { machine }: Replayed, trace: TraceSteps): string {
@@ -137,10 +149,16 @@ function endOf(thread: Thread, { machine }: Replayed, trace: TraceSteps): string
   const now = (cell: number): string =>
     `${trace.nameOf(cell)}, which is ${memory.valueText(cell, memory.valueIn(cell))}`;
   const wait = machine.waitsOf(thread).findLast(({ step }) => step.kind === 'wait');
-  if (isDone(thread)) return 'has ended';
+  const listens = machine.waitsOf(thread).some(({ step }) => step.kind === 'listen' && step.value === 1);
+  if (thread.hasEnded || (!thread.isWorker && !listens && isDone(thread))) return 'has ended';
+  if (thread.last?.kind === 'fail') return 'has failed';
   if (wait) return `sleeps on ${now(wait.step.cell)}`;
   if (next?.kind === 'spin') return `spins on ${(next.detail as Watched).map(({ cell }) => now(cell)).join(', and ')}`;
   if (next?.kind === 'untilNoted') return `waits in the test program for thread ${next.value - 1}`;
-  if (next?.kind === 'idle' && !machine.canRun(thread)) return 'awaits a promise';
-  return trace.rows.some((row) => row.thread === thread.id - 1) ? `is running${at(next, trace)}` : 'has not started';
+  if (next?.kind === 'stall') return 'is delayed for longer than any timeout';
+  if (next?.kind === 'idle' && !machine.canRun(thread))
+    return next.value === IDLE.AWAITS ? 'awaits a promise' : `waits for ${listens ? 'a message' : 'an event'}`;
+  return trace.rows.some((row) => row.thread === trace.laneOf(thread.id))
+    ? `is running${at(next, trace)}`
+    : 'has not started';
 }

@@ -2,9 +2,13 @@
  * One execution of a thread's code, from its start, with fresh modules. JavaScript cannot suspend a synchronous call, so
  * an execution that is no longer needed is abandoned: from then on, each of its operations and loop iterations throws.
  */
-import { MAX_THREADS, type Operation, POLLED, readEvent, type Step } from './history.ts';
+import { inspect } from 'node:util';
+import { MAX_THREADS, NOTIFIED, type Operation, POLLED, readEvent, type Step } from './history.ts';
+import type { Mailboxes } from './mailboxes.ts';
 import { MAX_CELLS, type Memory } from './memory.ts';
 import { Polling } from './polling.ts';
+import { Retries } from './retries.ts';
+import { withoutCheckpoints } from './rewrite.ts';
 
 /** Returns the response to an operation, or undefined to abandon the execution. */
 export type Responder = (operation: Operation, isTerminable: boolean) => number | undefined;
@@ -12,9 +16,13 @@ export type Responder = (operation: Operation, isTerminable: boolean) => number 
 const ABANDONED = Symbol('abandoned');
 /** Function entries and loop iterations without an operation in between. */
 const MAX_CHECKPOINTS = 10_000_000;
+/** In checkpoints. A loop that retries a call never ends by itself, which need not be tried for long. */
+const RETRY_WORK = 10_000;
 /** How built-in functions reject simulated memory. */
 const REJECTED_VIEW =
-  /^TypeError.*(?:incompatible receiver|not an? (?:integer )?typed array|must be (?:a buffer|.*(?:Buffer|TypedArray|Uint8Array)))/;
+  /(?:incompatible receiver|not an? (?:integer )?typed array|must be (?:a buffer|.*(?:Buffer|TypedArray|Uint8Array)))/;
+
+export type Uncaught = 'uncaughtException' | 'unhandledRejection';
 
 /** What a test program tells about its calls, for traces. */
 export type Mark = { readonly call: string; readonly args: readonly number[] } | { readonly returned: unknown };
@@ -22,27 +30,42 @@ export type Mark = { readonly call: string; readonly args: readonly number[] } |
 export class Execution {
   readonly threadId: number;
   isAbandoned = false;
-  /** The ports and timers that keep the event loop alive. */
+  /** The ports, timers and thread ids of workers that keep the event loop alive. */
   readonly refs = new Set<unknown>();
   /** A WeakRef of an earlier generation is empty. */
   generation = 0;
   readonly memory: Memory;
+  readonly mailboxes: Mailboxes;
+  /** Of `perThread`. */
+  readonly locals = new Map<unknown, unknown>();
+  /** Returns whether the thread has handled the error. */
+  onUncaught: ((error: unknown, origin: Uncaught, promise?: unknown) => boolean) | undefined;
+  /** Whether an error has interrupted Node.js's own queue of ticks. */
+  hasTicksLeft = false;
+  /** How many tasks have run, and how many calls of `waitAsync` are pending. */
+  tasksRun = 0;
+  asyncWaits = 0;
   /** For traces: the index of the last access in its view, and the error that has ended the execution. */
   lastIndex = 0;
   thrown: unknown;
   /** Set only while a trace is made. */
   onMark: ((mark: Mark) => void) | undefined;
   readonly #polling: Polling;
+  readonly #retries = new Retries();
+  /** The effects before the current loop iteration, and before the current attempt of a test program. */
+  #effectsAtIteration = 0;
+  #effectsAtAttempt = 0;
   readonly #respond: Responder;
   readonly #callbacks = new Map<number, (flag: number) => void>();
   #tasks = MAX_THREADS;
   #buffers = 0;
   #checkpoints = 0;
 
-  constructor(threadId: number, memory: Memory, respond: Responder) {
+  constructor(threadId: number, memory: Memory, mailboxes: Mailboxes, respond: Responder) {
+    this.mailboxes = mailboxes;
     this.threadId = threadId;
     this.memory = memory;
-    this.#polling = new Polling(memory, (operation) => this.#step(operation));
+    this.#polling = new Polling(threadId, memory, (operation) => this.#step(operation));
     this.#respond = respond;
   }
 
@@ -58,6 +81,7 @@ export class Execution {
     const isTerminable = this.#checkpoints > 0 || kind === 'sleep' || kind === 'idle' || kind === 'spin';
     this.#checkpoints = 0;
     const response = this.#respond(operation, isTerminable);
+    if (kind !== 'yield' && kind !== 'poll') this.#retries.record(operation, response ?? 0);
     if (response !== undefined) return response;
     this.isAbandoned = true;
     throw ABANDONED;
@@ -70,11 +94,31 @@ export class Execution {
     if (++this.#checkpoints > MAX_CHECKPOINTS) this.giveUp('loops without accessing shared memory.');
   }
 
-  /** The checkpoint at the start of a loop's body. @param work - in checkpoints: the more, the sooner the loop counts as endless. */
-  iteration(work = 0): void {
-    this.#polling.work += work;
-    this.#polling.iterations++;
+  /** The checkpoint at the start of a loop's body. */
+  iteration(): void {
+    const polling = this.#polling;
+    polling.iterations++;
     this.checkpoint();
+    if (polling.effects === this.#effectsAtIteration) return;
+    this.#effectsAtIteration = polling.effects;
+    if (this.#retries.isRepeating()) this.perform({ kind: 'yield' });
+  }
+
+  /** Call it before each attempt of a test program's loop that goes on until another thread has acted. */
+  attempt(isRetry: boolean): void {
+    const polling = this.#polling;
+    this.checkpoint();
+    if (isRetry) {
+      polling.iterations++;
+      polling.work += RETRY_WORK;
+      if (polling.effects > this.#effectsAtAttempt) this.perform({ kind: 'yield' });
+    }
+    this.#effectsAtAttempt = polling.effects;
+  }
+
+  /** Lets so much time pass in a loop that polls the clock. */
+  allowSpinning(us: number): void {
+    this.#polling.maxSpinUs = us;
   }
 
   readClockUs(): number {
@@ -92,15 +136,22 @@ export class Execution {
     return this.giveUp(`uses ${what}.`);
   }
 
-  /** Reports an uncaught exception or an unhandled rejection. */
+  /** Gives an error to the thread's handlers. Without one, the run fails. */
+  uncaught(error: unknown, origin: Uncaught, promise?: unknown): void {
+    if (this.isAbandoned) return;
+    try {
+      if (gapBehind(error) || !this.onUncaught?.(error, origin, promise)) this.fail(error);
+    } catch (next) {
+      this.fail(next);
+    }
+  }
+
   fail(error: unknown): void {
     if (this.isAbandoned) return;
-    const isUnseen = REJECTED_VIEW.test(String(error));
-    const detail = isUnseen
-      ? `uses shared memory in a built-in function that is not modelled (${error}).`
-      : `throws ${error}`;
+    const gap = gapBehind(error);
+    const detail = gap ?? `throws ${errorText(error)}`;
     this.thrown = error;
-    this.#respond({ kind: isUnseen ? 'giveUp' : 'fail', detail }, false);
+    this.#respond({ kind: gap ? 'giveUp' : 'fail', detail }, false);
     this.isAbandoned = true;
   }
 
@@ -109,7 +160,7 @@ export class Execution {
     try {
       callback();
     } catch (error) {
-      this.fail(error);
+      this.uncaught(error, 'uncaughtException');
     }
   }
 
@@ -138,12 +189,33 @@ export class Execution {
     return new Promise((resolve) => this.onTask(task, () => resolve()));
   }
 
-  /** Waits for the next task and runs it. */
-  runTask(isDone: boolean): void {
-    const { task, flag } = readEvent(this.perform({ kind: 'idle', value: Number(isDone) }));
+  runTask(event: number): void {
+    const { task, flag } = readEvent(event);
+    this.tasksRun++;
     this.refs.delete(task);
     this.#callbacks.get(task)!(flag);
+    // V8 resolves all notified waits in one task, before any microtask.
+    const next = event & NOTIFIED && this.asyncWaits > 0 ? this.perform({ kind: 'woken' }) : 0;
+    if (next !== 0) this.runTask(next);
   }
+}
+
+function errorText(error: unknown): string {
+  return typeof error === 'object' && error !== null && !(error instanceof Error)
+    ? inspect(error, { depth: 1, customInspect: false })
+    : withoutCheckpoints(String(error));
+}
+
+/** If the error comes from the simulation and not from the code, the reason to give up. */
+function gapBehind(error: unknown): string | undefined {
+  if (error === ABANDONED) return 'keeps state in a built-in object, where it outlasts a run.';
+  if (!(error instanceof Error)) return undefined;
+  const message = String(error.message);
+  if (message.includes('Symbol(view)')) return 'uses deep equality on a shared view (compare [...view] instead).';
+  if (message.includes('dynamic import callback')) return 'uses import() in eval().';
+  const isBuiltIn = error instanceof TypeError || message.includes('Received an instance of'); // or wraps one
+  const isRejected = isBuiltIn && REJECTED_VIEW.test(message);
+  return isRejected ? `uses shared memory in a built-in function that is not modelled (${error}).` : undefined;
 }
 
 /**

@@ -31,14 +31,39 @@ export type Kind =
   | 'wait'
   /** Wakes at most `value` waiters. */
   | 'notify'
+  /** Creates a channel, of which `cell` is one port (mailboxes.ts). */
+  | 'channel'
+  /** Appends the `Message` in `detail` to the queue `cell`. */
+  | 'send'
+  /** Responds with the id of the queue's oldest message, or 0. `deliver` does so for the event loop, which has waited for it. */
+  | 'receive'
+  | 'deliver'
+  /** From now on, `task` is ready while the queue has a message. If `value` is 0, only `close` counts. */
+  | 'listen'
+  | 'close'
+  /** Starts a worker with the `Message` in `detail`. Responds with its thread id. */
+  | 'create'
+  /** Asks the worker `value` to stop. */
+  | 'terminate'
+  /** Withdraws the `timer` or `listen` of `task`. */
+  | 'cancel'
   /** Makes `task` ready after the time `operand`. */
   | 'timer'
   /** Makes `task` ready. */
   | 'post'
   /** Blocks until `task` is ready. Responds with an event. */
   | 'sleep'
-  /** Blocks until any task is ready. Responds with an event. `value` is 1 if the thread has nothing left to do. */
+  /**
+   * Blocks until any task is ready. Responds with an event. `value` is one of IDLE, and `detail` has a bit for each worker
+   * that keeps the thread alive. Unless `operand` is 0, the timers from that task on cannot fire.
+   */
   | 'idle'
+  /** Responds with the event of a `waitAsync` that has been notified, or 0. If `operand` is 1, a preemption may precede it. */
+  | 'woken'
+  /** Ends the thread's time slice. */
+  | 'yield'
+  /** Blocks while the timeouts of other threads expire (timeouts.ts). */
+  | 'stall'
   /** For the thread `value`. */
   | 'untilAsleep'
   | 'untilNoted'
@@ -53,6 +78,8 @@ export type Kind =
   | 'fail'
   /** `detail` is a sentence about a property of the test program that is violated. */
   | 'violation'
+  /** Ends the run without a failure. `detail` names what is therefore not tried. */
+  | 'skip'
   /** `detail` says what the thread does that cannot be checked. */
   | 'giveUp';
 
@@ -60,6 +87,9 @@ export type Watched = readonly { readonly cell: number; readonly value: number }
 
 /** The machine responds with the first two. When steps are repeated, it is known whether the loop ends by itself. */
 export const POLLED = { CHANGED: 0, UNCHANGED: 1, FINITE: 2, ENDLESS: 3 } as const;
+
+/** Whether the function of an idle thread has returned, and if so, whether timers keep the thread alive. */
+export const IDLE = { AWAITS: 0, DONE: 1, HAS_TIMERS: 2 } as const;
 
 export interface Operation {
   readonly kind: Kind;
@@ -75,13 +105,16 @@ export const MAX_THREADS = 8;
 /** Tasks of the main thread: this one runs the scenario's `last`, and those up to `MAX_THREADS` report a worker's exit. */
 export const LAST_TASK = 0;
 
+/** A bit of the events that come from a `notify`. */
+export const NOTIFIED = 2;
+
 /** @param flag - whether a wait has timed out, or the exit code of a worker. */
 export function eventOf(task: number, flag: number): number {
-  return 2 * task + flag;
+  return 4 * task + flag;
 }
 
 export function readEvent(event: number): { readonly task: number; readonly flag: number } {
-  return { task: event >> 1, flag: event & 1 };
+  return { task: event >> 2, flag: event & 1 };
 }
 
 const READS: readonly Kind[] = ['read', 'racyRead', 'load', 'clock', 'poll'];

@@ -11,7 +11,7 @@ import { MIN_PREEMPTIONS, type ModuleOptions, TIMEOUT_MS } from './module-option
 /** @public */
 export type { Adapter, CreateOptions, OpenOptions } from '../../adapter/adapter.ts';
 /** @public */
-export type { Scenario } from '../../adapter/scenario.ts';
+export type { MainScenario, Scenario } from '../../adapter/scenario.ts';
 
 export interface CheckOptions {
   /** Only the programs or scenarios whose name contains this. */
@@ -36,6 +36,8 @@ export interface Passed {
   readonly runs: number;
   /** Whether a thread had to wait for a timeout in some interleaving. */
   readonly needsTimeouts: boolean;
+  /** What the check has left out, apart from further preemptions. */
+  readonly untried?: readonly string[];
 }
 
 /** The message has the violated property, the trace and the command that replays it. @public */
@@ -52,7 +54,7 @@ export class CheckError extends Error {
 const COLUMNS = 120;
 
 /**
- * Model-checks a module that exports scenarios, or an adapter of a lock, queue, barrier or semaphore.
+ * Model-checks a module that exports scenarios, or an adapter of a lock, queue or other synchronization object.
  *
  * @param module - its URL, or its path from the current folder.
  * @throws CheckError unless every program passes.
@@ -119,5 +121,6 @@ export async function check(module: URL | string, options: CheckOptions = {}): P
     preemptions: one.bound ?? Number.POSITIVE_INFINITY,
     runs: one.executions,
     needsTimeouts: one.hasNeededTimer ?? false,
+    untried: one.untried ?? [],
   }));
 }

@@ -1,12 +1,28 @@
 /** The state of a run, and what each operation does to it: the threads, their memory and waits, and virtual time. */
 import { hashRange } from '../explore/hash.ts';
-import { eventOf, type Kind, LAST_TASK, MAX_THREADS, POLLED, readEvent, Step, type Watched } from './history.ts';
+import {
+  eventOf,
+  IDLE,
+  type Kind,
+  LAST_TASK,
+  MAX_THREADS,
+  NOTIFIED,
+  POLLED,
+  readEvent,
+  Step,
+  type Watched,
+} from './history.ts';
+import { Mailboxes, type MailState, type Message, signalOf, WORKER_QUEUE, workerBuffer } from './mailboxes.ts';
 import { Memory, type MemorySnapshot } from './memory.ts';
 import { type Scenario, threadNames } from './scenario.ts';
 
 export interface Thread {
   readonly id: number;
   readonly name: string;
+  /** Whether it is reserved for a `new Worker`, and the thread that has made that call. */
+  readonly isWorker: boolean;
+  parent: Thread | undefined;
+  isTerminating: boolean;
   /** The last step that it has performed, and the response. */
   last: Step | undefined;
   response: number;
@@ -28,18 +44,25 @@ export interface MachineSnapshot {
   readonly memory: MemorySnapshot;
   readonly threads: readonly Thread[];
   readonly waits: readonly Wait[];
+  readonly mail: MailState;
   readonly nowUs: number;
   readonly waitedUs: number;
 }
 
 const SLEEPS: readonly (Kind | undefined)[] = ['sleep', 'idle', 'untilDone'];
 
+/** Room for all waits and messages of the longest run. */
+const HASHED = new Int32Array(2 ** 16);
+
 export class Machine {
   readonly memory: Memory;
+  readonly mailboxes: Mailboxes;
   readonly threads: readonly Thread[];
   failure: string | undefined;
   /** Whether the failure is a limit of the checker, and says nothing about the code. */
   isInconclusive = false;
+  /** Whether that limit is the number of threads for workers. */
+  lacksWorker = false;
   /** The notes for which a thread has asked, by their ids. */
   readonly notes = new Map<number, unknown>();
   nowUs = 0;
@@ -47,17 +70,27 @@ export class Machine {
   waitedUs = 0;
   /** Like a thread's events, it is replaced and never changed, so that snapshots can share it. */
   #waits: readonly Wait[] = [];
-  readonly #hashed = new Int32Array(1024);
   readonly #scenario: Scenario;
 
-  constructor(scenario: Scenario) {
+  /** @param workers - how many threads to reserve for `new Worker`. */
+  constructor(scenario: Scenario, workers: number) {
     const names = threadNames(scenario);
     this.#scenario = scenario;
     if (names.length > MAX_THREADS) throw new RangeError(`Expected at most ${MAX_THREADS} threads: use fewer.`);
-    this.memory = new Memory(names.length);
-    this.threads = names.map((name, id) => {
-      return { id, name, last: undefined, response: 0, next: new Step({ kind: 'start' }), hasEnded: false, events: [] };
-    });
+    this.memory = new Memory(names.length + workers);
+    this.mailboxes = new Mailboxes(this.memory);
+    this.threads = Array.from({ length: names.length + workers }, (_, id) => ({
+      id,
+      name: names[id] ?? `worker ${id}`,
+      isWorker: id >= names.length,
+      parent: undefined,
+      isTerminating: false,
+      last: undefined,
+      response: 0,
+      next: new Step({ kind: 'start' }),
+      hasEnded: false,
+      events: [],
+    }));
   }
 
   threadNamed(name: string): Thread {
@@ -68,10 +101,18 @@ export class Machine {
 
   save(): MachineSnapshot {
     const { memory, threads, nowUs, waitedUs } = this;
-    return { memory: memory.save(), threads: threads.map((one) => ({ ...one })), waits: this.#waits, nowUs, waitedUs };
+    return {
+      memory: memory.save(),
+      threads: threads.map((one) => ({ ...one })),
+      waits: this.#waits,
+      mail: this.mailboxes.state,
+      nowUs,
+      waitedUs,
+    };
   }
 
-  restore({ memory, threads, waits, nowUs, waitedUs }: MachineSnapshot): void {
+  restore({ memory, threads, waits, mail, nowUs, waitedUs }: MachineSnapshot): void {
+    this.mailboxes.state = mail;
     this.memory.restore(memory);
     for (const thread of this.threads) Object.assign(thread, threads[thread.id]);
     this.#waits = waits;
@@ -83,7 +124,7 @@ export class Machine {
 
   /** 53 bits that identify the state, apart from its vector clocks, together with a number of the caller's. */
   hash(extra: number): number {
-    const words = this.#hashed;
+    const words = HASHED;
     let length = 0;
     words[length++] = extra;
     words[length++] = this.memory.low;
@@ -93,7 +134,7 @@ export class Machine {
     for (const thread of this.threads) {
       // Of a thread that has ended, only its notes remain.
       words[length++] = -((thread.next ?? lastNote(thread))?.id ?? 0);
-      words[length++] = Number(thread.hasEnded);
+      words[length++] = Number(thread.hasEnded) + 2 * Number(thread.isTerminating) + 4 * (thread.parent?.id ?? -1);
       for (const event of thread.events) words[length++] = event;
     }
     // The order of waits matters only among those on one word.
@@ -101,14 +142,18 @@ export class Machine {
       words[length++] = step.id;
       words[length++] = deadlineUs;
     }
+    for (const { id } of this.mailboxes.state.envelopes) words[length++] = id;
     hashRange(words, 0, length, 0);
     return (words[0] >>> 11) * 2 ** 32 + (words[1] >>> 0);
   }
 
-  canRun({ next, events }: Thread): boolean {
+  canRun({ next, events, isWorker, parent }: Thread): boolean {
     switch (next?.kind) {
       case undefined:
+      case 'stall':
         return false;
+      case 'start':
+        return !isWorker || parent !== undefined;
       case 'spin':
         return this.#hasChanged(next);
       case 'idle':
@@ -138,18 +183,19 @@ export class Machine {
 
   /** The waits whose timeout would let their threads continue. */
   timers(): Wait[] {
-    return this.#waits.filter(
-      ({ thread: { next }, step }) =>
-        Number.isFinite(step.operand) && (next?.kind === 'idle' || (next?.kind === 'sleep' && next.task === step.task)),
-    );
+    return this.#waits.filter(({ thread: { next }, step }) => {
+      if (!Number.isFinite(step.operand)) return false;
+      if (next?.kind !== 'idle') return next?.kind === 'sleep' && next.task === step.task;
+      return step.kind !== 'timer' || next.operand === 0 || step.task < next.operand;
+    });
   }
 
   /** Fires a thread's next timer. */
-  expire(thread: Thread): void {
+  expire(thread: Thread, notBeforeUs: number): void {
     const [wait] = this.timers()
       .filter((one) => one.thread === thread)
       .sort((a, b) => a.deadlineUs - b.deadlineUs);
-    const passedUs = Math.max(0, wait.deadlineUs - this.nowUs);
+    const passedUs = Math.max(0, Math.max(wait.deadlineUs, notBeforeUs) - this.nowUs);
     if (!this.threads.some((one) => this.canRun(one))) this.waitedUs += passedUs;
     // A timer is always a little late, so that no rounding error makes a thread wait again.
     if (passedUs > 0) this.nowUs += passedUs + 1;
@@ -172,19 +218,50 @@ export class Machine {
   }
 
   end(thread: Thread, code: number): void {
-    thread.hasEnded = true;
-    thread.next = undefined;
-    thread.events = [];
-    this.#waits = this.#waits.filter((wait) => wait.thread !== thread);
-    post(this.threads[0], thread.id, code);
+    this.mailboxes.closeAll(thread);
+    if (thread.isWorker) this.mailboxes.send(thread, this.#queueOf(thread, WORKER_QUEUE.END), signalOf('exit', code));
+    else post(this.threads[0], thread.id, code);
+    // The process ends with its main thread.
+    for (const one of thread.id === 0 ? this.threads : [thread]) {
+      one.hasEnded = true;
+      one.isTerminating = false;
+      one.next = undefined;
+      one.events = [];
+    }
+    for (const child of this.threads) if (child.parent === thread) child.isTerminating = !child.hasEnded;
+    this.#waits = this.#waits.filter((wait) => !wait.thread.hasEnded);
+    this.#updateListeners();
   }
 
   #respond(thread: Thread, step: Step): number {
     const { memory } = this;
     switch (step.kind) {
       case 'spawn':
-        for (const { id } of this.threads) memory.follows(id, 0);
+        this.#precedeAll(thread);
         return 0;
+      case 'channel':
+      case 'send':
+      case 'receive':
+      case 'deliver':
+      case 'listen':
+      case 'close': {
+        const response = this.#usePort(thread, step);
+        this.#updateListeners();
+        return response;
+      }
+      case 'create':
+        return this.#create(thread, step.detail as Message);
+      case 'terminate':
+        this.threads[step.value].isTerminating = !this.threads[step.value].hasEnded;
+        return 0;
+      case 'cancel':
+        this.#waits = this.#waits.filter((wait) => wait.thread !== thread || wait.step.task !== step.task);
+        thread.events = thread.events.filter((event) => readEvent(event).task !== step.task);
+        return 0;
+      case 'woken': {
+        const at = thread.events.findIndex((event) => event & NOTIFIED);
+        return at < 0 ? 0 : takeEvent(thread, at);
+      }
       case 'wait':
         if (this.#scenario.ordersWakeUps) {
           this.#access(thread, step);
@@ -198,7 +275,7 @@ export class Machine {
       case 'poll':
         return this.#hasChanged(step) ? POLLED.CHANGED : POLLED.UNCHANGED;
       case 'begin':
-        if (this.#scenario.ordersPrepare) for (const { id } of this.threads) memory.follows(id, thread.id);
+        if (this.#scenario.ordersPrepare) this.#precedeAll(thread);
         return 0;
       case 'noteOf': {
         const note = lastNote(this.threads[step.value]);
@@ -225,6 +302,9 @@ export class Machine {
         return this.nowUs;
       case 'start':
       case 'spin':
+      case 'stall':
+      case 'yield':
+      case 'skip':
       case 'note':
       case 'untilAsleep':
       case 'untilNoted':
@@ -244,6 +324,50 @@ export class Machine {
       default:
         return this.#access(thread, step);
     }
+  }
+
+  #precedeAll(thread: Thread): void {
+    for (const { id, isWorker } of this.threads) if (!isWorker) this.memory.follows(id, thread.id);
+  }
+
+  #usePort(thread: Thread, step: Step): number {
+    const { mailboxes } = this;
+    const { kind, cell } = step;
+    if (kind === 'channel') mailboxes.setOwner([cell, mailboxes.peerOf(cell)], thread.id);
+    else if (kind === 'send') mailboxes.send(thread, cell, step.detail as Message);
+    else if (kind === 'close') mailboxes.close(thread, cell);
+    else if (kind === 'listen') this.#addWait(thread, step);
+    else return mailboxes.receive(thread.id, cell);
+    return 0;
+  }
+
+  #updateListeners(): void {
+    for (const { thread, step } of this.#waits) {
+      if (step.kind !== 'listen') continue;
+      const first = this.mailboxes.first(step.cell);
+      const isReady = first !== undefined && (step.value === 1 || first.event === 'close');
+      const at = thread.events.indexOf(eventOf(step.task, 0));
+      if (isReady && at < 0) post(thread, step.task, 0);
+      else if (!isReady && at >= 0) takeEvent(thread, at);
+    }
+  }
+
+  #create(parent: Thread, start: Message): number {
+    const worker = this.threads.find((one) => one.isWorker && !one.parent);
+    if (!worker) {
+      this.failure = `uses more than ${MAX_THREADS} threads.`;
+      this.isInconclusive = this.lacksWorker = true;
+      return 0;
+    }
+    worker.parent = parent;
+    const port = this.#queueOf(worker, WORKER_QUEUE.CHILD);
+    this.mailboxes.setOwner([port], worker.id);
+    this.mailboxes.send(parent, port, start);
+    return worker.id;
+  }
+
+  #queueOf(worker: Thread, byte: number): number {
+    return this.memory.cellAt(workerBuffer(worker.id), byte, 4)!;
   }
 
   #access(thread: Thread, step: Step): number {
@@ -273,7 +397,7 @@ export class Machine {
     const woken = this.#waits.filter(({ step }) => this.#wordOf(step) === word).slice(0, notify.value);
     if (this.#scenario.ordersWakeUps)
       for (const { id } of [thread, ...woken.map((wait) => wait.thread)]) this.memory.enterWaiterList(id, notify.cell);
-    for (const wait of woken) post(wait.thread, wait.step.task, 0);
+    for (const wait of woken) post(wait.thread, wait.step.task, NOTIFIED);
     this.#waits = this.#waits.filter((wait) => !woken.includes(wait));
     return woken.length;
   }
@@ -289,8 +413,10 @@ function takeEvent(thread: Thread, at: number): number {
   return event;
 }
 
-export function isDone({ hasEnded, next }: Thread): boolean {
-  return hasEnded || (next?.kind === 'idle' && next.value === 1);
+/** Whether a run may end with the thread in this state. A worker may be blocked only if it does not keep its parent alive. */
+export function isDone({ id, hasEnded, next, isWorker, parent }: Thread): boolean {
+  if (hasEnded || (next?.kind === 'idle' && next.value !== IDLE.AWAITS)) return true;
+  return isWorker && (parent?.next?.kind !== 'idle' || ((parent.next.detail as number) & (1 << id)) === 0);
 }
 
 function lastNote({ last }: Thread): Step | undefined {

@@ -45,10 +45,12 @@ export class Memory {
   /** Operations and responses are numbers, so the value of an 8-byte cell is an index into this list. */
   readonly #bigInts: bigint[] = [];
   readonly #bigIntIds = new Map<bigint, number>();
+  readonly #threads: number;
   readonly #clocks: Int32Array;
   readonly #races: Races;
 
   constructor(threads: number) {
+    this.#threads = threads;
     this.#clocks = new Int32Array(threads * threads);
     this.#races = new Races(MAX_CELLS, threads, 0);
   }
@@ -132,7 +134,7 @@ export class Memory {
     const old = this.valueIn(cell);
     if (kind === 'racyRead') return old;
     if (kind === 'ghost') {
-      this.#set(cell, old + step.value);
+      this.add(cell, step.value);
       return old;
     }
     const isAtomic = kind !== 'read' && kind !== 'write';
@@ -141,6 +143,21 @@ export class Memory {
     this.racesWith = this.#race(thread, cell, isAtomic, reads, writes);
     if (writes) this.#set(cell, isAtomic ? this.updated(step, old) : step.value);
     return reads ? old : 0;
+  }
+
+  /** Changes a counter of the checker's own, which orders nothing. */
+  add(cell: number, amount: number): void {
+    this.#set(cell, this.valueIn(cell) + amount);
+  }
+
+  clockOf(thread: number): Int32Array {
+    return this.#clocks.slice(thread * this.#threads, (thread + 1) * this.#threads);
+  }
+
+  /** All that preceded a `clockOf` happens before what `thread` does next. */
+  acquire(thread: number, clock: Int32Array): void {
+    for (let other = 0, at = thread * this.#threads; other < this.#threads; other++, at++)
+      this.#clocks[at] = Math.max(this.#clocks[at], clock[other]);
   }
 
   /** All that `earlier` has done happens before what `thread` does next. */

@@ -1,11 +1,13 @@
 /** What to check of a user's module: the programs of its kind, or its own scenarios. */
-import { type AdapterKind, adapterIn, type Methods, type Shape } from '../../adapter/adapter.ts';
+import { type AdapterKind, adapterIn, KIND_METHODS, type Methods, type Shape } from '../../adapter/adapter.ts';
 import type { FoundModule } from '../../adapter/inspect.ts';
-import { scenariosIn } from '../../adapter/scenario.ts';
+import { type MainScenario, scenariosIn, type Scenario as UserScenario } from '../../adapter/scenario.ts';
+import { listed } from '../../io/counted.ts';
 import { barrierPrograms } from './programs/barrier.ts';
+import { conditionPrograms } from './programs/condition.ts';
+import { lockPrograms, rwlockPrograms, semaphorePrograms } from './programs/locks.ts';
 import { type Program, threadName } from './programs/program.ts';
 import { queuePrograms } from './programs/queue.ts';
-import { lockPrograms, semaphorePrograms } from './programs/sections.ts';
 import { running } from './running.ts';
 import type { Body, Scenario, Self } from './scenario.ts';
 
@@ -17,27 +19,47 @@ export interface ModuleProgram extends Pick<Program, 'name' | 'isQuick' | 'race'
 const PROGRAMS: Readonly<Record<AdapterKind, (shape: Shape) => Program[]>> = {
   lock: lockPrograms,
   semaphore: semaphorePrograms,
+  rwlock: rwlockPrograms,
+  condition: conditionPrograms,
   barrier: barrierPrograms,
   queue: queuePrograms,
 };
 
 export function programsOf(found: FoundModule): ModuleProgram[] {
   if ('shape' in found) return PROGRAMS[found.shape.kind](found.shape).map(ofAdapter);
-  return found.scenarios.map(({ name, threads }) => ofScenario(name, threads));
+  return found.scenarios.map(({ name, threads }) => (threads === 0 ? ofMain(name) : ofScenario(name, threads)));
+}
+
+/** What the programs of an adapter leave out. */
+export function untriedOf({ kind, methods, producers, consumers }: Shape): string[] {
+  const { required, optional } = KIND_METHODS[kind];
+  const absent = [...required.flat(), ...optional].filter((name) => name !== 'flush' && !methods.includes(name));
+  return [
+    absent.length > 0 && `${listed(absent.map((name) => `${name}()`))}, which the adapter lacks`,
+    kind === 'queue' && producers === 1 && "concurrent pushes, which need producers: 'many'",
+    kind === 'queue' && consumers === 1 && "concurrent pops, which need consumers: 'many'",
+    kind === 'condition' && 'notifying without the lock',
+    'starvation, counter overflow and terminated threads',
+  ].filter((one) => one !== false);
 }
 
 function ofAdapter(program: Program): ModuleProgram {
-  const { threads, verify } = program;
+  const { threads, verify, opensLate, overlapping } = program;
   const names = threads.map((_, thread) => threadName(thread));
   const options = { threads: threads.length, capacity: 2, permits: 1, ...program.options };
+  const open = (shared: unknown, { library, name }: Self): unknown => {
+    const thread = names.indexOf(name);
+    const role = threads[thread]?.role;
+    return thread < 0 ? shared : adapterIn(library).open(shared, { ...options, thread, ...(role && { role }) });
+  };
   const scenario: Scenario = {
     setup: ({ library }) => adapterIn(library).create(options),
-    prepare(shared, { library, name }) {
-      const thread = names.indexOf(name);
-      const role = threads[thread]?.role;
-      return thread < 0 ? shared : adapterIn(library).open(shared, { ...options, thread, ...(role && { role }) });
-    },
-    threads: bodies(threads.length, (thread, object, self) => threads[thread].run(object as Methods, self)),
+    ...(!opensLate && { prepare: open }),
+    ...(overlapping !== undefined && { overlapping: names[overlapping] }),
+    threads: bodies(threads.length, (thread, data, self) => {
+      if (opensLate) running().onMark?.({ call: 'open', args: [] });
+      return threads[thread].run((opensLate ? open(data, self) : data) as Methods, self);
+    }),
     verify(notes) {
       const sentence = verify?.(names.map((name) => notes[name].at(-1)));
       if (sentence) throw sentence;
@@ -46,8 +68,13 @@ function ofAdapter(program: Program): ModuleProgram {
   return { ...program, scenario };
 }
 
+function ofMain(name: string): ModuleProgram {
+  const main = (_: unknown, { library }: Self): unknown => (scenariosIn(library).get(name) as MainScenario).main();
+  return { name, isQuick: true, scenario: { setup() {}, threads: { main }, isProcess: true } };
+}
+
 function ofScenario(name: string, threads: number): ModuleProgram {
-  const own = ({ library }: Self) => scenariosIn(library).get(name)!;
+  const own = ({ library }: Self) => scenariosIn(library).get(name) as UserScenario;
   const scenario: Scenario = {
     setup: (self) => own(self).setup(),
     threads: bodies(threads, (thread, shared, self) => own(self).threads[thread](shared, thread)),
@@ -60,16 +87,11 @@ function ofScenario(name: string, threads: number): ModuleProgram {
   return { name, isQuick: true, scenario };
 }
 
-/** Each thread stays alive until its function has settled, and then notes the result. */
+/** Each thread notes the result of its function. */
 function bodies(length: number, run: (thread: number, data: unknown, self: Self) => unknown): Scenario['threads'] {
   const entries = Array.from({ length }, (_, thread): [string, Body<unknown, unknown>] => [
     threadName(thread),
-    async (data, self) => {
-      const { refs } = running();
-      refs.add(self);
-      self.note(await run(thread, data, self));
-      refs.clear();
-    },
+    async (data, self) => self.note(await run(thread, data, self)),
   ]);
   return Object.fromEntries(entries);
 }

@@ -1,15 +1,16 @@
 /** A worker that checks the programs of a user's module. Reports the number of each job that it begins. */
 import { parentPort } from 'node:worker_threads';
 import type { FoundModule } from '../../adapter/inspect.ts';
-import { buildErrors } from '../../adapter/prepare.ts';
 import type { Answer } from '../examine-all.ts';
 import type { Exploration } from '../explore/exploration.ts';
 import { ScheduleError } from '../explore/schedule.ts';
-import { type Bundle, bundle } from './bundle.ts';
-import { check, type Replayed, replay } from './check.ts';
+import { check, type Replayed, type Result, replay } from './check.ts';
 import { counterexample } from './counterexample.ts';
 import { MIN_PREEMPTIONS, type ModuleOptions } from './module-options.ts';
-import { programsOf } from './module-programs.ts';
+import { programsOf, untriedOf } from './module-programs.ts';
+import { loaderOf } from './modules/loader.ts';
+import { Sources } from './modules/sources.ts';
+import { EXPLORED_ROUNDS } from './polling.ts';
 import type { Scenario } from './scenario.ts';
 import { patchBuiltIns } from './shared-memory.ts';
 
@@ -27,20 +28,26 @@ const MAX_TIMEOUTS = 200;
 /** Longer timeouts are safety nets: they expire only if no thread can run. */
 const EARLY_MS = 100;
 
-const bundles = new Map<string, Promise<Bundle>>();
+const SHARES_NOTHING =
+  'its threads share no memory and no channel. Each has its own copy of the module: create what they share in setup().';
+
+const sourcesByPath = new Map<string, Sources>();
 
 patchBuiltIns();
 
 export default async function checkJob({ job, at }: { job: ModuleJob; at: number }): Promise<Answer> {
   parentPort?.postMessage(at);
   const startedAt = performance.now();
-  const outcome = await explore(job).catch((error): Outcome | string => {
-    if (error instanceof ScheduleError) return error.message;
-    const errors = buildErrors(error);
-    if (!errors) throw error;
-    const isAwait = errors[0].includes('Top-level await');
-    return { verdict: 'budget-spent', reason: isAwait ? 'uses top-level await.' : `cannot be bundled. ${errors[0]}` };
-  });
+  const { path, prepared } = job.found;
+  if (!sourcesByPath.has(path)) sourcesByPath.set(path, new Sources(prepared));
+  const sources = sourcesByPath.get(path)!;
+  let outcome: Outcome | string;
+  do
+    outcome = await explore(job, sources).catch((error) => {
+      if (error instanceof ScheduleError) return error.message;
+      throw error;
+    });
+  while (await sources.bundleMissing());
   if (typeof outcome === 'string') return { refused: outcome, isUsage: true };
   const exploration: Exploration = {
     program: programsOf(job.found)[job.index].name,
@@ -56,10 +63,9 @@ export default async function checkJob({ job, at }: { job: ModuleJob; at: number
 
 type Outcome = Pick<Exploration, 'verdict'> & Partial<Exploration>;
 
-async function explore(job: ModuleJob): Promise<Outcome> {
+async function explore(job: ModuleJob, sources: Sources): Promise<Outcome> {
   const { found, index, seed, preemptions = MIN_PREEMPTIONS, timeoutMs } = job;
-  if (!bundles.has(found.path)) bundles.set(found.path, bundle(found.path));
-  const code = await bundles.get(found.path)!;
+  const code = loaderOf(sources);
   const program = programsOf(found)[index];
   const scenario: Scenario = {
     ...program.scenario,
@@ -69,6 +75,7 @@ async function explore(job: ModuleJob): Promise<Outcome> {
     timeSlice: TIME_SLICE,
     ordersWakeUps: true,
     ordersPrepare: true,
+    keepsAlive: true,
     allowsRaces: job.races === false,
   };
   const repeat = async (schedule: string): Promise<Outcome> => {
@@ -92,22 +99,38 @@ async function explore(job: ModuleJob): Promise<Outcome> {
     const reason = `is not deterministic, as a failure could not be repeated: ${result.failure}`;
     return { ...(isRepeatable ? repeated : { verdict: 'budget-spent', reason }), executions, steps };
   }
-  const covered = { executions, steps, hasNeededTimer, hasPolled };
+  const covered = { executions, steps, hasNeededTimer, hasPolled, untried: untried(job, result) };
+  if (bound >= 0 && !result.isAnyShared && 'scenarios' in found && found.scenarios[index].threads > 1)
+    return { verdict: 'budget-spent', reason: SHARES_NOTHING, ...covered };
   if (bound === Number.POSITIVE_INFINITY) return { verdict: 'exhaustive', ...covered };
   if (bound >= preemptions) return { verdict: 'exhaustive-to-bound', bound, seed, ...covered };
   const reached = bound < 0 ? '' : ` Those with at most ${bound} have passed.`;
-  const reason = `has too many interleavings with ${preemptions} preemptions for ${timeoutMs / 1000} s.${reached}`;
+  const reason = `has too many interleavings with ${preemptions} preemptions for its time budget of ${timeoutMs / 1000} s.${reached}`;
   return { verdict: 'budget-spent', reason, ...covered };
 }
 
-function whyInconclusive({ machine, log, failure }: Replayed): string | undefined {
+function untried({ found, races, timeouts }: ModuleJob, result: Result): string[] {
+  const isAdapter = 'shape' in found;
+  return [
+    !isAdapter && !result.isAnyShared && 'a second thread',
+    ...result.untried,
+    result.hasPolled && `preemptions after the first ${EXPLORED_ROUNDS} rounds of a polling loop`,
+    result.hasLongTimeout && `timeouts of over ${EARLY_MS} ms that expire while a thread can run`,
+    timeouts === false && 'waits that time out',
+    races === false && 'the reorderings that data races allow on real CPUs',
+    ...(isAdapter ? untriedOf(found.shape) : []),
+  ].filter((one) => one !== false);
+}
+
+function whyInconclusive({ machine, log, failure, isOutOfTimeouts }: Replayed): string | undefined {
   const last = log.at(-1)?.step;
   if (last?.kind === 'giveUp') return String(last.detail);
-  if (machine.isInconclusive)
-    return `has not ended after ${log.length.toLocaleString('en')} steps. It may be a livelock.`;
-  // One thread has used up the timeouts while another one was in a longer sleep, after which both might continue.
-  const recent = new Set(log.slice(-MAX_TIMEOUTS).map(({ step }) => step));
-  const isLongSleep = machine.timers().some(({ step }) => !recent.has(step));
-  const isStuck = failure?.startsWith('Needs a timer') && !machine.isTimeStopped;
-  return isStuck && isLongSleep ? `needs more than ${MAX_TIMEOUTS} timeouts in one interleaving.` : undefined;
+  if (machine.isInconclusive) return failure;
+  if (failure === undefined || !isOutOfTimeouts) return undefined;
+  // Threads are stuck if they keep checking in vain, or only intervals fire. A series of sleeps may still come to an end.
+  const recent = log.slice(-MAX_TIMEOUTS).flatMap(({ step }) => step ?? []);
+  const onlySleeps =
+    recent.every(({ cell }) => cell < 0) && recent.some(({ kind, detail }) => kind === 'timer' && !detail);
+  const isStuck = failure.startsWith('Needs a timer') && !onlySleeps;
+  return isStuck ? undefined : 'needs more timeouts in one interleaving than the checker lets expire.';
 }

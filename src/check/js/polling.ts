@@ -13,8 +13,9 @@ export const EXPLORED_ROUNDS = 2;
 
 /** A loop counts as endless after this many checkpoints, of which an access counts as `ACCESS_WORK`. */
 const MAX_WORK = 3_000_000;
-/** The same for a loop that has polled these values endlessly before. */
-const MAX_REPEATED_WORK = 1000;
+/** The same for a loop that was endless in the same situation of another run. */
+const MAX_REPEATED_WORK = 3000;
+const SITUATION_FRAMES = 24;
 const ACCESS_WORK = 10;
 /** The time that passes in a skipped loop, so that a thread which spins for a given time comes to its end. */
 const MAX_SPIN_US = 100_000;
@@ -31,23 +32,30 @@ interface Seen {
   iteration: number;
 }
 
-/** For each memory, the sets of values that a thread was found to poll endlessly. */
+/** For each memory, the situations in which a thread was found to poll endlessly. */
 const endless = new WeakMap<Memory, Set<string>>();
 
 export class Polling {
   /** Loop iterations and checkpoints of the execution so far. */
   iterations = 0;
   work = 0;
+  /** Its operations that did more than read. */
+  effects = 0;
   /** By how much the thread's clock is ahead of virtual time. */
   aheadUs = 0;
+  maxSpinUs = MAX_SPIN_US;
+  readonly #threadId: number;
   readonly #memory: Memory;
   readonly #perform: (operation: Operation) => number;
   /** What the thread has read since its last effect, by cell. */
   readonly #seen = new Map<number, Seen>();
-  #skipped: { readonly watched: Watched; readonly maxWork: number; spunUs: number } | undefined;
+  #skipped:
+    | { readonly watched: Watched; readonly situation: string; readonly maxWork: number; spunUs: number }
+    | undefined;
 
   /** @param perform - takes a step. */
-  constructor(memory: Memory, perform: (operation: Operation) => number) {
+  constructor(threadId: number, memory: Memory, perform: (operation: Operation) => number) {
+    this.#threadId = threadId;
     this.#memory = memory;
     this.#perform = perform;
   }
@@ -63,6 +71,7 @@ export class Polling {
     const response = this.#perform(operation);
     if (kind === 'wait' && response === 0 && repeats) return response;
     const onlyReads = kind !== 'wait' && this.#onlyReads(operation, response);
+    if (!onlyReads && kind !== 'yield') this.effects++;
     if (this.#seen.size > 0 && (!onlyReads || (seen && seen.value !== response))) this.#seen.clear();
     if (onlyReads && !this.#seen.has(cell))
       this.#seen.set(cell, { value: response, rounds: 0, iteration: this.iterations });
@@ -72,6 +81,7 @@ export class Polling {
   /** Whether an operation has no effect if its cell holds `value`. */
   #onlyReads(operation: Operation, value: number): boolean {
     if (operation.kind === 'wait') return operation.value !== value;
+    if (operation.kind === 'receive') return value === 0;
     if (READ_MODIFY_WRITES.has(operation.kind)) return this.#memory.updated(operation, value) === value;
     return READS.has(operation.kind);
   }
@@ -87,13 +97,20 @@ export class Polling {
       this.#seen.clear();
       return false;
     }
-    const maxWork = polled === POLLED.FINITE ? Number.POSITIVE_INFINITY : this.work + this.#workFor(watched);
-    this.#skipped = { watched, maxWork, spunUs: 0 };
+    const ends = polled === POLLED.FINITE;
+    const situation = ends ? '' : this.#situation(watched);
+    const work = endless.get(this.#memory)?.has(situation) ? MAX_REPEATED_WORK : MAX_WORK;
+    this.#skipped = { watched, situation, maxWork: ends ? Number.POSITIVE_INFINITY : this.work + work, spunUs: 0 };
     return true;
   }
 
-  #workFor(watched: Watched): number {
-    return endless.get(this.#memory)?.has(JSON.stringify(watched)) ? MAX_REPEATED_WORK : MAX_WORK;
+  /** Tells loops apart, and calls of one loop: of two that poll the same values, only one may have a bound. */
+  #situation(watched: Watched): string {
+    const limit = Error.stackTraceLimit;
+    Error.stackTraceLimit = SITUATION_FRAMES;
+    const { stack } = new Error();
+    Error.stackTraceLimit = limit;
+    return `${this.#threadId} ${this.effects} ${JSON.stringify(watched)} ${stack}`;
   }
 
   #skip({ kind }: Operation, { value }: Seen): number {
@@ -101,10 +118,10 @@ export class Polling {
     const { watched } = skipped;
     this.work += ACCESS_WORK;
     if (this.work > skipped.maxWork) {
-      endless.set(this.#memory, (endless.get(this.#memory) ?? new Set<string>()).add(JSON.stringify(watched)));
+      endless.set(this.#memory, (endless.get(this.#memory) ?? new Set<string>()).add(skipped.situation));
       this.#perform({ kind: 'spin', detail: watched }); // abandons this execution, which has skipped too far
     }
-    if (kind === 'clock' && (skipped.spunUs < MAX_SPIN_US || watched.length === 0)) {
+    if (kind === 'clock' && (skipped.spunUs < this.maxSpinUs || watched.length === 0)) {
       const passedUs = 1 + Math.floor(skipped.spunUs / 4);
       skipped.spunUs += passedUs;
       this.aheadUs += passedUs;

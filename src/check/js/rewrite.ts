@@ -30,17 +30,7 @@ export function rewrite(
   const program = parse(text, { ecmaVersion: 'latest', sourceType: 'module', locations: true });
   /** The variables whose values differ between executions. */
   const resetNames = new Set<string>();
-  const withChildren = (node: AnyNode): string => {
-    let code = '';
-    let copied = node.start;
-    for (const child of childrenOf(node)) {
-      // Both parts of `{ name }` and `{ name = 1 }` begin at the same place.
-      if (child.start < copied) continue;
-      code += text.slice(copied, child.start) + instrumented(child, node);
-      copied = child.end;
-    }
-    return code + text.slice(copied, node.end);
-  };
+  const withChildren = (node: AnyNode): string => replacingChildren(text, node, instrumented);
   const instrumented = (node: AnyNode, parent: AnyNode): string =>
     [instrument?.(node, parent, source), checkpointAround(node, parent)].reduce(
       (code, wrapping) => (wrapping ? wrapping[0] + code + wrapping[1] : code),
@@ -72,13 +62,28 @@ export function rewrite(
         const fields = node.specifiers.map(({ exported, local }) => `${textOf(exported)}: ${textOf(local)}`);
         return step(`$exports = { ${fields} }`) + lineBreaks;
       }
-      case 'ExportDefaultDeclaration': // of a CommonJS module
-        return step(`$exports = { default: ${textOf(node.declaration as AnyNode)} }`);
       default:
         return step(withChildren(node));
     }
   };
   return reusesFunctions ? withChildren(program) : asStep(`${withChildren(program)}\n`);
+}
+
+/** The text of a node, with that of each child replaced. */
+export function replacingChildren(
+  text: string,
+  node: AnyNode,
+  replace: (child: AnyNode, parent: AnyNode) => string,
+): string {
+  let code = '';
+  let copied = node.start;
+  for (const child of childrenOf(node)) {
+    // Both parts of `{ name }` and `{ name = 1 }` begin at the same place.
+    if (child.start < copied) continue;
+    code += text.slice(copied, child.start) + replace(child, node);
+    copied = child.end;
+  }
+  return code + text.slice(copied, node.end);
 }
 
 function asStep(code: string): string {
@@ -92,7 +97,7 @@ function childrenOf(node: AnyNode): AnyNode[] {
 }
 
 /** The variables that a pattern declares. */
-function namesIn(pattern: AnyNode): string[] {
+export function namesIn(pattern: AnyNode): string[] {
   if (pattern.type === 'Identifier') return [pattern.name];
   if (pattern.type === 'Property') return namesIn(pattern.value);
   return pattern.type === 'AssignmentPattern' ? namesIn(pattern.left) : childrenOf(pattern).flatMap(namesIn);
@@ -105,13 +110,19 @@ function isStatelessClass({ init }: VariableDeclarator, resetNames: ReadonlySet<
   );
 }
 
-function checkpointAround(node: AnyNode, parent: AnyNode): Wrapping | undefined {
+/** For an error message that quotes instrumented code, as that of `assert` does. */
+export function withoutCheckpoints(text: string): string {
+  return text.replace(/\(\$checkpoint\(\), |\$checkpoint\((?:\(|\);)|\/\*\$\*\/\)/g, '');
+}
+
+export function checkpointAround(node: AnyNode, parent: AnyNode): Wrapping | undefined {
   // Built-in functions cannot be instrumented, so each call has a checkpoint after its arguments.
   const isCall = parent.type === 'CallExpression' && (parent.callee as { name?: string }).name !== '$racyRead';
-  if (isCall && node === parent.arguments.at(-1) && node.type !== 'SpreadElement') return ['$checkpoint((', '))'];
+  if (isCall && node === parent.arguments.at(-1) && node.type !== 'SpreadElement')
+    return ['$checkpoint((', '/*$*/)/*$*/)'];
   const isBody = /Function|^For|While/.test(parent.type) && 'body' in parent && parent.body === node;
   if (!isBody) return undefined;
   const isExpression = parent.type === 'ArrowFunctionExpression' && parent.expression;
   if (!parent.type.includes('Function')) return ['{$iteration();', '}'];
-  return isExpression ? ['($checkpoint(), ', ')'] : ['{$checkpoint();', '}'];
+  return isExpression ? ['($checkpoint(), ', '/*$*/)'] : ['{$checkpoint();', '}'];
 }

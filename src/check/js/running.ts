@@ -10,3 +10,12 @@ export function running(): Execution {
 export function setRunning(next: Execution): void {
   execution = next;
 }
+
+/** Thread-local state: returns a function that gets the running thread's value, which is created on first use. */
+export function perThread<T>(create: () => T): () => T {
+  return () => {
+    const { locals } = execution;
+    if (!locals.has(create)) locals.set(create, create());
+    return locals.get(create) as T;
+  };
+}

@@ -35,6 +35,12 @@ export interface Scenario<Library = unknown, Data = unknown> {
   readonly ordersWakeUps?: boolean;
   /** Whether each `prepare` happens before all that follows it. */
   readonly ordersPrepare?: boolean;
+  /** Whether a thread stays alive while its function awaits, and the timers that it leaves behind fire before `last`. */
+  readonly keepsAlive?: boolean;
+  /** Whether `main` is a whole program: it loads the modules itself, and the process exits when its event loop is empty. */
+  readonly isProcess?: boolean;
+  /** A thread whose calls overlap. A run in which it blocks is skipped, because it may be waiting for itself. */
+  readonly overlapping?: string;
   /** Whether data races are allowed. Plain accesses are then interleaved like atomic ones. */
   readonly allowsRaces?: boolean;
 }

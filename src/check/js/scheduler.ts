@@ -1,14 +1,16 @@
 /** Drives a run: offers the possible moves to a strategy, and applies the one that it chooses. */
 import { Conflicts } from './conflicts.ts';
-import { MAX_THREADS, type Step } from './history.ts';
+import { MAX_THREADS, NOTIFIED, type Step } from './history.ts';
 import { isDone, Machine, type MachineSnapshot, type Thread } from './machine.ts';
 import type { Scenario } from './scenario.ts';
+import { type Expired, isStalled, Timeouts } from './timeouts.ts';
 
 /**
  * A move is one of these plus a thread's id, and a set of moves is a bit mask. `RUN` continues a thread, an idle one with
- * its oldest ready task; `RUN_NEWEST` with its newest. `EXPIRE` fires a thread's next timer and continues the thread.
+ * its oldest ready task; `OVERTAKE` with a later one, which the next move selects: `OVERTAKE` plus its position.
+ * `EXPIRE` fires a thread's next timer and continues the thread.
  */
-export const MOVE = { RUN: 0, RUN_NEWEST: 8, EXPIRE: 16, TERMINATE: 24 } as const;
+export const MOVE = { RUN: 0, OVERTAKE: 8, EXPIRE: 16, TERMINATE: 24 } as const;
 
 export interface Strategy {
   /**
@@ -30,6 +32,8 @@ export interface Entry {
   /** The value in the step's cell before and after it. */
   readonly before: number;
   readonly after: number;
+  /** The step that has sent the message which this one receives. */
+  readonly source?: Step | undefined;
 }
 
 interface State {
@@ -42,8 +46,13 @@ interface State {
   isResumed: boolean;
   /** How much of its time slice the current thread has used. */
   sliceUsed: number;
-  /** Timers that have expired while no thread could run. */
-  timeouts: number;
+  /** The thread whose task the next move selects. */
+  overtaking: Thread | undefined;
+  expired: Expired;
+  /** Since a timer has last expired. */
+  immediates: number;
+  /** Whether `last` runs although timers are left. */
+  isCutShort: boolean;
 }
 
 export interface Snapshot {
@@ -52,12 +61,19 @@ export interface Snapshot {
 }
 
 const MAX_MOVES = 20_000;
+/** After so many moves, a thread with overlapping calls counts as blocked in a loop that writes. */
+const MAX_OVERLAPPING_MOVES = 1000;
 /** A thread that returns to its event loop probably waits for another one: that counts as so many steps of its time slice. */
 const YIELD_STEPS = 10;
+/** After so many, a short timer expires without a preemption: a loop of immediates may be waiting for it. */
+const MAX_IMMEDIATES = 30;
 
 export class Scheduler {
   readonly machine: Machine;
   readonly conflicts: Conflicts;
+  readonly timeouts: Timeouts;
+  /** What any run has left out. */
+  readonly untried = new Set<string>();
   /** Whether, in any run, time had to pass for a thread to continue. */
   hasNeededTimer = false;
   /** Whether, in any run, a polling loop was shortened. */
@@ -69,9 +85,10 @@ export class Scheduler {
   /** If set, gets the steps of the run. */
   log: Entry[] | undefined;
   readonly #victim: Thread | undefined;
-  readonly #withinUs: number;
-  readonly #earlyUs: number;
-  readonly #maxTimeouts: number;
+  readonly #overlapping: Thread | undefined;
+  readonly #scenario: Scenario;
+  /** The scenario's own threads, which come before those for workers. */
+  readonly #ownThreads: number;
   readonly #timeSlice: number;
   readonly #applied = new Uint8Array(MAX_MOVES);
   /** Where runs begin: after the first one, at the end of the threads' `prepare`. */
@@ -81,18 +98,30 @@ export class Scheduler {
   /** The moves at the last choice that are no preemption. */
   #free = 0;
 
-  constructor(scenario: Scenario) {
-    const machine = new Machine(scenario);
+  constructor(scenario: Scenario, workers: number) {
+    const machine = new Machine(scenario, workers);
     const isLastPending = scenario.last !== undefined;
     this.machine = machine;
     this.#victim = scenario.victim === undefined ? undefined : machine.threadNamed(scenario.victim);
-    this.#withinUs = 1000 * (scenario.withinMs ?? 0);
-    this.#earlyUs = scenario.earlyMs === undefined ? this.#withinUs : 1000 * scenario.earlyMs;
-    this.#maxTimeouts = scenario.maxTimeouts ?? Number.POSITIVE_INFINITY;
+    this.#overlapping = scenario.overlapping === undefined ? undefined : machine.threadNamed(scenario.overlapping);
+    this.#scenario = scenario;
+    this.#ownThreads = machine.threads.length - workers;
+    this.timeouts = new Timeouts(machine, scenario);
     this.#timeSlice = scenario.timeSlice ?? Number.POSITIVE_INFINITY;
     this.conflicts = new Conflicts(machine.memory, scenario.allowsRaces ?? false);
     const current = machine.threads[0];
-    this.#state = { current, moveCount: 0, prepared: 0, isLastPending, isResumed: false, sliceUsed: 0, timeouts: 0 };
+    this.#state = {
+      current,
+      moveCount: 0,
+      prepared: 0,
+      isLastPending,
+      isResumed: false,
+      sliceUsed: 0,
+      overtaking: undefined,
+      expired: { needed: 0, stalled: 0, leftOver: 0 },
+      immediates: 0,
+      isCutShort: false,
+    };
     this.#start = this.save();
   }
 
@@ -104,6 +133,11 @@ export class Scheduler {
   /** The current thread, if it has used up its time slice. */
   get yielding(): Thread | undefined {
     return this.#state.sliceUsed >= this.#timeSlice ? this.#state.current : undefined;
+  }
+
+  /** Whether this run has exceeded a limit on timeouts, so that its timers were late or have not fired. */
+  get isOutOfTimeouts(): boolean {
+    return this.#state.isCutShort || this.timeouts.isLate(this.#state.expired);
   }
 
   save(): Snapshot {
@@ -119,7 +153,8 @@ export class Scheduler {
   }
 
   hash(): number {
-    const { current, isResumed } = this.#state;
+    const { current, isResumed, overtaking } = this.#state;
+    if (overtaking) return this.machine.hash(-2 - overtaking.id);
     const matters = this.machine.canRun(current) || current === this.#victim;
     return this.machine.hash(matters ? 2 * current.id + Number(isResumed) : -1);
   }
@@ -129,7 +164,8 @@ export class Scheduler {
     while (this.machine.failure === undefined && !this.isComplete) {
       const { current } = this.#state;
       if (!current.next && !current.hasEnded) return current;
-      const moves = this.#isPreparing() ? 1 << (MOVE.RUN + this.#state.prepared) : this.#possibleMoves();
+      if (this.#isSkipped(current)) break;
+      const moves = this.#isPreparing() ? this.#preparingMove() : this.#possibleMoves();
       if (moves === 0) {
         this.#settle();
         continue;
@@ -142,12 +178,27 @@ export class Scheduler {
     return undefined;
   }
 
+  #isSkipped(current: Thread): boolean {
+    const { next } = current;
+    const blocks =
+      current === this.#overlapping &&
+      (next?.kind === 'sleep' || next?.kind === 'spin' || this.#state.moveCount > MAX_OVERLAPPING_MOVES);
+    if (!blocks && next?.kind !== 'skip') return false;
+    this.untried.add(blocks ? 'overlapping calls that block their thread' : String(next!.detail));
+    return true;
+  }
+
+  #preparingMove(): number {
+    const thread = this.machine.threads[this.#state.prepared];
+    return this.machine.canRun(thread) ? 1 << (MOVE.RUN + thread.id) : 0;
+  }
+
   #isPreparing(): boolean {
     const state = this.#state;
     const { threads } = this.machine;
-    if (state.prepared === threads.length) return false;
+    if (state.prepared === this.#ownThreads) return false;
     if (threads[state.prepared].last?.kind === 'begin') state.prepared++;
-    if (state.prepared < threads.length) return true;
+    if (state.prepared < this.#ownThreads) return true;
     this.#start = this.save();
     return false;
   }
@@ -155,114 +206,153 @@ export class Scheduler {
   /** Also sets `#free`. */
   #possibleMoves(): number {
     const { machine } = this;
-    const { current, isResumed } = this.#state;
+    const { current, isResumed, overtaking } = this.#state;
+    if (overtaking) {
+      this.#free = laterTasks(overtaking) << MOVE.OVERTAKE;
+      return this.#free;
+    }
     // At the beginning, no thread is the current one.
     const isBeginning = this.#state.moveCount === this.#start.state.moveCount;
     const canContinue = !isBeginning && machine.canRun(current);
     const continues = 1 << (MOVE.RUN + current.id);
-    const victim = isBeginning || current === this.#victim ? this.#victim : undefined;
+    const victim = current.isTerminating ? current : isBeginning || current === this.#victim ? this.#victim : undefined;
     const terminates = victim?.next?.isTerminable ? 1 << (MOVE.TERMINATE + victim.id) : 0;
     if (canContinue && !this.yielding && current.next?.kind !== 'idle' && (isResumed || !this.#isVisible(current))) {
       this.#free = continues | terminates;
       return this.#free;
     }
     let runs = 0;
+    let stops = 0;
+    let stalls = 0;
     let others = 0;
     for (const thread of machine.threads) {
-      if (!machine.canRun(thread)) continue;
-      runs |= 1 << (MOVE.RUN + thread.id);
-      if (thread.next?.kind === 'idle' && thread.events.length > 1) others |= 1 << (MOVE.RUN_NEWEST + thread.id);
+      const bit = 1 << thread.id;
+      const canRun = machine.canRun(thread);
+      if (thread.isTerminating && (!canRun || canStopBefore(thread.next!))) stops |= bit;
+      if (isStalled(thread)) stalls |= bit;
+      if (canRun) runs |= bit;
+      if (canRun && thread.next!.kind === 'idle' && laterTasks(thread) !== 0) others |= bit << MOVE.OVERTAKE;
     }
-    if (runs === 0) {
+    if ((runs | stops) === 0) {
+      const due = this.timeouts.due(this.#state.expired) << MOVE.EXPIRE;
       // The termination must not be the only move, or it would hide that the victim can sleep forever.
-      this.#free = (this.#dueTimers() || (terminates && continues)) | terminates;
+      this.#free = (due || stalls || (terminates && continues)) | terminates;
       return this.#free;
     }
-    if (this.#earlyUs > 0)
-      for (const { thread, step } of machine.timers())
-        if (step.operand <= this.#earlyUs) others |= 1 << (MOVE.EXPIRE + thread.id);
-    const nextInTurn = 1 << lowestMove(runs & -(2 * continues) || runs);
-    this.#free = (!canContinue ? runs : this.yielding ? nextInTurn : continues) | terminates;
-    return runs | others | terminates;
+    if (this.yielding) runs |= stalls; // a busy wait would never let the stall end
+    const early = this.timeouts.early() << MOVE.EXPIRE;
+    others |= early;
+    const ready = runs | stops;
+    const inTurn = canContinue ? 1 << lowestMove(ready & -(2 * continues) || ready) : ready;
+    // After `terminate()`, a worker stops in its next turn. To run on counts as a preemption.
+    const switches = (inTurn & ~stops) | ((inTurn & stops) << MOVE.TERMINATE);
+    this.#free = (canContinue && !this.yielding ? continues : switches) | terminates;
+    if (early !== 0 && this.#state.immediates >= MAX_IMMEDIATES) this.#free = early;
+    return runs | others | terminates | (stops << MOVE.TERMINATE);
   }
 
   /** Whether the order of a thread's next step and those of other threads can matter. */
   #isVisible({ id, next }: Thread): boolean {
-    return next!.kind === 'exit' || this.conflicts.has(id, next!);
-  }
-
-  /** The moves that let time pass when no thread can run. */
-  #dueTimers(): number {
-    const { threads, nowUs, waitedUs, isTimeStopped } = this.machine;
-    if (isTimeStopped || threads.every(isDone) || this.#state.timeouts >= this.#maxTimeouts) return 0;
-    const dueUs = Math.max(nowUs, this.#nextDeadlineUs());
-    if (waitedUs + dueUs - nowUs > this.#withinUs) return 0;
-    let moves = 0;
-    for (const { thread, deadlineUs } of this.machine.timers())
-      if (deadlineUs <= dueUs) moves |= 1 << (MOVE.EXPIRE + thread.id);
-    return moves;
-  }
-
-  #nextDeadlineUs(): number {
-    return Math.min(...this.machine.timers().map(({ deadlineUs }) => deadlineUs));
+    return this.conflicts.has(id, next!);
   }
 
   /** No move is possible: the run hangs, goes on with the scenario's `last`, or is complete. */
   #settle(): void {
     const { machine } = this;
+    const state = this.#state;
     const waiting = machine.threads.filter((thread) => !isDone(thread)).map(({ name }) => name);
-    if (waiting.length > 0) {
-      const dueMs = this.#nextDeadlineUs() / 1000;
+    if (state.prepared < this.#ownThreads) this.#giveUp('blocks before its threads have started.');
+    else if (waiting.length > 0) {
+      const dueMs = Math.min(...machine.timers().map(({ deadlineUs }) => deadlineUs)) / 1000;
       machine.failure = Number.isFinite(dueMs)
         ? `Needs a timer: ${waiting.join(', ')} cannot continue before ${Number(dueMs.toFixed(2))} ms.`
         : `Deadlock: ${waiting.join(', ')} cannot continue.`;
-    } else if (this.#state.isLastPending) {
-      this.#state.isLastPending = false;
+    } else if (state.isLastPending) {
+      state.isLastPending = false;
+      state.isCutShort = this.timeouts.leftOver().length > 0;
       machine.postLast();
-    } else this.isComplete = true;
+    } else {
+      if (this.#scenario.keepsAlive) this.#noteLeftOver();
+      this.isComplete = machine.failure === undefined;
+    }
+  }
+
+  #noteLeftOver(): void {
+    const { machine } = this;
+    const { isProcess, last } = this.#scenario;
+    if (this.timeouts.leftOver().length > 0) this.untried.add('the timers that were still pending at the end');
+    if (isProcess && !machine.threads[0].hasEnded)
+      this.untried.add('the exit of the process, which a worker, port or timer prevents');
+    if (!isProcess && !last) return; // the test programs await all their calls
+    for (const { step } of machine.threads.flatMap((thread) => machine.waitsOf(thread))) {
+      if (step.detail !== 'waitAsync' || Number.isFinite(step.operand)) continue;
+      this.untried.add('the code after a waitAsync that was still pending at the end');
+      if (machine.memory.valueIn(step.cell) !== step.value)
+        this.#giveUp(
+          'ends with a pending waitAsync on a value that has changed. Await it to check for a lost wake-up.',
+        );
+    }
+  }
+
+  #giveUp(reason: string): void {
+    this.machine.failure = reason;
+    this.machine.isInconclusive = true;
   }
 
   #apply(move: number): void {
     const { machine } = this;
     const state = this.#state;
-    const thread = machine.threads[move % MAX_THREADS];
+    const thread = state.overtaking ?? machine.threads[move % MAX_THREADS];
     const kind = move - thread.id;
     this.#applied[state.moveCount++] = move;
-    if (state.moveCount === MAX_MOVES) {
-      machine.failure = `Livelock: the run has not ended after ${MAX_MOVES} steps.`;
-      machine.isInconclusive = true;
-    } else if (kind === MOVE.TERMINATE) {
+    if (state.moveCount === MAX_MOVES)
+      this.#giveUp(`has not ended after ${MAX_MOVES.toLocaleString('en')} steps. It may be a livelock.`);
+    else if (state.overtaking) {
+      state.overtaking = undefined;
+      moveToFront(thread, move - MOVE.OVERTAKE);
+      this.#step(thread, false);
+    } else if (kind === MOVE.OVERTAKE) state.overtaking = thread;
+    else if (kind === MOVE.TERMINATE) {
       const timeUs = machine.nowUs;
       this.log?.push({ thread, step: undefined, response: 0, timeUs, isPreemption: false, before: 0, after: 0 });
       machine.end(thread, 1);
       state.current = thread;
-    } else if (kind === MOVE.RUN && !machine.canRun(thread))
+    } else if (kind === MOVE.RUN && thread === this.#victim && !machine.canRun(thread))
       state.current = machine.threads[0]; // the victim stays asleep
     else {
       if (kind === MOVE.EXPIRE) this.#expire(thread);
-      if (kind !== MOVE.RUN) thread.events = [thread.events.at(-1)!, ...thread.events.slice(0, -1)];
       this.#step(thread, kind === MOVE.EXPIRE);
     }
   }
 
   #expire(thread: Thread): void {
     const { machine } = this;
-    if (!machine.threads.some((one) => machine.canRun(one))) {
-      this.#state.timeouts++;
-      this.hasNeededTimer = true;
+    const state = this.#state;
+    let notBeforeUs = 0;
+    if (!machine.threads.some((one) => machine.canRun(one) || one.isTerminating)) {
+      const pause = this.timeouts.pause();
+      notBeforeUs = this.timeouts.notBeforeUs(pause, state.expired);
+      state.expired = { ...state.expired, [pause]: state.expired[pause] + 1 };
+      if (pause === 'stalled') state.sliceUsed = 0;
+      this.hasNeededTimer ||= pause === 'needed';
     }
-    machine.expire(thread);
+    state.immediates = 0;
+    machine.expire(thread, notBeforeUs);
+    moveToFront(thread, thread.events.length - 1);
   }
 
   #step(thread: Thread, hasExpired: boolean): void {
     const { machine, log } = this;
     const state = this.#state;
     const step = thread.next!;
-    if (hasExpired || this.#isVisible(thread)) state.isResumed = false;
+    const enablesWorker = step.kind === 'create' || step.kind === 'terminate';
+    if (hasExpired || enablesWorker || this.#isVisible(thread)) state.isResumed = false;
     else if (thread !== state.current || step.kind === 'idle') state.isResumed = true;
-    if (state.prepared === machine.threads.length) this.conflicts.record(thread.id, step);
+    if (state.prepared === this.#ownThreads) this.conflicts.record(thread.id, step);
     if (thread !== state.current || this.yielding) state.sliceUsed = 0;
     if (step.kind !== 'read' && step.kind !== 'write') state.sliceUsed += step.kind === 'post' ? YIELD_STEPS : 1;
+    if (step.kind === 'yield') state.sliceUsed = MAX_MOVES;
+    if (step.kind === 'post') state.immediates++;
     this.steps++;
     this.hasPolled ||= step.kind === 'poll';
     const previous = state.current;
@@ -275,8 +365,36 @@ export class Scheduler {
     const isPreemption = thread !== previous && previous.last?.kind !== 'begin' && machine.canRun(previous);
     const before = value();
     machine.perform(thread);
-    log.push({ thread, step, response: thread.response, timeUs: machine.nowUs, isPreemption, before, after: value() });
+    const source = step.kind === 'receive' || step.kind === 'deliver' ? machine.mailboxes.lastSource : undefined;
+    log.push({
+      thread,
+      step,
+      source,
+      response: thread.response,
+      timeUs: machine.nowUs,
+      isPreemption,
+      before,
+      after: value(),
+    });
   }
+}
+
+/** A bit for the position of each ready task that may run before the oldest. Notified waits keep their order. */
+function laterTasks({ events }: Thread): number {
+  if (events.length < 2) return 0;
+  const firstNotified = events.findIndex((event) => event & NOTIFIED);
+  let positions = 0;
+  for (let at = 1; at < Math.min(events.length, 32 - MOVE.OVERTAKE); at++)
+    if (at === firstNotified || !(events[at] & NOTIFIED)) positions |= 1 << at;
+  return positions;
+}
+
+function moveToFront(thread: Thread, at: number): void {
+  thread.events = [thread.events[at], ...thread.events.toSpliced(at, 1)];
+}
+
+function canStopBefore({ kind, isTerminable }: Step): boolean {
+  return isTerminable || kind === 'start' || kind === 'idle' || kind === 'sleep';
 }
 
 export function lowestMove(moves: number): number {

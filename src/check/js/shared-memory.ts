@@ -1,7 +1,7 @@
 /** The globals through which the code under test reaches shared memory. */
+import { StringDecoder } from 'node:string_decoder';
 import { types } from 'node:util';
 import { racyRead, simulatedAtomics } from './atomics.ts';
-import { running } from './running.ts';
 import { compareBuffer, copyBuffer, METHOD_MODELS } from './view-methods.ts';
 import { localCopy, MODELS, proxyOf, SharedBuffer, VIEW_TYPES, View, type ViewType, viewBehind } from './views.ts';
 
@@ -39,7 +39,6 @@ export const SHARED_MEMORY_GLOBALS = {
   }),
   SharedArrayBuffer: SharedBuffer,
   Atomics: simulatedAtomics,
-  structuredClone: <T>(value: T): T => clone(value),
   $racyRead: racyRead,
 };
 
@@ -75,6 +74,10 @@ export function patchBuiltIns(): void {
     compare: forViews(compare, compareBuffer),
     equals: forViews(equals, MODELS.get(equals) as () => boolean),
   });
+  const { write } = StringDecoder.prototype;
+  StringDecoder.prototype.write = function (input) {
+    return write.call(this, localCopy(input));
+  };
   TextDecoder.prototype.decode = function (input, options) {
     return decode.call(this, localCopy(input), options);
   };
@@ -90,39 +93,4 @@ export function patchBuiltIns(): void {
 /** Zeroed shared words for a scenario's own data. Call it in `setup`. */
 export function sharedWords(length: number): Int32Array {
   return proxyOf(new View(Int32Array as never, new SharedBuffer(4 * length))) as never;
-}
-
-/** A port that can keep the event loop alive and be listened to. No message is ever sent. */
-export class SilentPort extends EventTarget {
-  ref = (): unknown => running().refs.add(this);
-  unref = (): unknown => running().refs.delete(this);
-  close = this.unref;
-  on = (): this => this;
-  once = this.on;
-  off = this.on;
-  start(): void {}
-  postMessage(): never {
-    return running().uses('messages (postMessage)');
-  }
-}
-
-/** As `structuredClone`. */
-export function clone<T>(value: T, clones = new Map<unknown, unknown>()): T {
-  if (typeof value === 'function') throw new TypeError(`${value.name}() could not be cloned.`);
-  if (typeof value !== 'object' || value === null || value instanceof SharedBuffer) return value;
-  if (clones.has(value)) return clones.get(value) as T;
-  if (value instanceof SilentPort) running().uses('messages (MessagePort)');
-  const view = viewBehind(value);
-  if (view) return proxyOf(view) as T;
-  if (types.isSharedArrayBuffer(types.isArrayBufferView(value) ? value.buffer : value))
-    running().uses('a SharedArrayBuffer from outside the checked code');
-  const inner = <Part>(part: Part): Part => clone(part, clones);
-  if (value instanceof Map) return new Map(inner([...value])) as T;
-  if (value instanceof Set) return new Set(inner([...value])) as T;
-  if (!Array.isArray(value) && Object.prototype.toString.call(value) !== '[object Object]')
-    return structuredClone(value);
-  const copy = (Array.isArray(value) ? [] : {}) as Record<string, unknown>;
-  clones.set(value, copy);
-  for (const [key, field] of Object.entries(value)) copy[key] = inner(field);
-  return copy as T;
 }

@@ -84,10 +84,11 @@ export class Pct implements Strategy {
     this.#changesAt = Array.from({ length: depth - 1 }, () => random.below(expected));
   }
 
-  choose(moves: number, _: number, { yielding }: Scheduler): number {
+  choose(moves: number, free: number, { yielding }: Scheduler): number {
     if (yielding) this.#order.push(...this.#order.splice(this.#order.indexOf(yielding.id), 1));
-    const others = moves & ~RUNS;
-    const isOther = others !== 0 && (others === moves || this.#random.below(this.#expected + 4) < 2);
+    const isDue = (free & RUNS) === 0;
+    const others = isDue ? free : moves & ~RUNS;
+    const isOther = others !== 0 && (isDue || this.#random.below(this.#expected + 4) < 2);
     const move = isOther ? this.#anyOf(others) : this.#byPriority(moves);
     this.choices++;
     return move;

@@ -1,25 +1,37 @@
 /** The life of a simulated thread: it loads the modules, runs its part of the scenario, and then its event loop. */
+import { EventEmitter } from 'node:events';
 import type { Bundle } from './bundle.ts';
 import { Execution, type Responder } from './execution.ts';
 import { LAST_TASK } from './history.ts';
-import { Host } from './host.ts';
 import type { Machine, Thread } from './machine.ts';
-import { setRunning } from './running.ts';
-import type { Body, Scenario, Self } from './scenario.ts';
-import { clone } from './shared-memory.ts';
+import { WORKER_QUEUE, workerBuffer } from './mailboxes.ts';
+import { clone } from './node/clone.ts';
+import { channel } from './node/diagnostics.ts';
+import { notModelled } from './node/gaps.ts';
+import { createGlobals } from './node/globals.ts';
+import { Lifetime, type Role } from './node/lifetime.ts';
+import { MessagePort, unpack } from './node/ports.ts';
+import { ownThread, startWorker } from './node/worker.ts';
+import { perThread, running, setRunning } from './running.ts';
+import type { Scenario, Self } from './scenario.ts';
 
 /** What the main thread gives to its workers. */
 interface Inheritance {
   readonly data: unknown;
-  readonly environment: readonly [unknown, unknown][];
+  readonly environment: Map<unknown, unknown>;
 }
+
+/** On the main thread, by the id of each other thread of the scenario: resolves after its exit event. */
+const exits = perThread((): Promise<void>[] => []);
+
+const postToNobody = notModelled('parentPort in one of its threads. Start that code with new Worker');
 
 export class ThreadRunner {
   readonly #bundle: Bundle;
   readonly #scenario: Scenario;
   readonly #machine: Machine;
   /** The same in each execution of the main thread, which comes before any of a worker. */
-  #inheritance: Inheritance = { data: undefined, environment: [] };
+  #inheritance: Inheritance = { data: undefined, environment: new Map() };
 
   constructor(bundle: Bundle, scenario: Scenario, machine: Machine) {
     this.#bundle = bundle;
@@ -28,65 +40,78 @@ export class ThreadRunner {
   }
 
   /** Executes a thread from its start until `respond` abandons it. */
-  async execute({ id, name }: Thread, respond: Responder, onMark?: Execution['onMark']): Promise<void> {
-    const execution = new Execution(id, this.#machine.memory, respond);
+  execute(thread: Thread, respond: Responder, onMark?: Execution['onMark']): Promise<void> {
+    const execution = new Execution(thread.id, this.#machine.memory, this.#machine.mailboxes, respond);
     execution.onMark = onMark;
     setRunning(execution);
-    const host = new Host(execution, id === 0 ? [] : this.#inheritance.environment);
-    const { prepare, threads, last, exits } = this.#scenario;
-    let pendingBodies = 0;
-
-    execution.guard(() => {
-      const self = this.#self(execution, host);
-      const sent = id === 0 ? this.#spawn(execution, host, self) : clone(this.#inheritance.data);
-      const data = prepare ? prepare(sent, self) : sent;
-      execution.perform({ kind: 'begin' });
-      const run = async (body: Body<unknown, unknown> | undefined): Promise<void> => {
-        pendingBodies++;
-        try {
-          await body?.(data, self);
-        } catch (error) {
-          execution.fail(error);
-        }
-        pendingBodies--;
-      };
-      execution.onTask(LAST_TASK, () => run(last));
-      run(threads[name]);
-    });
-
-    let hasEmittedBeforeExit = false;
-    const turn = (): void => {
-      const isEmpty = execution.refs.size === 0;
-      const mayEnd = isEmpty && (pendingBodies > 0 || exits?.includes(name));
-      if (!mayEnd) {
-        hasEmittedBeforeExit = false;
-        // The main thread's references include its workers, which may stay.
-        execution.runTask(pendingBodies === 0 && (isEmpty || id === 0));
-      } else if (!hasEmittedBeforeExit) {
-        hasEmittedBeforeExit = true;
-        host.process.emit('beforeExit', 0);
-      } else if (pendingBodies > 0) execution.perform({ kind: 'fail', detail: 'awaits, but its event loop is empty.' });
-      else exit(execution, host, 0);
+    const role = this.#roleOf(thread);
+    const lifetime = new Lifetime(execution, role);
+    let turn = (): void => {
+      turn = () => lifetime.turn();
+      if (role === 'worker' || role === 'process') void lifetime.run(() => this.#runProgram(thread, lifetime));
+      else this.#runPart(thread, lifetime);
     };
-    for (await microtasks(); !execution.isAbandoned; await microtasks()) execution.guard(turn);
+    // Each turn is a real callback, after which Node.js runs the ticks and microtasks and reports unhandled rejections.
+    return new Promise((resolve) => {
+      const next = (): void => {
+        const isOver = execution.isAbandoned && !execution.hasTicksLeft;
+        if (execution.hasTicksLeft) execution.hasTicksLeft = false;
+        else if (!isOver) execution.guard(turn);
+        if (isOver) resolve();
+        else setImmediate(next);
+      };
+      setImmediate(next);
+    });
   }
 
-  /** Returns the scenario's data. */
-  #spawn(execution: Execution, host: Host, self: Self): unknown {
+  #roleOf({ isWorker, name }: Thread): Role {
+    const scenario = this.#scenario;
+    if (isWorker) return 'worker';
+    if (scenario.isProcess) return 'process';
+    if (scenario.keepsAlive) return 'kept';
+    return scenario.exits?.includes(name) ? 'exits' : 'stays';
+  }
+
+  async #runProgram({ isWorker }: Thread, lifetime: Lifetime): Promise<unknown> {
+    const run = this.#bundle.run ?? running().uses('new Worker');
+    if (isWorker) return run(createGlobals(), startWorker());
+    running().perform({ kind: 'begin' });
+    return this.#scenario.threads.main(undefined, this.#self(await run(createGlobals()), lifetime));
+  }
+
+  #runPart({ id, name }: Thread, lifetime: Lifetime): void {
+    const { prepare, threads, last } = this.#scenario;
+    const inherited = id === 0 ? undefined : unpack(this.#inheritance);
+    if (inherited) Object.assign(ownThread(), { environment: inherited.environment, parentPort: unconnectedPort() });
+    try {
+      const self = this.#self(this.#bundle.evaluate(createGlobals()), lifetime);
+      const sent = inherited ? inherited.data : this.#spawn(self);
+      const data = prepare ? prepare(sent, self) : sent;
+      running().perform({ kind: 'begin' });
+      running().onTask(LAST_TASK, () => lifetime.run(() => last?.(data, self)));
+      void lifetime.run(() => threads[name]?.(data, self));
+    } catch (error) {
+      running().fail(error);
+    }
+  }
+
+  /** Returns the scenario's data. Each thread gets the ports in it, as if they were transferred to the one that uses them. */
+  #spawn(self: Self): unknown {
     const data = this.#scenario.setup(self);
-    this.#inheritance = clone({ data, environment: [...host.environment] });
-    for (const { id } of this.#machine.threads.slice(1)) host.announceWorker(id);
-    execution.perform({ kind: 'spawn' });
+    this.#inheritance = clone({ data, environment: ownThread().environment }, MessagePort.inTransit);
+    for (const { id, isWorker } of this.#machine.threads.slice(1)) if (!isWorker) announce(id);
+    running().perform({ kind: 'spawn' });
     return data;
   }
 
-  #self(execution: Execution, host: Host): Self {
+  #self(library: unknown, lifetime: Lifetime): Self {
+    const execution = running();
     const until = (kind: 'untilAsleep' | 'untilNoted' | 'untilDone', names: readonly string[]): void => {
       for (const name of names) execution.perform({ kind, value: this.#machine.threadNamed(name).id });
     };
     return {
       name: this.#machine.threads[execution.threadId].name,
-      library: this.#bundle.evaluate(host.globals),
+      library,
       note(detail) {
         execution.perform({ kind: 'note', detail });
         execution.checkpoint();
@@ -94,23 +119,35 @@ export class ThreadRunner {
       noteOf: (name) =>
         this.#machine.notes.get(execution.perform({ kind: 'noteOf', value: this.#machine.threadNamed(name).id })),
       delay: (ms) => execution.later({ kind: 'timer', operand: 1000 * ms }),
-      exitOf: (name) => host.exitOf(this.#machine.threadNamed(name).id),
+      exitOf: (name) => exits()[this.#machine.threadNamed(name).id],
       untilAsleep: (...names) => until('untilAsleep', names),
       untilNoted: (...names) => until('untilNoted', names),
       untilDone: (...names) => until('untilDone', names),
       dropWeakRefs: () => void execution.generation++,
-      crash: () => exit(execution, host, 1),
+      crash: () => lifetime.exit(1),
       terminate: () => execution.perform({ kind: 'exit', value: 1 }) as never,
     };
   }
 }
 
-function exit(execution: Execution, host: Host, code: number): never {
-  host.process.emit('exit', code);
-  return execution.perform({ kind: 'exit', value: code }) as never;
+/** Tells the main thread that it has started a thread, which keeps its event loop alive until the exit event. */
+function announce(threadId: number): void {
+  const worker = Object.assign(new EventEmitter(), {
+    threadId,
+    postMessage: () => running().uses('a message to one of its threads'),
+  });
+  running().refs.add(threadId);
+  exits()[threadId] = new Promise((resolve) =>
+    running().onTask(threadId, (code) => {
+      worker.emit('exit', code);
+      resolve();
+    }),
+  );
+  channel('worker_threads').publish({ worker });
 }
 
-/** Resolves when no microtask is left, and unhandled rejections have been reported. */
-function microtasks(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve));
+/** The `parentPort` of a scenario's thread, to which the main thread has no access. */
+function unconnectedPort(): MessagePort {
+  const queue = running().cellAt(workerBuffer(running().threadId), WORKER_QUEUE.CHILD, 4);
+  return Object.assign(new MessagePort(queue), { postMessage: postToNobody });
 }

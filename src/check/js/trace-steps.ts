@@ -6,10 +6,11 @@ import { OP } from '../explore/thread-code.ts';
 import type { Place } from './bundle.ts';
 import { cellNames } from './cell-names.ts';
 import type { Replayed } from './check.ts';
-import { type Kind, MAX_THREADS, POLLED, readEvent, type Step } from './history.ts';
+import { type Kind, MAX_THREADS, POLLED, readEvent, Step } from './history.ts';
+import type { Thread } from './machine.ts';
+import { messageText } from './message-text.ts';
 import type { Entry } from './scheduler.ts';
 
-/** The workers are threads 0, 1 …; the main thread has no steps here. */
 export type Row = { -readonly [K in keyof TraceStep]: TraceStep[K] } & { readonly step: Step };
 
 const OPS: Readonly<Partial<Record<Kind, number>>> = {
@@ -42,18 +43,26 @@ export function placeText({ file, line }: Place): string {
 
 export class TraceSteps {
   readonly rows: Row[] = [];
+  /** The threads by their numbers in the trace. */
+  readonly lanes: readonly Thread[];
   readonly #replayed: Replayed;
   readonly #names: ReadonlyMap<number, string>;
 
-  constructor(replayed: Replayed) {
+  /** @param isProcess - the main thread is thread 0. Otherwise it comes last, and only if it receives messages. */
+  constructor(replayed: Replayed, isProcess: boolean) {
     const { log, machine, origins } = replayed;
     this.#replayed = replayed;
     this.#names = cellNames(replayed);
+    const [main, ...others] = machine.threads.filter(({ isWorker, parent }) => !isWorker || parent);
+    const receives = log.some(({ thread, source }) => thread === main && source);
+    this.lanes = isProcess ? [main, ...others] : receives ? [...others, main] : others;
     const begins = new Map<number, TraceStep['begins']>();
-    const hasBegun = machine.threads.every(({ last }) => last?.path().some(({ kind }) => kind === 'begin'));
+    const hasBegun = machine.threads.every(
+      ({ last, isWorker }) => isWorker || last?.path().some(({ kind }) => kind === 'begin'),
+    );
     const first = hasBegun ? log.findLastIndex(({ step }) => step?.kind === 'begin') : 0;
     for (const [index, entry] of log.entries()) {
-      const thread = entry.thread.id - 1;
+      const thread = this.laneOf(entry.thread.id);
       if (thread < 0) continue;
       const row = index >= first ? this.#rowOf(entry, thread) : undefined;
       if (row) this.rows.push({ ...row, begins: begins.get(thread) ?? null });
@@ -67,6 +76,11 @@ export class TraceSteps {
         }
       }
     }
+  }
+
+  /** -1: the thread is not shown. */
+  laneOf(threadId: number): number {
+    return this.lanes.findIndex(({ id }) => id === threadId);
   }
 
   nameOf(cell: number): string {
@@ -87,10 +101,10 @@ export class TraceSteps {
   #rowOf(entry: Entry, thread: number): Row | undefined {
     const { rows } = this;
     const { response, before, after } = entry;
-    const step = entry.step!;
+    const step = entry.step ?? new Step({ kind: 'exit' });
     const { kind, cell } = step;
     const op = OPS[kind];
-    const text = this.#textOf(entry);
+    const text = entry.step ? this.#textOf(entry) : 'is terminated';
     if (op === undefined && text === undefined) return undefined;
     const { memory } = this.#replayed.machine;
     const place = this.placeOf(step);
@@ -107,6 +121,7 @@ export class TraceSteps {
             row.result !== 0 &&
             row.step.cell === rows[waited]?.step.cell,
         );
+    const sent = entry.source ? rows.findLastIndex((row) => row.step === entry.source) : -1;
     return {
       step,
       thread,
@@ -126,7 +141,7 @@ export class TraceSteps {
       beforeText: cell < 0 ? '' : memory.valueText(cell, before),
       afterText: cell < 0 ? '' : memory.valueText(cell, after),
       result: response,
-      readsFrom: reads && source >= 0 ? source : null,
+      readsFrom: sent >= 0 ? sent : reads && source >= 0 ? source : null,
       wokenBy: isWoken && source >= 0 ? source : null,
       sleeps: kind === 'wait' && response === 1,
       begins: null,
@@ -137,7 +152,8 @@ export class TraceSteps {
   }
 
   /** For the steps that the algorithms do not have. */
-  #textOf({ step, response, before }: Entry): string | undefined {
+  #textOf(entry: Entry): string | undefined {
+    const { step, response, before } = entry;
     const { kind, cell, operand, detail } = step!;
     switch (kind) {
       case 'ghost':
@@ -153,15 +169,18 @@ export class TraceSteps {
         return response === POLLED.UNCHANGED ? 'keeps polling, no change' : undefined;
       case 'timer':
         return `sets a timer of ${operand / 1000} ms`;
+      case 'stall':
+        return 'continues after a long delay';
+      case 'woken':
       case 'sleep':
       case 'idle': {
         const { task, flag } = readEvent(response);
         const origin = step!.path().findLast((one) => one.task === task && one.kind !== 'sleep')?.kind;
-        if (task < MAX_THREADS || origin === 'post') return undefined;
+        if (task < MAX_THREADS || origin === 'post' || origin === 'listen') return undefined;
         return origin === 'timer' ? 'its timer fires' : flag === 1 ? 'times out' : 'wakes';
       }
       default:
-        return undefined;
+        return messageText(entry, this.#replayed.machine.mailboxes, (id) => this.laneOf(id));
     }
   }
 }

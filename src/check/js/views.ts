@@ -148,7 +148,8 @@ interface Target {
 
 /** Undefined: the value is not a view of simulated memory. */
 export function viewBehind(value: unknown): View | undefined {
-  return (value as Partial<Target> | undefined)?.[VIEW];
+  const view = (value as Partial<Target> | undefined)?.[VIEW];
+  return view instanceof View ? view : undefined; // another proxy may answer every key
 }
 
 /** By a built-in method or constructor, what a view has in its place. shared-memory.ts fills it. */

@@ -7,11 +7,10 @@ import { failureText } from '../../check/explore/failure-text.ts';
 import { spaceTimeDiagram } from '../../check/explore/space-time.ts';
 import { checkTasks, type ModuleTask, moduleTasks, replayArguments } from '../../check/js/check-module.ts';
 import { MIN_PREEMPTIONS, type ModuleOptions, TIMEOUT_MS } from '../../check/js/module-options.ts';
-import { EXPLORED_ROUNDS } from '../../check/js/polling.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted } from '../../io/counted.ts';
 import { writeWhole } from '../../io/write.ts';
-import type { Arguments } from '../terminal/arguments.ts';
+import { type Arguments, wholeNumber } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
@@ -22,12 +21,14 @@ interface Checked extends ModuleTask, Examined {}
 
 /** @param diagram - the file for the diagram of a failure. */
 export async function exploreModule(args: Arguments, seed: number, diagram: string | undefined): Promise<number> {
+  const budget = args.text('budget');
+  const timeoutMs = budget === undefined ? TIMEOUT_MS : 1000 * wholeNumber('budget', budget, 1, 86_400);
   const tasks = await readTasks(args);
   const [{ found }] = tasks;
   const schedule = args.text('replay');
   const options: ModuleOptions = {
     seed,
-    timeoutMs: TIMEOUT_MS,
+    timeoutMs,
     ...(args.has('no-races') && { races: false }),
     ...(args.has('no-timeouts') && { timeouts: false }),
     ...(schedule && { schedule }),
@@ -123,6 +124,8 @@ function printSummary(
   const open = explorations.filter(({ reason }) => reason);
   output.line();
   for (const reason of new Set(open.map((one) => one.reason))) paragraph(output, `Inconclusive: ${reason}`);
+  if (open.some(({ seconds }) => 1000 * seconds >= options.timeoutMs))
+    paragraph(output, `For more time, add --budget ${Math.min(options.timeoutMs / 100, 86_400)}.`);
   const failed = explorations.length - passed.length - open.length;
   const counts = [
     `${passed.length} passed`,
@@ -132,15 +135,12 @@ function printSummary(
   paragraph(output, `${explorations.length} of ${counted(planned, 'program')}: ${counts.join(', ')}.`);
   if (passed.length < planned) return;
   const bound = Math.min(...passed.map((one) => one.bound ?? Number.POSITIVE_INFINITY));
-  const bounds = [
-    `This covers only these programs, in all interleavings${Number.isFinite(bound) ? ` with at most ${bound} preemptions` : ''}.`,
-    passed.some(({ hasPolled }) => hasPolled) &&
-      `Polling loops were preempted only in their first ${EXPLORED_ROUNDS} rounds.`,
-    options.races === false &&
-      'Data races were allowed, and memory was sequentially consistent, which real memory then is not.',
-    options.timeouts === false && 'No wait timed out.',
-  ];
-  paragraph(output, bounds.filter(Boolean).join(' '));
+  const untried = new Set([
+    'other programs',
+    ...(Number.isFinite(bound) ? [`more than ${bound} preemptions`] : []),
+    ...passed.flatMap((one) => one.untried ?? []),
+  ]);
+  paragraph(output, `Not tried: ${[...untried].join('; ')}.`);
   if (options.timeouts !== false && passed.some(({ hasNeededTimer }) => hasNeededTimer))
     paragraph(
       output,

@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { isModulePath } from '../../adapter/inspect.ts';
 import { type Answer, examineAll } from '../../check/examine-all.ts';
 import { spaceTimeDiagram } from '../../check/explore/space-time.ts';
+import { TIMEOUT_MS } from '../../check/js/module-options.ts';
 import { writeWhole } from '../../io/write.ts';
 import { type Arguments, type Flags, seedOf } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
@@ -26,6 +27,10 @@ const FLAGS = {
     type: 'boolean',
     what: 'with a FILE: let no wait time out, to find lost wake-ups that timeouts hide',
   },
+  budget: {
+    type: 'string',
+    what: `with a FILE: time budget of each program in seconds (default ${TIMEOUT_MS / 1000})`,
+  },
   seed: { type: 'string', what: 'seed for random interleavings (default: random)' },
   json: { type: 'boolean', what: 'print events as NDJSON on stdout, everything else on stderr' },
 } as const satisfies Flags;
@@ -36,7 +41,7 @@ export default {
   examples: ['mcs', './my-lock.js', 'mine --also mine.ts'],
   notes: [
     'Without a SUBJECT, all algorithms are checked.',
-    'A FILE is your own lock, queue, barrier, semaphore or test scenario in ordinary JavaScript or TypeScript: see docs/guide/own-code.md.',
+    'A FILE is a test scenario, or an adapter for your own lock, queue or other synchronization object, in ordinary JavaScript or TypeScript: see docs/guide/own-code.md.',
     'A program passes if no interleaving has a data race, a result that is not linearizable, a deadlock or a livelock. ' +
       'See docs/guide/checking.md for what this covers. Checking all algorithms takes about two minutes.',
     'Exit codes: 0 all passed, 2 invalid command line, 4 failure found, 5 a FILE is inconclusive, 130 interrupted.',
@@ -50,8 +55,9 @@ async function run(args: Arguments): Promise<number> {
   const diagram = html && fromCaller(html);
   if (diagram) writableFolder(dirname(diagram), 'html');
   if (args.words.some(isModulePath)) return exploreModule(args, seed, diagram);
-  if (args.has('no-timeouts'))
-    throw new UsageError('--no-timeouts applies only to a file of yours, such as ./my-lock.js.');
+  for (const flag of ['no-timeouts', 'budget'])
+    if (args.has(flag) || args.text(flag) !== undefined)
+      throw new UsageError(`--${flag} applies only to a file of yours, such as ./my-lock.js.`);
   const { tasks, without } = await exploreTasks(args);
   const schedule = args.text('replay');
   const races = args.has('no-races') ? ({ races: false } as const) : {};

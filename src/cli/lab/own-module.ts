@@ -1,5 +1,5 @@
 /** `npm run lab:locks -- ./mine.js`: a lab for a user's own module. */
-import { type AdapterKind, GUIDE } from '../../adapter/adapter.ts';
+import { GUIDE, type MeasuredKind } from '../../adapter/adapter.ts';
 import { findAdapter, isModulePath } from '../../adapter/inspect.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
@@ -11,7 +11,7 @@ import { UsageError } from '../terminal/failure.ts';
 import { commandText } from './command-text.ts';
 import { FLAGS, type LabRequest, readRequest } from './request.ts';
 
-const LABS: Readonly<Record<AdapterKind, string>> = {
+const LABS: Readonly<Record<MeasuredKind, string>> = {
   lock: 'locks',
   semaphore: 'locks',
   barrier: 'barriers',
@@ -32,9 +32,15 @@ export async function labFor(lab: LabSpec, args: Arguments): Promise<LabSpec> {
     );
   const found = await findAdapter(fromCaller(file));
   const { kind } = found.shape;
+  if (!isMeasured(kind))
+    throw new UsageError(`No lab measures an adapter of the kind '${kind}'. Check it with explore or stress.`);
   if (LABS[kind] !== lab.name)
     throw new UsageError(`${file} is a ${kind}: run ${commandLine(`lab:${LABS[kind]}`, shellWord(file))}.`);
-  return adapterLab(lab, found);
+  return adapterLab(lab, { ...found, shape: { ...found.shape, kind } });
+}
+
+function isMeasured(kind: string): kind is MeasuredKind {
+  return kind in LABS;
 }
 
 /** @param named - the lab that the command line names. @param lab - what `labFor` has made of it. */

@@ -1,7 +1,7 @@
 /** The lab that compares a user's own object with the library's, in JavaScript and through the same scenario. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type AdapterKind, type MethodName, queueMethods, type Shape } from '../../adapter/adapter.ts';
+import { type MeasuredKind, type MethodName, queueMethods, type Shape } from '../../adapter/adapter.ts';
 import { type FoundAdapter, findAsyncMethods } from '../../adapter/inspect.ts';
 import type { AnySubject, Params, RingSpec } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
@@ -79,7 +79,7 @@ const queueSituations: Situations = (shape, isSync) => {
   return situations.filter((situation) => situation !== false);
 };
 
-const SITUATIONS: Readonly<Record<AdapterKind, Situations>> = {
+const SITUATIONS: Readonly<Record<MeasuredKind, Situations>> = {
   lock: lockSituations,
   semaphore: lockSituations,
   barrier: barrierSituations,
@@ -87,7 +87,7 @@ const SITUATIONS: Readonly<Record<AdapterKind, Situations>> = {
 };
 
 /** @param lab - the lab of the object's kind, which gives the thread counts. */
-export async function adapterLab(lab: LabSpec, found: FoundAdapter): Promise<LabSpec> {
+export async function adapterLab(lab: LabSpec, found: FoundAdapter<MeasuredKind>): Promise<LabSpec> {
   const { shape } = found;
   const { kind } = COUNTERPARTS[shape.kind];
   const asyncMethods = await findAsyncMethods(found);

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { AdapterKind, Shape } from '../../adapter/adapter.ts';
+import type { MeasuredKind, Shape } from '../../adapter/adapter.ts';
 import { type AdapterSource, type Connection, loadAdapter } from '../../adapter/connection.ts';
 import type { FoundAdapter } from '../../adapter/inspect.ts';
 import { LINE_WORDS } from '../../atomics/layout.ts';
@@ -20,17 +20,17 @@ export const COUNTERPARTS = {
   semaphore: { kind: 'lock', name: 'semaphore()', async: 'asyncSemaphore', blocking: 'blockingSemaphore' },
   barrier: { kind: 'barrier', name: 'barrier()', async: 'asyncBarrier', blocking: undefined },
   queue: { kind: 'ring', name: 'ring()', async: 'asyncRing', blocking: undefined },
-} as const satisfies Record<AdapterKind, object>;
+} as const satisfies Record<MeasuredKind, object>;
 
 /** The names of the counterparts when their async methods are measured. */
-const ASYNC_NAMES: Readonly<Record<AdapterKind, string>> = {
+const ASYNC_NAMES: Readonly<Record<MeasuredKind, string>> = {
   lock: 'mutex().lockAsync()',
   semaphore: 'semaphore().acquireAsync()',
   barrier: 'barrier().waitAsync()',
   queue: 'ring().pushAsync()+popAsync()',
 };
 
-export async function userSubject({ name, path, prepared, shape }: FoundAdapter): Promise<FoundSubject> {
+export async function userSubject({ name, path, prepared, shape }: FoundAdapter<MeasuredKind>): Promise<FoundSubject> {
   const sources = [...prepared.files.values()].map(({ source }) => source).sort();
   const hash = `sha256:${createHash('sha256').update(sources.join('\0')).digest('hex')}`;
   const about = { name, title: `Your ${shape.kind} in ${basename(path)}`, family: 'own' };
@@ -38,7 +38,7 @@ export async function userSubject({ name, path, prepared, shape }: FoundAdapter)
 }
 
 /** The library's objects of the same kind, the default one first. Each is called in the same way as the user's. */
-export async function baselinesOf(shape: Shape, isAsync: boolean): Promise<readonly FoundSubject[]> {
+export async function baselinesOf(shape: Shape<MeasuredKind>, isAsync: boolean): Promise<readonly FoundSubject[]> {
   const { kind, name, ...exports } = COUNTERPARTS[shape.kind];
   const exportName = isAsync ? exports.async : exports.blocking;
   if (exportName === undefined) return (await objectsOf(kind)).subjects;
@@ -50,7 +50,7 @@ export async function baselinesOf(shape: Shape, isAsync: boolean): Promise<reado
 
 async function subjectOf(
   source: AdapterSource,
-  { kind: adapterKind, producers, consumers }: Shape,
+  { kind: adapterKind, producers, consumers }: Shape<MeasuredKind>,
   about: Pick<AnySubject, 'name' | 'title' | 'family'>,
   wraps: Peer['wraps'],
 ): Promise<FoundSubject> {

@@ -1,7 +1,20 @@
 /** `check` on users' adapters: it must find each planted bug, and pass the code without it. */
 import { describe, expect, test } from 'vitest';
 import { check } from '../../../src/check/js/index.ts';
-import { adapter, BARRIER, LOCK, moduleFile, planted, QUEUE, RINGBUF, SEMAPHORE } from './modules.ts';
+import {
+  adapter,
+  BARRIER,
+  CONDITION,
+  LOCK,
+  LOCKED_RING,
+  moduleFile,
+  planted,
+  QUEUE,
+  RINGBUF,
+  RWLOCK,
+  SEMAPHORE,
+  WEIGHTED,
+} from './modules.ts';
 
 const SMALL = { program: '2 threads × 1 section' };
 const failure = (message: RegExp) => ({ verdict: 'failed', message: expect.stringMatching(message) });
@@ -12,6 +25,10 @@ test.each([
   ['a barrier', BARRIER],
   ['a blocking queue', QUEUE],
   ['ringbuf.js', RINGBUF],
+  ['a ring behind a mutex', LOCKED_RING],
+  ['a weighted semaphore', WEIGHTED],
+  ['a reader-writer lock', RWLOCK],
+  ['a condition variable', CONDITION],
 ])('%s passes all programs of its kind', async (_, source) => {
   const passed = await check(moduleFile(source));
   expect(passed.length).toBeGreaterThan(2);
@@ -63,6 +80,54 @@ test.each([
   ],
 ])('%s fails', async (_, source, correct, wrong, message) => {
   await expect(check(moduleFile(planted(source, correct, wrong)))).rejects.toMatchObject(failure(message));
+});
+
+const lockWith = (lock: string): string =>
+  adapter('lock', `${lock}, unlock() { Atomics.store(w, 0, 0); Atomics.notify(w, 0); }`);
+const waiting = (retry: string): string =>
+  lockWith(`lock() { const end = Date.now() + 60_000; while (Atomics.exchange(w, 0, 1)) { ${retry} } }`);
+const TIMES_OUT = "if (Atomics.wait(w, 0, 1, 5000) === 'timed-out')";
+const REENTRANT = lockWith(`async lock() {
+  for (let owner; (owner = Atomics.compareExchange(w, 0, 0, thread + 1)) && owner !== thread + 1; ) await Atomics.waitAsync(w, 0, owner).value; }`);
+
+test.each([
+  ['a late open()', planted(waiting(''), '=> ({', '=> (Atomics.store(w, 0, 0), {'), /critical section/],
+  ['a slow holder', waiting(`${TIMES_OUT} break;`), /Mutual exclusion/],
+  ['a slow holder', waiting('Atomics.wait(w, 0, 1, 1); if (Date.now() > end) break;'), /Mutual exclusion/],
+  ['a slow holder', waiting('if (Date.now() > end) break;'), /Mutual exclusion/],
+  [
+    'a slow thread',
+    planted(
+      BARRIER,
+      'while (Atomics.load(w, 1) === episode) Atomics.wait(w, 1, episode',
+      'Atomics.wait(w, 1, episode, 900',
+    ),
+    /has arrived/,
+  ],
+  [
+    'a slow producer',
+    planted(QUEUE, 'while (Atomics.load(w, 1) === head) Atomics.wait(w, 1, head', 'Atomics.wait(w, 1, head, 900'),
+    /no thread has pushed/,
+  ],
+  ['overlapping calls', REENTRANT, /Mutual exclusion/],
+  ['acquireMany', planted(WEIGHTED, 'held + n > permits', 'held >= permits'), /permits are held/],
+  ['releaseMany', planted(WEIGHTED, 'notify(w, 0)', 'notify(w, 0, 1)'), /lost wake-up/],
+  ['1 reader, 1 writer', planted(RWLOCK, 'readers < 0', 'readers < -1'), /while a writer is in it/],
+  ['a writer wakes 2 readers', planted(RWLOCK, 'Infinity', '1'), /lost wake-up/],
+  ['notifyOne: 1 waiter', planted(CONDITION, 'wait(w, 1, seen)', 'wait(w, 1, Atomics.load(w, 1))'), /lost wake-up/],
+  ['notifyAll: 2 waiters', planted(CONDITION, 'notify(w, 1)', 'notify(w, 1, 1)'), /lost wake-up/],
+])('the program "%s" finds its bug (%#)', async (program, source, message) => {
+  await expect(check(moduleFile(source), { program })).rejects.toMatchObject(failure(message));
+});
+
+test.each([
+  ['a slow holder', waiting(`${TIMES_OUT} throw new Error('timeout');`), 'gives up'],
+  ['a slow holder', waiting(`${TIMES_OUT} return false;`), 'gives up'],
+  ['a slow holder', waiting('Atomics.add(w, 1, 1);'), 'tryLock()'],
+  ['overlapping calls', planted(waiting('Atomics.wait(w, 0, 1);'), 'lock()', 'async lock()'), 'block their thread'],
+])('the program "%s" passes correct code, and says what it has not tried (%#)', async (program, source, untried) => {
+  const [passed] = await check(moduleFile(source), { program });
+  expect(passed.untried).toContainEqual(expect.stringContaining(untried));
 });
 
 test('a queue that ignores its capacity is inconclusive', async () => {

@@ -177,9 +177,9 @@ describe('a worker that ends', () => {
   });
 });
 
-test('microtasks come first, and tasks in either order', async () => {
+test('microtasks come first, and immediates in their order', async () => {
   const scenario = sample({ a: async (_, { library, note }) => note(await library.tasksInOrder()) });
-  expect(await outcomes(scenario, 'a')).toEqual(['["mab"]', '["mba"]']);
+  expect(await outcomes(scenario, 'a')).toEqual(['["mab"]']);
 });
 
 test('each thread has its own modules and process in each run, and shares the environment data', async () => {
@@ -198,7 +198,7 @@ test.each<[string, Part, RegExp]>([
     (shared, { library }) => {
       for (;;) library.increment(shared);
     },
-    /Livelock/,
+    /livelock/,
   ],
   ['an unhandled rejection', () => void Promise.reject(new Error('unheard')), /a throws Error: unheard/],
   ['an access that the checker cannot see', (shared) => Atomics.load(shared, 0), /a uses .* not modelled/],

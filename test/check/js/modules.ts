@@ -75,3 +75,51 @@ export const QUEUE = adapter(
     return item;
   }`,
 );
+
+/** Like SEMAPHORE, and takes several permits at once. */
+export const WEIGHTED = adapter(
+  'semaphore',
+  `acquire() { this.acquireMany(1); },
+  release() { this.releaseMany(1); },
+  acquireMany(n) {
+    for (;;) {
+      const held = Atomics.load(w, 0);
+      if (held + n > permits) Atomics.wait(w, 0, held);
+      else if (Atomics.compareExchange(w, 0, held, held + n) === held) return;
+    }
+  },
+  releaseMany(n) { Atomics.sub(w, 0, n); Atomics.notify(w, 0); }`,
+);
+
+export const RWLOCK = adapter(
+  'rwlock',
+  `readLock() {
+    for (;;) {
+      const readers = Atomics.load(w, 0);
+      if (readers < 0) Atomics.wait(w, 0, readers);
+      else if (Atomics.compareExchange(w, 0, readers, readers + 1) === readers) return;
+    }
+  },
+  readUnlock() { if (Atomics.sub(w, 0, 1) === 1) Atomics.notify(w, 0); },
+  tryWriteLock: () => Atomics.compareExchange(w, 0, 0, -1) === 0,
+  writeLock() { for (let seen; (seen = Atomics.compareExchange(w, 0, 0, -1)); ) Atomics.wait(w, 0, seen); },
+  writeUnlock() { Atomics.store(w, 0, 0); Atomics.notify(w, 0, Infinity); }`,
+);
+
+const MUTEX = `lock() { while (Atomics.exchange(w, 0, 1)) Atomics.wait(w, 0, 1); },
+  unlock() { Atomics.store(w, 0, 0); Atomics.notify(w, 0, 1); }`;
+
+export const CONDITION = adapter(
+  'condition',
+  `${MUTEX},
+  wait() { const seen = Atomics.load(w, 1); this.unlock(); Atomics.wait(w, 1, seen); this.lock(); },
+  notifyOne() { Atomics.add(w, 1, 1); Atomics.notify(w, 1, 1); },
+  notifyAll() { Atomics.add(w, 1, 1); Atomics.notify(w, 1); }`,
+);
+
+export const LOCKED_RING = adapter(
+  'queue',
+  `${MUTEX},
+  tryPush(item) { this.lock(); try { return w[2] - w[1] < capacity && (w[3 + (w[2]++ % capacity)] = item); } finally { this.unlock(); } },
+  tryPop() { this.lock(); try { if (w[1] < w[2]) return w[3 + (w[1]++ % capacity)]; } finally { this.unlock(); } }`,
+);

@@ -2,31 +2,19 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findModule } from '../../../src/adapter/inspect.ts';
-import { checkTasks, moduleTasks } from '../../../src/check/js/check-module.ts';
 import { check } from '../../../src/check/js/index.ts';
 import { PROJECT } from '../../../src/io/paths.mjs';
 import { moduleFile } from './modules.ts';
+import { verdictsOf } from './verdicts.ts';
 
 /** For each list of threads over the 16 bytes `b`: the kind of its failure, why it is inconclusive, or "ok". */
-async function verdicts(scenarios: readonly (readonly string[])[], head = ''): Promise<string[]> {
-  const exports = scenarios.map((threads, i) => {
-    const bodies = threads.map((body) => `async (b) => { ${body} }`);
-    return `export const s${String(i).padStart(3, '0')} = { setup: () => new SharedArrayBuffer(16), threads: [${bodies}] };`;
-  });
-  const tasks = moduleTasks(await findModule(moduleFile([head, ...exports].join('\n'))));
-  const found: string[] = [];
-  await checkTasks(
-    tasks,
-    { seed: 1, timeoutMs: 30_000 },
-    new AbortController().signal,
-    () => {},
-    (_, answer) => {
-      const { failure, reason } = 'exploration' in answer ? answer.exploration : expect.unreachable();
-      found.push(failure ? (failure.kind === 'invariant' ? failure.sentence : failure.kind) : (reason ?? 'ok'));
-    },
+function verdicts(scenarios: readonly (readonly string[])[], head = ''): Promise<string[]> {
+  const bodies = scenarios.map((threads) => threads.map((body) => `async (b) => { ${body} }`));
+  return verdictsOf(
+    bodies.map((threads) => `{ setup: () => new SharedArrayBuffer(16), threads: [${threads}] }`),
+    head,
+    { 'addon.node': '' },
   );
-  return found;
 }
 
 /** Each touches byte 5, and not byte 8. */
@@ -96,20 +84,20 @@ test('each gives the same result and leaves the same bytes as on real memory', a
 });
 
 test('what is not modelled is inconclusive, even if the code catches errors', async () => {
-  const head = `import fs, { readFileSync } from 'node:fs';
+  const head = `import fs, { openSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { parentPort, Worker } from 'node:worker_threads';`;
+import { parentPort } from 'node:worker_threads';`;
   const uses = {
     'new WebAssembly.Memory({ initial: 1 })': 'WebAssembly',
-    'parentPort.postMessage(1)': 'messages',
-    'new MessageChannel().port1.postMessage(1)': 'messages',
-    "new BroadcastChannel('a')": 'messages',
-    "new Worker('a')": 'new Worker',
-    "readFileSync('a')": 'I/O (node:fs)',
-    "await fs.promises.readFile('a')": 'I/O (node:fs)',
-    "(await import('node:fs')).statSync('a')": 'I/O (node:fs)',
+    'parentPort.postMessage(1)': 'parentPort',
+    "new BroadcastChannel('a')": 'BroadcastChannel',
+    "openSync('a')": 'fs.openSync',
+    "await fs.promises.readFile('a')": 'fs.promises',
+    "(await import('node:zlib')).gzip('a', () => {})": 'zlib.gzip',
+    "performance.mark('a')": 'performance.mark',
+    'process.cpuUsage()': 'process.cpuUsage',
     "createRequire(import.meta.url)('./addon.node')": 'a native addon',
-    "new (Function('return Int32Array')())(b)": 'built-in function',
+    "new ((() => {}).constructor('return Int32Array')())(b)": 'built-in function',
   };
   const found = await verdicts(
     [
@@ -143,4 +131,43 @@ test('the guide’s scenario loses an update, and passes with an atomic add', as
     .replace('count[0], 2', 'results[0] + results[1], count[0] - 1');
   expect(await check(moduleFile(corrected))).toMatchObject([{ program: 'default', preemptions: Infinity }]);
   await expect(check(moduleFile(corrected), { bound: 1 } as object)).rejects.toThrow("no option 'bound'");
+});
+
+const WORD = 'setup: () => new Int32Array(new SharedArrayBuffer(4))';
+const SPINS = `const isSet = (w, rounds) => { for (let i = 0; i < rounds; i++) if (Atomics.load(w, 0)) return true; };
+const spin = (w) => isSet(w, Infinity), set = (w) => Atomics.store(w, 0, 1);`;
+
+test('a bounded spin ends, even beside an endless one in the same loop', async () => {
+  const parks = `{ ${WORD}, threads: [spin, (w) => isSet(w, 5000) || Atomics.wait(w, 0, 0), set] }`;
+  const sets = `{ ${WORD}, threads: [spin, (w) => isSet(w, 5000) || set(w)] }`;
+  expect(await verdictsOf([parks, sets], SPINS)).toEqual(['lost-wake-up', 'ok']);
+});
+
+test('what a thread leaves behind runs before after(), or prevents a pass', async () => {
+  const cases = {
+    'setTimeout(set, 5000, w)': 'ok',
+    'Atomics.waitAsync(w, 0, 0, 5000).value.then(() => set(w))': 'ok',
+    'setInterval(set, 500, w)': 'ok',
+    'setTimeout(set, 5000, w).unref()': 'throws unset',
+    'clearTimeout(setTimeout(set, 5000, w))': 'throws unset',
+    'set(w); setTimeout(() => { throw "watchdog"; }, 5000)': 'throws watchdog',
+    'Atomics.waitAsync(w, 0, 0); set(w)': 'pending waitAsync',
+    'let n = 0; setInterval(() => ++n > 300 && set(w), 500)': 'needs more timeouts',
+    'for (let i = 0; i < 300; i++) await new Promise((done) => setTimeout(done, 500))': 'needs more timeouts',
+  };
+  const scenarios = Object.keys(cases).map(
+    (body) => `{ ${WORD}, threads: [async (w) => { ${body} }], after(w) { if (!w[0]) throw 'unset'; } }`,
+  );
+  expect(await verdictsOf(scenarios, SPINS)).toEqual(Object.values(cases).map((text) => expect.stringContaining(text)));
+});
+
+test('threads that share nothing do not pass', async () => {
+  const found = await verdicts([['own[0]++', 'own[0]++']], 'const own = new Int32Array(new SharedArrayBuffer(4));');
+  expect(found).toEqual([expect.stringContaining('share no memory')]);
+});
+
+test('a function that would never run is rejected, but a helper is not', async () => {
+  await expect(verdictsOf([`{ ${WORD}, threads: [() => {}], afterAll() {} }`])).rejects.toThrow('has afterAll()');
+  await expect(verdictsOf(['{ main() {}, after() {} }'])).rejects.toThrow('has after()');
+  expect(await verdictsOf(['{ make() {}, setup() { this.make(); }, threads: [() => {}] }'])).toEqual(['ok']);
 });

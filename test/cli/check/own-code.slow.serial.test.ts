@@ -5,7 +5,19 @@ import { expect, test } from 'vitest';
 import { findAdapter } from '../../../src/adapter/inspect.ts';
 import { stressAdapter } from '../../../src/check/stress/adapter/stress-adapter.ts';
 import { ALLOWED_CPUS } from '../../allowed-cpus.ts';
-import { adapter, BARRIER, LOCK, moduleFile, planted, QUEUE, RINGBUF, SEMAPHORE } from '../../check/js/modules.ts';
+import {
+  adapter,
+  BARRIER,
+  CONDITION,
+  LOCK,
+  moduleFile,
+  planted,
+  QUEUE,
+  RINGBUF,
+  RWLOCK,
+  SEMAPHORE,
+  WEIGHTED,
+} from '../../check/js/modules.ts';
 import { ended, runLab, start } from '../lab-process.ts';
 
 const SLEEPS = planted(LOCK, 'Atomics.notify(this.state, 0, 1)', '');
@@ -35,6 +47,13 @@ test('explore exits with 5 if the code uses what is not modelled', async () => {
   expect([code, stdout]).toEqual([5, expect.stringContaining('Inconclusive: uses WebAssembly.')]);
 });
 
+test('explore stops a program at its time budget, and says how to raise it', async () => {
+  const file = moduleFile(`export default { setup: () => new Int32Array(new SharedArrayBuffer(4)),
+    threads: Array(7).fill((w) => { for (let i = 0; i < 30; i++) Atomics.add(w, 0, 1); }) };`);
+  const { code, stdout } = await ended(start('explore', file, '--budget', '1'));
+  expect([code, stdout]).toEqual([5, expect.stringContaining('add --budget 10.')]);
+});
+
 async function stressed(source: string, seconds: number, patienceMs = 30_000) {
   const choices = { mixtures: ['js'], cpus: ALLOWED_CPUS, mostThreads: 4, oneCpu: false, roundMs: [5, 20] } as const;
   const watcher = { compiled() {}, round() {}, quiet() {} };
@@ -42,17 +61,22 @@ async function stressed(source: string, seconds: number, patienceMs = 30_000) {
   return stressAdapter(await findAdapter(moduleFile(source)), request, watcher, new AbortController().signal);
 }
 
-test.each(Object.entries({ LOCK, SEMAPHORE, BARRIER, QUEUE, RINGBUF }))('stress passes %s', async (_, source) => {
-  const { violation, tallies } = await stressed(source, 1);
-  expect(violation).toBeNull();
-  expect(tallies[0].operations).toBeGreaterThan(0);
-});
+test.each(Object.entries({ LOCK, SEMAPHORE, BARRIER, QUEUE, RINGBUF, WEIGHTED, RWLOCK, CONDITION }))(
+  'stress passes %s',
+  async (_, source) => {
+    const { violation, tallies } = await stressed(source, 1);
+    expect(violation).toBeNull();
+    expect(tallies[0].operations).toBeGreaterThan(0);
+  },
+);
 
 test.each([
   [adapter('lock', 'lock() {}, unlock() {}'), /critical section/],
   [planted(SEMAPHORE, 'held === permits', 'held > permits'), /permit|critical section/],
   [adapter('barrier', 'wait() {}'), /before thread \d had arrived/],
   [planted(QUEUE, 'w[2 + (head % capacity)]', 'w[2]'), /popped/],
+  [planted(RWLOCK, 'readers < 0', 'readers < -1'), /critical section/],
+  [planted(CONDITION, 'seen); this.lock();', 'seen);'), /critical section/],
   [SLEEPS, /No thread made progress for 5 s, with thread/],
 ])('stress finds planted bug %#', async (source, sentence) => {
   expect((await stressed(source, 40, 5000)).violation?.result.wrong).toMatch(sentence);

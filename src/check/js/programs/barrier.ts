@@ -1,6 +1,15 @@
 /** Programs for barriers: each thread writes before an episode, and afterwards reads what the others wrote. */
 import { counted } from '../../../io/counted.ts';
-import { call, type Program, type ProgramThread, readData, violate, writeData } from './program.ts';
+import {
+  call,
+  openedLate,
+  type Program,
+  type ProgramThread,
+  readData,
+  startingSlowly,
+  violate,
+  writeData,
+} from './program.ts';
 
 function race(first: number, second: number): string {
   return `Threads ${first} and ${second} are on different sides of the barrier, but nothing orders their accesses: one has passed it without waiting for the other.`;
@@ -27,5 +36,6 @@ function episodes(threads: number, each: number): Program {
 }
 
 export function barrierPrograms(): Program[] {
-  return [episodes(2, 1), episodes(2, 3), episodes(3, 1), episodes(3, 2)];
+  const sizes = [episodes(2, 1), episodes(2, 3), episodes(3, 1), episodes(3, 2)];
+  return [...sizes, startingSlowly('thread', 0, episodes(2, 1)), openedLate(episodes(2, 2))];
 }

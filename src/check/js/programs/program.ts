@@ -1,8 +1,9 @@
 /** Test programs for a user's adapter, and what their threads can do. */
 import type { CreateOptions, MethodName, Methods, OpenOptions } from '../../../adapter/adapter.ts';
 import { MAX_BUFFERS } from '../memory.ts';
-import { running } from '../running.ts';
+import { perThread, running } from '../running.ts';
 import type { Self } from '../scenario.ts';
+import { MAX_STALL_US } from '../timeouts.ts';
 
 export interface Program {
   readonly name: string;
@@ -10,6 +11,10 @@ export interface Program {
   readonly isQuick: boolean;
   readonly options?: Partial<Omit<CreateOptions, 'threads'>>;
   readonly threads: readonly ProgramThread[];
+  /** Whether `open` is interleaved with the calls of other threads. */
+  readonly opensLate?: boolean;
+  /** The thread whose calls overlap. */
+  readonly overlapping?: number;
   /** Gets each thread's result. Returns a sentence if they are wrong. */
   readonly verify?: (results: readonly unknown[]) => string | undefined;
   /** What a data race on the program's own data means. */
@@ -30,16 +35,20 @@ export function threadName(thread: number): string {
   return `thread ${thread}`;
 }
 
-/** Calls the object, and shows the call in traces. @param shown - in place of an argument that is no number. */
+const lastCall = perThread(() => ({ isAsync: false }));
+
+/** Calls the object, and shows the call in traces. @param shown - in place of the arguments. */
 export async function call(
   object: Methods,
   method: MethodName,
-  argument?: unknown,
-  shown: readonly number[] = [],
+  args: readonly unknown[] = [],
+  shown?: readonly number[],
 ): Promise<unknown> {
   const thread = running();
-  thread.onMark?.({ call: method, args: typeof argument === 'number' ? [argument] : shown });
-  const result = await Reflect.apply(object[method], object, argument === undefined ? [] : [argument]);
+  thread.onMark?.({ call: method, args: shown ?? args.filter((one) => typeof one === 'number') });
+  const returned = Reflect.apply(object[method], object, args);
+  lastCall().isAsync = returned instanceof Promise;
+  const result = await returned;
   thread.onMark?.({ returned: result });
   return result;
 }
@@ -62,6 +71,63 @@ export function writeData(index: number, value: number): void {
 export function count(amount: number, when: 'early' | 'late', text?: string): number {
   const cell = running().cellAt(GHOST_BUFFER, 0, 4);
   return running().perform({ kind: 'ghost', cell, value: amount, operand: Number(when === 'late'), detail: text });
+}
+
+/** Starts `second` without awaiting `first`, if the first call of that returns a promise. */
+export async function overlap<T>(first: () => Promise<T>, second = first): Promise<T[]> {
+  const started = first();
+  return lastCall().isAsync ? Promise.all([started, second()]) : [await started, await second()];
+}
+
+/** Takes longer than the timeouts of the other threads. */
+export function stall(): void {
+  running().perform({ kind: 'stall' });
+}
+
+type Unnamed = Omit<Program, 'name' | 'isQuick'>;
+
+export const GIVES_UP = 'what follows a call that gives up after a timeout';
+
+export function openedLate(program: Unnamed): Program {
+  return { ...program, name: 'a late open()', isQuick: true, opensLate: true };
+}
+
+/** For a program with a `stall`. A call may give up by throwing. */
+export function withSlowThread(who: string, program: Unnamed): Program {
+  const threads = program.threads.map(
+    (thread): ProgramThread => ({
+      ...thread,
+      run(object, self) {
+        running().allowSpinning(MAX_STALL_US);
+        return thread.run(object, self).catch(() => skip(GIVES_UP));
+      },
+    }),
+  );
+  return { ...program, name: `a slow ${who}`, isQuick: true, threads };
+}
+
+/** The same with one thread that stalls before it begins. */
+export function startingSlowly(who: string, slow: number, program: Unnamed): Program {
+  const thread = program.threads[slow];
+  const run: ProgramThread['run'] = (object, self) => {
+    stall();
+    return thread.run(object, self);
+  };
+  return withSlowThread(who, { ...program, threads: program.threads.with(slow, { ...thread, run }) });
+}
+
+/** For a program in which one thread uses `overlap`. The object may reject that by throwing. */
+export function withOverlap(calls: string, overlapping: number, program: Unnamed): Program {
+  const thread = program.threads[overlapping];
+  const run: ProgramThread['run'] = (object, self) =>
+    thread.run(object, self).catch(() => skip('overlapping calls that the object rejects with an error'));
+  const threads = program.threads.with(overlapping, { ...thread, run });
+  return { ...program, name: `overlapping ${calls}, if async`, isQuick: true, threads, overlapping };
+}
+
+/** Ends the run without a verdict. @param untried - for the report. */
+export function skip(untried: string): void {
+  running().perform({ kind: 'skip', detail: untried });
 }
 
 /** Ends the run as failed. */

@@ -5,7 +5,17 @@ import type { Operation } from '../../linearizable/history.ts';
 import { fifo } from '../../linearizable/models/fifo.ts';
 import { linearize } from '../../linearizable/wgl.ts';
 import { running } from '../running.ts';
-import { call, count, type Program, type ProgramThread, violate } from './program.ts';
+import {
+  call,
+  count,
+  openedLate,
+  overlap,
+  type Program,
+  type ProgramThread,
+  startingSlowly,
+  violate,
+  withOverlap,
+} from './program.ts';
 
 type Push = 'push' | 'tryPush' | 'pushMany';
 type Pop = 'pop' | 'tryPop' | 'popMany';
@@ -15,8 +25,6 @@ const CAPACITY = 2;
 const TOO_MANY = 6;
 
 const BATCH = 3;
-/** A loop that retries a call never ends by itself, which need not be tried for long. */
-const RETRY_WORK = 10_000;
 
 const itemOf = (producer: number, nth: number): number => 10 * (producer + 1) + nth + 1;
 const producerOf = (item: number): number => Math.floor(item / 10) - 1;
@@ -26,7 +34,7 @@ async function flush(object: Methods): Promise<void> {
 }
 
 async function callMany(object: Methods, method: 'pushMany' | 'popMany', items: Int32Array): Promise<number> {
-  const result = await call(object, method, items, method === 'pushMany' ? [...items] : [items.length]);
+  const result = await call(object, method, [items], method === 'pushMany' ? [...items] : [items.length]);
   const complaint = wrongCount(method, result, items.length);
   if (complaint) violate(complaint);
   return result as number;
@@ -34,18 +42,21 @@ async function callMany(object: Methods, method: 'pushMany' | 'popMany', items: 
 
 /** Retries until it has pushed at least the first of the items, and returns how many. */
 async function pushSome(object: Methods, push: Push, items: readonly number[]): Promise<number> {
-  for (; ; running().iteration(RETRY_WORK)) {
+  for (let isRetry = false; ; isRetry = true) {
+    running().attempt(isRetry);
     const pushed =
       push === 'pushMany'
         ? await callMany(object, push, Int32Array.from(items.slice(0, BATCH)))
-        : Number(!wasFull(push, await call(object, push, items[0])));
+        : Number(!wasFull(push, await call(object, push, [items[0]])));
     if (pushed > 0) return pushed;
   }
 }
 
 /** Retries until it has popped from 1 to `most` items. */
 async function popSome(object: Methods, pop: Pop, most: number): Promise<number[]> {
-  for (const into = new Int32Array(Math.min(most, BATCH)); ; running().iteration(RETRY_WORK)) {
+  const into = new Int32Array(Math.min(most, BATCH));
+  for (let isRetry = false; ; isRetry = true) {
+    running().attempt(isRetry);
     const items =
       pop === 'popMany' ? [...into.subarray(0, await callMany(object, pop, into))] : [await call(object, pop)];
     if (items[0] !== undefined && items[0] !== null) return items as number[];
@@ -115,7 +126,7 @@ function attempts({ methods }: Shape, producers: number, consumers: number): Pro
         const name = role === 'producer' ? 'tryPush' : 'tryPop';
         // Time is the number of calls that have returned.
         const calledAt = 2 * count(0, 'late');
-        const returned = await call(object, name, args[0]);
+        const returned = await call(object, name, args);
         const result = role === 'producer' ? Number(Boolean(returned)) : Number(returned ?? -1);
         history.push({ thread: self, name, args, result, calledAt, returnedAt: 2 * count(1, 'early') + 1 });
       }
@@ -139,6 +150,19 @@ function attempts({ methods }: Shape, producers: number, consumers: number): Pro
   };
 }
 
+/** One thread makes the calls of two producers or two consumers, which are the threads `at` and `at + 1`. */
+function merged(calls: string, program: Program, at: number): Program {
+  const [first, second] = program.threads.slice(at);
+  const run: ProgramThread['run'] = async (object, self) =>
+    (
+      await overlap(
+        () => first.run(object, self),
+        () => second.run(object, self),
+      )
+    ).flat();
+  return withOverlap(calls, at, { ...program, threads: program.threads.toSpliced(at, 2, { ...first, run }) });
+}
+
 function times<T>(length: number, make: (index: number) => T): T[] {
   return Array.from({ length }, (_, index) => make(index));
 }
@@ -159,5 +183,10 @@ export function queuePrograms(shape: Shape): Program[] {
     ...mixed.map((pair) => transfer(pair, 1, 1, 4)),
     ...ends.slice(1).flatMap(([p, c]) => (p + c === 4 ? [2] : [2, 4]).map((items) => transfer(preferred, p, c, items))),
     ...(canAttempt ? ends.filter(([p, c]) => p + c < 4).map(([p, c]) => attempts(shape, p, c)) : []),
+    ...(methods.includes('pop') ? [startingSlowly('producer', 0, transfer(preferred, 1, 1, 1))] : []),
+    ...(methods.includes('push') ? [startingSlowly('consumer', 1, transfer(preferred, 1, 1, TOO_MANY - 1))] : []),
+    openedLate(transfer(preferred, 1, 1, 2)),
+    ...(shape.producers === 'many' ? [merged('pushes', transfer(preferred, 2, 1, 4), 0)] : []),
+    ...(shape.consumers === 'many' ? [merged('pops', transfer(preferred, 1, 2, 2), 1)] : []),
   ];
 }

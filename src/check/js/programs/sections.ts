@@ -1,97 +1,132 @@
-/** Programs for locks and semaphores: threads enter critical sections. */
-import { guardOf, type MethodName, type Methods, type Shape } from '../../../adapter/adapter.ts';
-import { counted } from '../../../io/counted.ts';
+/** What the programs for locks, semaphores and reader-writer locks share: threads enter critical sections. */
+
+import type { Access } from '../../../adapter/access.ts';
+import { guardOf, type Methods } from '../../../adapter/adapter.ts';
+import { TIMER_PROMISES } from '../node/timers.ts';
 import type { Self } from '../scenario.ts';
-import { call, count, type Program, type ProgramThread, readData, threadName, violate, writeData } from './program.ts';
+import {
+  call,
+  count,
+  GIVES_UP,
+  openedLate,
+  overlap,
+  type Program,
+  type ProgramThread,
+  readData,
+  skip,
+  stall,
+  threadName,
+  violate,
+  withOverlap,
+  withSlowThread,
+  writeData,
+} from './program.ts';
 
-interface Calls {
-  readonly enter: MethodName;
-  readonly tryEnter: MethodName;
-  readonly leave: MethodName;
-}
-
-const LOCK: Calls = { enter: 'lock', tryEnter: 'tryLock', leave: 'unlock' };
-const SEMAPHORE: Calls = { enter: 'acquire', tryEnter: 'tryAcquire', leave: 'release' };
-
-function race(first: number, second: number): string {
+export function race(first: number, second: number): string {
   return `Nothing orders the critical sections of threads ${first} and ${second}, so the data in them is not protected.`;
 }
 
-/** A thread that enters with each of these methods in turn. */
-function entering(calls: Calls, permits: number, methods: readonly MethodName[]): ProgramThread {
-  async function run(object: Methods, { name }: Self): Promise<void> {
-    for (const method of methods) {
-      const result = await call(object, method);
-      if (method === calls.tryEnter && !result) continue;
-      if (count(1, 'early', 'enters the critical section') >= permits)
-        violate(
-          permits === 1
-            ? `Mutual exclusion is violated: ${name} enters the critical section while another thread is in it.`
-            : `${permits + 1} threads hold a permit at the same time, but there are only ${permits}.`,
-        );
-      if (permits === 1) writeData(0, readData(0) + 1);
-      count(-1, 'late', 'leaves the critical section');
-      await call(object, calls.leave, guardOf(result));
-    }
+export function enter({ weight, limit, conflict }: Access, { name }: Self): void {
+  if (count(weight, 'early', 'enters the critical section') + weight > limit) violate(conflict(name));
+}
+
+export function leave({ weight }: Access): void {
+  count(-weight, 'late', 'leaves the critical section');
+}
+
+export function acquire(object: Methods, access: Access): Promise<unknown> {
+  return call(object, access.enter, access.args);
+}
+
+export function release(object: Methods, access: Access, result: unknown): Promise<unknown> {
+  const guard = guardOf(result);
+  return call(object, access.leave, guard === undefined ? access.args : [...access.args, guard]);
+}
+
+/** The rest of a section, after its first call has returned `result`. */
+async function finish(
+  object: Methods,
+  access: Access,
+  self: Self,
+  result: unknown,
+  inside?: () => unknown,
+): Promise<void> {
+  if (access.mayFail && !result) return;
+  enter(access, self);
+  const data = readData(0);
+  if (access.weight === access.limit) writeData(0, data + 1);
+  if (inside) await inside();
+  leave(access);
+  await release(object, access, result);
+}
+
+/** A thread that enters in each of these ways in turn. */
+export function entering(accesses: readonly Access[], inside?: () => unknown): ProgramThread {
+  async function run(object: Methods, self: Self): Promise<void> {
+    for (const access of accesses) await finish(object, access, self, await acquire(object, access), inside);
   }
   return { run };
 }
 
-function sections(calls: Calls, threads: number, each: number, permits = 1): Program {
-  const thread = entering(calls, permits, Array(each).fill(calls.enter));
-  return {
-    name: `${threads} threads × ${counted(each, 'section')}${calls === SEMAPHORE ? `, ${counted(permits, 'permit')}` : ''}`,
-    isQuick: threads * each <= 4,
-    options: { permits },
-    threads: Array(threads).fill(thread),
-    race,
-  };
+/** @param threads - the sections of each thread. */
+export function sections(name: string, threads: readonly (readonly Access[])[], permits = 1): Program {
+  const isQuick = threads.flat().length <= 4;
+  return { name, isQuick, options: { permits }, threads: threads.map((accesses) => entering(accesses)), race };
 }
 
-function trying(calls: Calls, { methods }: Shape): Program[] {
-  const { enter, tryEnter, leave } = calls;
-  if (!methods.includes(tryEnter)) return [];
+export function trying(attempt: Access, other: Access): Program[] {
   async function alone(object: Methods): Promise<void> {
     for (let i = 0; i < 2; i++) {
-      const result = await call(object, tryEnter);
-      if (!result) violate(`${tryEnter}() fails although there is no other thread.`);
-      await call(object, leave, guardOf(result));
+      const result = await acquire(object, attempt);
+      if (!result) violate(`${attempt.enter}() fails although there is no other thread.`);
+      await release(object, attempt, result);
     }
   }
-  const threads = [[tryEnter, enter], [enter], [tryEnter]].map((order) => entering(calls, 1, order));
+  const mixed = sections(`${attempt.enter} and ${other.enter}, 3 threads`, [[attempt, other], [other], [attempt]]);
   return [
-    { name: `${tryEnter} alone`, isQuick: true, threads: [{ run: alone }] },
-    { name: `${tryEnter} and ${enter}, 3 threads`, isQuick: false, threads, race },
+    { name: `${attempt.enter} alone`, isQuick: true, threads: [{ run: alone }] },
+    { ...mixed, isQuick: false },
   ];
 }
 
-/** Finds a release that wakes a waiter only if no permit was free: the second of two waiters then sleeps on. */
-function twoWaiters(): Program {
+/** Finds a release that wakes too few threads: after the holder has left, two waiters must be inside at the same time. */
+export function twoWaiters(name: string, held: readonly Access[], wanted: Access): Program {
   async function holder(object: Methods, self: Self): Promise<void> {
-    const guards = [await call(object, 'acquire'), await call(object, 'acquire')];
-    self.note('holds both');
-    for (const guard of guards) await call(object, 'release', guardOf(guard));
+    const results: unknown[] = [];
+    for (const access of held) results.push(await acquire(object, access));
+    self.note('holds all');
+    for (const access of held) await release(object, access, results.shift());
   }
   const waiter = (other: number): ProgramThread => ({
     async run(object, self) {
       self.untilNoted(threadName(0));
-      const guard = await call(object, 'acquire');
+      const result = await acquire(object, wanted);
       self.note('holds one');
       self.untilNoted(threadName(other));
-      await call(object, 'release', guardOf(guard));
+      await release(object, wanted, result);
     },
   });
-  const threads = [{ run: holder }, waiter(2), waiter(1)];
-  return { name: '2 releases wake 2 waiters', isQuick: true, options: { permits: 2 }, threads };
+  return { name, isQuick: true, options: { permits: 2 }, threads: [{ run: holder }, waiter(2), waiter(1)] };
 }
 
-export function lockPrograms(shape: Shape): Program[] {
-  const sizes = [sections(LOCK, 2, 1), sections(LOCK, 2, 2), sections(LOCK, 3, 1), sections(LOCK, 3, 2)];
-  return [...sizes, ...trying(LOCK, shape)];
+export function slowHolder(who: string, held: Access, wanted: Access): Program {
+  async function waiter(object: Methods, self: Self): Promise<void> {
+    const result = await acquire(object, wanted);
+    if (result === false) skip(GIVES_UP);
+    await finish(object, wanted, self, result);
+  }
+  return withSlowThread(who, { threads: [entering([held], stall), { run: waiter }], race });
 }
 
-export function semaphorePrograms(shape: Shape): Program[] {
-  const onePermit = [sections(SEMAPHORE, 2, 1), sections(SEMAPHORE, 2, 2), sections(SEMAPHORE, 3, 1)];
-  const twoPermits = [sections(SEMAPHORE, 3, 1, 2), sections(SEMAPHORE, 3, 2, 2), twoWaiters()];
-  return [...onePermit, ...twoPermits, ...trying(SEMAPHORE, shape)];
+/** A late `open`, and two sections that overlap in one thread. `first` must exclude `second`. */
+export function unusualUses(first: Access, second: Access): Program[] {
+  const both = (object: Methods, self: Self): Promise<unknown> => {
+    const section = (access: Access) => async () =>
+      finish(object, access, self, await acquire(object, access), TIMER_PROMISES.scheduler.yield);
+    return overlap(section(first), section(second));
+  };
+  return [
+    openedLate({ threads: [entering([first]), entering([second])], race }),
+    withOverlap('calls', 0, { threads: [{ run: both }, entering([first])], race }),
+  ];
 }

@@ -3,6 +3,7 @@
  * wake-up shows only when no later operation makes up for it.
  */
 import { types } from 'node:util';
+import { type Access, attempt, LOCK, permitsOf, READ, WRITE } from '../../../adapter/access.ts';
 import {
   type AdapterKind,
   guardOf,
@@ -16,7 +17,7 @@ import {
 import { pause } from '../../../atomics/pause.ts';
 import type { Random } from '../../../stats/random.ts';
 import { MOST_THREADS } from '../protocol.ts';
-import { episodeAt, INSIDE, MAX_ITEMS, NAP, operationsAt, poppedAt, SECTIONS } from './control.ts';
+import { episodeAt, INSIDE, MAX_ITEMS, NAP, operationsAt, poppedAt, SECTIONS, TOKENS, WRITES } from './control.ts';
 
 export interface Player {
   readonly object: Methods;
@@ -61,31 +62,65 @@ function anyOf<Name extends MethodName>({ shape, random }: Player, names: readon
   return present[random.below(present.length)];
 }
 
-function sections(enter: 'lock' | 'acquire', tryEnter: 'tryLock' | 'tryAcquire', leave: 'unlock' | 'release'): Burst {
+function enter({ control, options }: Player, { weight, limit, conflict }: Access): void {
+  // [relaxed] sums the threads between this add and the sub in `leave`
+  if (Atomics.add(control, INSIDE, weight) + weight > limit) throw new Violated(conflict(`thread ${options.thread}`));
+  if (weight === limit) control[SECTIONS]++; // plain: the object under test must protect it
+}
+
+function leave({ control }: Player, { weight, limit }: Access): void {
+  if (weight === limit) Atomics.add(control, WRITES, 1); // [relaxed] the main thread reads it after the round
+  Atomics.sub(control, INSIDE, weight); // [relaxed] pairs with the add in `enter`
+}
+
+/** Mostly the method that waits. */
+function withAttempt(access: Access, method: MethodName): Access[] {
+  return [access, access, access, attempt(access, method)];
+}
+
+function sections(accessesFor: (permits: number) => Access[]): Burst {
   return async (player, size) => {
-    const { object, control, options } = player;
-    const { thread, permits } = options;
+    const { object, options, shape, random } = player;
+    const accesses = accessesFor(options.permits).filter((one) => shape.methods.includes(one.enter));
     for (let i = 0; i < size; i++) {
-      const method = anyOf(player, [enter, enter, enter, tryEnter]);
-      const called = object[method]();
+      const access = accesses[random.below(accesses.length)];
+      const called = Reflect.apply(object[access.enter], object, access.args);
       const result = types.isPromise(called) ? await called : called;
-      if (method === tryEnter && !result) continue;
-      // [relaxed] counts the threads between this add and the sub below
-      if (Atomics.add(control, INSIDE, 1) >= permits)
-        throw new Violated(
-          permits === 1
-            ? `Thread ${thread} entered the critical section while another thread was in it.`
-            : `Thread ${thread} got a permit while other threads held all ${permits}.`,
-        );
-      if (permits === 1) control[SECTIONS]++; // plain: the object under test must protect it
+      if (access.mayFail && !result) continue;
+      enter(player, access);
       delay(player);
-      Atomics.sub(control, INSIDE, 1); // [relaxed] pairs with the add above
-      const left = object[leave](guardOf(result));
+      leave(player, access);
+      const left = Reflect.apply(object[access.leave], object, [...access.args, guardOf(result)]);
       if (types.isPromise(left)) await left;
       countOperations(player);
       delay(player);
     }
   };
+}
+
+/** Thread 0 gives out tokens with as few notifications as suffice, and each other thread waits for its share. */
+async function tokens(player: Player, size: number): Promise<void> {
+  const { object, control, options } = player;
+  const waiters = options.threads - 1;
+  const gives = options.thread === 0;
+  for (let left = gives ? size * waiters : size; left > 0; delay(player)) {
+    const guard = guardOf(await object.lock());
+    enter(player, LOCK);
+    // plain, here and below: the lock protects TOKENS
+    while (!gives && control[TOKENS] === 0) {
+      leave(player, LOCK);
+      await object.wait(guard);
+      enter(player, LOCK);
+    }
+    const notify = gives ? anyOf(player, ['notifyOne', 'notifyAll']) : undefined;
+    const amount = notify === 'notifyAll' ? Math.min(left, waiters) : 1;
+    control[TOKENS] += gives ? amount : -amount;
+    left -= amount;
+    if (notify) await object[notify]();
+    leave(player, LOCK);
+    await object.unlock(guard);
+    countOperations(player);
+  }
 }
 
 async function episodes(player: Player, size: number): Promise<void> {
@@ -164,8 +199,13 @@ function countOf(method: string, result: unknown, length: number): number {
 }
 
 export const BURSTS: Readonly<Record<AdapterKind, Burst>> = {
-  lock: sections('lock', 'tryLock', 'unlock'),
-  semaphore: sections('acquire', 'tryAcquire', 'release'),
+  lock: sections(() => withAttempt(LOCK, 'tryLock')),
+  semaphore: sections((permits) => [
+    ...withAttempt(permitsOf(1, permits), 'tryAcquire'),
+    ...[Math.min(2, permits), permits].map((count) => permitsOf(count, permits)),
+  ]),
+  rwlock: sections(() => [...withAttempt(READ, 'tryReadLock'), ...withAttempt(WRITE, 'tryWriteLock')]),
+  condition: tokens,
   barrier: episodes,
   queue: (player, size, burst) => (player.options.role === 'producer' ? produce : consume)(player, size, burst),
 };

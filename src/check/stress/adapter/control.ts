@@ -11,12 +11,16 @@ export const STOP = 2 * LINE_WORDS;
 export const LAST_MEETING = 3 * LINE_WORDS;
 /** Stays 0: threads nap on it. */
 export const NAP = 4 * LINE_WORDS;
-/** Threads in a critical section. */
+/** The weights of the threads in a critical section. */
 export const INSIDE = 5 * LINE_WORDS;
 /** A plain counter that the lock protects. */
 export const SECTIONS = 6 * LINE_WORDS;
+/** What that counter should be. */
+export const WRITES = 7 * LINE_WORDS;
+/** What the waiters of a condition variable wait for. */
+export const TOKENS = 8 * LINE_WORDS;
 
-const THREAD_LINES = 7 * LINE_WORDS;
+const THREAD_LINES = 9 * LINE_WORDS;
 
 /** How many operations a thread has completed. */
 export function operationsAt(thread: number): number {

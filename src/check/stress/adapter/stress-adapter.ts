@@ -9,7 +9,7 @@ import { oneOf } from '../draws.ts';
 import type { LitmusTally } from '../litmus/litmus.ts';
 import { threadNames } from '../sentences.ts';
 import { emptyTally, type Stressed, type StressRequest, type Violation, type Watcher } from '../stress.ts';
-import { busyAt, createControl, operationsAt, SECTIONS, STOP } from './control.ts';
+import { busyAt, createControl, operationsAt, SECTIONS, STOP, WRITES } from './control.ts';
 import { Threads } from './threads.ts';
 import type { Reply } from './worker.ts';
 
@@ -84,6 +84,8 @@ function draw({ kind, ...ends }: Shape, choices: Choices, seed: number): Drawn {
     queue: [counted(producers, 'producer'), counted(consumers, 'consumer'), `capacity ${options.capacity}`],
     semaphore: [counted(options.permits, 'permit')],
     lock: [],
+    rwlock: [],
+    condition: [],
     barrier: [],
   }[kind];
   const placement = choices.oneCpu ? 'one CPU' : oneOf(random, ['pinned', 'pinned', 'pinned', 'one CPU'] as const);
@@ -132,8 +134,7 @@ async function playRound(
     const reply = await Promise.race([ended, sleep(WATCH_MS)]);
     const done = operations();
     if (reply) {
-      const isCounted = !reply.wrong && options.permits === 1 && (shape.kind === 'lock' || shape.kind === 'semaphore');
-      const lost = isCounted ? done - control[SECTIONS] : 0; // plain: all threads have replied
+      const lost = reply.wrong ? 0 : control[WRITES] - control[SECTIONS]; // plain: all threads have replied
       const wrong = reply.wrong ?? (lost === 0 ? null : `${counted(lost, 'update')} in critical sections got lost.`);
       return { operations: done, wrong, unpinned: reply.unpinned ?? null };
     }

@@ -1,0 +1,158 @@
+/** The files of the code under test. Each is resolved and compiled once, when a thread first asks for it. */
+import { readFileSync } from 'node:fs';
+import { findPackageJSON, SourceMap } from 'node:module';
+import { dirname, relative } from 'node:path';
+import { unescape as percentDecoded } from 'node:querystring';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { compileFunction } from 'node:vm';
+import { buildSync } from 'esbuild';
+import { buildErrors, type Prepared } from '../../../adapter/prepare.ts';
+import { PROJECT } from '../../../io/paths.mjs';
+import { type Bundle, bundle, firstColumn, LIBRARY, type Place, withMarks } from '../bundle.ts';
+import { GLOBAL_NAMES, type Globals, globalCopiers } from '../node/globals.ts';
+import { running } from '../running.ts';
+import { resolve, type Syntax } from './resolve.ts';
+import { type Transformed, transform } from './transform.ts';
+
+export interface Compiled extends Omit<Transformed, 'code'> {
+  /** For code that is not a file, a name such as `[eval]`. */
+  readonly filename: string;
+  readonly dirname: string;
+  instantiate(globals: Globals, module: object): (...args: unknown[]) => unknown;
+}
+
+const LIBRARY_URL = pathToFileURL(LIBRARY).href;
+
+export function isLibrary(url: string): boolean {
+  return url.startsWith(LIBRARY_URL);
+}
+
+export class Sources {
+  readonly prepared: Prepared;
+  /** The parts of crosscore that the code imports, in one bundle: that is many times faster to evaluate. */
+  library: Bundle | undefined;
+  #bundled: readonly string[] = [];
+  readonly #wanted = new Set<string>();
+  readonly #resolved = new Map<string, Map<string, string | Error>>();
+  readonly #compiled = new Map<string, Compiled>();
+  /** By the name of a script in stack traces. */
+  readonly #places = new Map<string, (line: number) => Place>();
+
+  constructor(prepared: Prepared) {
+    this.prepared = prepared;
+  }
+
+  resolve(specifier: string, parent: string, syntax: Syntax): string {
+    if (!this.#resolved.has(parent)) this.#resolved.set(parent, new Map());
+    const known = this.#resolved.get(parent)!;
+    const key = syntax + specifier;
+    try {
+      if (!known.has(key)) known.set(key, resolve(specifier, parent, syntax, this.prepared));
+    } catch (error) {
+      known.set(key, error as Error);
+    }
+    const found = known.get(key)!;
+    if (typeof found !== 'string') throw found;
+    return found;
+  }
+
+  /** The name of a module among the exports of `library`. If it is missing, the check must be repeated after `bundleMissing`. */
+  nameInLibrary(url: string): string {
+    this.#wanted.add(url);
+    return this.#bundled.includes(url) ? `m${this.#bundled.indexOf(url)}` : running().uses(url);
+  }
+
+  /** Returns whether anything was missing. */
+  async bundleMissing(): Promise<boolean> {
+    if (this.#wanted.size === this.#bundled.length) return false;
+    this.#bundled = [...this.#wanted];
+    const paths = this.#bundled.map((url) => fileURLToPath(url));
+    this.library = await bundle(paths, { reusesFunctions: true });
+    return true;
+  }
+
+  file(url: string): Compiled {
+    if (!this.#compiled.has(url)) this.#compiled.set(url, this.#read(url));
+    return this.#compiled.get(url)!;
+  }
+
+  /** Code from a string. */
+  text(code: string): Compiled {
+    if (!this.#compiled.has(code)) this.#compiled.set(code, this.#compile('[eval]', code, false));
+    return this.#compiled.get(code)!;
+  }
+
+  placesIn(stack: string): Place[] {
+    return stack.split('\n').flatMap((frame) => {
+      const [, script, line] = /^\s+at (?:.*? \(|async )?(.+):(\d+):\d+\)?$/.exec(frame) ?? [];
+      return this.#places.get(script)?.(Number(line)) ?? this.library?.placesIn(frame) ?? [];
+    });
+  }
+
+  #read(url: string): Compiled {
+    const [, type, data] = /^data:(\w+\/javascript[^,]*),(.*)/s.exec(url) ?? [];
+    if (type) {
+      const text = type.endsWith(';base64') ? Buffer.from(data, 'base64').toString() : percentDecoded(data);
+      return this.#compile('[data URL]', text, true);
+    }
+    if (!url.startsWith('file:')) running().uses(`a module from a ${new URL(url).protocol} URL`);
+    const path = fileURLToPath(url);
+    if (path.endsWith('.node')) running().uses('a native addon');
+    if (path.endsWith('.wasm')) running().uses('WebAssembly');
+    const text = readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
+    if (path.endsWith('.json')) return this.#compile(path, `module.exports = ${text}`, false);
+    const format = this.prepared.files.get(url)?.format;
+    return this.#compile(path, withMarks(text), format ? format === 'module' : isDeclaredModule(path));
+  }
+
+  #compile(filename: string, text: string, isModule: boolean): Compiled {
+    const { script, lineOf } = /\.(?:[cm]?ts|[jt]sx)$/.test(filename)
+      ? withoutTypes(filename, text)
+      : { script: text, lineOf: (line: number) => line };
+    const { code, ...transformed } = transform(script, isModule);
+    const isFile = !filename.startsWith('[');
+    const inStacks = transformed.isModule ? pathToFileURL(filename).href : filename;
+    const name = isFile ? inStacks : `${filename}${this.#places.size}`;
+    const lines = text.split('\n');
+    this.#places.set(name, (generated) => {
+      const line = lineOf(generated);
+      return { file: isFile ? relative(PROJECT, filename) : filename, line, text: lines[line - 1]?.trim() ?? '' };
+    });
+    const used = GLOBAL_NAMES.filter((global) => code.includes(global) || code.includes('eval('));
+    const body = `let { ${used} } = $globals; $copiers.push(() => ({ ${used} } = $globals)); return (${code});`;
+    const create = compileFunction(body, ['$globals', '$module', '$copiers'], { filename: name });
+    const instantiate: Compiled['instantiate'] = (globals, module) => create(globals, module, globalCopiers());
+    return { ...transformed, filename, dirname: dirname(filename), instantiate };
+  }
+}
+
+function isDeclaredModule(path: string): boolean {
+  if (/\.[cm][jt]s$/.test(path)) return /\.m.s$/.test(path);
+  const manifest = findPackageJSON(pathToFileURL(path));
+  return manifest?.endsWith('package.json') === true && JSON.parse(readFileSync(manifest, 'utf8')).type === 'module';
+}
+
+function withoutTypes(path: string, text: string): { script: string; lineOf(line: number): number } {
+  // Only a file gets the settings of its tsconfig.json.
+  const isUnchanged = text === readFileSync(path, 'utf8');
+  try {
+    const [map, { text: script }] = buildSync({
+      ...(isUnchanged ? { entryPoints: [path] } : { stdin: { contents: text, loader: 'ts' } }),
+      outfile: 'script.js',
+      write: false,
+      platform: 'node',
+      target: `node${process.versions.node}`,
+      sourcemap: 'external',
+      logLevel: 'silent',
+    }).outputFiles;
+    const sourceMap = new SourceMap(JSON.parse(map.text));
+    const lines = script.split('\n');
+    const lineOf = (line: number): number => {
+      const found = sourceMap.findEntry(line - 1, firstColumn(lines[line - 1] ?? ''));
+      return 'originalLine' in found ? found.originalLine + 1 : line;
+    };
+    return { script, lineOf };
+  } catch (error) {
+    return running().giveUp(`cannot be compiled. ${buildErrors(error)?.[0] ?? error}`);
+  }
+}

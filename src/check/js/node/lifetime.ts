@@ -1,0 +1,107 @@
+/** How a simulated thread handles uncaught errors, and how it ends. */
+import type { Execution, Uncaught } from '../execution.ts';
+import { IDLE } from '../history.ts';
+import { eventLoop } from './event-loop.ts';
+import { threadProcess } from './process.ts';
+import { Timeout } from './timers.ts';
+import { reportError } from './worker.ts';
+
+/**
+ * A `process` or `worker` ends as in Node.js. A scenario's thread `exits` likewise, `stays` after it has returned, or is
+ * also `kept` alive while it awaits.
+ */
+export type Role = 'process' | 'worker' | 'exits' | 'stays' | 'kept';
+
+/** The exit code of Node.js for a top-level `await` that never settles. */
+const UNSETTLED = 13;
+
+export class Lifetime {
+  readonly #execution: Execution;
+  readonly #role: Role;
+  #pendingBodies = 0;
+  #hasEmittedBeforeExit = false;
+  #isExiting = false;
+
+  constructor(execution: Execution, role: Role) {
+    this.#execution = execution;
+    this.#role = role;
+    execution.onUncaught = (error, origin, promise) => this.#handle(error, origin, promise);
+    if (role === 'process' || role === 'worker') threadProcess().exit = (code?: number) => this.exit(code);
+  }
+
+  /** Runs the thread's function or main module. No handler can hide that a scenario's own function has thrown. */
+  async run(body: () => unknown): Promise<void> {
+    this.#pendingBodies++;
+    try {
+      await body();
+    } catch (error) {
+      if (this.#role === 'worker') this.#execution.uncaught(error, 'uncaughtException');
+      else this.#execution.fail(error);
+    }
+    this.#pendingBodies--;
+  }
+
+  /** Runs one callback of the event loop, or ends the thread. */
+  turn(): void {
+    const execution = this.#execution;
+    const role = this.#role;
+    const isPending = this.#pendingBodies > 0;
+    if (execution.refs.size > 0 || role === 'kept' || (role === 'stays' && !isPending)) {
+      this.#hasEmittedBeforeExit = false;
+      eventLoop().turn(this.#idleState());
+      return;
+    }
+    // A waitAsync does not keep the event loop alive, but one that has been notified still resolves.
+    const mayBeWoken = (role === 'process' || role === 'worker') && execution.asyncWaits > 0;
+    const woken = mayBeWoken ? execution.perform({ kind: 'woken', operand: 1 }) : 0;
+    if (woken !== 0) execution.runTask(woken);
+    else if (!this.#hasEmittedBeforeExit) {
+      this.#hasEmittedBeforeExit = true;
+      threadProcess().emit('beforeExit', threadProcess().exitCode ?? 0);
+    } else if (!isPending) this.exit();
+    else if (role === 'worker') this.exit(threadProcess().exitCode ?? UNSETTLED);
+    else execution.perform({ kind: 'fail', detail: 'awaits, but its event loop is empty.' });
+  }
+
+  exit(code?: number): never {
+    this.#emitExit(code);
+    const value = Number(threadProcess().exitCode ?? 0);
+    if (this.#role === 'process' && value !== 0)
+      this.#execution.perform({ kind: 'fail', detail: `exits with code ${value}.` });
+    return this.#execution.perform({ kind: 'exit', value }) as never;
+  }
+
+  #emitExit(code: number | undefined): void {
+    const process = threadProcess();
+    process.exitCode = code ?? process.exitCode;
+    if (this.#isExiting) return;
+    this.#isExiting = true;
+    process.emit('exit', process.exitCode ?? 0);
+  }
+
+  #idleState(): number {
+    const { refs, threadId } = this.#execution;
+    if (this.#pendingBodies > 0 && this.#role !== 'worker') return IDLE.AWAITS;
+    // The main thread's references include its workers, which may stay.
+    if (this.#role === 'stays' || this.#role === 'exits')
+      return refs.size === 0 || threadId === 0 ? IDLE.DONE : IDLE.AWAITS;
+    return [...refs].some((ref) => ref instanceof Timeout) ? IDLE.HAS_TIMERS : IDLE.DONE;
+  }
+
+  #handle(error: unknown, origin: Uncaught, promise: unknown): boolean {
+    const process = threadProcess();
+    let fatal = error;
+    try {
+      if (origin === 'unhandledRejection' && process.emit(origin, error, promise)) return true;
+      process.emit('uncaughtExceptionMonitor', error, origin);
+      if (process.emit('uncaughtException', error, origin)) return true;
+      if (this.#role !== 'worker') return false;
+      this.#emitExit(1);
+    } catch (next) {
+      if (this.#role !== 'worker' || this.#execution.isAbandoned) throw next;
+      fatal = next;
+    }
+    reportError(fatal);
+    return this.exit(process.exitCode ?? 1);
+  }
+}

@@ -1,0 +1,23 @@
+/** Random numbers for the code under test. Each thread draws the same ones in each execution. */
+import { createRandom } from '../../../stats/random.ts';
+import { perThread, running } from '../running.ts';
+
+const generator = perThread(() => createRandom(running().threadId));
+
+export function random(): number {
+  return generator().next();
+}
+
+export function getRandomValues<View extends ArrayBufferView>(view: View): View {
+  const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = generator().below(256);
+  return view;
+}
+
+export function randomBytes(size: number, callback?: unknown): Buffer {
+  return callback ? running().uses('crypto.randomBytes with a callback') : getRandomValues(Buffer.alloc(size));
+}
+
+export function randomUUID(): string {
+  return 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replaceAll('x', () => generator().below(16).toString(16));
+}

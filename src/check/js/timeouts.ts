@@ -1,0 +1,97 @@
+/** When virtual time passes: which timers and timeouts may expire in a state of a run. */
+import { IDLE } from './history.ts';
+import { isDone, type Machine, type Thread, type Wait } from './machine.ts';
+import type { Scenario } from './scenario.ts';
+
+/** Why no thread can run: one waits for a timer, one is in a `stall`, or all have returned. */
+export type Pause = 'needed' | 'stalled' | 'leftOver';
+
+/** How many timers have expired in each kind of pause. */
+export type Expired = Readonly<Record<Pause, number>>;
+
+/** That a slow thread outlasts. Each doubles the time, so that a deadline of hours passes too. */
+const STALL_TIMEOUTS = 24;
+export const MAX_STALL_US = 3600e6;
+/** After `maxTimeouts`, so many more expire, all of them late: a long timer may still end the wait. */
+const LATE_TIMEOUTS = 20;
+/** Of workers and of `waitAsync`, after the scenario has returned. These often repeat forever. */
+const BACKGROUND_TIMEOUTS = 10;
+
+export class Timeouts {
+  /** Whether, in any run, a timeout was too long to expire while a thread could run. */
+  hasLongTimeout = false;
+  readonly #machine: Machine;
+  readonly #withinUs: number;
+  readonly #earlyUs: number;
+  readonly #max: number;
+  readonly #runsLeftOver: boolean;
+
+  constructor(machine: Machine, scenario: Scenario) {
+    this.#machine = machine;
+    this.#withinUs = 1000 * (scenario.withinMs ?? 0);
+    this.#earlyUs = scenario.earlyMs === undefined ? this.#withinUs : 1000 * scenario.earlyMs;
+    this.#max = scenario.maxTimeouts ?? Number.POSITIVE_INFINITY;
+    this.#runsLeftOver = scenario.keepsAlive ?? false;
+  }
+
+  /** A bit for each thread whose next timer may expire although a thread can run. */
+  early(): number {
+    let threads = 0;
+    if (this.#earlyUs > 0)
+      for (const { thread, step, deadlineUs } of this.#machine.timers())
+        if (step.operand <= this.#earlyUs || deadlineUs <= this.#machine.nowUs) threads |= 1 << thread.id;
+        else this.hasLongTimeout = true;
+    return threads;
+  }
+
+  /** Likewise, if none can run. */
+  due(expired: Expired): number {
+    const { nowUs, waitedUs, isTimeStopped } = this.#machine;
+    const timers = this.#machine.timers();
+    if (timers.length === 0 || isTimeStopped) return 0;
+    const pause = this.pause();
+    if (expired[pause] >= this.#limit(pause)) return 0;
+    const next = timers.reduce((a, b) => (b.deadlineUs < a.deadlineUs ? b : a));
+    if (pause === 'stalled' || expired.needed >= this.#max) return 1 << next.thread.id;
+    const dueUs = Math.max(nowUs, next.deadlineUs);
+    if (waitedUs + dueUs - nowUs > this.#withinUs) return 0;
+    return timers.reduce((bits, { thread, deadlineUs }) => (deadlineUs <= dueUs ? bits | (1 << thread.id) : bits), 0);
+  }
+
+  pause(): Pause {
+    const { threads } = this.#machine;
+    return threads.some(isStalled) ? 'stalled' : threads.every(isDone) ? 'leftOver' : 'needed';
+  }
+
+  /** The earliest time at which the next timer of a pause fires. */
+  notBeforeUs(pause: Pause, expired: Expired): number {
+    const { nowUs } = this.#machine;
+    if (pause === 'stalled') return nowUs + Math.min(nowUs, MAX_STALL_US);
+    return expired.needed < this.#max ? 0 : Math.max(...this.#machine.timers().map(({ deadlineUs }) => deadlineUs));
+  }
+
+  isLate(expired: Expired): boolean {
+    return expired.needed > this.#max;
+  }
+
+  /** What should still expire when all threads have returned: timed waits, and the timers of a live event loop. */
+  leftOver(): Wait[] {
+    if (!this.#runsLeftOver) return [];
+    return this.#machine.timers().filter(({ thread, step }) => step.kind === 'wait' || hasTimers(thread));
+  }
+
+  #limit(pause: Pause): number {
+    if (pause !== 'leftOver') return pause === 'stalled' ? STALL_TIMEOUTS : this.#max + LATE_TIMEOUTS;
+    const left = this.leftOver();
+    if (left.length === 0) return 0;
+    return left.some(({ thread }) => !thread.isWorker && hasTimers(thread)) ? this.#max : BACKGROUND_TIMEOUTS;
+  }
+}
+
+export function isStalled({ next }: Thread): boolean {
+  return next?.kind === 'stall';
+}
+
+function hasTimers({ next }: Thread): boolean {
+  return next?.kind === 'idle' && next.value === IDLE.HAS_TIMERS;
+}
