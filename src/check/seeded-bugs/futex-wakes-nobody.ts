@@ -1,4 +1,4 @@
-/** A three-state mutex whose unlock wakes no thread: an exercise in docs/guide/checking.md. */
+/** A three-state mutex whose unlock wakes no thread: an exercise in docs/reference/checking.md. */
 import { LINE_WORDS } from '../../atomics/layout.ts';
 import { pause } from '../../atomics/pause.ts';
 import { park } from '../../atomics/wait.ts';

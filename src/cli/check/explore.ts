@@ -43,7 +43,7 @@ export default {
     'Without a SUBJECT, all algorithms are checked.',
     'A FILE is a test scenario, or an adapter for your own lock, queue or other synchronization object, in ordinary JavaScript or TypeScript: see docs/guide/own-code.md.',
     'A program passes if no interleaving has a data race, a result that is not linearizable, a deadlock or a livelock. ' +
-      'See docs/guide/checking.md for what this covers. Checking all algorithms takes about two minutes.',
+      'See docs/reference/checking.md for what this covers. Checking all algorithms takes about two minutes.',
     'Exit codes: 0 all passed, 2 invalid command line, 4 failure found, 5 a FILE is inconclusive, 130 interrupted.',
   ],
   run,

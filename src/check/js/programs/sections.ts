@@ -61,7 +61,7 @@ async function finish(
 }
 
 /** A thread that enters in each of these ways in turn. */
-export function entering(accesses: readonly Access[], inside?: () => unknown): ProgramThread {
+function entering(accesses: readonly Access[], inside?: () => unknown): ProgramThread {
   async function run(object: Methods, self: Self): Promise<void> {
     for (const access of accesses) await finish(object, access, self, await acquire(object, access), inside);
   }
