@@ -89,3 +89,8 @@ test.each([
 ])('--threads with %j is a usage error', LONG, (words, sentence) => {
   expect(command({}, ...words, '--threads')).toEqual({ status: 2, text: expect.stringContaining(sentence) });
 });
+
+test('a pass names the next exercise and the command that begins it', LONG, () => {
+  const { text } = command({ 'mine.ts': tokenRing('token.hops + 1') }, '0.1', '--file', 'mine.ts');
+  expect(text).toMatch(/Next: +6\.1 You are the scheduler .* 6\.1 --play/);
+});

@@ -107,3 +107,16 @@ test('each further curve has its own column and colour', () => {
     },
   });
 });
+
+test('a curve that another one would hide is drawn wider', () => {
+  const points = [2, 4].map((x) => ({ x, law: 4, reference: 4, own: 4, beside: [4, x] }));
+  const { chart } = lawView({
+    title: '',
+    law: '4',
+    x: { label: 'x' },
+    y: { label: 'y' },
+    beside: ['equal', 'crossing'],
+    points,
+  });
+  expect(chart).toMatchObject({ data: { datasets: [1.5, 1.5, 1.5, 7, 1.5].map((borderWidth) => ({ borderWidth })) } });
+});

@@ -72,16 +72,16 @@ test('a node that never learns of its removal does not depose the leader of Raft
 });
 
 test('a Raft candidate learns the newer term from a voter that never asks for its vote', () => {
-  // Only n1 can win: it needs n0, whose log lacks the entry that adds n1. n0 campaigns in vain, many terms ahead.
+  // Only n1 can win: it needs n3, whose log lacks the entry that adds n1. n3 campaigns in vain, many terms ahead.
   const { replicas, topology } = clusterOf(raft as Protocol, { replicas: 3, clients: 0 });
   const log = [
-    { term: 0, members: ['n0', 'n2'] },
+    { term: 0, members: ['n3', 'n2'] },
     { term: 1, members: replicas },
   ];
   const program = raft.program({ replicas, roundTripMs: ROUND_TRIP_MS, maxBatch: 256 });
   const init: typeof program.init = (node) => {
     node.disk =
-      node.self === 'n0' ? { term: 50, votedFor: null, log: [log[0]] } : { term: 1, votedFor: null, log: [...log] };
+      node.self === 'n3' ? { term: 50, votedFor: null, log: [log[0]] } : { term: 1, votedFor: null, log: [...log] };
     program.init?.(node);
   };
   const network = new Network({ ...program, init }, topology, { latency: uniform(1, 10) });
