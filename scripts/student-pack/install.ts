@@ -30,6 +30,7 @@ export async function installFor(
   const quiet = ['--no-audit', '--no-fund', '--loglevel=error'];
   const options = [...platform, ...quiet, '--ignore-scripts', '--no-bin-links', '--prefer-offline'];
   await promisify(execFile)(process.execPath, [npm, 'install', '--prefix', folder, ...options], {
+    env: { ...process.env, npm_config_allow_scripts: undefined }, // as in scripts/node-setup
     cwd: folder,
     signal,
   }).catch((error: Error & { stderr?: string }) => {

@@ -42,7 +42,7 @@ set -euo pipefail
 ${START}
 cd "$root/source"
 
-if ! command -v npm >/dev/null; then
+if ! command -v npm >/dev/null || ! /sbin/ldconfig -p | grep libatomic.so.1 >/dev/null; then
   apt-get update
   DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends ca-certificates git libatomic1 npm
 fi

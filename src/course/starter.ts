@@ -46,6 +46,7 @@ export function starterFiles(exercises: readonly FoundExercise[], dependency: st
     ['.github/workflows/grade.yml', WORKFLOW],
     ['workspace/tsconfig.json', json(PACKAGE_TSCONFIG)],
   ]);
+  if (!dependency.startsWith('file:')) files.set('.npmrc', 'allow-git=root\n'); // npm 12 rejects git URLs by default
   for (const found of exercises) {
     const { exercise, name, solution, handout } = found;
     const stub = stubOf(exercise.id, { path: solution, text: readFileSync(solution, 'utf8') }, null);

@@ -115,7 +115,7 @@ export default defineExercise<Program>({
     title: 'How many messages does an increment of a shared counter cost, compared with other counters and with locks?',
     x: { label: 'cores', values: [2, 3, 4, 6, 8] },
     y: { label: 'messages', isLogarithmic: true },
-    law: { text: 'a shared counter needs 4 if its line moves for every increment', at: () => 4 },
+    law: { text: '4 if the line moves for every increment', at: () => 4 },
     measure: ({ program }, cores) => counterTraffic(program, cores, () => [0, 0]),
     beside: [
       {
