@@ -2,7 +2,7 @@ import type { BarrierSpec } from '../../src/contract.ts';
 import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
 import { crossoverOf } from '../../src/lab/conclude/sweep-takeaways.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
 import {
   atThreads,
@@ -16,7 +16,8 @@ import {
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { isObject, named } from '../../src/lab/subject-predicates.ts';
-import { growthOf, oversubscriptionOf } from './growth.ts';
+import { growthOf } from './growth.ts';
+import { overview } from './overview.ts';
 
 /** Spins, all threads on one counter. */
 const isCentral = named('central');
@@ -31,11 +32,14 @@ const isLogarithmic = (barrier: BarrierSpec) => barrier.path === 'logarithmic';
 /** Up to here, the two laws differ only at the inner points of a curve, so every barrier needs them. */
 const FEW_CPUS = 4;
 
+/** Per episode. Less is not worth a barrier that collapses when its threads share CPUs. */
+const MIN_SAVED_NS = 1000;
+
 const WORK_NS = [300, 1_000, 3_000, 10_000, 30_000];
 
 /** The fixed baseline. A simulated machine cannot run `barrier()`. */
-const BARRIER = [isObject, isCentral];
-const isBaseline = (barrier: BarrierSpec) => isObject(barrier) || isCentral(barrier);
+const BARRIER = [isObject, parks];
+const isBaseline = (barrier: BarrierSpec) => isObject(barrier) || parks(barrier);
 
 /** A barrier that sleeps wins a tie, since it also survives oversubscription. */
 const CHOICE = { over: BARRIER, prefer: (barrier: BarrierSpec) => !spins(barrier) };
@@ -47,6 +51,7 @@ export default {
   threads: scalingCounts(2),
   maxThreads: MAX_THREADS,
   own: await objectsOf('barrier'),
+  overview,
   sections: [
     sectionFor('barrier', {
       id: 'own-cpu',
@@ -59,14 +64,12 @@ export default {
       baseline: isBaseline,
       views: ['strategies'],
       workload: {},
-      takeaways: [
-        fastestOf({ section: 'own-cpu', backend: 'js', ...CHOICE }),
-        fastestOf({ section: 'own-cpu', backend: 'wasm', over: isCentral }),
-      ],
+      takeaways: [fastestOf({ section: 'own-cpu', ...CHOICE })],
       advice: [
         {
           when: 'with one thread per CPU',
           ...CHOICE,
+          pays: (_speedup, savedNs) => savedNs >= MIN_SAVED_NS,
           note: (barrier) =>
             spins(barrier)
               ? 'Its threads spin, so it needs a CPU for each. Unlike barrier(), it handles neither timeouts nor threads that end.'
@@ -97,8 +100,11 @@ export default {
       baseline: isBaseline,
       views: ['strategies', 'breakdown'],
       takeaways: [
-        fastestOf({ section: 'oversubscribed', ...CHOICE }),
-        { figures: [{ rows: { subjects: isCentral }, than: { subjects: parks }, quantity: COST }] },
+        compared('When threads share CPUs', {
+          rows: { subjects: isCentral },
+          than: { subjects: parks },
+          quantity: COST,
+        }),
       ],
       advice: [{ when: 'when oversubscribed', ...CHOICE }],
       claims: [
@@ -129,14 +135,16 @@ export default {
       views: ['sweep'],
       x: 'threads',
       takeaways: [
-        {
-          figures: [isCentral, isDissemination].map((subjects) => ({
-            rows: { subjects, threads: 'one-per-cpu' },
-            than: { threads: 2 },
-            quantity: COST,
-          })),
-        },
-        oversubscriptionOf([isCentral, parks]),
+        compared('With one thread per CPU', {
+          rows: { subjects: isCentral, threads: 'one-per-cpu' },
+          than: { threads: 2 },
+          quantity: COST,
+        }),
+        compared('Once threads share CPUs', {
+          rows: { subjects: isCentral, threads: 'oversubscribed' },
+          than: { threads: 'same-cpus' },
+          quantity: COST,
+        }),
       ],
       claims: [
         {

@@ -1,14 +1,7 @@
-/** How many units should share a step: figures from the fits that the chart shows. */
-import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
-import { confidence, contrast } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { figureValue, intervalText } from '../../src/results/text/figure-text.ts';
-import { backendName } from '../../src/results/text/series-style.ts';
-import { cellsOf as cellsById } from '../../src/results/text/words.ts';
 import { type BatchCost, batchLines, hasKnee, KNEE_SHARE } from '../../src/results/values/batch-costs.ts';
 import { costBounds } from '../../src/results/values/series.ts';
-import type { SummaryRow } from '../../src/results/values/summary.ts';
 import type { Interval } from '../../src/stats/interval.ts';
 
 /** The sections, in the order in which sentences name them. */
@@ -29,33 +22,6 @@ function costsOf({ record }: Findings): readonly BatchCost[] {
   return costs.length === STEPS.length ? costs : [];
 }
 
-/** A batch of 256 over single items, then the ring's knee if it has one that the measurements do not contradict. */
-export function gainOfRing(found: Findings): Figure[] {
-  const [section] = STEPS;
-  const [single, batched] = singleAndBatched(found, section);
-  const gain = single ? found.figure(batched, single) : [];
-  const cost = batchLines(found.record)
-    .filter(hasKnee)
-    .find((line) => line.section.id === section);
-  if (gain.length === 0 || !cost || excessGain(found, cost).length > 0) return gain;
-  return [...gain, figureOf(cost, cost.knee, 'knee', 'units')];
-}
-
-/** The time of a unit with one per step and with 256. */
-export function gainOf(section: string, unit: string, step: string): TakeawaySpec {
-  return {
-    figures(found) {
-      const [single, batched] = singleAndBatched(found, section);
-      return contrast(found, single, batched);
-    },
-    sentence([ratio, single, batched], found) {
-      const [{ cell }] = singleAndBatched(found, section) as SummaryRow[];
-      const interval = intervalText(ratio, cellsById(found.record));
-      return `In ${backendName(cell)}, ${cell.subject} takes ${figureValue(single)} per ${unit} with one per ${step}, and ${figureValue(batched)} with 256: a speedup of ${figureValue(ratio)}${interval && ` (${interval})`}`;
-    },
-  };
-}
-
 /** Where the measurements contradict the fit: beyond the knee, larger batches gain more than it allows. */
 function excessGain(found: Findings, { series, knee }: BatchCost): Figure[] {
   const beyond = series.rows.filter(({ x }) => x >= knee.estimate);
@@ -67,30 +33,6 @@ function excessGain(found: Findings, { series, knee }: BatchCost): Figure[] {
 function kneeFigure(found: Findings, cost: BatchCost, interval: Interval, quantity: string, unit: string): Figure {
   const figure = figureOf(cost, interval, quantity, unit);
   return excessGain(found, cost).length > 0 ? { ...figure, label: `${cost.name} (underestimated by the fit)` } : figure;
-}
-
-export function gainBeyondKnee(section: string): TakeawaySpec {
-  return {
-    figures(found) {
-      const cost = costsOf(found).find((one) => one.section.id === section);
-      return cost ? excessGain(found, cost) : [];
-    },
-    sentence([gain], found) {
-      const [large, small] = gain.cells.map((id) =>
-        cellsById(found.record).get(id)?.params.batch.toLocaleString('en-GB'),
-      );
-      return `The fit underestimates the gain from large batches: beyond its knee, a batch of ${large} is still ${figureValue(gain)} as fast as one of ${small}${confidence(gain, found)}`;
-    },
-  };
-}
-
-/** In JavaScript where that was measured. */
-function singleAndBatched(found: Findings, section: string): (SummaryRow | undefined)[] {
-  const [rows = []] = (['js', 'wasm'] as const)
-    .map((backend) => found.rows(section, backend))
-    .filter(({ length }) => length > 0);
-  const single = rows.find(({ x }) => x === 1);
-  return [single, rows.find(({ x, cell }) => x === 256 && cell.subject === single?.cell.subject)];
 }
 
 /** The knees, then the least `a`: that of a ring includes copying the item, so each knee has its own. */

@@ -4,19 +4,8 @@ import { ownCores } from '../../src/lab/plan/distance-sites.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isCachedPair, isPlainTicket, named } from '../../src/lab/subject-predicates.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
-import { kneeText } from '../../src/results/values/batch-costs.ts';
-import {
-  barrierOverRing,
-  gainBeyondKnee,
-  gainOf,
-  gainOfRing,
-  nearTheLaw,
-  STEPS,
-  savedAtTheKnees,
-  unitsPerStep,
-  workPerStep,
-} from './knees.ts';
+import { barrierOverRing, nearTheLaw, STEPS, savedAtTheKnees, unitsPerStep, workPerStep } from './knees.ts';
+import { overview } from './overview.ts';
 
 const isCentral = named('central');
 const isOneToOne = (ring: RecordRingSpec) => ring.producers === 1;
@@ -40,6 +29,7 @@ const common = {
   backends: { wasm: 'thorough' },
   sites: ownCores,
   x: 'batch',
+  takeaways: [{ figures: [{ rows: { params: { batch: 256 } }, than: { params: { batch: 1 } } }] }],
 } as const;
 
 export default {
@@ -47,6 +37,7 @@ export default {
   title: 'Batching',
   question: 'How many units of work should share one synchronization?',
   threads: () => [2],
+  overview,
   sections: [
     sectionFor('ring', {
       ...common,
@@ -57,16 +48,7 @@ export default {
       subjects: isCachedPair,
       sweep: (context) => sizes(context).map((params) => ({ ...params, capacitySlots: BATCHES_IN_RING * MOST_UNITS })),
       views: ['batch-sizes'],
-      takeaways: [gainOf(STEPS[0], 'item', 'call'), gainBeyondKnee(STEPS[0])],
       answers: [
-        {
-          question: 'What does batching gain?',
-          figures: gainOfRing,
-          sentence: ([gain, knee]) =>
-            `With a short unit of work per item, a ring is ${statedValue(gain)} as fast with 256 items per call as with one${
-              knee ? `. By a fitted curve, publishing adds 10 % at about ${kneeText(knee.estimate)} items` : ''
-            }`,
-        },
         {
           question: 'By the fit, how many work units per synchronization keep its overhead below 10 %?',
           figures: unitsPerStep,
@@ -113,7 +95,6 @@ export default {
       question: 'What does a log record cost when k of them are flushed together?',
       scenario: 'log',
       subjects: isOneToOne,
-      takeaways: [gainOf(STEPS[1], 'record', 'flush'), gainBeyondKnee(STEPS[1])],
       sweep: sizes,
     }),
     sectionFor('lock', {
@@ -123,7 +104,6 @@ export default {
       question: 'What does a unit of work on shared data cost when k of them share one acquisition?',
       scenario: 'units',
       subjects: isPlainTicket,
-      takeaways: [gainOf(STEPS[2], 'unit', 'acquisition'), gainBeyondKnee(STEPS[2])],
       sweep: together,
     }),
     sectionFor('barrier', {
@@ -133,14 +113,6 @@ export default {
       question: 'What does a unit of work cost when every thread does k of them between two barriers?',
       scenario: 'units',
       subjects: isCentral,
-      takeaways: [
-        gainOf(STEPS[3], 'unit', 'barrier'),
-        gainBeyondKnee(STEPS[3]),
-        {
-          figures: [{ rows: { params: { batch: 1 } } }],
-          sentence: () => 'All threads work in parallel, and the times and rates count the units of one thread',
-        },
-      ],
       sweep: together,
     }),
   ],

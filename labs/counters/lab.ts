@@ -1,19 +1,17 @@
 import type { CounterSpec } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import { weigh } from '../../src/lab/conclude/conclude.ts';
 import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
 import { COST, countOf } from '../../src/lab/conclude/quantities.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
 import { atThreads, curveFor, MAX_THREADS, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isObject, isSharedAdd, named } from '../../src/lab/subject-predicates.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { figureClause, figureValue, intervalText } from '../../src/results/text/figure-text.ts';
-import { backendName } from '../../src/results/text/series-style.ts';
-import { cellsOf } from '../../src/results/text/words.ts';
+import { statedValue } from '../../src/results/text/figure-text.ts';
 import { LOST_SHARE } from './lost-share.ts';
+import { overview } from './overview.ts';
 
 /** Counts every addition and is there to be used. */
 const isExact = (counter: CounterSpec) => counter.updates === 'exact' && counter.control === undefined;
@@ -55,36 +53,6 @@ function shardedScaling(found: Findings): readonly Figure[] {
   return weigh(found, 'adding', [{ rows, is: { above: 0.9 }, than: { threads: 1 }, control: isYardstick }]).figures;
 }
 
-const addAgainstLoop: TakeawaySpec<CounterSpec> = {
-  figures: [{ rows: together(isRetry(false)), than: { subjects: isSharedAdd } }],
-  sentence([figure], { record }) {
-    const cells = cellsOf(record);
-    const interval = intervalText(figure, cells);
-    const why = record.cells.some(({ simulated }) => simulated)
-      ? 'The simulator charges an atomic add as one instruction, but on x86-64 V8 compiles it to a compare-and-swap loop'
-      : 'On x86-64, V8 compiles an atomic add to a compare-and-swap loop, so both can fail and retry';
-    return `${figureClause(figure, cells)}${interval && ` (${interval})`}. ${why}`;
-  },
-};
-
-const lostShare: TakeawaySpec<CounterSpec> = {
-  figures: [{ rows: together(isLossy), quantity: LOST_SHARE }],
-  sentence(figures, { record }) {
-    const cases = figures.flatMap(({ cells: [id] }) => cellsOf(record).get(id) ?? []);
-    const shares = figures.map((figure, at) => `${figureValue(figure)} in ${backendName(cases[at])}`);
-    return `With ${cases[0].threads} threads, the share of additions that ${cases[0].subject} loses is ${shares.join(' and ')}`;
-  },
-};
-
-const sharedRead: TakeawaySpec<CounterSpec> = {
-  figures: [{ rows: together(isSharedAdd), quantity: COST }],
-  sentence(figures, { record }) {
-    const cases = figures.flatMap(({ cells: [id] }) => cellsOf(record).get(id) ?? []);
-    const times = figures.map((figure, at) => `${figureValue(figure)} in ${backendName(cases[at])}`);
-    return `With ${cases[0].threads} threads, a read of ${cases[0].subject} takes ${times.join(' and ')}`;
-  },
-};
-
 const overOneThread = [isSharedAdd, isAtomicSharded, isYardstick].map((subjects) => ({
   rows: together(subjects),
   than: { threads: 1 },
@@ -97,6 +65,7 @@ export default {
   threads: scalingCounts(1),
   maxThreads: MAX_THREADS,
   own: await objectsOf('counter'),
+  overview,
   sections: [
     sectionFor('counter', {
       id: 'adding',
@@ -116,7 +85,12 @@ export default {
       views: ['scaling', 'sweep'],
       x: 'threads',
       workload: {},
-      takeaways: [{ figures: overOneThread }],
+      takeaways: [
+        compared('With one thread per CPU', {
+          rows: { subjects: isAtomicSharded, threads: 'one-per-cpu' },
+          than: { subjects: isSharedAdd },
+        }),
+      ],
       answers: [{ question: 'What is the speedup over one thread?', figures: overOneThread }],
       advice: [{ ...together(isExact), when: 'for write-heavy counters', over: ATOMIC_ADD, prefer: isDefaultObject }],
       claims: [
@@ -178,7 +152,6 @@ export default {
           backend: 'wasm',
           lead: 'Under contention',
         }),
-        addAgainstLoop,
       ],
       claims: [
         {
@@ -204,7 +177,12 @@ export default {
       baseline: () => false, // the speed of a counter that counts wrong is no question
       views: ['lost-updates'],
       x: 'threads',
-      takeaways: [lostShare],
+      takeaways: [
+        {
+          figures: [{ rows: together(isLossy), quantity: LOST_SHARE }],
+          sentence: ([share]) => `Without atomics, ${statedValue(share)} of the additions are lost`,
+        },
+      ],
       claims: [
         {
           id: 'plain-loses',
@@ -230,12 +208,11 @@ export default {
       views: ['strategies'],
       x: 'threads',
       takeaways: [
-        sharedRead,
-        {
-          figures: [
-            { rows: { ...together(isSharded), take: 'each' }, than: { subjects: isSharedAdd }, quantity: COST },
-          ],
-        },
+        compared('For a read', {
+          rows: { subjects: isSharded, threads: 'one-per-cpu' },
+          than: { subjects: isSharedAdd },
+          quantity: COST,
+        }),
       ],
       claims: [
         {

@@ -1,9 +1,8 @@
 import type { DelegationSpec, Params } from '../../src/contract.ts';
 import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
 import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
-import { clockNote, compared, spreadOf } from '../../src/lab/conclude/compared.ts';
 import { TAIL } from '../../src/lab/conclude/quantities.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import {
   atThreads,
   curveFor,
@@ -16,6 +15,7 @@ import {
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { named } from '../../src/lab/subject-predicates.ts';
+import { overview } from './overview.ts';
 
 /** To be used. */
 const isOwn = (subject: DelegationSpec) => subject.control === undefined;
@@ -58,7 +58,7 @@ const askersLabel = (_params: Params, { name, runs }: DelegationSpec) =>
 
 const ADVICE = {
   over: isMutex,
-  prefer: isMutex,
+  subjects: delegates,
   note: (subject: DelegationSpec) => (serves(subject) ? 'One of the threads must call serve().' : undefined),
 };
 
@@ -68,6 +68,7 @@ export default {
   question: 'Is a lock, flat combining or a server thread the fastest way to run a critical section?',
   threads: scalingCounts(1),
   maxThreads: MAX_THREADS,
+  overview,
   sections: [
     sectionFor('delegation', {
       id: 'choosing',
@@ -81,16 +82,8 @@ export default {
       sweep: (context) => onePerCpu(context, [SHORT]),
       baseline: isMutex,
       label: askersLabel,
-      workload: {},
-      takeaways: [
-        fastestOf({ section: 'choosing', over: isMutex, prefer: isMutex }),
-        compared({
-          rows: { section: 'choosing', subjects: delegates, backend: 'js' },
-          than: { subjects: isMutex },
-          sentence: ({ cell, than, factor, interval }) =>
-            `Of the strategies that delegate, ${cell.subject} has the best result: it is ${factor} as fast as ${than.subject}${interval}`,
-        }),
-      ],
+      workload: { subjects: isOwn },
+      takeaways: [fastestOf({ section: 'choosing', subjects: delegates, over: isMutex })],
       advice: [{ ...ADVICE, when: `for ${SHORT.insideNs} ns critical sections with one thread per CPU` }],
     }),
     sectionFor('delegation', {
@@ -113,14 +106,12 @@ export default {
       label: askersLabel,
       views: ['scaling'],
       x: 'threads',
-      takeaways: [combines, serves].map((subjects) =>
-        compared({
-          rows: { section: 'threads', subjects, threads: 'one-per-cpu' },
+      takeaways: [
+        compared('With one thread per CPU', {
+          rows: { subjects: delegates, threads: 'one-per-cpu' },
           than: { subjects: isMutex },
-          sentence: ({ cell, than, factor, interval, values, backend }) =>
-            `With ${cell.threads} threads in ${backend}, ${cell.subject} is ${factor} as fast as ${than.subject}${interval}: ${values} per operation`,
         }),
-      ),
+      ],
       answers: [
         { question: 'What does an empty operation cost without contention?', figures: [{ rows: { threads: 1 } }] },
       ],
@@ -165,7 +156,12 @@ export default {
       label: askersLabel,
       views: ['cases'],
       x: 'insideNs',
-      takeaways: [spreadOf('section-length', 'insideNs', 'strategy', 'of work before the addition')],
+      takeaways: [
+        compared('With critical sections of 1 µs', {
+          rows: { subjects: delegates, params: { insideNs: 1000 } },
+          than: { subjects: isMutex },
+        }),
+      ],
       claims: [
         {
           id: 'many-clients',
@@ -209,9 +205,15 @@ export default {
       baseline: () => false, // a queue is not compared with a stack
       label: ({ stack }, { name }) => `${name}, ${stack === 1 ? 'stack' : 'queue'}`,
       views: ['cases'],
-      takeaways: ['For the queue', 'For the stack'].map((lead, stack) =>
-        fastestOf({ section: 'structure', params: { stack }, over: isMutex, backend: 'wasm', lead }),
-      ),
+      takeaways: [
+        fastestOf({
+          section: 'structure',
+          params: { stack: 0 },
+          over: isMutex,
+          backend: 'wasm',
+          lead: 'For the queue',
+        }),
+      ],
     }),
     sectionFor('delegation', {
       id: 'crowded',
@@ -227,15 +229,7 @@ export default {
       baseline: (subject, backend) => isMutex(subject) && backend === 'js',
       label: askersLabel,
       views: ['strategies'],
-      takeaways: [
-        fastestOf({ section: 'crowded', over: isMutex, prefer: isMutex }),
-        compared({
-          rows: { section: 'crowded', subjects: isMutex, backend: 'js' },
-          than: { subjects: spinsInLock, take: 'worst' },
-          sentence: ({ cell, than, factor, interval }) =>
-            `In JavaScript, ${cell.subject} is ${factor} as fast as the slowest spin lock, ${than.subject}${interval}`,
-        }),
-      ],
+      takeaways: [fastestOf({ section: 'crowded', subjects: delegates, over: isMutex })],
       advice: [{ ...ADVICE, when: 'for empty critical sections in a tight loop when oversubscribed' }],
     }),
     sectionFor('delegation', {
@@ -254,13 +248,7 @@ export default {
       views: ['percentiles', 'breakdown'],
       longTrials: true,
       takeaways: [
-        compared({
-          rows: { section: 'latency', subjects: delegates },
-          than: { subjects: isMutex },
-          quantity: TAIL,
-          sentence: ({ cell, than, factor, interval, values, backend }, found) =>
-            `In ${backend}, ${cell.subject} has ${factor} the p99 latency of ${than.subject}${interval}: ${values}${clockNote(found)}`,
-        }),
+        compared('Under constant load', { rows: { subjects: delegates }, than: { subjects: isMutex }, quantity: TAIL }),
       ],
     }),
   ],

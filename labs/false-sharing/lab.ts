@@ -1,10 +1,12 @@
 import type { CounterSpec } from '../../src/contract.ts';
 import type { ClaimSpec } from '../../src/lab/conclude/claims.ts';
+import { compared } from '../../src/lab/conclude/takeaways.ts';
 import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { ascending, curveEnd } from '../../src/lab/plan/thread-counts.ts';
 import { type SectionFor, sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SectionSpec, SweepContext } from '../../src/lab/spec.ts';
-import { lacksLineSize, paddingGain, paddingSentence, stepsInLines, takeawaysOf } from './steps.ts';
+import { overview } from './overview.ts';
+import { lacksLineSize, paddingGain, paddingSentence, stepsInLines } from './steps.ts';
 
 /** A counter whose cells can be put any distance apart. */
 const hasStride = (counter: CounterSpec) => counter.tunables?.strideBytes !== undefined;
@@ -34,6 +36,7 @@ export default {
   question: 'How far apart must the variables of two threads be, and what does false sharing cost?',
   threads: (cpus, range) => ascending([2, curveEnd(cpus, range)]),
   maxThreads: 64, // each count is measured at every stride, and more threads only take longer to start
+  overview,
   sections: [
     stride({
       id: 'plain-stores',
@@ -45,6 +48,7 @@ export default {
           question: 'How far apart must the variables of two threads be?',
           figures: paddingGain,
           sentence: paddingSentence,
+          note: () => 'Pad only what different threads write often: data that is only read can share a cache line.',
         },
       ],
       claims: [sideBySide('plain-stores', 'False sharing slows plain stores down')],
@@ -83,7 +87,7 @@ function stride(
       (effort === 'quick' ? [fewest(threads)] : threads).flatMap((count) => at(count, effort)),
     baseline: (_counter, _backend, { strideBytes }) => strideBytes === FARTHEST,
     views: ['knee'],
-    takeaways: takeawaysOf(section.id),
+    takeaways: [compared('With 2 threads', APART)],
     x: 'strideBytes',
   });
 }

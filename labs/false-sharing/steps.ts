@@ -1,13 +1,11 @@
 /** Where the cost falls as words move apart: one curve for each way of writing, backend and number of threads. */
 
 import type { Backend } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
-import { backendOfFigure, bothValues, confidence, contrast, isSignificant } from '../../src/lab/conclude/contrast.ts';
+import { backendOfFigure, contrast, isSignificant } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { COST } from '../../src/lab/conclude/quantities.ts';
 import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
+import { statedValue } from '../../src/results/text/figure-text.ts';
 import { cellsOf } from '../../src/results/text/words.ts';
 import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { knee } from '../../src/stats/knee.ts';
@@ -93,36 +91,6 @@ export function paddingSentence([ratio]: readonly Figure[], found: Findings): st
   if (!isSignificant(ratio, found) || ratio.estimate < 1)
     return `This run shows no significant cost of false sharing: ${cost}`;
   return `Keep the variables of different threads at least ${farEnough(found)[0]?.estimate ?? far} bytes apart: ${cost}`;
-}
-
-/** Both ends of the curve in each backend, and whether a second cache line of padding gains anything. */
-export function takeawaysOf(section: string): TakeawaySpec[] {
-  const ends = BACKENDS.map(
-    (backend): TakeawaySpec => ({
-      figures: (found) =>
-        nearOverFar(
-          found,
-          fewestThreads(found, section).find(({ rows }) => rows[0].cell.backend === backend),
-        ),
-      sentence(figures, found) {
-        const [ratio] = figures;
-        const [near, far] = stridesOf(ratio, found);
-        const threads = cellsOf(found.record).get(ratio.cells[0])?.threads;
-        return `In ${backendOfFigure(ratio, found)}, an addition takes ${figureValue(ratio)} as long at ${near} bytes as at ${far}${confidence(ratio, found)}: ${bothValues(figures)} (elapsed time divided by the additions of ${threads} threads together)`;
-      },
-    }),
-  );
-  const secondLine: TakeawaySpec = {
-    notModelled: 'adjacent-line prefetching',
-    figures(found) {
-      const [{ rows = [] } = {}] = fewestThreads(found, section);
-      const [one, two] = [1, 2].map((lines) => rows.find(({ x }) => x === lines * (lineBytes(found) ?? 0)));
-      return two ? found.figure(one, two, {}, COST) : [];
-    },
-    sentence: ([ratio], found) =>
-      `In ${backendOfFigure(ratio, found)}, an addition takes ${figureValue(ratio)} as long with the variables one cache line apart as with them two lines apart${confidence(ratio, found)}`,
-  };
-  return [...ends, secondLine];
 }
 
 /** The steps of atomic adds in cache lines: a half, one or two pass. Store buffers may hide the step of plain stores. */

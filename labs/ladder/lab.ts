@@ -6,8 +6,12 @@ import { ownCores } from '../../src/lab/plan/distance-sites.ts';
 import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { headlineOf, isFunction, outsideOverInside } from './headline.ts';
-import { ATOMICS, CALLS, MODIFIED, OWN, timeOf, WAKE_UPS } from './takeaways.ts';
+import { headlineOf, isFunction, offloadingNote, outsideOverInside } from './headline.ts';
+import { overview } from './overview.ts';
+
+/** The states of a line in bench/operation/line-state.ts: what another core has of it. */
+const OWN = 0;
+const MODIFIED = 3;
 
 const isPlain = (operation: OperationSpec) => operation.family === 'plain';
 const isAdd = (operation: OperationSpec) => operation.family === 'fetch-and-add';
@@ -45,6 +49,7 @@ export default {
   question: 'How do the latencies of a function call, a message to another core and a network round trip compare?',
   threads: () => [2],
   sizedToMachine: ['poolMB'],
+  overview,
   sections: [
     sectionFor('call', {
       id: 'calls',
@@ -58,11 +63,18 @@ export default {
       sites: () => ANY_CPU,
       label: (_params, { title }) => title,
       views: ['latency-ladder'],
-      takeaways: [CALLS],
+      takeaways: [
+        {
+          figures: [
+            { rows: { subjects: isNewThread }, than: { subjects: isPool, threads: undefined }, quantity: COST },
+          ],
+        },
+      ],
       answers: [
         {
           question: 'How do a function call, a message to another core and a network round trip compare?',
           sentence: headlineOf,
+          note: offloadingNote,
           notModelled: 'JavaScript',
           figures: outsideOverInside,
         },
@@ -119,7 +131,6 @@ export default {
       subjects: (operation) => isPlain(operation) && 'thorough',
       backends: { wasm: false },
       label: (_params, { title }) => title,
-      takeaways: [timeOf('plain', 'a plain increment, with the loop around it,')],
     }),
     sectionFor('operation', {
       id: 'atomics',
@@ -132,7 +143,9 @@ export default {
       sites: ownCores,
       sweep: () => [{ state: OWN }, { state: MODIFIED }],
       label: ({ state }, { title }) => `${title} on a ${state === OWN ? 'local' : 'modified'} line`,
-      takeaways: ATOMICS,
+      takeaways: [
+        { figures: [{ rows: { params: { state: MODIFIED } }, than: { params: { state: OWN } }, quantity: COST }] },
+      ],
     }),
     sectionFor('signal', {
       id: 'hop',
@@ -144,7 +157,6 @@ export default {
       backends: { wasm: false },
       sites: ownCores,
       label: () => 'Message to another core',
-      takeaways: [timeOf('hop', 'a one-way message to a spinning thread')],
     }),
     sectionFor('eventcount', {
       id: 'wake-ups',
@@ -163,7 +175,7 @@ export default {
           : isEventLoop(eventcount)
             ? `${eventcount.title} hop`
             : 'Wait and notify',
-      takeaways: [WAKE_UPS],
+      takeaways: [{ figures: [{ rows: { subjects: isPort }, than: { subjects: parks }, quantity: COST }] }],
     }),
   ],
 } satisfies LabSpec;

@@ -4,7 +4,7 @@ import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { lacksPinning, lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { DISTANCE_NAMES } from '../../src/results/text/cpu-distance.ts';
-import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
+import { statedValue } from '../../src/results/text/figure-text.ts';
 import { distances, matrixOf } from './pairs.ts';
 import { referenceHandoff } from './takeaways.ts';
 
@@ -34,7 +34,7 @@ export function handoffSentence(figures: readonly Figure[], found: Findings): st
   if (!far) return singleSentence(statedValue(first), found);
   const isRemote = found.record.machine.topology.numa.length > 1 && REMOTE.has(far.label) && !REMOTE.has(near.label);
   const [to, than] = isRemote ? ['a remote NUMA node', 'the nearest local core'] : ['the farthest core', 'the nearest'];
-  return `A cache-line handoff to ${to} takes ${figureValue(first)} as long as to ${than}: ${bothValues(figures)}`;
+  return `A cache-line handoff to ${to} takes ${statedValue(first)} as long as to ${than}: ${bothValues(figures)}`;
 }
 
 function singleSentence(time: string, found: Findings): string {

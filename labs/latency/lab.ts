@@ -1,14 +1,17 @@
 import type { EventcountSpec, OperationSpec, Params, SignalSpec } from '../../src/contract.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
+import { compared } from '../../src/lab/conclude/takeaways.ts';
 import { distanceSites, lacksPlaces, lacksTwoDistances, ownCores } from '../../src/lab/plan/distance-sites.ts';
 import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, Site, SweepContext } from '../../src/lab/spec.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import { place } from '../../src/machine/placement.ts';
 import { medianPair, medianPairOfGroups, standingSentence, structureSentence } from './context.ts';
 import { handoffContrast, handoffSentence } from './headline.ts';
+import { overview } from './overview.ts';
 import { fartherOverNearer, hiddenLevels, lacksGroups, lacksLevels } from './pairs.ts';
-import { ALL_PAIRS, BY_DISTANCE, BY_METHOD, isCas, PARKED, UNCONTENDED } from './takeaways.ts';
+import { ALL_PAIRS, isCas, PARKED } from './takeaways.ts';
 
 /** The two forms of a handoff through one line. */
 const onOneLine = (signal: SignalSpec) => signal.lines === 1;
@@ -28,8 +31,8 @@ function everyDistance({ topology }: SweepContext): Site[] {
 
 /** Named by its distance where the machine has several. */
 function nearestCores(context: SweepContext): Site[] {
-  const named = lacksTwoDistances(context) ? [] : everyDistance(context).filter(({ policy }) => policy === 'cores');
-  return named.length > 0 ? named.slice(0, 1) : ownCores(context);
+  const sites = lacksTwoDistances(context) ? [] : everyDistance(context).filter(({ policy }) => policy === 'cores');
+  return sites.length > 0 ? sites.slice(0, 1) : ownCores(context);
 }
 
 function label(_params: Params, { name }: SignalSpec, site: Site): string {
@@ -40,6 +43,8 @@ const HEADLINE = {
   question: 'How long does a handoff to another CPU take?',
   figures: handoffContrast,
   sentence: handoffSentence,
+  note: () =>
+    'Threads pay this whenever they take turns writing a cache line: keep hot data per thread, or hand it over in batches.',
 };
 
 export default {
@@ -47,6 +52,7 @@ export default {
   title: 'Core-to-core latency',
   question: 'How long does a cache line take from one CPU to another, and how does that grow with their distance?',
   threads: () => [2],
+  overview,
   sections: [
     sectionFor('signal', {
       id: 'methods',
@@ -61,7 +67,13 @@ export default {
       baseline: (signal, backend) => isCas(signal) && backend === 'wasm',
       label,
       views: ['strategies', 'trials'],
-      takeaways: BY_METHOD,
+      takeaways: [
+        compared('For a handoff', {
+          rows: { subjects: (signal) => !onOneLine(signal) },
+          than: { subjects: isCas },
+          quantity: COST,
+        }),
+      ],
       answers: [HEADLINE],
       claims: [
         {
@@ -148,7 +160,7 @@ export default {
       baseline: (signal, backend) => isCas(signal) && backend === 'wasm',
       label,
       views: ['strategies'],
-      takeaways: [BY_DISTANCE],
+      takeaways: [{ figures: [{ rows: { subjects: isCas, take: 'worst' }, than: {}, quantity: COST }] }],
     }),
     sectionFor('operation', {
       id: 'own',
@@ -160,7 +172,13 @@ export default {
       backends,
       baseline: (operation, backend) => operation.atomic === 'plain' && backend === 'wasm',
       views: ['strategies', 'ladder'],
-      takeaways: [UNCONTENDED],
+      takeaways: [
+        compared('On a local cache line', {
+          rows: { subjects: named('add'), backend: 'js' },
+          than: { backend: 'wasm' },
+          quantity: COST,
+        }),
+      ],
     }),
     sectionFor('eventcount', {
       id: 'asleep',

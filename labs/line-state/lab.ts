@@ -1,23 +1,15 @@
 import type { OperationSpec, Params } from '../../src/contract.ts';
 import type { Bound, ClaimSpec } from '../../src/lab/conclude/claims.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import { distanceSites, lacksTwoDistances, ownCores } from '../../src/lab/plan/distance-sites.ts';
 import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, Site, SweepContext } from '../../src/lab/spec.ts';
 import { DISTANCE_NAMES, DISTANCES } from '../../src/results/text/cpu-distance.ts';
+import { overview } from './overview.ts';
 import { lacksPool } from './pool.ts';
 import { isPooled, STATES, type State } from './states.ts';
-import {
-  BY_DISTANCE,
-  BY_STATE,
-  HEADLINE,
-  IN_JAVASCRIPT,
-  inState,
-  isAdd,
-  isLoad,
-  OVERLAP,
-  slowdownOnLocalLines,
-} from './takeaways.ts';
+import { HEADLINE, inState, isAdd, isLoad, slowdownOnLocalLines } from './takeaways.ts';
 
 const isPicked = (operation: OperationSpec) => isLoad(operation) || isAdd(operation);
 const isPlain = (operation: OperationSpec) => operation.family === 'plain';
@@ -73,12 +65,13 @@ export default {
   question: 'What do load, store, add, exchange and compare-and-swap cost in each state of the cache line?',
   threads: () => [2],
   sizedToMachine: ['poolMB'],
+  overview,
   sections: [
     sectionFor('operation', {
       id: 'states',
       title: 'Cache lines held by another core',
       question: 'What does an operation cost in each state of the cache line?',
-      law: 'a reader needs a copy of the cache line, a writer the only one; what is missing is fetched from where it is, or invalidated there',
+      law: 'a reader needs a copy of the cache line, a writer the only one; what is missing is fetched from where it is, or invalidated there. A state is named after how the line was prepared, and stores overlap, so their time is no latency',
       scenario: 'line-state',
       subjects: (operation) => isPicked(operation) || isCas(operation) || 'default',
       backends: { js: 'thorough' },
@@ -86,7 +79,17 @@ export default {
       sweep: (context, operation) => statesOf(context, operation).map((state) => inState(state)),
       label,
       views: ['cases'],
-      takeaways: BY_STATE,
+      takeaways: [
+        {
+          figures: [
+            {
+              rows: { subjects: isAdd, params: inState('modified') },
+              than: { params: inState('own') },
+              quantity: COST,
+            },
+          ],
+        },
+      ],
       answers: [HEADLINE],
       claims: [
         speed(
@@ -157,7 +160,13 @@ export default {
         (effort === 'thorough' ? STATES : (['shared', 'modified'] as const)).map((state) => inState(state)),
       label,
       views: ['cases'],
-      takeaways: BY_DISTANCE,
+      takeaways: [
+        {
+          figures: [
+            { rows: { subjects: isAdd, params: inState('modified'), take: 'worst' }, than: {}, quantity: COST },
+          ],
+        },
+      ],
     }),
     sectionFor('operation', {
       id: 'overlap',
@@ -178,7 +187,18 @@ export default {
         ]),
       label,
       views: ['cases'],
-      takeaways: OVERLAP,
+      takeaways: [
+        {
+          notModelled: 'overlapping cache misses',
+          figures: [
+            {
+              rows: { subjects: isLoad, params: inState('modified') },
+              than: { params: inState('modified', 0) },
+              quantity: COST,
+            },
+          ],
+        },
+      ],
       claims: [
         speed(
           {
@@ -206,7 +226,17 @@ export default {
       sweep: () => [inState('own'), inState('modified')],
       label,
       views: ['cases'],
-      takeaways: IN_JAVASCRIPT,
+      takeaways: [
+        {
+          figures: [
+            {
+              rows: { subjects: isAdd, params: inState('own'), backend: 'js' },
+              than: { backend: 'wasm' },
+              quantity: COST,
+            },
+          ],
+        },
+      ],
       claims: [
         {
           id: 'javascript-fades',

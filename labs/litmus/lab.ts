@@ -5,6 +5,7 @@ import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { FORMS, type LitmusForm } from '../../src/results/values/outcomes.ts';
 import { MORE_OUTCOMES, noneForbidden, reorderedShare, someReordered } from './figures.ts';
+import { overview } from './overview.ts';
 import { headlineOf, reorderings } from './takeaways.ts';
 
 /** The shapes that locks and queues rest on. */
@@ -30,13 +31,14 @@ export default {
   title: 'Litmus tests',
   question: 'Which outcomes do two threads really see, and which does the language forbid?',
   threads: () => [2],
+  overview,
   sections: [
     sectionFor('litmus', {
       ...RESULTS,
       id: 'plain',
       title: 'Plain accesses',
       question: 'Which outcomes occur that no interleaving of the accesses explains?',
-      law: 'plain accesses that race may be reordered by the compiler and by the CPU',
+      law: 'plain accesses that race may be reordered by the compiler and by the CPU; an x86 CPU only lets a load overtake an earlier store',
       subjects: pairs('plain'),
       sweep: inForm('plain'),
       takeaways: [reorderings('plain')],
@@ -44,6 +46,8 @@ export default {
         {
           question: 'How often does a plain load overtake the store before it?',
           sentence: headlineOf,
+          note: () =>
+            'Plain data is safe behind an atomic flag: write the data, then set the flag with Atomics.store, and read it with Atomics.load.\nA plain test without a reordering here may still show one on another CPU.',
           notModelled: 'memory reordering',
           figures: reorderedShare('plain', isStoreThenLoad),
         },
@@ -75,7 +79,7 @@ export default {
       law: 'atomic accesses are sequentially consistent: all threads agree on one order of them',
       subjects: pairs('atomic'),
       sweep: inForm('atomic'),
-      takeaways: [reorderings('atomic', 'Yes')],
+      takeaways: [reorderings('atomic')],
       claims: [
         {
           id: 'atomics-interleave',
@@ -96,7 +100,7 @@ export default {
       law: 'what a thread writes before an atomic store is visible to every thread that has read the stored value with an atomic load; here y is the atomic flag, and x the plain data',
       subjects: pairs('flag'),
       sweep: inForm('flag'),
-      takeaways: [reorderings('flag', 'Yes, no thread saw the flag without the data')],
+      takeaways: [reorderings('flag')],
       claims: [
         {
           id: 'flag-publishes',
@@ -121,7 +125,7 @@ export default {
       sweep: (_context, { threads, forms }) =>
         FORMS.flatMap((name, form) => (name in forms ? [{ threads, form }] : [])),
       label: ({ form }, { name }) => `${name}, ${FORMS[form]}`,
-      takeaways: [reorderings('more-threads', 'In this run, yes')],
+      takeaways: [reorderings('more-threads')],
     }),
   ],
 } satisfies LabSpec;

@@ -23,11 +23,8 @@ interface Reordered {
   readonly seen: SeenOutcome;
 }
 
-/**
- * Which tests of a section had an outcome that no interleaving explains, and how often.
- * @param ifNone - answers the section's question where there was none.
- */
-export function reorderings(section: string, ifNone: string = 'None occurred'): TakeawaySpec {
+/** Which tests of a section had an outcome that no interleaving explains. */
+export function reorderings(section: string): TakeawaySpec {
   return {
     notModelled: 'memory reordering',
     figures(found) {
@@ -44,39 +41,15 @@ export function reorderings(section: string, ifNone: string = 'None occurred'): 
           return seen?.times ? [{ cell, seen }] : [];
         })
         .sort((a, b) => b.seen.times / b.seen.total - a.seen.times / a.seen.total);
-      if (reordered.length > 0) return `${reorderedSentence(reordered)}${compilerNote(reordered, found)}`;
-      const caveat = found.cpus < 2 ? '. On one CPU the threads never overlap, so that proves little' : '';
-      return `${ifNone}: an interleaving of the accesses explains each of the ${countText(total.estimate)} outcomes${caveat}`;
+      if (reordered.length > 0) return reorderedSentence(reordered);
+      const caveat = found.cpus < 2 ? ', but on one CPU the threads never overlap' : '';
+      return `No reordering showed in ${countText(total.estimate)} outcomes${caveat}`;
     },
   };
 }
 
-/** x86 is TSO: of two accesses to memory, it reorders only a store and a later load. */
-function compilerNote(reordered: readonly Reordered[], { record }: Findings): string {
-  const [arch] = record.machine.profile.split('|');
-  if (arch !== 'x64') return '';
-  // A forbidden outcome may be a fault of the test.
-  const allowed = new Set(reordered.filter(({ seen }) => seen.grade === 'interesting').map(({ cell }) => cell.subject));
-  const names = [...allowed].filter((name) =>
-    record.subjects.some((test) => test.name === name && test.facts.reorders !== 'store-load'),
-  );
-  return names.length === 0
-    ? ''
-    : `. The only reordering that an x86 CPU shows is a load before an earlier store, so the compiler reordered ${listed(names)}`;
-}
-
 function reorderedSentence(reordered: readonly Reordered[]): string {
-  const tests = [...Map.groupBy(reordered, ({ cell }) => cell.label ?? cell.subject)].map(
-    ([name, cases]) =>
-      `${name} (${cases.map(({ cell, seen }) => `${shareText(seen)} in ${backendName(cell)}`).join(', ')})`,
-  );
-  const forbidden = reordered.filter(({ cell }) =>
-    outcomesOf(cell).some(({ grade, times }) => grade === 'forbidden' && times > 0),
-  );
-  const names = [...new Set(forbidden.map(({ cell }) => cell.label ?? cell.subject))];
-  const verdict =
-    names.length > 0
-      ? `The language forbids those of ${listed(names)}`
-      : 'The language allows them; the report grades them “interesting”';
-  return `Outcomes that no interleaving explains occurred in ${listed(tests)}. ${verdict}`;
+  const forbidden = reordered.filter(({ seen }) => seen.grade === 'forbidden');
+  const names = new Set((forbidden.length > 0 ? forbidden : reordered).map(({ cell }) => cell.label ?? cell.subject));
+  return `Accesses were reordered in ${listed([...names])}, which the language ${forbidden.length > 0 ? 'forbids' : 'allows'}`;
 }

@@ -2,8 +2,8 @@ import type { LockSpec } from '../../src/contract.ts';
 import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { COST, FAIRNESS } from '../../src/lab/conclude/quantities.ts';
-import { crossoverOf, trendOf, winnersOf } from '../../src/lab/conclude/sweep-takeaways.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { trendOf } from '../../src/lab/conclude/sweep-takeaways.ts';
+import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
 import {
   ascending,
@@ -18,7 +18,9 @@ import {
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isObject, isPlainQueue, isPlainTicket, isSharedLock, named } from '../../src/lab/subject-predicates.ts';
+import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 import { isTooShortForFairness, MIN_OPERATIONS_PER_THREAD } from '../../src/results/values/thread-shares.ts';
+import { overview, riskOf, WINNERS } from './overview.ts';
 import {
   isAlgorithm,
   isFifo,
@@ -32,14 +34,7 @@ import {
   parksOutOfOrder,
   spinsInOrder,
 } from './subjects.ts';
-import {
-  handoffLatency,
-  handoffShares,
-  lengthMatters,
-  mapHeadline,
-  seldomHandedOver,
-  uncontendedCost,
-} from './takeaways.ts';
+import { seldomHandedOver } from './takeaways.ts';
 
 /** What is left of the throughput with one thread per CPU: less is a collapse. */
 const COLLAPSE = 0.5;
@@ -89,13 +84,8 @@ function countsOf(context: SweepContext, lock: LockSpec): readonly number[] {
   return end === null ? [] : ascending([end, mostOversubscribed(context) ?? Math.min(...context.threads)]);
 }
 
-function noteOn({ setNode, waiting }: LockSpec): string | undefined {
-  if (setNode) return 'Set each thread’s NUMA node with setNode() before sharing the lock.';
-  return waiting === 'spin' ? 'Its waiters spin, so it needs a CPU for each thread.' : undefined;
-}
-
-/** The map names the fastest lock, also in a tie. */
-const WINNERS = winnersOf<LockSpec>({ section: 'map', over: MUTEX, prefer: () => false });
+/** A smaller gain is not worth losing the checks and the async methods of mutex(). */
+const pays = (speedup: number): boolean => speedup > MAX_TIE_RATIO;
 
 function lacksTurns(found: Findings): string | undefined {
   const rows = ['contended', 'crowded'].flatMap((section) => found.rows<LockSpec>(section, 'wasm', isFifo));
@@ -113,6 +103,7 @@ export default {
   threads: scalingCounts(2),
   maxThreads: MAX_THREADS,
   own: await objectsOf('lock'),
+  overview,
   sections: [
     sectionFor('lock', {
       id: 'map',
@@ -129,9 +120,6 @@ export default {
       x: 'insideNs',
       y: 'outsideNs',
       takeaways: [WINNERS],
-      answers: [
-        { question: 'Where does another lock beat the mutex?', figures: WINNERS.figures, sentence: mapHeadline },
-      ],
     }),
     sectionFor('lock', {
       id: 'choosing',
@@ -148,7 +136,9 @@ export default {
       baseline: (lock) => isObject(lock) || isFutex(lock),
       workload: { typical: SHORT },
       takeaways: [fastestOf({ section: 'choosing', over: MUTEX })],
-      advice: [{ when: 'for short critical sections 1 µs apart, with one thread per CPU', over: MUTEX, note: noteOn }],
+      advice: [
+        { when: 'for short critical sections 1 µs apart, with one thread per CPU', over: MUTEX, pays, note: riskOf },
+      ],
     }),
     sectionFor('lock', {
       id: 'contended',
@@ -162,9 +152,11 @@ export default {
         (isAlgorithm(lock) && (isLinkedQueue(lock) || parksInOrder(lock) ? 'default' : 'thorough')),
       backends: { js: 'thorough' },
       sweep: (context) => atThreads(mostPerCpu(context)),
-      baseline: (lock, backend) => isPlainTicket(lock) && backend === 'wasm',
+      baseline: (lock, backend) => isFutex(lock) && backend === 'wasm',
       views: ['strategies', 'handoffs', 'fairness', 'breakdown'],
-      takeaways: [{ figures: [{ rows: { subjects: isFutex }, than: { subjects: isPlainTicket } }] }, handoffShares],
+      takeaways: [
+        compared('With an empty critical section', { rows: { subjects: isFutex }, than: { subjects: isPlainTicket } }),
+      ],
       claims: [
         {
           id: 'fifo-is-fair',
@@ -203,7 +195,9 @@ export default {
       backends: { js: 'default' },
       baseline: (lock, backend) => isFloor(lock) && backend === 'wasm',
       views: ['strategies'],
-      takeaways: [uncontendedCost],
+      takeaways: [
+        compared('Without contention', { rows: { subjects: isFutex }, than: { subjects: isFloor }, quantity: COST }),
+      ],
       claims: (['wasm', 'js'] as const).map((backend) => ({
         id: `free-price-${backend}`,
         title: `In ${backend === 'js' ? 'JavaScript' : 'WebAssembly'}, an uncontended futex lock costs less than three atomic exchanges`,
@@ -225,16 +219,11 @@ export default {
       backends: { js: 'thorough' },
       crowds: true,
       sweep: (context) => atThreads(mostOversubscribed(context)),
-      baseline: (lock, backend) => isPlainTicket(lock) && backend === 'wasm',
+      baseline: (lock, backend) => isFutex(lock) && backend === 'wasm',
       views: ['strategies', 'fairness', 'breakdown'],
       takeaways: [
-        {
-          figures: [isPlainTicket, isFutex].map((subjects) => ({
-            rows: { subjects },
-            than: SAME_CPUS,
-            quantity: COST,
-          })),
-        },
+        { figures: [{ rows: { subjects: isPlainTicket }, than: SAME_CPUS, quantity: COST }] },
+        { figures: [{ rows: { subjects: isPlainTicket }, than: { subjects: isFutex }, quantity: COST }] },
       ],
       claims: [
         {
@@ -276,7 +265,9 @@ export default {
       sweep: (context) => atThreads(mostOversubscribed(context)).map((params) => ({ ...params, ...SHORT })),
       baseline: (lock) => isObject(lock) || isFutex(lock),
       takeaways: [fastestOf({ section: 'choosing-oversubscribed', over: MUTEX })],
-      advice: [{ when: 'for short critical sections 1 µs apart, when oversubscribed', over: MUTEX }],
+      advice: [
+        { when: 'for short critical sections 1 µs apart, when oversubscribed', over: MUTEX, pays, note: riskOf },
+      ],
     }),
     sectionFor('lock', {
       id: 'threads',
@@ -291,20 +282,14 @@ export default {
         (isAlgorithm(lock) && (isTextbook(lock) || parksInOrder(lock) ? 'default' : 'thorough')),
       backends: { js: 'thorough' },
       sweep: (context, lock) => atThreads(...countsOf(context, lock)),
-      baseline: (lock, backend, { threads }) => isPlainTicket(lock) && backend === 'wasm' && threads <= 2,
+      baseline: (lock, backend, { threads }) => isFutex(lock) && backend === 'wasm' && threads <= 2,
       views: ['scaling'],
       x: 'threads',
       takeaways: [
-        {
-          figures: [{ rows: { subjects: isTextbook, threads: 'one-per-cpu', take: 'each' }, than: { threads: 2 } }],
-        },
-        {
-          figures: [isPlainTicket, isFutex].map((subjects) => ({
-            rows: { subjects, threads: 'oversubscribed' },
-            than: SAME_CPUS,
-            quantity: COST,
-          })),
-        },
+        compared('With one thread per CPU', {
+          rows: { subjects: isFutex, threads: 'one-per-cpu' },
+          than: { subjects: isPlainTicket },
+        }),
       ],
       claims: [
         {
@@ -335,9 +320,11 @@ export default {
       subjects: (lock) => isTextbook(lock) || (isAlgorithm(lock) && 'thorough'),
       backends: { js: 'thorough' },
       sweep: (context) => atThreads(mostPerCpu(context) && 2),
-      baseline: (lock, backend) => isPlainTicket(lock) && backend === 'wasm',
+      baseline: (lock, backend) => isFutex(lock) && backend === 'wasm',
       views: ['strategies'],
-      takeaways: [handoffLatency],
+      takeaways: [
+        compared('For a handoff', { rows: { subjects: isPlainTicket }, than: { subjects: isFutex }, quantity: COST }),
+      ],
     }),
     sectionFor('lock', {
       id: 'section-length',
@@ -356,7 +343,12 @@ export default {
       baseline: () => false, // a longer section is slower, whatever the lock
       views: ['sweep', 'breakdown'],
       x: 'insideNs',
-      takeaways: [lengthMatters],
+      takeaways: [
+        compared('With a critical section of 20 µs', {
+          rows: { subjects: isPlainTicket, params: { insideNs: 20_000 } },
+          than: { subjects: isFutex },
+        }),
+      ],
     }),
     sectionFor('lock', {
       id: 'lock-count',
@@ -376,7 +368,7 @@ export default {
       views: ['sweep'],
       x: 'locks',
       workload: { over: MUTEX, typical: { insideNs: 200, outsideNs: 200 } },
-      takeaways: [trendOf, crossoverOf].map((of) => of<LockSpec>({ section: 'lock-count', over: MUTEX })),
+      takeaways: [trendOf({ section: 'lock-count', over: MUTEX })],
     }),
     sectionFor('lock', {
       id: 'long-holds',
@@ -388,7 +380,7 @@ export default {
       subjects: isAlgorithm,
       backends: { js: false },
       sweep: (context) => onePerCpu(context, [{ insideNs: 100, outsideNs: 100, longEvery: 1024, longUs: 200 }]),
-      baseline: isPlainTicket,
+      baseline: isFutex,
       views: ['strategies', 'percentiles', 'breakdown'],
       longTrials: true,
       takeaways: [fastestOf({ section: 'long-holds', over: isFutex })],

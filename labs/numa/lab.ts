@@ -1,4 +1,5 @@
 import type { LabSpec } from '../../src/lab/spec.ts';
+import { overview } from './overview.ts';
 import { SECTIONS } from './sections.ts';
 import { MOST_WALKERS } from './sites.ts';
 
@@ -11,5 +12,6 @@ export default {
   question: 'What does it cost when a thread’s memory, or the other user of its lock, is on another NUMA node?',
   threads: (cpus) => COUNTS.filter((count) => count <= cpus),
   sizedToMachine: ['lines', 'linesEach'],
+  overview,
   sections: SECTIONS,
 } satisfies LabSpec;

@@ -63,7 +63,7 @@ export function loadSentence(figures: readonly Figure[], found: Findings): strin
 function whyNoRemote(found: Findings): string {
   const { numa, trust } = found.record.machine.topology;
   if (trust === 'unknown' || numa.length === 0) return 'This system does not report NUMA nodes';
-  if (numa.length === 1) return 'This machine has one NUMA node';
+  if (numa.length === 1) return 'This machine has one NUMA node, so there is no placement to tune';
   return lacksPinning(found)
     ? 'Comparing NUMA nodes needs pinned threads'
     : 'Local and remote memory could not be compared';

@@ -2,17 +2,14 @@
 
 import type { LockSpec, WalkSpec } from '../../src/contract.ts';
 import { counted } from '../../src/io/counted.ts';
-import { bothValues } from '../../src/lab/conclude/contrast.ts';
 import { siteName } from '../../src/lab/plan/spots.ts';
 import { outermost } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, SectionSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isPlainQueue, isPlainTicket, isSharedLock } from '../../src/lab/subject-predicates.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
 import {
   fartherOverNearer,
   handoffBetweenNodes,
-  handoffContrast,
   lacksMemory,
   lacksNodes,
   lacksRivalSockets,
@@ -38,7 +35,7 @@ import {
   walkersOn,
   walkersPerCache,
 } from './sites.ts';
-import { BANDWIDTH, CONTENDED, HANDOFF, LOAD, subjectsOf } from './takeaways.ts';
+import { BANDWIDTH, CONTENDED, HANDOFF, placementNote } from './takeaways.ts';
 
 /** 64 MiB for each thread: twice an L3 cache of 32. */
 const REGION_LINES = 1_048_576;
@@ -73,9 +70,14 @@ export const SECTIONS: readonly SectionSpec[] = [
     baseline: (_walk, backend) => backend === 'wasm',
     label: (_params, _walk, site) => siteName(site),
     views: ['strategies'],
-    takeaways: [LOAD],
+    takeaways: [{ figures: (found) => remoteAgainstLocal(found).filter(({ unit }) => unit === 'x') }],
     answers: [
-      { question: 'How long does a load from memory take?', figures: remoteAgainstLocal, sentence: loadSentence },
+      {
+        question: 'How long does a load from memory take?',
+        figures: remoteAgainstLocal,
+        sentence: loadSentence,
+        note: placementNote,
+      },
       {
         question: 'How long from the memory of each node?',
         figures: (found) => (lacksNodes(found) ? [] : memories(found, 'latency', 'chase')),
@@ -119,7 +121,7 @@ export const SECTIONS: readonly SectionSpec[] = [
     label: ({ threads }, walk, { memoryNode }) =>
       [walk.does, ...(memoryNode === undefined ? [] : [`node ${memoryNode}`]), counted(threads, 'thread')].join(', '),
     views: ['strategies'],
-    takeaways: BANDWIDTH,
+    takeaways: [BANDWIDTH],
     claims: [
       {
         id: 'remote-bandwidth',
@@ -146,14 +148,6 @@ export const SECTIONS: readonly SectionSpec[] = [
     label: (_params, lock, site) => `${lock.name}, ${siteName(site)}`,
     views: ['strategies'],
     takeaways: [HANDOFF],
-    answers: [
-      {
-        question: 'How much slower is a lock handoff between nodes?',
-        figures: handoffContrast,
-        sentence: (figures, found) =>
-          `With ${subjectsOf(figures[0], found)[0]}, a lock handoff takes ${statedValue(figures[0])} as long between NUMA nodes as within one: ${bothValues(figures)}`,
-      },
-    ],
     claims: [
       {
         id: 'remote-handover',

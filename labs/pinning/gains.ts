@@ -1,6 +1,7 @@
 /** What a placement gains or loses, as figures. */
+
 import type { AnySubject } from '../../src/contract.ts';
-import type { Bounds } from '../../src/lab/conclude/claims.ts';
+import type { Bounds, TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { movesOf } from '../../src/results/caveats/moves.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
@@ -40,4 +41,12 @@ export function moves(found: Findings): Figure[] {
   const label = `migrations in all unpinned, oversubscribed trials (${Number(seconds.toPrecision(2))} s)`;
   const high = known.every(({ counted }) => counted) ? count : null;
   return [{ cells: [], label, quantity: 'moves', unit: '', estimate: count, low: count, high, required: { above: 0 } }];
+}
+
+/** Threads on separate cores against the first of these placements that the section has. */
+export function byPlacement(section: string): TakeawaySpec[] {
+  return (['one CPU', 'compact', 'unpinned'] as const).map((place) => ({
+    ...(place === 'unpinned' && { notModelled: 'thread migration' }),
+    figures: (found) => between(found, section, ['farthest', place]).slice(0, 1),
+  }));
 }

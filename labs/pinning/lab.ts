@@ -1,16 +1,15 @@
 import type { AnySubject, Backend, CounterSpec, LockSpec, Params } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { COST } from '../../src/lab/conclude/quantities.ts';
 import { PINNING } from '../../src/lab/plan/placement-needs.ts';
 import { siteName } from '../../src/lab/plan/spots.ts';
 import { ascending, curveEnd, mostOversubscribed, overAllCpus } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, Site, SweepContext } from '../../src/lab/spec.ts';
 import { isCachedPair, isPlainTicket, named } from '../../src/lab/subject-predicates.ts';
-import { between, moves } from './gains.ts';
+import { between, byPlacement, moves } from './gains.ts';
+import { overview } from './overview.ts';
 import { farthest, lacksPlacements, rowsAt } from './places.ts';
 import { canCompare, crowdSites, groupSites, isApart, pairSites } from './sites.ts';
-import { ANSWERS, byPlacement } from './takeaways.ts';
 
 const isMutex = named('futex');
 const isOneOfTwo = (lock: LockSpec) => isPlainTicket(lock) || isMutex(lock);
@@ -58,6 +57,7 @@ export default {
     const half = cpus >= FEWEST_CPUS_FOR_GROUPS ? Math.min(cpus >> 1, curveEnd(cpus, range)) : 2;
     return ascending([2, half, ...overAllCpus(cpus, range)]);
   },
+  overview,
   sections: [
     sectionFor('ring', {
       ...BY_SITE,
@@ -69,7 +69,6 @@ export default {
       subjects: isCachedPair,
       backends: { js: 'default' },
       takeaways: byPlacement('ring'),
-      answers: ANSWERS,
     }),
     sectionFor('ring', {
       ...BY_SITE,
@@ -80,7 +79,7 @@ export default {
       scenario: 'ping-pong',
       subjects: isCachedPair,
       backends: { js: 'default' },
-      takeaways: byPlacement('round-trip', COST),
+      takeaways: byPlacement('round-trip'),
       claims: [
         {
           id: 'siblings-hand-over',

@@ -19,7 +19,7 @@ export interface Pair {
 }
 
 /** `null`: the threads were to be pinned, and it was not confirmed that they were. */
-function placeOf({ record }: Findings, { placement, threads }: Cell): Place | null {
+export function placeOf({ record }: Findings, { placement, threads }: Cell): Place | null {
   const { policy, cpus, verified } = placement;
   if (policy === 'none') return 'unpinned';
   if (!verified) return null;

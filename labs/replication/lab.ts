@@ -1,20 +1,18 @@
 import type { AnySubject, DelegationSpec, Params } from '../../src/contract.ts';
 import { ADD } from '../../src/delegation/_object.ts';
 import { counted } from '../../src/io/counted.ts';
-import { significant } from '../../src/io/quantity.ts';
-import { compared } from '../../src/lab/conclude/compared.ts';
 import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
 import { COST, type Quantity } from '../../src/lab/conclude/quantities.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, MeasuredFrom } from '../../src/lab/spec.ts';
 import { named } from '../../src/lab/subject-predicates.ts';
-import abd from '../../src/replication/protocols/abd.ts';
 import raft from '../../src/replication/protocols/raft.ts';
-import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
+import { statedValue } from '../../src/results/text/figure-text.ts';
 import { medianShares } from '../../src/results/values/trial-figure.ts';
 import { cpusOf } from '../../src/results/values/usable-cpus.ts';
 import { ON_THREADS, SHARES, type Share } from './on-threads.ts';
+import { overview } from './overview.ts';
 import { isProtocol, PROTOCOLS } from './protocols.ts';
 import { FAULTS, SIMULATED } from './simulated.ts';
 
@@ -43,7 +41,6 @@ const label = ({ postMessage }: Params, { name, family }: AnySubject) =>
   `${name}, ${family}${postMessage ? ', by postMessage' : ''}`;
 
 const isLinearizable = (subject: AnySubject) => isProtocol(subject) && subject.protocol.consistency === 'linearizable';
-const isLeaderless = (subject: AnySubject) => isProtocol(subject) && subject.protocol === abd;
 
 const CAS: Rows = { section: 'instruction', backend };
 const OWNER: Rows<DelegationSpec> = { section: 'one-copy', subjects: isOwner, backend };
@@ -72,8 +69,6 @@ function oversubscription(found: Findings): string | undefined {
   return `Raft’s ${row.cell.threads} threads shared ${counted(cpus, 'CPU')}, so its time includes context switches.`;
 }
 
-const isOversubscribed = (found: Findings): boolean => oversubscription(found) !== undefined;
-
 export default {
   name: 'replication',
   title: 'The cost of agreement',
@@ -81,6 +76,7 @@ export default {
     'What does it cost to keep a counter with one instruction, with replicas on threads, and on three continents?',
   threads: () => [2],
   own: { subjects: PROTOCOLS, scenarios: [...ON_THREADS, ...SIMULATED] },
+  overview,
   sections: [
     sectionFor('call', {
       id: 'threads',
@@ -94,13 +90,7 @@ export default {
       label,
       views: ['agreement', 'messages', 'percentiles'],
       takeaways: [
-        compared({
-          rows: { ...THREADS, section: 'threads' },
-          than: OWNER as Rows,
-          quantity: COST,
-          sentence: ({ factor, interval, values }, found) =>
-            `An update takes ${factor} as long with raft as with one owner thread${interval}: ${values}${isOversubscribed(found) ? '. Raft had more threads than CPUs, so this factor includes context switches as well as replication' : ''}`,
-        }),
+        compared('For an update', { rows: THREADS, than: OWNER as Rows, quantity: COST }),
         fastestOf({
           section: 'threads',
           subjects: isLinearizable,
@@ -112,13 +102,13 @@ export default {
         {
           question: 'What does agreement cost?',
           sentence: ([threads, cas, continents]) =>
-            `An update takes ${figureValue(cas)} with a compare-and-swap, ${statedValue(threads)} with Raft on threads, and ${statedValue(continents)} with Raft on three simulated continents`,
+            `An update takes ${statedValue(cas)} with a compare-and-swap, ${statedValue(threads)} with Raft on threads, and ${statedValue(continents)} with Raft on three simulated continents`,
           note: (found) =>
             [
-              'The time on threads is that of this JavaScript implementation, not a limit of the hardware.',
+              'Within one process, use an atomic or a mutex. Replicate only to survive the loss of a machine, and keep a majority close together.',
               oversubscription(found),
             ]
-              .join(' ')
+              .join('\n')
               .trim(),
           notModelled: 'JavaScript',
           figures(found) {
@@ -147,12 +137,6 @@ export default {
       backends,
       sweep: () => [{ threads: 1 }],
       label: () => 'Compare-and-swap',
-      takeaways: [
-        {
-          figures: [{ rows: CAS }],
-          sentence: ([cas]) => `In JavaScript, an uncontended load and compare-and-swap take ${figureValue(cas)}`,
-        },
-      ],
     }),
     sectionFor('delegation', {
       id: 'one-copy',
@@ -165,12 +149,10 @@ export default {
       sweep: (_, subject) => [{ threads: isOwner(subject) ? 2 : 1, operation: ADD }],
       label: (_, subject) => (isOwner(subject) ? 'Owner thread' : 'Mutex'),
       takeaways: [
-        compared({
-          rows: { ...OWNER, section: 'one-copy' },
+        compared('For an update', {
+          rows: { subjects: isOwner },
           than: { subjects: isMutex, threads: 1 },
           quantity: COST,
-          sentence: ({ factor, interval, values }) =>
-            `Asking the owner takes ${factor} as long as updating the counter under an uncontended mutex${interval}: ${values}`,
         }),
       ],
     }),
@@ -193,11 +175,6 @@ export default {
           over: isRaft,
           lead: 'Of the linearizable protocols',
         }),
-        {
-          figures: [{ rows: { subjects: isRaft, backend } }],
-          sentence: ([time]) =>
-            `Raft completes ${significant(1e6 / time.estimate)} k operations/s. The time per operation is the inverse of the throughput; with ${SESSIONS} in flight, the latency is far longer. The latency percentiles are those of updates only`,
-        },
       ],
     }),
     sectionFor('call', {
@@ -212,13 +189,7 @@ export default {
       baseline: (_subject, _backend, { postMessage }) => postMessage === 1,
       label,
       views: ['strategies'],
-      takeaways: [
-        compared({
-          rows: { section: 'transport', params: { postMessage: 0 } },
-          than: { params: { postMessage: 1 } },
-          sentence: ({ factor, interval }) => `Raft is ${factor} as fast over rings as by postMessage${interval}`,
-        }),
-      ],
+      takeaways: [{ figures: [{ rows: { params: { postMessage: 0 } }, than: { params: { postMessage: 1 } } }] }],
     }),
     sectionFor('call', {
       id: 'profile',
@@ -234,12 +205,8 @@ export default {
       views: ['message-costs'],
       takeaways: [
         {
-          figures: [shareIn('link', 'linkShare'), shareIn('encoding', 'jsonShare', 'copyingShare')].map((quantity) => ({
-            rows: PROFILED,
-            quantity,
-          })),
-          sentence: ([link, encoding], found) =>
-            `Over rings, the link takes ${figureValue(link)} of the working time, JSON, copying and freezing take ${figureValue(encoding)}, and the protocol and its runtime the rest${isOversubscribed(found) ? '. With more threads than CPUs, these shares are approximate: each part includes any time for which its thread was preempted' : ''}`,
+          figures: [{ rows: PROFILED, quantity: shareIn('encoding', 'jsonShare', 'copyingShare') }],
+          sentence: ([share]) => `JSON, copying and freezing take ${statedValue(share)} of the working time`,
         },
       ],
     }),
@@ -256,15 +223,7 @@ export default {
       label: ({ continents }, { name }) =>
         `${name}, ${continents > 1 ? 'three simulated continents' : 'simulated LAN'}`,
       views: ['reads'],
-      takeaways: [
-        compared({
-          rows: { ...CONTINENTS, section: 'links' },
-          than: { params: { continents: 1 } },
-          quantity: COST,
-          sentence: ({ factor, values }) =>
-            `With raft, an update takes ${factor} as long on three continents as in a LAN: ${values}. Between continents, the protocols differ also in where their leader or coordinator is: a fixed leader is in New York, with the client, and an elected one may be anywhere. Each value combines several runs, so it can lie between the latencies of two places`,
-        }),
-      ],
+      takeaways: [{ figures: [{ rows: { ...CONTINENTS }, than: { params: { continents: 1 } }, quantity: COST }] }],
     }),
     sectionFor('call', {
       id: 'faults',
@@ -279,19 +238,9 @@ export default {
       label: ({ fault }, { name }) => `${name}, ${FAULTS[fault] ?? 'no fault'}, simulated`,
       views: ['cases'],
       takeaways: [
-        ...[isRaft, isLeaderless].map((subjects) =>
-          compared({
-            rows: { section: 'faults', subjects, params: { fault: 1 } },
-            than: { params: { fault: 0 } },
-            quantity: COST,
-            sentence: ({ cell, factor, interval, values }) =>
-              `With ${cell.subject}${subjects === isRaft ? '' : ', which has no leader'}, the longest gap between updates is ${factor} as long after a crash as without a fault${interval}: ${values}`,
-          }),
-        ),
         {
-          figures: [{ rows: { subjects: isRaft, params: { fault: 2 }, backend } }],
-          sentence: ([gap]) =>
-            `After a partition, the longest gap with raft is ${figureValue(gap)}; the followers cannot tell a partition from a crash, so the two gaps can be equal. The gaps without a fault are the client’s own pauses`,
+          figures: [{ rows: { subjects: isRaft, params: { fault: 1 } } }],
+          sentence: ([gap]) => `After its leader crashes, Raft completes no update for ${statedValue(gap)}`,
         },
       ],
     }),

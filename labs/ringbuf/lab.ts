@@ -1,28 +1,16 @@
 import type { Params, RecordRingSpec, RingSpec } from '../../src/contract.ts';
 import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
+import { COST } from '../../src/lab/conclude/quantities.ts';
 import { trendOf } from '../../src/lab/conclude/sweep-takeaways.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
 import { ascending, curveEnd } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, LabSpec, MeasuredFrom, SweepContext } from '../../src/lab/spec.ts';
 import { isCachedPair, isObject } from '../../src/lab/subject-predicates.ts';
 import { burstyLoad, steadyLoad } from './load.ts';
-import {
-  BATCH,
-  BATCHES,
-  batchesOverSingles,
-  batchesOverThirdParties,
-  gainOfBackoff,
-  gainOfBatching,
-  objectsRunWasm,
-  ROUND_TRIPS,
-  roundTripOverFloor,
-  speedOverThirdParties,
-  timesOf,
-  USUAL_PAUSES,
-} from './sentences.ts';
-import { singles } from './singles.ts';
+import { overview } from './overview.ts';
+import { singles, USUAL_PAUSES } from './singles.ts';
 import { capacity, messageSize, workPerItem } from './sizing.ts';
 import {
   isFloor,
@@ -39,12 +27,14 @@ import {
 /** What a Node.js program pays. A simulated run measures WebAssembly all the same. */
 const backends = { wasm: 'thorough' } as const;
 
+/** The batch size that the handout asks about. */
+const BATCH = 256;
 const BATCH_SIZES: Readonly<Record<Effort, readonly number[]>> = {
   quick: [BATCH],
   default: [BATCH, 4096],
   thorough: [4, 16, 64, BATCH, 1024, 4096],
 };
-const EVENT_LOOP = 'event-loop';
+
 const LARGE_RING_SLOTS = 65_536;
 
 const isOwn = (ring: RingSpec): boolean => isRaw(ring) || isObject(ring);
@@ -57,12 +47,13 @@ export default {
   maxThreads: 16, // the order check tells no more producers apart
   sizedToMachine: ['producers', 'consumers', 'seesAll'],
   own: await objectsOf('ring'),
+  overview,
   sections: [
     singles,
     steadyLoad,
     burstyLoad,
     sectionFor('ring', {
-      id: BATCHES,
+      id: 'batching',
       title: 'Batches',
       question: `What does an item cost when one call pushes or pops many? Batches above ${BATCH} get a ring of 65,536 slots.`,
       law: 'the items of a batch share one call and one publish, which leaves making, copying and checking each item, and any wait at a full or empty ring',
@@ -78,8 +69,13 @@ export default {
       views: ['sweep'],
       x: 'batch',
       workload: { over: [isPlainObject, isCachedPair] },
-      takeaways: [batchesOverSingles, ...BATCH_SIZES.default.map(batchesOverThirdParties)],
-      answers: [{ question: 'What does batching gain?', figures: gainOfBatching }],
+      takeaways: [
+        compared('With 256 items per call', {
+          rows: { subjects: isPlainObject, params: { batch: BATCH } },
+          than: { subjects: isMessagePort },
+        }),
+        trendOf({ section: 'batching', over: isCachedPair }),
+      ],
     }),
     sectionFor('ring', {
       id: 'stay-away',
@@ -95,10 +91,10 @@ export default {
       views: ['sweep'],
       x: 'pauses',
       workload: { over: isCachedPair },
-      takeaways: [gainOfBackoff('stay-away', USUAL_PAUSES)],
+      takeaways: [{ figures: [{ rows: { params: { pauses: USUAL_PAUSES } }, than: { params: { pauses: 1 } } }] }],
     }),
     sectionFor('ring', {
-      id: ROUND_TRIPS,
+      id: 'round-trip',
       title: 'Round trips',
       question: 'What is the round-trip latency of one item if both threads poll?',
       law: 'a round trip is two handoffs, and each transfers at least one cache line. The percentiles are of every 32nd round trip. A timed round trip includes a clock read, and can disturb the threads’ polling, so even the smallest sample can exceed the mean by more than that read',
@@ -111,7 +107,10 @@ export default {
       backends,
       baseline: isFloor,
       views: ['percentiles'],
-      takeaways: [roundTripOverFloor, speedOverThirdParties(ROUND_TRIPS)],
+      takeaways: [
+        compared('For a round trip', { rows: { subjects: isPlainObject }, than: { subjects: isMessagePort } }),
+        compared('For a round trip', { rows: { subjects: isCachedPair }, than: { subjects: isFloor }, quantity: COST }),
+      ],
       advice: [
         {
           when: 'for the shortest round trip',
@@ -144,18 +143,18 @@ export default {
       label: shapeLabel,
       views: ['strategies'],
       takeaways: [
-        ...(['one-per-cpu', 'oversubscribed'] as const).map((threads) =>
-          fastestOf({
-            section: 'many-to-one',
-            threads,
-            over: UNDER_MUTEX,
-            lead:
-              threads === 'oversubscribed'
-                ? 'With more threads than CPUs'
-                : 'With the most threads that have a CPU each',
-          }),
-        ),
-        objectsRunWasm('many-to-one'),
+        fastestOf({
+          section: 'many-to-one',
+          threads: 'one-per-cpu',
+          over: UNDER_MUTEX,
+          lead: 'With one thread per CPU',
+        }),
+        fastestOf({
+          section: 'many-to-one',
+          threads: 'oversubscribed',
+          over: UNDER_MUTEX,
+          lead: 'When threads share CPUs',
+        }),
       ],
       advice: [
         { when: 'for several producers with one thread per CPU', threads: 'one-per-cpu', over: UNDER_MUTEX },
@@ -163,7 +162,7 @@ export default {
       ],
     }),
     sectionFor('ring', {
-      id: EVENT_LOOP,
+      id: 'event-loop',
       title: 'Into an event loop',
       question:
         'What does an item cost if the consumer must not block: for await on ring(), against a message listener?',
@@ -174,7 +173,9 @@ export default {
       baseline: isMessagePort,
       label: (_params, ring) => `${ring.name}, ${isObject(ring) ? 'for await' : 'listener'}`,
       views: ['strategies'],
-      takeaways: [speedOverThirdParties(EVENT_LOOP)],
+      takeaways: [
+        compared('Into an event loop', { rows: { subjects: isPlainObject }, than: { subjects: isMessagePort } }),
+      ],
     }),
     capacity,
     workPerItem,
@@ -191,7 +192,7 @@ export default {
       baseline: takesLock,
       label: shapeLabel,
       views: ['strategies'],
-      takeaways: [timesOf('many-to-many')],
+      takeaways: [{ figures: [{ rows: { subjects: (ring) => !takesLock(ring) }, than: { subjects: takesLock } }] }],
     }),
     sectionFor('ring', {
       id: 'one-to-all',
@@ -205,7 +206,6 @@ export default {
       baseline: (_ring, backend) => backend === 'js',
       label: shapeLabel,
       views: ['strategies'],
-      takeaways: [timesOf('one-to-all')],
     }),
     sectionFor('record-ring', {
       id: 'records',

@@ -1,16 +1,16 @@
 /** The sections that offer a fixed load, and their sentences. */
+
 import type { Params, RingSpec } from '../../src/contract.ts';
-import { duration, percent } from '../../src/io/quantity.ts';
+import { shortDuration } from '../../src/io/quantity.ts';
 import { fewerCpusThan, type TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, SectionSpec } from '../../src/lab/spec.ts';
 import { isCachedPair } from '../../src/lab/subject-predicates.ts';
-import { BY_MACHINE } from '../../src/results/caveats/tail.ts';
 import { listed } from '../../src/results/text/advice-text.ts';
 import { paramText } from '../../src/results/text/param-text.ts';
-import { cpuText, deliveredText, type LoadPoint, loadPoints, OFFERED_LOAD } from '../../src/results/values/load.ts';
+import { type LoadPoint, loadPoints, OFFERED_LOAD } from '../../src/results/values/load.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import {
   isAdaptive,
@@ -31,10 +31,6 @@ const THOROUGH_LOADS = [...LOADS, 3e6, 3e7].sort((a, b) => a - b);
 const [LIGHT_LOAD] = LOADS;
 const TYPICAL_LOAD = 1e5;
 const BURST_ITEMS = 32;
-/** A p50 whose confidence interval spans a larger factor is stated with it. */
-const MAX_P50_SPREAD = 2;
-/** A spinning consumer that runs for less of the time has lost its CPU to others. */
-const MIN_SPINNING_SHARE = 0.9;
 
 /** Withholds items whenever its consumer has not found it empty. */
 const isRawBatched = (ring: RingSpec): boolean => isRawPair(ring) && withholds(ring) && !isAdaptive(ring);
@@ -111,13 +107,7 @@ function label(params: Params, ring: RingSpec): string {
 }
 
 function conclusions(section: string): Required<Pick<SectionSpec, 'takeaways' | 'workload'>> {
-  const takeaways = [
-    ofMainCurve(section),
-    ofOtherCurves(section),
-    idleConsumer(section),
-    highestLoads(section),
-    preemption(section),
-  ];
+  const takeaways = [ofMainCurve(section)];
   const workload = { typical: { itemsPerSecond: TYPICAL_LOAD }, over: isPlainObject, takeaways, views: ['load'] };
   return { takeaways, workload };
 }
@@ -148,81 +138,10 @@ function ofMainCurve(section: string): TakeawaySpec {
     figures: (found) => pointsOf(found).flatMap(({ row }) => found.figure(row)),
     sentence(_, found) {
       const { x } = curvesOf(found, section);
-      return pointsOf(found)
-        .map((point, at) => `${where(point, x)}, ${at === 0 ? point.name : 'it'} ${outcomeOf(point)}`)
-        .join('. ');
-    },
-  };
-}
-
-/** Their first points. */
-function ofOtherCurves(section: string): TakeawaySpec {
-  const pointsOf = (found: Findings): LoadPoint[] => {
-    const [main, ...others] = curvesOf(found, section).curves;
-    return others.flatMap((curve) => curve.filter(({ row }) => row.x === main[0].row.x));
-  };
-  return {
-    figures: (found) => pointsOf(found).flatMap(({ row }) => found.figure(row)),
-    sentence(_, found) {
       const points = pointsOf(found);
-      const parts = points.map((point) => `${point.name} ${briefOutcomeOf(point)}`);
-      return `${where(points[0], curvesOf(found, section).x)}, ${parts.join('; ')}`;
+      return `The median latency of ${points[0].name} is ${listed(points.map((point) => `${outcomeOf(point)} ${where(point, x)}`))}`;
     },
   };
-}
-
-/** Why a ring that withholds items and is never flushed can have a short latency. */
-function idleConsumer(section: string): TakeawaySpec {
-  const pointOf = (found: Findings): LoadPoint | undefined =>
-    curvesOf(found, section)
-      .curves.flat()
-      .find(({ row }) => isRawBatched(found.subject(row) as RingSpec));
-  return {
-    figures: (found) => found.figure(pointOf(found)?.row),
-    sentence: (_, found) =>
-      `${pointOf(found)?.row.cell.subject} publishes a push at once if its consumer has found the ring empty; otherwise the item can wait for a later push or a flush`,
-  };
-}
-
-/** Of the measured loads, the last before each curve saturates. */
-function highestLoads(section: string): TakeawaySpec {
-  const pointsOf = (found: Findings): LoadPoint[] => {
-    const { curves, x } = curvesOf(found, section);
-    const isSwept = x === OFFERED_LOAD && curves.length > 1 && curves.every(({ length }) => length > 1);
-    return isSwept ? curves.flatMap((curve) => sustainedPart(curve).slice(-1)) : [];
-  };
-  return {
-    figures: (found) => pointsOf(found).flatMap(({ row }) => found.figure(row)),
-    sentence(_, found) {
-      const parts = [...Map.groupBy(pointsOf(found), ({ row }) => row.x ?? 0)]
-        .sort(([a], [b]) => b - a)
-        .map(([load, points]) => `${paramText(OFFERED_LOAD, load)} for ${listed(points.map(({ name }) => name))}`);
-      return `Of the offered loads, the highest that the median trial sustains is ${parts.join('; ')}`;
-    },
-  };
-}
-
-/** A spinning consumer never gives up its CPU, so its CPU use shows how much the run was disturbed. */
-function preemption(section: string): TakeawaySpec {
-  const worstOf = (found: Findings): LoadPoint[] =>
-    curvesOf(found, section)
-      .curves.flat()
-      .filter(({ row, cpuShare }) => {
-        const spins = isRawPair(found.subject(row) as RingSpec) && row.cell.params.parks === 0;
-        return spins && (cpuShare ?? 1) < MIN_SPINNING_SHARE;
-      })
-      .sort((a, b) => Number(a.cpuShare) - Number(b.cpuShare))
-      .slice(0, 1);
-  return {
-    figures: (found) => worstOf(found).flatMap(({ row }) => found.figure(row)),
-    sentence: (_, found) =>
-      `A spinning consumer ran for as little as ${percent(Number(worstOf(found)[0].cpuShare))} of the time, so these latencies include waiting for a CPU and may not rank the rings`,
-  };
-}
-
-function p50Text({ p50Ns, row: { low, high } }: LoadPoint): string {
-  const isWide = low !== null && high !== null && high > MAX_P50_SPREAD * low;
-  return `a p50 of ${duration(p50Ns)}${isWide ? ` (95 % CI ${duration(low)} to ${duration(high)})` : ''}`;
 }
 
 function sustainedPart(curve: readonly LoadPoint[]): readonly LoadPoint[] {
@@ -230,22 +149,12 @@ function sustainedPart(curve: readonly LoadPoint[]): readonly LoadPoint[] {
   return saturated < 0 ? curve : curve.slice(0, saturated);
 }
 
-/** `At 1 M items/s`, `At 1 M items/s with work 500 ns` */
+/** `at 1 M items/s`, `at 1 M items/s with work 500 ns` */
 function where({ row: { cell } }: LoadPoint, x: string): string {
-  const load = `At ${paramText(OFFERED_LOAD, cell.params[OFFERED_LOAD])}`;
+  const load = `at ${paramText(OFFERED_LOAD, cell.params[OFFERED_LOAD])}`;
   return x === OFFERED_LOAD ? load : `${load} with ${paramText(x, cell.params[x])}`;
 }
 
-function outcomeOf(point: LoadPoint): string {
-  const { isSaturated, p99Ns, isDecidedByMachine, cpuShare } = point;
-  if (isSaturated) return briefOutcomeOf(point);
-  const floor = isDecidedByMachine ? ` (${BY_MACHINE})` : '';
-  const tail = p99Ns === null ? '' : ` and a p99 of ${duration(p99Ns)} in the median trial${floor}`;
-  const cpu = cpuShare === null ? '' : `, and its consumer uses ${cpuText(point)} of a CPU`;
-  return `has ${p50Text(point)}${tail}${cpu}`;
-}
-
-function briefOutcomeOf(point: LoadPoint): string {
-  if (point.isSaturated) return `is saturated, and delivers only ${deliveredText(point)}`;
-  return `has ${p50Text(point)}${point.cpuShare === null ? '' : ` with ${cpuText(point)} of a CPU`}`;
+function outcomeOf({ isSaturated, p50Ns }: LoadPoint): string {
+  return isSaturated ? 'unbounded (overloaded)' : shortDuration(p50Ns);
 }

@@ -3,7 +3,7 @@ import type { Rows } from '../../src/lab/conclude/findings.ts';
 import { eachOf, type Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
 import { named } from '../../src/lab/subject-predicates.ts';
-import { USUAL_PAUSES } from './sentences.ts';
+import { USUAL_PAUSES } from './singles.ts';
 import { isRaw, takesLock } from './subjects.ts';
 
 const FOUR = ['spsc-lamport', 'spsc-padded', 'spsc-cached', 'spsc-adaptive'];

@@ -1,20 +1,12 @@
 /** The first section: one item per call, as fast as the threads can. */
+
 import type { RingSpec } from '../../src/contract.ts';
 import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { compared } from '../../src/lab/conclude/takeaways.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { MeasuredFrom, SectionSpec } from '../../src/lab/spec.ts';
 import { isCachedPair, isObject, named } from '../../src/lab/subject-predicates.ts';
-import { isSimulated } from '../../src/results/caveats/model-error.ts';
-import {
-  ADAPTIVE_NOT_MODELLED,
-  adaptiveInSimulation,
-  gainOfWithholding,
-  objectsRunWasm,
-  SINGLES,
-  singlesOverThirdParties,
-} from './sentences.ts';
 import {
   isAdaptive,
   isFloor,
@@ -37,6 +29,9 @@ const isRawWithholding = (ring: RingSpec): boolean => isRawPair(ring) && withhol
 const FLUSH =
   'Call flush() before the producer computes for long or blocks, or the consumer may not see the last items.';
 
+/** The backoff in this section, which is the default of its scenario. */
+export const USUAL_PAUSES = 32;
+
 const lacks = fewerCpusThan(2);
 
 /** `ring()` waits in its own blocking calls. The others have none, so their threads poll. */
@@ -51,7 +46,7 @@ function measuredFrom(ring: RingSpec): MeasuredFrom {
 }
 
 export const singles: SectionSpec = sectionFor('ring', {
-  id: SINGLES,
+  id: 'one-at-a-time',
   title: 'One item at a time',
   question: 'Which ring moves the most items from one thread to another when each item is pushed and popped alone?',
   law: 'time per item = instructions + cache-line transfers; a cached index saves transfers; putting both indices on one line adds transfers to a ring with cached indices, and saves some in a ring whose calls read both',
@@ -59,20 +54,11 @@ export const singles: SectionSpec = sectionFor('ring', {
   scenarioFor: singlesScenario,
   subjects: measuredFrom,
   headline: (ring) => isPlainObject(ring) || isMessagePort(ring),
-  baseline: isLibraryRing,
+  baseline: isMessagePort,
   label: ringLabel,
   views: ['strategies', 'backends', 'trials'],
   takeaways: [
-    singlesOverThirdParties,
-    gainOfWithholding,
-    fastestOf({
-      section: SINGLES,
-      subjects: isRawAtOnce,
-      over: [readsIndex('shared'), isCachedPair],
-      lead: 'Of the raw rings that publish each item',
-    }),
-    objectsRunWasm(SINGLES),
-    adaptiveInSimulation,
+    compared('With a cached index', { rows: { subjects: isCachedPair }, than: { subjects: readsIndex('shared') } }),
   ],
   // Comparisons pair the first two, by their order, with the advice of older versions.
   advice: [
@@ -84,8 +70,7 @@ export const singles: SectionSpec = sectionFor('ring', {
     {
       when: 'as a raw ring that publishes each item',
       subjects: isRawAtOnce,
-      over: [readsIndex('shared'), isCachedPair],
-      note: (_ring, { record }) => (isSimulated(record) ? `${ADAPTIVE_NOT_MODELLED}.` : undefined),
+      over: isCachedPair,
     },
     {
       when: 'if items may be withheld until flush()',

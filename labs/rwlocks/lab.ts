@@ -1,13 +1,9 @@
 import type { Params, RegisterSpec, RwLockSpec } from '../../src/contract.ts';
-import { counted } from '../../src/io/counted.ts';
-import { duration } from '../../src/io/quantity.ts';
 import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
-import { type ClaimSpec, fewerCpusThan, type TakeawaySpec } from '../../src/lab/conclude/claims.ts';
-import { weigh } from '../../src/lab/conclude/conclude.ts';
-import { confidence, contrastOf } from '../../src/lab/conclude/contrast.ts';
+import { type ClaimSpec, fewerCpusThan } from '../../src/lab/conclude/claims.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { COST, countOf, FAIRNESS, medianOf, shareOf, TAIL } from '../../src/lab/conclude/quantities.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
 import {
   ascending,
@@ -21,15 +17,10 @@ import {
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isObject, named } from '../../src/lab/subject-predicates.ts';
-import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { listed } from '../../src/results/text/advice-text.ts';
-import { figureClause, figureValue } from '../../src/results/text/figure-text.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
+import { statedValue } from '../../src/results/text/figure-text.ts';
 import { exactDuration } from '../../src/results/text/param-text.ts';
-import { bracketed } from '../../src/results/text/row-label.ts';
-import { backendName } from '../../src/results/text/series-style.ts';
-import { cellsOf } from '../../src/results/text/words.ts';
-import { isTooShortForFairness, threadOps } from '../../src/results/values/thread-shares.ts';
-import { medianTrialNs } from '../../src/results/values/value.ts';
+import { overview } from './overview.ts';
 
 /** To be used: a read returns what one write wrote. */
 const isWhole = (register: RegisterSpec) => register.values === 'whole' && register.control === undefined;
@@ -93,70 +84,7 @@ const WRITE_INTERVAL = medianOf(
 /** Writers within this factor keep the same pace. */
 const MAX_PACE_RATIO = 1.1;
 
-/** With fewer in a trial, its length decides the interval. */
-const MIN_WRITES = 5;
-
-const LATE_WRITERS: TakeawaySpec<RegisterSpec> = {
-  figures: (found) =>
-    weigh(found, 'reading', [{ rows: { params: STEADY_WRITER }, quantity: WRITE_INTERVAL }]).figures.filter(
-      ({ estimate }) => estimate > MAX_PACE_RATIO * STEADY_WRITER.writeEveryNs,
-    ),
-  sentence(figures, { record }) {
-    const paces = figures.map((figure) => {
-      const cell = cellsOf(record).get(figure.cells[0]) as Cell;
-      const writes = Math.max(...cell.trials.map(({ figures }) => figures?.writes ?? 0));
-      const pace =
-        writes < MIN_WRITES
-          ? `began at most ${counted(writes, 'write')} per trial of about ${duration(medianTrialNs(cell))}`
-          : `wrote only every ${figureValue(figure)}`;
-      return `${cell.subject} in ${backendName(cell)} ${pace}`;
-    });
-    return `The comparison is unequal, because a slow writer disturbs its readers less: ${listed(paces)}`;
-  },
-};
-
-const STARVED = medianOf('starved-threads', 'share', (trial) => {
-  const ops = threadOps(trial);
-  return ops.filter((count) => count === 0).length / ops.length;
-});
-
-const STARVATION: TakeawaySpec<RegisterSpec> = {
-  figures: (found) =>
-    (['js', 'wasm'] as const)
-      .flatMap((backend) => found.rows('shares', backend, (_, { cell }) => !isTooShortForFairness(cell)))
-      .flatMap((row) => found.figure(row, undefined, {}, STARVED))
-      .filter(({ estimate }) => estimate > 0)
-      .sort((a, b) => b.estimate - a.estimate),
-  sentence(figures, { record }) {
-    const [worst] = figures;
-    const cell = cellsOf(record).get(worst.cells[0]) as Cell;
-    return `Total throughput hides starvation in ${counted(figures.length, 'case')}. With ${bracketed(cell)} in ${backendName(cell)}, a median of ${figureValue(worst)} of the threads completed no operation in a trial of about ${duration(medianTrialNs(cell))}`;
-  },
-};
-
 const TORN_BY_BUSY_WRITER = { subjects: isTorn, params: BUSY_WRITER };
-
-const tornShare: TakeawaySpec<RegisterSpec> = {
-  figures(found) {
-    const [row] = (['wasm', 'js'] as const).flatMap((backend) => found.select(TORN_BY_BUSY_WRITER, 'reading', backend));
-    const figures = [shareOf('tornReads', 'torn-reads'), WRITE_INTERVAL].flatMap((quantity) =>
-      found.figure(row, undefined, {}, quantity),
-    );
-    return figures.length === 2 ? figures : [];
-  },
-  sentence: ([share, interval]) =>
-    `Without synchronization, ${figureValue(share)} of the reads are torn, with a write every ${figureValue(interval)} as measured`,
-};
-
-/** The ranking in JavaScript depends on how a value is copied, which the section's model leaves out. */
-const seqlockOverMutex: TakeawaySpec<RegisterSpec> = {
-  notModelled: 'JavaScript',
-  figures: [
-    { rows: { subjects: isSeqlock, params: { readPercent: 99 }, backend: 'js' }, than: { subjects: isUnderMutex } },
-  ],
-  sentence: ([gain], found) =>
-    `With 99 % reads, ${figureClause(gain, cellsOf(found.record))}${confidence(gain, found)}. Its readers load each word with Atomics.load, which V8 calls out of line, whereas a lock allows a plain copy`,
-};
 
 /** Whether reads scale, in terms of reads that share nothing. */
 function scaling(
@@ -180,41 +108,12 @@ function unevenWriters(found: Findings): string | undefined {
     : undefined;
 }
 
-/** The FIFO lock with only readers, and with only writers. */
-function readersAgainstWriters(insideNs: number): TakeawaySpec<RwLockSpec> {
-  const rows = { section: 'locks', subjects: isFifo, params: { insideNs, readPercent: 0 } };
-  return {
-    figures: contrastOf(rows, { params: { readPercent: 100 } }),
-    sentence([ratio, writing, reading], found) {
-      const { subject, threads } = cellsOf(found.record).get(reading.cells[0]) as Cell;
-      const section = insideNs === 0 ? 'an empty critical section' : `a critical section of ${exactDuration(insideNs)}`;
-      const excess =
-        Number(ratio.estimate.toPrecision(3)) > threads
-          ? `. It can exceed ${threads}, because writers also pay for each handoff`
-          : '';
-      return `With ${section}, ${threads} threads together acquire ${subject} every ${figureValue(reading)} if all read, and every ${figureValue(writing)} if all write: a ratio of ${figureValue(ratio)}${confidence(ratio, found)}${excess}`;
-    },
-  };
-}
-
 /** Every lock of a kind, in every situation in which threads wait for each other. */
 function fairnessOf(found: Findings): Figure[] {
   return found
     .rows<RwLockSpec>('locks', 'wasm', (lock, { cell }) => isInTurn(lock) && cell.params.readPercent < 100)
     .flatMap((row) => found.figure(row, undefined, { required: { above: 0.95 } }, FAIRNESS));
 }
-
-const leastFair: TakeawaySpec<RwLockSpec> = {
-  figures: (found) =>
-    fairnessOf(found)
-      .sort((a, b) => a.estimate - b.estimate)
-      .slice(0, 1),
-  sentence([least], found) {
-    const cells = cellsOf(found.record);
-    const locks = new Set(fairnessOf(found).flatMap(({ cells: [id] }) => cells.get(id)?.subject ?? []));
-    return `${listed([...locks].sort())} ${locks.size === 1 ? 'admits' : 'admit'} threads in FIFO order or in alternating read and write phases. In the cases with writers, the lowest Jain’s index of a median trial is ${figureValue(least)}, where 1 is fair`;
-  },
-};
 
 /** One thread, and the most that still have a CPU each; the counts between, and all in a thorough run, where there is time. */
 function countsOf(context: SweepContext, register: RegisterSpec): readonly number[] {
@@ -240,6 +139,7 @@ export default {
   threads: scalingCounts(1),
   maxThreads: 256, // a register's value names its writer in 8 bits
   own: await objectsOf('rwlock'),
+  overview,
   sections: [
     sectionFor('register', {
       id: 'shares',
@@ -259,20 +159,16 @@ export default {
       views: ['cases'],
       workload: { typical: { readPercent: 99 } },
       takeaways: [
-        ...[99, 50].map((readPercent) =>
-          fastestOf({
-            section: 'shares',
-            subjects: isWhole,
-            params: { readPercent },
-            over: isUnderMutex,
-            lead: `With ${readPercent} % reads`,
-          }),
-        ),
-        seqlockOverMutex,
-        STARVATION,
+        fastestOf({
+          section: 'shares',
+          subjects: isWhole,
+          params: { readPercent: 99 },
+          over: isUnderMutex,
+          lead: 'With 99 % reads',
+        }),
       ],
       advice: [99, 90, 50].map((readPercent) => ({
-        when: `for a shared value with ${readPercent} % reads`,
+        when: `for a 32-byte value with ${readPercent} % reads`,
         subjects: isWhole,
         params: { readPercent },
         over: isUnderMutex,
@@ -291,12 +187,7 @@ export default {
       views: ['scaling'],
       x: 'threads',
       takeaways: [
-        {
-          figures: [isSeqlock, writes('shared-line'), isYardstick].map((subjects) => ({
-            rows: { subjects, threads: 'one-per-cpu', take: 'worst' }, // the hypothesis below names the best
-            than: { threads: 1 },
-          })),
-        },
+        compared('Without writes', { rows: { subjects: isSeqlock, threads: 'one-per-cpu' }, than: { threads: 1 } }),
       ],
       claims: [
         {
@@ -341,13 +232,11 @@ export default {
       baseline: (register, backend) => isYardstick(register) && backend === 'wasm',
       views: ['strategies'],
       takeaways: [
-        {
-          figures: [takesNoLock, isUnderMutex].map((subjects) => ({
-            rows: { subjects },
-            than: { subjects: isYardstick },
-            quantity: COST,
-          })),
-        },
+        compared('Without contention', {
+          rows: { subjects: isUnderMutex },
+          than: { subjects: isYardstick },
+          quantity: COST,
+        }),
       ],
     }),
     sectionFor('rwlock', {
@@ -364,7 +253,16 @@ export default {
       label: lockLabel,
       views: ['cases', 'fairness'],
       longTrials: true,
-      takeaways: [...[1000, 0].map(readersAgainstWriters), leastFair],
+      takeaways: [
+        {
+          figures: [
+            {
+              rows: { subjects: isFifo, params: { insideNs: 1000, readPercent: 100 } },
+              than: { params: { readPercent: 0 } },
+            },
+          ],
+        },
+      ],
       claims: [
         {
           id: 'slots-beat-count',
@@ -447,15 +345,10 @@ export default {
       label: ({ writeEveryNs }, { name }) => `${name}, a write due every ${exactDuration(writeEveryNs)}`,
       views: ['cases'],
       takeaways: [
-        fastestOf({
-          section: 'reading',
-          subjects: isWhole,
-          params: STEADY_WRITER,
-          over: isUnderMutex,
-          lead: 'With a write due every microsecond',
-        }),
-        LATE_WRITERS,
-        tornShare,
+        {
+          figures: [{ rows: TORN_BY_BUSY_WRITER, quantity: shareOf('tornReads', 'torn-reads') }],
+          sentence: ([share]) => `Without synchronization, ${statedValue(share)} of the reads are torn`,
+        },
       ],
       claims: [
         {

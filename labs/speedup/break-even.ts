@@ -1,13 +1,10 @@
 /** The unit length at which dividing work begins to pay. */
+
 import type { Backend, DispatchSpec } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
-import { confidence } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { listed } from '../../src/results/text/advice-text.ts';
-import { figureValue } from '../../src/results/text/figure-text.ts';
-import { exactDuration } from '../../src/results/text/param-text.ts';
-import { backendName } from '../../src/results/text/series-style.ts';
+import { minGain } from '../../src/results/values/contest.ts';
 import type { SummaryRow } from '../../src/results/values/summary.ts';
 
 const BACKENDS: readonly Backend[] = ['wasm', 'js'];
@@ -50,7 +47,6 @@ type Subjects = (dispatch: DispatchSpec) => boolean;
 /** A case, and how many times as fast as the plain loop it is. */
 interface Point {
   readonly cell: Cell;
-  readonly loop: Cell;
   readonly speedup: Figure;
 }
 
@@ -72,7 +68,7 @@ function curvesOf(found: Findings, sections: readonly string[], isSequential: Su
       .sort((a, b) => lengthOf(a) - lengthOf(b))
       .flatMap((row) => {
         const loop = alone.find((one) => lengthOf(one) === Math.min(lengthOf(row), longestNs));
-        return loop ? found.figure(row, loop).map((speedup) => ({ cell: row.cell, loop: loop.cell, speedup })) : [];
+        return loop ? found.figure(row, loop).map((speedup) => ({ cell: row.cell, speedup })) : [];
       }),
   );
 }
@@ -92,56 +88,12 @@ export function breakEvens(found: Findings, sections: readonly string[], isSeque
   });
 }
 
-/** A sentence that follows, if a case was compared with the plain loop of the other backend. */
-function backendNote(points: readonly Point[]): string {
-  const mixed = points.find(({ cell, loop }) => cell.backend !== loop.backend);
-  return mixed
-    ? `. Cases in ${backendName(mixed.cell)} are compared with the plain loop in ${backendName(mixed.loop)}, whose work is calibrated to the same duration`
-    : '';
-}
-
-/** Names measured lengths only: they are a factor of 10 apart, so the break-even between them is a guess. */
-export function paysFrom(sections: readonly string[], isSequential: Subjects): TakeawaySpec<DispatchSpec> {
-  const firstGains = (found: Findings): Point[] =>
-    curvesOf(found, sections, isSequential)
-      // A noisy case with longer units does not cancel a gain; a measured loss does.
-      .map((points) => points.slice(points.findLastIndex(({ speedup }) => speedup.estimate <= 1) + 1))
-      .flatMap((points) => points.find(({ speedup }) => (speedup.low ?? 0) > 1) ?? [])
-      .sort((a, b) => a.cell.params.unitNs - b.cell.params.unitNs);
-  return {
-    figures: (found) => firstGains(found).map(({ speedup }) => speedup),
-    sentence(_, found) {
-      const points = firstGains(found);
-      const shortest = curvesOf(found, sections, isSequential).map(([first]) => first?.cell);
-      const where = ({ cell }: Point): string =>
-        `${exactDuration(cell.params.unitNs)}${shortest.includes(cell) ? ' (the shortest tried)' : ''} in ${backendName(cell)}`;
-      const parts = [...Map.groupBy(points, where)].map(
-        ([text, same]) => `${text} for ${listed(same.map(({ cell }) => cell.subject))}`,
-      );
-      return `Of the lengths tried, several threads significantly beat one once a unit takes ${parts.join('; ')}${backendNote(points)}`;
-    },
-  };
-}
-
-/** A thread pool against the plain loop, at each length. */
-export function poolSpeedups(sections: readonly string[], isSequential: Subjects): TakeawaySpec {
-  const pointsOf = (found: Findings): Point[] =>
-    curvesOf(found, sections, isSequential).find(([first]) => first?.cell.kind === 'call') ?? [];
-  return {
-    figures: (found) => pointsOf(found).map(({ speedup }) => speedup),
-    sentence(_, found) {
-      const points = pointsOf(found);
-      const parts = points.map(
-        ({ cell, speedup }) =>
-          `${figureValue(speedup)} with units of ${exactDuration(cell.params.unitNs)}${confidence(speedup, found)}`,
-      );
-      const [{ cell, loop }] = points;
-      const title = found.record.sections.find(({ id }) => id === sections[0])?.title;
-      const longer = points.find((one) => one.cell.params.unitNs > one.loop.params.unitNs);
-      const note = longer
-        ? `. The loop was measured with units of up to ${exactDuration(longer.loop.params.unitNs)}`
-        : '';
-      return `The speedup of a pool of ${cell.params.threads} threads in ${backendName(cell)} is ${listed(parts)}. The baseline is the plain loop of “${title}” in ${backendName(loop)}${note}`;
-    },
-  };
+/** The shortest measured unit from which on `subject` beats the plain loop. A noisy case with longer units does not cancel that. */
+export function paysFromNs(found: Findings, subject: string): number | undefined {
+  const points = curvesOf(found, LENGTH_SECTIONS, named('sequential'))
+    .flat()
+    .filter(({ cell }) => cell.subject === subject);
+  return points
+    .slice(points.findLastIndex(({ speedup }) => speedup.estimate <= 1) + 1)
+    .find(({ cell, speedup }) => (speedup.low ?? 0) > minGain(found.record, cell))?.cell.params.unitNs;
 }

@@ -1,12 +1,13 @@
 /** Jobs on data in shared memory, some in phases: what limits their speedup besides the CPUs. */
+
 import type { DispatchSpec } from '../../src/contract.ts';
 import { type AnswerSpec, type ClaimSpec, fewerCpusThan } from '../../src/lab/conclude/claims.ts';
 import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
+import { compared } from '../../src/lab/conclude/takeaways.ts';
 import { outermost } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { controlOf, speedupOf } from './speedups.ts';
 
 const isUnitByUnit = (dispatch: DispatchSpec) => dispatch.assigns === 'on-demand' && dispatch.takes === 'unit';
 /** Every thread does the whole job, with words of its own to write: no thread waits for another's units. */
@@ -16,7 +17,6 @@ interface Job {
   readonly scenario: string;
   readonly title: string;
   readonly question: string;
-  readonly verb: string;
   readonly law: string;
   /** The parameter for the number of units, and how many keep one CPU busy for 1 to 2 ms. */
   readonly units: readonly [name: string, perCpu: number];
@@ -34,7 +34,6 @@ const JOBS: readonly Job[] = [
     scenario: 'sha-256',
     title: 'SHA-256',
     question: 'How many times as fast do all CPUs hash blocks of 4 KiB?',
-    verb: 'hash',
     law: 'nothing but arithmetic, and no unit waits for another: the speedup is that of the CPUs',
     units: ['blocks', 64],
     answers: [{ question: 'What is the speedup of real jobs on all CPUs?', figures: gains(isUnitByUnit) }],
@@ -58,7 +57,6 @@ const JOBS: readonly Job[] = [
     scenario: 'histogram',
     title: 'Histogram',
     question: 'How many times as fast do all CPUs count numbers in 4,096 bins?',
-    verb: 'count',
     law: 'each thread counts in bins of its own, so the time to add them up grows with the threads; all share the memory’s bandwidth',
     units: ['chunks', 64],
   },
@@ -66,7 +64,6 @@ const JOBS: readonly Job[] = [
     scenario: 'merge-sort',
     title: 'Merge sort',
     question: 'How many times as fast do all CPUs sort?',
-    verb: 'sort',
     law: 'one thread does the last merge, two do those before it: with L levels, the speedup is at most about L / 2 on any number of CPUs',
     units: ['runs', 16],
     claims: [
@@ -90,7 +87,6 @@ const JOBS: readonly Job[] = [
     scenario: 'matrix-product',
     title: 'Matrix product',
     question: 'How many times as fast do all CPUs multiply matrices?',
-    verb: 'multiply',
     law: 'each row of a matrix that fits in the cache of a core is used for eight rows of the product, so memory hardly matters',
     units: ['blocks', 16],
     isSpare: true,
@@ -98,7 +94,7 @@ const JOBS: readonly Job[] = [
 ];
 
 export const JOB_SECTIONS: readonly SectionSpec[] = JOBS.map(
-  ({ scenario, title, question, verb, law, units: [name, perCpu], isSpare, answers = [], claims = [] }) =>
+  ({ scenario, title, question, law, units: [name, perCpu], isSpare, answers = [], claims = [] }) =>
     sectionFor('dispatch', {
       id: scenario,
       title,
@@ -117,7 +113,9 @@ export const JOB_SECTIONS: readonly SectionSpec[] = JOBS.map(
       baseline: (dispatch, _backend, { threads }) => isUnitByUnit(dispatch) && threads === 1,
       views: ['scaling'],
       x: 'threads',
-      takeaways: [speedupOf(scenario, isUnitByUnit, verb), controlOf(scenario, isControl, isUnitByUnit)],
+      takeaways: [
+        compared(`For “${title}”`, { rows: { subjects: isUnitByUnit, threads: 'one-per-cpu' }, than: { threads: 1 } }),
+      ],
       answers,
       claims,
     }),

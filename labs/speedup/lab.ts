@@ -1,22 +1,14 @@
 import type { CallSpec, DispatchSpec, Params } from '../../src/contract.ts';
 import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
-import { compared } from '../../src/lab/conclude/compared.ts';
 import type { Rows } from '../../src/lab/conclude/findings.ts';
 import { trendOf } from '../../src/lab/conclude/sweep-takeaways.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { atThreads, curveFor, mostPerCpu, onePerCpu, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, LabSpec, MeasuredFrom, SweepContext } from '../../src/lab/spec.ts';
-import type { Cell } from '../../src/results/format/schema.ts';
-import { listed } from '../../src/results/text/advice-text.ts';
-import { figureValue } from '../../src/results/text/figure-text.ts';
-import { exactDuration } from '../../src/results/text/param-text.ts';
-import { backendName } from '../../src/results/text/series-style.ts';
-import { cellsOf } from '../../src/results/text/words.ts';
-import { LENGTH_SECTIONS, paysFrom, poolSpeedups } from './break-even.ts';
 import { JOB_SECTIONS } from './jobs.ts';
 import { limitsOf, serialPartIsSmall } from './laws.ts';
-import { controlOf, gainOfThreads, imbalanceOf, speedupOf } from './speedups.ts';
+import { overview } from './overview.ts';
 import { againstBest } from './units-per-worker.ts';
 
 /** A plain loop: what dividing the work must beat. */
@@ -25,7 +17,7 @@ const isDivided = (dispatch: DispatchSpec) => !isSequential(dispatch);
 const isStatic = (dispatch: DispatchSpec) => dispatch.assigns === 'in-advance';
 const isOnDemand = (dispatch: DispatchSpec) => dispatch.assigns === 'on-demand';
 const isUnitByUnit = (dispatch: DispatchSpec) => isOnDemand(dispatch) && dispatch.takes === 'unit';
-const isInChunks = (dispatch: DispatchSpec) => isOnDemand(dispatch) && !isUnitByUnit(dispatch);
+
 const isStealing = (dispatch: DispatchSpec) => dispatch.assigns === 'with-stealing';
 const isFromDispatcher = (dispatch: DispatchSpec) => dispatch.assigns === 'by-dispatcher';
 const isPort = (dispatch: DispatchSpec) => dispatch.peer?.wraps === 'message-port';
@@ -75,6 +67,7 @@ export default {
   threads: scalingCounts(1, [2]),
   maxThreads: 64, // the jobs have a result slot for no more
   sizedToMachine: ['units', 'rows', 'blocks', 'chunks', 'runs'],
+  overview,
   sections: [
     sectionFor('dispatch', {
       id: 'picture',
@@ -91,17 +84,12 @@ export default {
       views: ['scaling'],
       x: 'threads',
       takeaways: [
-        speedupOf('picture', isUnitByUnit),
-        speedupOf('picture', isStatic),
-        controlOf('picture', isControl, isUnitByUnit),
+        compared('On rows of uneven cost', {
+          rows: { subjects: isUnitByUnit, threads: 'one-per-cpu' },
+          than: { subjects: isStatic },
+        }),
       ],
-      answers: [
-        {
-          question: 'How much faster are several threads than one?',
-          ...gainOfThreads('picture', isUnitByUnit, isStatic),
-        },
-        limitsOf('picture', isUnitByUnit),
-      ],
+      answers: [limitsOf('picture', isUnitByUnit)],
       claims: [
         {
           id: 'scales-like-the-cpus',
@@ -128,7 +116,7 @@ export default {
       ...FOR_MODULES,
       sweep: (context) => onePerCpu(context, [{ rows: rowsOf(context) }]),
       baseline: isStatic,
-      takeaways: [fastestOf({ section: 'choosing', ...BALANCING }), imbalanceOf(isStatic)],
+      takeaways: [fastestOf({ section: 'choosing', ...BALANCING })],
       advice: [{ when: 'for work units of uneven length', ...BALANCING }],
     }),
     sectionFor('dispatch', {
@@ -147,14 +135,12 @@ export default {
       baseline: isSequential,
       views: ['scaling'],
       x: 'threads',
-      takeaways: (['one-per-cpu', 'oversubscribed'] as const).map((threads) =>
-        compared({
-          rows: { section: 'equal-units', subjects: isUnitByUnit, threads },
+      takeaways: [
+        compared('With one thread per CPU', {
+          rows: { subjects: isUnitByUnit, threads: 'one-per-cpu' },
           than: { subjects: isStatic },
-          sentence: ({ cell, than, factor, interval, backend }) =>
-            `With ${cell.threads} threads${threads === 'oversubscribed' ? ' (oversubscribed)' : ''} in ${backend}, ${cell.subject} is ${factor} as fast as ${than.subject}${interval}`,
         }),
-      ),
+      ],
     }),
     sectionFor('dispatch', {
       id: 'unit-length',
@@ -179,19 +165,11 @@ export default {
       views: ['cases'],
       x: 'unitNs',
       workload: { over: isSequential },
-      takeaways: [SHORT_UNIT_NS, LONG_UNIT_NS].map((unitNs) =>
-        compared<DispatchSpec>({
-          rows: { section: 'unit-length', subjects: isUnitByUnit, params: { unitNs } },
+      takeaways: [
+        compared('With units of only 10 ns', {
+          rows: { subjects: isUnitByUnit, params: { unitNs: SHORT_UNIT_NS } },
           than: { subjects: isSequential, threads: 1 },
-          sentence: ({ cell, factor, interval, backend }) =>
-            `With units of ${exactDuration(unitNs)} in ${backend}, ${cell.threads} threads with ${cell.subject} are ${factor} as fast as a plain loop${interval}`,
         }),
-      ),
-      answers: [
-        {
-          question: 'How long must a unit be for several threads to beat one?',
-          ...paysFrom(LENGTH_SECTIONS, isSequential),
-        },
       ],
       claims: [
         {
@@ -229,7 +207,7 @@ export default {
         })),
       views: ['cases'],
       x: 'unitNs',
-      takeaways: [poolSpeedups(LENGTH_SECTIONS, isSequential)],
+      takeaways: [trendOf({ section: 'pool', over: isPool })],
     }),
     sectionFor('dispatch', {
       id: 'takes',
@@ -243,17 +221,7 @@ export default {
       sweep: (context, dispatch) => atThreads(isFromDispatcher(dispatch) ? mostPerCpu(context) && 2 : 1),
       baseline: isPort,
       takeaways: [
-        compared({
-          rows: { section: 'takes', subjects: isRing, backend: 'js' },
-          than: { subjects: isPort },
-          sentence: ({ factor, interval, values }) =>
-            `In JavaScript, a ring that is refilled in batches delivers units ${factor} as fast as one postMessage per unit${interval}: ${values}`,
-        }),
-        {
-          figures: [{ rows: { subjects: isUnitByUnit } }],
-          sentence: (figures, { record }) =>
-            `A single thread claims a unit from the index in ${listed(figures.map((one) => `${figureValue(one)} in ${backendName(cellsOf(record).get(one.cells[0]) as Cell)}`))}`,
-        },
+        compared('To deliver a unit', { rows: { subjects: isRing, backend: 'js' }, than: { subjects: isPort } }),
       ],
       claims: [
         {
@@ -281,7 +249,7 @@ export default {
       baseline: () => false, // a ratio to one case would change both the strategy and the number of units
       views: ['sweep'],
       x: 'units',
-      takeaways: [isUnitByUnit, isInChunks].map((over) => trendOf({ section: 'units-per-worker', over })),
+      takeaways: [trendOf({ section: 'units-per-worker', over: isUnitByUnit })],
       claims: [
         {
           id: 'hundred-per-worker',

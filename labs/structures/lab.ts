@@ -1,10 +1,9 @@
-import type { AnySubject, DequeSpec, MapSpec, Params, RingSpec, StackSpec } from '../../src/contract.ts';
+import type { DequeSpec, MapSpec, Params, RingSpec, StackSpec } from '../../src/contract.ts';
 import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
-import { fewerCpusThan, type TakeawaySpec } from '../../src/lab/conclude/claims.ts';
-import { clockNote, compared, spreadOf } from '../../src/lab/conclude/compared.ts';
-import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
-import { COST, medianOf, TAIL } from '../../src/lab/conclude/quantities.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { medianOf, TAIL } from '../../src/lab/conclude/quantities.ts';
+import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
 import {
   atThreads,
@@ -18,6 +17,7 @@ import {
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
 import { isObject, named } from '../../src/lab/subject-predicates.ts';
+import { overview } from './overview.ts';
 
 /** Items of the scenarios distinguish no more threads. */
 const MOST_THREADS = 16;
@@ -52,12 +52,7 @@ const UNPOPULAR_MIX: Mix = { readPercent: 50, skewPercent: 0 };
 /** Nanoseconds of work between two attempts of a thief. */
 const ALL_THE_TIME_NS = 0;
 const SELDOM_NS = 10_000;
-const NON_STOP = {
-  section: 'deque',
-  subjects: isFree,
-  threads: 'one-per-cpu',
-  params: { stealEveryNs: ALL_THE_TIME_NS },
-} as const;
+
 /** All that the owner, the first thread, did not take out itself. */
 const STOLEN = medianOf('items-stolen', 'share', ({ ops, perThread }) => 1 - perThread[0].ops / ops);
 
@@ -67,64 +62,15 @@ const QUEUE_CHOICE = {
   prefer: isObject,
 };
 
-/** Said once, in the first section of queues that has two threads. */
-function uncontendedEnds(section: string): TakeawaySpec {
-  return {
-    figures(found) {
-      const pairsIn = (id: string) =>
-        (['js', 'wasm'] as const).flatMap((backend) => found.select({ threads: 2 }, id, backend));
-      const first = ['choosing-queue', 'queue'].find((id) => pairsIn(id).length > 0);
-      return first === section ? pairsIn(section).flatMap((row) => found.figure(row)) : [];
-    },
-    sentence: () =>
-      'Two threads are one producer and one consumer, so they contend only with each other, never with a thread at their own end',
-  };
-}
-
-/** The advice is for JavaScript, and the same run may have shown the opposite in WebAssembly. */
-function dequeNote(deque: DequeSpec, found: Findings): string {
-  const [free, locked] = [isFree, isLocked].map(
-    (subjects) => found.select({ ...NON_STOP, subjects }, 'deque', 'wasm')[0],
-  );
-  const [advised, other] = isFree(deque) ? [free, locked] : [locked, free];
-  const [gain] = advised ? found.figure(other, advised) : [];
-  const isReversed = (gain?.low ?? 0) > 1 + found.floor;
-  return `In WebAssembly the ranking ${isReversed ? 'is reversed' : 'can differ'}: see “Work-stealing deque”.`;
-}
-
 /** The headline recommends a queue for many threads, so it needs the caveat of a run that had only two. */
 function queueNote(ring: RingSpec, { record }: Findings): string | undefined {
   const ids = record.sections.find(({ id }) => id === 'choosing-queue')?.cells ?? [];
   const isPair = record.cells.every(({ id, threads }) => !ids.includes(id) || threads === 2);
   const notes = [
-    isPair && 'This comparison had only one producer and one consumer; with more, the ranking can differ.',
+    isPair && 'This run had one producer and one consumer.',
     isObject(ring) && 'Set the options producers and consumers to your numbers of threads.',
   ];
   return notes.filter(Boolean).join(' ') || undefined;
-}
-
-/** One subject against another with the same threads. @param lead - ends before the backend. */
-function against<S extends AnySubject>(
-  rows: Rows<S> & { readonly section: string },
-  subjects: (subject: S) => boolean,
-  lead: string = '',
-): TakeawaySpec<S> {
-  return compared<S>({
-    rows,
-    than: { subjects },
-    sentence: ({ cell, than, factor, interval, values, backend }) =>
-      `With ${cell.threads} threads${lead} in ${backend}, ${cell.subject} is ${factor} as fast as ${than.subject}${interval}: ${values}`,
-  });
-}
-
-/** One thread per CPU against a single thread. */
-function scalingOf<S extends AnySubject>(section: string, subjects: (subject: S) => boolean): TakeawaySpec<S> {
-  return compared<S>({
-    rows: { section, subjects, threads: 'one-per-cpu' },
-    than: { threads: 1 },
-    sentence: (one) =>
-      `In ${one.backend}, ${one.cell.threads} threads on ${one.cell.subject} have ${one.factor} the throughput of one${one.interval}`,
-  });
 }
 
 /** Below this hardly any two threads are at one place at the same moment. */
@@ -139,10 +85,6 @@ const STEAL_EVERY_NS: Readonly<Record<SweepContext['effort'], readonly number[]>
   default: [ALL_THE_TIME_NS, SELDOM_NS],
   thorough: [ALL_THE_TIME_NS, 300, 1000, 3000, SELDOM_NS, 100_000],
 };
-
-/** What reading the clock does to the tail of a map under a lock. */
-const LOCK_IS_LOST =
-  'during which another thread can take the lock: timed gets wait more often than the rest, which can inflate the factor';
 
 const READ_ONLY: Mix = { readPercent: 100, skewPercent: 0 };
 const MIXES: Readonly<Record<SweepContext['effort'], readonly Mix[]>> = {
@@ -193,6 +135,7 @@ export default {
   maxThreads: MOST_THREADS,
   sizedToMachine: ['producers', 'consumers', 'seesAll'],
   own: await objectsOf('ring'),
+  overview,
   sections: [
     sectionFor('ring', {
       ...FOR_MODULES,
@@ -200,19 +143,12 @@ export default {
       title: 'Choosing a queue',
       question:
         'Which multi-producer, multi-consumer queue is fastest from JavaScript, with half of the threads pushing and half popping?',
+      law: 'ring() runs its algorithm compiled to WebAssembly, the raw modules run it as JavaScript',
       scenario: 'many',
       subjects: (ring) => isQueueObject(ring) || (isLinked(ring) ? 'default' : isQueue(ring)),
       sweep: (context) => atThreads(mostPerCpu(context)).map(({ threads }) => shapeOf(threads)),
       baseline: isLockedObject,
-      takeaways: [
-        fastestOf({ section: 'choosing-queue', ...QUEUE_CHOICE }),
-        {
-          figures: [{ rows: { subjects: isQueueObject } }],
-          sentence: () =>
-            'ring() calls its algorithm compiled to WebAssembly, while the imported modules run it as JavaScript. To compare algorithms, compare rows of the same kind',
-        },
-        uncontendedEnds('choosing-queue'),
-      ],
+      takeaways: [fastestOf({ section: 'choosing-queue', ...QUEUE_CHOICE })],
       advice: [
         {
           ...QUEUE_CHOICE,
@@ -235,8 +171,10 @@ export default {
       views: ['scaling', 'breakdown'],
       x: 'threads',
       takeaways: [
-        scalingOf('stack', retriesAtOnce),
-        against({ section: 'stack', subjects: isLocked, threads: 'one-per-cpu' }, retriesAtOnce),
+        compared('With one thread per CPU', {
+          rows: { subjects: isLocked, threads: 'one-per-cpu' },
+          than: { subjects: retriesAtOnce },
+        }),
       ],
       answers: [
         {
@@ -300,12 +238,10 @@ export default {
       x: 'thinkNs',
       workload: { over: isLocked },
       takeaways: [
-        spreadOf('stack-seldom', 'thinkNs', 'stack', 'between calls'),
-        {
-          figures: [{ rows: { threads: 'one-per-cpu', take: 'best' } }],
-          sentence: () =>
-            'The times are elapsed time divided by the calls of all threads, so they can be shorter than one thread’s work between calls',
-        },
+        compared('With 1 µs between calls', {
+          rows: { subjects: isFree, params: { thinkNs: 1000 } },
+          than: { subjects: isLocked },
+        }),
       ],
     }),
     sectionFor('ring', {
@@ -322,10 +258,10 @@ export default {
       views: ['scaling', 'breakdown'],
       x: 'threads',
       takeaways: [
-        ...[isArray, isLinked].map((subjects) =>
-          against({ section: 'queue', subjects, threads: 'one-per-cpu' }, isLockedQueue),
-        ),
-        uncontendedEnds('queue'),
+        compared('With one thread per CPU', {
+          rows: { subjects: isArray, threads: 'one-per-cpu' },
+          than: { subjects: isLockedQueue },
+        }),
       ],
       claims: [
         {
@@ -355,16 +291,10 @@ export default {
       label: dequeLabel,
       views: ['cases'],
       takeaways: [
-        ...[SELDOM_NS, ALL_THE_TIME_NS].map((stealEveryNs) =>
-          compared<DequeSpec>({
-            rows: { section: 'deque', subjects: isFree, threads: 'one-per-cpu', params: { stealEveryNs } },
-            than: { threads: 1, params: { stealEveryNs: 1000 } }, // without a thief it stays at its default
-            quantity: COST,
-            sentence: ({ cell, factor, interval, values, backend }) =>
-              `In ${backend}, an item on ${cell.subject} takes ${factor} as long with ${thievesLabel(cell.params).replace(', ', ' stealing ')} as with no thief${interval}: ${values}`,
-          }),
-        ),
-        against(NON_STOP, isLocked, ' and non-stop stealing'),
+        compared('With a steal every 10 µs', {
+          rows: { subjects: isFree, threads: 'one-per-cpu', params: { stealEveryNs: SELDOM_NS } },
+          than: { subjects: isLocked },
+        }),
       ],
       answers: [
         {
@@ -406,7 +336,12 @@ export default {
       label: mixLabel,
       views: ['scaling'],
       x: 'threads',
-      takeaways: [isFree, isLocked].map((subjects) => scalingOf<MapSpec>('map-threads', subjects)),
+      takeaways: [
+        compared('With one thread per CPU', {
+          rows: { subjects: isFree, threads: 'one-per-cpu' },
+          than: { subjects: isLocked },
+        }),
+      ],
       claims: [
         {
           id: 'reads-scale',
@@ -438,14 +373,7 @@ export default {
       views: ['cases', 'percentiles'],
       longTrials: true,
       takeaways: [
-        against({ section: 'map-mixes', subjects: isFree, params: USUAL_MIX }, isLocked, ' and 90 % gets'),
-        compared({
-          rows: { section: 'map-mixes', subjects: isLocked, params: USUAL_MIX },
-          than: { subjects: isFree },
-          quantity: TAIL,
-          sentence: ({ cell, than, factor, values }, found) =>
-            `In that mix, a timed get on ${cell.subject} has ${factor} the p99 latency of one on ${than.subject}: ${values}${clockNote(found, LOCK_IS_LOST)}`,
-        }),
+        compared('With 90 % gets', { rows: { subjects: isFree, params: USUAL_MIX }, than: { subjects: isLocked } }),
       ],
       claims: [
         {
@@ -513,23 +441,12 @@ export default {
       scenario: 'stealing',
       sweep: (context) => onePerCpu(context, [{ stealEveryNs: ALL_THE_TIME_NS }]),
       label: dequeLabel,
-      takeaways: [
-        fastestOf({ section: 'choosing-deque', over: isLocked }),
-        {
-          notModelled: 'JavaScript',
-          ...compared<DequeSpec>({
-            rows: { ...NON_STOP, backend: 'wasm' },
-            than: { subjects: isLocked },
-            sentence: ({ cell, than, factor }) =>
-              `That result is for JavaScript. In WebAssembly, where atomic operations cost less, ${cell.subject} is ${factor} as fast as ${than.subject}`,
-          }),
-        },
-      ],
+      takeaways: [fastestOf({ section: 'choosing-deque', over: isLocked })],
       advice: [
         {
           when: 'for a deque under constant stealing',
           over: isLocked,
-          note: dequeNote,
+          note: (deque) => (isFree(deque) ? 'Only its owner may push.' : undefined),
         },
       ],
     }),
@@ -543,7 +460,13 @@ export default {
       label: mixLabel,
       workload: {},
       takeaways: [fastestOf({ section: 'choosing-map', over: isLocked })],
-      advice: [{ when: 'for a map with 90 % gets', over: isLocked }],
+      advice: [
+        {
+          when: 'for a map with 90 % gets',
+          over: isLocked,
+          note: (map) => (isFree(map) ? 'Its capacity must cover all keys ever inserted.' : undefined),
+        },
+      ],
     }),
   ],
 } satisfies LabSpec;

@@ -1,13 +1,16 @@
 import type { EventcountSpec, Params } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
-import { compared } from '../../src/lab/conclude/compared.ts';
-import { bothValues } from '../../src/lab/conclude/contrast.ts';
+import { shortTimes } from '../../src/io/quantity.ts';
+import { contrast } from '../../src/lab/conclude/contrast.ts';
+import type { Findings } from '../../src/lab/conclude/findings.ts';
+import { pick } from '../../src/lab/conclude/pick.ts';
 import { TAIL } from '../../src/lab/conclude/quantities.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
+import type { Figure } from '../../src/results/format/schema.ts';
+import { statedValue } from '../../src/results/text/figure-text.ts';
 import { slowShare } from '../../src/results/values/slow-requests.ts';
 import { againstLaw, EXTRA_LOAD, gainAndPrice, MEAN_OF_P99S, SLOW_SHARE, slowestFanOut } from './laws.ts';
+import { overview } from './overview.ts';
 import { lackedFinerTimer, lackedPreciseTimer, lacksFinerTimer, tickNote, WITHOUT_SERVERS } from './timer.ts';
 
 /** Threads that wait for each other long, and many of them. */
@@ -41,6 +44,7 @@ export default {
   title: 'Tail latency',
   question: 'How does fan-out raise tail latency, and how much do hedged requests lower it?',
   threads: () => [1, 2, 4, 8, 16, 32],
+  overview,
   sections: [
     sectionFor('eventcount', {
       id: 'fan-out',
@@ -67,12 +71,20 @@ export default {
           question: 'What does hedging gain, and what does it cost?',
           figures: (found) => gainAndPrice(found, 'hedging', P95_US),
           sentence: (figures, found) => {
-            const [gain, , , load] = figures;
+            const [gain, plain, hedged, load] = figures;
             const verdict =
               (gain.low ?? 0) > 1 + found.floor
                 ? 'Hedge fan-out requests after the p95'
                 : 'The gain from hedging is not significant in this run';
-            return `${verdict}: without hedging, the p99 latency over ${FAN_OUT} servers is ${statedValue(gain)} as high (${bothValues(figures)}). Hedging adds ${figureValue(load)} load${tickNote(found)}`;
+            return `${verdict}: over ${FAN_OUT} servers, the p99 goes from ${statedValue(plain)} to ${statedValue(hedged)}, for ${statedValue(load)} more load${tickNote(found)}`;
+          },
+          note(found) {
+            const figures = omission(found);
+            const timing =
+              figures.length > 0
+                ? `\nIn load tests, time requests from when they were due. ${omissionSentence(figures)}.`
+                : '';
+            return `Hedge only idempotent requests, and only if the servers have spare capacity.${timing}`;
           },
         },
       ],
@@ -100,10 +112,7 @@ export default {
       baseline: noBaseline, // it would compare medians
       label: labelOf,
       views: ['tails'],
-      takeaways: [
-        hedgingOf(HEDGE, 'after the p95', '. The model expects 5 %, or more if servers wake up late'),
-        hedgingOf(DUPLICATE, 'at once'),
-      ],
+      takeaways: [{ figures: (found) => gainAndPrice(found, 'hedging', P95_US).slice(0, 1) }],
       claims: [
         {
           id: 'hedging-cuts-the-tail',
@@ -150,19 +159,7 @@ export default {
         return fromSchedule === 1 ? 'timed from when it was due' : 'timed from when it was sent';
       },
       views: ['tails'],
-      takeaways: [
-        compared({
-          rows: { section: 'omission', params: CORRECTED },
-          than: { params: SENT },
-          quantity: TAIL,
-          sentence: ({ ratio, factor, interval, values }, { floor }) =>
-            `${(ratio.low ?? 0) > 1 + floor ? 'Not if it times requests from when they were sent. ' : ''}Timed from when requests were due, a closed-loop client’s p99 is ${factor} as high as timed from when they were sent${interval}: ${values}`,
-        }),
-        {
-          figures: [{ rows: { params: OPEN }, quantity: TAIL }],
-          sentence: ([p99]) => `An open-loop client, which does not wait for replies, reports ${figureValue(p99)}`,
-        },
-      ],
+      takeaways: [{ figures: omission, sentence: omissionSentence }],
       answers: [WITHOUT_SERVERS],
       claims: [
         {
@@ -214,7 +211,7 @@ export default {
         {
           figures: [{ rows: {}, quantity: MEAN_OF_P99S }],
           sentence: ([ratio]) =>
-            `Not by averaging: in the median trial, the mean of the servers’ p99s is ${statedValue(ratio)} the p99 of that trial’s requests. In this section, a server usually sleeps for about ${UNEVEN.fastUs} µs, and ten times as long for a slow reply`,
+            `Merge histograms instead: the true p99 is ${shortTimes(1 / ratio.estimate)} the mean of the servers’ p99s`,
         },
       ],
       claims: [
@@ -237,16 +234,16 @@ export default {
   ],
 } satisfies LabSpec;
 
-/** Against waiting for all replies. @param remark - follows the extra load. */
-function hedgingOf(params: Params, when: string, remark: string = ''): TakeawaySpec {
-  return {
-    figures: (found) => gainAndPrice(found, 'hedging', params.copyAfterUs ?? 0),
-    sentence: ([, plain, hedged, load], found) =>
-      `With a copy ${when}, the p99 over ${FAN_OUT} servers is ${figureValue(hedged)} instead of ${figureValue(plain)}, and the servers get ${figureValue(load)} more requests${(params.copyAfterUs && tickNote(found)) || remark}`,
-  };
-}
-
 function labelOf({ backups, copyAfterUs }: Params): string {
   if (backups === 0) return 'wait for all';
   return copyAfterUs > 0 ? 'copy after the p95' : 'copy at once';
+}
+
+function omission(found: Findings): Figure[] {
+  const [due, sent] = [CORRECTED, SENT].map((params) => pick(found, { section: 'omission', params }));
+  return contrast(found, due, sent, TAIL);
+}
+
+function omissionSentence([, due, sent]: readonly Figure[]): string {
+  return `A client that waits for each reply reports a p99 of ${statedValue(sent)}; the true one is ${statedValue(due)}`;
 }

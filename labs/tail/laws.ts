@@ -7,9 +7,8 @@ import { contrast } from '../../src/lab/conclude/contrast.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { medianOf, type Quantity, TAIL } from '../../src/lab/conclude/quantities.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { figureValue, intervalText } from '../../src/results/text/figure-text.ts';
+import { figureValue } from '../../src/results/text/figure-text.ts';
 import { paramText } from '../../src/results/text/param-text.ts';
-import { cellsOf } from '../../src/results/text/words.ts';
 import { type SlowRequests, slowRequests, slowShare } from '../../src/results/values/slow-requests.ts';
 import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { wilsonInterval } from '../../src/stats/wilson.ts';
@@ -84,7 +83,7 @@ export function slowestFanOut(section: string): TakeawaySpec {
     sentence([share], found) {
       const { params } = (widest(found) as SummaryRow).cell;
       const model = percent(slowShare(params, params.servers));
-      return `${figureValue(share)} of the requests to ${paramText('servers', params.servers)} are slow (${intervalText(share, cellsOf(found.record))}); the model expects ${model}`;
+      return `${figureValue(share)} of the requests to ${paramText('servers', params.servers)} are slow; the model expects ${model}`;
     },
   };
 }

@@ -1,16 +1,13 @@
 import type { EventcountSpec, Params } from '../../src/contract.ts';
-import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
-import { clockNote, compared } from '../../src/lab/conclude/compared.ts';
-import { bothValues, confidence, contrastOf } from '../../src/lab/conclude/contrast.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
-import { fastestOf } from '../../src/lab/conclude/takeaways.ts';
+import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
 import { curveFor, MAX_THREADS, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
-import { figureValue, statedValue } from '../../src/results/text/figure-text.ts';
 import { paramValue } from '../../src/results/text/param-text.ts';
-import { CPU_TIME, lacksCpuTime, paysFrom, WORTHWHILE } from './cpu-time.ts';
+import { CPU_TIME, lacksCpuTime, WORTHWHILE } from './cpu-time.ts';
+import { overview } from './overview.ts';
 
 const isEventLoop = (subject: EventcountSpec) => subject.waiting === 'event-loop';
 /** Ours, and to be used: no control, nothing that needs an event loop. */
@@ -45,6 +42,7 @@ export default {
   threads: (cpus, range) => scalingCounts(2, cpus <= 2 ? [2, 4] : [4])(cpus, range),
   maxThreads: MAX_THREADS,
   sizedToMachine: ['waiters'],
+  overview,
   sections: [
     sectionFor('eventcount', {
       id: 'wake-up',
@@ -59,41 +57,9 @@ export default {
       baseline: (subject, backend) => parks(subject) && backend === 'js',
       views: ['waiting', 'percentiles'],
       takeaways: [
-        compared({
-          rows: { section: 'wake-up', subjects: parks },
-          than: { subjects: spins },
-          quantity: COST,
-          sentence: ({ than, factor, interval, values, backend }, found) =>
-            `In ${backend}, a parked thread takes ${factor} as long to notice as one that spins with ${than.subject}${interval}: ${values}${clockNote(found)}`,
-        }),
-        cpuTimeAt('wake-up', 100),
-        {
-          figures: [{ rows: { subjects: spins }, quantity: CPU_TIME }],
-          sentence: () =>
-            'CPU time covers a whole round, including the wake-up and its acknowledgement, so it can exceed the wait',
-        },
-        {
-          figures: (found) => (lacksCpuTime(found) ? found.figure(found.rows('wake-up', 'js')[0]) : []),
-          sentence: (_, found) => `CPU time is not measured: that needs ${lacksCpuTime(found)}`,
-        },
+        compared('To notice a signal', { rows: { subjects: parks }, than: { subjects: spins }, quantity: COST }),
       ],
       advice: [{ when: 'for waits of 100 µs, among the methods that free the CPU', ...SLEEPING }],
-      answers: [
-        {
-          question: 'How long must a wait be for parking to pay?',
-          notModelled: 'JavaScript',
-          // A quick run measures one length of wait only.
-          figures: (found) => paysFrom(found, found.rows('gap', 'js').length > 0 ? 'gap' : 'wake-up', spins, parks),
-          sentence: ([wait, cpuTime]) =>
-            `To save its CPU time, park a thread that waits ${figureValue(wait)} or longer: spinning for that long uses ${statedValue(cpuTime)} as much`,
-        },
-        {
-          question: 'What does parking cost in latency?',
-          figures: contrastOf({ section: 'wake-up', subjects: parks }, { subjects: spins }),
-          sentence: (figures) =>
-            `After a wait of 100 µs, a parked thread takes ${statedValue(figures[0])} as long to wake up as a spinning one: ${bothValues(figures)}`,
-        },
-      ],
       claims: [
         {
           id: 'spinning-is-soonest',
@@ -131,23 +97,10 @@ export default {
       views: ['waiting', 'sweep'],
       x: 'gapUs',
       takeaways: [
-        ...[FEW_GAPS_US[0], 1000].map((gapUs) => cpuTimeAt('gap', gapUs)),
-        {
-          figures: [{ rows: { subjects: spins, params: { gapUs: 1000 } } }],
-          sentence: () =>
-            'A thread that has spun for about 100 µs takes a short timed sleep, so in long waits it uses less CPU time than the wait lasts, and notices later',
-        },
-        {
-          figures: (found) => paysFrom(found, 'gap', spins, parks),
-          sentence: ([wait, cpuTime], found) =>
-            `Of the measured waits, those of ${figureValue(wait)} and longer take significantly less than half the CPU time if the thread parks: at ${figureValue(wait)}, spinning uses ${figureValue(cpuTime)} as much${confidence(cpuTime, found)}`,
-        },
-        compared({
-          rows: { section: 'gap', subjects: parks, params: { gapUs: FEW_GAPS_US[0] } },
-          than: { subjects: spinsFirst },
-          quantity: COST,
-          sentence: ({ cell, than, factor, interval, values }) =>
-            `After a wait of ${paramValue('gapUs', cell.params.gapUs)}, ${cell.subject} takes ${factor} as long to notice as ${than.subject}${interval}: ${values}`,
+        compared('In a wait of 1 ms', {
+          rows: { subjects: spins, params: { gapUs: 1000 } },
+          than: { subjects: parks },
+          quantity: CPU_TIME,
         }),
       ],
       claims: [
@@ -180,15 +133,7 @@ export default {
       backends,
       baseline: (subject, backend) => parks(subject) && backend === 'js',
       views: ['strategies', 'percentiles'],
-      takeaways: [
-        fastestOf({ section: 'round-trip', ...USABLE }),
-        {
-          notModelled: 'JavaScript',
-          figures: [{ rows: { subjects: spins } }],
-          sentence: () =>
-            'With spinning, a round trip can be shorter than a single wake-up in the other sections, where each wake-up follows a wait and includes a clock read; here only one round trip in 32 reads the clock',
-        },
-      ],
+      takeaways: [fastestOf({ section: 'round-trip', ...USABLE })],
       advice: [{ when: 'for responses that come at once, with a CPU for each thread', ...USABLE }],
     }),
     sectionFor('eventcount', {
@@ -205,19 +150,10 @@ export default {
       label: ({ others }, { name }) => (others === 0 ? name : `2 × ${name}`),
       views: ['strategies'],
       takeaways: [
-        compared({
-          rows: { section: 'interference', subjects: alwaysWakes, params: { others: 0 } },
+        compared('Without a waiter', {
+          rows: { subjects: alwaysWakes, params: { others: 0 } },
           than: { subjects: parks },
           quantity: COST,
-          sentence: ({ factor, interval, values, backend }) =>
-            `In ${backend}, a signal that always notifies takes ${factor} as long as one that first checks for waiters${interval}: ${values}`,
-        }),
-        compared({
-          rows: { section: 'interference', subjects: alwaysWakes, params: { others: 1 } },
-          than: { params: { others: 0 } },
-          quantity: COST,
-          sentence: ({ factor, interval }) =>
-            `If a second thread notifies on another eventcount, a signal that always notifies takes ${factor} as long as when that thread only computes${interval}. The rows count the first thread’s signals only`,
         }),
       ],
       claims: [
@@ -265,19 +201,15 @@ export default {
       views: ['sweep', 'waiting'],
       x: 'threads',
       takeaways: [
-        compared({
-          rows: { section: 'crowded', subjects: parks, threads: 'one-per-cpu' },
-          than: { subjects: spins },
-          quantity: COST,
-          sentence: ({ cell, factor, interval, values }) =>
-            `With ${cell.threads} threads, the last waiter takes ${factor} as long to notice with parking as with spinning${interval}: ${values}`,
-        }),
-        compared({
-          rows: { section: 'crowded', subjects: spins, threads: 'oversubscribed' },
+        compared('When threads share CPUs', {
+          rows: { subjects: spins, threads: 'oversubscribed' },
           than: { subjects: parks },
           quantity: COST,
-          sentence: ({ cell, factor, interval, values }) =>
-            `With ${cell.threads} threads (oversubscribed), the last waiter takes ${factor} as long to notice with spinning as with parking${interval}: ${values}`,
+        }),
+        compared('With one thread per CPU', {
+          rows: { subjects: spins, threads: 'one-per-cpu' },
+          than: { subjects: parks },
+          quantity: COST,
         }),
       ],
       claims: [
@@ -299,13 +231,3 @@ export default {
     }),
   ],
 } satisfies LabSpec;
-
-function cpuTimeAt(section: string, gapUs: number): TakeawaySpec<EventcountSpec> {
-  return compared<EventcountSpec>({
-    rows: { section, subjects: spins, params: { gapUs } },
-    than: { subjects: parks },
-    quantity: CPU_TIME,
-    sentence: ({ factor, interval, values }) =>
-      `In a wait of ${paramValue('gapUs', gapUs)}, spinning uses ${factor} as much CPU time as parking${interval}: ${values}`,
-  });
-}

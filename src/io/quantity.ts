@@ -53,6 +53,22 @@ export function duration(ns: number): string {
   return `${significant(ns / divisor)} ${unit}`;
 }
 
+/** For prose and overviews: `0.77`, `3.0`, `4,800`. */
+export function twoDigits(value: number): string {
+  return value.toLocaleString('en-GB', { minimumSignificantDigits: value === 0 ? 1 : 2, maximumSignificantDigits: 2 });
+}
+
+/** `120 ns`, `1.2 µs` */
+export function shortDuration(ns: number): string {
+  const [divisor, unit] = DURATION_UNITS.find(([size]) => Number(ns.toPrecision(2)) >= size) ?? [1, 'ns'];
+  return `${twoDigits(ns / divisor)} ${unit}`;
+}
+
+/** `1.4x`, `37x` */
+export function shortTimes(ratio: number): string {
+  return `${twoDigits(ratio)}x`;
+}
+
 /** `12.3–14.5`, or an empty string where there is no interval. */
 export function range(low: number | null, high: number | null, divisor = 1): string {
   return low === null || high === null ? '' : `${significant(low / divisor)}–${significant(high / divisor)}`;

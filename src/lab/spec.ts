@@ -2,6 +2,7 @@ import type { AnySubject, Backend, Kind, Params } from '../contract.ts';
 import type { FoundScenario, Registry } from '../kernel/registry.ts';
 import type { Topology } from '../machine/types.ts';
 import type { AdviceSpec, AnswerSpec, ClaimSpec, TakeawaySpec, Unmodelled } from './conclude/claims.ts';
+import type { OverviewSpec } from './conclude/overview.ts';
 import type { DrivenScenario } from './measure/driver.ts';
 
 /** How much time a run may take: `quick` 15 s, `default` 90 s, `thorough` as long as good intervals need. */
@@ -136,7 +137,7 @@ export interface SectionSpec {
   readonly extraParams?: readonly string[];
   /** How `--param` treats it. Sections that declare this are tried first. */
   readonly workload?: WorkloadSpec;
-  /** The comparisons that answer `question`, a sentence or two each. Those that the run lacks are left out. */
+  /** The one sentence below the chart: the first of these whose cases the run has. */
   readonly takeaways?: readonly TakeawaySpec[];
   /** The first of a lab makes the headline, unless an answer has a `sentence`. */
   readonly advice?: readonly AdviceSpec[];
@@ -170,5 +171,7 @@ export interface LabSpec {
   readonly own?: Pick<Registry, 'subjects'> & {
     readonly scenarios: readonly (FoundScenario & Partial<DrivenScenario>)[];
   };
+  /** What a run prints without `--verbose`. Absent: all tables. */
+  readonly overview?: OverviewSpec;
   readonly sections: readonly SectionSpec[];
 }

@@ -16,7 +16,6 @@ import { renderPage } from '../../src/report/page/page.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { summarize } from '../../src/results/values/summary.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { HOSTILE, planted } from './fixtures/hostile-texts.ts';
 
@@ -86,7 +85,7 @@ describe('a terminal', () => {
       fc.property(anyText, fc.integer({ min: 40, max: 200 }), fc.boolean(), (text, columns, colour) => {
         const { output, said } = terminal(columns, colour);
         const record = planted(text) as LabResult;
-        printResult(output, record, summarize(record), { saved: { report: 'page.html' }, stopped: true });
+        printResult(output, record, [], {});
         expect(said()).toContain('page.html');
         expect(orders(said()), JSON.stringify(said())).toEqual([]);
       }),

@@ -67,6 +67,6 @@ test('a section that the default preset leaves out names a flag that measures it
   const ringbuf = labs.get('ringbuf') as LabSpec;
   const noteOf = (effort: Effort) =>
     invent(ringbuf, MACHINES[4], effort).plan.notMeasured.find(({ what }) => what === 'Capacity');
-  expect(noteOf('default')?.reason).toBe('left out by default, so add --thorough');
+  expect(noteOf('default')?.reason).toBe('left out by default: see --list, then add --section NAME');
   expect(noteOf('thorough')).toBeUndefined();
 });

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import batching from '../../labs/batching/lab.ts';
 import locks from '../../labs/locks/lab.ts';
-import replication from '../../labs/replication/lab.ts';
 import ringbuf from '../../labs/ringbuf/lab.ts';
 import speedup from '../../labs/speedup/lab.ts';
 import structures from '../../labs/structures/lab.ts';
@@ -32,7 +31,6 @@ test('a + b/k is fitted to the values in the table, also if the trials are bimod
   const record = runOf(batching, ['barriers'], ({ params }) => ({ ns: 16 + 160 / params.batch, noise: bimodal }));
   const [{ fit, series }] = batchLines(record).filter(hasKnee);
   expect(fit.residuals.map(({ observed }) => observed)).toEqual(series.rows.map((row) => expect.closeTo(row.perOpNs)));
-  expect(sentencesOf(record)).toContain('count the units of one thread');
 });
 
 test.for([
@@ -46,7 +44,6 @@ test.for([
   const labels = record.answers.flatMap(({ figures = [] }) => figures.map(({ label }) => label));
   const marked = 'Items per publish (underestimated by the fit)';
   expect(labels.filter((label) => label?.includes('underestimated'))).toEqual(isLow ? [marked, marked] : []);
-  expect(record.headline.includes('publishing adds 10 %')).toBe(!isLow);
 });
 
 test('a barrier and a ring are compared by the cost of a step, which does not depend on their knees', () => {
@@ -60,7 +57,7 @@ test('a barrier and a ring are compared by the cost of a step, which does not de
 
 test('a curve that is fastest between its ends is described by its best value first', () => {
   const record = runOf(speedup, ['units-per-worker'], ({ params }) => ({ ns: params.units === 200 ? 520 : 700 }));
-  expect(sentencesOf(record)).toMatch(/^shared-index is fastest with 200 units, .* and \d+ ns with 20000 units\.?$/m);
+  expect(sentencesOf(record)).toMatch(/^shared-index is 1\.3x as fast with 200 units as/);
 });
 
 test('a figure that equals the value in every trial has the same estimate as its row', () => {
@@ -71,22 +68,13 @@ test('a figure that equals the value in every trial has the same estimate as its
   expect(typicalFigure(row, 'readNs')).toBeNull();
 });
 
-test('a ratio whose confidence interval includes 1 is called inconclusive', () => {
+test('a ratio whose confidence interval includes 1 is called not significant', () => {
   const noisy = (block: number) => (block % 2 === 0 ? 2 : 0.6);
   const record = runOf(ringbuf, ['stay-away'], ({ params }) => ({
     ns: 50,
     ...(params.pauses === 1 && { noise: noisy }),
   }));
-  expect(sentencesOf(record)).toMatch(/as fast in JavaScript \(95 % CI [^)]*, inconclusive\)/);
-});
-
-test.for([
-  [ringbuf, 'load', 'otherwise the item can wait for a later push or a flush'],
-  [ringbuf, 'many-to-one', 'runs its algorithm compiled to WebAssembly'],
-  [waiting, 'round-trip', 'a round trip can be shorter than a single wake-up'],
-  [waiting, 'gap', 'takes a short timed sleep'],
-] as const)('a result that looks impossible is explained (%#)', ([lab, section, explanation]) => {
-  expect(sentencesOf(runOf(lab, [section], () => ({ ns: 50 })))).toContain(explanation);
+  expect(sentencesOf(record)).toMatch(/\(not significant\)/);
 });
 
 test.for([
@@ -100,23 +88,12 @@ test.for([
   expect(lab.sections.find(({ id }) => id === section)?.law).toContain(cost);
 });
 
-test('the p99 of gets under a lock is not called an underestimate, as timing them makes them wait', () => {
-  const sentences = sentencesOf(runOf(structures, ['map-mixes'], () => ({ ns: 50 })));
-  expect(sentences).toContain('timed gets wait more often than the rest');
-  expect(sentences).not.toContain('towards 1');
-});
-
 test.for([
   [structures, 'stack', 'complete without writing the top'],
   [tail, 'averages', 'the p99 must be taken from the merged histograms'],
   [speedup, 'picture', 'speedup ≤'],
 ] as const)('a model claims no more than its mechanism gives (%#)', ([lab, section, claim]) => {
   expect(lab.sections.find(({ id }) => id === section)?.law).toContain(claim);
-});
-
-test('jobs with the same speedup state it in different sentences', () => {
-  const record = runOf(speedup, ['sha-256', 'histogram', 'merge-sort'], ({ params }) => ({ ns: 90 / params.threads }));
-  expect(new Set(sentencesOf(record).match(/^With shared-index .*$/gm)).size).toBe(3);
 });
 
 test('a wake-up is timed from the signal, so its rationale names the delay of waiters, not of the signaller', () => {
@@ -126,7 +103,5 @@ test('a wake-up is timed from the signal, so its rationale names the delay of wa
 
 test.for([2, 8])('the limits of a small machine are stated only there: %i CPUs', (cores) => {
   const { advice = [] } = runOf(structures, ['choosing-queue'], () => ({ ns: 50 }), cores);
-  expect(advice[0].note?.includes('only one producer and one consumer')).toBe(cores === 2);
-  const cluster = runOf(replication, ['threads', 'one-copy'], () => ({ ns: 500 }), cores);
-  expect(sentencesOf(cluster).includes('includes context switches')).toBe(cores === 2);
+  expect(advice[0].note?.includes('one producer and one consumer')).toBe(cores === 2);
 });

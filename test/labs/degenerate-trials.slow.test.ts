@@ -93,7 +93,7 @@ async function textsOf(lab: LabSpec, record: LabResult): Promise<string[]> {
   const texts: string[] = [];
   const output = { columns: 100, colour: false, line: (text = '') => void texts.push(text) } as unknown as Output;
   const summaries = summarize(record);
-  printResult(output, record, summaries, { saved: {}, stopped: !record.complete });
+  printResult(output, record, [], {});
   texts.push(record.headline, ...record.answers.map(({ answer }) => answer));
   texts.push(...record.claims.map(({ sentence }) => sentence), digestOf(record).digest.ratios);
   for (const summary of summaries)

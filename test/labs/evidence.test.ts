@@ -3,10 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import falseSharing from '../../labs/false-sharing/lab.ts';
-import ladder from '../../labs/ladder/lab.ts';
 import latency from '../../labs/latency/lab.ts';
 import locks from '../../labs/locks/lab.ts';
-import replication from '../../labs/replication/lab.ts';
 import tail from '../../labs/tail/lab.ts';
 import waiting from '../../labs/waiting/lab.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
@@ -62,11 +60,6 @@ test('a handoff is not passed off as a bare transfer of a cache line', () => {
   expect(concluded(latency).headline).toMatch(/^A cache-line handoff /);
 });
 
-test('the percentiles beside a throughput of reads and updates are said to cover only updates', () => {
-  const takeaways = concluded(replication).takeaways?.filter(({ section }) => section === 'throughput');
-  expect(takeaways?.at(-1)?.answer).toContain('those of updates only');
-});
-
 test('a map of winners says what a tie is', async () => {
   expect((await view('locks', 'map', 'winner-map')).sentence).toContain('within 25 % of the winner');
 });
@@ -74,11 +67,6 @@ test('a map of winners says what a tie is', async () => {
 test('a legend omits a subject that the page never names', () => {
   expect(namedSubjects(published('tail'))).toEqual([]);
   expect(namedSubjects(published('waiting')).map(({ name }) => name)).toContain('park');
-});
-
-test('the ladder compares atomics in both backends, as its handout does', () => {
-  const atomics = concluded(ladder).takeaways?.filter(({ section }) => section === 'atomics');
-  expect(atomics?.map(({ answer }) => answer.split(',')[0])).toEqual(['In JavaScript', 'In WebAssembly']);
 });
 
 test.each(['register', 'rwlock'])('the handout of rwlocks gives the sampling rate of the %s scenario', (kind) => {

@@ -26,8 +26,8 @@ describe.for([...labs.values()].filter(({ name }) => !COUNTING.includes(name)))(
   test.for(['quick', 'default'] as const)('%s', (effort) => {
     const record = concluded(lab, recordOf(invent(lab, ONE_NODE, effort), spread));
     const { headline, highlight, advice = [], sections } = record;
-    expect(headline).toMatch(/\dx as |takes [\d.]+ ns|ties with/);
-    expect(headline).not.toMatch(/CI|undefined|NaN|\{|\.$/);
+    expect(headline).toMatch(/\dx as |takes [\d.]+ ns|no clear gain/);
+    expect(headline).not.toMatch(/undefined|NaN|\{|\.$/);
     expect(headline.split('. ').length).toBeLessThanOrEqual(2);
     expect(headline.length).toBeLessThan(170);
     expect(sections.find(({ id }) => id === highlight?.section)?.cells).toContain(highlight?.cells[0]);
@@ -43,12 +43,12 @@ test('on two NUMA nodes, numa and latency give remote against local', () => {
   const [numa, latency] = ['numa', 'latency'].map((name) => labs.get(name) as LabSpec);
   const loads = recordOf(invent(numa, TWO_NODES, 'quick'), ({ memory }) => ({ ns: memory?.node === 1 ? 160 : 100 }));
   expect(concluded(numa, loads).headline).toBe(
-    'A load from remote memory takes 1.60x as long as from local memory: 160 ns against 100 ns',
+    'A load from remote memory takes 1.6x as long as from local memory: 160 ns against 100 ns',
   );
   const pairNs = (a: number, b: number) => (a >> 1 === b >> 1 ? 30 : 120);
   const handoffs = recordOf(invent(latency, TWO_NODES, 'quick'), () => ({ ns: 30, pairNs }));
   expect(concluded(latency, handoffs).headline).toBe(
-    'A cache-line handoff to a remote NUMA node takes 4.00x as long as to the nearest local core: 120 ns against 30.0 ns',
+    'A cache-line handoff to a remote NUMA node takes 4.0x as long as to the nearest local core: 120 ns against 30 ns',
   );
 });
 
@@ -68,20 +68,20 @@ describe('advice for raw rings', () => {
   test('follows JavaScript, not WebAssembly', () => {
     const { headline, advice } = advised({ 'spsc-padded/wasm': 1, 'spsc-cached/js': 50 });
     expect(headline).toBe(
-      'Use spsc-cached as a raw ring that publishes each item: it is 2.00x as fast as spsc-lamport in JavaScript',
+      'Keep spsc-cached as a raw ring that publishes each item: it is 2.0x as fast as spsc-lamport',
     );
     expect(advice?.[0].code).toContain('createRing(spscCached');
   });
 
   test('keeps the baseline in a tie, and states no gain over a slower rival', () => {
     expect(advised({ 'spsc-cached/js': 10, 'spsc-lamport/js': 10.2, 'spsc-padded/js': 51 }).headline).toBe(
-      'Use spsc-lamport as a raw ring that publishes each item: no other is significantly faster in JavaScript; the closest, spsc-cached, is 1.02x as fast',
+      'Keep spsc-cached as a raw ring that publishes each item: no alternative is significantly faster',
     );
   });
 
-  test('recommends nothing if noise hides a large difference', () => {
+  test('keeps the default if noise hides a large difference', () => {
     const record = advised({ 'spsc-cached/js': 10, 'spsc-lamport/js': 15 }, 'spsc-lamport');
-    expect(record.headline).toMatch(/^No clear winner (?!.*ties)/);
+    expect(record.headline).toMatch(/^Keep spsc-cached .* too noisy to tell/);
   });
 
   test('says so if only the other backend was measured', () => {

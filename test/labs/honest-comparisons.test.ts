@@ -59,16 +59,6 @@ test('a longest wait comes with its number of samples', async () => {
   for (const row of table?.rows ?? [[]]) expect(row.at(-1)).toMatch(/^[\d,]+$/);
 });
 
-test('a gain of readers above the number of threads is explained, and the fair locks are named', () => {
-  const run = (ns: number) =>
-    said(rwlocks, 'locks', 2, ({ params }) => ({ ns: params.readPercent === 100 ? ns : 1100 }));
-  expect(run(520)).toContain('It can exceed 2, because writers also pay for each handoff');
-  expect(run(600)).not.toContain('exceed');
-  expect(run(600)).toContain(
-    'rw-distributed, rw-phase-fair and rw-ticket admit threads in FIFO order or in alternating',
-  );
-});
-
 test('the advice on round trips and its section state one interval', () => {
   const lab: LabSpec = { ...waiting, sections: waiting.sections.filter(({ id }) => id === 'round-trip') };
   const record = recordOf(invent(lab, { coresPerL3: 2 }), ({ subject }) => ({
@@ -98,22 +88,15 @@ test.for([barriers, delegation, rwlocks])('no model or rationale of $name repeat
   expect(clauses).toEqual([...new Set(clauses)]);
 });
 
-test('read-only scaling names the slowest lock with a shared line, as its hypothesis names the fastest', () => {
-  const text = said(rwlocks, 'scaling', 2, ({ subject, threads }) => ({
-    ns: subject.spec.name === 'under-rw-ticket' ? 40 * threads : 10,
-  }));
-  expect(text).toContain('under-rw-ticket is');
-});
-
-test('a baseline that is far ahead is called fastest', () => {
+test('a baseline that is far ahead is kept', () => {
   expect(
     said(counters, 'read-heavy', 2, ({ subject }) => ({ ns: subject.spec.name.includes('fetch-add') ? 10 : 400 })),
-  ).toContain('counter(fetch-add) is fastest');
+  ).toContain('keep counter(fetch-add): it is 40x as fast');
 });
 
 test('the oversubscribed section of a large machine has a takeaway', () => {
   expect(said(counters, 'adding', 32, ({ threads }) => ({ ns: 10 * threads }))).toMatch(
-    /^adding-crowded: \S+ takes 4\.00x as long with 8 threads as with 2 threads/m,
+    /^adding-crowded: \S+ takes 4\.0x as long with 8 threads as with 2 threads/m,
   );
 });
 

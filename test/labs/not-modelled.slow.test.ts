@@ -1,7 +1,6 @@
 /** A simulated run neither confirms nor refutes a claim about something that the model lacks. */
 import { describe, expect, test } from 'vitest';
 import { printResult } from '../../src/cli/lab/print.ts';
-import type { Saved } from '../../src/cli/lab/save.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
 import { questionsOf } from '../../src/course/predict/find.ts';
 import { formOf } from '../../src/course/predict/form.ts';
@@ -44,8 +43,8 @@ describe('unpinned threads that never move', () => {
   });
 
   test('give no answer about pinning', () => {
-    expect(real.headline).toContain('pinned as unpinned');
-    expect(simulated.answers.map(({ question }) => question)).toEqual(['What does sharing a CPU cost?']);
+    expect(real.headline).toContain('Leave threads unpinned');
+    expect(simulated.headline).not.toContain('pinned');
   });
 
   test('are shown as not modelled on the page', async () => {
@@ -57,8 +56,8 @@ describe('unpinned threads that never move', () => {
   test('are counted apart in the terminal', () => {
     const lines: string[] = [];
     const output = { columns: 200, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
-    printResult(output, simulated, [], { saved: {} as Saved, stopped: false });
-    expect(lines[0]).toMatch(/^Hypotheses: .*, 1 not modelled$/);
+    printResult(output, simulated, [], {});
+    expect(lines.join('\n')).toMatch(/^Hypotheses: .*, 1 not modelled$/m);
     expect(lines).toContain(
       '  ?  Unpinned threads migrate between CPUs when they outnumber them: The simulator does not model thread migration.',
     );

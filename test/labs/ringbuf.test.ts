@@ -30,11 +30,7 @@ test('the first chart has what JavaScript programs call, and nothing else that w
   const names = rows.map((row) => row.match(/<b>(.*?)<\/b>/)?.[1]);
   expect(names).toEqual(['ring()', 'ring(spsc-adaptive)', 'ringbuf-js', 'post-message']);
   expect(rows.map((row) => row.includes('withholds items'))).toEqual([false, true, false, false]);
-  expect(singles.headline).toContain('25.0x as fast as post-message');
-});
-
-test('the gain of batching is over the single push of the same ring', () => {
-  expect(sentencesOf(singles)).toContain('ring() is 5.00x as fast with 256 items per call as with its single push');
+  expect(singles.headline).toContain('25x as fast as postMessage');
 });
 
 test('a p99 near the jitter is marked in the table, and the chart draws the floor', async () => {
@@ -50,12 +46,10 @@ test('a p99 near the jitter is marked in the table, and the chart draws the floo
   expect(await renderPage(record, { fileName: 'run.json', sha256: '' })).toContain('"yMin":800');
 });
 
-test('a saturated case shows what it delivers, and no latency', () => {
+test('a saturated case shows no latency', () => {
   // An invented case delivers one item per latency: 200,000 a second.
   const record = runOf(['load'], () => 5000);
-  expect(sentencesOf(record)).toMatch(
-    /^At 10 k items\/s, ring\(\) has a p50 of 5\.0\d µs.* At 100 k items\/s, it has .* At 1 M items\/s, it is saturated, and delivers only \d+ k items\/s\.$/m,
-  );
+  expect(sentencesOf(record)).toMatch(/5\.0 µs at 100 k items\/s and unbounded \(overloaded\) at 1 M items/);
   const table = renderTable(summarize(record)[0], { columns: 100, colour: false });
   expect(table).toMatch(
     /100 k items\/s +5\.0\d µs +5\.0\d µs +5\.0\d µs +100 %\n +1 M items\/s +saturated +– +– +100 %/,

@@ -2,7 +2,7 @@
 import type { Advice, Cell, LabResult } from '../../src/results/format/schema.ts';
 import { recordOf, threadCell } from './thread-cells.ts';
 
-export const HEADLINE = 'Use fast: it is 4.00x as fast as usual in WebAssembly. It ties with twin';
+export const HEADLINE = 'Use fast: it is 4.0x as fast as usual';
 export const CODE = 'const lock = fast();';
 export const HOST_WARNING = 'The load average was 9.';
 

@@ -1,9 +1,10 @@
 /** Every number that a headline or an answer names is the one in its table, and the gallery is fit to publish. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { labPaths } from '../../src/cli/lab/gallery.ts';
-import { duration, percent, times } from '../../src/io/quantity.ts';
+import { duration, percent, shortTimes, times } from '../../src/io/quantity.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { isBusy } from '../../src/results/caveats/disturbance.ts';
 import { exceededLimits } from '../../src/results/caveats/limits.ts';
@@ -44,6 +45,7 @@ test.for(RECORDED_LABS)('%s', (lab) => {
       ),
     ),
   );
+  for (const { estimate } of figures) known.add(shortTimes(Math.max(estimate, 1 / estimate)));
   // A sentence with places for figures has two digits of each.
   for (const { estimate, unit } of answers.flatMap(({ template, figures = [] }) => (template ? figures : [])))
     known.add(`${Number(estimate.toPrecision(2)).toLocaleString('en-GB')} ${unit}`);

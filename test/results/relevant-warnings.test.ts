@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { caseWarnings, noiseSentence, runWarnings } from '../../src/results/caveats/relevant-warnings.ts';
+import { caseWarnings, runWarnings } from '../../src/results/caveats/relevant-warnings.ts';
 import type { Cell, Claim, LabResult, Trial } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
@@ -24,21 +24,19 @@ function shown(cell: Cell, also: Partial<LabResult> = {}) {
     raw: row.doubts.map(({ code }) => code),
     codes: caseWarnings(record, row).map(({ code }) => code),
     run: runWarnings(record).map(({ code }) => code),
-    sentence: noiseSentence(record),
   };
 }
 
 test('noise that cannot alter a clear verdict is a diagnostic, but load is always a warning', () => {
   const { raw, ...warnings } = shown(cellOf('fast', 5e7, scattered));
   expect(raw).toContain('noise/spread');
-  expect(warnings).toEqual({ codes: [], run: ['noise/load', 'placement/unpinned'], sentence: null });
+  expect(warnings).toEqual({ codes: [], run: ['noise/load', 'placement/unpinned'] });
 });
 
 test('the same noise is a warning where the verdict is inconclusive', () => {
-  const { codes, run, sentence } = shown(cellOf('close', 1.05e7, scattered));
+  const { codes, run } = shown(cellOf('close', 1.05e7, scattered));
   expect(codes).toContain('noise/spread');
   expect(run).toContain('noise/load');
-  expect(sentence).toBe('Noise could alter a conclusion in at least 1 of 2 cases.');
 });
 
 test('it is one where it leaves a hypothesis or the advice inconclusive', () => {

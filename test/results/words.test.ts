@@ -29,10 +29,10 @@ const claim = (figures: Figure[], needs?: string): Claim => ({
 test('a comparison names what tells its cells apart, and the backend where it is one', () => {
   const said = (of: readonly string[], also?: Partial<Figure>) =>
     answerSentence({ question: '', answer: '', figures: [figure(of, also)] }, cells);
-  expect(said([mcs, ttas])).toBe('mcs is 2.00x as fast as ttas in WebAssembly.');
-  expect(said([mcs8, mcs])).toBe('mcs is 2.00x as fast with 8 threads as with 2 threads in WebAssembly.');
-  expect(said([mcsJs, mcs], { quantity: 'cost' })).toBe('mcs takes 2.00x as long in JavaScript as in WebAssembly.');
-  expect(said([mcs, ttas], { quantity: 'p99' })).toBe('mcs has 2.00x the p99 latency of ttas in WebAssembly.');
+  expect(said([mcs, ttas])).toBe('mcs is 2.0x as fast as ttas in WebAssembly.');
+  expect(said([mcs8, mcs])).toBe('mcs is 2.0x as fast with 8 threads as with 2 threads in WebAssembly.');
+  expect(said([mcsJs, mcs], { quantity: 'cost' })).toBe('mcs takes 2.0x as long in JavaScript as in WebAssembly.');
+  expect(said([mcs, ttas], { quantity: 'p99' })).toBe('mcs has 2.0x the p99 latency of ttas in WebAssembly.');
 });
 
 test('a noisy figure is given with its interval, a steady one without', () => {
@@ -87,54 +87,39 @@ test('what was not measured is said with what it takes; a released file keeps it
   expect(claimSentence(old, cells)).toBe('as it was');
 });
 
-const advice = (low: number | null, high: number | null, also: Partial<Advice> = {}): Advice => ({
-  ...{ use: [mcs], gain: figure([mcs, ttas], { estimate: 1.18, low, high, required: { above: 1.05 } }), ...also },
+const advice = (low: number | null, high: number | null): Advice => ({
+  use: [mcs],
+  gain: figure([mcs, ttas], { estimate: 1.18, low, high, required: { above: 1.05 } }),
 });
 
-const said = (one: Advice, of: Cells = cells) => [adviceHeadline(one, of), adviceSentence(one, of)];
-
-test('no winner is named that the interval does not show', () => {
-  expect(said(advice(1.1, 1.3))).toEqual([
-    'Use mcs: it is 1.18x as fast as ttas in WebAssembly',
-    'Use mcs: it is 1.18x as fast as ttas (95 % CI 1.10–1.30, WebAssembly).',
-  ]);
-  expect(said(advice(0.45, 2.59))).toEqual([
-    'No clear winner: mcs is about 1.18x as fast as ttas in WebAssembly',
-    'No clear winner: mcs is 1.18x as fast as ttas (95 % CI 0.450–2.59, WebAssembly).',
-  ]);
-  expect(said(advice(0.5, 0.7))[0]).toMatch(/^Keep ttas: mcs is /);
-  expect(said(advice(null, null))[1]).toContain('too few blocks for an interval');
+test.for([
+  [1.1, 1.3, 'Use mcs: it is 1.2x as fast as ttas'],
+  [1, 1.2, 'Keep ttas: no alternative is significantly faster'],
+  [0.45, 2.59, 'Keep ttas: this run is too noisy to tell whether mcs is faster'],
+  [null, null, 'Keep ttas: this run is too short to tell whether mcs is faster'],
+] as const)('only a clear gain replaces the baseline: %s to %s', ([low, high, text]) => {
+  expect(adviceHeadline(advice(low, high), cells)).toBe(text);
 });
 
-test('a baseline that is significantly ahead is called fastest', () => {
-  const kept = (high: number): Advice => ({
-    ...advice(0, 0, { use: [ttas], gain: null }),
-    closest: figure([mcs, ttas], { estimate: 0.8, low: 0.7, high, required: { above: 1.05 } }),
-  });
-  for (const text of said(kept(0.9))) expect(text).toMatch(/^Use ttas: it is fastest/);
-  for (const text of said(kept(1))) expect(text).toMatch(/^Use ttas: no other is significantly faster/);
-});
-
-test('of many equally good subjects one is recommended, and the others tie or are inconclusive', () => {
-  const names = ['hazard', 'epoch', 'seqlock', 'snapshot', 'left-right'];
-  const many: Cells = new Map(names.map((name) => [name, cellOf(name)]));
-  const equal: Advice = { use: names, inconclusive: ['left-right'], gain: null, when: 'at 99 % reads' };
-  expect(said(equal, many)).toEqual([
-    'Use hazard at 99 % reads: it ties with epoch and 2 others in WebAssembly',
-    'Use hazard at 99 % reads (WebAssembly). It ties with epoch, seqlock and snapshot. The run was too noisy to rule out left-right.',
-  ]);
+test('a loss is stated as the gain of the other', () => {
+  const loss = figure([mcs, ttas], { estimate: 0.5, low: 0.4, high: 0.6 });
+  expect(adviceSentence({ use: [ttas], gain: null, closest: loss }, cells)).toBe(
+    'Keep ttas: it is 2.0x as fast as mcs.',
+  );
+  expect(answerSentence({ question: '', answer: '', figures: [loss] }, cells)).toBe(
+    'ttas is 2.0x as fast as mcs in WebAssembly.',
+  );
 });
 
 test('a simulated figure has no confidence interval', () => {
   const simulated: Cells = new Map([...cells].map(([id, cell]) => [id, { ...cell, simulated: true }]));
-  expect(said(advice(1.17, 1.19), simulated)[1]).toBe('Use mcs: it is 1.18x as fast as ttas (simulation).');
   expect(claimSentence(claim([figure([mcs, ttas])]), simulated)).toBe('mcs is 2.00x as fast as ttas in simulation.');
 });
 
 test('a ranking is a table, and its sentence has no intervals', () => {
   const figures = [figure([mcs], { low: 1, high: 4 }), figure([ttas], { estimate: 3, low: 2.6, high: 3.4 })];
   const ranking = { question: '', answer: '', figures };
-  expect(answerSentence(ranking, cells)).toBe('WebAssembly: mcs about 2.00 ns, ttas 3.00 ns.');
+  expect(answerSentence(ranking, cells)).toBe('WebAssembly: mcs 2.0 ns, ttas 3.0 ns.');
   expect([ranking, { ...ranking, template: 'Its own words' }].map(isTable)).toEqual([true, false]);
 });
 

@@ -3,7 +3,7 @@ import { shellWord } from '../../io/shell-word.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
 
 /** They change nothing that is measured, or name a path of this machine. */
-const LEFT_OUT = ['seed', 'runs', 'out', 'json', 'open', 'also'];
+const LEFT_OUT = ['seed', 'runs', 'out', 'json', 'open', 'verbose', 'also'];
 
 /** The command that repeats a run: `name` and `words` with the flags as given, but for where the results went, and with the seed. */
 export function commandText(

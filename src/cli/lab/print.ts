@@ -2,16 +2,19 @@
 
 import { counted } from '../../io/counted.ts';
 import { printable, wrapWidth } from '../../io/text-width.ts';
+import { hasFailedAnalysis } from '../../lab/conclude/concluded.ts';
+import { overviewTables } from '../../lab/conclude/overview.ts';
 import type { PlannedLab } from '../../lab/measure/measure.ts';
-import { recommendedId } from '../../report/page/advice-table.ts';
+import type { LabSpec } from '../../lab/spec.ts';
 import { FirstMention } from '../../report/page/first-mention.ts';
 import { leadOf } from '../../report/page/lead.ts';
 import { shownWarnings, warningText } from '../../report/page/warnings.ts';
+import { renderOverviewTable } from '../../report/terminal/overview-table.ts';
 import { renderTable } from '../../report/terminal/table.ts';
 import { disturbanceNotice } from '../../results/caveats/disturbance.ts';
-import { isSimulated, simulationNotice } from '../../results/caveats/model-error.ts';
-import { noiseSentence } from '../../results/caveats/relevant-warnings.ts';
+import { isSimulated, MODEL_ERROR_SENTENCE, simulationNotice } from '../../results/caveats/model-error.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { recommendedId } from '../../results/text/advice-text.ts';
 import { cpuCountText } from '../../results/text/cpu-count.ts';
 import {
   adviceSentence,
@@ -20,17 +23,20 @@ import {
   claimSentence,
   hasFinding,
   NOT_MODELLED,
-  repeatSentence,
   takeawaysOf,
   VERDICT_WORDS,
   verdictWord,
 } from '../../results/text/words.ts';
 import { coreKindsSentence } from '../../results/values/core-kinds.ts';
 import { atLastStep, lineWaits, waitsSentence } from '../../results/values/line-waits.ts';
+import type { OverviewTable } from '../../results/values/overview-table.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
+import { summarize } from '../../results/values/summary.ts';
+import { failureOf } from '../../results/values/value.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import type { Output } from '../terminal/output.ts';
 import { paint, paragraph } from '../terminal/output-text.ts';
+import type { LabRequest } from './request.ts';
 import type { Saved } from './save.ts';
 
 export function printTitle(output: Output, title: string, { machine: here, request }: PlannedLab): void {
@@ -58,13 +64,22 @@ export function printMachine(output: Output, planned: PlannedLab, seconds: numbe
   output.line();
 }
 
-export function printResult(
-  output: Output,
+/** The tables of the lab's one screen; none where the run is shown whole. */
+export function screenOf(
+  lab: LabSpec,
   record: LabResult,
-  sections: readonly SectionSummary[],
-  { saved, stopped }: { saved: Saved; stopped: boolean },
-): void {
-  printEvidence(output, record, sections, stopped);
+  { verbose, registry }: Pick<LabRequest, 'verbose' | 'registry'>,
+): OverviewTable[] {
+  if (verbose || record.request?.workload || !record.complete || hasFailedAnalysis(record)) return [];
+  return overviewTables(
+    lab,
+    record,
+    registry.subjects.map(({ spec }) => spec),
+  );
+}
+
+export function printResult(output: Output, record: LabResult, screen: readonly OverviewTable[], saved: Saved): void {
+  printEvidence(output, record, screen);
   printEnding(output, record, () => printSaved(output, saved));
 }
 
@@ -77,49 +92,56 @@ export function printEnding(output: Output, record: LabResult | undefined, print
   printPaths();
 }
 
-/** Tables, hypotheses and warnings. */
-export function printEvidence(
-  output: Output,
-  record: LabResult,
-  sections: readonly SectionSummary[],
-  stopped: boolean,
-): void {
+/** @param screen - without one, all tables, hypotheses and warnings. */
+export function printEvidence(output: Output, record: LabResult, screen: readonly OverviewTable[]): void {
+  if (screen.length > 0) printScreen(output, record, screen);
+  else printWhole(output, record);
+}
+
+/** They name no result that they affect. Where load or steal time matters, `disturbanceNotice` says so. */
+const DIAGNOSTICS: ReadonlySet<string> = new Set(['machine/virtual', 'noise/steal', 'noise/load']);
+
+function printScreen(output: Output, record: LabResult, tables: readonly OverviewTable[]): void {
+  for (const table of tables) output.line(`${renderOverviewTable(table, output)}\n`);
+  for (const cell of record.cells) if (failureOf(cell) !== null) item(output, '✗', `${cell.id}: ${failureOf(cell)}`);
+  for (const { verdict, title } of record.claims)
+    if (verdict === 'did not hold') item(output, '✗', `Refuted: ${title}.`);
+  const warnings = shownWarnings(record).filter(({ code }) => !DIAGNOSTICS.has(code));
+  for (const text of [...warnings.map(warningText), coreKindsSentence(record)]) if (text) item(output, '!', text);
+  paragraph(output, 'All tables and hypotheses: --verbose. Sections and parameters: --list.', 'dim');
+  if (isSimulated(record)) paragraph(output, MODEL_ERROR_SENTENCE, 'dim');
+}
+
+function printWhole(output: Output, record: LabResult): void {
+  const sections = summarize(record);
   for (const summary of sections) {
     output.line(renderTable(summary, output));
-    for (const text of takeawaysOf(record, summary.section)) item(output, '→', text);
+    for (const text of takeawaysOf(record, summary.section))
+      if (text !== `${record.headline}.`) item(output, '→', text);
     output.line();
   }
   printWaits(output, sections);
   printClaims(output, record.claims, cellsOf(record));
   printWarnings(output, record);
-  if (stopped) paragraph(output, 'Interrupted: the report shows the cases that finished.');
+  if (isSimulated(record)) paragraph(output, simulationNotice([record]), 'dim');
+  if (!record.complete) paragraph(output, 'Interrupted: the report shows the cases that finished.');
 }
 
-/** Advice for other situations, then the main finding. */
+/** The main finding, then the exceptions, then the code. */
 function printAnswer(output: Output, record: LabResult): void {
-  const lead = leadOf(record);
-  const cells = cellsOf(record);
-  const others = (record.advice ?? []).filter((one) => one !== lead.advice);
+  const { sentence, advice, answer } = leadOf(record);
+  const { note, code } = answer ?? (advice && recommendedId(advice) === advice.use[0] ? advice : {});
   output.line();
-  if (others.length > 0) {
-    paragraph(output, lead.advice ? 'Other situations' : 'Advice', 'bold');
-    const first = new FirstMention([]);
-    for (const { note, ...one } of others)
-      item(output, '·', adviceSentence({ ...one, note: first.unsaid(note ?? '') }, cells));
-    output.line();
-  }
-  const repeat = repeatSentence(record);
-  if (repeat !== null) paragraph(output, repeat, 'dim');
-  if (isSimulated(record)) paragraph(output, simulationNotice([record]), 'dim');
   const disturbance = disturbanceNotice(record);
   if (disturbance !== null) paragraph(output, disturbance, 'yellow');
-  paragraph(output, lead.sentence, 'bold');
-  const { advice, answer } = lead;
-  if (answer?.note !== undefined) paragraph(output, answer.note);
-  printCode(output, answer?.code);
-  if (advice === undefined || recommendedId(advice) !== advice.use[0]) return;
-  if (advice.note !== undefined) paragraph(output, advice.note);
-  printCode(output, advice.code);
+  for (const line of wrapProse(sentence, output.columns)) output.line(paint(output, 'bold', line));
+  // An answer's note already weighs the other situations.
+  const others = answer?.note ? [] : (record.advice ?? []).filter((one) => one !== advice);
+  const first = new FirstMention([]);
+  for (const text of note?.split('\n') ?? []) item(output, '·', first.unsaid(text));
+  for (const one of others)
+    item(output, '·', adviceSentence({ ...one, note: first.unsaid(one.note ?? '') }, cellsOf(record)));
+  printCode(output, code);
 }
 
 /** Not wrapped, so that it can be pasted. */
@@ -165,7 +187,7 @@ function printClaims(output: Output, claims: LabResult['claims'], cells: Cells):
 
 function printWarnings(output: Output, record: LabResult): void {
   const warnings = shownWarnings(record);
-  const sentences = [coreKindsSentence(record), noiseSentence(record)].filter((text) => text !== null);
+  const sentences = [coreKindsSentence(record)].filter((text) => text !== null);
   const left = Map.groupBy(record.notMeasured, ({ reason }) => reason);
   if (warnings.length + sentences.length + left.size === 0) return;
   output.line(paint(output, 'bold', 'Warnings'));
@@ -181,9 +203,15 @@ function printWarnings(output: Output, record: LabResult): void {
 
 /** A line with its mark; what follows is indented below it. */
 function item(output: Output, mark: string, text: string): void {
-  const [first, ...rest] = wrapWidth(printable(text), output.columns - 5);
+  const [first, ...rest] = wrapProse(text, output.columns - 5);
   output.line(`  ${mark}  ${first}`);
   for (const line of rest) output.line(`     ${line}`);
+}
+
+/** A number stays on one line with its unit. */
+function wrapProse(text: string, columns: number): string[] {
+  const joined = printable(text).replaceAll(/(?<=\d) (?=%|(?:[nµm]?s|[kMG]|bytes)\b)/g, '\u00a0');
+  return wrapWidth(joined, columns).map((line) => line.replaceAll('\u00a0', ' '));
 }
 
 export function roughly(seconds: number): string {

@@ -72,6 +72,7 @@ export const FLAGS = {
   out: { type: 'string', what: 'folder for results (default reports/)' },
   also: { type: 'list', what: 'add your own algorithms from a file or folder' },
   mine: { type: 'boolean', what: "add your solutions to this lab's exercises, from workspace/" },
+  verbose: { type: 'boolean', what: 'print all tables, hypotheses and warnings instead of one screen' },
   json: { type: 'boolean', what: 'print events as NDJSON on stdout, everything else on stderr' },
   open: { type: 'boolean', what: 'open the report when it is written' },
   strict: { type: 'boolean', what: 'exit with code 5 if a verdict is inconclusive' },
@@ -80,6 +81,8 @@ export const FLAGS = {
 export interface LabRequest extends RunRequest {
   /** Folder for this lab's results; it exists and can be written. */
   readonly out: string;
+  /** Print all tables. */
+  readonly verbose: boolean;
   readonly json: boolean;
   readonly open: boolean;
   readonly strict: boolean;
@@ -89,6 +92,9 @@ export interface LabRequest extends RunRequest {
 
 /** Their processes stay in memory, with 200 MB each. */
 export const MOST_RUNS = 20;
+
+/** Flags that ask for cases which a lab's one screen may not show. */
+const OWN_CASES = ['subjects', 'threads', 'also'];
 
 const BACKENDS: readonly Backend[] = ['js', 'wasm'];
 
@@ -101,6 +107,7 @@ export async function readRequest(lab: LabSpec, args: Arguments): Promise<LabReq
 export function readOutput(folder: string, args: Arguments): Omit<LabRequest, keyof RunRequest> {
   return {
     out: writableFolder(join(fromCaller(args.text('out') ?? REPORTS), folder)),
+    verbose: args.has('verbose') || args.has('mine') || OWN_CASES.some((flag) => args.text(flag) !== undefined),
     json: args.has('json'),
     open: args.has('open'),
     strict: args.has('strict'),

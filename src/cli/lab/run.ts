@@ -10,7 +10,7 @@ import { openFile } from '../terminal/open-file.ts';
 import { Output } from '../terminal/output.ts';
 import { expectedDuration } from './expected-duration.ts';
 import { measureInto } from './measure.ts';
-import { printMachine, printResult, printSaved } from './print.ts';
+import { printMachine, printResult, printSaved, screenOf } from './print.ts';
 import type { LabRequest } from './request.ts';
 import { saveRun } from './save.ts';
 
@@ -36,7 +36,7 @@ export async function runLab(lab: LabSpec, request: LabRequest): Promise<number>
   const saved = await saveRun(request.out, record);
   output.event('result', { record });
   try {
-    printResult(output, record, summarize(record), { saved, stopped: !record.complete });
+    printResult(output, record, screenOf(lab, record, request), saved);
   } catch (error) {
     printSaved(output, { ...saved, error: error as Error });
     throw error;

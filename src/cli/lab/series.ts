@@ -9,7 +9,6 @@ import { type EndedRun, takeTurns } from '../../lab/measure/turns.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { summarize } from '../../results/values/summary.ts';
 import { createRandom } from '../../stats/random.ts';
 import { argumentsOfRuns } from '../terminal/arguments.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
@@ -19,7 +18,7 @@ import { openFile } from '../terminal/open-file.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
 import { expectedDuration } from './expected-duration.ts';
-import { printEnding, printEvidence, printMachine } from './print.ts';
+import { printEnding, printEvidence, printMachine, screenOf } from './print.ts';
 import type { LabRequest } from './request.ts';
 import { exitCode } from './run.ts';
 import type { RunOfSeries } from './turn.ts';
@@ -54,7 +53,7 @@ export async function runSeries(lab: LabSpec, request: LabRequest, argv: readonl
       const merged = mergeRuns(results.map(({ record }) => record));
       const subjects = request.registry.subjects.map(({ spec }) => spec);
       record = concluded(planned.lab, merged, subjects);
-      printEvidence(output, record, summarize(record), !record.complete);
+      printEvidence(output, record, screenOf(lab, record, request));
       code = exitCode(record, request);
     }
     printTooFewRuns(output, results.length);

@@ -22,10 +22,15 @@ export type Candidates<S extends AnySubject = AnySubject> = Pick<
 /** None where there is nothing to choose from. */
 export function advise(found: Findings, section: SectionSpec, spec: AdviceSpec): Advice[] {
   if (notModelledIn(found, spec)) return [];
-  const { when, note, notModelled: _, ...candidates } = spec;
+  const { when, note, pays, notModelled: _, ...candidates } = spec;
   const contest = contestIn(found, section.id, candidates);
   if (contest === null) return [];
-  const { baseline, challenger, gain, winner, ties, inconclusive } = contest;
+  const { baseline, challenger, gain } = contest;
+  const savedNs = Number(baseline.perOpNs) - Number(challenger.perOpNs);
+  // With --subjects, the baseline may be any algorithm.
+  const isKept =
+    contest.winner === challenger && isDefault(found.subject(baseline)) && pays?.(gain.estimate, savedNs) === false;
+  const { winner, ties, inconclusive } = isKept ? { winner: baseline, ties: [], inconclusive: [] } : contest;
   const chosen = winner ?? challenger;
   const subject = found.subject(chosen);
   const usage = usageOf(subject, chosen.cell);

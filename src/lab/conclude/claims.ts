@@ -104,6 +104,8 @@ export interface AdviceSpec<S extends AnySubject = AnySubject>
   readonly over: Predicate<S> | readonly Predicate<S>[];
   /** Wins a tie. Absent: the package's default does, or else the fastest. */
   prefer?(subject: S): boolean;
+  /** Whether a significant gain is worth leaving the baseline for. Absent: any is. */
+  pays?(speedup: number, savedNs: number): boolean;
   /** What to mind with the winner, a sentence. */
   note?(subject: S, found: Findings): string | undefined;
 }

@@ -6,7 +6,7 @@ import { IDLE_MACHINE, isBusy } from '../../results/caveats/disturbance.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
 import { narrowingFlags } from '../../results/format/narrowing.ts';
 import type { Answer, Claim, Figure, LabResult } from '../../results/format/schema.ts';
-import { adviceHeadline } from '../../results/text/advice-text.ts';
+import { adviceHeadline, outcomeOf } from '../../results/text/advice-text.ts';
 import { figureName, isInside, isOutside } from '../../results/text/figure-text.ts';
 import { answerSentence, type Cells, cellsOf, claimSentence } from '../../results/text/words.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
@@ -23,8 +23,11 @@ import {
   notModelledIn,
   REAL_MACHINE,
 } from './claims.ts';
+import { confidence } from './contrast.ts';
 import { oversubscriptionCost } from './crowded-takeaway.ts';
 import { Findings, type Pair, type Rows } from './findings.ts';
+import type { Decision } from './overview.ts';
+import { takeawaysFor } from './section-takeaways.ts';
 
 export type Conclusion = Pick<LabResult, 'headline' | 'highlight' | 'advice' | 'answers' | 'takeaways' | 'claims'>;
 
@@ -43,15 +46,23 @@ export function conclude(lab: LabSpec, record: LabResult, subjects: readonly Any
   const answered = measured.flatMap(({ id, answers = [] }) =>
     answers.flatMap((spec) => answerOf(found, id, spec, cells).map((answer) => ({ section: id, answer }))),
   );
+  // Whoever names algorithms asks about those, which the advice answers.
+  const isNamed = Boolean(record.request?.choice.subjects);
+  const decision = isNamed && advice.length > 0 ? undefined : lab.overview?.decide?.(found, advice);
+  if (decision) answered.unshift({ section: measured[0].id, answer: answerFrom(decision, lab.question, cells) });
   const claims = lab.sections.flatMap(({ id, claims = [] }) => claims.map((spec) => decide(found, id, spec, cells)));
   const crowded = lab.sections.flatMap(({ id }) =>
     record.sections
       .filter((section) => section.id === crowdedId(id) && !lab.sections.some((own) => own.id === section.id))
       .map((section) => ({ ...section, takeaways: [oversubscriptionCost(section.id)] })),
   );
-  const takeaways = [...measured, ...crowded].flatMap(({ id: section, question, takeaways: specs = [] }) =>
-    specs.flatMap((spec) => answerOf(found, section, { ...spec, question }, cells).map((one) => ({ section, ...one }))),
+  const own = measured.map((section) =>
+    lab.overview ? { ...section, takeaways: takeawaysFor(found, section) } : section,
   );
+  const takeaways = [...own, ...crowded].flatMap(({ id: section, question, takeaways: specs = [] }) => {
+    const [first] = specs.values().flatMap((spec) => answerOf(found, section, { ...spec, question }, cells));
+    return first ? { section, ...first } : [];
+  });
   const conclusion = { advice, answers: answered.map(({ answer }) => answer), takeaways, claims };
   for (const { section, answer } of answered)
     if (answer.template !== undefined) {
@@ -61,10 +72,11 @@ export function conclude(lab: LabSpec, record: LabResult, subjects: readonly Any
   const [first] = advice;
   if (first?.section !== undefined) {
     const highlight = highlightOf(record, first.section, first.gain?.cells ?? first.use);
-    return { headline: adviceHeadline(first, cells), highlight, ...conclusion };
+    const interval = first.gain && outcomeOf(first.gain) === 'faster' ? confidence(first.gain, found) : '';
+    return { headline: adviceHeadline(first, cells) + interval, highlight, ...conclusion };
   }
   // A chosen section may recommend nothing, and no wider run is wanted.
-  const [takeaway] = record.request?.workload ? takeaways : [];
+  const [takeaway] = record.request?.workload || isNamed ? takeaways : [];
   if (takeaway !== undefined) {
     const highlight = highlightOf(record, takeaway.section, takeaway.figures?.flatMap((figure) => figure.cells) ?? []);
     return { headline: takeaway.answer.replace(/\.$/, ''), highlight, ...conclusion };
@@ -74,6 +86,12 @@ export function conclude(lab: LabSpec, record: LabResult, subjects: readonly Any
     headline: lab.withoutAnswer ?? `No recommendation yet: it needs ${isUnmodelled ? REAL_MACHINE : widerRun(found)}`,
     ...conclusion,
   };
+}
+
+function answerFrom({ headline, figures, notes, code }: Decision, question: string, cells: Cells): Answer {
+  const note = notes.filter(Boolean).join('\n');
+  const answer = { question, answer: '', figures, template: headline, ...(note && { note }), ...(code && { code }) };
+  return { ...answer, answer: answerSentence(answer, cells) };
 }
 
 /** None where the run lacks its figures. */

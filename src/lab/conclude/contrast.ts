@@ -1,8 +1,10 @@
-/** Two cases set against each other, for a sentence such as "takes 8.88x as long: 41.1 ns against 4.63 ns". */
+/** Two cases set against each other, for a sentence such as "takes 8.9x as long: 41 ns against 4.6 ns". */
+
 import type { AnySubject, Backend } from '../../contract.ts';
+import { twoDigits } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import { figureValue, intervalText, isInside } from '../../results/text/figure-text.ts';
+import { statedValue } from '../../results/text/figure-text.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
@@ -37,9 +39,9 @@ export function contrastOf<S extends AnySubject>(
       .find(({ length }) => length > 0) ?? [];
 }
 
-/** `41.1 ns against 4.63 ns`, of the figures of `contrast`. */
+/** `41 ns against 4.6 ns`, of the figures of `contrast`. */
 export function bothValues([, one, other]: readonly Figure[]): string {
-  return `${figureValue(one)} against ${figureValue(other)}`;
+  return `${statedValue(one)} against ${statedValue(other)}`;
 }
 
 /** Whether the whole interval of a ratio is beyond the noise floor, on either side of 1. */
@@ -47,22 +49,10 @@ export function isSignificant({ low, high }: Figure, { floor }: Findings): boole
   return (low !== null && low > 1 + floor) || (high !== null && high < 1 / (1 + floor));
 }
 
-/** Whether the whole interval of a ratio is within the noise floor. */
-export function isWithinNoise(ratio: Figure, { floor }: Findings): boolean {
-  return isInside({ ...ratio, required: { above: 1 / (1 + floor), below: 1 + floor } });
-}
-
-/** Follows a value: ` (95 % CI 0.91–1.20, inconclusive)`. Empty in a simulation, whose error is the model's. */
-export function confidence(figure: Figure, found: Findings): string {
-  if (isSimulated(found.record)) return '';
-  if (figure.low === null || figure.high === null) return ' (no confidence interval)';
-  const isOpen = figure.unit === 'x' && !isSignificant(figure, found);
-  const doubt = figure.low > 1 || figure.high < 1 ? 'not beyond the noise floor' : 'inconclusive';
-  const parts = [
-    intervalText(figure, cellsOf(found.record)),
-    isOpen && (isWithinNoise(figure, found) ? 'within the noise floor' : doubt),
-  ].filter(Boolean);
-  return parts.length === 0 ? '' : ` (${parts.join(', ')})`;
+/** Follows the ratio in a headline: ` (95 % CI 32–44)`. Empty in a simulation, whose error is the model's. */
+export function confidence({ low, high }: Figure, { record }: Findings): string {
+  if (isSimulated(record) || low === null || high === null || twoDigits(low) === twoDigits(high)) return '';
+  return ` (95 % CI ${twoDigits(low)}–${twoDigits(high)})`;
 }
 
 /** `WebAssembly`: the backend of a figure's first case. */

@@ -47,6 +47,13 @@ export const COST: Quantity = {
   },
 };
 
+/** Millions of operations per second. */
+export const RATE: Quantity = {
+  id: 'rate',
+  unit: 'M/s',
+  measure: (_found, { perOpNs }) => (perOpNs ? { estimate: 1e3 / perOpNs, low: null, high: null } : null),
+};
+
 /** A rate and a latency have no common value by block. */
 function unpaired(one: Ratio | null, other: Ratio | null): Ratio | null {
   if (!one || !other) return null;

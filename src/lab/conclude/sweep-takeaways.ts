@@ -1,10 +1,10 @@
 /** What a swept section shows: who wins where, and how the baseline itself changes. */
+
 import type { AnySubject } from '../../contract.ts';
-import { singular } from '../../io/quantity.ts';
 import type { Figure, Section } from '../../results/format/schema.ts';
-import { listed } from '../../results/text/advice-text.ts';
-import { figureValue, intervalText } from '../../results/text/figure-text.ts';
-import { paramRange, paramText } from '../../results/text/param-text.ts';
+import { whyKept } from '../../results/text/advice-text.ts';
+import { statedValue } from '../../results/text/figure-text.ts';
+import { paramRange, paramText, paramWords } from '../../results/text/param-text.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import { cellsOf } from '../../results/text/words.ts';
@@ -13,7 +13,7 @@ import type { SummaryRow } from '../../results/values/summary.ts';
 import { type Candidates, contestIn } from './advise.ts';
 import type { TakeawaySpec } from './claims.ts';
 import type { Findings } from './findings.ts';
-import { COST, SPEED } from './quantities.ts';
+import { clearGain } from './pick.ts';
 import { nameIn } from './takeaways.ts';
 
 export interface SweptSpec<S extends AnySubject = AnySubject> extends Candidates<S> {
@@ -37,7 +37,7 @@ export function crossoverOf<S extends AnySubject>(spec: SweptSpec<S>): TakeawayS
   };
 }
 
-/** The sentence of a map: in how many of its workloads each algorithm wins. The view `winner-map` draws its figures. */
+/** The sentence of a map: how often and by how much the baseline is beaten. The view `winner-map` draws its figures. */
 export function winnersOf<S extends AnySubject>(spec: SweptSpec<S>): TakeawaySpec<S> {
   return {
     figures: (found) =>
@@ -46,21 +46,11 @@ export function winnersOf<S extends AnySubject>(spec: SweptSpec<S>): TakeawaySpe
       const points = pointsOf(found, spec);
       const name = nameIn(found, spec.section);
       const baseline = name(points[0].baseline);
-      const parts = [...Map.groupBy(points, outcomeKey).values()]
-        .sort((a, b) => Number(isWon(b[0])) - Number(isWon(a[0])) || b.length - a.length)
-        .map((same) => {
-          const [{ winner }] = same;
-          if (winner === null) return `there is no clear winner in ${same.length}`;
-          if (isKept(same[0])) return `${baseline} wins or ties in ${same.length}`;
-          return `${name(winner)} wins in ${same.length}`;
-        });
-      const [most] = points.filter(isWon).sort((a, b) => b.gain.estimate - a.gain.estimate);
-      const where = most?.at.map(([axis, value]) => paramText(axis, value)).join(' and ');
-      const largest = most ? `. The largest gain over ${baseline} is ${figureValue(most.gain)}, with ${where}` : '';
-      const tied = points.filter((point) => isWon(point) && point.ties.length > 0).length;
-      const wins = tied === points.filter(isWon).length ? 'every win' : `${tied} of the wins`;
-      const ties = tied === 0 ? '' : `. In ${wins} over ${baseline}, another algorithm ties with the winner`;
-      return `Of ${points.length} workloads in ${backendName(points[0].baseline.cell)}, ${listed(parts)}${ties}${largest}`;
+      const wins = points.filter(isWon);
+      const [most] = (wins.length > 0 ? wins : points).toSorted((a, b) => b.gain.estimate - a.gain.estimate);
+      if (wins.length === 0) return `Keep ${baseline}: ${whyKept(most.gain, cellsOf(found.record))}`;
+      const where = most.at.map(([axis, value]) => paramText(axis, value)).join(' and ');
+      return `${baseline} is beaten in ${wins.length} of ${points.length} workloads, at most by ${statedValue(most.gain)}: by ${name(most.challenger)}, with ${where}`;
     },
   };
 }
@@ -71,44 +61,35 @@ export function trendOf<S extends AnySubject>(spec: SweptSpec<S>): TakeawaySpec<
     figures(found) {
       const rows = baselineRows(found, spec);
       if (rows.length < 2) return [];
-      const [first, last] = [rows[0], rows[rows.length - 1]];
-      const own = [first, last, fastest(rows)].flatMap((row) => found.figure(row));
-      const change = found.figure(last, first, {}, fastest([first, last]) === first ? COST : SPEED);
-      return own.length === 3 ? [...own, ...change] : [];
+      const slowest = rows.reduce((worst, row) => (fastest([worst, row]) === worst ? row : worst));
+      return found.figure(smallestBest(rows, found), slowest);
     },
     sentence: (figures, found) => trendSentence(figures, baselineRows(found, spec), found, spec),
   };
 }
 
 function trendSentence(
-  [from, to, least, change]: readonly Figure[],
+  [gain]: readonly Figure[],
   rows: readonly SummaryRow[],
   found: Findings,
   { section }: SweptSpec,
 ): string {
-  const [first, last, best] = [rows[0], rows[rows.length - 1], fastest(rows)];
+  const [best, slowest] = gain.cells.flatMap((id) => rows.filter(({ cell }) => cell.id === id));
   const axis = sectionOf(found, section)?.x ?? '';
-  const at = ({ x }: SummaryRow): string => paramText(axis, x ?? 0);
-  const interval = change && intervalText(change, cellsOf(found.record));
-  const doubt = change && (change.low ?? 1) < 1 && (change.high ?? 1) > 1 ? '; no significant difference' : '';
-  const factor = change
-    ? `: ${figureValue(change)} as ${change.quantity === COST.id ? 'long' : 'fast'}${interval && ` (${interval}${doubt})`}`
-    : '';
-  const name = nameIn(found, section)(first);
-  const per = ` per ${singular(first.cell.metric.ops)}`;
-  const range = `with ${at(first)}, and ${figureValue(to)} with ${at(last)}`;
-  const ends = `${name} takes ${figureValue(from)}${per} ${range}${factor}`;
-  const ties = (row: SummaryRow): boolean => {
+  const name = nameIn(found, section)(best);
+  if (!clearGain(found, best, slowest)) return `The ${paramWords(axis)} makes no significant difference to ${name}`;
+  const [at, than] = [best, slowest].map(({ x }) => paramText(axis, x ?? 0));
+  const isInner = best !== rows[0] && best !== rows.at(-1);
+  return `${name} is ${statedValue(gain)} as fast with ${at} as with ${than}${isInner ? '; larger values gain nothing significant' : ''}`;
+}
+
+/** The first row that ties with the fastest. */
+function smallestBest(rows: readonly SummaryRow[], found: Findings): SummaryRow | undefined {
+  const best = fastest(rows);
+  return rows.find((row) => {
     const lead = correctedRatio(found.record, best, row, rows.length - 1);
     return row === best || ((lead?.low ?? Infinity) <= 1 + found.floor && (lead?.estimate ?? 1) <= MAX_TIE_RATIO);
-  };
-  const enough = rows.find(ties) ?? best;
-  if (rows.length === 2 || best === first) return ends;
-  if (enough === first) return `${ends}. No larger value makes it significantly faster`;
-  const smaller = enough === best ? '' : `, but not significantly slower with only ${at(enough)}`;
-  if (best === last) return `${ends}. It is fastest with ${at(best)}${smaller}`;
-  // Both ends are slower, so their ratio says nothing about the best value.
-  return `${name} is fastest with ${at(best)}, at ${figureValue(least)}${per}${smaller}. It takes ${figureValue(from)} ${range}`;
+  });
 }
 
 function fastest(rows: readonly SummaryRow[]): SummaryRow {
@@ -181,9 +162,9 @@ function rangeText(range: readonly Point[]): string {
 function outcomeText(range: readonly Point[], found: Findings, { section }: SweptSpec): string {
   const name = nameIn(found, section);
   const [{ winner, baseline }] = range;
-  if (winner === null) return 'there is no clear winner';
-  if (winner === baseline) return `none is significantly faster than ${name(baseline)}`;
+  if (winner === null) return `keep ${name(baseline)}, as ${whyKept(range[0].gain, cellsOf(found.record))}`;
+  if (winner === baseline) return `keep ${name(baseline)}`;
   const gains = range.map(({ gain }) => gain).sort((a, b) => a.estimate - b.estimate);
-  const ends = new Set([gains[0], gains[gains.length - 1]].map(figureValue));
-  return `${name(winner)} wins and is ${[...ends].join(' to ')} as fast as ${name(baseline)}`;
+  const ends = new Set([gains[0], gains[gains.length - 1]].map(statedValue));
+  return `${name(winner)} is ${[...ends].join(' to ')} as fast as ${name(baseline)}`;
 }

@@ -1,16 +1,15 @@
 /** The usual answers to a section's question. Each changes one thing at a time, within one backend. */
+
 import type { AnySubject, Backend, Params } from '../../contract.ts';
-import { singular } from '../../io/quantity.ts';
-import type { Figure } from '../../results/format/schema.ts';
-import { floorCaveat, listed, outcomeOf, rivalRole } from '../../results/text/advice-text.ts';
-import { figureValue, intervalText } from '../../results/text/figure-text.ts';
+import { whyKept } from '../../results/text/advice-text.ts';
+import { statedClause, statedValue } from '../../results/text/figure-text.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import type { Contest } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import { type Candidates, contestIn } from './advise.ts';
-import type { TakeawaySpec } from './claims.ts';
+import type { Comparison, TakeawaySpec } from './claims.ts';
 import type { Findings } from './findings.ts';
 
 export interface FastestSpec<S extends AnySubject = AnySubject> extends Candidates<S> {
@@ -30,7 +29,7 @@ export function fastestOf<S extends AnySubject>(spec: FastestSpec<S>): TakeawayS
       const known = contest(found);
       return known ? [known.gain, ...found.figure(known.winner ?? known.challenger)] : [];
     },
-    sentence: ([, cost], found) => fastestSentence(contest(found) as Contest, cost, found, spec),
+    sentence: (_, found) => fastestSentence(contest(found) as Contest, found, spec),
   };
 }
 
@@ -51,35 +50,19 @@ export function nameIn(found: Findings, section: string, stated: Params = {}): (
   };
 }
 
-function fastestSentence(
-  contest: Contest,
-  cost: Figure,
-  found: Findings,
-  { section, lead, params }: FastestSpec,
-): string {
-  const { baseline, challenger, gain, winner, ties, inconclusive } = contest;
+function fastestSentence(contest: Contest, found: Findings, { section, lead, params }: FastestSpec): string {
+  const { baseline, challenger, gain, winner } = contest;
   const name = nameIn(found, section, lead === undefined ? {} : params);
-  const start = lead === undefined ? `In ${backendName(baseline.cell)}` : `${lead}, in ${backendName(baseline.cell)}`;
-  const time = `${figureValue(cost)} per ${singular(baseline.cell.metric.ops)}`;
-  const interval = intervalText(gain, cellsOf(found.record));
-  const factor = `${figureValue(gain)} as fast`;
-  const range = interval && ` (${interval})`;
-  if (winner === baseline) {
-    const standing =
-      outcomeOf(gain) === 'slower'
-        ? `${name(baseline)} is fastest`
-        : `none is significantly faster than ${name(baseline)}`;
-    return `${start}, ${standing}, at ${time}. The ${rivalRole(gain)}, ${name(challenger)}, is ${factor}${range}`;
-  }
-  const caveat = floorCaveat(gain);
-  if (winner === null)
-    return `${start}, there is no clear winner: the best alternative, ${name(challenger)}, takes ${time}, and is ${factor} as ${name(baseline)}${range}${caveat && `. The gain ${caveat}`}`;
-  const others = [
-    ...(ties.length > 0 ? [`It ties with ${listed(ties.map(name))}`] : []),
-    ...(inconclusive.length > 0 ? [`The run was too noisy to rule out ${listed(inconclusive.map(name))}`] : []),
-  ];
-  const verb = others.length === 0 ? 'is fastest: it takes' : 'takes';
-  return [`${start}, ${name(winner)} ${verb} ${time}, and is ${factor} as ${name(baseline)}${range}`, ...others].join(
-    '. ',
-  );
+  const start = lead ?? `In ${backendName(baseline.cell)}`;
+  return winner === challenger
+    ? `${start}, ${name(challenger)} is ${statedValue(gain)} as fast as ${name(baseline)}`
+    : `${start}, keep ${name(baseline)}: ${whyKept(gain, cellsOf(found.record))}`;
+}
+
+/** One case against another. @param lead - what they have in common: `With one thread per CPU`. */
+export function compared<S extends AnySubject>(lead: string, comparison: Comparison<S>): TakeawaySpec<S> {
+  return {
+    figures: [comparison],
+    sentence: ([ratio], { record }) => `${lead}, ${statedClause(ratio, cellsOf(record))}`,
+  };
 }

@@ -23,6 +23,11 @@ export function usageOf(subject: AnySubject, measured: Case): string | null {
   return subject.peer?.code?.(measured.params) ?? moduleUsage(subject, measured);
 }
 
+/** Creates one of the library's objects. @param args - as source text. */
+export function objectUsage(name: string, variable: string, args: string = ''): string {
+  return `import { ${name} } from 'crosscore';\nconst ${variable} = ${name}(${args});`;
+}
+
 function moduleUsage({ kind, name, ...subject }: AnySubject, { params, threads }: Case): string | null {
   const { folders, functions, sizes } = KINDS[kind];
   const folder = folders.find((one) => one.startsWith('src/') && existsSync(join(PROJECT, one, `${name}.ts`)));

@@ -235,7 +235,8 @@ export const ONLY_JAVASCRIPT = 'cannot be simulated, since it runs only in JavaS
 
 /** Only what would change the answer is named. */
 function emptyReason({ effort, subjects, backends, isSimulated, threads }: Choice, isTooShort: boolean): string {
-  if (isTooShort) return effort === 'quick' ? 'left out by --quick' : 'left out by default, so add --thorough';
+  if (isTooShort)
+    return effort === 'quick' ? 'left out by --quick' : 'left out by default: see --list, then add --section NAME';
   const narrowed = [
     ...(effort === 'quick' && !subjects ? ['--quick'] : []),
     ...(subjects ? ['--subjects'] : []),

@@ -3,7 +3,7 @@
 import { isBusy } from '../../results/caveats/disturbance.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Advice, Answer, LabResult, Section } from '../../results/format/schema.ts';
-import { adviceHeadline } from '../../results/text/advice-text.ts';
+import { adviceHeadline, recommendedId } from '../../results/text/advice-text.ts';
 import { cellsOf } from '../../results/text/words.ts';
 
 export interface Lead {
@@ -22,7 +22,10 @@ function firmLead(record: LabResult): Lead {
   const { advice: [advice] = [], answers, headline, highlight } = record;
   const sentence = headline.endsWith('.') ? headline : `${headline}.`;
   const answer = answers.find((one) => one.answer === sentence);
-  if (answer !== undefined) return { sentence, answer };
+  if (answer !== undefined) {
+    const isAdvised = answer.code !== undefined && advice && recommendedId(advice) === highlight?.cells[0];
+    return { sentence, answer, ...(isAdvised && { advice }) };
+  }
   if (advice === undefined) return { sentence };
   // Files without a highlight are older, and their headline does not say how large the difference is.
   return { sentence: highlight === undefined ? `${adviceHeadline(advice, cellsOf(record))}.` : sentence, advice };

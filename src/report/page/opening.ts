@@ -1,4 +1,5 @@
 /** The first screen: the lab's title, the main finding in one sentence, and the chart that shows it. */
+
 import { counted } from '../../io/counted.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import { day } from '../../io/moment.ts';
@@ -6,10 +7,11 @@ import { disturbanceNotice } from '../../results/caveats/disturbance.ts';
 import { isSimulated, simulationNotice } from '../../results/caveats/model-error.ts';
 import { storedTextNotice } from '../../results/caveats/stored-text.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { recommendedId } from '../../results/text/advice-text.ts';
 import { cpuCountText } from '../../results/text/cpu-count.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { failureOf } from '../../results/values/value.ts';
-import { recommendedId, renderUsage } from './advice-table.ts';
+import { renderUsage } from './advice-table.ts';
 import type { FirstMention } from './first-mention.ts';
 import { type Lead, sectionOf, titleOf } from './lead.ts';
 import { type Ranking, rankingOf, renderRanking } from './ranking.ts';
@@ -45,7 +47,7 @@ export function mainChartOf(
 export function renderOpening(record: LabResult, lead: Lead, main: MainChart | null, first: FirstMention): Html {
   return html`<h1>${titleOf(record)}</h1>
 <p class="meta">${origin(record)}</p>
-<p class="lead">${first.unsaid(lead.sentence)}</p>${lead.answer?.note !== undefined && html`<p>${lead.answer.note}</p>`}
+<p class="lead">${first.unsaid(lead.sentence)}</p>
 ${notices(record).map((text) => html`<p class="notice">${text}</p>`)}
 ${renderEvidence(record, lead, main, first)}`;
 }
@@ -57,8 +59,8 @@ export function renderEvidence(
   main: MainChart | null,
   first: FirstMention,
 ): Html {
-  return html`${main !== null && renderMain(main, record, first)}${answer?.code !== undefined && renderUsage({ code: answer.code }, first)}
-${advice !== undefined && recommendedId(advice) === advice.use[0] && renderUsage(advice, first)}`;
+  return html`${main !== null && renderMain(main, record, first)}${answer?.note?.split('\n').map((text) => html`<p>${text}</p>`)}${answer?.code !== undefined && renderUsage({ code: answer.code }, first)}
+${answer === undefined && advice !== undefined && recommendedId(advice) === advice.use[0] && renderUsage(advice, first)}`;
 }
 
 function origin(record: LabResult): Content {

@@ -1,13 +1,14 @@
 /** The chart of a recommendation: the algorithms that competed in its situation, best first, as a table with bars. */
+
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import { duration, range, ratioRange, type Scale, significant, singular, times } from '../../io/quantity.ts';
 import type { Advice, Cell, LabResult, Subject } from '../../results/format/schema.ts';
+import { recommendedId } from '../../results/text/advice-text.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
 import { algorithmColour, backendName } from '../../results/text/series-style.ts';
 import type { Ratio, SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { shownRatio } from '../charts/shown-summaries.ts';
-import { recommendedId } from './advice-table.ts';
 import type { FirstMention } from './first-mention.ts';
 
 export interface Ranking {

@@ -4,9 +4,9 @@ import { type Content, html } from '../../io/html/html.ts';
 import { meaning } from '../../results/caveats/doubts.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import { reasonText } from '../../results/caveats/not-measured.ts';
-import { noiseSentence, runWarnings } from '../../results/caveats/relevant-warnings.ts';
+import { runWarnings } from '../../results/caveats/relevant-warnings.ts';
 import type { LabResult, Warning } from '../../results/format/schema.ts';
-import { hasFinding, repeatSentence } from '../../results/text/words.ts';
+import { hasFinding } from '../../results/text/words.ts';
 import { coreKindsSentence } from '../../results/values/core-kinds.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import type { FirstMention } from './first-mention.ts';
@@ -28,12 +28,7 @@ function relevant(record: LabResult): readonly Warning[] {
 
 export function renderWarnings(record: LabResult, summaries: readonly SectionSummary[], first: FirstMention): Content {
   const shown = shownWarnings(record);
-  const items = [
-    ...shown.map(warningText),
-    coreKindsSentence(record),
-    noiseSentence(record),
-    repeatSentence(record),
-  ].filter((text) => text !== null);
+  const items = [...shown.map(warningText), coreKindsSentence(record)].filter((text) => text !== null);
   const folds = [notMeasured(record, first), diagnostics(summaries), evidence(relevant(record), shown)];
   if (items.length === 0 && folds.every((fold) => fold === false)) return false;
   return html`${items.length > 0 && html`<ul class="plain">${items.map((text) => html`<li>${text}</li>`)}</ul>`}<div class="folds">${folds}</div>`;

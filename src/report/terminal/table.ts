@@ -38,44 +38,49 @@ type Part = (row: SummaryRow) => string;
 const GAP = 2;
 const INDENT = 2;
 const NARROWEST_NAME = 12;
-/** Of more columns than this, one is given up sooner than names get lines of their own. */
+/** Of more columns than this, the table is split sooner than names get lines of their own. */
 const FEW_COLUMNS = 4;
 const BACKENDS = ['js', 'wasm'] as const;
 
-/** Where it is too wide it loses the throughput, then the ratios, then columns from the middle, and says so. */
+/** Where it is too wide it loses the throughput, then the ratios, and then continues in further tables. */
 export function renderTable(summary: SectionSummary, { columns, colour }: TableOptions): string {
   if (countsOutcomes(summary)) return renderOutcomeTable(summary, { columns, colour });
   if (isOpenLoop(summary)) return renderLoadTable(summary, { columns, colour });
   const { section, rows } = summary;
   const whole = section.x === null ? byBackend(rows) : bySweep(rows, section);
   const allParts = partsOf(summary);
-  const { heads, lines, parts } = fitted(whole, allParts, columns);
-  const texts = columnTexts({ heads, lines }, parts);
-  const rest = columns - texts.reduce((sum, [head]) => sum + textWidth(head) + GAP, 0);
-  const names = [printable(section.title), ...lines.map(({ name }) => ' '.repeat(INDENT) + name)];
-  const nameWidth = Math.max(1, Math.min(rest, Math.max(...names.map(textWidth))));
-  const paint = (style: 'bold' | 'dim', text: string) =>
-    colour ? styleText(style, text, { validateStream: false }) : text;
-  const afterHidden = heads.findIndex((head, at) => head !== whole.heads[at]);
-  const table = names.flatMap((name, line) => {
-    const gap = (column: number) => (line === 0 && column === afterHidden ? '… ' : ' '.repeat(GAP));
-    const figures = texts.map((column, at) => gap(at) + column[line]).join('');
-    const own = rowLines(name, figures, nameWidth, columns);
-    return line === 0 ? own.map((text) => paint('bold', text)) : own;
-  });
+  const parts = allParts.filter((_, at) => at === 0 || fits(whole, allParts.slice(0, at + 1), columns));
   const failures = rows.flatMap(({ label, failure }) => (failure === null ? [] : [`${label}: ${failure}`]));
-  const hidden = [
-    ...allParts.slice(parts.length).map((part) => (part === rateText ? 'throughput' : 'speedups')),
-    ...whole.heads.filter((head) => !heads.includes(head)),
-  ];
+  const hidden = allParts.slice(parts.length).map((part) => (part === rateText ? 'throughput' : 'speedups'));
   return [
-    ...table,
+    ...split(whole, parts, columns).flatMap((grid) => gridLines(section, grid, parts, { columns, colour })),
     ...[...failures, ...missingRatios(summary)].flatMap((text) => indented(text, columns)),
-    ...indented(noteOf(summary, parts), columns).map((text) => paint('dim', text)),
+    ...indented(noteOf(summary, parts), columns).map((text) => paint(colour, 'dim', text)),
     ...(hidden.length === 0
       ? []
       : indented(`Not shown at this width: ${hidden.join(', ')}. The report has all columns.`, columns)),
   ].join('\n');
+}
+
+function paint(colour: boolean, style: 'bold' | 'dim', text: string): string {
+  return colour ? styleText(style, text, { validateStream: false }) : text;
+}
+
+function gridLines(
+  section: Section,
+  { heads, lines }: Grid,
+  parts: readonly Part[],
+  { columns, colour }: TableOptions,
+): string[] {
+  const texts = columnTexts({ heads, lines }, parts);
+  const rest = columns - texts.reduce((sum, [head]) => sum + textWidth(head) + GAP, 0);
+  const names = [printable(section.title), ...lines.map(({ name }) => ' '.repeat(INDENT) + name)];
+  const nameWidth = Math.max(1, Math.min(rest, Math.max(...names.map(textWidth))));
+  return names.flatMap((name, line) => {
+    const figures = texts.map((column) => ' '.repeat(GAP) + column[line]).join('');
+    const own = rowLines(name, figures, nameWidth, columns);
+    return line === 0 ? own.map((text) => paint(colour, 'bold', text)) : own;
+  });
 }
 
 /** Why rows that have a score have no speedup. */
@@ -153,21 +158,21 @@ function rateText({ cell, median }: SummaryRow): string {
   return `${significant(median / divisor)} ${unit.replace(' /', '/')}`;
 }
 
-interface Fitted extends Grid {
-  readonly parts: readonly Part[];
-}
-
-function fitted(grid: Grid, parts: readonly Part[], columns: number): Fitted {
+function fits(grid: Grid, parts: readonly Part[], columns: number): boolean {
   const { heads, lines } = grid;
   const width = columnTexts(grid, parts).reduce((sum, [head]) => sum + GAP + textWidth(head), 0);
   const nameWidth =
     heads.length > FEW_COLUMNS ? INDENT + Math.max(...lines.map(({ name }) => textWidth(name))) : NARROWEST_NAME;
-  if (width + nameWidth <= columns || heads.length < 2) return { ...grid, parts };
-  if (parts.length > 1) return fitted(grid, parts.slice(0, -1), columns);
-  const middle = heads.length >> 1;
-  const without = <T>(list: readonly T[]) => list.filter((_, at) => at !== middle);
-  const fewer = { heads: without(heads), lines: lines.map((line) => ({ ...line, rows: without(line.rows) })) };
-  return fitted(fewer, parts, columns);
+  return width + nameWidth <= columns || heads.length < 2;
+}
+
+function split(grid: Grid, parts: readonly Part[], columns: number): Grid[] {
+  if (fits(grid, parts, columns)) return [grid];
+  const middle = Math.ceil(grid.heads.length / 2);
+  return [[0, middle], [middle]].flatMap(([from, to]) => {
+    const lines = grid.lines.map((line) => ({ ...line, rows: line.rows.slice(from, to) }));
+    return split({ heads: grid.heads.slice(from, to), lines }, parts, columns);
+  });
 }
 
 /** `time per item; x = speedup over ringbuf-js in JavaScript; ? = inconclusive` */

@@ -1,8 +1,3 @@
-/**
- * The warnings that a reader must see. The noise of a case is one only where it could alter a verdict, a ranking, the advice or a
- * hypothesis; the rest stays in `SummaryRow.doubts` as diagnostics.
- */
-import { counted } from '../../io/counted.ts';
 import type { Figure, LabResult, Warning } from '../format/schema.ts';
 import { isInconclusive } from '../text/advice-text.ts';
 import { isInside, isOutside } from '../text/figure-text.ts';
@@ -45,15 +40,6 @@ export function caseWarnings(record: LabResult, { cell, doubts }: SummaryRow): D
 /** Those of `record.warnings` to show. Load and steal time bias all trials alike, so they always count. */
 export function runWarnings({ warnings }: LabResult): Warning[] {
   return warnings.filter(({ severity }) => severity === 'warn');
-}
-
-/** `null`: noise could alter no conclusion. */
-export function noiseSentence(record: LabResult): string | null {
-  const rows = summarize(record).flatMap(({ rows }) => rows);
-  const { size } = new Set(rows.filter((row) => caseWarnings(record, row).some(isNoise)).map(({ cell }) => cell.id));
-  return size === 0
-    ? null
-    : `Noise could alter a conclusion in at least ${size} of ${counted(record.cells.length, 'case')}.`;
 }
 
 const known = new WeakMap<LabResult, Exposure>();

@@ -1,6 +1,6 @@
 /** One measured figure in words: its name, its value, its interval, and what is required of it. */
 
-import { duration, percent, ratioRange, times } from '../../io/quantity.ts';
+import { duration, percent, ratioRange, shortDuration, shortTimes, times, twoDigits } from '../../io/quantity.ts';
 import type { Cell, Figure } from '../format/schema.ts';
 import { paramText } from './param-text.ts';
 import { bracketed } from './row-label.ts';
@@ -50,13 +50,22 @@ export function intervalText(figure: Figure, cells: Cells): string {
   return `${figure.range ?? '95 % CI'} ${text}${correction}`;
 }
 
-/** An interval whose ends are this far apart makes its estimate approximate. */
-const WIDE_INTERVAL = 1.5;
-
-/** For a sentence without an interval: `14.3x`, `about 118 ns`. */
+/** For prose, with two digits: `14x`, `120 ns`. */
 export function statedValue(figure: Figure): string {
-  const { low, high } = figure;
-  return `${low !== null && high !== null && high > WIDE_INTERVAL * low ? 'about ' : ''}${figureValue(figure)}`;
+  const { estimate, unit } = figure;
+  if (unit === 'x') return shortTimes(estimate);
+  if (unit === 'ns') return shortDuration(estimate);
+  return unit.endsWith('/s') ? `${twoDigits(estimate)} ${unit}` : figureValue(figure);
+}
+
+/** `figureClause` for prose: two digits, and the two cases in the order that makes the factor at least 1. */
+export function statedClause(figure: Figure, cells: Cells): string {
+  const { estimate, low, high, label, cells: ids } = figure;
+  if (label !== undefined || ids.length !== 2) return figureClause(figure, cells, statedValue(figure));
+  const ordered = estimate < 1 ? { ...figure, cells: ids.toReversed(), estimate: 1 / estimate } : figure;
+  if (statedValue(ordered) === shortTimes(1)) return figureClause(figure, cells, 'about');
+  const isOpen = low !== null && high !== null && low <= 1 && high >= 1;
+  return `${figureClause(ordered, cells, statedValue(ordered))}${isOpen ? ' (not significant)' : ''}`;
 }
 
 /** `> 1.05x`, `0.8x to 1.25x`; empty where nothing is required. */
@@ -121,9 +130,8 @@ const VERBS: Readonly<Record<string, readonly [verb: string, link: string]>> = {
 };
 
 /** As a clause: `spsc-cached is 4.02x as fast as ringbuf-js in JavaScript`, `futex is 0.95x as fast with 8 threads as with 2 threads`. */
-export function figureClause(figure: Figure, cells: Cells): string {
+export function figureClause(figure: Figure, cells: Cells, value: string = figureValue(figure)): string {
   const [cell, than] = figure.cells.map((id) => cells.get(id));
-  const value = figureValue(figure);
   const where = inBackend(figure, cells);
   if (figure.label !== undefined || cell === undefined || than === undefined) {
     const what = figure.label !== undefined || figure.quantity in VERBS ? '' : `, ${quantityName(figure)}`;
@@ -134,7 +142,7 @@ export function figureClause(figure: Figure, cells: Cells): string {
   const [name, other] = namesOf(cell, than);
   if (name !== other) return `${asNoun(name, cell)} ${verb} ${value} ${link} ${joint} ${asNoun(other, than)}${where}`;
   const [one, two] = differing(cell, than);
-  return `${name} ${verb} ${value} ${link} ${one} as ${two}${where}`;
+  return `${asNoun(name, cell)} ${verb} ${value} ${link} ${one} as ${two}${where}`;
 }
 
 /** A label must read as one thing in a clause: `chase-lev (no thief)`, `“timed from when it was due”`. */

@@ -3,7 +3,6 @@
 import { withCaveats } from '../caveats/figure-caveats.ts';
 import { isSimulated } from '../caveats/model-error.ts';
 import type { Answer, Claim, Figure, LabResult, Section } from '../format/schema.ts';
-import { isInconclusive } from './advice-text.ts';
 import {
   type Cells,
   figureClause,
@@ -14,6 +13,7 @@ import {
   isOutside,
   requirement,
   rowNames,
+  statedClause,
   statedValue,
 } from './figure-text.ts';
 import { paramText } from './param-text.ts';
@@ -136,7 +136,7 @@ function statement({ figures = [], lead, template }: Answer, cells: Cells, maxNa
     const [cell] = own.flatMap((figure) => cells.get(figure.cells[0] ?? '') ?? []);
     return own.length === 0 ? [] : `${cell === undefined ? '' : `${backendName(cell)}: `}${told.join(', ')}`;
   });
-  const clauses = compared.map((figure) => `${figureClause(figure, cells)}${noisyRange(figure, cells)}`);
+  const clauses = compared.map((figure) => statedClause(figure, cells));
   return `${[...lists, ...clauses].join('; ')}.`;
 }
 
@@ -154,10 +154,4 @@ function includesOne({ unit, low, high }: Figure): boolean {
 /** Whether its figures are better shown as a table than as its sentence. */
 export function isTable({ figures = [], lead, template }: Answer): boolean {
   return figures.length > 1 && lead === undefined && template === undefined;
-}
-
-/** What decides advice that this run left inconclusive; `null`: none is. */
-export function repeatSentence({ advice = [], cells }: Pick<LabResult, 'advice' | 'cells'>): string | null {
-  if (!advice.some(isInconclusive)) return null;
-  return `To decide, repeat the run ${isSimulated({ cells }) ? '' : 'on an idle machine, or '}with --thorough.`;
 }

@@ -3,15 +3,22 @@
  * interval is widened for the number of comparisons (Bonferroni's correction).
  */
 
+import { MODEL_ERROR } from '../caveats/model-error.ts';
 import { noiseFloor } from '../caveats/noise-floor.ts';
 import { isRankable } from '../caveats/ranking-rule.ts';
-import type { Figure, LabResult } from '../format/schema.ts';
+import type { Cell, Figure, LabResult } from '../format/schema.ts';
 import { type Ratio, ratioTo } from './compare-cells.ts';
 import { resamplingOf } from './resampling.ts';
 import type { SummaryRow } from './summary.ts';
 
 /** A case whose estimate is further than this behind another is no tie, even if its interval allows one. */
 export const MAX_TIE_RATIO = 1.25;
+
+/** A smaller speedup is noise, or within the error of a simulation. */
+export function minGain(record: LabResult, { simulated, kind }: Cell): number {
+  if (!simulated) return 1 + noiseFloor(record).ratio;
+  return kind === 'ring' ? MODEL_ERROR.rings : MODEL_ERROR.high;
+}
 
 export interface Contest {
   readonly baseline: SummaryRow;
@@ -38,7 +45,7 @@ export function contestOf(
   others: readonly SummaryRow[],
   isPreferred: (row: SummaryRow) => boolean = () => false,
 ): Contest | null {
-  const above = 1 + noiseFloor(record).ratio;
+  const above = minGain(record, baseline.cell);
   const ratio = (row: SummaryRow, than: SummaryRow): Ratio | null => correctedRatio(record, row, than, others.length);
   const gains = new Map(others.map((row) => [row, ratio(row, baseline)]));
   const [fastest] = others.filter((row) => gains.get(row));

@@ -65,7 +65,7 @@ export function loadPoints({ section, rows }: Pick<SectionSummary, 'section' | '
 }
 
 /** The CPU clock is read just outside the timed part, so a thread that never sleeps shows slightly more than all of it. */
-function cpuShareOf({ trials }: Cell): number | null {
+export function cpuShareOf({ trials }: Cell): number | null {
   const threads = trials.flatMap(({ perThread }) => perThread).filter(({ studied }) => studied !== false);
   if (threads.some(({ cpuNs }) => cpuNs === null)) return null;
   const cpuNs = threads.reduce((sum, thread) => sum + (thread.cpuNs ?? 0), 0);

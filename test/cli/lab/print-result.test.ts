@@ -4,7 +4,6 @@ import type { Output } from '../../../src/cli/terminal/output.ts';
 import { textWidth } from '../../../src/io/text-width.ts';
 import { MODEL_ERROR_SENTENCE } from '../../../src/results/caveats/model-error.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
-import { summarize } from '../../../src/results/values/summary.ts';
 import { advisedRecord, CODE, HEADLINE, HOST_WARNING, simulated } from '../../report/advised-record.ts';
 
 function printed(record: LabResult, columns = 200, isTerminal = true): string[] {
@@ -15,7 +14,7 @@ function printed(record: LabResult, columns = 200, isTerminal = true): string[] 
     colour: false,
     line: (text = '') => void lines.push(text),
   } as unknown as Output;
-  printResult(output, record, summarize(record), { saved: { report: 'run.html' }, stopped: false });
+  printResult(output, record, [], { report: 'run.html' });
   return lines.join('\n').split('\n');
 }
 
@@ -23,14 +22,20 @@ const record = advisedRecord();
 
 test('in a terminal, the output ends with the answer and its code, after the path of the report', () => {
   const lines = printed(record);
-  expect(lines.slice(-2)).toEqual([`${HEADLINE}.`, `  ${CODE}`]);
+  expect(lines.slice(-3)).toEqual([`${HEADLINE}.`, expect.stringContaining('Use middle with 8 threads'), `  ${CODE}`]);
   expect(lines.filter((line) => line.startsWith('Use fast'))).toHaveLength(1);
-  expect(lines.join('\n')).toMatch(/^Report: .*run\.html\n\nOther situations\n.*Use middle with 8 threads/m);
+  expect(lines.join('\n')).toMatch(/^Report: .*run\.html\n\nUse fast/m);
 });
 
 test('in a pipe, the path of the report is the last line', () => {
   const lines = printed(record, 200, false);
-  expect(lines.slice(-4)).toEqual([`${HEADLINE}.`, `  ${CODE}`, '', expect.stringMatching(/^Report: .*run\.html$/)]);
+  expect(lines.slice(-5)).toEqual([
+    `${HEADLINE}.`,
+    expect.stringContaining('Use middle with 8 threads'),
+    `  ${CODE}`,
+    '',
+    expect.stringMatching(/^Report: .*run\.html$/),
+  ]);
 });
 
 test.for([30, 40, 80])('all but the path fits %i columns', (columns) => {
@@ -38,11 +43,9 @@ test.for([30, 40, 80])('all but the path fits %i columns', (columns) => {
   expect(lines.filter((line) => textWidth(line) > columns)).toEqual([]);
 });
 
-test('a simulated run has the model’s error, and neither intervals nor the host’s warnings', () => {
+test('a simulated run has the model’s error, and not the host’s warnings', () => {
   const [real, model] = [record, simulated(record)].map((one) => printed(one).join('\n'));
-  for (const text of ['95 % CI', HOST_WARNING]) {
-    expect(real).toContain(text);
-    expect(model).not.toContain(text);
-  }
+  expect(real).toContain(HOST_WARNING);
+  expect(model).not.toContain(HOST_WARNING);
   expect([real, model].map((text) => text.includes(MODEL_ERROR_SENTENCE))).toEqual([false, true]);
 });

@@ -80,9 +80,7 @@ describe('values', () => {
 
 test('fixed values give advice for that workload, and none of the lab’s own conclusions', async () => {
   const { record } = await run('--param insideNs=50 --param outsideNs=0');
-  expect(record.headline).toBe(
-    'Use ttas with critical section 50 ns, think time 0 ns: it is 2.00x as fast as futex in JavaScript',
-  );
+  expect(record.headline).toBe('Use ttas with critical section 50 ns, think time 0 ns: it is 2.0x as fast as futex');
   expect(record.cells).toHaveLength(3);
   expect(record.claims).toEqual([]);
 });
@@ -91,16 +89,16 @@ test('one swept parameter gives a curve that names the crossover, at the middle 
   const { record, page } = await run('--param insideNs=0,50,10us,100us');
   expect(new Set(record.cells.map(({ params }) => params.outsideNs))).toEqual(new Set([100]));
   expect(record.headline).toBe(
-    'In JavaScript, with critical section 0 ns to 50 ns, ttas wins and is 1.50x to 1.67x as fast as futex; with critical section 10 µs to 100 µs, none is significantly faster than futex',
+    'In JavaScript, with critical section 0 ns to 50 ns, ttas is 1.5x to 1.7x as fast as futex; with critical section 10 µs to 100 µs, keep futex',
   );
   expect(page).toContain('<figure id="s-curve-custom-sweep">');
-  expect(page).toContain('futex takes 251 ns per acquisition with critical section 0 ns');
+  expect(page).toContain('as fast with critical section 0 ns as with critical section 100 µs');
 });
 
 test('two give a map of the winners, with ties', async () => {
   const { record, page } = await run('--param insideNs=0,100us --param outsideNs=0,50');
   expect(record.headline).toBe(
-    'Of 4 workloads in JavaScript, ttas wins in 2 and futex wins or ties in 2. The largest gain over futex is 3.00x, with critical section 0 ns and think time 0 ns',
+    'futex is beaten in 2 of 4 workloads, at most by 3.0x: by ttas, with critical section 0 ns and think time 0 ns',
   );
   expect(page).toContain('<figure id="s-curve-custom-winner-map">');
   expect(page).toContain('ttas, ttas-backoff');

@@ -48,11 +48,11 @@ test('an algorithm is described once outside the table of all algorithms', () =>
   for (const { title } of record.subjects) expect(main.split(title), title).toHaveLength(2);
 });
 
-test('nothing is recommended without a clear winner, and the usual choice is if the candidate is slower', async () => {
+test('the usual choice is recommended without a clear winner, and if the candidate is slower', async () => {
   const unclear = await bodyOf(withGain({ low: 0.9 }));
-  expect(unclear).not.toContain('recommended');
   const slower = await bodyOf(withGain({ estimate: 0.5, low: 0.4, high: 0.6 }));
-  expect(rankingIn(slower).filter((row) => row.includes('recommended'))).toEqual([expect.stringMatching(/^usual /)]);
+  for (const page of [unclear, slower])
+    expect(rankingIn(page).filter((row) => row.includes('recommended'))).toEqual([expect.stringMatching(/^usual /)]);
   for (const page of [unclear, slower]) expect(page).not.toContain(CODE);
 });
 

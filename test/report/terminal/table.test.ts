@@ -50,13 +50,12 @@ test.for([80, 60, 40])('no name is cut in %i columns, and the backends of a swee
   for (const name of ['js', 'wasm']) expect(text).toMatch(new RegExp(`^  per-thread \\(4 shards\\), ${name}\\b`, 'm'));
 });
 
-test('a sweep marks where columns are missing, and names them in order', () => {
+test('a wide sweep continues in a second table', () => {
   const xs = [1, 2, 4, 8, 16, 32, 64, 128];
   const rows = xs.map((x) => ({ ...batches.rows[0], x }));
   const text = unwrapped(table({ ...batches, rows }, 50));
-  expect(text).toMatch(/ batch 1 .*\d… +\d.* 128 /);
-  expect(text).toMatch(/Not shown at this width: (\d+, )*8, 16(, \d+)*\. The report has all columns\./);
-  expect(table({ ...batches, rows }, 120)).not.toContain('…');
+  expect(text).toMatch(/ batch 1 +2 +4 +8 .* 16 +32 +64 +128 /);
+  expect(text).not.toContain('Not shown');
 });
 
 test('a narrow table loses the throughput, then the speedups, and says so', () => {

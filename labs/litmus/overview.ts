@@ -1,0 +1,27 @@
+import { percent } from '../../src/io/quantity.ts';
+import type { OverviewSpec } from '../../src/lab/conclude/overview.ts';
+import { reorderedOf } from '../../src/results/values/outcomes.ts';
+import type { SummaryRow } from '../../src/results/values/summary.ts';
+
+export const overview: OverviewSpec = {
+  tables: [
+    {
+      name: 'Reordered outcomes',
+      notModelled: 'memory reordering',
+      bars: 'none',
+      text: reordered,
+      rows: (found) =>
+        found.record.subjects.map(({ name, title }) => ({ name: `${name}: ${title.toLowerCase()}`, subject: name })),
+      columns: [
+        { name: 'plain', section: 'plain' },
+        { name: 'plain, Wasm', section: 'plain', backend: 'wasm' },
+        { name: 'atomic', section: 'atomic' },
+      ],
+    },
+  ],
+};
+
+function reordered({ cell }: SummaryRow): string {
+  const seen = reorderedOf(cell);
+  return seen?.times ? percent(seen.times / seen.total) : 'none';
+}

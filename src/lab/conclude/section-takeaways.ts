@@ -1,0 +1,29 @@
+/** The candidates for the one sentence of a section: the lab's own, then those that need no particular algorithm. */
+
+import { singular } from '../../io/quantity.ts';
+import { sweptLabel } from '../../results/text/cell-name.ts';
+import { statedValue } from '../../results/text/figure-text.ts';
+import type { SectionSpec } from '../spec.ts';
+import { notModelledIn, type TakeawaySpec } from './claims.ts';
+import type { Findings } from './findings.ts';
+import { pickAll } from './pick.ts';
+import { crossoverOf } from './sweep-takeaways.ts';
+
+export function takeawaysFor(found: Findings, section: SectionSpec): readonly TakeawaySpec[] {
+  const { id, x, y, label, takeaways = [] } = section;
+  if ([section, ...takeaways.slice(0, 1)].some((one) => notModelledIn(found, one))) return takeaways;
+  const isCurve = x !== undefined && y === undefined && label === undefined;
+  return [...takeaways, ...(isCurve ? [crossoverOf({ section: id, over: [] })] : []), fastestCase(found, id)];
+}
+
+function fastestCase(found: Findings, id: string): TakeawaySpec {
+  const [row, other] = pickAll(found, { section: id });
+  const [section] = found.record.sections.filter((one) => one.id === id);
+  return {
+    figures: () => found.figure(row),
+    sentence([time]) {
+      const name = other ? `The fastest case, ${sweptLabel(row, section)},` : row.cell.subject;
+      return `${name} takes ${statedValue(time)} per ${singular(row.cell.metric.ops)}`;
+    },
+  };
+}

@@ -1,0 +1,81 @@
+/** Each lab's one screen, from recorded trials. */
+import { expect, test } from 'vitest';
+import { printResult, screenOf } from '../../src/cli/lab/print.ts';
+import type { Output } from '../../src/cli/terminal/output.ts';
+import { textWidth } from '../../src/io/text-width.ts';
+import { discover } from '../../src/kernel/registry.ts';
+import { concluded } from '../../src/lab/conclude/concluded.ts';
+import { findLabs } from '../../src/lab/find.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
+import { subjects } from './invented-runs.ts';
+
+const [labs, registry] = await Promise.all([findLabs(), discover()]);
+
+const anew = (record: LabResult): LabResult => concluded(labs.get(record.lab.name)!, record, subjects);
+
+function printed(record: LabResult, columns: number = 80, verbose: boolean = false): string {
+  const lines: string[] = [];
+  const output = { columns, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
+  printResult(output, record, screenOf(labs.get(record.lab.name)!, record, { verbose, registry }), {});
+  return lines.join('\n');
+}
+
+const DECISIONS: Readonly<Record<string, RegExp>> = {
+  barriers: /Use barrier\(\).* saves 290 ns.* 19x as long/,
+  batching: /64 per synchronization/,
+  counters: /Use counter\(\) .* mostly read, use counter\(\{ algorithm: 'fetch-add' \}\): it is 44x/,
+  delegation: /use a mutex: it is 1\.4x as fast as flat-combining/,
+  'false-sharing': /32 bytes .* 64 bytes .* at least 64 bytes apart/,
+  ladder: /Reuse workers/,
+  latency: /takes 32 ns/,
+  'line-state': /6\.6x as long/,
+  litmus: /store buffering 46 % .* Use atomics/,
+  locks: /Use mutex\(\).* 1\.4x.* Avoid FIFO locks/,
+  numa: /one NUMA node/,
+  pinning: /Leave threads unpinned: this run is too noisy.* 760x/,
+  replication: /Replicate only .* includes context switches/,
+  ringbuf: /spsc-lamport .* spsc-padded .* spsc-cached .* overloaded .* Use ring\(\).* 37x.* Keep postMessage/,
+  rwlocks: /Use a mutex .* 32 bytes, hazard is 3\.1x/,
+  speedup: /100 ns with a shared index, 1 µs with postMessage/,
+  structures: /Keep stack-futex .* Use chase-lev/,
+  tail: /p99 of 360 µs; the true one is 10 ms/,
+  waiting: /Spin briefly, then park/,
+};
+
+test.for([...labs.keys()])('%s says what to do on one screen', (name) => {
+  const record = anew(recordedRun(name));
+  const screen = printed(record);
+  expect(screen.split('\n').length).toBeLessThanOrEqual(40);
+  expect(screen.split(/\s+/).length).toBeLessThanOrEqual(300);
+  expect(screen.replaceAll(/\s+/g, ' ')).toMatch(DECISIONS[name]);
+  expect(screen).not.toMatch(/undefined|NaN|\d\n *(?:[nµm]s|%)/);
+  for (const columns of [40, 80]) {
+    const wide = printed(record, columns)
+      .split('\n')
+      .filter((line) => textWidth(line) > columns);
+    expect(wide.filter((line) => !/^ {2}(?:import|const) /.test(line))).toEqual([]);
+  }
+  const { takeaways = [], sections } = record;
+  expect(takeaways.map(({ section }) => section)).toEqual(sections.map(({ id }) => id));
+  const prose = [screen.split('--list.')[1], ...takeaways.map(({ answer }) => answer)];
+  expect(prose.join(' ')).not.toMatch(/\b0\.\d+x|\.\d\dx/);
+});
+
+test('the stored advice keeps barrier() too, and --verbose has every table', () => {
+  const record = anew(recordedRun('barriers'));
+  expect(record.advice?.[0].use).toEqual([expect.stringContaining('barrier()')]);
+  for (const { title } of record.sections) expect(printed(record, 80, true)).toContain(title);
+});
+
+test('a failed case is named, although no table of the screen has it', () => {
+  const record = recordedRun('counters');
+  const cells = record.cells.map((cell) => (cell.subject === 'cas-loop' ? { ...cell, error: 'It hung.' } : cell));
+  expect(printed(anew({ ...record, cells }), 200)).toMatch(/cas-loop.*: It hung\./);
+});
+
+test('a simulation recommends nothing within its own error', () => {
+  const record = recordedRun('structures');
+  const cells = record.cells.map((cell) => ({ ...cell, simulated: true as const }));
+  expect(anew({ ...record, cells }).headline).toMatch(/^Keep ring\(mpmc-mutex\).* the simulation’s error$/);
+});
