@@ -29,6 +29,7 @@ import {
   SAMPLES_CAPACITY,
   SAMPLES_TAKEN,
   SCRATCH,
+  SCRATCH_WORDS,
   SUM,
   TRIAL,
 } from '../../src/lab/harness/protocol.ts';
@@ -265,7 +266,7 @@ export default {
     itemsPerSecond: { default: 100_000, what: 'offered load', word: ITEMS_PER_SECOND, min: 1000, max: 1e9 },
     burstItems: { default: 1, what: 'items that are due at the same time', word: BURST_ITEMS, min: 1 },
     workNs: { ...messages.params.workNs, what: 'the consumer’s work per item', word: WORK_NS },
-    messageBytes: { ...messages.params.messageBytes, word: MESSAGE_BYTES },
+    messageBytes: { ...messages.params.messageBytes, word: MESSAGE_BYTES, max: 4 * SCRATCH_WORDS },
     parks: { default: 0, what: '1: the consumer of a raw ring parks at once; 0: it spins', word: PARKS, max: 1 },
   },
   roles: () => ['produce', 'consume'],

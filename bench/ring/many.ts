@@ -114,9 +114,14 @@ export default {
   instances: 1,
   params: {
     capacitySlots: { default: 1024, what: 'capacity of the ring in items' },
-    producers: { default: 2, what: 'producing threads' },
-    consumers: { default: 1, what: 'consuming threads' },
-    seesAll: { default: 1, what: '1: each consumer gets every item', word: SEES_ALL },
+    producers: { default: 2, what: 'producing threads', min: 1 },
+    consumers: { default: 1, what: 'consuming threads', min: 1 },
+    seesAll: {
+      default: 1,
+      what: '1: each consumer gets every item',
+      word: SEES_ALL,
+      derive: (ring: RingSpec, { consumers }) => Number(consumers === 1 || ring.delivery === 'all'),
+    },
   },
   roles: ({ producers, consumers }) => [
     ...Array<string>(producers).fill('produce'),
@@ -131,7 +136,7 @@ export default {
     if (ring.consumers === 1 && consumers > 1) return 'it supports only one consumer';
     if (producers > MOST_PRODUCERS) return `the order check supports at most ${MOST_PRODUCERS} producers`;
     const all = consumers === 1 || ring.delivery === 'all';
-    return all === (seesAll === 1) ? null : `seesAll must be ${all ? 1 : 0} here`;
+    return all === (seesAll === 1) ? null : 'seesAll follows from the number of consumers, so leave it out';
   },
   sizeWords: (ring, { capacitySlots, consumers }) => ring.sizeWords(capacitySlots, consumers),
   init: (ring, words, { capacitySlots, consumers }) => ring.init(words, capacitySlots, consumers),

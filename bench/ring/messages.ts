@@ -8,7 +8,7 @@ import { relax, STAY_AWAY } from '../../src/atomics/backoff.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, RingSpec, ScenarioSpec, Words } from '../../src/contract.ts';
-import { ERRORS, ITEMS, NAP, OPS, PARAM, PRODUCING, SCRATCH_WORDS, STOP } from '../../src/lab/harness/protocol.ts';
+import { ERRORS, ITEMS, NAP, OPS, PARAM, PRODUCING, SAMPLES_CAPACITY, STOP } from '../../src/lab/harness/protocol.ts';
 import { differences, fill } from './_batch.ts';
 import { slotsFor } from './_slots.ts';
 import { popSome, pushSome } from './_transfer.ts';
@@ -105,7 +105,7 @@ export default {
       what: 'size of an item, a multiple of 4; above 4, pushMany and popMany copy it',
       word: MESSAGE_BYTES,
       min: 4,
-      max: 4 * SCRATCH_WORDS,
+      max: 4 * SAMPLES_CAPACITY, // a message may extend from SCRATCH into SAMPLES, which this scenario does not use
     },
   },
   roles: () => ['produce', 'consume'],

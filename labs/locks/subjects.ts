@@ -21,6 +21,6 @@ export const parksOutOfOrder = (lock: LockSpec): boolean => isUnfair(lock) && !s
 /** Spins, then parks; keeps no queue and no owner. */
 export const isPlainMutex = named('futex', 'adaptive');
 /** Its waiters poll less and less often. */
-export const backsOff = named('ttas-backoff', 'futex', 'adaptive');
+export const backsOff = named('ttas-backoff', 'futex', 'adaptive', 'recoverable');
 /** Spins on one word, without backoff. */
 export const isPlainSpinLock = named('tas', 'ttas', 'ticket');

@@ -10,6 +10,7 @@ import type { Effort, LabSpec, MeasuredFrom, SweepContext } from '../../src/lab/
 import { isCachedPair, isObject } from '../../src/lab/subject-predicates.ts';
 import { burstyLoad, steadyLoad } from './load.ts';
 import { overview } from './overview.ts';
+import { scaling } from './scaling.ts';
 import { singles, USUAL_PAUSES } from './singles.ts';
 import { capacity, messageSize, workPerItem } from './sizing.ts';
 import {
@@ -23,6 +24,7 @@ import {
   takesLock,
   UNDER_MUTEX,
 } from './subjects.ts';
+import { versusPostMessage } from './versus-post-message.ts';
 
 /** What a Node.js program pays. A simulated run measures WebAssembly all the same. */
 const backends = { wasm: 'thorough' } as const;
@@ -99,6 +101,7 @@ export default {
       question: 'What is the round-trip latency of one item if both threads poll?',
       law: 'a round trip is two handoffs, and each transfers at least one cache line. The percentiles are of every 32nd round trip. A timed round trip includes a clock read, and can disturb the threads’ polling, so even the smallest sample can exceed the mean by more than that read',
       scenario: 'ping-pong',
+      workload: {},
       subjects: (ring) =>
         isFloor(ring) ||
         isCachedPair(ring) ||
@@ -137,8 +140,9 @@ export default {
       scenarioFor: (ring) => (isObject(ring) ? 'blocking' : 'many'),
       effort: 'default',
       subjects: withManyProducers,
+      workload: { over: UNDER_MUTEX },
       backends,
-      sweep: shapes((threads) => ({ producers: threads - 1, consumers: 1, seesAll: 1 })),
+      sweep: shapes((threads) => ({ producers: threads - 1, consumers: 1 })),
       baseline: (ring) => takesLock(ring) && isRaw(ring),
       label: shapeLabel,
       views: ['strategies'],
@@ -188,7 +192,7 @@ export default {
       scenario: 'many',
       effort: 'thorough',
       subjects: (ring) => !isObject(ring) && ring.producers === 'many' && ring.consumers === 'many',
-      sweep: shapes((threads) => ({ producers: threads >> 1, consumers: threads - (threads >> 1), seesAll: 0 })),
+      sweep: shapes((threads) => ({ producers: threads >> 1, consumers: threads - (threads >> 1) })),
       baseline: takesLock,
       label: shapeLabel,
       views: ['strategies'],
@@ -202,7 +206,7 @@ export default {
       scenario: 'many',
       effort: 'thorough',
       subjects: (ring) => ring.delivery === 'all',
-      sweep: shapes((threads) => ({ producers: 1, consumers: threads - 1, seesAll: 1 })),
+      sweep: shapes((threads) => ({ producers: 1, consumers: threads - 1 })),
       baseline: (_ring, backend) => backend === 'js',
       label: shapeLabel,
       views: ['strategies'],
@@ -220,6 +224,8 @@ export default {
       x: 'messageBytes',
       takeaways: [trendOf({ section: 'records', over: (ring: RecordRingSpec) => ring.producers === 1 })],
     }),
+    versusPostMessage,
+    scaling,
   ],
 } satisfies LabSpec;
 

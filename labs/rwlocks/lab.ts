@@ -21,6 +21,7 @@ import type { Figure } from '../../src/results/format/schema.ts';
 import { statedValue } from '../../src/results/text/figure-text.ts';
 import { exactDuration } from '../../src/results/text/param-text.ts';
 import { overview } from './overview.ts';
+import { isMutex, versusMutex } from './versus-mutex.ts';
 
 /** To be used: a read returns what one write wrote. */
 const isWhole = (register: RegisterSpec) => register.values === 'whole' && register.control === undefined;
@@ -38,7 +39,7 @@ const isSeqlock = (register: RegisterSpec) => register.readersMeetWriter === 'wa
 const counts = (what: RwLockSpec['readersWrite']) => (lock: RwLockSpec) => lock.readersWrite === what;
 const isFifo = (lock: RwLockSpec) => lock.prefers === 'arrival';
 /** The fixed baseline for a lock. A simulated machine cannot run `rwlock()`. */
-const RWLOCK = [isObject, isFifo];
+const RWLOCK = [named('rwlock()'), isFifo];
 /** A reader-writer lock whose readers share a count, and a sequence number. */
 const isTextbook = named('seqlock', 'under-rw-ticket', 'under-rw-phase-fair');
 /** No shared value, read with plain loads: what copying the words costs at least, and how reads scale on these CPUs. */
@@ -321,10 +322,10 @@ export default {
       question: 'Which lock is fastest with 90 % reads, 1 µs inside the lock and 1 µs outside?',
       scenario: 'sharing',
       effort: 'default',
-      subjects: () => true,
+      subjects: (lock) => !isMutex(lock),
       ...FOR_MODULES,
       sweep: (context) => onePerCpu(context, [{ readPercent: 90, insideNs: 1000, outsideNs: 1000 }]),
-      baseline: (lock) => isObject(lock) || isFifo(lock),
+      baseline: (lock) => RWLOCK.some((fits) => fits(lock)),
       workload: {},
       takeaways: [fastestOf({ section: 'choosing-lock', over: RWLOCK })],
       advice: [{ when: 'as a reader-writer lock with 90 % reads', over: RWLOCK }],
@@ -383,5 +384,6 @@ export default {
       views: ['strategies', 'percentiles', 'breakdown'],
       takeaways: [fastestOf({ section: 'crowded', over: isUnderMutex })],
     }),
+    versusMutex,
   ],
 } satisfies LabSpec;

@@ -102,10 +102,10 @@ function several(context: SweepContext): number[] {
   return context.threads.filter((count) => count >= 2);
 }
 
-/** Half of them push, the others pop. A single consumer sees every item. */
+/** Half of them push, the others pop. */
 function shapeOf(threads: number): Params {
   const producers = threads >> 1;
-  return { producers, consumers: threads - producers, seesAll: threads - producers === 1 ? 1 : 0 };
+  return { producers, consumers: threads - producers };
 }
 
 /** An owner with the fewest thieves and with the most for whom there are CPUs; the most where time is short. */

@@ -66,9 +66,9 @@ export interface RwLockSpec extends SubjectSpec {
   /**
    * Who goes first when both readers and writers wait. `arrival`: FIFO order. `phases`: readers and writers alternate,
    * and all waiting readers enter together. `writers`: a waiting writer blocks new readers, so readers may starve.
-   * `readers`: the reverse.
+   * `readers`: the reverse. `neither`: a mutex, which does not tell them apart.
    */
-  readonly prefers: 'arrival' | 'phases' | 'writers' | 'readers';
+  readonly prefers: 'arrival' | 'phases' | 'writers' | 'readers' | 'neither';
   /** Where a reader registers: in a word that all readers write, or on its own line. */
   readonly readersWrite: 'shared-line' | 'own-line';
   /** See LockSpec. */

@@ -14,6 +14,8 @@ export interface ParamSpec {
   /** What `--param` accepts, besides the scenario's `refuses`. Absent: from 0 to the largest 32-bit integer. */
   readonly min?: number;
   readonly max?: number;
+  /** Its value follows from the subject and the other parameters, so neither labs nor users need to set it. */
+  derive?(subject: AnySubject, params: Params): number;
 }
 
 /** What one thread did in one trial. Counters are 32-bit and start at 0. */

@@ -63,6 +63,8 @@ export interface Site {
 export interface WorkloadSpec<S extends AnySubject = AnySubject> {
   /** Values for the parameters that the user does not name. Absent: the middle one of `x` and of `y`. */
   readonly typical?: Params;
+  /** The parameters for which `--param` prefers this section to earlier ones. Absent: `x` and `y`. */
+  readonly preferredFor?: readonly string[];
   /** The fixed baseline. Absent: that of the first advice, or else the section's. */
   readonly over?: AdviceSpec<S>['over'];
   /** The candidates. Absent: those of the first advice, or else all but controls. */
@@ -88,6 +90,8 @@ export interface SectionSpec {
   scenarioFor?(subject: AnySubject): string;
   /** The shortest runs that measure it. Absent: quick ones. */
   readonly effort?: Effort;
+  /** No preset measures it: a flag must choose it. */
+  readonly onRequest?: true;
   /** What the run lacks to answer the question: `2 NUMA nodes`. The section is then not measured. */
   lacks?(context: SweepContext): string | undefined;
   /** Baselines by name; classes of algorithms by descriptor, so that a new one is measured too. */
@@ -135,7 +139,7 @@ export interface SectionSpec {
   readonly y?: string;
   /** Swept parameters that a case keeps although its subject and scenario lack them, so that it has a point at each value. */
   readonly extraParams?: readonly string[];
-  /** How `--param` treats it. Sections that declare this are tried first. */
+  /** How `--param` treats it. Sections that declare this are tried first, and take any algorithm that the user names. */
   readonly workload?: WorkloadSpec;
   /** The one sentence below the chart: the first of these whose cases the run has. */
   readonly takeaways?: readonly TakeawaySpec[];

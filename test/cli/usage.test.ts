@@ -35,7 +35,7 @@ const MEASURING: readonly Refused[] = [
     /^Expected --threads to be a whole number from 1 to 1024, found '0'\.$/,
   ],
   ['lab ringbuf --threads 3-1', /^Expected --threads ranges to ascend, found '3-1': write 1-3\.$/],
-  ['lab ringbuf --threads 1e3', /^Expected --threads to be a whole number from 1 to 1024, found '1e3'\.$/],
+  ['lab ringbuf --threads 0x10', /^Expected --threads to be a whole number from 1 to 1024, found '0x10'\.$/],
   [
     'lab ringbuf --capacity 1000',
     /^Expected a --capacity that is a power of two from 2 to 4194304, found 1000: use 1024, for example\.$/,
@@ -51,7 +51,7 @@ const MEASURING: readonly Refused[] = [
   ...NUMA_CASE.map(([args, message]): Refused => [`lab ${args}`, message]),
   ['calibrate --quikc', /^Expected a known flag, found '--quikc': did you mean --quick\?$/],
   ['calibrate --pin croes', /^Expected a placement policy, found "croes": did you mean cores\?$/],
-  ['calibrate --seed 1e3', /^Expected --seed to be a whole number from 0 to \d+, found '1e3'\.$/],
+  ['calibrate --seed 0x10', /^Expected --seed to be a whole number from 0 to \d+, found '0x10'\.$/],
   ['calibrate locks', /^Unexpected argument 'locks': npm run calibrate takes only flags\. See --help\.$/],
 ];
 

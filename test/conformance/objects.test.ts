@@ -21,12 +21,15 @@ test.for([
   ['mutex()', 'contended', {}],
   ['mutex()', 'sharded', { locks: 8 }],
   ['rwlock()', 'sharing', {}],
+  ['mutex()', 'sharing', {}],
+  ['ring()', 'messages', { messageBytes: 131_072, capacitySlots: 4 }],
   ['barrier()', 'episodes', {}],
   ['counter()', 'add', {}],
   ['counter()', 'mixed', {}],
   ['counter(fetch-add)', 'add', {}],
 ] as const)('%s works in the scenario %s', async ([name, scenarioName, params]) => {
-  const subject = subjects.find(({ spec }) => spec.name === name)!;
+  const kinds = registry.scenarios.filter(({ spec }) => spec.name === scenarioName).map(({ spec }) => spec.kind);
+  const subject = subjects.find(({ spec }) => spec.name === name && kinds.includes(spec.kind))!;
   const scenario = registry.scenario(subject.spec.kind, scenarioName);
   const defaults = Object.entries(scenario.spec.params).map(([param, { default: value }]) => [param, value]);
   const { operations, violations } = await trialsOf(scenario, subject, 'js', {
@@ -39,7 +42,9 @@ test.for([
 
 test('a flag names an object by its file, which needs no quotes', () => {
   const names = subjects.map(({ spec }) => spec.name);
-  expect(subjects.map(({ path }) => knownName('subject', basename(path, '.ts'), names))).toEqual(names);
+  expect(subjects.map(({ path }) => knownName('subject', basename(path, '.ts').split('-as-')[0], names))).toEqual(
+    names,
+  );
 });
 
 test('only a lab that asks for objects finds them', () => {

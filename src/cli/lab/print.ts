@@ -61,6 +61,8 @@ export function printMachine(output: Output, planned: PlannedLab, seconds: numbe
   const time = roughly(seconds);
   const cells = `${request.runs > 1 ? `${request.runs} runs of ` : ''}${counted(plan.cells.length, 'case')}`;
   paragraph(output, `${cells}, ${trials}, about ${time}, seed ${request.seed}`, 'dim');
+  for (const [reason, same] of Map.groupBy(planned.omissions, ({ reason }) => reason))
+    paragraph(output, `Skipping ${same.map(({ what }) => what).join('; ')}: ${reason}`, 'yellow');
   output.line();
 }
 

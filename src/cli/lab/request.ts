@@ -132,9 +132,9 @@ export async function readRunRequest(lab: LabSpec, args: Arguments): Promise<Run
   const { effort, threads, budgetS } = readExtent(args);
   const kinds = new Set(lab.sections.map((section) => section.kind));
   const mine = args.has('mine') ? await ownSubjects(kinds) : undefined;
-  const registry = await discover([...pathList(args.text('also')), ...(mine?.keys() ?? [])], ({ path, spec }) =>
-    mine?.get(path)?.variants?.(spec),
-  );
+  const ownPaths = [...pathList(args.text('also')), ...(mine?.keys() ?? [])];
+  const registry = await discover(ownPaths, ({ path, spec }) => mine?.get(path)?.variants?.(spec));
+  const builtIn = new Set((ownPaths.length > 0 ? await discover() : registry).subjects.map(({ path }) => path));
   const names = withOwn(lab, registry)
     .subjects.filter((one) => kinds.has(one.spec.kind))
     .map((one) => one.spec.name);
@@ -151,7 +151,7 @@ export async function readRunRequest(lab: LabSpec, args: Arguments): Promise<Run
     choice: {
       effort,
       subjects,
-      mine: registry.subjects.filter(({ path }) => mine?.has(path)).map(({ spec }) => spec.name),
+      mine: registry.subjects.filter(({ path }) => !builtIn.has(path)).map(({ spec }) => spec.name),
       keepsBaseline: args.text('also') !== undefined,
       backends: backendsOf(args, host),
       isSimulated: host.isSimulated,

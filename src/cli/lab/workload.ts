@@ -3,9 +3,18 @@ import { requirePowerOfTwo } from '../../arena.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { table } from '../../io/table.ts';
 import type { Registry } from '../../kernel/registry.ts';
+import { DEFAULT_CAPACITY } from '../../lab/plan/choice.ts';
 import { withOwn } from '../../lab/plan/own-registry.ts';
 import type { LabSpec, SectionSpec } from '../../lab/spec.ts';
-import { type Parameter, parametersOf, sectionsForWorkload, subjectsOf } from '../../lab/workload/parameters.ts';
+import {
+  type Parameter,
+  parametersOf,
+  sectionsForWorkload,
+  subjectsOf,
+  subjectsWith,
+  threadParams,
+} from '../../lab/workload/parameters.ts';
+import { sweptNames, type Values } from '../../lab/workload/values.ts';
 import type { Workload } from '../../lab/workload/workload-lab.ts';
 import { type Arguments, knownName, nameList } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/failure.ts';
@@ -15,7 +24,6 @@ import { splitParams, valuesOf } from './param-values.ts';
 
 /** `--capacity` with several values sweeps this parameter. */
 const CAPACITY = 'capacitySlots';
-const DEFAULT_CAPACITY = 1024;
 const MAX_SWEPT = 2;
 
 /** Those of `--capacity`. @throws UsageError */
@@ -49,7 +57,7 @@ export function readWorkload(
   const asked = named === undefined ? undefined : nameList('section', named, ids);
   const texts = paramTexts(lab, registry, args);
   if (texts.size === 0) return asked && { sections: asked, values: new Map() };
-  const sections = sectionsWith([...texts.keys()], lab, registry, asked);
+  const sections = sectionsWith([...texts.keys()], lab, registry, asked, subjects);
   const parameters = sections.map((section) => parametersOf(section, registry, subjects));
   if (threads !== null && !texts.has('threads') && parameters.every((own) => own.has('threads')))
     texts.set('threads', threads.map(String));
@@ -57,10 +65,25 @@ export function readWorkload(
   for (const own of parameters)
     for (const [name, list] of texts) values.set(name, valuesOf(own.get(name) as Parameter, list));
   requireCapacities(CAPACITY, values.get(CAPACITY) ?? []);
-  const swept = [...values].filter(([, { length }]) => length > 1).map(([name]) => name);
+  if (
+    threads !== null &&
+    threads.length > 1 &&
+    sections.every((section) => dividesThreads(lab, section, registry, values))
+  )
+    values.set('threads', [...threads]);
+  const swept = sweptNames(values);
   if (swept.length > MAX_SWEPT)
     throw new UsageError(`At most two parameters can be swept at once, but ${swept.join(', ')} have several values.`);
   return { sections: sections.map(({ id }) => id), values };
+}
+
+/** Whether the section can sweep `--threads` beside these values, by dividing each count among its roles. */
+function dividesThreads(lab: LabSpec, section: SectionSpec, registry: Registry, values: Values): boolean {
+  const names = threadParams(registry.scenario(section.kind, section.scenario).spec);
+  const isFree = (name: string): boolean => !values.has(name) && section.workload?.typical?.[name] === undefined;
+  const followsThreads =
+    section.x === 'threads' || (names.length > 1 && names.every((name) => lab.sizedToMachine?.includes(name)));
+  return followsThreads && names.every(isFree) && sweptNames(values).length < MAX_SWEPT;
 }
 
 /** By the lab's spelling of each name. */
@@ -75,21 +98,24 @@ function paramTexts(lab: LabSpec, registry: Registry, args: Arguments): Map<stri
   return new Map([...typed].map(([name, list]) => [knownName(`parameter of ${lab.name}`, name, names), list]));
 }
 
-/** Those that were asked for, or else the first that has all the parameters, preferably one that sweeps some itself. */
+/** Those that were asked for, or else the first that has all the parameters and the most of `subjects`. */
 function sectionsWith(
   names: readonly string[],
   lab: LabSpec,
   registry: Registry,
   asked: readonly string[] | undefined,
+  subjects: readonly string[] | null,
 ): SectionSpec[] {
   const lacking = (section: SectionSpec): string[] =>
-    names.filter((name) => !parametersOf(section, registry).has(name));
+    names.filter((name) => !parametersOf(section, registry, asked && subjects).has(name));
   const hint = `${commandLine(`lab:${lab.name}`, '--list')} lists the parameters of each section.`;
   if (asked === undefined) {
     const complete = sectionsForWorkload(lab).filter((section) => lacking(section).length === 0);
-    const sweepsOne = ({ workload, x, y }: SectionSpec): boolean =>
-      workload !== undefined && names.some((name) => name === x || name === y);
-    const first = complete.find(sweepsOne) ?? complete[0];
+    const isPreferred = ({ workload, x, y }: SectionSpec): boolean =>
+      workload !== undefined && names.some((name) => (workload.preferredFor ?? [x, y]).includes(name));
+    const taken = (section: SectionSpec): number =>
+      subjectsWith(subjects ?? [], section, registry, true).filter(({ name }) => subjects?.includes(name)).length;
+    const [first] = complete.sort((a, b) => taken(b) - taken(a) || Number(isPreferred(b)) - Number(isPreferred(a)));
     if (first === undefined) throw new UsageError(`No section has all of ${names.join(', ')}. ${hint}`);
     return [first];
   }
@@ -115,7 +141,11 @@ export function printParameters(output: Output, lab: LabSpec, found: Registry): 
       what,
     ];
     for (const { id, title } of sections) paragraph(output, `--section ${id}: ${title}`, 'bold');
-    print([...parametersOf(sections[0], registry).values()].filter(({ subjects }) => subjects === undefined).map(row));
+    print(
+      [...parametersOf(sections[0], registry).values()]
+        .filter(({ subjects, isDerived }) => !subjects && !isDerived)
+        .map(row),
+    );
   }
   const tunables = tunableRows(lab, registry);
   if (tunables.length > 0) {

@@ -3,6 +3,7 @@ import { CommanderError, Command as Parser } from 'commander';
 import { nearestName } from '../../machine/nearest-name.ts';
 import { fromCaller } from './caller-folder.ts';
 import { UsageError } from './failure.ts';
+import { expandRange, rejectThousandsComma, scaled, splitUnit } from './numerals.ts';
 
 /** The flags of a command: boolean, with a text value, or with a list, which may be given in several parts. */
 export type Flags = Readonly<Record<string, { readonly type: 'boolean' | 'string' | 'list'; readonly what: string }>>;
@@ -80,10 +81,13 @@ export function unknown(what: string, typed: string, names: readonly string[], p
   return `Expected a known ${what}: ${hint}`;
 }
 
-/** A whole number in decimal digits: rejects `1e3`, `0x10`, `1.5` and `-1`. */
+const MULTIPLES: ReadonlyMap<string, number> = new Map(Object.entries({ '': 1, k: 1e3, K: 1e3, M: 1e6 }));
+
+/** Accepts `1000`, `1_000`, `1e3` and `1k`; rejects `0x10` and `1.5`. */
 export function wholeNumber(flag: string, text: string, least: number, most: number): number {
-  const value = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
-  if (value >= least && value <= most) return value;
+  const [number, unit] = splitUnit(text);
+  const value = scaled(number, MULTIPLES.get(unit) ?? Number.NaN);
+  if (Number.isInteger(value) && value >= least && value <= most) return value;
   throw new UsageError(`Expected --${flag} to be a whole number from ${least} to ${most}, found '${text}'.`);
 }
 
@@ -99,16 +103,11 @@ export function argumentsOfRuns(argv: readonly string[], seed: number, runs: num
   return Array.from({ length: runs }, (_, run) => argv.toSpliced(end, 0, '--seed', String((seed + run) % 2 ** 31)));
 }
 
-/** Parses `1,2,4` or `1-4` into ascending, unique numbers. */
+/** Parses `1,2,4`, `1-4` or `1..16` into ascending, unique numbers. */
 export function numberList(flag: string, text: string, least: number, most: number): number[] {
-  const numbers = partsOf(text).flatMap((part) => {
-    const range = /^(\d{1,10})-(\d{1,10})$/.exec(part);
-    if (!range) return [wholeNumber(flag, part, least, most)];
-    const from = wholeNumber(flag, range[1], least, most);
-    const to = wholeNumber(flag, range[2], least, most);
-    if (from > to) throw new UsageError(`Expected --${flag} ranges to ascend, found '${part}': write ${to}-${from}.`);
-    return Array.from({ length: to - from + 1 }, (_, i) => from + i);
-  });
+  rejectThousandsComma(`--${flag}`, text);
+  const parse = (one: string): number => wholeNumber(flag, one, least, most);
+  const numbers = partsOf(text).flatMap((part) => expandRange(`--${flag}`, part, parse));
   return [...new Set(numbers)].sort((a, b) => a - b);
 }
 

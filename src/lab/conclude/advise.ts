@@ -1,5 +1,6 @@
 /** Picks the algorithm to recommend in one situation, by its speed in JavaScript, where the printed code runs it. */
 import type { AnySubject, Backend } from '../../contract.ts';
+import { sameWorkIn } from '../../results/caveats/ranking-rule.ts';
 import type { Advice } from '../../results/format/schema.ts';
 import { worded } from '../../results/text/thread-wording.ts';
 import { type Contest, contestOf } from '../../results/values/contest.ts';
@@ -16,7 +17,7 @@ export const FOR_MODULES = { backends: { wasm: 'thorough' }, views: ['strategies
 /** Who competes, and against what. */
 export type Candidates<S extends AnySubject = AnySubject> = Pick<
   AdviceSpec<S>,
-  'subjects' | 'threads' | 'params' | 'over' | 'prefer'
+  'subjects' | 'threads' | 'params' | 'over' | 'prefer' | 'sameWorkload'
 >;
 
 /** None where there is nothing to choose from. */
@@ -51,7 +52,7 @@ export function advise(found: Findings, section: SectionSpec, spec: AdviceSpec):
 /** `null` where the run has no baseline, or nothing else. @param backend - absent: the first that has both. */
 export function contestIn(found: Findings, section: string, spec: Candidates, backend?: Backend): Contest | null {
   if (backend === undefined) return contestIn(found, section, spec, 'js') ?? contestIn(found, section, spec, 'wasm');
-  const { over, prefer, ...rows } = spec;
+  const { over, prefer, sameWorkload, ...rows } = spec;
   const select = (subjects: Candidates['subjects']): SummaryRow[] =>
     found
       .select({ ...rows, ...(subjects && { subjects }), take: 'each' }, section, backend)
@@ -63,7 +64,8 @@ export function contestIn(found: Findings, section: string, spec: Candidates, ba
   const baseline = [...[over].flat().map(select), ranked].map(first).find((row) => row !== undefined);
   if (baseline === undefined) return null;
   const isPreferred = (row: SummaryRow): boolean => (prefer ?? isDefault)(found.subject(row));
-  const others = ranked.filter((row) => row !== baseline);
+  const isSameWork = sameWorkIn([baseline, ...ranked].map(({ cell }) => cell));
+  const others = ranked.filter((row) => row !== baseline && (!sameWorkload || isSameWork(row.cell, baseline.cell)));
   return contestOf(found.record, baseline, others, isPreferred);
 }
 

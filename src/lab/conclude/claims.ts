@@ -106,6 +106,8 @@ export interface AdviceSpec<S extends AnySubject = AnySubject>
   prefer?(subject: S): boolean;
   /** Whether a significant gain is worth leaving the baseline for. Absent: any is. */
   pays?(speedup: number, savedNs: number): boolean;
+  /** Of an algorithm with several cases, only that with the baseline's parameters and placement competes. */
+  readonly sameWorkload?: true;
   /** What to mind with the winner, a sentence. */
   note?(subject: S, found: Findings): string | undefined;
 }

@@ -1,6 +1,7 @@
 /** What a swept section shows: who wins where, and how the baseline itself changes. */
 
 import type { AnySubject } from '../../contract.ts';
+import { counted } from '../../io/counted.ts';
 import type { Figure, Section } from '../../results/format/schema.ts';
 import { whyKept } from '../../results/text/advice-text.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
@@ -49,10 +50,27 @@ export function winnersOf<S extends AnySubject>(spec: SweptSpec<S>): TakeawaySpe
       const wins = points.filter(isWon);
       const [most] = (wins.length > 0 ? wins : points).toSorted((a, b) => b.gain.estimate - a.gain.estimate);
       if (wins.length === 0) return `Keep ${baseline}: ${whyKept(most.gain, cellsOf(found.record))}`;
+      if (new Set(found.rows(spec.section, most.baseline.cell.backend).map(({ cell }) => cell.subject)).size === 2)
+        return `${name(most.challenger)} beats ${baseline} by up to ${statedValue(most.gain)}, ${regionText(points)}`;
       const where = most.at.map(([axis, value]) => paramText(axis, value)).join(' and ');
       return `${baseline} is beaten in ${wins.length} of ${points.length} workloads, at most by ${statedValue(most.gain)}: by ${name(most.challenger)}, with ${where}`;
     },
   };
+}
+
+/** The largest rectangle of a map in which the baseline always loses, and how often it does elsewhere. */
+function regionText(points: readonly Point[]): string {
+  const wins = points.filter(isWon);
+  const between = (from: Point, to: Point): Point[] =>
+    points.filter(({ at }) => at.every(([, value], axis) => value >= from.at[axis][1] && value <= to.at[axis][1]));
+  const [region] = wins
+    .flatMap((from) => wins.map((to) => between(from, to)).filter((inside) => inside.every(isWon)))
+    .sort((a, b) => b.length - a.length);
+  const ranges = region[0].at.map(([name, from], axis) =>
+    paramRange(name, from, region[region.length - 1].at[axis][1]),
+  );
+  const others = wins.length - region.length;
+  return `with ${ranges.join(' and ')}${others > 0 ? `, and in ${counted(others, 'other workload')}` : ''}`;
 }
 
 /** How the baseline's own time changes along `x`, and from which value on it is as fast as it gets. */

@@ -1,6 +1,5 @@
 /** One run of a lab up to its record: plan, build kernels, measure, conclude. */
 
-import type { Params } from '../../contract.ts';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import { describeEnvironment, takeSnapshot, withNap, withOtherLoad } from '../../machine/environment.ts';
@@ -13,12 +12,14 @@ import { METHOD } from '../../results/format/method.ts';
 import { type LabResult, SCHEMA_NAME, SCHEMA_VERSION } from '../../results/format/schema.ts';
 import { concluded, NO_CONCLUSION } from '../conclude/concluded.ts';
 import { withOwn } from '../plan/own-registry.ts';
-import { type Choice, type Plan, planRun } from '../plan/plan.ts';
+import { type Choice, type NotMeasured, type Plan, planRun } from '../plan/plan.ts';
 import { ONLY_JAVASCRIPT } from '../plan/plan-section.ts';
 import type { Settings } from '../plan/settings.ts';
 import { storedRequest } from '../plan/stored-request.ts';
 import type { LabSpec } from '../spec.ts';
-import { pointsOf, type Workload, withWorkload } from '../workload/workload-lab.ts';
+import { omissionsOf } from '../workload/omissions.ts';
+import { isAt, pointsOf } from '../workload/values.ts';
+import { type Workload, withWorkload } from '../workload/workload-lab.ts';
 import type { CompileProgress } from './compile-plan.ts';
 import { cellHash, planHash } from './config-hash.ts';
 import { typicalRoundTrip } from './controls.ts';
@@ -61,14 +62,15 @@ export interface PlannedLab {
   readonly machine: MachineInfo;
   readonly plan: Plan;
   readonly settings: Settings;
+  /** What the command line names and the plan lacks. */
+  readonly omissions: readonly NotMeasured[];
 }
 
 /** @throws NothingToMeasure */
 export function planLab(declared: LabSpec, request: RunRequest): PlannedLab {
   const { host, workload } = request;
-  const lab = workload
-    ? withWorkload(declared, withOwn(declared, request.registry), workload, request.choice)
-    : declared;
+  const registry = withOwn(declared, request.registry);
+  const lab = workload ? withWorkload(declared, registry, workload, request.choice) : declared;
   const machine = host.describe(request.label ?? undefined);
   const system = { l3MB: machine.topology.l3MB, tickMs: tickMsOf(host.napNs?.()), cannotPin: host.cannotPin ?? false };
   const choice = { ...request.choice, ...system, budgetS: request.budgetS };
@@ -80,23 +82,25 @@ export function planLab(declared: LabSpec, request: RunRequest): PlannedLab {
     throw new NothingToMeasure(
       `${workload ? 'This workload' : `The lab ${lab.name}`} ${ONLY_JAVASCRIPT}: run it without --machine.`,
     );
-  if (plan.cells.length === 0)
-    throw new NothingToMeasure(
-      `There is nothing to measure: ${plan.notMeasured.map(({ what, reason }) => `${what}: ${reason}`).join('; ')}.`,
+  const omissions = omissionsOf({ declared, registry, choice, workload, plan });
+  if (plan.cells.length === 0) {
+    const notes = (omissions.length > 0 ? omissions : plan.notMeasured).map(
+      ({ what, reason }) => `${what}: ${reason.replace(/\.$/, '')}`,
     );
+    throw new NothingToMeasure(`There is nothing to measure: ${notes.join('; ')}.`);
+  }
   const settings = host.settings(request.choice.effort, plan, request.budgetS ?? undefined);
-  return { lab, request: { ...request, choice }, machine, plan, settings };
+  return { lab, request: { ...request, choice }, machine, plan, settings, omissions };
 }
 
 /** A value that the user asked for must not vanish from the sweep. */
 function requireAllPoints({ cells, refused = [] }: Plan, { values }: Workload): void {
   if (values.size === 0) return;
-  for (const point of pointsOf(values).map((one) => Object.entries(one))) {
-    const isAt = ({ params }: { params: Params }): boolean =>
-      point.every(([name, value]) => (params[name] ?? value) === value);
-    const reason = cells.some(isAt) ? undefined : refused.find(isAt)?.reason;
-    if (reason !== undefined)
-      throw new NothingToMeasure(`Cannot measure ${point.map((entry) => entry.join('=')).join(', ')}: ${reason}.`);
+  for (const point of pointsOf(values).filter((one) => !cells.some(isAt(one)))) {
+    const refusal = refused.filter(({ by }) => by === 'scenario').find(isAt(point));
+    const settings = Object.entries(point).map((entry) => entry.join('='));
+    if (refusal)
+      throw new NothingToMeasure(`Cannot measure ${settings.join(', ')} with ${refusal.subject}: ${refusal.reason}.`);
   }
 }
 
@@ -119,7 +123,7 @@ export interface MeasureOptions {
 const MAX_CHECKPOINT_SHARE = 0.1;
 
 export async function measureLab(
-  { lab, request, machine, plan, settings }: PlannedLab,
+  { lab, request, machine, plan, settings, omissions }: PlannedLab,
   { compiling, progress, signal, noiseFloor, seriesId, onStart, onMeasured }: MeasureOptions,
 ): Promise<LabResult> {
   const startedAt = new Date();
@@ -178,6 +182,7 @@ export async function measureLab(
         configHash: cellHash(cell, settings),
       })),
       notMeasured: [
+        ...omissions,
         ...plan.notMeasured,
         ...runs.flatMap(({ cell, refused }) => (refused === undefined ? [] : [{ what: cell.id, reason: refused }])),
       ],

@@ -4,11 +4,13 @@ import { liveRead } from '../../machine/read.ts';
 import { maxCaseWorkers } from '../../machine/worker-memory.ts';
 import type { Effort } from '../spec.ts';
 
+export const DEFAULT_CAPACITY = 1024;
+
 /** What the command line narrows down. */
 export interface Choice {
   readonly effort: Effort;
   readonly subjects: readonly string[] | null;
-  /** Measured besides the others, in runs of any effort. */
+  /** Of `--mine` and `--also`: measured besides the others, in runs of any effort. */
   readonly mine?: readonly string[];
   /** Whether a section gets its baseline even if `subjects` does not name it. */
   readonly keepsBaseline?: boolean;
@@ -32,6 +34,11 @@ export interface Choice {
   readonly maxWorkers?: number;
   /** The limit on the process's CPU time, in CPUs; `null` or absent: none. */
   readonly cpuQuota?: number | null;
+}
+
+/** The algorithms that the command line asks for. */
+export function namedSubjects({ subjects, mine = [] }: Pick<Choice, 'subjects' | 'mine'>): readonly string[] {
+  return subjects ?? mine;
 }
 
 /** What limits the thread counts of this process, besides its CPUs. */

@@ -16,9 +16,9 @@ export function planCases(
   { cells, sites }: Pick<SectionCells, 'cells' | 'sites'>,
   cpus: number,
 ): SectionPlan {
-  const sizedToMachine = ['threads', ...(lab.sizedToMachine ?? [])].filter((name) =>
-    cells.some(({ params }) => name in params),
-  );
+  // The points of a map are the same on every machine.
+  const sized = lab.sizedToMachine?.filter((name) => spec.y === undefined || (name !== spec.x && name !== spec.y));
+  const sizedToMachine = ['threads', ...(sized ?? [])].filter((name) => cells.some(({ params }) => name in params));
   const roles = rolesOf(
     cells.map((cell) => ({
       sweep: sweepOf(cell, spec, sizedToMachine),

@@ -44,9 +44,15 @@ export interface Planning {
   readonly memory: MemoryTarget | null;
 }
 
-/** A parameter set that a scenario cannot measure with some subject. */
+/** A parameter set that cannot be measured with some subject. */
 export interface Refused {
+  readonly section: string;
+  readonly subject: string;
   readonly params: Params;
+  readonly threads: number;
+  readonly by: 'scenario' | 'placement';
+  /** Absent: on any site. */
+  readonly site?: Site | undefined;
   readonly reason: string;
 }
 
@@ -127,7 +133,7 @@ function missingBaseline(task: Task, cells: readonly PlannedCell[]): PlannedCell
 }
 
 /** Whatever the command line names is measured in runs of any effort. */
-function measures({ effort }: Choice, from: MeasuredFrom, isNamed: boolean = false): boolean {
+export function measures({ effort }: Choice, from: MeasuredFrom, isNamed: boolean = false): boolean {
   return typeof from === 'boolean' ? from : isNamed || EFFORTS.indexOf(from) <= EFFORTS.indexOf(effort);
 }
 
@@ -153,10 +159,13 @@ function ignoredFlags({ spec, choice, usualPin, memory, sites }: Task, isDue: bo
 }
 
 function entriesOf({ registry, spec, choice, stage }: Task): Entry[] {
-  const isChosen = ({ spec: subject }: FoundSubject) =>
-    measures(choice, spec.subjects(subject), choice.subjects !== null || choice.mine?.includes(subject.name)) &&
-    (choice.subjects?.includes(subject.name) ?? true);
-  return (registry.ofKind(spec.kind) as FoundSubject[]).filter(isChosen).map((subject) => {
+  const all = registry.ofKind(spec.kind) as FoundSubject[];
+  const isChosen = ({ spec: subject }: FoundSubject): boolean => {
+    if (choice.subjects?.includes(subject.name) === false) return false;
+    if (!choice.mine?.includes(subject.name)) return measures(choice, spec.subjects(subject), choice.subjects !== null);
+    return all.some((other) => isVariant(subject, other.spec) && spec.subjects(other.spec) !== false);
+  };
+  return all.filter(isChosen).map((subject) => {
     const own = subject.spec.backends ?? ['js', 'wasm'];
     const isOnly = choice.backends.length < 2 || own.length < 2;
     return {
@@ -167,6 +176,16 @@ function entriesOf({ registry, spec, choice, stage }: Task): Entry[] {
       ),
     };
   });
+}
+
+/** A user's algorithm that describes itself like one that a section names is measured beside it. */
+function isVariant(subject: AnySubject, original: AnySubject): boolean {
+  const traits = ({ name, title, useWhen, ...rest }: AnySubject): string =>
+    Object.entries(rest)
+      .filter(([, value]) => typeof value === 'string' || typeof value === 'number')
+      .sort()
+      .join();
+  return traits(subject) === traits(original);
 }
 
 function planSubject(task: Task, { subject, sweep, backends }: Entry): SubjectCells {
@@ -183,17 +202,19 @@ function planSubject(task: Task, { subject, sweep, backends }: Entry): SubjectCe
       ...extra,
       ...withDefaults(scenario, subject.spec, { capacitySlots: choice.capacitySlots, ...asked }),
     };
+    const threads = scenario.spec.roles(params).length;
+    const wanted = { section: spec.id, subject: subject.spec.name, params: asked, threads };
     const refusal = scenario.spec.refuses(subject.spec, params);
     if (refusal) {
       refusals.add(refusal);
-      refused.push({ params: asked, reason: refusal });
+      refused.push({ ...wanted, by: 'scenario', reason: refusal });
       continue;
     }
-    const threads = scenario.spec.roles(params).length;
     if (backends.length === 0 || threads < minThreads) continue;
     const { spots, refused: unplaced } = spotsFor(task, threads);
     isUnplaced ||= unplaced.some(({ what }) => what === null);
-    for (const { what, reason } of unplaced) {
+    for (const { what, site, reason } of unplaced) {
+      refused.push({ ...wanted, site, by: 'placement', reason });
       if (what === null) refusals.add(reason);
       else notes.push({ what, reason, lacks: true });
     }
@@ -251,5 +272,7 @@ function withDefaults(scenario: FoundScenario, subject: AnySubject, asked: Param
   const params: Record<string, number> = {};
   for (const [name, param] of Object.entries(scenario.spec.params)) params[name] = asked[name] ?? param.default;
   for (const [name, tunable] of Object.entries(subject.tunables ?? {})) params[name] = asked[name] ?? tunable.default;
+  for (const [name, { derive }] of Object.entries(scenario.spec.params))
+    if (derive) params[name] = asked[name] ?? derive(subject, params);
   return params;
 }

@@ -45,6 +45,8 @@ export interface Plan {
   readonly control?: PlannedControl | undefined;
   readonly notMeasured: readonly NotMeasured[];
   readonly refused?: readonly Refused[];
+  /** By the id of a section without cells. */
+  readonly whyEmpty?: ReadonlyMap<string, NotMeasured | undefined>;
 }
 
 export type { Choice, NotMeasured, PlannedCell };
@@ -84,6 +86,9 @@ export function planRun(lab: LabSpec, found: Registry, machine: Topology, choice
     control: planControl(registry, topology),
     notMeasured: [...(lab.notMeasured ?? []), ...notes.values()],
     refused: drafts.flatMap(({ refused }) => refused),
+    whyEmpty: new Map(
+      drafts.filter(({ cells }) => cells.length === 0).map(({ spec, notes }) => [spec.id, notes.at(-1)]),
+    ),
   };
 }
 
@@ -92,12 +97,12 @@ function draftsOfLab(planning: Planning, stages: ReturnType<typeof stagesOf>): D
   const { lab, choice } = planning;
   const measures = (drafts: readonly Draft[], name: string): boolean =>
     drafts.some(({ cells }) => cells.some(({ subject }) => subject.spec.name === name));
-  const bySection = lab.sections.map((spec) => draftsOf(planning, spec, stages));
-  for (const longer of EFFORTS.slice(EFFORTS.indexOf(choice.effort) + 1)) {
+  const bySection = lab.sections.map((spec) => (spec.onRequest ? [] : draftsOf(planning, spec, stages)));
+  for (const longer of [...EFFORTS.slice(EFFORTS.indexOf(choice.effort) + 1), 'on request']) {
     const missing = choice.subjects?.filter((name) => !measures(bySection.flat(), name)) ?? [];
     if (missing.length === 0) break;
     for (const [at, { effort, ...spec }] of lab.sections.entries()) {
-      const drafts = effort === longer ? draftsOf(planning, spec, stages) : [];
+      const drafts = (spec.onRequest ? 'on request' : effort) === longer ? draftsOf(planning, spec, stages) : [];
       if (missing.some((name) => measures(drafts, name))) bySection[at] = drafts;
     }
   }

@@ -28,7 +28,7 @@ export interface Spot {
 export interface Spots {
   readonly spots: readonly Spot[];
   /** `what` is the site; `null` where the section compares none. */
-  readonly refused: readonly { readonly what: string | null; readonly reason: string }[];
+  readonly refused: readonly { readonly what: string | null; readonly site?: Site; readonly reason: string }[];
 }
 
 /** The policy's name in results of cells that visit all pairs of CPUs. */
@@ -49,7 +49,7 @@ export function spotsOf(
   if (spec.tours) return touring(spec, topology, usual);
   const taken = new Map<string, Site>();
   const spots: Spot[] = [];
-  const refused: { what: string | null; reason: string }[] = [];
+  const refused: { what: string | null; site: Site; reason: string }[] = [];
   const nodeOf = new Map(topology.cpus.map((cpu) => [cpu.id, cpu.numa ?? null]));
   for (const site of sites) {
     try {
@@ -66,7 +66,7 @@ export function spotsOf(
       spots.push({ site, placement, nodes, memory, tour: null });
     } catch (error) {
       if (!(error instanceof PlacementRefused)) throw error;
-      refused.push({ what: spec.sites ? `${spec.title}, ${siteName(site)}` : null, reason: error.reason });
+      refused.push({ what: spec.sites ? `${spec.title}, ${siteName(site)}` : null, site, reason: error.reason });
     }
   }
   return { spots, refused };

@@ -1,6 +1,7 @@
 /** What `--param` can set in a lab: the parameters of its scenarios, and the tunables of its algorithms. */
-import type { AnySubject } from '../../contract.ts';
-import type { Registry } from '../../kernel/registry.ts';
+import type { AnySubject, Params } from '../../contract.ts';
+import type { FoundScenario, Registry } from '../../kernel/registry.ts';
+import { MAX_THREADS } from '../plan/thread-counts.ts';
 import type { LabSpec, SectionSpec } from '../spec.ts';
 
 export interface Parameter {
@@ -9,6 +10,8 @@ export interface Parameter {
   readonly default: number;
   readonly min: number;
   readonly max: number;
+  /** It follows from the others. */
+  readonly isDerived?: boolean;
   /** The algorithms that it tunes; absent: it belongs to the workload. */
   readonly subjects?: readonly string[];
 }
@@ -16,10 +19,42 @@ export interface Parameter {
 /** Threads read their parameters from 32-bit words. */
 const MAX_VALUE = 2 ** 31 - 1;
 
+type Scenario = FoundScenario['spec'];
+
 /** Those that some run of the section measures. */
 export function subjectsOf(section: SectionSpec, registry: Registry): AnySubject[] {
+  return subjectsWith([], section, registry, false);
+}
+
+/**
+ * The same, and those of `names` that the section can take besides. No control is added, as it could be recommended.
+ * @param hasValues - `--param` replaces the section's conclusions, so that any kernel may join.
+ */
+export function subjectsWith(
+  names: readonly string[],
+  section: SectionSpec,
+  registry: Registry,
+  hasValues: boolean,
+): AnySubject[] {
   const all: readonly { readonly spec: AnySubject }[] = registry.ofKind(section.kind);
-  return all.map(({ spec }) => spec).filter((subject) => section.subjects(subject) !== false);
+  const isAdded = ({ name, control, backends }: AnySubject): boolean =>
+    names.includes(name) &&
+    control === undefined &&
+    (section.workload !== undefined || (hasValues && (backends?.includes('wasm') ?? true)));
+  return all.map(({ spec }) => spec).filter((subject) => section.subjects(subject) !== false || isAdded(subject));
+}
+
+/** @param params - the others have their defaults. */
+export function threadCount(scenario: Scenario, params: Params): number {
+  const defaults = Object.fromEntries(Object.entries(scenario.params).map(([name, param]) => [name, param.default]));
+  return scenario.roles({ ...defaults, ...params }).length;
+}
+
+/** The parameters that set the number of threads, such as `producers`. */
+export function threadParams(scenario: Scenario): string[] {
+  const addsThreads = (name: string): boolean =>
+    threadCount(scenario, { [name]: scenario.params[name].default + 1 }) > threadCount(scenario, {});
+  return Object.keys(scenario.params).filter((name) => name === 'threads' || addsThreads(name));
 }
 
 /**
@@ -33,10 +68,13 @@ export function parametersOf(
   chosen: readonly string[] | null = null,
 ): Map<string, Parameter> {
   const parameters = new Map<string, Parameter>();
-  const { params } = registry.scenario(section.kind, section.scenario).spec;
-  for (const [name, { what, default: usual, min = 0, max = MAX_VALUE }] of Object.entries(params))
-    parameters.set(name, { name, what, default: usual, min, max });
-  const tunables = subjectsOf(section, registry).flatMap(({ name: subject, tunables = {} }) =>
+  const { spec } = registry.scenario(section.kind, section.scenario);
+  const counts = threadParams(spec);
+  for (const [name, param] of Object.entries(spec.params)) {
+    const { what, min = name === 'threads' ? 1 : 0, max = counts.includes(name) ? MAX_THREADS : MAX_VALUE } = param;
+    parameters.set(name, { name, what, default: param.default, min, max, isDerived: param.derive !== undefined });
+  }
+  const tunables = subjectsWith(chosen ?? [], section, registry, true).flatMap(({ name: subject, tunables = {} }) =>
     Object.entries(tunables).map(([name, tunable]) => ({ name, subject, tunable })),
   );
   for (const [name, same] of Map.groupBy(tunables, ({ name }) => name)) {

@@ -1,17 +1,16 @@
 /** A lab narrowed by `--section`, and with the user's values from `--param` in place of its own. */
-import type { AnySubject, Params } from '../../contract.ts';
+import type { AnySubject } from '../../contract.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import { paramText, paramWords } from '../../results/text/param-text.ts';
-import { MIN_CURVE_POINTS } from '../../results/values/series.ts';
 import type { Candidates } from '../conclude/advise.ts';
 import { crossoverOf, trendOf, winnersOf } from '../conclude/sweep-takeaways.ts';
 import { fastestOf } from '../conclude/takeaways.ts';
-import type { Choice } from '../plan/choice.ts';
-import type { LabSpec, SectionSpec, SweepContext } from '../spec.ts';
+import { type Choice, namedSubjects } from '../plan/choice.ts';
+import type { LabSpec, SectionSpec } from '../spec.ts';
+import { chosenSection } from './chosen-section.ts';
 import { parametersOf, subjectsOf } from './parameters.ts';
-
-/** Values by parameter, ascending. At most two parameters have several. */
-export type Values = ReadonlyMap<string, readonly number[]>;
+import { pointsOf, sweptNames, type Values } from './values.ts';
+import { curveLabel, scenarioOf, sweepOf } from './workload-sweep.ts';
 
 export interface Workload {
   /** Ids; each section has all parameters of `values`. */
@@ -29,7 +28,9 @@ export function withWorkload(
   { sections: ids, values }: Workload,
   choice: Choice,
 ): LabSpec {
-  const chosen = lab.sections.filter(({ id }) => ids.includes(id)).map(({ effort: _, ...section }) => section);
+  const chosen = lab.sections
+    .filter(({ id }) => ids.includes(id))
+    .map((section) => chosenSection(section, registry, choice, values.size > 0));
   if (values.size === 0) return { ...lab, sections: chosen };
   return {
     ...lab,
@@ -50,18 +51,23 @@ function withValues(section: SectionSpec, registry: Registry, values: Values, ch
     crowds,
     ...kept
   } = section;
-  const [x, y] = [...values].filter(([, list]) => list.length > 1).map(([name]) => name);
+  const custom = { section, registry, values, choice };
+  const named = namedSubjects(choice);
+  const [x, y] = sweptNames(values);
   const parameters = parametersOf(section, registry);
   const tuned = [...values.keys()].flatMap((name) => parameters.get(name)?.subjects ?? []);
-  const candidates = candidatesOf(section);
+  const candidates = candidatesOf(section, named);
   const isBaseline = (subject: AnySubject): boolean => [candidates.over].flat().some((fits) => fits(subject));
-  const isCompared = (subject: AnySubject): boolean => isBaseline(subject) && section.subjects(subject) !== false;
+  const isCompared = (subject: AnySubject): boolean =>
+    (isBaseline(subject) || named.includes(subject.name)) && section.subjects(subject) !== false;
   const measurable = subjectsOf(section, registry).filter(
     ({ name, backends }) =>
       (backends?.some((one) => choice.backends.includes(one)) ?? true) && (choice.subjects?.includes(name) ?? true),
   );
   const baseline = [candidates.over].flat().find((fits) => measurable.some(fits));
-  const fixed = [...values].filter(([, list]) => list.length === 1).map(([name, [value]]) => paramText(name, value));
+  const fixed = Object.entries({ ...section.workload?.typical, ...pointsOf(values)[0] })
+    .filter(([name]) => name !== x && name !== y)
+    .map(([name, value]) => paramText(name, value));
   return {
     ...kept,
     ...(crowds && section.x !== 'threads' && { crowds }),
@@ -72,15 +78,14 @@ function withValues(section: SectionSpec, registry: Registry, values: Values, ch
     question: section.workload?.takeaways ? section.question : questionOf(x, y),
     subjects: (subject) =>
       tuned.length > 0 ? tuned.includes(subject.name) || isCompared(subject) : section.subjects(subject),
-    sweep: (context, subject) =>
-      typicalSets(section, registry, values, context, subject).flatMap((set) =>
-        pointsOf(values).map((point) => ({ ...set, ...point })),
-      ),
-    extraParams: [...values.keys()].filter((name) => name === x || name === y),
+    scenarioFor: (subject) => scenarioOf(custom, subject),
+    sweep: (context, subject) => sweepOf(custom, context, subject),
+    ...(section.label && { label: curveLabel(custom, section.label) }),
+    extraParams: sweptNames(values),
     // Across a sweep, a ratio to one case would compare different workloads.
     ...(x === undefined && baseline && { baseline }),
-    views: section.workload?.views ?? viewsOf(section, values, x, y),
-    ...conclusionsOf(section, values, x, y),
+    views: section.workload?.views ?? viewsOf(section, x, y),
+    ...conclusionsOf(section, values, candidates),
   };
 }
 
@@ -90,48 +95,20 @@ function questionOf(x: string | undefined, y: string | undefined): string {
   return `Which is fastest for each ${paramWords(x)} and ${paramWords(y)}?`;
 }
 
-function viewsOf(section: SectionSpec, values: Values, x: string | undefined, y: string | undefined): string[] {
+function viewsOf(section: SectionSpec, x: string | undefined, y: string | undefined): string[] {
   if (x === undefined) return section.x === undefined ? [...(section.views ?? [])] : ['strategies'];
-  if (y !== undefined) return ['winner-map'];
-  return (values.get(x)?.length ?? 0) < MIN_CURVE_POINTS ? ['cases'] : ['sweep'];
+  return y === undefined ? ['curves'] : ['winner-map', 'curves'];
 }
 
-/** Every combination of the values. */
-export function pointsOf(values: Values): Params[] {
-  let points: Params[] = [{}];
-  for (const [name, list] of values) points = points.flatMap((point) => list.map((one) => ({ ...point, [name]: one })));
-  return points;
-}
-
-/** The section's own parameter sets, without the sweeps that the user did not ask for. */
-function typicalSets(
-  section: SectionSpec,
-  registry: Registry,
-  values: Values,
-  context: SweepContext,
-  subject: AnySubject,
-): readonly Params[] {
-  const { spec } = registry.scenario(section.kind, section.scenarioFor?.(subject) ?? section.scenario);
-  const defaults = Object.fromEntries(Object.entries(spec.params).map(([name, param]) => [name, param.default]));
-  let sets = (section.sweep?.(context, subject) ?? [{}]).map((set) => ({ ...set, ...section.workload?.typical }));
-  const threadsOf = (set: Params): number => spec.roles({ ...defaults, ...set }).length;
-  const counts = sets.map(threadsOf).sort((a, b) => a - b);
-  const threads = counts.findLast((count) => count <= context.cpus) ?? counts[0];
-  sets = sets.filter((set) => threadsOf(set) === threads);
-  for (const axis of [section.x, section.y]) {
-    if (axis === undefined || values.has(axis)) continue;
-    const own = [...new Set(sets.map((set) => set[axis]))].sort((a, b) => a - b);
-    sets = sets.filter((set) => set[axis] === own[own.length >> 1]);
-  }
-  return sets;
-}
-
-function candidatesOf({ workload, advice = [], baseline }: SectionSpec): Candidates {
+function candidatesOf({ workload, advice = [], baseline }: SectionSpec, named: readonly string[]): Candidates {
+  const isUsual = workload?.subjects ?? advice[0]?.subjects;
   const isBaseline = (subject: AnySubject): boolean =>
     (['js', 'wasm'] as const).some((backend) => baseline?.(subject, backend, {}, { policy: 'cores' }));
   return {
     over: workload?.over ?? advice[0]?.over ?? isBaseline,
-    subjects: workload?.subjects ?? advice[0]?.subjects ?? ((subject) => subject.control === undefined),
+    subjects: (subject) =>
+      isUsual && !named.includes(subject.name) ? isUsual(subject) : subject.control === undefined,
+    sameWorkload: true,
   };
 }
 
@@ -139,12 +116,11 @@ function candidatesOf({ workload, advice = [], baseline }: SectionSpec): Candida
 function conclusionsOf(
   section: SectionSpec,
   values: Values,
-  x: string | undefined,
-  y: string | undefined,
+  candidates: Candidates,
 ): Pick<SectionSpec, 'takeaways' | 'answers' | 'advice'> {
   const own = section.workload?.takeaways;
   if (own) return { takeaways: own, answers: [{ ...own[0], question: section.question }], advice: [] };
-  const candidates = candidatesOf(section);
+  const [x, y] = sweptNames(values);
   const rows = { ...candidates, section: `${section.id}-custom` };
   const points = pointsOf(values);
   const advised = points.length > MAX_ADVISED_POINTS ? [points[0], points[points.length - 1]] : points;

@@ -6,7 +6,7 @@ const RATE = 'PerSecond';
 const UNITS: readonly (readonly [suffix: string, unit: string, text: (value: number) => string])[] = [
   ['Ns', 'ns', exactDuration],
   ['Us', 'µs', (us) => exactDuration(us * 1000)],
-  ['Bytes', 'bytes', (bytes) => `${bytes} bytes`],
+  ['Bytes', 'bytes', (bytes) => (bytes > 0 && bytes % 1024 === 0 ? `${bytes / 1024} KiB` : `${bytes} bytes`)],
   ['Percent', '%', (percent) => `${percent} %`],
   ['Slots', 'slots', (slots) => `${slots} slots`],
   [RATE, 'per second', (rate) => `${prefixed(rate).trim()}/s`],

@@ -1,11 +1,12 @@
 import type { Cell, Section } from '../format/schema.ts';
+import { threadsOf } from '../values/case-roles.ts';
 import { paramText } from './param-text.ts';
 import { backendName } from './series-style.ts';
 
 /** The value of the swept parameter in this cell; `threads` is one too. `null` where the section has no sweep. */
 export function sweepValue(cell: Cell, x: string | null): number | null {
   if (x === null) return null;
-  if (x === 'threads') return cell.threads;
+  if (x === 'threads') return threadsOf(cell);
   return Object.hasOwn(cell.params, x) ? cell.params[x] : null;
 }
 
@@ -13,18 +14,26 @@ export function sweepValue(cell: Cell, x: string | null): number | null {
  * What readers call each cell of a section, by cell id: the lab's label or the subject, followed by whatever else
  * tells the cells apart. Backend and swept parameter are left out, as they have columns of their own.
  */
-export function rowLabels(cells: readonly Cell[], section: Section): Map<string, string> {
-  const groups = Map.groupBy(cells, (cell) => `${cell.subject}\0${cell.backend}\0${sweepValue(cell, section.x)}`);
+export function rowLabels(cells: readonly Cell[], { x, y }: Section): Map<string, string> {
+  const nameOf = (cell: Cell): string => (cell.label === undefined ? cell.subject : bracketed(cell));
   const labels = new Map<string, string>();
-  for (const alike of groups.values()) {
-    const traits = alike.map((cell) => traitsOf(cell, section.x));
-    const varying = [...traits[0].keys()].filter((name) => new Set(traits.map((one) => one.get(name))).size > 1);
-    alike.forEach((cell, at) => {
-      const rest = varying.flatMap((name) => traits[at].get(name) ?? []);
-      labels.set(cell.id, cell.label === undefined ? withDetails(cell.subject, rest) : bracketed(cell));
-    });
+  for (const alike of Map.groupBy(cells, (cell) => `${cell.subject}\0${nameOf(cell)}\0${cell.backend}`).values()) {
+    // The same traits at every point, so that a curve keeps its name where another one has a gap.
+    const points = Map.groupBy(alike, (cell) => `${sweepValue(cell, x)} ${sweepValue(cell, y ?? null)}`);
+    const shown = new Set([y, ...points.values().flatMap(varyingTraits)]);
+    for (const cell of alike) {
+      const details = [...traitsOf(cell)].filter(([name]) => shown.has(name)).map(([, text]) => text);
+      labels.set(cell.id, withDetails(nameOf(cell), details));
+    }
   }
   return labels;
+}
+
+function varyingTraits(cells: readonly Cell[]): string[] {
+  const traits = cells.map(traitsOf);
+  const varying = [...traits[0].keys()].filter((name) => new Set(traits.map((one) => one.get(name))).size > 1);
+  // Where it is no parameter, the number of threads follows from those that are.
+  return varying.filter((name) => name !== 'threads' || name in cells[0].params || varying.length === 1);
 }
 
 /** Labs write `SUBJECT, CASE` or `CASE, SUBJECT`; in a sentence `SUBJECT (CASE)` stays one thing. */
@@ -53,9 +62,9 @@ export function partsOf(name: string): [subject: string, details: string[]] {
   return details === undefined ? [name, []] : [subject, [details]];
 }
 
-function traitsOf(cell: Cell, x: string | null): Map<string, string> {
-  const traits = [...Object.entries(cell.params), ['threads', cell.threads] as const]
-    .filter(([name]) => name !== x)
-    .map(([name, value]) => [name, paramText(name, value)] as const);
+function traitsOf(cell: Cell): Map<string, string> {
+  const traits = [...Object.entries(cell.params), ['threads', threadsOf(cell)] as const].map(
+    ([name, value]) => [name, paramText(name, value)] as const,
+  );
   return new Map([...traits, ['placement', cell.placement.policy]]);
 }

@@ -3,8 +3,6 @@ import { duration, percent, scaleFor, significant } from '../../io/quantity.ts';
 import { deliveredPerSecond, hasOfferedLoad, isSaturated } from '../caveats/saturation.ts';
 import { BY_MACHINE, isDecidedByMachine, jitterFloorNs, trialP99s, typicalP99 } from '../caveats/tail.ts';
 import type { Cell } from '../format/schema.ts';
-import { paramText } from '../text/param-text.ts';
-import { withDetails } from '../text/row-label.ts';
 import { readLatency } from './latency.ts';
 import type { SectionSummary, SummaryRow } from './summary.ts';
 
@@ -38,9 +36,8 @@ export function isOpenLoop({ rows }: Pick<SectionSummary, 'rows'>): boolean {
 }
 
 /** Those with a result, in the section's order. */
-export function loadPoints({ section, rows }: Pick<SectionSummary, 'section' | 'rows'>): LoadPoint[] {
+export function loadPoints({ rows }: Pick<SectionSummary, 'rows'>): LoadPoint[] {
   if (!isOpenLoop({ rows })) return [];
-  const { y } = section;
   const floorNs = jitterFloorNs(rows.map(({ cell }) => cell));
   return rows.flatMap((row) => {
     const { cell, label, perOpNs } = row;
@@ -50,7 +47,7 @@ export function loadPoints({ section, rows }: Pick<SectionSummary, 'section' | '
     const p99Ns = pooledP99Ns && (typicalP99(cell) ?? pooledP99Ns);
     return {
       row,
-      name: withDetails(label, y ? [paramText(y, cell.params[y])] : []),
+      name: label,
       deliveredPerSecond: deliveredPerSecond(cell),
       isSaturated: isSaturated(cell),
       p50Ns: perOpNs,

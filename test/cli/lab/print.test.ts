@@ -39,6 +39,7 @@ async function announced(own: number, slowdown = 1): Promise<number> {
       machine: sampleRecord().machine as MachineInfo,
       plan,
       settings,
+      omissions: [],
     },
     durationS(plan, settings, slowdown),
   );

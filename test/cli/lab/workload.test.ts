@@ -62,14 +62,26 @@ describe('values', () => {
     ['itemsPerSecond', '1.5M,10k,10k', [1e4, 1.5e6]],
     ['insideNs', '0,100..500', [0, 100, 200, 400, 500]],
     ['readPercent', '90%', [90]],
+    ['itemsPerSecond', '1e6,1_000,50K,2.5E3', [1000, 2500, 50_000, 1e6]],
+    ['messageBytes', '64KB,1k,2 kib,1MB', [1024, 2048, 65_536, 2 ** 20]],
+    ['capacitySlots', '64K', [65_536]],
+    ['insideNs', '2US,1.1us,1e-3ms,.5us,50K', [500, 1000, 1100, 2000, 50_000]],
+    ['insideNs', '0,50,500', [0, 50, 500]],
+    ['producers', '1-3,8', [1, 2, 3, 8]],
   ] as const)('%s=%s', ([name, text, expected]) => expect(values(name, text)).toEqual(expected));
 
   test.for([
-    ['insideNs', '5KiB', /with a unit \(ns, us, ms, s\), found '5KiB'/],
+    ['insideNs', '5KiB', /with a unit \(ns, us, ms, s, k\), found '5KiB'/],
     ['insideNs', '', /Expected a number/],
     ['insideNs', '-1', /whole number from 0 to/],
     ['gapUs', '500ns', /found 500ns, which is 0.5/],
     ['batch', '0..8', /must begin above 0/],
+    ['insideNs', '1,000', /write 1000 for one number, or 1,0 for a list/],
+    ['insideNs', '10..1,500,000ns', /write 1500000 for one number, or 1,500,0 for/],
+    ['messageBytes', '64,4,096', /'4,096' is ambiguous/],
+    ['insideNs', '1__0', /Expected a number/],
+    ['insideNs', '1e999', /whole number/],
+    ['insideNs', '1-1ms', /too many values: write 1\.\.1ms/],
     ['batch', '8..2', /ascend/],
   ] as const)('%s=%s is refused', ([name, text, message]) => expect(() => values(name, text)).toThrow(message));
 
@@ -91,7 +103,7 @@ test('one swept parameter gives a curve that names the crossover, at the middle 
   expect(record.headline).toBe(
     'In JavaScript, with critical section 0 ns to 50 ns, ttas is 1.5x to 1.7x as fast as futex; with critical section 10 µs to 100 µs, keep futex',
   );
-  expect(page).toContain('<figure id="s-curve-custom-sweep">');
+  expect(page).toContain('<figure id="s-curve-custom-curves">');
   expect(page).toContain('as fast with critical section 0 ns as with critical section 100 µs');
 });
 
@@ -150,7 +162,7 @@ test('--section selects sections of any preset', async () => {
 test.for([
   ['--param insidNs=1', /did you mean insideNs\?/],
   ['--param 5', /Expected --param NAME=VALUES/],
-  ['--param insideNs=50,1ms', /^Cannot measure insideNs=1000000: /],
+  ['--param insideNs=50,1ms', /^Cannot measure insideNs=1000000 with \S+: /],
   ['--param maxPauses=0', /maxPauses to be a whole number from 1 to/],
   ['--section alone --param insideNs=1', /section alone has no parameter insideNs/],
   ['--section curv', /did you mean curve\?/],

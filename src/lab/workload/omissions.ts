@@ -1,0 +1,132 @@
+/** What the command line names and the plan lacks, each with its reason. */
+import type { AnySubject, Params } from '../../contract.ts';
+import type { Registry } from '../../kernel/registry.ts';
+import { threadsOf } from '../../results/values/case-roles.ts';
+import { type Choice, DEFAULT_CAPACITY, namedSubjects } from '../plan/choice.ts';
+import type { NotMeasured, Plan, PlannedCell } from '../plan/plan.ts';
+import { ONLY_JAVASCRIPT } from '../plan/plan-section.ts';
+import { siteName } from '../plan/spots.ts';
+import type { LabSpec, SectionSpec } from '../spec.ts';
+import { subjectsOf, subjectsWith } from './parameters.ts';
+import { isAt, pointsOf, sweptNames, type Values } from './values.ts';
+import type { Workload } from './workload-lab.ts';
+
+const NO_CASE = 'the section has no case with this thread count';
+
+interface PlannedRequest {
+  /** With all its sections, unlike `plan.lab`. */
+  readonly declared: LabSpec;
+  /** With the lab's own subjects. */
+  readonly registry: Registry;
+  readonly choice: Choice;
+  readonly workload: Workload | undefined;
+  readonly plan: Plan;
+}
+
+export function omissionsOf(request: PlannedRequest): NotMeasured[] {
+  const { plan, workload } = request;
+  const subjects = omittedSubjects(request);
+  const sections = workload ? plan.lab.sections.flatMap((spec) => omittedIn(spec, request, workload.values)) : [];
+  if (plan.cells.length === 0) return subjects.length > 0 ? subjects : sections;
+  return [...subjects, ...sections, ...omittedThreads(request), ...ignoredValues(request)];
+}
+
+function omittedSubjects(request: PlannedRequest): NotMeasured[] {
+  const { registry, choice, plan } = request;
+  const measured = new Set(plan.cells.map(({ subject }) => subject.spec.name));
+  return registry.subjects
+    .filter(({ spec }) => namedSubjects(choice).includes(spec.name) && !measured.has(spec.name))
+    .map(({ spec }) => ({ what: spec.name, reason: whyOmitted(spec, request) }));
+}
+
+function whyOmitted(subject: AnySubject, request: PlannedRequest): string {
+  const { declared, registry, choice, plan } = request;
+  if (subject.backends?.every((backend) => !choice.backends.includes(backend)))
+    return choice.isSimulated ? ONLY_JAVASCRIPT : `it needs --backend ${subject.backends.join()}`;
+  const refusal = plan.refused?.find((one) => one.subject === subject.name);
+  if (refusal) return refusal.reason;
+  const sections = plan.lab.sections.filter((spec) => !spec.onRequest && subjectsOf(spec, registry).includes(subject));
+  if (sections.length > 0) return whyNoCase(sections[0], request);
+  const others = declared.sections.filter((spec) =>
+    subjectsWith([subject.name], spec, registry, false).includes(subject),
+  );
+  return others.length > 0
+    ? `it needs another section, such as --section ${others[0].id}`
+    : 'no section of this lab measures it';
+}
+
+function whyNoCase(section: SectionSpec, request: PlannedRequest): string {
+  const { choice, plan } = request;
+  const note = plan.whyEmpty?.get(section.id);
+  if (note?.lacks || note?.reason === ONLY_JAVASCRIPT || choice.threads === null)
+    return note?.reason ?? 'left out by this preset';
+  return `${NO_CASE}${threadsHint([section], request)}`;
+}
+
+function threadsHint(sections: readonly SectionSpec[], { registry, choice, workload }: PlannedRequest): string {
+  const canSet = sections.some(({ kind, scenario }) => 'threads' in registry.scenario(kind, scenario).spec.params);
+  return canSet && !workload?.values.size ? `; use --param threads=${choice.threads}` : '';
+}
+
+/** The section as a whole, or the gaps in its curves. */
+function omittedIn(section: SectionSpec, request: PlannedRequest, values: Values): NotMeasured[] {
+  const { plan } = request;
+  const name = `section ${section.id.replace(/-custom$/, '')}`;
+  const cells = plan.sections
+    .filter((one) => (one.plan.partOf ?? one.spec.id) === section.id)
+    .flatMap((one) => one.cells);
+  const refused = plan.refused?.filter((one) => one.section === section.id) ?? [];
+  if (cells.length === 0) return [{ what: name, reason: refused[0]?.reason ?? whyNoCase(section, request) }];
+  const where = plan.lab.sections.length > 1 ? ` in ${name}` : '';
+  const curves = Map.groupBy(
+    cells,
+    ({ subject, site }) => subject.spec.name + (section.sites ? ` (${siteName(site)})` : ''),
+  );
+  return [...curves].flatMap(([curve, own]) => {
+    const [{ subject, site }] = own;
+    const reasons = refused.filter(
+      (one) => one.subject === subject.spec.name && siteName(one.site ?? site) === siteName(site),
+    );
+    const gaps = pointsOf(values).filter((point) => !own.some(isAt(point)));
+    const byReason = Map.groupBy(gaps, (point) => reasons.find(isAt(point))?.reason ?? NO_CASE);
+    return [...byReason].map(([reason, points]) => ({
+      what: `${curve} with ${pointsText(points, values)}${where}`,
+      reason,
+    }));
+  });
+}
+
+/** `consumers=2,4` where one parameter says it all, otherwise each point. */
+function pointsText(points: readonly Params[], values: Values): string {
+  const names = sweptNames(values);
+  for (const name of names) {
+    const own = new Set(points.map((point) => point[name]));
+    if (pointsOf(values).filter((point) => own.has(point[name])).length === points.length)
+      return `${name}=${[...own].join()}`;
+  }
+  return points.map((point) => names.map((name) => `${name}=${point[name]}`).join(' ')).join(', ');
+}
+
+function omittedThreads(request: PlannedRequest): NotMeasured[] {
+  const { choice, workload, plan } = request;
+  const used = [...new Set(plan.cells.map(threadsOf))].sort((a, b) => a - b);
+  const covered = [...used, ...(workload?.values.get('threads') ?? [])]; // gaps in a sweep have their own notes
+  const missing = choice.threads?.filter((count) => !covered.includes(count)) ?? [];
+  if (missing.length === 0) return [];
+  const refusal = plan.refused?.find(({ threads }) => missing.includes(threads));
+  const reason =
+    refusal?.reason ?? `this run has cases only with threads=${used}${threadsHint(plan.lab.sections, request)}`;
+  return [{ what: `--threads ${missing.join()}`, reason }];
+}
+
+/** Values that reach no case. */
+function ignoredValues({ choice: { capacitySlots }, workload, plan: { cells } }: PlannedRequest): NotMeasured[] {
+  const takes = ({ scenario, subject }: PlannedCell, name: string): boolean =>
+    name === 'threads' || name in scenario.spec.params || name in (subject.spec.tunables ?? {});
+  const ignored = [...(workload?.values.keys() ?? [])]
+    .filter((name) => !cells.some((cell) => takes(cell, name)))
+    .map((name) => ({ what: `--param ${name}`, reason: 'none of the measured algorithms has it' }));
+  if (capacitySlots === DEFAULT_CAPACITY || cells.some(({ params }) => params.capacitySlots === capacitySlots))
+    return ignored;
+  return [...ignored, { what: `--capacity ${capacitySlots}`, reason: 'no section of this run takes it' }];
+}
