@@ -1,6 +1,7 @@
 /** What a cell measures, in terms that hold on any machine: its section and its role, not its thread count or its CPUs. */
 import { counted } from '../io/counted.ts';
 import { requestedNode } from '../results/caveats/placement-doubts.ts';
+import { type Exclusion, exclusionOf } from '../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult, Role, Section, SectionPlan } from '../results/format/schema.ts';
 import { planOf } from '../results/format/upgrade.ts';
 import { sweepValue } from '../results/text/row-label.ts';
@@ -92,6 +93,16 @@ export function agreeInParams(one: Cell, other: Cell, ignored: readonly string[]
   return Object.entries(one.params).every(
     ([name, value]) => ignored.includes(name) || (other.params[name] ?? value) === value,
   );
+}
+
+export function differOnlyInAlgorithm(one: Cell, other: Cell): boolean {
+  const situation = (cell: Cell) => keyOf({ ...cell, subject: '', params: {} });
+  return agreeInParams(one, other) && situation(one) === situation(other);
+}
+
+/** One such run spoils the value of all. A run that failed has no part in that value. */
+export function exclusionIn(runs: readonly Occurrence[]): Exclusion | undefined {
+  return runs.flatMap(({ cell, record }) => exclusionOf(cell, record) ?? []).find(({ word }) => word !== 'failed');
 }
 
 /** Not where different placement policies pinned the threads to the same CPUs. @param sides - the runs of a case on each. */

@@ -4,30 +4,33 @@ import { basename } from 'node:path';
 import { commandLine } from '../io/command-line.ts';
 import { counted } from '../io/counted.ts';
 import { percent } from '../io/quantity.ts';
+import { isBusy } from '../results/caveats/disturbance.ts';
 import { isSimulated } from '../results/caveats/model-error.ts';
 import { ASSUMED_FLOOR } from '../results/caveats/noise-floor.ts';
 import { storedTextNotice } from '../results/caveats/stored-text.ts';
 import { isFunctionLab } from '../results/format/function-lab.ts';
+import { METHOD_FACT } from '../results/format/method.ts';
+import type { LabResult } from '../results/format/schema.ts';
 import { quotientOf } from '../results/values/case-value.ts';
 import { usableCpus } from '../results/values/usable-cpus.ts';
 import { compareRuns, type RunsCompared } from '../stats/compare-runs.ts';
 import { type Judged, judgeRuns } from '../stats/judge-runs.ts';
 import { welch } from '../stats/welch.ts';
-import { setupOf } from './cases.ts';
+import { exclusionIn, setupOf } from './cases.ts';
 import { mixedHardware } from './ci/read-history.ts';
 import { differingConclusions } from './conclusions.ts';
 import { checkGate } from './gate.ts';
 import { headlineOf } from './headline.ts';
 import { differingFacts, factsThatSplit } from './machine-facts.ts';
 import { isOneHost, machineNames, machineSummary } from './machines.ts';
-import { distinctCells, type Match, matchSides, type Occurrence } from './match-cells.ts';
+import { distinctCells, isShared, type Match, matchSides, type Occurrence } from './match-cells.ts';
 import { meansOf } from './means.ts';
 import { compareOutcomes } from './outcomes.ts';
 import { overviewOf } from './overview.ts';
 import { type PlannedRow, type PlannedTable, placesOf, planCosts, planRatios } from './plan-tables.ts';
 import { differingRanks } from './ranks.ts';
 import type { Side } from './read-sides.ts';
-import { canMeasureDrift, type Sample } from './samples.ts';
+import { canMeasureDrift, p99Of, type Sample } from './samples.ts';
 import {
   type Against,
   COMPARISON_SCHEMA,
@@ -37,8 +40,8 @@ import {
   type LabComparison,
   type Measured,
 } from './schema.ts';
-import { type ComparedSection, withResults } from './sections.ts';
-import { leftOutNotes, setupNotes } from './setup-notes.ts';
+import { type ComparedSection, ofSharedLabs, withResults } from './sections.ts';
+import { leftOutNotes, setupNotes, setupWarnings } from './setup-notes.ts';
 
 /** Sides that cannot be compared. The message is one sentence. */
 export class Incomparable extends Error {
@@ -66,11 +69,12 @@ export function compareSides(
   const outcomes = compareOutcomes(matches);
   if (places.length + outcomes.length === 0) throw new Incomparable(whyIncomparable(sides));
   const noiseFloor = withThreshold(floorOf(sides), threshold);
-  const facts = differingFacts(sides, isOneMachine);
+  // A warning names the methods.
+  const facts = differingFacts(sides, isOneMachine).filter(({ name }) => name !== METHOD_FACT);
   const hasControls = isOneMachine && sides.every(({ runs }) => canMeasureDrift(runs[0].record));
   const ratios = isOneMachine && reference === null ? [] : planRatios(places, reference);
   const tables = [ratios, planCosts(places, isOneMachine)].flatMap((planned) =>
-    judgeTables(planned, noiseFloor.ratio, hasControls),
+    judgeTables(planned, noiseFloor.ratio, { isOneMachine, hasControls }),
   );
   const titles = titlesOf(sides, isOneMachine);
   const ranks = places.flatMap((place) => differingRanks(place, noiseFloor.ratio));
@@ -80,8 +84,9 @@ export function compareSides(
   const conclusions = [...differing, ...ranksOnce];
   const stored =
     differing.length > 0 && storedTextNotice(sides.flatMap(({ runs }) => runs.map(({ record }) => record)));
-  const described = sides.map((side, at) => describeSide(side, at, titles[at]));
-  const sections = withResults(places, tables);
+  const used = sides.map((_, at) => comparedRuns(matches, at));
+  const described = sides.map((side, at) => ({ ...describeSide(side, at, titles[at]), isBusy: used[at].some(isBusy) }));
+  const sections = ofSharedLabs(withResults(places, tables));
   const labs = overviewOf(sections, sides.length, noiseFloor.ratio);
   const means = meansOf(
     sections.flatMap(({ rows }) => rows),
@@ -115,7 +120,15 @@ export function compareSides(
       ...setupNotes(sides, places, isOneMachine),
       ...(stored ? [`${stored} are compared.`] : []),
     ],
+    warnings: setupWarnings(used, titles),
   };
+}
+
+/** The runs of a side that have a case in common with another side. */
+function comparedRuns(matches: readonly Match[], side: number): LabResult[] {
+  return [
+    ...new Set(matches.filter(isShared).flatMap(({ occurrences }) => occurrences[side].map(({ record }) => record))),
+  ];
 }
 
 /** Whether `compareSides` finds something to compare in these sides. */
@@ -186,7 +199,7 @@ function whyIncomparable(sides: readonly Side[]): string {
 
 /** Sides without a case in common with the first one, and the cases that only one side has. */
 function notCompared(sides: readonly Side[], matches: readonly Match[], titles: readonly string[]): string[] {
-  const shared = matches.filter(({ occurrences }) => occurrences.filter(({ length }) => length > 0).length > 1);
+  const shared = matches.filter(isShared);
   return sides.flatMap((side, at) => {
     if (at > 0 && !shared.some(({ occurrences }) => occurrences[0].length > 0 && occurrences[at].length > 0))
       return [`${titles[at]} is not compared with ${titles[0]}. ${whyIncomparable([sides[0], side])}`];
@@ -231,7 +244,7 @@ function withThreshold(floor: LabComparison['noiseFloor'], threshold?: number): 
   return { ...floor, from: `the noise floor, which is above the --threshold of ${percent(threshold)}; ${floor.from}` };
 }
 
-function describeSide({ from, runs }: Side, at: number, title: string): ComparedSide {
+function describeSide({ from, runs }: Side, at: number, title: string): Omit<ComparedSide, 'isBusy'> {
   const { machine } = runs[0].record;
   const { id, label, profile, cpu } = machine;
   return {
@@ -264,8 +277,12 @@ function sideName(at: number): string {
 }
 
 /** Verdicts are controlled over all tables together. */
-function judgeTables(planned: readonly PlannedTable[], floor: number, hasControls: boolean): LabComparison['tables'] {
-  const pairs = planned.flatMap((table) => table.rows.flatMap((row) => pairsOf(table, row)));
+function judgeTables(
+  planned: readonly PlannedTable[],
+  floor: number,
+  { isOneMachine, hasControls }: { isOneMachine: boolean; hasControls: boolean },
+): LabComparison['tables'] {
+  const pairs = planned.flatMap((table) => table.rows.flatMap((row) => pairsOf(table, row, isOneMachine)));
   const judged = judgeRuns(
     pairs.map(({ compared }) => compared),
     floor,
@@ -284,7 +301,7 @@ function judgeTables(planned: readonly PlannedTable[], floor: number, hasControl
       backend: row.cell.backend,
       threads: row.cell.threads,
       params: row.cell.params,
-      sides: row.samples.map((sample, at) => measuredOf(sample, row.occurrences[at])),
+      sides: row.samples.map((sample, at) => measuredOf(sample, row.occurrences[at], table.quantity === 'cost')),
       against: (byRow.get(row) ?? []).map((pair) => againstFirst(pair, table.quantity === 'cost', hasControls)),
     })),
   }));
@@ -296,22 +313,36 @@ interface Pair {
   readonly compared: RunsCompared;
 }
 
-/** Each side that has a score against the first one, if that has one. */
-function pairsOf({ quantity }: PlannedTable, row: PlannedRow): Pair[] {
+/**
+ * Each side that has a score against the first one, if that has one. An excluded case has a verdict only on one machine:
+ * the gate must notice a queue that no longer keeps up.
+ */
+function pairsOf({ quantity }: PlannedTable, row: PlannedRow, isOneMachine: boolean): Pair[] {
   const [first, ...others] = row.samples;
   if (first.runs.length === 0) return [];
   return others.flatMap(({ runs }, nth) => {
     if (runs.length === 0) return [];
+    if (!isOneMachine && exclusionIn([...row.occurrences[0], ...row.occurrences[nth + 1]])) return [];
     const compared = quantity === 'cost' ? compareRuns(first.runs, runs) : compareRuns(runs, first.runs);
     return [{ row, at: nth + 1, compared }];
   });
 }
 
-function measuredOf(sample: Sample, occurrences: readonly Occurrence[]): Measured | null {
+function measuredOf(sample: Sample, occurrences: readonly Occurrence[], isCost: boolean): Measured | null {
   if (occurrences.length === 0) return null;
   const { runs, trials, failure, figure } = sample;
   const setup = setupOf(occurrences[0].cell, occurrences[0].record);
-  return { runs: runs.length, trials, figure, setup, ...(failure !== null && { failure }) };
+  const excluded = figure && exclusionIn(occurrences)?.word;
+  const p99Ns = isCost && figure && !excluded && p99Of(occurrences);
+  return {
+    runs: runs.length,
+    trials,
+    figure,
+    setup,
+    ...(failure !== null && { failure }),
+    ...(excluded && { excluded }),
+    ...(p99Ns && { p99Ns }),
+  };
 }
 
 function againstFirst({ row, at, compared, ...judged }: Pair & Judged, isCost: boolean, hasControls: boolean): Against {

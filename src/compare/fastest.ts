@@ -1,10 +1,9 @@
-/** A side's fastest algorithm in one situation, among all that it measured: in any section, and whatever the other sides have. */
-import { partsOf } from '../results/text/row-label.ts';
-import { agreeInParams, keyOf, type Occurrence } from './cases.ts';
+import { isControl, sameWorkIn } from '../results/caveats/ranking-rule.ts';
+import { differOnlyInAlgorithm, keyOf, type Occurrence } from './cases.ts';
 import type { Candidate, Place } from './plan-tables.ts';
-import { costsOf } from './samples.ts';
+import { rankedTime } from './samples.ts';
 import type { FigureWithin } from './schema.ts';
-import { isControl } from './sections.ts';
+import { nameIn, sharedSituation } from './sections.ts';
 
 /** An algorithm on one side. */
 export interface Contender {
@@ -17,13 +16,10 @@ export interface Contender {
 
 /** For each side, the algorithms that compete with this case, itself included; the fastest first. */
 export function contendersOf(row: Candidate, place: Place): Contender[][] {
-  const rivals = rivalsOf(row, place);
+  const rivals = rivalsOf(row, place, [...place.rows, ...unmatchedAlgorithms(place)]);
+  const situation = sharedSituation(rivalsOf(row, place, place.rows));
   return row.occurrences.map((_, side) => {
-    const inSection = rivals.map(({ label, occurrences }) => ({
-      label: partsOf(label)[0],
-      runs: occurrences[side],
-      from: null,
-    }));
+    const inSection = rivals.map((one) => ({ label: nameIn(situation, one), runs: one.occurrences[side], from: null }));
     const measured = inSection.filter(({ runs }) => runs.length > 0);
     const known = new Set(measured.map(({ runs }) => runs[0].cell.subject));
     const elsewhere = alikeInLab(measured.at(0)?.runs ?? [])
@@ -31,7 +27,7 @@ export function contendersOf(row: Candidate, place: Place): Contender[][] {
       .map((runs) => ({ label: runs[0].cell.subject, runs, from: sectionTitleOf(runs[0]) }));
     return [...measured, ...elsewhere]
       .flatMap(({ label, runs, from }) => {
-        const { figure } = costsOf(runs, false);
+        const figure = rankedTime(runs);
         return figure ? [{ label, subject: runs[0].cell.subject, time: figure, from }] : [];
       })
       .sort((a, b) => a.time.estimate - b.time.estimate);
@@ -44,32 +40,43 @@ function sectionTitleOf({ cell, record }: Occurrence): string | null {
 
 /** The cases of the same runs that differ from this one only in their algorithm, each with its repeats. */
 function alikeInLab(runs: readonly Occurrence[]): Occurrence[][] {
-  const situation = ({ cell }: Occurrence) => keyOf({ ...cell, subject: '', params: {} });
   const alike = runs.flatMap((own) =>
     own.record.cells
       .map((cell) => ({ cell, record: own.record }))
       .filter(
-        (one) =>
-          situation(one) === situation(own) && agreeInParams(one.cell, own.cell) && isControl(one) === isControl(own),
+        ({ cell, record }) =>
+          differOnlyInAlgorithm(cell, own.cell) && isControl(cell, record) === isControl(own.cell, record),
       ),
   );
   return [...Map.groupBy(alike, ({ cell }) => keyOf(cell)).values()];
 }
 
-/** The cases of the section that compete with this one, whichever sides measured them. */
-function rivalsOf(row: Candidate, { rows, unmatched }: Place): Candidate[] {
-  const traits = (one: Candidate) =>
-    [one.cell.backend, one.role, partsOf(one.label)[1], one.section.x === 'threads' || one.x, isControl(one)].join();
-  const threadsOn = ({ occurrences }: Candidate, side: number) => occurrences[side].at(0)?.cell.threads;
-  // An equal role is not enough: the 2 threads of a small machine also match 2 threads of a large one.
-  const hasSameThreads = (one: Candidate) =>
-    one.occurrences.every(
-      (own, side) => own.length === 0 || (threadsOn(row, side) ?? threadsOn(one, side)) === threadsOn(one, side),
-    );
-  // Another placement of the same algorithm is no rival.
-  const isNew = ({ cell, plan }: Candidate) =>
-    !plan.comparesPlacements || rows.every((one) => one.cell.subject !== cell.subject);
-  return [...rows, ...unmatched.filter(isNew)].filter(
-    (one) => traits(one) === traits(row) && (row.section.x !== 'threads' || hasSameThreads(one)),
+/** Another placement of an algorithm that the sides share is no further algorithm. */
+function unmatchedAlgorithms({ rows, unmatched }: Place): Candidate[] {
+  return unmatched.filter(
+    ({ cell, plan }) => !plan.comparesPlacements || rows.every((one) => one.cell.subject !== cell.subject),
   );
+}
+
+/** Those that did the same work as this case, on every side that has both. */
+export function rivalsOf<Row extends Candidate>(
+  row: Candidate,
+  { rows, unmatched }: Place,
+  among: readonly Row[],
+): Row[] {
+  const cellOn = ({ occurrences }: Candidate, side: number) => occurrences[side].at(0)?.cell;
+  const tests = row.occurrences.map((_, side) =>
+    sameWorkIn([...rows, ...unmatched].flatMap((one) => cellOn(one, side) ?? [])),
+  );
+  return among.filter((one) => {
+    const answers = tests.flatMap((isSameWork, side) => {
+      const [ours, theirs] = [cellOn(row, side), cellOn(one, side)];
+      return ours && theirs ? isSameWork(ours, theirs) : [];
+    });
+    return (
+      answers.length > 0 &&
+      answers.every(Boolean) &&
+      isControl(one.cell, one.record) === isControl(row.cell, row.record)
+    );
+  });
 }

@@ -10,7 +10,7 @@ import { paramText } from '../results/text/param-text.ts';
 import { whyNoScore } from '../results/values/trial-score.ts';
 import { cpusOf } from '../results/values/usable-cpus.ts';
 import { failureOf } from '../results/values/value.ts';
-import { agreeInParams, setupOf } from './cases.ts';
+import { agreeInParams, exclusionIn, setupOf } from './cases.ts';
 import { FINDINGS, type FindingKind, WARNINGS } from './gate-words.ts';
 import { distinctCells, type Match, type Occurrence } from './match-cells.ts';
 import type { Side } from './read-sides.ts';
@@ -131,7 +131,7 @@ function* checkCase(ours: readonly Occurrence[], theirs: readonly Occurrence[], 
   const isOtherMethod = differInMethod([...ours, ...theirs].map(({ record }) => record));
   const cause = `${against?.isSameCode ? ', same code' : ''}${isOtherMethod ? ', by another measuring method' : ''}`;
   if (against?.verdict === 'slower' && isSameWorkload(ours[0].cell, theirs[0].cell))
-    return yield ['slower', speedText(against) + cause];
+    return yield ['slower', (exclusionIn(theirs)?.word ?? speedText(against)) + cause];
   if (before.length + after.length > 0) return;
   // A case that counts outcomes has no speed.
   if (ours[0].cell.outcomes !== undefined) return;

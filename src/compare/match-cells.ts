@@ -46,16 +46,23 @@ export function matchSides(sides: readonly Side[], isOneMachine: boolean): Match
   );
 }
 
+export function isShared({ occurrences }: Match): boolean {
+  return occurrences.filter(({ length }) => length > 0).length > 1;
+}
+
 function onSameMachine(entry: Entry, own: SideIndex, other: SideIndex): Entry | undefined {
   const exact = identical(entry, other);
   if (exact.length > 0) return exact.find(({ section }) => section.id === entry.section.id) ?? exact[0];
   return inSameRole(entry, own, other).find((one) => identical(one, own).length === 0);
 }
 
+/** Another lab stands in only if the sides have no lab in common. */
 function onOtherMachine(entry: Entry, own: SideIndex, other: SideIndex): Entry | undefined {
   const exact = identical(entry, other).filter(
     ({ section, cell, record }) =>
-      (section.id === entry.section.id || record.lab.name !== entry.record.lab.name) &&
+      (record.lab.name === entry.record.lab.name
+        ? section.id === entry.section.id
+        : own.labs.isDisjointFrom(other.labs)) &&
       isOversubscribed(cell, record) === isOversubscribed(entry.cell, entry.record),
   );
   const alike = inSameRole(entry, own, other);

@@ -3,11 +3,10 @@
  * within a workload: one thread, equal thread counts, or the whole machine.
  */
 import { threadsOf } from '../results/values/case-roles.ts';
-import { usableCpus } from '../results/values/usable-cpus.ts';
-import { isOversubscribed, type Occurrence } from './cases.ts';
-import { type Mean, type Means, WORKLOADS, type Workload, type WorkloadMean } from './schema.ts';
+import { exclusionIn } from './cases.ts';
+import { MAIN_WORKLOADS, type Mean, type Means, WORKLOADS, type WorkloadMean } from './schema.ts';
 import type { ComparedCase } from './sections.ts';
-import { unequalWorkIn } from './unequal-work.ts';
+import { hasEqualThreads, meanOfLabs, unequalWorkIn, type Work, workloadOf, workOf } from './workloads.ts';
 
 /**
  * Over the cases that every side has measured. A side without any result among the rows takes no part.
@@ -28,61 +27,41 @@ export function meansOf(rows: readonly ComparedCase[], sides: number): Means {
   // Sections share cells.
   const once = Map.groupBy(onHardware.length > 0 ? onHardware : common, ({ result }) => result);
   const cases = [...once.values()].map(([first]) => first);
-  const byWorkload = Map.groupBy(cases, workloadOf);
+  const workloads = cases.map((row) => workloadOf(worksOf(row)));
+  const meansBy = <Name extends string>(names: readonly Name[], ofCases: readonly string[]) =>
+    names.flatMap((workload) => {
+      const own = cases.filter((_, at) => ofCases[at] === workload);
+      if (own.length === 0) return [];
+      return { workload, ...meanOver(own, present), threads: threadRanges(own), range: speedRanges(own, present) };
+    });
   return {
     ...meanOver(cases, present),
-    hasEqualThreads: cases.every(hasEqualThreads),
-    workloads: WORKLOADS.flatMap((workload) => {
-      const own = byWorkload.get(workload);
-      return own
-        ? [{ workload, ...meanOver(own, present), threads: threadRanges(own), range: speedRanges(own, present) }]
-        : [];
-    }),
+    hasEqualThreads: cases.map(worksOf).every(hasEqualThreads),
+    workloads: meansBy(
+      WORKLOADS,
+      workloads.map((one) => (one === 'communicating' ? 'equal-threads' : one)),
+    ),
+    summary: meansBy(MAIN_WORKLOADS, workloads),
   };
 }
 
 /** Why no mean includes this case, as the beginning of a sentence. */
 export function whyLeftOut(row: ComparedCase): string | undefined {
-  const lacking = notModelledIn(row);
-  return lacking === undefined ? unequalWorkIn(row) : `The simulation does not model ${lacking}`;
+  return exclusionIn(row.occurrences.flat())?.reason ?? unequalWorkIn(worksOf(row));
 }
 
-/** What a simulated side lacks to time this case. */
-function notModelledIn({ plan, occurrences }: ComparedCase): string | undefined {
-  const simulated = occurrences.flat().filter(({ cell }) => cell.simulated);
-  if (simulated.length === 0) return undefined;
-  const studiesUnpinned = plan.comparesPlacements && simulated.some(({ cell }) => cell.placement.policy === 'none');
-  return plan.notModelled ?? (studiesUnpinned ? 'thread migration' : undefined);
+function worksOf({ occurrences }: ComparedCase): Work[] {
+  return occurrences.flatMap((side) => side.slice(0, 1)).map(workOf);
 }
 
-function firstsOf({ occurrences }: ComparedCase): Occurrence[] {
-  return occurrences.flatMap((side) => side.slice(0, 1));
-}
-
-function hasEqualThreads(row: ComparedCase): boolean {
-  return new Set(firstsOf(row).map(({ cell }) => threadsOf(cell))).size === 1;
-}
-
-function workloadOf(row: ComparedCase): Workload {
-  const firsts = firstsOf(row);
-  if (firsts.every(({ cell }) => threadsOf(cell) === 1)) return 'one-thread';
-  if (firsts.some(({ cell, record }) => isOversubscribed(cell, record))) return 'oversubscribed';
-  const usesAllCpus = firsts.every(({ cell, record }) => threadsOf(cell) === usableCpus(record));
-  if (hasEqualThreads(row) && !usesAllCpus) return 'equal-threads';
-  return row.plan.cases[row.cell.id].independent ? 'independent' : 'contended';
-}
-
-/** Each lab has the same weight, however many cases it has. */
 function meanOver(cases: readonly ComparedCase[], present: readonly boolean[]): Mean {
-  const labs = [...Map.groupBy(cases, ({ record }) => record.lab.name).values()];
-  const logSpeed = (side: number) =>
-    average(labs.map((own) => average(own.map((row) => Math.log(speedOf(row, side))))));
   return {
     cases: cases.length,
-    labs: labs.length,
+    labs: new Set(cases.map(({ record }) => record.lab.name)).size,
     speed: present.map((isPresent, side) => {
       if (side === 0) return 1;
-      return isPresent && cases.length > 0 ? Math.exp(logSpeed(side)) : null;
+      if (!isPresent || cases.length === 0) return null;
+      return meanOfLabs(cases.map((row) => ({ lab: row.record.lab.name, value: speedOf(row, side) })));
     }),
   };
 }
@@ -97,10 +76,6 @@ function speedRanges(cases: readonly ComparedCase[], present: readonly boolean[]
     const speeds = cases.map((row) => speedOf(row, side));
     return isPresent ? { min: Math.min(...speeds), max: Math.max(...speeds) } : null;
   });
-}
-
-function average(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
 function threadRanges(cases: readonly ComparedCase[]): WorkloadMean['threads'] {

@@ -1,13 +1,17 @@
 /** Each lab in brief: the geometric mean of its speed ratios, and who is fastest in its main section. */
 
+import { isSimulated } from '../results/caveats/model-error.ts';
+import { isControl } from '../results/caveats/ranking-rule.ts';
+import type { LabResult } from '../results/format/schema.ts';
 import { partsOf } from '../results/text/row-label.ts';
 import { ONE_PER_CPU } from '../results/text/thread-wording.ts';
 import { threadsOf } from '../results/values/case-roles.ts';
-import { type Contender, contendersOf } from './fastest.ts';
-import { meansOf } from './means.ts';
+import { rankedFigure } from './case-text.ts';
+import { casesOf } from './cases.ts';
+import { type Contender, contendersOf, rivalsOf } from './fastest.ts';
+import { meansOf, whyLeftOut } from './means.ts';
 import type { LabOverview, Ranking } from './schema.ts';
-import { type ComparedCase, type ComparedSection, isControl, situationOf } from './sections.ts';
-import { unequalWorkIn } from './unequal-work.ts';
+import { type ComparedCase, type ComparedSection, nameIn, sharedSituation } from './sections.ts';
 
 /**
  * @param sides - their number.
@@ -15,9 +19,15 @@ import { unequalWorkIn } from './unequal-work.ts';
  */
 export function overviewOf(sections: readonly ComparedSection[], sides: number, floor: number): LabOverview[] {
   return [...Map.groupBy(sections, ({ record }) => record.lab.name)].map(([lab, own]) => {
-    const timed = own.filter(({ rows }) => rows.some(({ result }) => result.against.length > 0));
-    const fair = timed.filter(({ rows }) => rows.some((row) => unequalWorkIn(row) === undefined));
-    const main = mainSection([fair, timed].find(({ length }) => length > 0) ?? own);
+    const lead = leadingRun(own.flatMap(({ rows }) => rows));
+    const ordered = inOrderOf(
+      lead.sections.map(({ id }) => id),
+      own,
+      ({ section }) => section.id,
+    );
+    const timed = ordered.filter(({ rows }) => rows.some(isTimed));
+    const fair = timed.filter(({ rows }) => rows.some((row) => whyLeftOut(row) === undefined));
+    const main = mainSection([fair, timed].find(({ length }) => length > 0) ?? ordered, lead);
     // The second one is a latency, of another operation.
     const { ops } = main.rows[0].cell.metric;
     const second = fair.find(({ rows: [{ cell }] }) => cell.metric.unit === 'ns' && cell.metric.ops !== ops);
@@ -33,31 +43,63 @@ export function overviewOf(sections: readonly ComparedSection[], sides: number, 
   });
 }
 
+function isTimed({ result }: ComparedCase): boolean {
+  return result.sides.filter(rankedFigure).length > 1;
+}
+
+/** The run that chooses the main section and case, whatever the order of the sides: a real one, the latest. */
+function leadingRun(rows: readonly ComparedCase[]): LabResult {
+  const runs = new Set(rows.flatMap(({ occurrences }) => occurrences.flatMap((side) => side.at(0)?.record ?? [])));
+  const rank = (run: LabResult): string => `${Number(!isSimulated(run))} ${run.startedAt} ${run.runId}`;
+  return [...runs].reduce((a, b) => (rank(b) > rank(a) ? b : a));
+}
+
+/** Items whose id is not listed come last. */
+function inOrderOf<Item>(ids: readonly string[], items: readonly Item[], idOf: (item: Item) => string): Item[] {
+  const position = (item: Item): number => (ids.includes(idOf(item)) ? ids.indexOf(idOf(item)) : ids.length);
+  return items.toSorted((a, b) => position(a) - position(b));
+}
+
 /** The cell that a run's own headline is about. */
-function headlineCell({ record: { highlight, advice } }: ComparedSection): string | undefined {
+function headlineCell({ highlight, advice }: LabResult): string | undefined {
   return highlight?.cells[0] ?? advice?.[0]?.use[0];
 }
 
-function mainSection(sections: readonly ComparedSection[]): ComparedSection {
-  return (
-    sections.find(({ record, section }) => record.highlight?.section === section.id) ??
-    sections.find((one) => one.section.cells.includes(headlineCell(one) ?? '')) ??
-    sections[0]
-  );
+/** Empty if that run does not have the case. */
+function idIn(run: LabResult, { occurrences }: ComparedCase): string {
+  return occurrences.flat().find(({ record }) => record === run)?.cell.id ?? '';
+}
+
+function mainSection(sections: readonly ComparedSection[], lead: LabResult): ComparedSection {
+  const id = lead.highlight?.section ?? lead.sections.find(({ cells }) => cells.includes(headlineCell(lead) ?? ''))?.id;
+  return sections.find(({ section }) => section.id === id) ?? sections[0];
 }
 
 /** The cases that compete in the section's main situation, in one backend. */
 export function competitorsOf(section: ComparedSection): ComparedCase[] {
-  const timed = section.rows.filter(({ result }) => result.against.length > 0);
-  const rows = [timed.filter((row) => !isControl(row)), timed].find(({ length }) => length > 0) ?? section.rows;
+  const lead = leadingRun(section.rows);
+  // One case of a small machine may match two of a large one: the one with more threads comes first.
+  const threads = ({ occurrences }: ComparedCase) => Math.max(...occurrences.flat().map(({ cell }) => threadsOf(cell)));
+  const ordered = inOrderOf(
+    lead.cells.map(({ id }) => id),
+    section.rows.toSorted((a, b) => threads(b) - threads(a)),
+    (row) => idIn(lead, row),
+  );
+  const timed = ordered.filter(isTimed);
+  const rows =
+    [timed.filter(({ cell, record }) => !isControl(cell, record)), timed].find(({ length }) => length > 0) ?? ordered;
   const inWasm = rows.filter(({ cell }) => cell.backend === 'wasm');
+  const onePerCpu = new Set(
+    casesOf(lead).flatMap(({ home, role, cell }) =>
+      home.id === section.section.id && role === ONE_PER_CPU ? cell.id : [],
+    ),
+  );
   const anchor =
-    rows.find(({ cell }) => cell.id === headlineCell(section)) ??
-    inWasm.find(({ role }) => role === ONE_PER_CPU) ??
+    rows.find((row) => idIn(lead, row) === headlineCell(lead)) ??
+    inWasm.find((row) => onePerCpu.has(idIn(lead, row))) ??
     inWasm.at(0) ??
     rows[0];
-  const situation = situationOf(anchor).join();
-  return rows.filter((row) => row.cell.backend === anchor.cell.backend && situationOf(row).join() === situation);
+  return rivalsOf(anchor, section, rows);
 }
 
 function rankingOf(compared: ComparedSection, floor: number): Ranking {
@@ -66,12 +108,15 @@ function rankingOf(compared: ComparedSection, floor: number): Ranking {
   const contenders = contendersOf(first, compared);
   const sidesOf = Map.groupBy(contenders.flat(), ({ label }) => label);
   const unmatchedLabels = [...sidesOf].flatMap(([label, { length }]) => (length === 1 ? label : []));
-  const controls = isControl(first) ? [] : compared.rows.filter(isControl);
+  const controls = isControl(first.cell, first.record)
+    ? []
+    : compared.rows.filter(({ cell, record }) => isControl(cell, record));
+  const situation = sharedSituation(rivalsOf(first, compared, compared.rows));
   const { unit, ops = 'operations' } = first.cell.metric;
   return {
     section: compared.section.id,
     title: compared.section.title,
-    situation: situationOf(first),
+    situation,
     backend: first.cell.backend,
     metric: { unit, ops },
     threads: first.occurrences.map(([one]) => (one ? threadsOf(one.cell) : null)),
@@ -79,10 +124,7 @@ function rankingOf(compared: ComparedSection, floor: number): Ranking {
     unmatchedLabels,
     controls: [...new Set(controls.map(({ label }) => partsOf(label)[0]))],
     fastest: contenders.map((own) => fastestOf(own, floor)),
-    rows: rows.map(({ label, result }) => ({
-      label: partsOf(label)[0],
-      times: result.sides.map((side) => side?.figure ?? null),
-    })),
+    rows: rows.map((row) => ({ label: nameIn(situation, row), times: row.result.sides.map(rankedFigure) })),
   };
 }
 
@@ -96,7 +138,8 @@ function fastestOf([best, ...others]: readonly Contender[], floor: number): Rank
 
 /** By their best rank on any side, so that the first few include each side's fastest. */
 export function fastestFirst(rows: readonly ComparedCase[]): ComparedCase[] {
-  const timeOf = ({ result }: ComparedCase, side: number) => result.sides[side]?.figure?.estimate ?? Number.MAX_VALUE;
+  const timeOf = ({ result }: ComparedCase, side: number) =>
+    rankedFigure(result.sides[side])?.estimate ?? Number.MAX_VALUE;
   const orders = rows[0].occurrences.map((_, side) => rows.toSorted((a, b) => timeOf(a, side) - timeOf(b, side)));
   return [...new Set(rows.flatMap((_, rank) => orders.map((order) => order[rank])))];
 }

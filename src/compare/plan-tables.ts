@@ -8,8 +8,9 @@ import { rowLabels, sweepValue, withBackend, withDetails } from '../results/text
 import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { worded, wordedSection } from '../results/text/thread-wording.ts';
 import { threadsOf } from '../results/values/case-roles.ts';
-import { cpuUseOf, isOversubscribed } from './cases.ts';
+import { cpuUseOf, exclusionIn, isOversubscribed } from './cases.ts';
 import type { Match, Occurrence } from './match-cells.ts';
+import { isShared } from './match-cells.ts';
 import { costsOf, type Sample, speedupsOf } from './samples.ts';
 import type { Table } from './schema.ts';
 
@@ -61,11 +62,18 @@ type IsNew = (...rows: readonly Candidate[]) => boolean;
 
 function planSpeedups(place: Place, wanted: string | null, isNew: IsNew): PlannedTable[] {
   const { reference, referenceFor, isSweepOfOne } = referencesOf(place, wanted);
-  const others = place.rows.filter((row) => row !== referenceFor(row) && isNew(row, referenceFor(row)));
+  const others = place.rows.filter(
+    (row) =>
+      row !== referenceFor(row) && !isExcluded(row) && !isExcluded(referenceFor(row)) && isNew(row, referenceFor(row)),
+  );
   const name = withBackend(isSweepOfOne ? sweptName(reference) : reference.label, reference.cell);
   return tableOf(place, 'speedup', name, others, (row, side) =>
     speedupsOf(row.occurrences[side], referenceFor(row).occurrences[side]),
   );
+}
+
+function isExcluded({ occurrences }: Candidate): boolean {
+  return exclusionIn(occurrences.flat()) !== undefined;
 }
 
 interface References {
@@ -91,10 +99,12 @@ function referencesOf({ section, rows }: Place, wanted: string | null): Referenc
 /** For each subject the most threads that have a CPU each, against the fewest. */
 function planEfficiency(place: Place, isNew: IsNew): PlannedTable[] {
   if (place.section.x !== 'threads') return [];
-  const fitting = place.rows.filter(
-    ({ cell, occurrences }) =>
-      cell.metric.unit === 'ops/s' && !occurrences.flat().some((one) => isOversubscribed(one.cell, one.record)),
-  );
+  const fitting = place.rows
+    .filter((row) => !isExcluded(row))
+    .filter(
+      ({ cell, occurrences }) =>
+        cell.metric.unit === 'ops/s' && !occurrences.flat().some((one) => isOversubscribed(one.cell, one.record)),
+    );
   const total = ({ occurrences }: Candidate) => occurrences.flat().reduce((sum, { cell }) => sum + cell.threads, 0);
   const fewest = new Map<Candidate, Candidate>();
   for (const line of Map.groupBy(fitting, ({ cell, label }) => `${cell.backend} ${label}`).values()) {
@@ -160,7 +170,6 @@ function differInThreads(occurrences: Match['occurrences']): boolean {
 /** The sections of all labs with their comparable cases. Cells that count outcomes, not time, are left out. */
 export function placesOf(matches: readonly Match[]): Place[] {
   const timed = matches.filter(({ cell }) => cell.outcomes === undefined);
-  const isShared = ({ occurrences }: Match) => occurrences.filter(({ length }) => length > 0).length > 1;
   return [...Map.groupBy(timed, ({ record }) => record.lab.name).values()].flatMap((ofLab) =>
     [...Map.groupBy(ofLab.map(placed), ({ section }) => section.id).values()].flatMap((cases) => {
       const { true: rows, false: unmatched = [] } = Object.groupBy(

@@ -2,13 +2,14 @@
 
 import { ratioRange, times } from '../io/quantity.ts';
 import { MODEL_ERROR } from '../results/caveats/model-error.ts';
-import { partsOf } from '../results/text/row-label.ts';
+import { isControl } from '../results/caveats/ranking-rule.ts';
 import { BACKEND_NAMES } from '../results/text/series-style.ts';
-import { contendersOf } from './fastest.ts';
+import { exclusionIn } from './cases.ts';
+import { contendersOf, rivalsOf } from './fastest.ts';
 import type { Candidate, Place } from './plan-tables.ts';
 import { speedupsOf } from './samples.ts';
 import type { Conclusion, FigureWithin } from './schema.ts';
-import { isControl, situationOf } from './sections.ts';
+import { sharedSituation } from './sections.ts';
 
 /**
  * Only where two sides are sure: each one's fastest subject is ahead of the other's by more than the noise floor, with
@@ -16,28 +17,31 @@ import { isControl, situationOf } from './sections.ts';
  */
 export function differingRanks(place: Place, floor: number): Conclusion[] {
   const { record, section, rows } = place;
-  const groups = Map.groupBy(
-    rows.filter((row) => !isControl(row)),
-    (row) => [section.title, BACKEND_NAMES[row.cell.backend], ...situationOf(row)].join(', '),
-  );
-  return [...groups].flatMap(([situation, group]) => {
+  const open = new Set(rows.filter((row) => !isControl(row.cell, row.record)));
+  const conclusions: Conclusion[] = [];
+  for (const row of open) {
+    const group = rivalsOf(row, place, rows);
+    for (const one of group) open.delete(one);
     // A side whose fastest algorithm no other side measured contradicts none of them.
-    const fastest = contendersOf(group[0], place).map(
-      ([best]) =>
-        group.find(({ cell, label }) => cell.subject === best?.subject && partsOf(label)[0] === best.label) ?? null,
+    const fastest = contendersOf(row, place).map(
+      ([best]) => group.find(({ cell }) => cell.subject === best?.subject) ?? null,
     );
-    const [first, ...others] = fastest;
-    const rival = others.find(
-      (other, nth) => first && other && isAhead(first, other, 0, floor) && isAhead(other, first, nth + 1, floor),
+    const [first, rival] = fastest.flatMap((one, ours) =>
+      fastest.flatMap((other, theirs) =>
+        one && other && isAhead(one, other, ours, floor) && isAhead(other, one, theirs, floor) ? [one, other] : [],
+      ),
     );
-    if (!first || !rival) return [];
+    if (!first) continue;
+    const situation = [section.title, BACKEND_NAMES[row.cell.backend], ...sharedSituation(group)].join(', ');
     const answers = fastest.map((one, side) => one && lead(one, one === first ? rival : first, side));
-    return [{ lab: record.lab.name, question: `Fastest: ${situation}`, answers }];
-  });
+    conclusions.push({ lab: record.lab.name, question: `Fastest: ${situation}`, answers });
+  }
+  return conclusions;
 }
 
 function speedup(one: Candidate, other: Candidate, side: number): FigureWithin | null {
-  return speedupsOf(one.occurrences[side], other.occurrences[side]).figure;
+  const [ours, theirs] = [one.occurrences[side], other.occurrences[side]];
+  return exclusionIn([...ours, ...theirs]) ? null : speedupsOf(ours, theirs).figure;
 }
 
 function isAhead(one: Candidate, other: Candidate, side: number, floor: number): boolean {

@@ -1,6 +1,8 @@
 /** From the cells of a side to what the statistics take: for each run, its blocks. */
 
 import { roundTripsOf } from '../results/caveats/phases.ts';
+import { hasOfferedLoad } from '../results/caveats/saturation.ts';
+import { typicalP99 } from '../results/caveats/tail.ts';
 import type { Cell, LabResult } from '../results/format/schema.ts';
 import { acrossRuns } from '../results/values/case-value.ts';
 import { compareCells } from '../results/values/compare-cells.ts';
@@ -10,6 +12,7 @@ import { scoreOf, whyNoScore } from '../results/values/trial-score.ts';
 import { nsPerOp } from '../results/values/value.ts';
 import type { Block, Run } from '../stats/compare-runs.ts';
 import { median } from '../stats/median.ts';
+import { exclusionIn } from './cases.ts';
 import type { Occurrence } from './match-cells.ts';
 import type { FigureWithin } from './schema.ts';
 
@@ -46,6 +49,17 @@ export function costsOf(occurrences: readonly Occurrence[], isOneMachine: boolea
     blocks: [...blocksOf(one, isOneMachine).values()],
     reported: costOf(one),
   }));
+}
+
+/** Nanoseconds per operation; `null` unless the case may be ranked. */
+export function rankedTime(occurrences: readonly Occurrence[]): FigureWithin | null {
+  return exclusionIn(occurrences) ? null : costsOf(occurrences, false).figure;
+}
+
+/** Of an open loop. */
+export function p99Of(occurrences: readonly Occurrence[]): number | undefined {
+  const p99s = occurrences.flatMap(({ cell }) => (hasOfferedLoad(cell) ? typicalP99(cell) : null) ?? []);
+  return p99s.length === 0 ? undefined : median(p99s);
 }
 
 /**

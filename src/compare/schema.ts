@@ -1,12 +1,12 @@
 /**
- * The document `lab-comparison` 1.1 that `npm run compare -- --json` prints. Within 1.x keys are only added. It follows
+ * The document `lab-comparison` 1.2 that `npm run compare -- --json` prints. Within 1.x keys are only added. It follows
  * from its inputs alone: the same files give the same document.
  */
 import { z } from 'zod';
 import type { Plain } from '../results/format/schema.ts';
 
 export const COMPARISON_SCHEMA = 'lab-comparison';
-export const COMPARISON_VERSION = '1.1';
+export const COMPARISON_VERSION = '1.2';
 
 /** `low` and `high`: a 95 % interval, or `null` without one. */
 const figure = z.looseObject({
@@ -33,6 +33,8 @@ const side = z.looseObject({
     cpus: z.number().int().positive(),
     isSimulated: z.boolean(),
   }),
+  /** Other programs took so much CPU time in one of its runs that the results are provisional. Since 1.2. */
+  isBusy: z.boolean(),
   inputs: z.array(
     z.looseObject({
       file: z.string(),
@@ -55,6 +57,10 @@ const measured = z.looseObject({
   /** `8 threads on 2 CPUs, pinned` */
   setup: z.string(),
   failure: z.string().optional(),
+  /** Why `figure` is in no ranking or mean: `saturated`, `not modelled`. Since 1.2. */
+  excluded: z.string().optional(),
+  /** Of an open loop that kept up: the p99 of the median trial. Since 1.2. */
+  p99Ns: z.number().optional(),
 });
 
 /** A side against the first one. */
@@ -145,8 +151,11 @@ const ranking = z.looseObject({
 /** `independent` and `contended` are the whole machine: each side with as many threads as have a CPU each. */
 export const WORKLOADS = ['one-thread', 'equal-threads', 'independent', 'contended', 'oversubscribed'] as const;
 
+/** Those with which a comparison opens. `communicating` is the part of `equal-threads` in which two threads share data. */
+export const MAIN_WORKLOADS = ['one-thread', 'communicating', 'independent', 'contended'] as const;
+
 const mean = z.looseObject({
-  /** Those that every side with a result has, without those on a simulated network, not modelled, or with unequal work. */
+  /** Those that every side with a result has, without those on a simulated network, excluded, or with unequal work. */
   cases: z.number().int().nonnegative(),
   /** That these cases are from; each has the same weight. Since 1.1. */
   labs: z.number().int().nonnegative(),
@@ -154,19 +163,20 @@ const mean = z.looseObject({
   speed: z.array(z.number().nullable()),
 });
 
+const workloadMean = mean.extend({
+  /** Of each side. */
+  threads: z.array(z.looseObject({ min: z.number(), max: z.number() }).nullable()),
+  /** Of each side: the lowest and the highest `speed` of a single case. */
+  range: z.array(z.looseObject({ min: z.number(), max: z.number() }).nullable()),
+});
+
 const means = mean.extend({
   /** `false`: `speed` mixes cases in which the sides used different thread counts; read `workloads`. Since 1.1. */
   hasEqualThreads: z.boolean(),
   /** The same cases, by workload. Since 1.1. */
-  workloads: z.array(
-    mean.extend({
-      workload: z.enum(WORKLOADS),
-      /** Of each side. */
-      threads: z.array(z.looseObject({ min: z.number(), max: z.number() }).nullable()),
-      /** Of each side: the lowest and the highest `speed` of a single case. */
-      range: z.array(z.looseObject({ min: z.number(), max: z.number() }).nullable()),
-    }),
-  ),
+  workloads: z.array(workloadMean.extend({ workload: z.enum(WORKLOADS) })),
+  /** The four figures of the opening table, as far as there are cases. Since 1.2. */
+  summary: z.array(workloadMean.extend({ workload: z.enum(MAIN_WORKLOADS) })),
 });
 
 const labOverview = means.extend({
@@ -240,6 +250,8 @@ export const labComparison = z.looseObject({
   notCompared: z.array(z.string()),
   /** Sentences: how the sides were measured differently. */
   notes: z.array(z.string()),
+  /** Sentences: what may explain all differences, such as a busy machine. Since 1.2. */
+  warnings: z.array(z.string()),
   /** With `--fail-on`. */
   gate: gate.optional(),
 });
@@ -250,7 +262,8 @@ export type ComparedSide = Plain<z.infer<typeof side>>;
 export type LabOverview = Plain<z.infer<typeof labOverview>>;
 export type Mean = Plain<z.infer<typeof mean>>;
 export type Means = Plain<z.infer<typeof means>>;
-export type WorkloadMean = Means['workloads'][number];
+export type WorkloadMean = Plain<z.infer<typeof workloadMean>>;
+export type MainWorkload = (typeof MAIN_WORKLOADS)[number];
 export type Workload = (typeof WORKLOADS)[number];
 export type Ranking = Plain<z.infer<typeof ranking>>;
 export type ComparedOutcome = Plain<z.infer<typeof comparedOutcome>>;

@@ -1,7 +1,8 @@
 /** How the sides were measured differently. None of it prevents a comparison, so each gets a sentence. */
 import { counted, listed } from '../io/counted.ts';
+import { disturbanceNotice, isBusy } from '../results/caveats/disturbance.ts';
 import { isSimulated } from '../results/caveats/model-error.ts';
-import { methodOf } from '../results/format/method.ts';
+import { differInMethod, METHOD_FACT, METHOD_NOTICE, methodOf } from '../results/format/method.ts';
 import type { LabResult } from '../results/format/schema.ts';
 import { paramText } from '../results/text/param-text.ts';
 import { differInSetup, setupOf } from './cases.ts';
@@ -19,9 +20,15 @@ export function setupNotes(sides: readonly Side[], places: readonly Place[], isO
   const records = sides.map((side) => labs.map((lab) => recordsByLab(side).get(lab) ?? []));
   /** Nothing unless the sides differ within a lab: labs have settings of their own. */
   const differing = (name: string, settingOf: (record: LabResult) => string | []) => {
-    const settings = (own: readonly LabResult[]) => [...new Set(own.flatMap(settingOf))];
-    if (labs.every((_, lab) => settings(records.flatMap((side) => side[lab])).length < 2)) return [];
-    return [`${name}: ${records.map((side) => settings(side.flat()).join(' or ') || '–').join(' against ')}.`];
+    const texts = labs.flatMap((lab, at) => {
+      const settings = records.map((side) => eitherOf(side[at].flatMap(settingOf)));
+      if (new Set(settings.filter(Boolean)).size < 2) return [];
+      return { lab, text: settings.map((one) => one || '–').join(' against ') };
+    });
+    return [...Map.groupBy(texts, ({ text }) => text)].map(([text, own]) => {
+      const where = own.length < labs.length ? ` in ${listed(own.map(({ lab }) => lab))}` : '';
+      return `${name}${where}: ${text}.`;
+    });
   };
   const machines = sides.map(({ runs }) => runs[0].record.machine);
   const mayBeOne =
@@ -35,7 +42,6 @@ export function setupNotes(sides: readonly Side[], places: readonly Place[], isO
     ...differing('The kinds of trials differ', (record) =>
       isSimulated(record) ? [] : isSliced(record) ? 'sliced' : 'uninterrupted',
     ),
-    ...differing('The measuring methods differ', (record) => methodOf(record) ?? []),
     ...differing('The versions of crosscore differ', ({ lab }) => lab.version),
     ...caseNotes(places),
     ...(mayBeOne
@@ -45,6 +51,21 @@ export function setupNotes(sides: readonly Side[], places: readonly Place[], isO
       ? ['This system cannot pin threads, so its drift is not measured: alternate the runs of the sides.']
       : []),
   ];
+}
+
+function eitherOf(values: readonly string[]): string {
+  return [...new Set(values)].sort().join(' or ');
+}
+
+/** What may explain all differences. @param sides - the compared runs of each. */
+export function setupWarnings(sides: readonly (readonly LabResult[])[], titles: readonly string[]): string[] {
+  const disturbances = sides.flatMap((runs, side) => {
+    const worst = runs.find(isBusy) ?? runs.find(disturbanceNotice);
+    return worst ? `${titles[side]}, a run of ${worst.lab.name}: ${disturbanceNotice(worst)}` : [];
+  });
+  const methods = new Set(sides.map((runs) => eitherOf(runs.flatMap((run) => methodOf(run) ?? []))).filter(Boolean));
+  const method = `${METHOD_FACT}: ${[...methods].join(' against ')}. ${METHOD_NOTICE}`;
+  return [...disturbances, ...(differInMethod(sides.flat()) ? [method] : [])];
 }
 
 /** A sentence for each reason why no mean includes some cases. */

@@ -3,10 +3,8 @@ import { counted, listed } from '../io/counted.ts';
 import { day } from '../io/moment.ts';
 import { percent, times } from '../io/quantity.ts';
 import { MODEL_ERROR_SENTENCE } from '../results/caveats/model-error.ts';
-import { METHOD_FACT, METHOD_NOTICE } from '../results/format/method.ts';
 import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { FEWEST_RUNS, type Obstacle } from '../stats/judge-runs.ts';
-import { meanSentences } from './mean-words.ts';
 import type { Against, ComparedSide, LabComparison, Ranking, Row, Table } from './schema.ts';
 
 /** `Ring buffers: epyc vs. laptop` */
@@ -29,14 +27,6 @@ export function fastestDetails({ fastest, unmatchedLabels }: Ranking, side: numb
     best.from !== null && `from the section “${best.from}” of its run`,
     unmatchedLabels.includes(best.label) && 'no other side has this case, so it is in no table of cases',
   ].filter((text) => text !== false);
-}
-
-/** The means of a single lab; none where the headline says the same. */
-export function wholeLabSentences(comparison: LabComparison): string[] {
-  const { means, isSameMachine } = comparison;
-  if (isSameMachine && !hasVerdicts(comparison)) return [];
-  const sentences = meanSentences(means, comparison);
-  return means.hasEqualThreads && sentences.length > 0 ? [`Whole lab: ${sentences.join(' ')}`] : sentences;
 }
 
 /** `5 runs of locks, 23 December 2026` */
@@ -112,14 +102,13 @@ export function caveats(comparison: LabComparison): string[] {
       ({ name, values }) => CONDITIONS.includes(name) && new Set(values.filter((value) => value !== null)).size > 1,
     )
     .map(({ name, values }) => `${name}: ${values.map((value) => value ?? '–').join(' against ')}.`);
-  const methods = new Set(facts.find(({ name }) => name === METHOD_FACT)?.values.filter((value) => value !== null));
   return [
-    methods.size > 1 && `${METHOD_FACT}: ${[...methods].join(' against ')}. ${METHOD_NOTICE}`,
+    ...comparison.warnings,
     failed > 0 && `${counted(failed, 'case')} failed on another side, but not on ${sides[0].title}.`,
     unmatched.length > 0 &&
       !comparison.isSameMachine &&
       `“Fastest” also considers cases that only one side measured, and that no ratio includes: ${unmatched.join('; ')}.`,
-    isSimulated && `${MODEL_ERROR_SENTENCE} ${MODEL_LIMITS}`,
+    isSimulated && MODEL_ERROR_SENTENCE,
     conditions.length > 0 && `The conditions differ too. ${conditions.join(' ')}`,
   ].filter((text) => text !== false);
 }
@@ -135,6 +124,7 @@ export function remarks(comparison: LabComparison): string[] {
     ...(isSameMachine ? sameCodeText(rows) : []),
     ...notes,
     ...notCompared,
+    ...(isSimulated ? [MODEL_LIMITS] : []),
     ...(isSameMachine || hasVerdicts(comparison) ? openText(against) : [isSimulated ? SIMULATED : SINGLE_RUNS]),
     ...(against.some((one) => verdictText(one, comparison) !== one.verdict) ? [LIKE_FOR_LIKE] : []),
     `Differences below ${percent(noiseFloor.ratio)} count as none (${noiseFloor.from}).`,

@@ -6,6 +6,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { collect } from '../../src/compare/collect/collect.ts';
 import { renderCollection } from '../../src/compare/collect/page.ts';
 import { runOf, sped } from '../compare/class.ts';
+import { runOn } from '../compare/series.ts';
 import { describeInBrowser, violationsOf } from './pages.ts';
 
 const HOSTILE = [
@@ -54,6 +55,28 @@ describeInBrowser('a collection in a browser', ({ folder, visit }) => {
       expect(await page.locator('main').textContent()).toContain(HOSTILE[0]);
     });
     expect({ dialogs, messages, requests }).toEqual({ dialogs: [], messages: [], requests: [] });
+  });
+
+  test('a click on a column sorts the machines, and those without a value stay last', async () => {
+    const fleet = join(folder(), 'fleet');
+    mkdirSync(fleet);
+    for (const [label, ns] of Object.entries({ a: 100, b: 2000, c: 100, d: 400 })) {
+      const run = runOn({ label, cpus: 4, sweep: label === 'a' ? [4] : [1, 4], costNs: () => ns });
+      writeFileSync(join(fleet, `${label}.json`), JSON.stringify(run));
+    }
+    const file = join(folder(), 'fleet.html');
+    writeFileSync(file, renderCollection(await collect([fleet], new AbortController().signal, () => {})));
+    const { messages } = await visit(pathToFileURL(file).href, {}, async (page) => {
+      for (const [name, order] of [
+        ['One thread', 'cdba'],
+        ['One thread', 'bdca'],
+        ['Machine', 'abcd'],
+      ]) {
+        await page.getByRole('button', { name }).click();
+        expect((await page.locator('.sortable tbody th').allTextContents()).join('')).toBe(order);
+      }
+    });
+    expect(messages).toEqual([]);
   });
 
   test.for(['light', 'dark'] as const)(

@@ -1,10 +1,11 @@
 /** A comparison says nothing that its own tables refute. */
 import { expect, test } from 'vitest';
 import { compareSides, sectionsOf } from '../../src/compare/compare.ts';
-import { meanSentences, workloadTable } from '../../src/compare/mean-words.ts';
+import { workloadTable } from '../../src/compare/mean-words.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
-import { caveats, fastestDetails } from '../../src/compare/words.ts';
+import { summaryRows } from '../../src/compare/summary.ts';
+import { fastestDetails, remarks } from '../../src/compare/words.ts';
 import { recordedSide } from '../results/recorded-runs.ts';
 import { withoutLibraries } from './page-text.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';
@@ -43,17 +44,13 @@ test('a question does not name JavaScript above rows of WebAssembly', () => {
   expect(section.question).toMatch(/^Which lock is fastest in WebAssembly/);
 });
 
-test('an answer about the whole machine names idle CPUs and the range of its cases', () => {
+test('an answer about the whole machine names the threads where they left CPUs idle', () => {
   const costNs = (subject: string) => (subject === 'mcs' ? 200 : 800);
   const comparison = compare(
     machines({ label: 'small', cpus: 2, contended: [2] }, { label: 'large', cpus: 88, contended: [64], costNs }),
   );
-  expect(meanSentences(comparison.means, comparison)).toEqual([
-    'Whole machine, contention: total throughput is 4.00x as high on small with 2 threads as on large with 64 threads (24 of its 88 CPUs idle) (geometric mean of 2 cases; single cases 2.00x to 8.00x).',
-  ]);
-  expect(workloadTable(comparison, { withRanges: true }).rows).toEqual([
-    ['Whole machine, contention: locks', '0.250x', '2 vs. 64 (88 CPUs)', '2', '0.125x to 0.500x'],
-  ]);
+  expect(summaryRows(comparison).at(-1)?.note).toBe('mean of 2 cases; 2 vs. 64 threads');
+  expect(workloadTable(comparison).rows).toEqual([['All CPUs, contending: locks', '4.0x', '1.0x', '2 vs. 64', '2']]);
 });
 
 test('algorithms within the noise floor of the fastest are tied', () => {
@@ -81,7 +78,7 @@ test('differing verdicts come with each side’s measurement, criterion and thre
 test('simulated sides come with the limits of the model, and without confidence intervals', () => {
   const sides = references('locks', 'desktop', 'xeon-2s');
   const comparison = compare(sides);
-  expect(caveats(comparison).join(' ')).toMatch(/one set of instruction costs.*counts as a full core/);
+  expect(remarks(comparison).join(' ')).toMatch(/one set of instruction costs.*counts as a full core/);
   expect(withoutLibraries(renderComparison(comparison, sides))).not.toContain('in brackets');
 });
 
@@ -102,9 +99,9 @@ test('two placement policies that chose the same CPUs are no difference', () => 
   expect(compare([sideOf([one]), sideOf([{ ...other, cells }])]).notes).toEqual([]);
 });
 
-test('a very small ratio has three significant digits too', () => {
+test('a much slower machine gives a large factor, not a small fraction', () => {
   const comparison = compare(
     machines({ label: 'small', cpus: 2, contended: [2] }, { cpus: 88, contended: [88], costNs: () => 28_700 }),
   );
-  expect(workloadTable(comparison).rows[0][1]).toBe('0.00348x');
+  expect(workloadTable(comparison).rows[0][1]).toBe('290x');
 });

@@ -38,10 +38,10 @@ function machineOf(label: string, cpus: number): Side {
 test('machines of different size get an answer for each workload, and no winner', () => {
   expect(headlineOf(compare([machineOf('small', 4), machineOf('large', 32)]))).toEqual([
     'The machines have 4 and 32 CPUs, so each workload has its own answer.',
-    'One thread: small and large are about equally fast (geometric mean of 4 cases in 2 labs).',
-    'Equal thread counts (2 threads): small and large are about equally fast (geometric mean of 4 cases in 2 labs).',
-    'Whole machine, independent work: large with 32 threads is 8.00x as fast as small with 4 threads (geometric mean of 2 cases).',
-    'Whole machine, contention: total throughput is 8.00x as high on small with 4 threads as on large with 32 threads (geometric mean of 2 cases).',
+    'One thread: small is about as fast as large (geometric mean of 4 cases in 2 labs).',
+    'Two threads communicating: small is about as fast as large (geometric mean of 2 cases).',
+    'All CPUs, independent work: large is 8.0x as fast as small (geometric mean of 2 cases).',
+    'All CPUs, contending: small is 8.0x as fast as large (geometric mean of 2 cases).',
   ]);
 });
 
@@ -55,11 +55,11 @@ test('a lab or a case that one side lacks is in no mean over all sides', () => {
   ]);
   expect(means).toMatchObject({ cases: 2, labs: 1, speed: [1, expect.closeTo(2), expect.closeTo(100 / 60)] });
   expect(headline).toMatch(
-    /^Fastest against slowest of 3 machines: fast is 2\.00x as fast as old \(geometric mean of 2 cases\)/,
+    /^Fastest against slowest of 3 machines: fast is 2\.0x as fast as old \(geometric mean of 2 cases\)/,
   );
 });
 
-test('what the simulation does not model is shown, but is in no mean', () => {
+test('what the simulation does not model has no ratio, and is in no mean', () => {
   const sides = ['epyc-kvm-2c', 'laptop.simulated'].map((name) => recordedSide(name, new Set(['numa'])));
   const { tables, means, notes } = compare(sides);
   const rows = (isBandwidth: boolean) =>
@@ -67,6 +67,7 @@ test('what the simulation does not model is shown, but is in no mean', () => {
       quantity === 'cost' && (section === 'bandwidth') === isBandwidth ? rows : [],
     );
   expect(rows(true).length).toBeGreaterThan(0);
+  expect(rows(true).flatMap(({ against }) => against)).toEqual([]);
   expect(means.cases).toBe(rows(false).length);
   expect(notes[0]).toMatch(/^The simulation does not model memory bandwidth/);
 });

@@ -3,6 +3,7 @@ import { printComparison } from '../../src/cli/results/compare-print.ts';
 import { compareSides, gateOf } from '../../src/compare/compare.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
+import { summaryRows } from '../../src/compare/summary.ts';
 import { caveats } from '../../src/compare/words.ts';
 import { textWidth } from '../../src/io/text-width.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
@@ -24,7 +25,7 @@ test('texts from the files appear as text', () => {
 test('the headline sets each machine’s fastest algorithm against the other’s, and names their threads', () => {
   const { headline, labs, notes } = compare(smallAndLarge());
   expect(headline).toBe(
-    'laptop completes 4.00x as many acquisitions per second as server (contended: 4 against 88 threads).',
+    'laptop completes 4.0x as many acquisitions per second as server (contended: 4 against 88 threads).',
   );
   expect(notes).toEqual(['“contended” and “sweep”: 4 threads, pinned against 88 threads, pinned.']);
   // One thread: 1 and 2; one per CPU: 1/32 and 1/2, counted once although two sections have them.
@@ -38,7 +39,7 @@ test('an algorithm that only one side measured may be its fastest, but enters no
     small,
     sideOf([{ ...record, cells: record.cells.filter(({ subject }) => subject === 'mcs') }]),
   ]);
-  expect(comparison.headline).toContain('2.00x as many');
+  expect(comparison.headline).toContain('2.0x as many');
   expect(comparison.headline).toContain('among the algorithms that all sides measured');
   expect(comparison.labs[0].rankings[0].fastest.map((best) => best?.label)).toEqual(['ticket', 'mcs']);
   expect(caveats(comparison)).toEqual([
@@ -54,7 +55,7 @@ test('where the main section failed on a side, the headline is about the next on
     );
     return sideOf([{ ...run, cells }]);
   });
-  expect(compare(sides).headline).toBe('100 completes 2.00x as many acquisitions per second as 200 (crowded).');
+  expect(compare(sides).headline).toBe('100 completes 2.0x as many acquisitions per second as 200 (crowded).');
   expect(caveats(compare(sides))).toEqual(['2 cases failed on another side, but not on 100.']);
 });
 
@@ -82,12 +83,11 @@ test('a machine that is three times slower throughout is said to be, with its la
     const cells = run.cells.map((cell) => (cell.threads === 8 ? { ...cell, metric } : cell));
     return sideOf([{ ...run, cells }]);
   });
-  expect(compare(sides).headline).toBe(
-    'm1 completes 3.00x as many acquisitions per second as m3 (contended); its handoffs are 3.00x as fast with ticket (crowded).',
-  );
+  expect(compare(sides).headline).toBe('m1 completes 3.0x as many acquisitions per second as m3 (contended).');
+  expect(summaryRows(compare(sides))[1]).toEqual({ name: 'crowded', speed: [expect.closeTo(3), 1], note: 'ticket' });
 });
 
-test('the headline names both algorithms of its second ratio where the sides’ fastest differ', () => {
+test('the summary names both algorithms of its second ratio where the sides’ fastest differ', () => {
   const sides = [
     { label: 'ticket', bestNs: 100 },
     { label: 'mcs', bestNs: 50 },
@@ -102,7 +102,7 @@ test('the headline names both algorithms of its second ratio where the sides’ 
     const metric = { name: 'handoff', unit: 'ns', better: 'lower', ops: 'handoffs' } as const;
     return sideOf([{ ...run, cells: run.cells.map((cell) => (cell.threads === 8 ? { ...cell, metric } : cell)) }]);
   });
-  expect(compare(sides).headline).toContain('its handoffs are 2.00x as fast with mcs against ticket');
+  expect(summaryRows(compare(sides))[1]).toMatchObject({ speed: [1, expect.closeTo(2)], note: 'ticket vs. mcs' });
 });
 
 test('with several labs, each has the same weight, and a part of the page', () => {
@@ -114,9 +114,7 @@ test('with several labs, each has the same weight, and a part of the page', () =
       }),
     );
   const sides = [suite('old', 800, 100), suite('new', 100, 200)];
-  expect(compare(sides).headline).toContain(
-    'new is 2.00x as fast as old (geometric mean of 8 cases in 2 labs), from 0.500x in the lab1 lab to 8.00x in the lab0 lab.',
-  );
+  expect(compare(sides).headline).toContain('new is 2.0x as fast as old (geometric mean of 8 cases in 2 labs).');
   expect(pageOf(sides).match(/<h2[^>]*>lab\d/g)).toHaveLength(2);
 });
 
@@ -160,7 +158,7 @@ test.each([40, 80])('a terminal of %i columns opens with machines, answer, faste
   printComparison({ line: (text = '') => lines.push(text), columns, colour: false }, compare(smallAndLarge()));
   expect(lines.filter((line) => textWidth(line) > columns)).toEqual([]);
   expect(lines.filter((line) => line.includes('…'))).toEqual([]);
-  expect(lines.slice(0, 24).join(' ')).toMatch(
-    /laptop.*server.*4\.00x.*Fastest on laptop: ticket.*Fastest on server: mcs.*ticket +laptop █+ 20\.0/,
+  expect(lines.slice(0, 36).join(' ')).toMatch(
+    /laptop.*server.*4\.0x.*Fastest on laptop: ticket.*Fastest on server: mcs.*ticket +laptop █+ 20\.0/,
   );
 });

@@ -1,12 +1,12 @@
-/** The chart with which `npm run compare` opens in a terminal. */
+/** The summary and the chart with which `npm run compare` opens in a terminal. */
 import { leadersOf } from '../../compare/headline.ts';
-import { hasSingleScore, MEANS_NOTE, workloadTable, workloadTableTitle } from '../../compare/mean-words.ts';
 import type { LabComparison, LabOverview } from '../../compare/schema.ts';
+import { speedCells, summaryRows, summaryTitle } from '../../compare/summary.ts';
 import { inUnit, scaleOf, valueText } from '../../compare/values.ts';
-import { fastestDetails, rankingText, wholeLabSentences } from '../../compare/words.ts';
+import { fastestDetails, rankingText } from '../../compare/words.ts';
 import { counted } from '../../io/counted.ts';
-import { significant, singular, times } from '../../io/quantity.ts';
-import { table } from '../../io/table.ts';
+import { significant, singular } from '../../io/quantity.ts';
+import { table, tableWidth } from '../../io/table.ts';
 import { padWidth, printable, textWidth } from '../../io/text-width.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 
@@ -32,11 +32,24 @@ export function shortNames(sides: LabComparison['sides'], columns: number): stri
 export function printChart(output: TextOutput, comparison: LabComparison): void {
   const { labs, isSameMachine } = comparison;
   if (labs.length === 0) return;
-  if (labs.length > 1) printLabs(output, comparison);
+  printSummary(output, comparison);
+  if (labs.length > 1) printFastest(output, comparison);
   else if (!isSameMachine) printRanking(output, labs[0], comparison);
-  const means = labs.length === 1 ? wholeLabSentences(comparison) : [];
-  for (const text of means) paragraph(output, text);
-  if (labs.length > 1 || means.length > 0) output.line();
+  if (labs.length > 1 || !isSameMachine) output.line();
+}
+
+/** With the sides' letters where their names do not fit. */
+function printSummary(output: TextOutput, comparison: LabComparison): void {
+  const { sides, isSameMachine } = comparison;
+  const rows = summaryRows(comparison).map((row) => [row.name, ...speedCells(row, comparison), row.note]);
+  if (rows.length === 0) return;
+  const cpus = isSameMachine ? [] : [['', ...sides.map(({ machine }) => counted(machine.cpus, 'CPU'))]];
+  const named = [['', ...sides.map(({ title }) => title)], ...cpus, ...rows];
+  const lettered = [['', ...sides.map(({ name }) => name)], ...rows];
+  const grid = tableWidth(named) + 2 <= output.columns ? named : lettered;
+  paragraph(output, summaryTitle(comparison), 'bold');
+  for (const line of table(grid, { columns: output.columns, indent: 2, wrapLast: true })) output.line(line);
+  output.line();
 }
 
 function printRanking(output: TextOutput, { rankings: [ranking] }: LabOverview, { sides }: LabComparison): void {
@@ -69,27 +82,7 @@ function printRanking(output: TextOutput, { rankings: [ranking] }: LabOverview, 
   printBars(output, groups, sides);
 }
 
-function printWorkloads(output: TextOutput, comparison: LabComparison): void {
-  const { head, rows } = workloadTable(comparison);
-  paragraph(output, workloadTableTitle(comparison), 'bold');
-  for (const line of table([head, ...rows], { columns: output.columns, indent: 2 })) output.line(line);
-  paragraph(output, MEANS_NOTE, 'dim');
-}
-
-function printSpeeds(output: TextOutput, { labs, sides }: LabComparison): void {
-  const groups = labs.map(({ lab, speed }) => ({
-    name: lab,
-    bars: speed.map((value, side) => (value === null || side === 0 ? null : { value, text: times(value) })),
-  }));
-  paragraph(output, `Speed relative to ${sides[0].title}, geometric mean`, 'bold');
-  printBars(output, groups, sides);
-}
-
-function printLabs(output: TextOutput, comparison: LabComparison): void {
-  const { labs, sides } = comparison;
-  if (hasSingleScore(comparison)) printSpeeds(output, comparison);
-  else printWorkloads(output, comparison);
-  output.line();
+function printFastest(output: TextOutput, { labs, sides }: LabComparison): void {
   paragraph(output, 'Fastest in each lab’s main section', 'bold');
   const contested = labs.filter(({ rankings: [main] }) => main.rows.length + main.unmatched > 1);
   const rows = contested.map(({ lab, rankings: [main] }) => [

@@ -1,6 +1,8 @@
 /** The terminal output of `npm run compare`: the sides, the answer and a chart; then conclusions, tables and remarks. */
+
+import { measuredText, speedAndVerdict, speedHead } from '../../compare/case-text.ts';
 import { gateHeadline, gateRemarks } from '../../compare/gate-words.ts';
-import { headlineOf } from '../../compare/headline.ts';
+import { leadSentence } from '../../compare/headline.ts';
 import { outcomeRows } from '../../compare/outcomes.ts';
 import type { Gate, LabComparison, Row, Table } from '../../compare/schema.ts';
 import {
@@ -12,10 +14,9 @@ import {
   remarks,
   runsText,
   tableNote,
-  verdictText,
 } from '../../compare/words.ts';
 import { counted } from '../../io/counted.ts';
-import { duration, ratioText, times } from '../../io/quantity.ts';
+import { ratioText } from '../../io/quantity.ts';
 import { table as tableLines, tableWidth } from '../../io/table.ts';
 import { printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
 import { paragraph, type TextOutput } from '../terminal/output-text.ts';
@@ -35,9 +36,7 @@ export function printComparison(output: TextOutput, comparison: LabComparison, w
   for (const side of comparison.sides)
     printAfter(output, `${side.name}  `, `${side.title}: ${side.machine.summary}; ${runsText(side)}`);
   output.line();
-  const [lead, ...workloads] = headlineOf(comparison);
-  paragraph(output, lead, 'bold');
-  for (const text of workloads) printAfter(output, '- ', text);
+  paragraph(output, leadSentence(comparison), 'bold');
   output.line();
   printChart(output, comparison);
   for (const text of caveats(comparison)) paragraph(output, text);
@@ -138,15 +137,14 @@ function printTable(output: TextOutput, table: Table, rows: readonly Row[], comp
     [
       '',
       ...(withFigures ? names : []),
-      ...others.flatMap((_, nth) => [
-        others.length > 1 ? `speed of ${names[nth + 1]}` : 'speed',
-        ...(withVerdicts ? [''] : []),
-      ]),
+      ...others.flatMap((_, nth) => [speedHead(nth + 1, names, comparison), ...(withVerdicts ? [''] : [])]),
     ],
     ...rows.map((row) => [
       `  ${row.label}, ${row.backend}`,
-      ...(withFigures ? row.sides.map((side) => figureText(side, isCost)) : []),
-      ...others.flatMap(({ name }) => speedOf(row, name, comparison, withFigures).slice(0, withVerdicts ? 2 : 1)),
+      ...(withFigures ? row.sides.map((side) => measuredText(side, isCost ? undefined : ratioText)) : []),
+      ...others.flatMap((_, nth) =>
+        speedAndVerdict(row, nth + 1, names, comparison, withFigures).slice(0, withVerdicts ? 2 : 1),
+      ),
     ]),
   ];
   const letters = comparison.sides.map(({ name }) => name);
@@ -168,22 +166,6 @@ function printOutcomes(output: TextOutput, comparison: LabComparison): void {
     fitted((names) => [['', ...names], ...rows], comparison, output.columns),
   );
   output.line();
-}
-
-function figureText(side: Row['sides'][number], isCost: boolean): string {
-  if (side?.figure) return isCost ? duration(side.figure.estimate) : ratioText(side.figure);
-  return side?.failure === undefined ? '–' : 'failed';
-}
-
-function speedOf(
-  { against }: Row,
-  name: string,
-  comparison: LabComparison,
-  withInterval: boolean,
-): [speed: string, verdict: string] {
-  const found = against.find(({ side }) => side === name);
-  const ratio = found ? (withInterval ? ratioText(found.ratio) : times(found.ratio.estimate)) : '';
-  return [ratio, found ? verdictText(found, comparison) : ''];
 }
 
 /** With the names of the sides where they fit, else with their letters. */

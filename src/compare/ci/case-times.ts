@@ -1,3 +1,4 @@
+import { exclusionIn } from '../cases.ts';
 import { distinctCells, type Occurrence } from '../match-cells.ts';
 import type { Side } from '../read-sides.ts';
 import { costsOf, type Sample } from '../samples.ts';
@@ -5,6 +6,8 @@ import { costsOf, type Sample } from '../samples.ts';
 /** A case, as its first run has it, and its nanoseconds per operation over all runs. */
 export interface CaseTime extends Occurrence, Pick<Sample, 'figure' | 'failure'> {
   readonly runs: number;
+  /** Why the time is in no mean. */
+  readonly excluded: string | undefined;
 }
 
 /** The times that `compare` shows for these runs. Cases that count outcomes have none. */
@@ -13,6 +16,6 @@ export function caseTimes(side: Side): CaseTime[] {
     .filter(([{ cell }]) => cell.outcomes === undefined)
     .map((occurrences) => {
       const { figure, failure, runs } = costsOf(occurrences, false);
-      return { ...occurrences[0], figure, failure, runs: runs.length };
+      return { ...occurrences[0], figure, failure, runs: runs.length, excluded: exclusionIn(occurrences)?.word };
     });
 }

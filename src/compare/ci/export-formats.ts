@@ -1,4 +1,4 @@
-/** Results in the input formats of continuous benchmarking tools. docs/guide/ci.md names the sources. */
+/** Results in the input formats of continuous benchmarking tools. docs/reference/comparisons.md names the sources. */
 import { counted } from '../../io/counted.ts';
 import { singular } from '../../io/quantity.ts';
 import { Incomparable } from '../compare.ts';

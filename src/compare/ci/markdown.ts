@@ -1,12 +1,12 @@
 /** A comparison as GitHub-flavoured Markdown, for a job summary or a comment on a pull request. */
 import { markdownTable } from '../../io/markdown-table.ts';
-import { duration, ratioText, times } from '../../io/quantity.ts';
 import { printable } from '../../io/text-width.ts';
+import { measuredText, speedAndVerdict } from '../case-text.ts';
 import { gateHeadline, gateRemarks } from '../gate-words.ts';
-import { headlineOf } from '../headline.ts';
-import { hasSingleScore, workloadTable, workloadTableTitle } from '../mean-words.ts';
-import type { GateRemark, LabComparison, Row } from '../schema.ts';
-import { caveats, isApart, largestChanges, remarks, runsText, titleOf, verdictText } from '../words.ts';
+import { leadSentence } from '../headline.ts';
+import type { GateRemark, LabComparison } from '../schema.ts';
+import { speedCells, summaryRows, summaryTitle } from '../summary.ts';
+import { caveats, isApart, largestChanges, remarks, runsText, titleOf } from '../words.ts';
 
 /** Keeps the text short enough for a comment, whatever the number of cases. */
 const MAX_ROWS = 40;
@@ -14,8 +14,7 @@ const MAX_ROWS = 40;
 const MAX_ITEMS = 10;
 
 export function renderMarkdown(comparison: LabComparison): string {
-  const { gate, sides } = comparison;
-  const [lead, ...workloads] = headlineOf(comparison);
+  const { gate, sides, isSameMachine } = comparison;
   const changes = largestChanges(comparison);
   const decided = changes.filter(({ row }) => isApart(row));
   const others = changes.filter(({ row }) => !isApart(row));
@@ -23,56 +22,40 @@ export function renderMarkdown(comparison: LabComparison): string {
   const blocks = [
     `## ${escaped(titleOf(comparison))}`,
     gate && `**${escaped(gateHeadline(gate))}**`,
-    escaped(lead),
-    list(workloads),
+    escaped(leadSentence(comparison)),
+    !isSameMachine && summaryTable(comparison),
     ...caveats(comparison).map(escaped),
     decided.length > 0 && caseTable(decided, comparison),
     ...(gate ? gateRemarks(gate).map(findingText) : []),
-    hasSingleScore(comparison) ? labTable(comparison) : workloadsText(comparison),
+    isSameMachine && summaryTable(comparison),
     others.length > 0 && folded(decided.length > 0 ? 'Other cases' : 'Cases', caseTable(others, comparison)),
     folded('Runs and method', list([...origins, ...remarks(comparison)])),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
 
-function labTable({ labs, sides: [first, ...others] }: LabComparison): string {
-  const head = ['lab', 'cases', ...others.map(({ title }) => `speed of ${title} / ${first.title}, geometric mean`)];
-  const rows = labs.map(({ title, cases, speed }) => [
-    title,
-    String(cases),
-    ...speed.slice(1).map((ratio) => (ratio === null ? '–' : times(ratio))),
-  ]);
-  return table(head, rows);
-}
-
-function workloadsText(comparison: LabComparison): string {
-  const { head, rows } = workloadTable(comparison);
-  return `${escaped(workloadTableTitle(comparison))}:\n\n${table(head, rows)}`;
+function summaryTable(comparison: LabComparison): string | false {
+  const rows = summaryRows(comparison).map((row) => [row.name, ...speedCells(row, comparison), row.note]);
+  return rows.length > 0 && table([summaryTitle(comparison), ...comparison.sides.map(({ title }) => title), ''], rows);
 }
 
 /** The largest changes first. */
 function caseTable(changes: ReturnType<typeof largestChanges>, comparison: LabComparison): string {
   const [first, ...others] = comparison.sides;
+  const names = comparison.sides.map(({ title }) => title);
   const head = ['case', first.title, ...others.flatMap(({ title }) => [title, 'speed (95 % CI)', 'verdict'])];
-  const rows = changes.slice(0, MAX_ROWS).map(({ name, row }) => [
-    name,
-    timeText(row.sides[0]),
-    ...others.flatMap((side, at) => {
-      const against = row.against.find((one) => one.side === side.name);
-      return [
-        timeText(row.sides[at + 1]),
-        against ? ratioText(against.ratio) : '–',
-        against ? verdictText(against, comparison) : '–',
-      ];
-    }),
-  ]);
+  const rows = changes
+    .slice(0, MAX_ROWS)
+    .map(({ name, row }) => [
+      name,
+      measuredText(row.sides[0]),
+      ...others.flatMap((_, at) => [
+        measuredText(row.sides[at + 1]),
+        ...speedAndVerdict(row, at + 1, names, comparison),
+      ]),
+    ]);
   const left = changes.length - rows.length;
   return `${table(head, rows)}${left > 0 ? `\n\nThe page of the comparison has ${left} more.` : ''}`;
-}
-
-function timeText(side: Row['sides'][number]): string {
-  if (side?.figure) return duration(side.figure.estimate);
-  return side?.failure === undefined ? '–' : 'failed';
 }
 
 function findingText({ reason, items, remedy }: GateRemark): string {

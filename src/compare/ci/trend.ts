@@ -1,5 +1,6 @@
 /** How the times of a machine's runs develop. */
 import type { LabResult } from '../../results/format/schema.ts';
+import { rankedFigure } from '../case-text.ts';
 import { keyOf } from '../cases.ts';
 import { changedConditions } from '../machine-facts.ts';
 import { machineNames } from '../machines.ts';
@@ -83,10 +84,10 @@ export interface Change {
   readonly cases: number;
 }
 
-/** Over the cases that have a time in both; `null` without any. */
+/** Over the cases that may be averaged in both; `null` without any. */
 export function changeOf(before: TrendPoint, after: TrendPoint): Change | null {
-  const ratios = [...after.times].flatMap(([key, { figure }]) => {
-    const earlier = before.times.get(key)?.figure;
+  const ratios = [...after.times].flatMap(([key, time]) => {
+    const [earlier, figure] = [before.times.get(key) ?? null, time].map(rankedFigure);
     return figure && earlier ? figure.estimate / earlier.estimate : [];
   });
   const logSum = ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0);

@@ -5,10 +5,12 @@ import { type Missing, missingOf, type Outcome } from './missing.ts';
 import { commonRoot, type Origin, originOf } from './origin.ts';
 import { findOutliers, type Outlier } from './outliers.ts';
 import { readRun } from './read-run.ts';
+import { type Summary, summaryOf } from './summary.ts';
 import { type Table, tablesOf } from './table.ts';
 
 export interface Collected {
   readonly collection: Collection;
+  readonly summary: Summary;
   readonly tables: readonly Table[];
   readonly outliers: readonly Outlier[];
   /** Those who handed in nothing usable. */
@@ -73,5 +75,13 @@ export async function collect(
   const tables = tablesOf(collection);
   // After Ctrl-C, a person's usable file may be among those that were not read.
   const missing = signal.aborted ? [] : missingOf(outcomes);
-  return { collection, tables, outliers: findOutliers(tables), missing, problems, others };
+  return {
+    collection,
+    summary: summaryOf(collection),
+    tables,
+    outliers: findOutliers(tables),
+    missing,
+    problems,
+    others,
+  };
 }

@@ -1,7 +1,11 @@
 /** Many runs by machine: keeps the figures of each cell, not the records, so that thousands fit in memory. */
 import { createHash } from 'node:crypto';
+import { isBusy } from '../../results/caveats/disturbance.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import { labelMarks } from '../../results/caveats/placement-doubts.ts';
+import { exclusionOf, isRankable } from '../../results/caveats/ranking-rule.ts';
 import { CELL_HEADER, cellLine, csvLine } from '../../results/format/csv.ts';
+import { methodOf } from '../../results/format/method.ts';
 import type { Cell, LabResult, Section, SectionPlan } from '../../results/format/schema.ts';
 import { planOf } from '../../results/format/upgrade.ts';
 import { type CpuUse, wordedSection } from '../../results/text/thread-wording.ts';
@@ -13,6 +17,7 @@ import { machineIdentity, machineNames } from '../machines.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
 import { chosenName, type Origin } from './origin.ts';
 import { SharedCase } from './shared-case.ts';
+import { Timings } from './timings.ts';
 import { type Traits, traitsOf } from './traits.ts';
 
 /** The columns of `cells.csv`, then where the run came from. */
@@ -34,6 +39,10 @@ export interface Machine {
   readonly kind: Kind;
   /** By lab, of its last run. */
   readonly traits: Map<string, Traits>;
+  readonly timings: Timings;
+  /** In any of its runs. */
+  isBusy: boolean;
+  readonly isSimulated: boolean;
 }
 
 /** A case, as several machines have measured it. */
@@ -94,6 +103,9 @@ export class Collection {
   readonly comparisons = new Map<string, Comparison>();
   readonly runs = new Map<string, Run>();
   readonly duplicates: Duplicate[] = [];
+  readonly methods = new Set<string>();
+  /** The sections with values that have no dot, by the reason. */
+  readonly excluded = new Map<string, Set<string>>();
   readonly unfinished = new Set<string>();
   /** Runs without a figure, such as those in which every cell failed. */
   readonly empty: string[] = [];
@@ -118,6 +130,10 @@ export class Collection {
     const machine = this.#machineOf(record, origin);
     machine.files.add(file);
     machine.traits.set(record.lab.name, traitsOf(record));
+    machine.isBusy ||= isBusy(record);
+    for (const row of sections.flatMap(({ rows }) => rows)) machine.timings.add(row, record);
+    const method = methodOf(record);
+    if (method !== null) this.methods.add(method);
     const hasParts = casesOf(record).some(({ section, home }) => section !== home);
     const pooled = hasParts ? sectionsOf(record, ({ home }) => home) : sections;
     const isEmpty = !pooled.map((section) => this.#addSection(section, record, machine)).includes(true);
@@ -149,11 +165,13 @@ export class Collection {
     for (const row of rows) {
       const { cell, median, low, high, ratio } = row;
       const reordered = reorderedOf(cell);
+      const exclusion = median === null ? null : exclusionOf(cell, record);
       if (reordered !== null) observe(comparison, row, machine, reordered);
+      else if (exclusion) known(this.excluded, exclusion.reason, () => new Set()).add(section.title);
       else if (median !== null && median > 0 && cell.outcomes === undefined) {
         const marks = labelMarks(cell, cells, record);
         addFigure(comparison.medians, { ...row, record }, machine, { estimate: median, low, high }, marks);
-        if (ratio !== null && ratio.estimate > 0)
+        if (ratio !== null && ratio.estimate > 0 && baseline && isRankable(baseline.cell, record))
           addFigure(comparison.ratios, { ...row, record }, machine, ratio, marks);
       } else continue;
       hasFigure = true;
@@ -175,6 +193,9 @@ export class Collection {
       files: new Set<string>(),
       kind,
       traits: new Map(),
+      timings: new Timings(),
+      isBusy: false,
+      isSimulated: isSimulated(record),
     });
     const one = known(this.machines, key, create);
     kind.machines.add(one);

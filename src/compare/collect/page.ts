@@ -1,35 +1,42 @@
-/** A collection as one HTML file that needs neither network nor scripts. */
+/** A collection as one HTML file that needs no network, and a script only to sort its first table. */
 import { counted } from '../../io/counted.ts';
 import { renderDocument } from '../../io/html/document.ts';
 import { type Html, html } from '../../io/html/html.ts';
+import { scriptOf } from '../../io/html/page-script.ts';
 import { FRAME_SHEET, renderFrame } from '../../report/page/frame.ts';
 import { folded, scrolling } from '../../report/page/section.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { median } from '../../stats/median.ts';
 import { quantile } from '../../stats/quantile.ts';
+import { WORKLOAD_NAMES } from '../workloads.ts';
 import type { Collected } from './collect.ts';
 import type { Kind, Machine } from './collection.ts';
 import { KIND_COLOURS, nameList, renderAxis, renderDots, scaleOf } from './dots.ts';
 import type { Missing } from './missing.ts';
 import { renderObservations } from './observations.ts';
 import { type Outlier, outliersOf } from './outliers.ts';
+import type { Summary } from './summary.ts';
 import type { Line, Table } from './table.ts';
+import { winnerText } from './winner.ts';
 import {
   figureText,
   headline,
   kindName,
   lineName,
+  markedName,
   missingText,
   outlierText,
   quantityText,
-  winnerText,
+  SUMMARY_TITLE,
+  speedText,
+  summaryNotes,
 } from './words.ts';
 
 /** A page for a class, not an archive. */
 const MOST_LISTED = 1000;
 
 export function renderCollection(collected: Collected): string {
-  const { collection, tables, outliers } = collected;
+  const { collection, summary, tables, outliers } = collected;
   const kinds = [...collection.kinds.values()].sort((a, b) => b.machines.size - a.machines.size);
   const colours = new Map(kinds.slice(0, KIND_COLOURS).map((kind, at) => [kind, at]));
   const observed = [...collection.comparisons.values()].filter(({ observations }) => observations.size > 0);
@@ -47,12 +54,32 @@ export function renderCollection(collected: Collected): string {
   ];
   const parts = sections.flatMap(([id, title, content]) => (content === false ? [] : [{ id, title, content }]));
   const opening = html`<h1>${headline(collection)}</h1>
-<p class="meta">A dot is a machine. Speedups compare algorithms on one machine; absolute values also depend on its Node.js version, pinning and virtualization.</p>`;
+${renderSummary(summary)}
+${summaryNotes(summary, collection).map((text) => html`<p class="note">${text}</p>`)}
+<p class="meta">Below, a dot is a machine. Speedups compare algorithms on one machine; absolute values also depend on its Node.js version, pinning and virtualization.</p>`;
   return renderDocument({
     title: `crosscore: ${headline(collection)}`,
     sheets: [FRAME_SHEET, new URL('page.css', import.meta.url)],
     body: renderFrame('collection', opening, parts),
+    scripts: summary.columns.length > 0 ? [scriptOf(new URL('sort-script.ts', import.meta.url))] : [],
   });
+}
+
+function renderSummary({ columns, machines }: Summary): Html | false {
+  if (columns.length === 0) return false;
+  const heads = columns.map(({ workload }) => html`<th scope="col" class="number">${WORKLOAD_NAMES[workload]}</th>`);
+  const rows = machines.map((one, at) => {
+    const { cpus } = one.machine.topology;
+    const cells = columns.map(
+      (column) =>
+        html`<td class="number" data-value="${column.speeds.get(one)?.toPrecision(4)}">${speedText(column, one)}</td>`,
+    );
+    return html`<tr><th scope="row" data-value="${at}">${markedName(one)}</th><td class="number" data-value="${cpus}">${cpus}</td>${cells}</tr>`;
+  });
+  const counts = columns.map(({ cases }) => html`<td class="number small">${counted(cases, 'case')}</td>`);
+  const table = html`<table class="sortable"><thead><tr><th scope="col" aria-sort="ascending">Machine</th><th scope="col" class="number">CPUs</th>${heads}</tr></thead>
+<tbody>${rows}</tbody><tfoot><tr><td colspan="2" class="small">geometric mean of</td>${counts}</tr></tfoot></table>`;
+  return html`<p class="caption"><b>${SUMMARY_TITLE}</b></p>${scrolling('Summary', table)}`;
 }
 
 function renderMissing(missing: readonly Missing[]): Html | false {

@@ -18,8 +18,7 @@ export class SharedCase {
   #isOffCurve = false;
 
   constructor({ cell, role }: Pick<Case, 'cell' | 'role'>) {
-    const { pairs, latency, extra, ...rest } = cell;
-    this.cell = { ...rest, trials: [] };
+    this.cell = withoutSamples(cell);
     this.#role = role;
   }
 
@@ -44,6 +43,10 @@ export class SharedCase {
     const cpus = this.#cpus.size > 0 ? ` on ${spanOf(this.#cpus, 'CPU')}` : '';
     return this.isNamedByRole ? `${worded(this.#role, this.#use)}: ${threads}${cpus}` : threads;
   }
+}
+
+export function withoutSamples({ pairs, latency, extra, lines, ...rest }: Cell): Cell {
+  return { ...rest, trials: [] };
 }
 
 function spanOf(counts: ReadonlySet<number>, noun: string): string {

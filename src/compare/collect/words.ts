@@ -1,11 +1,14 @@
 /** Sentences about a collection, for page and terminal. */
-import { counted } from '../../io/counted.ts';
-import { duration, scaleFor, significant, times } from '../../io/quantity.ts';
+import { counted, listed } from '../../io/counted.ts';
+import { duration, scaleFor, shortTimes, significant, times } from '../../io/quantity.ts';
+import { MODEL_ERROR_SENTENCE } from '../../results/caveats/model-error.ts';
+import { METHOD_FACT, METHOD_NOTICE } from '../../results/format/method.ts';
 import { exactDuration } from '../../results/text/param-text.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
-import type { Collection, Kind } from './collection.ts';
+import type { Collection, Kind, Machine } from './collection.ts';
 import type { Missing } from './missing.ts';
 import type { Outlier } from './outliers.ts';
+import type { Column, Summary } from './summary.ts';
 import type { Line, Table } from './table.ts';
 
 const MAX_REASONS = 3;
@@ -65,18 +68,32 @@ export function lineName({ name, backend }: Line): string {
   return `${name} in ${BACKEND_NAMES[backend]}`;
 }
 
-/** `spsc-batched in WebAssembly is fastest on 24 of 28 machines.` Empty for one machine, and for a sweep, whose lines are no rivals. */
-export function winnerText({ baseline, section, lines, machines }: Table): string {
-  if (baseline === null || section.x !== null || lines.length < 2 || machines.size < 2) return '';
-  const wins = new Map<Line, number>();
-  for (const machine of machines) {
-    const speed = (line: Line) => line.figures.get(machine)?.estimate ?? 0;
-    const best = lines.reduce((a, b) => (speed(b) > speed(a) ? b : a));
-    if (speed(best) > 1) wins.set(best, (wins.get(best) ?? 0) + 1);
-  }
-  const [winner, times = 0] = [...wins].sort(([, a], [, b]) => b - a)[0] ?? [];
-  if (winner === undefined) return 'No algorithm is faster than the baseline.';
-  return `${lineName(winner)} is fastest on ${times} of ${counted(machines.size, 'machine')}.`;
+export const SUMMARY_TITLE = 'Speed relative to the slowest machine';
+
+export function markedName({ name, isBusy }: Machine): string {
+  return isBusy ? `${name} (busy)` : name;
+}
+
+export function speedText({ speeds }: Column, machine: Machine): string {
+  const speed = speeds.get(machine);
+  return speed === undefined ? '–' : shortTimes(speed);
+}
+
+/** What limits the summary and the winners. */
+export function summaryNotes({ machines, columns }: Summary, { methods, excluded }: Collection): string[] {
+  const busy = machines.filter(({ isBusy }) => isBusy).length;
+  return [
+    columns.some(({ speeds }) => speeds.size < machines.length) && 'A dash: the machine measured too few of the cases.',
+    columns.some(({ leavesCpusIdle }) => leavesCpusIdle) && 'Some cases of “All CPUs” left CPUs idle.',
+    busy > 0 &&
+      `The results of ${counted(busy, 'busy machine')} are provisional: other programs took much of the CPU time.`,
+    methods.size > 1 && `${METHOD_FACT}: ${[...methods].sort().join(' against ')}. ${METHOD_NOTICE}`,
+    machines.some(({ isSimulated }) => isSimulated) && MODEL_ERROR_SENTENCE,
+    ...[...excluded].map(
+      ([reason, titles]) =>
+        `${reason}, so such cases of ${listed([...titles].map((title) => `“${title}”`))} are left out.`,
+    ),
+  ].filter((text) => text !== false);
 }
 
 /** Where a machine is far from the others, and what may explain it. */

@@ -2,13 +2,13 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { noiseFloor } from '../../results/caveats/noise-floor.ts';
+import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
 import { withBackend } from '../../results/text/row-label.ts';
 import { threadsOf } from '../../results/values/case-roles.ts';
 import { compareCells } from '../../results/values/compare-cells.ts';
 import { summarize } from '../../results/values/summary.ts';
-import { whyNoScore } from '../../results/values/trial-score.ts';
 import { casesOf } from '../cases.ts';
 import { differingFacts } from '../machine-facts.ts';
 import { machineIdentity } from '../machines.ts';
@@ -82,11 +82,10 @@ function factsOf(record: LabResult): Digest['facts'] {
   return Object.fromEntries(facts.flatMap(({ name, values: [value] }) => (value === null ? [] : [[name, value]])));
 }
 
-/** The rows with a score, each with the key of its case. Cells that count what happened, instead of how fast, have none. */
+/** The rows that may be ranked, each with the key of its case. Cells that count what happened, instead of how fast, have none. */
 function timedRows(record: LabResult) {
   const cases = casesOf(record);
-  // Implausible times have no statistics.
-  const cells = record.cells.filter((cell) => whyNoScore(cell) === null);
+  const cells = record.cells.filter((cell) => isRankable(cell, record));
   return summarize({ ...record, cells }).flatMap(({ section, rows }) =>
     rows.flatMap((row) => {
       const { key } = cases.find((one) => one.cell === row.cell && one.section === section) ?? {};

@@ -6,14 +6,16 @@ import { floorBand, verticalLine } from '../../report/charts/options.ts';
 import { dotRows } from '../../report/charts/row-chart.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
 import { seriesColour } from '../../results/text/series-style.ts';
-import type { FigureWithin, LabComparison, Measured } from '../schema.ts';
+import { rankedFigure } from '../case-text.ts';
+import type { FigureWithin, LabComparison, Measured, Row } from '../schema.ts';
+import type { SummaryRow } from '../summary.ts';
 import { inUnit, type Metric, scaleOf } from '../values.ts';
 
 type Sides = LabComparison['sides'];
 
 export interface BarRow {
   readonly name: string;
-  readonly sides: readonly (Pick<Measured, 'figure' | 'failure'> | null)[];
+  readonly sides: readonly (Pick<Measured, 'figure' | 'failure' | 'excluded'> | null)[];
 }
 
 export function sideStyle(sides: Sides, side: number): Record<string, string> {
@@ -28,7 +30,7 @@ export function axisTitle({ unit, ops }: Metric, scale: Scale): string {
 /** @param rows - with times per operation. */
 export function timeBars(rows: readonly BarRow[], metric: Metric, sides: Sides): ChartSpec {
   const scale = scaleOf(
-    rows.flatMap((row) => row.sides.map((side) => side?.figure ?? null)),
+    rows.flatMap((row) => row.sides.map(rankedFigure)),
     metric,
   );
   const series = seriesOf(rows, sides, (time) => inUnit(time, metric));
@@ -42,12 +44,27 @@ export function ratioBars(rows: readonly BarRow[], title: string, sides: Sides):
   return groupedBars({ names: rows.map(({ name }) => name), series, scale, title: [title], baseline: 1 });
 }
 
+/** @param rows - with each side's speed over the slowest one. */
+export function speedBars(
+  rows: readonly Pick<SummaryRow, 'name' | 'speed'>[],
+  { sides }: LabComparison,
+): ChartSpec | null {
+  const bars = rows
+    .map(({ name, speed }) => ({
+      name,
+      sides: speed.map((estimate) => (estimate === null ? null : { figure: { estimate, low: null, high: null } })),
+    }))
+    .filter((row) => row.sides.some(Boolean));
+  return bars.length === 0 ? null : ratioBars(bars, 'speed, higher is faster', sides);
+}
+
 function seriesOf(rows: readonly BarRow[], sides: Sides, shown: (figure: FigureWithin) => FigureWithin) {
   return sides.map(({ title }, side) => ({
     style: sideStyle(sides, side),
     bars: rows.map((row): Bar | null => {
-      const { figure, failure } = row.sides[side] ?? {};
+      const { figure, failure, excluded } = row.sides[side] ?? {};
       const name = `${row.name}, ${title}`;
+      if (excluded) return { name, value: null, word: excluded, why: 'It is in no ranking or mean.' };
       if (!figure) return failure === undefined ? null : { name, value: null, word: 'failed', why: failure };
       const { estimate, low, high } = shown(figure);
       return { name, value: estimate, low, high };
@@ -59,6 +76,14 @@ export interface SpeedRow {
   readonly name: string;
   /** Of each side over the first one, for which it is ignored. */
   readonly speeds: readonly (FigureWithin | null)[];
+}
+
+export function speedRow(name: string, row: Row, sides: Sides): SpeedRow {
+  const speeds = sides.map((side, at) => {
+    const against = row.against.find((one) => one.side === side.name);
+    return against && rankedFigure(row.sides[0]) && rankedFigure(row.sides[at]) ? against.ratio : null;
+  });
+  return { name, speeds };
 }
 
 /** On a logarithmic axis, where twice and half as fast are equally far from 1. `null` without a ratio. */

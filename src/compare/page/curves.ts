@@ -9,7 +9,7 @@ import { isOversubscribed } from '../cases.ts';
 import type { Occurrence } from '../match-cells.ts';
 import { competitorsOf, fastestFirst } from '../overview.ts';
 import { isIn } from '../plan-tables.ts';
-import { costsOf, speedupsOf } from '../samples.ts';
+import { rankedTime, speedupsOf } from '../samples.ts';
 import type { FigureWithin, LabComparison } from '../schema.ts';
 import type { ComparedSection } from '../sections.ts';
 import { inUnit, scaleOf, valueText } from '../values.ts';
@@ -50,7 +50,7 @@ export function curvesOf(compared: ComparedSection): Curve[] {
       const points = line.flatMap((row): Point[] => {
         const own = row.occurrences[side];
         const x = own.length > 0 && isIn(section, own[0]) ? sweepValue(own[0].cell, section.x) : null;
-        const time = costsOf(own, false).figure;
+        const time = rankedTime(own);
         return x !== null && x > 0 && time !== null ? [{ x, occurrences: own, time }] : [];
       });
       const distinct = new Map(points.map((point) => [point.x, point]));

@@ -1,9 +1,9 @@
 /** A section of a lab: one chart with a series for each side is open; other scales and the table are folded. */
 import { type Content, type Html, html } from '../../io/html/html.ts';
-import { ratioText } from '../../io/quantity.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
 import { folded, scrolling } from '../../report/page/section.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
+import { measuredText, rankedFigure, speedAndVerdict, speedHead } from '../case-text.ts';
 import { differInSetup } from '../cases.ts';
 import { meanSentences } from '../mean-words.ts';
 import { meansOf } from '../means.ts';
@@ -12,9 +12,11 @@ import { sweptName } from '../plan-tables.ts';
 import type { Against, LabComparison, Means, Row } from '../schema.ts';
 import { type ComparedCase, type ComparedSection, situationOf } from '../sections.ts';
 import { leftOutNotes } from '../setup-notes.ts';
+import { summaryTitle } from '../summary.ts';
 import { scaledText, scaleOf } from '../values.ts';
-import { hasVerdicts, tableNote, verdictText } from '../words.ts';
-import { axisTitle, ratioBars, speedDots, timeBars } from './charts.ts';
+import { hasVerdicts, tableNote } from '../words.ts';
+import { overSlowest } from '../workloads.ts';
+import { axisTitle, ratioBars, speedBars, speedDots, speedRow, timeBars } from './charts.ts';
 import { absoluteCurves, curvesOf, relativeCurves, startOf } from './curves.ts';
 import { type Figures, sideHeads, sideName } from './figures.ts';
 import { heatMapsOf } from './heat-maps.ts';
@@ -107,12 +109,21 @@ function chartsOf(compared: ComparedSection, comparison: LabComparison): Chart[]
       const title = table.reference === null ? 'Scaling efficiency' : `Relative to ${table.reference}`;
       return [title, ratioBars(shown, tableNote(table), sides)];
     });
-  const speeds = [...main, ...other].slice(0, MAX_CHART_ROWS).map((row) => ({
-    name: nameOf(sweptName(row), row.cell),
-    speeds: sides.map(({ name }) => row.result.against.find(({ side }) => side === name)?.ratio ?? null),
+  const named = [...main, ...other]
+    .slice(0, MAX_CHART_ROWS)
+    .map((row) => ({ name: nameOf(sweptName(row), row.cell), result: row.result }));
+  if (isSameMachine) {
+    const changes = speedDots(
+      named.map(({ name, result }) => speedRow(name, result, sides)),
+      comparison,
+    );
+    return [[`Relative to ${sides[0].title}`, changes], ...lines, ...bars, ...speedups];
+  }
+  const speeds = named.map(({ name, result }) => ({
+    name,
+    speed: overSlowest(result.sides.map(rankedFigure).map((time) => time && 1 / time.estimate)),
   }));
-  const changes: Chart = [`Relative to ${sides[0].title}`, speedDots(speeds, comparison)];
-  return isSameMachine ? [changes, ...lines, ...bars, ...speedups] : [...lines, ...bars, ...speedups, changes];
+  return [...lines, ...bars, ...speedups, [summaryTitle(comparison), speedBars(speeds, comparison)]];
 }
 
 /** Fastest on the first side first, within each situation. */
@@ -127,27 +138,31 @@ function renderTable({ section, rows }: ComparedSection, comparison: LabComparis
   const [first, ...others] = comparison.sides;
   const { metric } = rows[0].cell;
   const scale = scaleOf(
-    rows.flatMap(({ result }) => result.sides.map((side) => side?.figure ?? null)),
+    rows.flatMap(({ result }) => result.sides.map(rankedFigure)),
     metric,
   );
   const withVerdicts = hasVerdicts(comparison);
+  const names = comparison.sides.map(({ title }) => title);
   const heads = others.map(
-    ({ title }) =>
-      html`<th scope="col" class="number">speed${others.length > 1 && ` of ${title}`}</th>${withVerdicts && html`<th scope="col">verdict</th>`}`,
+    (_, nth) =>
+      html`<th scope="col" class="number">${speedHead(nth + 1, names, comparison)}</th>${withVerdicts && html`<th scope="col">verdict</th>`}`,
   );
   const textOf = (side: Row['sides'][number]): Content => {
-    if (side?.figure) return scaledText(side.figure, metric, scale);
-    return side?.failure === undefined ? '–' : html`<span class="bad" title="${side.failure}">failed</span>`;
+    const text = measuredText(side, (figure) => scaledText(figure, metric, scale));
+    return side?.figure || side?.failure === undefined
+      ? text
+      : html`<span class="bad" title="${side.failure}">${text}</span>`;
   };
   const body = rows.map((row) => {
-    const ratios = others.map(({ name }) => {
+    const ratios = others.map(({ name }, nth) => {
+      const [speed, verdict] = speedAndVerdict(row.result, nth + 1, names, comparison);
       const against = row.result.against.find(({ side }) => side === name);
-      return html`<td class="number">${against ? ratioText(against.ratio) : '–'}</td>${withVerdicts && html`<td class="word">${against && verdictOf(against, comparison)}</td>`}`;
+      return html`<td class="number">${speed}</td>${withVerdicts && html`<td class="word">${against && verdictOf(against, verdict, comparison)}</td>`}`;
     });
     return html`<tr><th scope="row">${sweptName(row)}</th><td>${BACKEND_NAMES[row.cell.backend]}</td>${row.result.sides.map((side) => html`<td class="number">${textOf(side)}</td>`)}${ratios}</tr>`;
   });
   const hasIntervals = rows.some(({ result }) => result.sides.some((side) => side?.figure?.low != null));
-  return html`<p class="note">${axisTitle(metric, scale)}${hasIntervals && '; in brackets, 95 % confidence intervals'}. Speed is relative to ${first.title}.</p>
+  return html`<p class="note">${axisTitle(metric, scale)}${hasIntervals && '; in brackets, 95 % confidence intervals'}.${comparison.isSameMachine && ` Speed is relative to ${first.title}.`}</p>
 ${scrolling(`${rows[0].record.lab.name}, ${section.title}`, html`<table><thead><tr><th scope="col">case</th><th scope="col">backend</th>${sideHeads(comparison, 'number')}${heads}</tr></thead><tbody>${body}</tbody></table>`)}`;
 }
 
@@ -158,9 +173,9 @@ const TONES: Readonly<Record<Against['verdict'], string>> = {
   inconclusive: 'quiet',
 };
 
-function verdictOf(against: Against, comparison: LabComparison): Html {
+function verdictOf(against: Against, text: string, { isSameMachine }: LabComparison): Html {
   const { verdict, isSameCode } = against;
   const isFound = verdict === 'faster' || verdict === 'slower';
   const code = isFound && isSameCode !== null && (isSameCode ? ', same code' : ', other code');
-  return html`<span class="${TONES[verdict]}">${verdictText(against, comparison)}</span><span class="small">${code}</span>`;
+  return html`<span class="${isSameMachine || !isFound ? TONES[verdict] : ''}">${text}</span><span class="small">${code}</span>`;
 }

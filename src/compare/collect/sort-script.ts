@@ -1,0 +1,23 @@
+/** Runs in the page of a collection: a click on a column's head sorts the machines. */
+
+const heads = [...document.querySelectorAll<HTMLTableCellElement>('.sortable thead th')];
+
+for (const head of heads) {
+  const button = document.createElement('button');
+  button.append(...head.childNodes);
+  button.addEventListener('click', () => sortBy(head));
+  head.append(button);
+}
+
+/** Numbers start with the highest. Cells without a value stay last in both directions. */
+function sortBy(head: HTMLTableCellElement): void {
+  const isDescending = head.ariaSort === null ? head.classList.contains('number') : head.ariaSort === 'ascending';
+  for (const other of heads) other.ariaSort = null;
+  head.ariaSort = isDescending ? 'descending' : 'ascending';
+  const rank = ({ cells }: HTMLTableRowElement): number => {
+    const { value } = cells[head.cellIndex].dataset;
+    return value ? Number(value) * (isDescending ? -1 : 1) : Number.MAX_VALUE;
+  };
+  const body = head.closest('table')?.tBodies[0];
+  body?.append(...[...body.rows].sort((a, b) => rank(a) - rank(b)));
+}

@@ -1,0 +1,87 @@
+/** What kind of work a case is on several machines, and whether it is the same work on all. For `compare` and `collect`. */
+import { threadsOf } from '../results/values/case-roles.ts';
+import { pairsOf } from '../results/values/pair-matrix.ts';
+import { cpusOf, usableCpus } from '../results/values/usable-cpus.ts';
+import { casesOf, type Occurrence } from './cases.ts';
+import type { MainWorkload, Workload } from './schema.ts';
+
+export const WORKLOAD_NAMES: Readonly<Record<Workload | MainWorkload, string>> = {
+  'one-thread': 'One thread',
+  communicating: 'Two threads communicating',
+  'equal-threads': 'Equal thread counts',
+  independent: 'All CPUs, independent work',
+  contended: 'All CPUs, contending',
+  oversubscribed: 'Oversubscribed',
+};
+
+export function usesAllCpus(workload: MainWorkload): boolean {
+  return workload === 'independent' || workload === 'contended';
+}
+
+/** A case on one machine. It does not refer to its record, which a collection cannot keep. */
+export interface Work {
+  readonly threads: number;
+  /** Those that its threads had. */
+  readonly cpus: number;
+  /** Not the two ends of a ring on two CPUs: they would be two on any machine. */
+  readonly fillsMachine: boolean;
+  readonly isIndependent: boolean;
+  /** Of the median pair, in a case that visits all pairs of CPUs of a known topology. */
+  readonly distance: string | null;
+}
+
+export function workOf({ cell, record }: Occurrence): Work {
+  const threads = threadsOf(cell);
+  const cases = casesOf(record).filter((one) => one.cell === cell);
+  const isPair = threads === 2 && !('threads' in cell.params) && cases.every(({ home }) => home.x !== 'threads');
+  const pairs = cell.pairs ? pairsOf(cell, record.machine.topology.places ?? []).sort((a, b) => a.ns - b.ns) : [];
+  return {
+    threads,
+    cpus: cpusOf(cell, record),
+    fillsMachine: threads === usableCpus(record) && !isPair,
+    isIndependent: cases.some(({ plan }) => plan.cases[cell.id].independent),
+    distance: pairs.at(pairs.length >> 1)?.distance ?? null,
+  };
+}
+
+export function hasEqualThreads(works: readonly Work[]): boolean {
+  return works.every(({ threads }) => threads === works[0].threads);
+}
+
+/** @param works - one for each machine. */
+export function workloadOf(works: readonly Work[]): Workload | MainWorkload {
+  if (works.every(({ threads }) => threads === 1)) return 'one-thread';
+  if (works.some(({ threads, cpus }) => threads > cpus)) return 'oversubscribed';
+  const isIndependent = works.some((work) => work.isIndependent);
+  if (!hasEqualThreads(works) || works.every(({ fillsMachine }) => fillsMachine))
+    return isIndependent ? 'independent' : 'contended';
+  return works[0].threads === 2 && !isIndependent ? 'communicating' : 'equal-threads';
+}
+
+/** How the work differs, as the beginning of a sentence. Such a case is in no mean. */
+export function unequalWorkIn(works: readonly Work[]): string | undefined {
+  const cpus = works.map((work) => work.cpus);
+  if (workloadOf(works) === 'oversubscribed' && new Set(cpus).size > 1)
+    return `The oversubscribed threads ran on different numbers of CPUs (${cpus.join(' against ')})`;
+  const distances = works.flatMap(({ distance }) => distance ?? []);
+  if (new Set(distances).size > 1)
+    return `The median pair of CPUs is at different distances (${distances.join(' against ')})`;
+  return undefined;
+}
+
+/** A geometric mean in which each lab has the same weight, however many cases it has. */
+export function meanOfLabs(cases: readonly { readonly lab: string; readonly value: number }[]): number {
+  const labs = [...Map.groupBy(cases, ({ lab }) => lab).values()];
+  return Math.exp(average(labs.map((own) => average(own.map(({ value }) => Math.log(value))))));
+}
+
+function average(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}
+
+/** Between machines, texts and charts give every speed this way: none is below 1, and none depends on their order. */
+export function overSlowest(speeds: readonly (number | null)[]): (number | null)[] {
+  const known = speeds.filter((speed) => speed !== null);
+  const slowest = Math.min(...known);
+  return speeds.map((speed) => (speed === null || known.length < 2 ? null : speed / slowest));
+}

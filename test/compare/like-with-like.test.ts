@@ -1,0 +1,170 @@
+/** What holds for any comparison, on recorded runs. */
+import { describe, expect, test } from 'vitest';
+import SUITE from '../../labs/suite.ts';
+import { printComparison } from '../../src/cli/results/compare-print.ts';
+import { renderMarkdown } from '../../src/compare/ci/markdown.ts';
+import { compareSides, gateOf } from '../../src/compare/compare.ts';
+import { leadSentence } from '../../src/compare/headline.ts';
+import { renderComparison } from '../../src/compare/page/page.ts';
+import type { Side } from '../../src/compare/read-sides.ts';
+import type { LabComparison } from '../../src/compare/schema.ts';
+import { speedCells, summaryRows } from '../../src/compare/summary.ts';
+import { costRows } from '../../src/compare/words.ts';
+import type { Cell, LabResult } from '../../src/results/format/schema.ts';
+import { createRandom } from '../../src/stats/random.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
+import { chartsOf, withoutLibraries } from './page-text.ts';
+import { runOn, series, sideOf } from './series.ts';
+
+const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });
+
+function copyOn(label: string, run: LabResult): LabResult {
+  return { ...run, runId: label + run.runId, machine: { ...run.machine, id: label, label } };
+}
+
+function printed(comparison: LabComparison): string {
+  const lines: string[] = [];
+  printComparison({ line: (text = '') => lines.push(text), columns: 200, colour: false }, comparison);
+  return lines.join('\n');
+}
+
+/** By the names of the sides, so that their order does not show. */
+function answersOf(comparison: LabComparison): unknown {
+  const bySide = (values: readonly unknown[]) =>
+    Object.fromEntries(comparison.sides.map(({ title }, at) => [title, values[at]]));
+  return {
+    summary: summaryRows(comparison).map((row) => [row.name, bySide(speedCells(row, comparison))]),
+    fastest: Object.fromEntries(comparison.labs.map(({ lab, rankings }) => [lab, bySide(rankings[0].fastest)])),
+    conclusions: comparison.conclusions.length,
+  };
+}
+
+function expectConsistent(sides: readonly Side[]): void {
+  const comparison = compare(sides);
+  expect(answersOf(compare([...sides.slice(1), sides[0]]))).toEqual(answersOf(comparison));
+  const cells = summaryRows(comparison).flatMap((row) => speedCells(row, comparison));
+  expect(cells.length).toBeGreaterThan(0);
+  expect(cells).toEqual(expect.arrayContaining(leadSentence(comparison).match(/[\d.,]+x\b/g) ?? []));
+}
+
+describe('the order of the sides changes no answer, and the summary has the headline’s ratio', () => {
+  test.for(SUITE)('%s on a small real and a large simulated machine', (lab) => {
+    expectConsistent([recordedRun(lab), recordedRun('xeon-2s.suite', lab)].map((run) => sideOf([run])));
+  });
+
+  test.for([1, 2, 3, 4, 5, 6])('random machines, seed %i', (seed) => {
+    const random = createRandom(seed);
+    const sides = ['a', 'b', 'c'].slice(seed % 2).map((label) => {
+      const cpus = seed % 3 === 0 ? 4 : 2 << Math.floor(4 * random.next());
+      const runs = ['one', 'other'].slice(seed > 3 ? 0 : 1).map((name) => {
+        const [ticket, mcs] = [random.next(), random.next()];
+        const costNs = (subject: string, threads: number) => 50 + 100 * threads * (subject === 'mcs' ? mcs : ticket);
+        const run = runOn({ label, cpus, contended: [cpus], sweep: [...new Set([1, 2, cpus])], costNs });
+        return { ...run, lab: { ...run.lab, name } };
+      });
+      return sideOf(runs);
+    });
+    expectConsistent(sides);
+  });
+});
+
+test('copies of the same runs are equal, also if one side has more labs with the same cases', () => {
+  const runs = ['latency', 'ringbuf', 'waiting', 'pinning'].map((lab) => recordedRun(lab));
+  const sides = [2, 4].map((count) => sideOf(runs.slice(0, count).map((run) => copyOn(`has-${count}`, run))));
+  const comparison = compare(sides);
+  expect(comparison.labs.map(({ lab }) => lab)).toEqual(['latency', 'ringbuf']);
+  expect(new Set(summaryRows(comparison).flatMap(({ speed }) => speed))).toEqual(new Set([1]));
+  expect(comparison.means.summary.map(({ workload }) => workload)).toEqual(['one-thread', 'communicating']);
+  expect(comparison.conclusions).toEqual([]);
+  expect(compareSides(sides, { reference: null, isSameMachine: true }).means).toMatchObject({ labs: 2, speed: [1, 1] });
+});
+
+test('a detail in an algorithm’s label does not keep its rivals out of the ranking', () => {
+  const { labs, headline } = compare(
+    [recordedRun('ringbuf'), recordedRun('desktop.suite', 'ringbuf')].map((run) => sideOf([run])),
+  );
+  const labels = labs[0].rankings[0].rows.map(({ label }) => label);
+  expect(labels.slice(0, 2)).toEqual(['spsc-cached', 'spsc-adaptive (withholds items)']);
+  expect(headline).toContain('about as many items');
+});
+
+test('a saturated load has no ratio and is in no mean; a sustained one shows its p99', () => {
+  const run = recordedRun('ringbuf');
+  const sections = run.sections.filter(({ id }) => id === 'load');
+  const sides = ['a', 'b'].map((label) => sideOf([copyOn(label, { ...run, sections })]));
+  const comparison = compare(sides);
+  const saturated = costRows(comparison).filter(({ sides }) => sides[0]?.excluded === 'saturated');
+  expect(saturated.flatMap(({ against }) => against)).toEqual([]);
+  expect(comparison.means.cases).toBe(costRows(comparison).length - saturated.length);
+  expect(printed(comparison)).toMatch(/saturated +saturated +–/);
+  expect(withoutLibraries(renderComparison(comparison, sides))).toMatch(/, p99 \d.*>saturated</s);
+});
+
+test('a queue that no longer keeps up fails the gate', () => {
+  const sides = [1, 10].map((factor) => {
+    const { runs } = series({ name: `v${factor}`, runs: 5, isIntact: true, factor: () => factor });
+    const open = (cell: Cell): Cell => ({
+      ...cell,
+      params: { ...cell.params, itemsPerSecond: 1000 },
+      latency: { unit: 'ns', hdr: '', correctedForOmission: true },
+      metric: { ...cell.metric, unit: 'ns', better: 'lower' },
+      trials: cell.trials.map((one) => ({
+        ...one,
+        value: one.durationNs / one.ops,
+        ops: 1000 / factor,
+        durationNs: 1e9,
+      })),
+    });
+    return sideOf(runs.map(({ record }) => ({ ...record, cells: record.cells.slice(0, 2).map(open) })));
+  });
+  const { outcome, findings } = gateOf(sides, compare(sides), []);
+  expect([outcome, findings[0].items[0]]).toEqual(['slower', expect.stringContaining(': saturated')]);
+});
+
+test('a busy machine and a change of method are each named once, in every output', () => {
+  const [idle, other] = ['idle', 'loaded'].map((label) => runOn({ label, cpus: 2, contended: [2] }));
+  const busy = {
+    ...other,
+    config: { ...other.config, method: 9 },
+    environment: { ...other.environment, otherLoadPct: 99 },
+  };
+  const sides = [sideOf([idle]), sideOf([busy])];
+  const comparison = compare(sides);
+  for (const text of [
+    printed(comparison),
+    renderMarkdown(comparison),
+    withoutLibraries(renderComparison(comparison, sides)),
+  ]) {
+    expect(text).toContain('Provisional: ');
+    expect(text.match(/loaded, a run of locks: The machine was busy/g)).toHaveLength(1);
+    expect(text.match(/measuring method/gi)).toHaveLength(1);
+  }
+});
+
+describe('two labs', () => {
+  const sides = [
+    ['quick', 'default'],
+    ['default', 'quick'],
+  ].map((efforts, side) =>
+    sideOf(
+      efforts.map((effort, at) => {
+        const run = runOn({ label: `m${side}`, cpus: 4, contended: [4], costNs: () => (side === 0 ? 100 : 400) });
+        return { ...run, lab: { ...run.lab, name: `lab${at}` }, config: { ...run.config, effort } };
+      }),
+    ),
+  );
+
+  test('a note names the lab in which a setting differs', () => {
+    expect(compare(sides).notes).toEqual([
+      'The presets differ in lab0: quick against default.',
+      'The presets differ in lab1: default against quick.',
+    ]);
+  });
+
+  test('headline, chart and cases give the ratio in the same direction', () => {
+    const comparison = compare(sides);
+    const [{ data }] = chartsOf(withoutLibraries(renderComparison(comparison, sides)));
+    expect(data.datasets[0]).toMatchObject({ label: 'm0', data: [{ x: expect.closeTo(4) }, { x: expect.closeTo(4) }] });
+    expect(printed(comparison)).toMatch(/m0 is 4\.0x as fast as m1.*All cases +4\.0x +1\.0x.* m0 4\.00x/s);
+  });
+});
