@@ -1,5 +1,6 @@
 /** Single cases of a run, picked by name for a lab's overview. */
 import type { Backend } from '../../contract.ts';
+import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Figure } from '../../results/format/schema.ts';
 import { minGain } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
@@ -26,8 +27,10 @@ export function pickAll(found: Findings, { subject, where, ...rows }: Filter): S
   return [];
 }
 
+/** The fastest that may be ranked; else any, so that a table can say why it has no value. */
 export function pick(found: Findings, filter: Filter): SummaryRow | undefined {
-  return pickAll(found, filter)[0];
+  const rows = pickAll(found, filter);
+  return rows.find(({ cell }) => isRankable(cell, found.record)) ?? rows[0];
 }
 
 /** How many times as fast `row` is, if that is beyond the noise, or the error of a simulation. */
