@@ -1,4 +1,5 @@
 /** Whatever the trials are like, every lab concludes, its file can be read again, and every view shows it. */
+
 import { expect, test } from 'vitest';
 import { printResult } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
@@ -8,6 +9,7 @@ import { formOf } from '../../src/course/predict/form.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
+import { overviewTables } from '../../src/lab/conclude/overview.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { ThreadTrial } from '../../src/lab/harness/cell.ts';
 import { CannotMeasure, CellFailed } from '../../src/lab/harness/errors.ts';
@@ -93,7 +95,7 @@ async function textsOf(lab: LabSpec, record: LabResult): Promise<string[]> {
   const texts: string[] = [];
   const output = { columns: 100, colour: false, line: (text = '') => void texts.push(text) } as unknown as Output;
   const summaries = summarize(record);
-  printResult(output, record, [], {});
+  for (const screen of [[], overviewTables(lab, record, subjects)]) printResult(output, record, screen, {});
   texts.push(record.headline, ...record.answers.map(({ answer }) => answer));
   texts.push(...record.claims.map(({ sentence }) => sentence), digestOf(record).digest.ratios);
   for (const summary of summaries)

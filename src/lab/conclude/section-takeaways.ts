@@ -1,6 +1,7 @@
 /** The candidates for the one sentence of a section: the lab's own, then those that need no particular algorithm. */
 
 import { singular } from '../../io/quantity.ts';
+import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import type { SectionSpec } from '../spec.ts';
@@ -17,7 +18,7 @@ export function takeawaysFor(found: Findings, section: SectionSpec): readonly Ta
 }
 
 function fastestCase(found: Findings, id: string): TakeawaySpec {
-  const [row, other] = pickAll(found, { section: id });
+  const [row, other] = pickAll(found, { section: id, where: ({ cell }) => isRankable(cell, found.record) });
   const [section] = found.record.sections.filter((one) => one.id === id);
   return {
     figures: () => found.figure(row),
