@@ -32,7 +32,13 @@ function decide(found: Findings): Decision | undefined {
         rows.find(({ x }) => x === 1),
       ) ?? [],
   );
-  if (gains.length === 0) return undefined;
+  if (curves.length === 0) return undefined;
+  if (gains.length === 0)
+    return {
+      headline: 'This run shows no significant gain from batching',
+      figures: found.figure(curves[0][0]),
+      notes: [],
+    };
   const [most] = gains.toSorted((a, b) => b.estimate - a.estimate);
   const hasLarger = curves.every((rows) => rows.some(({ x }) => Number(x) > batch));
   return {

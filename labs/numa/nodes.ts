@@ -206,7 +206,7 @@ export function locksOn(found: Findings, section: string, nodes: number, family?
 }
 
 /** WebAssembly, unless the run left it out. */
-export function backendOf({ record }: Findings): Backend {
+function backendOf({ record }: Findings): Backend {
   return record.cells.some(({ backend }) => backend === 'wasm') ? 'wasm' : 'js';
 }
 

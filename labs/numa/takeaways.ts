@@ -9,7 +9,7 @@ import { statedClause, statedValue } from '../../src/results/text/figure-text.ts
 import { cellsOf } from '../../src/results/text/words.ts';
 import { handoffContrast, lacksNodes, locksOn, memories, numaLocksOverQueue, remoteAgainstLocal } from './nodes.ts';
 
-export function subjectsOf({ cells }: Figure, { record }: Findings): string[] {
+function subjectsOf({ cells }: Figure, { record }: Findings): string[] {
   return cells.map((id) => cellsOf(record).get(id)?.subject ?? id);
 }
 

@@ -25,7 +25,7 @@ const SUBJECTS_OF_ANSWERS = [
   ['--capacity', /\bslots\b/],
   ['workNs', /\bwork \d/],
   ['messageBytes', /\bbytes\b/],
-  ['itemsPerSecond', /p99.*CPU|saturat/],
+  ['itemsPerSecond', /median latency/],
 ] as const;
 
 test('the guide has a command for each question', () => {

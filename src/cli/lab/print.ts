@@ -13,8 +13,8 @@ import { renderOverviewTable } from '../../report/terminal/overview-table.ts';
 import { renderTable } from '../../report/terminal/table.ts';
 import { disturbanceNotice } from '../../results/caveats/disturbance.ts';
 import { isSimulated, MODEL_ERROR_SENTENCE, simulationNotice } from '../../results/caveats/model-error.ts';
-import type { LabResult } from '../../results/format/schema.ts';
-import { recommendedId } from '../../results/text/advice-text.ts';
+import type { Advice, LabResult } from '../../results/format/schema.ts';
+import { outcomeOf, recommendedId } from '../../results/text/advice-text.ts';
 import { cpuCountText } from '../../results/text/cpu-count.ts';
 import {
   adviceSentence,
@@ -100,15 +100,12 @@ export function printEvidence(output: Output, record: LabResult, screen: readonl
   else printWhole(output, record);
 }
 
-/** They name no result that they affect. Where load or steal time matters, `disturbanceNotice` says so. */
-const DIAGNOSTICS: ReadonlySet<string> = new Set(['machine/virtual', 'noise/steal', 'noise/load']);
-
 function printScreen(output: Output, record: LabResult, tables: readonly OverviewTable[]): void {
   for (const table of tables) output.line(`${renderOverviewTable(table, output)}\n`);
   for (const cell of record.cells) if (failureOf(cell) !== null) item(output, '✗', `${cell.id}: ${failureOf(cell)}`);
   for (const { verdict, title } of record.claims)
     if (verdict === 'did not hold') item(output, '✗', `Refuted: ${title}.`);
-  const warnings = shownWarnings(record).filter(({ code }) => !DIAGNOSTICS.has(code));
+  const warnings = shownWarnings(record);
   for (const text of [...warnings.map(warningText), coreKindsSentence(record)]) if (text) item(output, '!', text);
   paragraph(output, 'All tables and hypotheses: --verbose. Sections and parameters: --list.', 'dim');
   if (isSimulated(record)) paragraph(output, MODEL_ERROR_SENTENCE, 'dim');
@@ -137,8 +134,10 @@ function printAnswer(output: Output, record: LabResult): void {
   const disturbance = disturbanceNotice(record);
   if (disturbance !== null) paragraph(output, disturbance, 'yellow');
   for (const line of wrapProse(sentence, output.columns)) output.line(paint(output, 'bold', line));
-  // An answer's note already weighs the other situations.
-  const others = answer?.note ? [] : (record.advice ?? []).filter((one) => one !== advice);
+  // A lab's own note weighs the other situations. A sweep's sentence lacks only what its winners risk.
+  const isNews = (one: Advice): boolean =>
+    answer === undefined || (one.gain !== null && outcomeOf(one.gain) === 'faster');
+  const others = answer?.note ? [] : (record.advice ?? []).filter((one) => one !== advice && isNews(one));
   const first = new FirstMention([]);
   for (const text of note?.split('\n') ?? []) item(output, '·', first.unsaid(text));
   for (const one of others)
@@ -200,7 +199,6 @@ function printWarnings(output: Output, record: LabResult): void {
   const canSimulate = !isSimulated(record) && record.cells.some(({ backend }) => backend === 'wasm');
   if (canSimulate && record.notMeasured.some(({ lacks }) => lacks))
     item(output, '·', 'Simulated machines have what this one lacks: --machine xeon-2s, for example.');
-  output.line();
 }
 
 /** A line with its mark; what follows is indented below it. */

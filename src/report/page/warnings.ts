@@ -12,9 +12,12 @@ import type { SectionSummary } from '../../results/values/summary.ts';
 import type { FirstMention } from './first-mention.ts';
 import { facts, folded } from './section.ts';
 
+/** They name no result that they affect. Where steal time matters, `disturbanceNotice` says so. */
+const DIAGNOSTICS: ReadonlySet<string> = new Set(['machine/virtual', 'noise/steal']);
+
 /** Those that a reader must see. The state of the host has no effect on a simulation. */
 export function shownWarnings(record: LabResult): Warning[] {
-  return runWarnings(record).filter((warning) => relevant(record).includes(warning));
+  return runWarnings(record).filter((warning) => relevant(record).includes(warning) && !DIAGNOSTICS.has(warning.code));
 }
 
 export function warningText({ message, cure }: Warning): string {

@@ -37,7 +37,7 @@ test('the guide’s example is measured, verified, and reported again from its f
   expect(command).toBe(`npm run lab:function -- ./${EXAMPLE} --quick --budget 5 --threads 2 --seed 7`);
   for (const line of answers[0].code?.split('\n') ?? []) expect(stderr).toContain(`  ${line}\n`);
   expect(answers[0].answer).toMatch(/^(?:Use|Keep the loop:?|Inconclusive:) /m);
-  expect(stderr.replaceAll('\n', ' ')).toContain(`${answers[0].answer} ${answers[0].note}`);
+  expect(stderr.replaceAll(/\s+/g, ' ')).toContain(`${answers[0].answer} · ${answers[0].note}`);
   expect(callAll([['report', resultIn(out)]])[0].code).toBe(0);
   expect(readFileSync(join(out, 'index.html'), 'utf8')).toContain(recordIn(out).lab.name);
 });
