@@ -133,6 +133,17 @@ test.for([
   expect((await later).flat()).toEqual([first, first, first]);
 });
 
+test("with replaceWhen: 'any', work gets all its threads although only some are stuck", async () => {
+  const [workers, started] = [poolForTest({ threads: 3, replaceAfterMs: 1, replaceWhen: 'any' }), startedThreads()];
+  await abandon(workers);
+  await abandon(workers);
+  await vi.advanceTimersByTimeAsync(1e6);
+  expect(started).toHaveLength(2);
+  await Promise.all([0, 1, 2].map(() => threadOf(workers)));
+  expect(started).toHaveLength(5);
+  expect(() => poolForTest({ replaceWhen: 'some' as never })).toThrow("'all' or 'any'");
+});
+
 test('no thread is replaced while no work waits, or while another one can take it', async () => {
   const [workers, started] = [poolForTest({ threads: 2 }), startedThreads()];
   await abandon(workers);

@@ -1,6 +1,7 @@
+import { once } from 'node:events';
 import { expect, test } from 'vitest';
-import { type Channel, channel, type Ring, ring } from '../../src/handles/index.ts';
-import { inWorker } from './in-worker.ts';
+import { type Channel, channel, open, type Ring, ring } from '../../src/handles/index.ts';
+import { inWorker, start } from './in-worker.ts';
 
 const UNCLOSED = { code: 'ERR_CROSSCORE_THREAD_ENDED', message: expect.stringContaining('without close()') };
 
@@ -50,6 +51,38 @@ test('only the last producer must close, and one that has left does not count', 
   expect([...queue]).toEqual([1, 2, 3]);
 });
 
-test('the option is true or false', () => {
+test.for([
+  ['a channel', () => channel({ requireClose: 'strict' })],
+  ['a ring', () => ring({ requireClose: 'strict' })],
+  ['a typed ring', () => ring({ type: Float64Array, requireClose: 'strict' })],
+] as const)("with 'strict', a worker that opens %s and returns counts as a producer", async ([, make]) => {
+  const queue = make();
+  await inWorker(queue, (queue, { open }) => void open(queue));
+  await expect(queue.values().next()).rejects.toMatchObject(UNCLOSED);
+});
+
+test.for([true, 'strict'] as const)(
+  "a worker that is terminated before its first item counts only with 'strict': %s",
+  async (requireClose) => {
+    const queue = channel({ requireClose });
+    const worker = start(queue, (queue, { open }) => {
+      open(queue);
+      setInterval(() => {}, 1000);
+    });
+    await once(worker, 'message');
+    await worker.terminate();
+    expect(queue.closed).toBe(requireClose === 'strict');
+  },
+);
+
+test("with 'strict', the creator, a consumer and a worker that has left do not count", async () => {
+  const queue = open(await inWorker(0, (_, { channel }) => channel({ requireClose: 'strict' })));
+  await inWorker(queue, (queue, { open }) => open(queue).tryReceive());
+  await inWorker(queue, (queue, { open }) => open(queue).leave());
+  await produce(queue, 1, 'close');
+  expect([...queue]).toEqual([1]);
+});
+
+test('the option is checked', () => {
   expect(() => channel({ requireClose: 1 as never })).toThrow('true or false');
 });

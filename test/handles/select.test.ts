@@ -1,6 +1,6 @@
 import { getEventListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, expectTypeOf, test } from 'vitest';
+import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
 import { channel, mutex, ring, select } from '../../src/handles/index.ts';
 import { inWorker } from './in-worker.ts';
 
@@ -48,6 +48,38 @@ test('an earlier call gets the first item', async () => {
   await sleep(2);
   jobs.sendMany(['first', 'second']);
   expect(await Promise.all([select([jobs]), earlier])).toEqual([{ index: 0, value: 'second' }, 'first']);
+});
+
+test('pending calls get the items in the order in which they began', async () => {
+  const [jobs, idle] = [channel(), channel()];
+  const calls = [];
+  for (const call of [() => select([jobs, idle, jobs]), () => jobs.receiveAsync(), () => select([idle, jobs])]) {
+    calls.push(call());
+    await sleep(2);
+  }
+  jobs.sendMany([1, 2, 3]);
+  expect(await Promise.all(calls)).toMatchObject([{ value: 1 }, 2, { value: 3 }]);
+});
+
+test('a loop does not repeat its waits at idle queues', async () => {
+  const queues = Array.from({ length: 32 }, () => ring());
+  const waitAsync = vi.spyOn(Atomics, 'waitAsync');
+  onTestFinished(() => waitAsync.mockRestore());
+  for (let item = 0; item < 50; item++) {
+    setTimeout(() => queues[0].push(item));
+    expect(await select(queues)).toEqual({ index: 0, value: item });
+  }
+  // A tick of the watchdog between two calls ends them all.
+  expect(waitAsync.mock.calls.length).toBeLessThan((50 * queues.length) / 2);
+});
+
+test('takes from a handle whose copy of the package has no subscriptions, as 0.4.0', async () => {
+  const jobs = channel();
+  Object.assign(Reflect.get(jobs, 'source').call(jobs).waiters, { subscribe: undefined });
+  setTimeout(() => jobs.send(1), 2);
+  expect(await select([jobs])).toEqual({ index: 0, value: 1 });
+  setTimeout(() => jobs.close(), 2);
+  expect(await select([jobs])).toBeUndefined();
 });
 
 test('takes nothing after an abort, and leaves no listener', async () => {

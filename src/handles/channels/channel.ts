@@ -11,7 +11,7 @@ import { requireOptions } from '../options.ts';
 import { drain, END, type End } from '../queues/drain.ts';
 import { CONSUMERS, PRODUCERS, type QueueOptions, withCloseRule } from '../queues/endpoints.ts';
 import { describe, type Fields, parseFields, type RecordOf } from '../queues/fields.ts';
-import type { Source } from '../queues/select.ts';
+import type { Source } from '../queues/selection.ts';
 import { createData } from '../shared.ts';
 import { nowMs } from '../threads/host.ts';
 import { Backoff } from '../waiting/backoff.ts';

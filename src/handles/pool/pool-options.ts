@@ -26,6 +26,11 @@ export interface PoolOptions {
    */
   readonly replaceAfterMs?: number | undefined;
   /**
+   * With `'any'`, a thread that such a task has held for `replaceAfterMs` is replaced even if others are free, so pending work
+   * gets its full number of `threads`. Default: `'all'`.
+   */
+  readonly replaceWhen?: 'all' | 'any' | undefined;
+  /**
    * End a thread that has had no task for this long. Its module's state, timers and connections end with it; later work
    * starts a new thread. Default: `Infinity`.
    */
@@ -48,6 +53,7 @@ export interface Settings {
   readonly maxQueue: number;
   readonly closeTimeoutMs: number;
   readonly replaceAfterMs: number;
+  readonly replaceWhen: 'all' | 'any';
   readonly idleTimeoutMs: number;
   readonly worker: WorkerOptions;
 }
@@ -55,13 +61,14 @@ export interface Settings {
 const LIMITS = ['maxOldGenerationSizeMb', 'maxYoungGenerationSizeMb', 'codeRangeSizeMb', 'stackSizeMb'];
 
 export function settingsOf(options: PoolOptions): Settings {
-  const own = ['threads', 'maxQueue', 'closeTimeoutMs', 'replaceAfterMs', 'idleTimeoutMs'];
+  const own = ['threads', 'maxQueue', 'closeTimeoutMs', 'replaceAfterMs', 'replaceWhen', 'idleTimeoutMs'];
   requireOptions('pool', options, ...own, 'workerData', 'env', 'execArgv', 'resourceLimits');
   const {
     threads = availableParallelism(),
     maxQueue = Number.POSITIVE_INFINITY,
     closeTimeoutMs = 5000,
     replaceAfterMs = 3000,
+    replaceWhen = 'all',
     idleTimeoutMs = Number.POSITIVE_INFINITY,
   } = options;
   requireWhole('threads', threads, 1, 1024);
@@ -69,7 +76,10 @@ export function settingsOf(options: PoolOptions): Settings {
   requireLimit('closeTimeoutMs', closeTimeoutMs, 0, MAX_TIMEOUT_MS);
   requireLimit('replaceAfterMs', replaceAfterMs, 1, MAX_TIMEOUT_MS); // from 1, as doubling it bounds the threads
   requireLimit('idleTimeoutMs', idleTimeoutMs, 0, MAX_TIMEOUT_MS);
-  return { threads, maxQueue, closeTimeoutMs, replaceAfterMs, idleTimeoutMs, worker: workerOptionsOf(options) };
+  if (replaceWhen !== 'all' && replaceWhen !== 'any')
+    throw typeError(`Expected replaceWhen to be 'all' or 'any', found ${quoted(replaceWhen)}.`);
+  const worker = workerOptionsOf(options);
+  return { threads, maxQueue, closeTimeoutMs, replaceAfterMs, replaceWhen, idleTimeoutMs, worker };
 }
 
 function requireLimit(name: string, value: number, least: number, most: number): void {

@@ -14,7 +14,7 @@
  * | busy      | none of the others       | if `hasRoom` | idle; abandoned if its task is aborted or its map fails         |
  * | abandoned | isAbandoned              | no           | idle; stuck after replaceAfterMs                                |
  * | stuck     | isStuck                  | no           | idle; replaced if a broadcast waits for it, or other work waits |
- * |           |                          |              | and all `threads` are stuck                                     |
+ * |           |                          |              | and all `threads` are stuck (or `replaceWhen` is 'any')         |
  * | replaced  | isReplaced               | no           | exits when its task ends                                        |
  * | ending    | isRetired && !isReplaced | no           | exits                                                           |
  *
@@ -315,12 +315,13 @@ export class Scheduler {
     if (broadcast.replays) this.#replayed.add(broadcast);
   }
 
-  /** Replaces stuck threads if work waits that no other thread can ever take. Returns whether it did. */
+  /** Replaces stuck threads that hold up work, as `replaceWhen` defines it. Returns whether it did. */
   #replaceStuck(): boolean {
     if (!this.#threads.some((thread) => thread.isStuck)) return false;
     const stuck = this.#threads.filter((thread) => thread.isStuck);
-    const isPoolStuck = stuck.length === this.#settings.threads && this.#first !== undefined;
-    const replaced = stuck.filter((thread) => isPoolStuck || thread.pinned.some((call) => !call.isOver));
+    const { threads, replaceWhen } = this.#settings;
+    const isDue = replaceWhen === 'any' ? this.#hasPendingWork : stuck.length === threads && this.#first !== undefined;
+    const replaced = stuck.filter((thread) => isDue || thread.pinned.some((call) => !call.isOver));
     for (const thread of replaced) {
       thread.isRetired = thread.isReplaced = true;
       this.#replacedCount++;

@@ -1,18 +1,21 @@
 /** What a ring and a channel have in common: producers, consumers, and closing. */
 
+import { threadId } from 'node:worker_threads';
 import { LINE_WORDS } from '../../atomics/layout.ts';
 import type { i32, SubjectSpec } from '../../contract.ts';
 import { codedError, typeError } from '../../memory/errors.ts';
 import { quoted } from '../../memory/quoted.ts';
+import type { Algorithm } from '../algorithm.ts';
 import { BROKEN, CLOSED, HALF_EMPTY, PRODUCERS_LEFT, READY, ROOM } from '../control.ts';
 import { type Layout, MEMBERS, Shared, type SharedData } from '../shared.ts';
 import { type Departure, holdsOf } from '../threads/seats.ts';
+import { hasFailed } from '../threads/threads.ts';
 import { signal } from '../waiting/event.ts';
 import { publish } from '../waiting/publish.ts';
 import { Closed } from './closed.ts';
 import { END, type End } from './drain.ts';
 import { isFinal } from './in-flight.ts';
-import type { Source } from './select.ts';
+import type { Source } from './selection.ts';
 
 /** Roles. */
 export const [PRODUCERS, CONSUMERS] = [1, 2];
@@ -25,10 +28,15 @@ export interface QueueOptions {
   /**
    * Treat it as an error if as many producers as `producers` have ended and the queue is still open: it closes, and consumers
    * throw after the last item. A thread counts from its first item until it calls `leave`, and also if it fails before it
-   * has used the queue that it has opened. Default: false, so that further
-   * producers can follow at any time.
+   * has used the queue that it has opened. With `'strict'`, it counts from `open`, however it ends, unless it first takes
+   * from the queue or calls `leave`. Default: false, so that further producers can follow at any time.
    */
-  readonly requireClose?: boolean | undefined;
+  readonly requireClose?: boolean | 'strict' | undefined;
+}
+
+interface QueueData extends SharedData {
+  /** Only with `requireClose: 'strict'`: the thread that has created the queue. Every other one is presumed to be a producer. */
+  readonly strictOwner?: number;
 }
 
 /** Stores the option `requireClose` in a new queue. */
@@ -37,10 +45,10 @@ export function withCloseRule<Data extends SharedData & { producers: number }>(
   options: QueueOptions,
 ): Data {
   const { requireClose = false } = options;
-  if (typeof requireClose !== 'boolean')
-    throw typeError(`Expected requireClose to be true or false, found ${quoted(requireClose)}.`);
+  if (typeof requireClose !== 'boolean' && requireClose !== 'strict')
+    throw typeError(`Expected requireClose to be 'strict', true or false, found ${quoted(requireClose)}.`);
   if (requireClose) data.control[PRODUCERS_LEFT] = data.producers; // plain: no other thread has the queue yet
-  return data;
+  return requireClose === 'strict' ? { ...data, strictOwner: threadId } : data;
 }
 
 /** Each thread has a cache line in the control block: see `lineOf`. */
@@ -50,6 +58,20 @@ export function endpointLayout(producers: number, consumers: number): Layout {
 
 export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
   abstract readonly producers: number;
+  declare protected readonly strictOwner?: number;
+
+  protected constructor(data: QueueData, chosen?: Algorithm<Spec>) {
+    super(data, chosen);
+    if (data.strictOwner === undefined) return;
+    this.strictOwner = data.strictOwner;
+    // plain: this thread's own, until it has ended
+    if (data.strictOwner !== threadId && this.holds[HAS_TAKEN_PART] === 0) this.holds[IS_PRODUCER] = 1;
+  }
+
+  override leave(thread: number = threadId): void {
+    super.leave(thread);
+    if (thread === threadId && this.strictOwner !== undefined) this.#takePart();
+  }
 
   /** Reject further items, in all threads. Consumers still receive the items that were accepted. */
   close(): void {
@@ -62,20 +84,27 @@ export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
 
   protected override seat(role: number, full: (taken: readonly number[]) => string, keepsPosition?: boolean): i32 {
     const seat = super.seat(role, full, keepsPosition);
-    if (role === PRODUCERS) this.holds[IS_PRODUCER] = 1; // plain: this thread's own, until it has ended
-    this.holds[HAS_TAKEN_PART] = 1; // plain: as above
+    this.#takePart(role);
     return seat;
   }
 
-  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
-    if (role === PRODUCERS && departure === 'left') this.holds[IS_PRODUCER] = 0; // plain: as in seat
+  /** From now on, only this thread's roles decide whether it is a producer. */
+  #takePart(role?: number): void {
+    const { holds } = this; // plain: this thread's own, until it has ended
+    if (role === PRODUCERS) holds[IS_PRODUCER] = 1;
+    else if (holds[HAS_TAKEN_PART] === 0) holds[IS_PRODUCER] = 0;
+    holds[HAS_TAKEN_PART] = 1;
+  }
+
+  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean, thread: number): void {
+    if (role === PRODUCERS && departure === 'left') this.holds[IS_PRODUCER] = 0; // plain: as in takePart
     if (role !== MEMBERS) {
       this.vacateEnd(role, seat, isOwn);
       return;
     }
     const holds = holdsOf(this.seats[MEMBERS], seat); // plain: its owner is this thread or has ended
-    // Only a thread that fails runs its own cleanup.
-    const hasFailedEarly = departure === 'crashed' && isOwn && holds[HAS_TAKEN_PART] === 0;
+    // A terminated thread runs no cleanup of its own, and causes no `error` event.
+    const hasFailedEarly = departure === 'crashed' && (isOwn || hasFailed(thread)) && holds[HAS_TAKEN_PART] === 0;
     if (holds[IS_PRODUCER] !== 0 || hasFailedEarly) this.#countEndedProducer();
   }
 

@@ -1,17 +1,12 @@
 /** Waiting for several queues at once. */
 import { typeError } from '../../memory/errors.ts';
-import { isHandle } from '../shared.ts';
+import { isHandle, recover } from '../shared.ts';
 import { type AwaitOptions, signalOf } from '../waiting/limits.ts';
+import { publish } from '../waiting/publish.ts';
+import { Poller } from '../waiting/spin.ts';
 import { isTurnDue, takeTurn } from '../waiting/turns.ts';
-import type { Attempt } from '../waiting/wait.ts';
-import type { Waiters } from '../waiting/waiters.ts';
-import { END, type End } from './drain.ts';
-
-/** What `select` needs of a ring or a channel: where its async consumers wait, and their attempt. */
-export interface Source<T = unknown> {
-  readonly waiters: Waiters;
-  readonly take: Attempt<T | End>;
-}
+import { hasSleepers } from '../waiting/watchdog.ts';
+import { type Case, isEnd, Selection, type Source, type Taken } from './selection.ts';
 
 /** A ring or a channel. */
 export interface Selectable<T = unknown> extends AsyncIterable<T> {
@@ -26,73 +21,59 @@ export type Selected<Queues extends readonly Selectable[]> = {
   };
 }[number];
 
-/** Losing calls are cancelled with it. The default reason would capture a stack trace each time. */
-const SETTLED = Symbol('settled');
+const NEEDS_QUEUES = 'select() needs an array of channels or rings. In a worker, open() each of them first.';
+
+const sourcesByQueue = new WeakMap<Selectable, Case['source']>();
+const poller = new Poller({});
 
 /**
  * Wait until one of several channels or rings has an item, and take it. The others are left unchanged, unlike with
  * `Promise.race`. Resolves to the item and the position of its queue, or to undefined once all are closed and empty.
  *
- * If several have items, it chooses one at random, so none starves. It rejects if it finds a channel aborted and empty.
+ * If several have items, it chooses one at random: none starves, and their order in the array is no priority. It rejects
+ * if it finds a channel aborted and empty.
  *
  * @example
- * const { index, value } = (await select([urgent, ordinary])) ?? {};
+ * const { index, value } = (await select([orders, payments])) ?? {};
  */
 export async function select<const Queues extends readonly Selectable[]>(
   queues: Queues,
   options?: AwaitOptions,
 ): Promise<Selected<Queues> | undefined> {
-  const sources = sourcesOf(queues);
+  if (!Array.isArray(queues)) throw typeError(NEEDS_QUEUES);
+  const cases = queues.map((queue, index): Case => ({ source: sourceOf(queue), index }));
   const signal = signalOf(options);
   if (isTurnDue()) await takeTurn();
   signal?.throwIfAborted();
-  const open = new Map<number, Source>();
-  for (const index of shuffled(sources.length)) {
-    const { waiters, take } = sources[index];
-    const value = waiters.isIdle ? take() : undefined; // earlier calls come first
-    if (value === undefined) open.set(index, sources[index]);
-    else if (value !== END) return { index, value } as Selected<Queues>;
+  const taken = takeAny(cases) ?? pollAll(cases) ?? (await new Selection(cases, signal).wait());
+  return taken as Selected<Queues> | undefined;
+}
+
+/** Attempts in random order (Fisher-Yates), which `cases` keeps. */
+function takeAny(cases: Case[]): Taken | undefined {
+  for (let i = 0; i < cases.length; i++) {
+    const at = i + Math.floor(Math.random() * (cases.length - i));
+    const chosen = cases[at];
+    cases[at] = cases[i];
+    cases[i] = chosen;
+    const value = chosen.source.waiters.isIdle ? chosen.source.take() : undefined; // earlier calls come first
+    if (value !== undefined && !isEnd(value)) return { index: chosen.index, value };
   }
-  return firstOf(open, signal) as Promise<Selected<Queues> | undefined>;
+  return undefined;
 }
 
-/** The attempt that takes an item cancels all others before it returns, so no second item is taken. */
-function firstOf(sources: ReadonlyMap<number, Source>, signal: AbortSignal | undefined): Promise<object | undefined> {
-  return new Promise((resolve, reject) => {
-    const stop = new AbortController();
-    const waits = Array.from(sources, ([index, { waiters, take }]) => {
-      const attempt = (): unknown => {
-        const value = take();
-        if (value === undefined || value === END) return value;
-        resolve({ index, value });
-        stop.abort(SETTLED);
-        return value;
-      };
-      return stop.signal.aborted ? undefined : waiters.wait(attempt, { signal, stop: stop.signal });
-    });
-    Promise.all(waits).then(
-      () => resolve(undefined),
-      (error) => {
-        stop.abort(SETTLED);
-        reject(error);
-      },
-    );
-  });
+function pollAll(cases: Case[]): Taken | undefined {
+  publish();
+  recover();
+  return hasSleepers() ? undefined : poller.poll(() => takeAny(cases));
 }
 
-function sourcesOf(queues: readonly Selectable[]): Source[] {
-  if (!Array.isArray(queues) || !queues.every((queue) => isHandle(queue) && 'source' in queue))
-    throw typeError('select() needs an array of channels or rings. In a worker, open() each of them first.');
-  return queues.map((queue) => (queue as { source(): Source }).source());
-}
-
-/** The numbers below `count` in random order (Fisher-Yates, inside out). */
-function shuffled(count: number): number[] {
-  const order: number[] = [];
-  for (let i = 0; i < count; i++) {
-    const at = Math.floor(Math.random() * (i + 1));
-    order[i] = order[at];
-    order[at] = i;
-  }
-  return order;
+function sourceOf(queue: Selectable): Case['source'] {
+  let source = sourcesByQueue.get(queue);
+  if (source) return source;
+  if (!isHandle(queue) || !('source' in queue)) throw typeError(NEEDS_QUEUES);
+  const { waiters, take } = (queue as { source(): Source }).source();
+  source = { queue, waiters, take };
+  sourcesByQueue.set(queue, source);
+  return source;
 }

@@ -7,7 +7,7 @@ import type { Algorithm } from '../algorithm.ts';
 import { READY, ROOM } from '../control.ts';
 import { drain, END, type End } from '../queues/drain.ts';
 import { Endpoints, PRODUCERS } from '../queues/endpoints.ts';
-import type { Source } from '../queues/select.ts';
+import type { Source } from '../queues/selection.ts';
 import { type AwaitOptions, progressOf, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
 import { Waiters } from '../waiting/waiters.ts';
 import type { RingData } from './ring-calls.ts';

@@ -9,7 +9,7 @@ import { requireOptions } from '../options.ts';
 import { createData, MEMBERS, Shared, type SharedData } from '../shared.ts';
 import { nowMs } from '../threads/host.ts';
 import { type Departure, holdsOf, seatedThreads } from '../threads/seats.ts';
-import { maxThreadId } from '../threads/threads.ts';
+import { hasFailed, maxThreadId } from '../threads/threads.ts';
 import { signal } from '../waiting/event.ts';
 import { type AwaitOptions, CHECKS_ALL, DEFAULT_TIMEOUT_MS, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { onAbort } from '../waiting/on-abort.ts';
@@ -128,10 +128,10 @@ export class Barrier extends Shared {
     if (thread !== threadId || !this.#seat?.[WAITS_IN]) super.leave(thread);
   }
 
-  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean): void {
-    // Only a thread that fails runs its own cleanup. If the program has terminated one that is no party, nothing is missing.
+  protected vacate(role: number, seat: i32, departure: Departure, isOwn: boolean, thread: number): void {
+    // If the program has terminated a thread that is no party, nothing is missing.
     // [relaxed] pairs with isPartyMissing's load
-    if (departure === 'crashed' && isOwn) Atomics.store(this.control, FAILED_EARLY, 1);
+    if (departure === 'crashed' && (isOwn || hasFailed(thread))) Atomics.store(this.control, FAILED_EARLY, 1);
     if (role !== PARTIES) return;
     this.#withdraw(holdsOf(this.seats[role], seat));
     // [relaxed] pairs with isPartyMissing's load
@@ -202,10 +202,10 @@ export class Barrier extends Shared {
     if (parties.length === this.threads) return false;
     // [relaxed] both are checked again at the next tick; pair with the stores in vacate and nextRound
     const firstNew = Atomics.load(this.control, CRASHED);
-    const hasFailed = Atomics.load(this.control, FAILED_EARLY) !== 0;
+    const hasFailedEarly = Atomics.load(this.control, FAILED_EARLY) !== 0;
     if (firstNew !== 0) return !members.some((thread) => thread >= firstNew);
     // The main thread has a handle whether or not it takes part.
-    return hasFailed && new Set([...parties, ...members.filter((thread) => thread !== 0)]).size < this.threads;
+    return hasFailedEarly && new Set([...parties, ...members.filter((thread) => thread !== 0)]).size < this.threads;
   }
 
   #requireParties(): void {

@@ -5,8 +5,9 @@
  * Structured cloning calls an object's getters, so a handle notices when it is copied. If that happens during `new Worker`
  * or `worker.postMessage`, the recipient is known. Any other copy, such as one for a MessagePort, may reach every worker.
  */
-import { isMainThread } from 'node:worker_threads';
-import { isRunning, onSendToWorker } from './threads.ts';
+import { isMainThread, type Worker } from 'node:worker_threads';
+import { intercept } from './intercept.ts';
+import { isRunning, observeWorkers } from './threads.ts';
 
 /** The objects that were copied since the last call that sends to a worker, in the current synchronous run. */
 const copied = new Set<Recipients>();
@@ -14,6 +15,10 @@ const copied = new Set<Recipients>();
 export class Recipients {
   #workers: number[] = [];
   #untrackedCopies = 0;
+
+  constructor() {
+    if (isMainThread) observeWorkers(trackCopiesTo); // not at the import: without an object there is nothing to track
+  }
 
   /** Whether the object may have gone to a worker that has not ended. */
   get isAnyRunning(): boolean {
@@ -39,10 +44,19 @@ export class Recipients {
   }
 }
 
-onSendToWorker({
-  before: () => copied.clear(),
-  after(worker) {
-    for (const recipients of copied) recipients.track(worker);
+/** Of `new Worker`, only the end can be observed. */
+function trackCopiesTo(worker: Worker): void {
+  const id = worker.threadId;
+  assignCopies(id);
+  intercept(worker, 'postMessage', (post) => {
     copied.clear();
-  },
-});
+    const result = post();
+    assignCopies(id);
+    return result;
+  });
+}
+
+function assignCopies(worker: number): void {
+  for (const recipients of copied) recipients.track(worker);
+  copied.clear();
+}

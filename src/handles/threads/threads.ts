@@ -6,6 +6,7 @@ import { subscribe } from 'node:diagnostics_channel';
 import { getEnvironmentData, setEnvironmentData, threadId, type Worker } from 'node:worker_threads';
 import type { Words } from '../../contract.ts';
 import { LAYOUT_VERSION } from '../control.ts';
+import { intercept } from './intercept.ts';
 
 /** `finished`: with exit code 0. `crashed`: with an uncaught error, another exit code, or by `terminate()`. */
 export type Exit = 'finished' | 'crashed';
@@ -20,53 +21,56 @@ const [PARENT, COMMUNICATES, RECORD_WORDS] = [1, 2, 3];
 const STATES = [undefined, 'running', 'finished', 'crashed'] as const;
 const MAX_RECORDS = 4096;
 
-const KEY = `crosscore.${LAYOUT_VERSION}.threads`;
-const table =
-  (getEnvironmentData(KEY) as Words | undefined) ??
-  new Int32Array(new SharedArrayBuffer(4 * (RECORDS + RECORD_WORDS * MAX_RECORDS)));
-setEnvironmentData(KEY, table);
+const table = inherited('threads', RECORDS + RECORD_WORDS * MAX_RECORDS);
+/** For each record, the id of its last thread whose parent got an `error` event. */
+const failures = inherited('failures', MAX_RECORDS);
 
-let running = 0;
+/** The workers of this thread that are running. */
+const running = new Set<Worker>();
 const listeners: (() => void)[] = [];
+let onStart: ((worker: Worker) => void) | undefined;
 
-/** Observes the calls that copy data to a worker. Of `new Worker`, only the end can be observed. */
-interface SendObserver {
-  before(): void;
-  after(worker: number): void;
+function inherited(name: string, length: number): Words {
+  const key = `crosscore.${LAYOUT_VERSION}.${name}`;
+  const words = (getEnvironmentData(key) as Words | undefined) ?? new Int32Array(new SharedArrayBuffer(4 * length));
+  setEnvironmentData(key, words);
+  return words;
 }
-let sendObserver: SendObserver | undefined;
 
 // Published by the constructor of Worker. It also works under jest, whose `process` is a copy that gets no 'worker' events.
 subscribe('worker_threads', (message) => {
   const { worker } = message as { worker: Worker };
   const id = worker.threadId;
   recordStart(id);
-  changeRunning(1);
+  running.add(worker);
+  callListeners();
   // Not a listener: this must precede all of the program's, and survive its removeAllListeners().
-  const emit: (event: string | symbol, ...args: unknown[]) => boolean = worker.emit.bind(worker);
-  worker.emit = (event: string | symbol, ...args: unknown[]): boolean => {
-    if (event === 'message') markCommunicating(id);
+  intercept(worker, 'emit', (emit, [event, value]) => {
+    if (event === 'message' && !isOfWatchMode(value)) markCommunicating(id);
+    else if (event === 'error') recordFailure(id);
     else if (event === 'exit') {
-      recordExit(id, args[0] === 0 ? 'finished' : 'crashed');
-      changeRunning(-1);
+      recordExit(id, value === 0 ? 'finished' : 'crashed');
+      running.delete(worker);
+      callListeners();
     }
-    return emit(event, ...args);
-  };
-  sendObserver?.after(id);
-  const post: (...args: Parameters<Worker['postMessage']>) => void = worker.postMessage.bind(worker);
-  worker.postMessage = (...args): void => {
-    sendObserver?.before();
-    post(...args);
-    sendObserver?.after(id);
-  };
+    return emit();
+  });
+  onStart?.(worker);
 });
 
-export function onSendToWorker(observer: SendObserver): void {
-  sendObserver = observer;
+/** Under `node --watch`, a worker posts the names of the modules that it loads. */
+function isOfWatchMode(message: unknown): boolean {
+  return typeof message === 'object' && message !== null && ('watch:import' in message || 'watch:require' in message);
 }
 
-function changeRunning(by: number): void {
-  running += by;
+/** Calls `observer` for each running worker of this thread, and at the end of each later `new Worker`. Only the first call counts. */
+export function observeWorkers(observer: (worker: Worker) => void): void {
+  if (onStart) return;
+  onStart = observer;
+  for (const worker of running) observer(worker);
+}
+
+function callListeners(): void {
   for (const listener of listeners) listener();
 }
 
@@ -77,7 +81,7 @@ export function onWorkersChange(listener: () => void): void {
 
 /** Whether a worker that this thread has started is still running. */
 export function hasWorkers(): boolean {
-  return running > 0;
+  return running.size > 0;
 }
 
 /** Changes whenever a thread has ended. */
@@ -114,6 +118,15 @@ export function markCommunicating(thread: number = threadId): void {
 /** Of a thread that has ended. Its parent has received all its messages by then. */
 export function hasCommunicated(thread: number): boolean {
   return Atomics.load(table, recordOf(thread) + COMMUNICATES) !== 0; // [relaxed] ordered by exitOf; pairs with markCommunicating's store
+}
+
+/** Whether a thread that has crashed did so with an error, such as a full heap, and not by `terminate()`. */
+export function hasFailed(thread: number): boolean {
+  return Atomics.load(failures, thread % MAX_RECORDS) === thread; // [relaxed] ordered by exitOf; pairs with recordFailure's store
+}
+
+function recordFailure(thread: number): void {
+  Atomics.store(failures, thread % MAX_RECORDS, thread); // [relaxed] published by setState; pairs with hasFailed's load
 }
 
 function stateOf(thread: number): (typeof STATES)[number] {

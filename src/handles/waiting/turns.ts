@@ -2,9 +2,9 @@
 import { scheduler } from 'node:timers/promises';
 import { nowMs } from '../threads/host.ts';
 import { onAbort } from './on-abort.ts';
-import { Queue } from './queue.ts';
+import { type Entry, Queue } from './queue.ts';
 
-interface Queued {
+export interface Queued {
   readonly hasSignal: boolean;
   start(): void;
   reject(error: unknown): void;
@@ -24,6 +24,17 @@ export class Turns {
     if (this.#isTaken) return this.#queue(signal, stop);
     this.#isTaken = true;
     return undefined;
+  }
+
+  /** As `enter`, with callbacks. If it returns an entry, the call must `withdraw` that once it starts or ends. */
+  request(call: Queued): Entry<Queued> | undefined {
+    if (this.#isTaken) return this.#queued.push(call);
+    this.#isTaken = true;
+    return undefined;
+  }
+
+  withdraw(entry: Entry<Queued>): void {
+    this.#queued.remove(entry);
   }
 
   leave(): void {

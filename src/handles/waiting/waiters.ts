@@ -5,9 +5,11 @@ import { nowMs } from '../threads/host.ts';
 import { BACKOFF_MS } from './backoff.ts';
 import { signal, wakeAll } from './event.ts';
 import { DEFAULT_TIMEOUT_MS, defaultTimeoutError, requireTimeout } from './limits.ts';
+import { Listener } from './listener.ts';
 import { onAbort } from './on-abort.ts';
 import { publish } from './publish.ts';
 import { Poller } from './spin.ts';
+import { type Subscriber, type Subscription, TurnSubscription } from './subscription.ts';
 import { isTurnDue, Turns, takeTurn } from './turns.ts';
 import { type Attempt, type Policy, Wait } from './wait.ts';
 import { hasSleepers, type Sleeper, suspendSleepers, TICK_MS, unwatch, watch } from './watchdog.ts';
@@ -26,6 +28,7 @@ export class Waiters {
   readonly #turns = new Turns();
   readonly #poller: Poller;
   #isPaused = false;
+  #listener: Listener | undefined;
 
   constructor(object: Shared, event: i32, policy: Policy = {}) {
     this.#object = object;
@@ -124,6 +127,13 @@ export class Waiters {
     } finally {
       this.#turns.leave();
     }
+  }
+
+  /** For a call that also waits elsewhere, and so does its own sleeping. The policy must have no tickets. */
+  subscribe<T>(attempt: Attempt<T>, subscriber: Subscriber): Subscription<T> {
+    this.#listener ??= new Listener(this.#control, this.#event);
+    const unlessPaused = (): T | undefined => (this.#isPaused ? undefined : attempt());
+    return new TurnSubscription(this.#turns, this.#listener, unlessPaused, subscriber);
   }
 
   async #sleepAsync<T>(wait: Wait<T>, cancel: Cancel): Promise<T> {

@@ -28,6 +28,7 @@ export interface Sleeper {
 
 /** With the milliseconds that each has slept. */
 const sleepers = new Map<Sleeper, number>();
+const cleanups = new Set<() => void>();
 
 /** A pending `Atomics.waitAsync` does not keep the event loop alive, but a referenced port does. */
 let port: MessagePort | undefined;
@@ -57,6 +58,13 @@ export function unwatch(sleeper: Sleeper): void {
   sleepers.delete(sleeper);
   graceLeftMs = undefined;
   if (sleepers.size === 0) port?.unref();
+}
+
+/** Calls `cleanup` once, within TICK_MS. It does not keep the process alive. */
+export function atNextTick(cleanup: () => void): void {
+  if (!port) setUp();
+  cleanups.add(cleanup);
+  scheduleTick();
 }
 
 function setUp(): void {
@@ -94,6 +102,8 @@ function scheduleTick(): void {
 
 function tick(): void {
   isTicking = false;
+  for (const cleanup of cleanups) cleanup();
+  cleanups.clear();
   if (graceLeftMs) graceLeftMs -= TICK_MS;
   for (const [sleeper, sleptMs] of sleepers) {
     sleeper.tick();

@@ -63,6 +63,15 @@ export default table('withheld items', objects, {
       consumer: [pop, call(({ done }) => done.countDown())],
     },
   ],
+  'are published by select': [
+    {
+      producer: [
+        push,
+        during<Objects>(({ library, object }) => library.select([object.messages]), untilDone('consumer')),
+      ],
+      consumer: [pop, call(({ messages }) => messages.close())],
+    },
+  ],
   'are published before a thread that crashes returns its permit': [
     {
       producer: [call(({ gate }) => gate.guard()), note('holds'), push, crash],
