@@ -1,6 +1,7 @@
-/** `npm run build`: writes tsc's output to dist/, with the files that its modules read beside them. */
+/** `npm run build`: writes tsc's output to dist/, with the files that its modules read beside them, and bundles the library. */
 import { execSync } from 'node:child_process';
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { bundleLibrary } from './bundle.mjs';
 import { documentTypes } from './document-types.mjs';
 
 for (const folder of ['src', 'labs', 'bench', 'handles']) rmSync(`dist/${folder}`, { recursive: true, force: true });
@@ -10,3 +11,4 @@ cpSync('src', 'dist/src', { recursive: true, filter: (path) => !/\.(?:ts|mjs)$/.
 mkdirSync('dist/handles');
 writeFileSync('dist/handles/index.js', "export * from '../src/handles/index.js';\n");
 documentTypes('dist/src');
+await bundleLibrary('dist/src');

@@ -9,6 +9,7 @@ import { runTool } from '../../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../../src/cli/terminal/failure.ts';
 import { writableFolder } from '../../src/cli/terminal/writable-folder.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
+import { bundleLibrary } from './bundle.mjs';
 import { documentTypes } from './document-types.mjs';
 
 type Exports = Readonly<Record<string, string | { readonly default: string }>>;
@@ -43,6 +44,7 @@ async function run(args: Arguments): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'crosscore-library-'));
   try {
     compile(manifest.exports, folder);
+    await bundleLibrary(join(folder, 'dist/src'));
     writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
     copyFileSync(join(PROJECT, 'LICENSE'), join(folder, 'LICENSE'));
     // A cache of its own, as the home folder may be read-only.

@@ -48,7 +48,7 @@ function write(name: string, table: object): void {
 
 const folder = mkdtempSync(join(tmpdir(), 'crosscore-'));
 try {
-  installPackage(folder);
+  await installPackage(folder);
   const modules = modulesOf(folder)
     .filter((module) => module !== BROWSER_SCRIPT)
     .map(async (module) => [module, await exportsOf(folder, module)]);

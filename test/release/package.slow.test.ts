@@ -62,6 +62,47 @@ test('a module can export a pool and its methods under `declaration`', () => {
   expect(tsc(folder)).toBe('');
 });
 
+describe('the bundled library', () => {
+  const outputOf = (program: string): unknown => {
+    const options = { cwd: project, input: program, encoding: 'utf8', timeout: TIMEOUT_MS } as const;
+    const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module'], options);
+    expect(stderr).toBe('');
+    return JSON.parse(stdout);
+  };
+  const loadedBy = (specifier: string): string[] =>
+    outputOf(`import { registerHooks } from 'node:module';
+      const urls = [];
+      registerHooks({ load: (url, context, next) => urls.push(url) && next(url, context) });
+      await import('${specifier}');
+      console.log(JSON.stringify(urls));`) as string[];
+
+  test('loads few files, and an algorithm loads nothing of Node.js', () => {
+    expect(loadedBy('crosscore').filter((url) => url.startsWith('file:')).length).toBeLessThanOrEqual(12);
+    expect(loadedBy('crosscore/ringbuf/spsc-cached').filter((url) => !url.startsWith('file:'))).toEqual([]);
+  });
+
+  test('has each module once, with the exports of its source', async () => {
+    const found = outputOf(`import * as crosscore from 'crosscore';
+      import { createRing } from 'crosscore/arena';
+      import algorithm from 'crosscore/ringbuf/spsc-lamport';
+      const queue = crosscore.ring({ algorithm });
+      console.log(JSON.stringify({
+        isCompiled: queue.chosen.kernel !== undefined,
+        sharesMemory: createRing(algorithm, 8).buffer === queue.words.buffer,
+        names: Object.values(crosscore).map(({ name }) => name),
+      }));`);
+    const names = Object.keys(await import('../../src/handles/index.ts'));
+    expect(found).toEqual({ isCompiled: true, sharesMemory: true, names });
+  });
+
+  test('leaves postMessage alone in a program without objects', () => {
+    const program = `import 'crosscore';
+      import { Worker } from 'node:worker_threads';
+      console.log('%j', new Worker('', { eval: true }).postMessage === Worker.prototype.postMessage);`;
+    expect(outputOf(program)).toBe(true);
+  });
+});
+
 test('a missing name, a changed type and a removed parameter are found', () => {
   const before = { f: 2, g: 1, x: 'number', y: 'number' };
   expect(lostFrom('crosscore/m', before, { f: 1, g: 2, x: 'string', z: 3 })).toEqual([

@@ -5,6 +5,7 @@ import { copyFileSync, cpSync, readdirSync, readFileSync, symlinkSync } from 'no
 import { createRequire } from 'node:module';
 import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { bundleLibrary } from '../../scripts/build/bundle.mjs';
 import { withSlashes } from '../on-this-system.ts';
 import { PROJECT } from './checkout.ts';
 
@@ -19,10 +20,11 @@ export function tsc(folder: string, ...args: string[]): string {
 }
 
 /** Installs the package with its optional dependencies, which `crosscore/exercise` imports. */
-export function installPackage(folder: string): void {
+export async function installPackage(folder: string): Promise<void> {
   const installed = join(folder, 'node_modules/crosscore');
   const errors = tsc(PROJECT, '-p', 'tsconfig.build.json', '--outDir', join(installed, 'dist'));
   if (errors !== '') throw new Error(`Expected the package to compile, found errors: ${errors}`);
+  await bundleLibrary(join(installed, 'dist/src'));
   copyFileSync(join(PROJECT, 'package.json'), join(installed, 'package.json'));
   symlinkSync(join(PROJECT, 'node_modules'), join(installed, 'node_modules'), 'junction');
 }

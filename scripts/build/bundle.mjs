@@ -1,0 +1,74 @@
+/**
+ * Bundles the modules that `import 'crosscore'` loads, because every worker pays for each file. Their code moves to a few
+ * chunks, and each module's file re-exports from its chunk. So a module exists once, by whichever path it is imported.
+ *
+ * esbuild would turn each top-level `const` into a `var`, which V8 optimizes less well.
+ */
+import { realpathSync } from 'node:fs';
+import { dirname, join, relative, sep } from 'node:path';
+import { build } from 'rolldown';
+
+const INDEX = 'handles/index';
+const POOL_WORKER = 'handles/pool/pool-worker';
+
+/** These join the chunk of another folder. Chunks must not import each other in a cycle. */
+const SMALL_FOLDERS = { 'atomics/counters': 'locks', 'atomics/synchronizers': 'locks', structures: 'ringbuf' };
+
+/** An `import` of node:fs or node:util evaluates all their lazy exports, which loads 20 further modules of Node.js. */
+const BUILTINS = '\0builtins';
+const BUILTINS_CODE = `
+  import Module from 'node:module';
+  const builtin = (id) => process.getBuiltinModule?.(id) ?? Module.createRequire(process.execPath)(id);
+  export const { existsSync, readFileSync } = builtin('node:fs');
+  export const { inspect, types } = builtin('node:util');`;
+
+const builtins = {
+  name: 'builtins',
+  resolveId: {
+    filter: { id: /^node:/ },
+    handler: (id) => (id === 'node:fs' || id === 'node:util' ? BUILTINS : { id, external: true }),
+  },
+  load: (id) => (id === BUILTINS ? BUILTINS_CODE : null),
+};
+
+/** Nothing is inlined, so that a lab measures the same code in the package as in a checkout. */
+const OPTIONS = { platform: 'neutral', tsconfig: false, optimization: { inlineConst: false }, plugins: [builtins] };
+
+/** @param {string} compiled - the compiled form of src/, which is changed in place. */
+export async function bundleLibrary(compiled) {
+  const folder = realpathSync(compiled);
+  const pathOf = (module) => join(folder, `${module}.js`);
+  const moduleOf = (path) => relative(folder, path).replaceAll(sep, '/').replace(/\.js$/, '');
+  const loadedBy = async (module) => {
+    const { output } = await build({ ...OPTIONS, input: pathOf(module), treeshake: false, write: false });
+    return output[0].moduleIds.filter((path) => path.startsWith(folder)).map(moduleOf);
+  };
+  const [ofIndex, ofWorker] = await Promise.all([INDEX, POOL_WORKER].map(loadedBy));
+  const modules = [...ofIndex, ...ofWorker];
+
+  const chunkOf = (path) => {
+    if (path === BUILTINS || path === pathOf('arena')) return 'memory';
+    const module = moduleOf(path);
+    // By folder: an algorithm loads none of the objects, and the harness can afford an instance of it for each visit.
+    if (!module.startsWith('handles/')) return SMALL_FOLDERS[dirname(module)] ?? dirname(module);
+    if (!ofWorker.includes(module)) return 'objects';
+    return ofIndex.includes(module) ? 'threads' : 'pool-worker'; // pool-entry.ts expects this name beside its own file
+  };
+  await build({
+    ...OPTIONS,
+    cwd: folder,
+    input: Object.fromEntries(modules.map((module) => [module, pathOf(module)])),
+    preserveEntrySignatures: 'allow-extension',
+    output: {
+      dir: folder,
+      chunkFileNames: 'chunks/[name].js',
+      comments: { jsdoc: false },
+      // Short variable names parse faster. Lines and function names stay, for stack traces.
+      minify: { compress: false, mangle: { keepNames: true }, codegen: { removeWhitespace: false, asciiOnly: true } },
+      codeSplitting: {
+        includeDependenciesRecursively: false,
+        groups: [{ debugName: 'library', name: chunkOf }],
+      },
+    },
+  });
+}
