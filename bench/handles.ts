@@ -1,6 +1,6 @@
 /**
  * `npm run bench:handles`: `ring()` and `mutex()` beside their algorithms' functions, `ring()` beside the package ringbuf.js,
- * the calls that wait beside their lower bounds, and an event loop that takes items from a worker.
+ * the calls that wait beside their lower bounds, an event loop that takes items from a worker, `select`, and start-up.
  */
 
 import type { Arguments } from '../src/cli/terminal/arguments.ts';
@@ -11,6 +11,8 @@ import { table } from '../src/io/table.ts';
 import { median } from '../src/stats/median.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { whileItemsArrive } from './handles/event-loop.ts';
+import { byLoops, bySelect, cpuUsPerItem, QUEUES } from './handles/many-queues.ts';
+import { LIBRARIES, STARTS, startMs } from './handles/start.ts';
 import { BATCH, type Size, Stream, WAYS, type Way } from './handles/streams.ts';
 import { COMPARISONS, timeRoles } from './handles/waiting-calls.ts';
 import { interleave, pairedRatioText, SEED_FLAG, typicalOf } from './interleave.ts';
@@ -32,6 +34,8 @@ const RUNS = 4;
 const FIRST_RUNS = 2;
 const WAITING_ROUNDS = 15;
 const EVENT_LOOP_ROUNDS = 5;
+const SELECT_ROUNDS = 6;
+const START_ROUNDS = 20;
 
 /** Turns of both loops, and those in which V8 still optimizes them. */
 const TURNS = 150;
@@ -77,6 +81,12 @@ async function run(args: Arguments): Promise<number> {
     rounds.push([perSecond / 1e6, wallMs, cpuMs].map((figure) => figure.toFixed(1)));
   }
   printTable(rounds.map((round) => ['', ...round]));
+
+  print(`\nAn item per millisecond from one of ${QUEUES} rings: the consumer's CPU time per item, µs (95 % CI)`);
+  printTable(await selectBesideLoops(seed));
+
+  print('\nStart-up of the package as `npm run build` wrote it, ms (95 % CI)');
+  printTable(await startBesidePiscina(seed));
   return EXIT.done;
 }
 
@@ -119,6 +129,27 @@ async function besideLowerBounds(seed: number): Promise<string[][]> {
     rows.push([call, typicalOf(own).toFixed(1), bound, typicalOf(lower).toFixed(1), pairedRatioText(own, lower)]);
   }
   return rows;
+}
+
+async function selectBesideLoops(seed: number): Promise<string[][]> {
+  const values = await interleave([bySelect, byLoops], SELECT_ROUNDS, createRandom(seed), cpuUsPerItem);
+  return [
+    ['', 'select', 'a loop per ring', 'ratio'],
+    ['', ...withRatio(values)],
+  ];
+}
+
+async function startBesidePiscina(seed: number): Promise<string[][]> {
+  const rows = [['', ...LIBRARIES, 'ratio']];
+  for (const [what, label] of Object.entries(STARTS)) {
+    const values = await interleave(LIBRARIES, START_ROUNDS, createRandom(seed), (library) => startMs(library, what));
+    rows.push([label, ...withRatio(values)]);
+  }
+  return rows;
+}
+
+function withRatio([own, other]: readonly number[][]): string[] {
+  return [typicalOf(own).toFixed(1), typicalOf(other).toFixed(1), pairedRatioText(own, other)];
 }
 
 function printTable(rows: readonly (readonly string[])[]): void {
