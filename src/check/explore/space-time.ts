@@ -65,7 +65,7 @@ function diagram(failure: Failure, isNarrow: boolean): Html {
     y += ROW;
   }
   const height = y + (isNarrow ? threads + 1 : 2) * ROW;
-  const width = laneAt(threads - 1) + LANE + (isNarrow ? 10 : 0);
+  const width = laneAt(threads - 1) + LANE + 10;
   const ends = failure.ends.map((end, thread) => {
     const text = isNarrow ? `${thread}: ${end}` : end;
     return html`<text class="muted" x="${labelAt(thread)}" y="${y + (isNarrow ? thread + 1 : 1) * ROW}">${cut(text)}</text>`;

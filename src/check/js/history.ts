@@ -47,7 +47,7 @@ export type Kind =
   | 'terminate'
   /** Withdraws the `timer` or `listen` of `task`. */
   | 'cancel'
-  /** Makes `task` ready after the time `operand`. */
+  /** Makes `task` ready after the time `operand`. `detail` is 'interval' if it repeats. */
   | 'timer'
   /** Makes `task` ready. */
   | 'post'

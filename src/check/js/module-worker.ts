@@ -114,7 +114,8 @@ function untried({ found, races, timeouts }: ModuleJob, result: Result): string[
   return [
     !isAdapter && !result.isAnyShared && 'a second thread',
     ...result.untried,
-    result.hasPolled && `preemptions after the first ${EXPLORED_ROUNDS} rounds of a polling loop`,
+    result.hasPolled &&
+      `preemptions after the first ${EXPLORED_ROUNDS} rounds of a polling loop, and its rounds beyond about 100,000`,
     result.hasLongTimeout && `timeouts of over ${EARLY_MS} ms that expire while a thread can run`,
     timeouts === false && 'waits that time out',
     races === false && 'the reorderings that data races allow on real CPUs',

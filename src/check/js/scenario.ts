@@ -39,7 +39,7 @@ export interface Scenario<Library = unknown, Data = unknown> {
   readonly keepsAlive?: boolean;
   /** Whether `main` is a whole program: it loads the modules itself, and the process exits when its event loop is empty. */
   readonly isProcess?: boolean;
-  /** A thread whose calls overlap. A run in which it blocks is skipped, because it may be waiting for itself. */
+  /** A thread whose calls overlap after its first note. A run in which it blocks is skipped: it may be waiting for itself. */
   readonly overlapping?: string;
   /** Whether data races are allowed. Plain accesses are then interleaved like atomic ones. */
   readonly allowsRaces?: boolean;

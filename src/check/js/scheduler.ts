@@ -3,7 +3,7 @@ import { Conflicts } from './conflicts.ts';
 import { MAX_THREADS, NOTIFIED, type Step } from './history.ts';
 import { isDone, Machine, type MachineSnapshot, type Thread } from './machine.ts';
 import type { Scenario } from './scenario.ts';
-import { type Expired, isStalled, Timeouts } from './timeouts.ts';
+import { type Expired, INTERLEAVED_TIMEOUTS, isStalled, Timeouts } from './timeouts.ts';
 
 /**
  * A move is one of these plus a thread's id, and a set of moves is a bit mask. `RUN` continues a thread, an idle one with
@@ -184,7 +184,8 @@ export class Scheduler {
       current === this.#overlapping &&
       (next?.kind === 'sleep' || next?.kind === 'spin' || this.#state.moveCount > MAX_OVERLAPPING_MOVES);
     if (!blocks && next?.kind !== 'skip') return false;
-    this.untried.add(blocks ? 'overlapping calls that block their thread' : String(next!.detail));
+    if (blocks && next?.lastNote) this.untried.add('overlapping calls that block their thread');
+    else if (!blocks && next!.detail) this.untried.add(String(next!.detail));
     return true;
   }
 
@@ -240,7 +241,7 @@ export class Scheduler {
       return this.#free;
     }
     if (this.yielding) runs |= stalls; // a busy wait would never let the stall end
-    const early = this.timeouts.early() << MOVE.EXPIRE;
+    const early = this.timeouts.early(this.#state.expired) << MOVE.EXPIRE;
     others |= early;
     const ready = runs | stops;
     const inTurn = canContinue ? 1 << lowestMove(ready & -(2 * continues) || ready) : ready;
@@ -281,6 +282,8 @@ export class Scheduler {
     const { machine } = this;
     const { isProcess, last } = this.#scenario;
     if (this.timeouts.leftOver().length > 0) this.untried.add('the timers that were still pending at the end');
+    if (this.#state.expired.leftOver > INTERLEAVED_TIMEOUTS)
+      this.untried.add('other orders of the timers that nothing awaits');
     if (isProcess && !machine.threads[0].hasEnded)
       this.untried.add('the exit of the process, which a worker, port or timer prevents');
     if (!isProcess && !last) return; // the test programs await all their calls

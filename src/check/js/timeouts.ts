@@ -14,8 +14,10 @@ const STALL_TIMEOUTS = 24;
 export const MAX_STALL_US = 3600e6;
 /** After `maxTimeouts`, so many more expire, all of them late: a long timer may still end the wait. */
 const LATE_TIMEOUTS = 20;
-/** Of workers and of `waitAsync`, after the scenario has returned. These often repeat forever. */
+/** Of intervals, workers and `waitAsync`, after the scenario has returned. These often repeat forever. */
 const BACKGROUND_TIMEOUTS = 10;
+/** Only so many of the timers that are left over are interleaved. Later ones fire in the order of their deadlines. */
+export const INTERLEAVED_TIMEOUTS = 4;
 
 export class Timeouts {
   /** Whether, in any run, a timeout was too long to expire while a thread could run. */
@@ -35,9 +37,9 @@ export class Timeouts {
   }
 
   /** A bit for each thread whose next timer may expire although a thread can run. */
-  early(): number {
+  early(expired: Expired): number {
     let threads = 0;
-    if (this.#earlyUs > 0)
+    if (this.#earlyUs > 0 && expired.leftOver < INTERLEAVED_TIMEOUTS)
       for (const { thread, step, deadlineUs } of this.#machine.timers())
         if (step.operand <= this.#earlyUs || deadlineUs <= this.#machine.nowUs) threads |= 1 << thread.id;
         else this.hasLongTimeout = true;
@@ -52,7 +54,8 @@ export class Timeouts {
     const pause = this.pause();
     if (expired[pause] >= this.#limit(pause)) return 0;
     const next = timers.reduce((a, b) => (b.deadlineUs < a.deadlineUs ? b : a));
-    if (pause === 'stalled' || expired.needed >= this.#max) return 1 << next.thread.id;
+    const isInOrder = pause === 'stalled' || expired.needed >= this.#max || expired.leftOver >= INTERLEAVED_TIMEOUTS;
+    if (isInOrder) return 1 << next.thread.id;
     const dueUs = Math.max(nowUs, next.deadlineUs);
     if (waitedUs + dueUs - nowUs > this.#withinUs) return 0;
     return timers.reduce((bits, { thread, deadlineUs }) => (deadlineUs <= dueUs ? bits | (1 << thread.id) : bits), 0);
@@ -84,7 +87,9 @@ export class Timeouts {
     if (pause !== 'leftOver') return pause === 'stalled' ? STALL_TIMEOUTS : this.#max + LATE_TIMEOUTS;
     const left = this.leftOver();
     if (left.length === 0) return 0;
-    return left.some(({ thread }) => !thread.isWorker && hasTimers(thread)) ? this.#max : BACKGROUND_TIMEOUTS;
+    const isOwnTimeout = ({ thread, step }: Wait): boolean =>
+      !thread.isWorker && step.kind === 'timer' && step.detail !== 'interval';
+    return left.some(isOwnTimeout) ? this.#max : BACKGROUND_TIMEOUTS;
   }
 }
 

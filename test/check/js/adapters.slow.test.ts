@@ -26,6 +26,10 @@ test.each([
   ['a blocking queue', QUEUE],
   ['ringbuf.js', RINGBUF],
   ['a ring behind a mutex', LOCKED_RING],
+  [
+    'a ring behind a mutex that retries by itself',
+    planted(LOCKED_RING, 'tryPop()', 'pop() { for (let item; ; ) if ((item = this.take())) return item; }, take()'),
+  ],
   ['a weighted semaphore', WEIGHTED],
   ['a reader-writer lock', RWLOCK],
   ['a condition variable', CONDITION],

@@ -161,6 +161,11 @@ test('what a thread leaves behind runs before after(), or prevents a pass', asyn
   expect(await verdictsOf(scenarios, SPINS)).toEqual(Object.values(cases).map((text) => expect.stringContaining(text)));
 });
 
+test('heartbeats that are never cleared pass', async () => {
+  const beats = 'setInterval(() => Atomics.add(new Int32Array(b), 0, 1), 1000)';
+  expect(await verdicts([[beats, beats, beats]])).toEqual(['ok']);
+});
+
 test('threads that share nothing do not pass', async () => {
   const found = await verdicts([['own[0]++', 'own[0]++']], 'const own = new Int32Array(new SharedArrayBuffer(4));');
   expect(found).toEqual([expect.stringContaining('share no memory')]);

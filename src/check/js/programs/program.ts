@@ -73,10 +73,12 @@ export function count(amount: number, when: 'early' | 'late', text?: string): nu
   return running().perform({ kind: 'ghost', cell, value: amount, operand: Number(when === 'late'), detail: text });
 }
 
-/** Starts `second` without awaiting `first`, if the first call of that returns a promise. */
-export async function overlap<T>(first: () => Promise<T>, second = first): Promise<T[]> {
+/** Starts `second` without awaiting `first`. The run ends unless the first call returns a promise. */
+export function overlap<T>(first: () => Promise<T>, second = first): Promise<T[]> {
   const started = first();
-  return lastCall().isAsync ? Promise.all([started, second()]) : [await started, await second()];
+  if (!lastCall().isAsync) skip();
+  running().perform({ kind: 'note', detail: 'overlaps' });
+  return Promise.all([started, second()]);
 }
 
 /** Takes longer than the timeouts of the other threads. */
@@ -126,7 +128,7 @@ export function withOverlap(calls: string, overlapping: number, program: Unnamed
 }
 
 /** Ends the run without a verdict. @param untried - for the report. */
-export function skip(untried: string): void {
+export function skip(untried?: string): void {
   running().perform({ kind: 'skip', detail: untried });
 }
 
