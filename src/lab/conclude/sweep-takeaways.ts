@@ -60,7 +60,7 @@ export function winnersOf<S extends AnySubject>(spec: SweptSpec<S>): TakeawaySpe
 
 /** The largest rectangle of a map in which the baseline always loses, and how often it does elsewhere. */
 function regionText(points: readonly Point[]): string {
-  const wins = points.filter(isWon);
+  const wins = points.filter(isWon).sort((a, b) => b.gain.estimate - a.gain.estimate);
   const between = (from: Point, to: Point): Point[] =>
     points.filter(({ at }) => at.every(([, value], axis) => value >= from.at[axis][1] && value <= to.at[axis][1]));
   const [region] = wins
