@@ -7,6 +7,7 @@ import { atValues } from '../../src/lab/conclude/overview.ts';
 import { clearGain, pick, pickAll } from '../../src/lab/conclude/pick.ts';
 import { winnersOf } from '../../src/lab/conclude/sweep-takeaways.ts';
 import { isDefault, objectUsage } from '../../src/lab/conclude/usage.ts';
+import { isObject } from '../../src/lab/subject-predicates.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { outcomeOf, whyKept } from '../../src/results/text/advice-text.ts';
 import { statedValue } from '../../src/results/text/figure-text.ts';
@@ -45,7 +46,7 @@ export const overview: OverviewSpec = {
 export function riskOf(lock: LockSpec): string | undefined {
   if (lock.setNode) return 'Set each thread’s NUMA node with setNode() before sharing the lock.';
   if (lock.waiting === 'spin') return 'Its waiters spin, so it needs a CPU for each thread.';
-  return isDefault(lock) ? undefined : 'As a raw module, it has no async methods.';
+  return isObject(lock) ? undefined : 'As a raw module, it has no async methods.';
 }
 
 function decide(found: Findings): Decision | undefined {
@@ -76,5 +77,5 @@ function alternative(found: Findings, { cells: [id] }: Figure): string {
   );
   const { subject, params, threads } = row.cell;
   const workload = `${threads} threads, ${exactDuration(params.insideNs)} inside the lock and ${exactDuration(params.outsideNs)} outside`;
-  return `That is ${subject}, with ${workload}. ${riskOf(found.subject(row) as LockSpec) ?? ''}`.trim();
+  return `${subject} gains most, with ${workload}. ${riskOf(found.subject(row) as LockSpec) ?? ''}`.trim();
 }

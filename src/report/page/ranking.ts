@@ -3,7 +3,7 @@
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import { duration, range, ratioRange, type Scale, significant, singular, times } from '../../io/quantity.ts';
 import type { Advice, Cell, LabResult, Subject } from '../../results/format/schema.ts';
-import { recommendedId } from '../../results/text/advice-text.ts';
+import { outcomeOf, recommendedId } from '../../results/text/advice-text.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
 import { algorithmColour, backendName } from '../../results/text/series-style.ts';
@@ -160,9 +160,10 @@ function caption({ summary, rows, advice, best, reference, omitted }: Ranking, r
     .slice(0, rows.indexOf(best))
     .filter((row) => row !== reference && !advice.use.includes(row.cell.id))
     .map(({ cell }) => cell.subject);
+  const savesLittle = advice.closest !== undefined && outcomeOf(advice.closest) === 'faster';
   return [
     isRevised && 'The recommendation keeps the estimate of the version that recorded the run; the table uses today’s.',
-    excluded.length > 0 && `Not among the candidates for this use: ${excluded.join(', ')}.`,
+    !savesLittle && excluded.length > 0 && `Not among the candidates for this use: ${excluded.join(', ')}.`,
     omitted > 0 && `“${summary.section.title}” below has ${omitted} more.`,
   ]
     .filter(Boolean)
