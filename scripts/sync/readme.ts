@@ -24,13 +24,15 @@ export function renderHeadlines(gallery: readonly GalleryRecord[]): string {
   if (record === undefined) throw new UsageError('The gallery has no run of ringbuf: record one.');
   const single = (subject: string): SummaryRow => fastestIn(record, 'one-at-a-time', subject);
   const batched = (subject: string): SummaryRow => fastestIn(record, 'batching', subject);
+  const awaited = (subject: string): SummaryRow => fastestIn(record, 'event-loop', subject);
   const rows = [
+    headlineRow(awaited(OBJECT), awaited('post-message'), record, ['`for await`', 'a listener']),
     ...Object.keys(PEERS).map((peer) => headlineRow(single(OBJECT), single(peer), record)),
     ...Object.keys(PEERS).map((peer) => headlineRow(batched(OBJECT), batched(peer), record)),
     headlineRow(single(OBJECT), batched('post-message'), record),
   ];
   return [
-    `Integers from one thread to another, in JavaScript, from \`npm run lab:ringbuf\` on ${hardware(record.machine).join(', ')}. Both threads block or poll; [programs with an event loop](docs/results.md#beside-other-libraries) gain less. Each library has its fastest measured batch size. Parentheses give 95 % confidence intervals; **below 1x, crosscore is slower**.`,
+    `Integers from one thread to another, in JavaScript, from \`npm run lab:ringbuf\` on ${hardware(record.machine).join(', ')}. The first row is the form of the example above; in the others, both threads block or poll. Each library has its fastest measured batch size. Parentheses give 95 % confidence intervals; **below 1x, crosscore is slower**.`,
     markdownTable(['crosscore', 'M items/s', 'compared with', 'M items/s', 'speedup'], rows),
   ].join('\n\n');
 }
@@ -46,11 +48,12 @@ function fastestIn(record: LabResult, id: string, subject: string): SummaryRow {
   return row;
 }
 
-function headlineRow(ours: SummaryRow, theirs: SummaryRow, record: LabResult): string[] {
-  const texts = ({ cell, x, median }: SummaryRow): string[] => [
-    `${PEERS[cell.subject] ?? `\`${cell.subject}\``}, ${x === null ? 'one at a time' : `batches of ${x.toLocaleString('en-GB')}`}`,
+/** @param forms - how each side receives single items. */
+function headlineRow(ours: SummaryRow, theirs: SummaryRow, record: LabResult, forms: readonly string[] = []): string[] {
+  const texts = ({ cell, x, median }: SummaryRow, form: string = 'one at a time'): string[] => [
+    `${PEERS[cell.subject] ?? `\`${cell.subject}\``}, ${x === null ? form : `batches of ${x.toLocaleString('en-GB')}`}`,
     significant((median ?? 0) / 1e6),
   ];
   const ratio = ratioTo(ours.cell, theirs.cell, resamplingOf(record));
-  return [...texts(ours), ...texts(theirs), ratio ? ratioText(ratio) : '–'];
+  return [...texts(ours, forms[0]), ...texts(theirs, forms[1]), ratio ? ratioText(ratio) : '–'];
 }
