@@ -26,6 +26,6 @@ export const versusMutex: SectionSpec = sectionFor('rwlock', {
   x: 'insideNs',
   y: 'readPercent',
   views: ['winner-map', 'sweep'],
-  workload: { over: isMutex, typical: TYPICAL, preferredFor: [] },
+  workload: { over: isMutex, typical: TYPICAL, isPreferred: () => false },
   takeaways: [winnersOf({ section: 'vs-mutex', over: isMutex })],
 });

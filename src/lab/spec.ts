@@ -63,8 +63,8 @@ export interface Site {
 export interface WorkloadSpec<S extends AnySubject = AnySubject> {
   /** Values for the parameters that the user does not name. Absent: the middle one of `x` and of `y`. */
   readonly typical?: Params;
-  /** The parameters for which `--param` prefers this section to earlier ones. Absent: `x` and `y`. */
-  readonly preferredFor?: readonly string[];
+  /** Whether `--param` prefers this section to earlier ones, given the values as typed. Absent: if it names `x` or `y`. */
+  isPreferred?(typed: ReadonlyMap<string, readonly string[]>): boolean;
   /** The fixed baseline. Absent: that of the first advice, or else the section's. */
   readonly over?: AdviceSpec<S>['over'];
   /** The candidates. Absent: those of the first advice, or else all but controls. */

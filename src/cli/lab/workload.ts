@@ -57,7 +57,7 @@ export function readWorkload(
   const asked = named === undefined ? undefined : nameList('section', named, ids);
   const texts = paramTexts(lab, registry, args);
   if (texts.size === 0) return asked && { sections: asked, values: new Map() };
-  const sections = sectionsWith([...texts.keys()], lab, registry, asked, subjects);
+  const sections = sectionsWith(texts, lab, registry, asked, subjects);
   const parameters = sections.map((section) => parametersOf(section, registry, subjects));
   if (threads !== null && !texts.has('threads') && parameters.every((own) => own.has('threads')))
     texts.set('threads', threads.map(String));
@@ -100,19 +100,20 @@ function paramTexts(lab: LabSpec, registry: Registry, args: Arguments): Map<stri
 
 /** Those that were asked for, or else the first that has all the parameters and the most of `subjects`. */
 function sectionsWith(
-  names: readonly string[],
+  texts: ReadonlyMap<string, readonly string[]>,
   lab: LabSpec,
   registry: Registry,
   asked: readonly string[] | undefined,
   subjects: readonly string[] | null,
 ): SectionSpec[] {
+  const names = [...texts.keys()];
   const lacking = (section: SectionSpec): string[] =>
     names.filter((name) => !parametersOf(section, registry, asked && subjects).has(name));
   const hint = `${commandLine(`lab:${lab.name}`, '--list')} lists the parameters of each section.`;
   if (asked === undefined) {
     const complete = sectionsForWorkload(lab).filter((section) => lacking(section).length === 0);
     const isPreferred = ({ workload, x, y }: SectionSpec): boolean =>
-      workload !== undefined && names.some((name) => (workload.preferredFor ?? [x, y]).includes(name));
+      workload !== undefined && (workload.isPreferred?.(texts) ?? names.some((name) => name === x || name === y));
     const taken = (section: SectionSpec): number =>
       subjectsWith(subjects ?? [], section, registry, true).filter(({ name }) => subjects?.includes(name)).length;
     const [first] = complete.sort((a, b) => taken(b) - taken(a) || Number(isPreferred(b)) - Number(isPreferred(a)));

@@ -95,3 +95,11 @@ test('how a queue scales', async () => {
     /4(\.0)?x as fast with 1 producer and 1 consumer as with 4 producers and 4 consumers \(oversubscribed\)/,
   );
 });
+
+test.for(['producers=3', 'producers=3,consumers=1', 'consumers=2,seesAll=0'])(
+  '--param %s measures the same section as in 0.4.0',
+  async (values) => {
+    const { plan } = await planned(`ringbuf --param ${values}`);
+    expect(plan.sections.map(({ spec }) => spec.id)).toEqual(['many-to-one']);
+  },
+);
