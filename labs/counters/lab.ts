@@ -125,7 +125,7 @@ export default {
       baseline: (counter) => ATOMIC_ADD.some((fits) => fits(counter)),
       workload: {},
       takeaways: [fastestOf({ section: 'read-heavy', over: ATOMIC_ADD })],
-      advice: [{ when: 'for read-heavy counters', over: ATOMIC_ADD }],
+      advice: [{ when: 'for read-heavy counters', over: [isDefaultObject, ...ATOMIC_ADD] }],
     }),
     sectionFor('counter', {
       id: 'one-word',

@@ -31,7 +31,7 @@ function decide(found: Findings): Decision | undefined {
     ? `its per-thread shards are ${statedValue(gain)} as fast as one atomic word${confidence(gain, found)}`
     : 'this run shows no clear gain over one atomic word';
   return {
-    headline: `Use counter() if you mostly add: with ${sharded.cell.threads} threads, ${reason}`,
+    headline: `Use counter() if you almost never read it: with ${sharded.cell.threads} threads, ${reason}`,
     figures: found.figure(sharded, oneWord),
     notes: [
       reading

@@ -46,7 +46,7 @@ function decide(found: Findings, advice: readonly Advice[]): Decision | undefine
   return {
     headline: pays
       ? `Use a mutex unless it is the bottleneck: with ${threads} threads and short critical sections, ${subject} is ${statedValue(gain)} as fast`
-      : `With ${threads} threads, use a mutex: ${whyKept(gain, cells)}`,
+      : `With ${threads} threads, use a mutex for short critical sections: ${whyKept(gain, cells)}`,
     figures: [...found.figure(mutex), gain],
     notes: [
       pays && choice?.note,

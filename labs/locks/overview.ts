@@ -2,7 +2,7 @@ import type { LockSpec } from '../../src/contract.ts';
 import { contestIn } from '../../src/lab/conclude/advise.ts';
 import { weigh } from '../../src/lab/conclude/conclude.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import type { Decision, OverviewSpec } from '../../src/lab/conclude/overview.ts';
+import type { Decision, OverviewSpec, Part } from '../../src/lab/conclude/overview.ts';
 import { atValues } from '../../src/lab/conclude/overview.ts';
 import { clearGain, pick, pickAll } from '../../src/lab/conclude/pick.ts';
 import { winnersOf } from '../../src/lab/conclude/sweep-takeaways.ts';
@@ -30,6 +30,7 @@ export const overview: OverviewSpec = {
       params: { outsideNs: 0 },
       columns: atValues('insideNs', [0, 100, 1000]),
     },
+    { name: 'Where another lock gains most', rows: largestGainRows },
     {
       name: 'In a tight loop, empty',
       rows: [
@@ -49,17 +50,31 @@ export function riskOf(lock: LockSpec): string | undefined {
   return isObject(lock) ? undefined : 'As a raw module, it has no async methods.';
 }
 
+/** Of the best alternative over the mutex in each workload, the largest first. */
+function gainsOf(found: Findings): Figure[] {
+  const chosen = contestIn(found, 'choosing', { over: MUTEX })?.gain ?? [];
+  return [chosen, weigh(found, 'map', WINNERS.figures).figures].flat().sort((a, b) => b.estimate - a.estimate);
+}
+
+const isClear = (gain: Figure): boolean => outcomeOf(gain) === 'faster';
+
+function largestGainRows(found: Findings): Part[] {
+  const ids = gainsOf(found).find(isClear)?.cells ?? [];
+  const section = found.record.sections.find(({ cells }) => ids.every((id) => cells.includes(id)));
+  return section ? ids.map((id) => ({ section: section.id, where: ({ cell }) => cell.id === id })) : [];
+}
+
 function decide(found: Findings): Decision | undefined {
   const contest = contestIn(found, 'choosing', { over: MUTEX });
   if (!contest || !isDefault(found.subject(contest.baseline))) return undefined;
-  const gains = [contest.gain, ...weigh(found, 'map', WINNERS.figures).figures].sort((a, b) => b.estimate - a.estimate);
-  const best = gains.find((gain) => outcomeOf(gain) === 'faster');
+  const gains = gainsOf(found);
+  const best = gains.find(isClear);
   const [futex, ticket] = ['futex', 'ticket'].map((subject) => pick(found, { section: 'crowded', subject }));
   const collapse = clearGain(found, futex, ticket);
   const usual = contest.baseline.cell.subject === 'futex' ? 'mutex(), which runs futex' : 'mutex()';
   return {
     headline: best
-      ? `Use ${usual}, unless the lock is your bottleneck: another one is up to ${statedValue(best)} as fast`
+      ? `Use ${usual} by default: another lock is at most ${statedValue(best)} as fast`
       : `Use ${usual}: ${whyKept(gains[0], cellsOf(found.record))}`,
     figures: [...found.figure(contest.baseline), contest.gain],
     notes: [

@@ -39,7 +39,7 @@ export const overview: OverviewSpec = {
       rows: [
         { subject: 'spsc-lamport', name: 'spsc-lamport   the textbook ring' },
         { subject: 'spsc-padded', name: 'spsc-padded    + a cache line per index' },
-        { subject: 'spsc-cached', name: 'spsc-cached    + cached indices: ring()' },
+        { subject: 'spsc-cached', name: 'spsc-cached    + cached indices' },
         {
           subject: 'spsc-adaptive',
           name: 'spsc-adaptive  + batched, needs flush()',

@@ -1,6 +1,5 @@
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Decision, OverviewSpec } from '../../src/lab/conclude/overview.ts';
-import { clearGain, pick } from '../../src/lab/conclude/pick.ts';
 import type { Advice } from '../../src/results/format/schema.ts';
 import { adviceSentence, outcomeOf, whyKept } from '../../src/results/text/advice-text.ts';
 import { statedValue } from '../../src/results/text/figure-text.ts';
@@ -11,10 +10,7 @@ const MOSTLY_READS = { name: '99 % reads', section: 'shares', params: { readPerc
 const HALF_READS = { name: '50 % reads', section: 'shares', params: { readPercent: 50 } };
 
 export const overview: OverviewSpec = {
-  tables: [
-    { name: 'Time per access to a 32-byte value', columns: [MOSTLY_READS, HALF_READS] },
-    { name: 'Time per acquisition: 90 % reads, 1 µs inside', columns: [{ section: 'choosing-lock' }] },
-  ],
+  tables: [{ name: 'Time per access to a 32-byte value', columns: [MOSTLY_READS, HALF_READS] }],
   decide,
 };
 
@@ -27,10 +23,6 @@ function decide(found: Findings, advice: readonly Advice[]): Decision | undefine
   if (!reads || !gain || cells.get(gain.cells[1])?.subject !== MUTEX) return undefined;
   const rival = cells.get(gain.cells[0])?.subject;
   const pays = outcomeOf(gain) === 'faster';
-  const [reading, writing] = [100, 0].map((readPercent) =>
-    pick(found, { section: 'locks', subject: 'rw-ticket', params: { insideNs: 1000, readPercent } }),
-  );
-  const overlap = clearGain(found, reading, writing);
   return {
     headline: pays
       ? `Use a mutex (${MUTEX}) for a small value, unless reading it is your bottleneck: with 99 % reads of 32 bytes, ${rival} is ${statedValue(gain)} as fast`
@@ -39,8 +31,7 @@ function decide(found: Findings, advice: readonly Advice[]): Decision | undefine
     notes: [
       pays && `${rival} holds a fixed number of integers, and each read or write copies them all.`,
       mixed && adviceSentence(mixed, cells),
-      overlap &&
-        `Use rwlock() if readers stay inside for 1 µs or more: reading together is ${statedValue(overlap)} as fast as taking turns.`,
+      'To choose between rwlock() and mutex() for longer critical sections, add --section vs-mutex.',
     ],
   };
 }

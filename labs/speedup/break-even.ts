@@ -2,9 +2,7 @@
 
 import type { Backend, DispatchSpec } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { named } from '../../src/lab/subject-predicates.ts';
 import type { Cell, Figure } from '../../src/results/format/schema.ts';
-import { minGain } from '../../src/results/values/contest.ts';
 import type { SummaryRow } from '../../src/results/values/summary.ts';
 
 const BACKENDS: readonly Backend[] = ['wasm', 'js'];
@@ -86,14 +84,4 @@ export function breakEvens(found: Findings, sections: readonly string[], isSeque
       { cells: points.map(({ cell }) => cell.id), label, quantity: 'break-even', unit: 'ns', ...at, range: RANGE },
     ];
   });
-}
-
-/** The shortest measured unit from which on `subject` beats the plain loop. A noisy case with longer units does not cancel that. */
-export function paysFromNs(found: Findings, subject: string): number | undefined {
-  const points = curvesOf(found, LENGTH_SECTIONS, named('sequential'))
-    .flat()
-    .filter(({ cell }) => cell.subject === subject);
-  return points
-    .slice(points.findLastIndex(({ speedup }) => speedup.estimate <= 1) + 1)
-    .find(({ cell, speedup }) => (speedup.low ?? 0) > minGain(found.record, cell))?.cell.params.unitNs;
 }

@@ -2,10 +2,7 @@ import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Decision, OverviewSpec } from '../../src/lab/conclude/overview.ts';
 import { atValues } from '../../src/lab/conclude/overview.ts';
 import { clearGain, pick } from '../../src/lab/conclude/pick.ts';
-import { listed } from '../../src/results/text/advice-text.ts';
 import { statedValue } from '../../src/results/text/figure-text.ts';
-import { exactDuration } from '../../src/results/text/param-text.ts';
-import { paysFromNs } from './break-even.ts';
 
 const INDEX = 'shared-index';
 const DISPATCHERS = [
@@ -54,17 +51,12 @@ function decide(found: Findings): Decision | undefined {
     all,
     pick(found, { section: 'picture', subject: 'static-split', threads: 'one-per-cpu' }),
   );
-  const lengths = DISPATCHERS.flatMap(({ subject, name }) => {
-    const ns = paysFromNs(found, subject);
-    return ns === undefined ? [] : `${exactDuration(ns)} with ${name}`;
-  });
   return {
     headline: `Let threads claim work units from a shared index: ${all.cell.threads} threads are ${statedValue(speedup)} as fast as one`,
     figures: [speedup],
     notes: [
       balance && `Use equal shares only for equal units: on uneven ones they take ${statedValue(balance)} as long.`,
-      lengths.length > 0 &&
-        `Merge short units, or stay on one thread. The shortest measured units that gain are ${listed(lengths)}.`,
+      'Merge units that are too short to gain, or stay on one thread.',
     ],
   };
 }

@@ -245,5 +245,5 @@ function omission(found: Findings): Figure[] {
 }
 
 function omissionSentence([, due, sent]: readonly Figure[]): string {
-  return `A client that waits for each reply reports a p99 of ${statedValue(sent)}; the true one is ${statedValue(due)}`;
+  return `A client that waits for each reply reports a p99 of ${statedValue(sent)}; from the due time, it is ${statedValue(due)}`;
 }

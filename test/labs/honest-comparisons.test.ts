@@ -88,10 +88,10 @@ test.for([barriers, delegation, rwlocks])('no model or rationale of $name repeat
   expect(clauses).toEqual([...new Set(clauses)]);
 });
 
-test('a baseline that is far ahead is kept', () => {
+test('an alternative that is far ahead replaces the default', () => {
   expect(
     said(counters, 'read-heavy', 2, ({ subject }) => ({ ns: subject.spec.name.includes('fetch-add') ? 10 : 400 })),
-  ).toContain('keep counter(fetch-add): it is 40x as fast');
+  ).toContain('use counter(fetch-add): it is 40x as fast as counter()');
 });
 
 test('the oversubscribed section of a large machine has a takeaway', () => {

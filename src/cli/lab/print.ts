@@ -3,8 +3,10 @@
 import { counted } from '../../io/counted.ts';
 import { printable, wrapWidth } from '../../io/text-width.ts';
 import { hasFailedAnalysis } from '../../lab/conclude/concluded.ts';
+import { Findings } from '../../lab/conclude/findings.ts';
 import { overviewTables } from '../../lab/conclude/overview.ts';
 import type { PlannedLab } from '../../lab/measure/measure.ts';
+import { ownSubjectsOf } from '../../lab/plan/own-registry.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { FirstMention } from '../../report/page/first-mention.ts';
 import { leadOf } from '../../report/page/lead.ts';
@@ -73,11 +75,8 @@ export function screenOf(
   { verbose, registry }: Pick<LabRequest, 'verbose' | 'registry'>,
 ): OverviewTable[] {
   if (verbose || record.request?.workload || !record.complete || hasFailedAnalysis(record)) return [];
-  return overviewTables(
-    lab,
-    record,
-    registry.subjects.map(({ spec }) => spec),
-  );
+  const subjects = [...registry.subjects.map(({ spec }) => spec), ...ownSubjectsOf(lab)];
+  return overviewTables(lab.overview, new Findings(record, subjects));
 }
 
 export function printResult(output: Output, record: LabResult, screen: readonly OverviewTable[], saved: Saved): void {

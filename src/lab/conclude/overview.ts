@@ -1,16 +1,14 @@
 /** A lab's one screen: the few tables that hold its answer, and what to do. */
-import type { AnySubject, Backend } from '../../contract.ts';
+import type { Backend } from '../../contract.ts';
 import { counted } from '../../io/counted.ts';
-import type { Advice, Figure, LabResult } from '../../results/format/schema.ts';
+import type { Advice, Figure } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { paramValue } from '../../results/text/param-text.ts';
 import type { OverviewTable } from '../../results/values/overview-table.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import { cpusOf } from '../../results/values/usable-cpus.ts';
-import { ownSubjectsOf } from '../plan/own-registry.ts';
-import type { LabSpec } from '../spec.ts';
 import { notModelledIn, type Simulable } from './claims.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { BACKENDS, type Filter, pick, pickAll } from './pick.ts';
 import type { Quantity } from './quantities.ts';
 
@@ -75,9 +73,8 @@ export function rowFor(figure: Figure): Part {
   return { name: label, where: ({ cell }) => cell.id === cells[0], quantity: { id, unit, measure: () => figure } };
 }
 
-export function overviewTables(lab: LabSpec, record: LabResult, subjects: readonly AnySubject[]): OverviewTable[] {
-  const found = new Findings(record, [...subjects, ...ownSubjectsOf(lab)]);
-  return (lab.overview?.tables ?? []).flatMap(
+export function overviewTables(overview: OverviewSpec | undefined, found: Findings): OverviewTable[] {
+  return (overview?.tables ?? []).flatMap(
     (spec) => BACKENDS.map((backend) => tableIn(found, spec, backend)).find(({ rows }) => rows.length > 0) ?? [],
   );
 }
