@@ -42,12 +42,15 @@ function renderRecord(one: GalleryRecord, title: string, subjects: readonly AnyS
     ...advice.map((one) => adviceSentence(one, cells)),
     ...answers.map((answer) => `${answer.question} ${answerSentence(answer, cells, Infinity)}`),
   ];
+  // The summary has the headline, so only its exceptions stand here.
+  const exceptions = answers.find(({ answer }) => answer.startsWith(record.headline))?.note?.split('\n') ?? [];
+  const others = sentences.flatMap((sentence, at) => (sentence.includes(record.headline) ? [] : sentence + notes[at]));
   return [
     `## ${title}`,
     '',
     `${recordOrigin(one)}${stored === null ? '' : ` ${stored}.`}`,
     '',
-    ...sentences.map((sentence, at) => `- ${sentence}${notes[at]}`),
+    ...[...new Set([...exceptions, ...others])].map((sentence) => `- ${sentence}`),
     ...peerDifferences(record, subjects).flatMap((text) => ['', text]),
   ].join('\n');
 }
