@@ -58,7 +58,7 @@ const STOLEN = medianOf('items-stolen', 'share', ({ ops, perThread }) => 1 - per
 
 /** `ring()` under a mutex; a simulated machine has only its algorithm. */
 const QUEUE_CHOICE = {
-  over: [isLockedObject, isLockedQueue],
+  over: [named('ring(mpmc-vyukov)'), isLockedObject, isLockedQueue],
   prefer: isObject,
 };
 

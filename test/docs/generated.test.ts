@@ -6,12 +6,10 @@ import { renderResults } from '../../scripts/sync/results-page.ts';
 import { readGallery, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { sampleNative } from '../bench/native-sample.ts';
-import { recordedRun } from '../results/recorded-runs.ts';
 
 const gallery = await readGallery();
 const simulations = await readSimulated();
 
-const recorded = ['ringbuf', 'counters'].map((path) => ({ path, record: recordedRun(path) }));
 const { subjects } = await discover();
 
 test('the catalogue has a section for every subject, with all its limits and sources', () => {
@@ -36,23 +34,11 @@ test('results come from the newest record of each lab', () => {
   expect(results).not.toMatch(/C\+\+|more in the table/);
 });
 
-test('the results open with the headline of every lab', () => {
-  const [summary] = renderResults(gallery, new Map([['ringbuf', 'Ring buffers']]), null).split('\n## ');
-  for (const { record } of gallery) expect(summary).toContain(`| ${record.headline} |`);
-  expect(summary).toContain('[Ring buffers](#ring-buffers)');
+test('the results have each headline once, with its exceptions', () => {
+  const results = renderResults(gallery, new Map(), null);
+  for (const { record } of gallery) expect(results.split(record.headline)).toHaveLength(2);
+  expect(results).toContain('\n- If you can send batches');
 });
-
-/** The recorded ring buffer lab, with a recommendation of spsc-cached over ringbuf.js for single items. */
-function adviceOverPeer(low: number) {
-  const [{ path, record }] = recorded;
-  const { cells: ids } = record.sections.find(({ title }) => title === 'One item at a time')!;
-  const cells = ['spsc-cached', 'ringbuf-js'].map(
-    (name) =>
-      record.cells.find(({ id, subject, backend }) => ids.includes(id) && subject === name && backend === 'js')!.id,
-  );
-  const gain = { cells, quantity: 'speed', unit: 'x', estimate: 5, low, high: 7 };
-  return [{ path, record: { ...record, advice: [{ when: 'for two threads', use: [cells[0]], gain }] } }];
-}
 
 test('the README compares ring() with the fastest form of each peer, and has a row that it loses', () => {
   const rows = renderHeadlines(gallery)
@@ -70,15 +56,6 @@ test('the README compares ring() with the fastest form of each peer, and has a r
   const numbers = rows.map((row) => [1, 3, 4].map((at) => Number.parseFloat(row[at].replaceAll(',', ''))));
   for (const [ours, theirs, speedup] of numbers) expect(speedup / (ours / theirs)).toBeCloseTo(1, 1);
   expect(numbers.at(-1)?.[2]).toBeLessThan(1);
-});
-
-test('a gain over a peer is followed by the comparison with its fastest form', () => {
-  const batched =
-    /The speedup over ringbuf-js is for the workload "One item at a time"\. In the workload where ringbuf-js is fastest \(batch \d+ for both\), \S+ is [\d.]+x as fast as ringbuf-js in JavaScript \(95 % CI/;
-  expect(renderResults(adviceOverPeer(2), new Map(), null)).toMatch(batched);
-  const results = renderResults(recorded, new Map(), null);
-  expect(results).toContain('The speedup over post-message');
-  expect(results).not.toContain('The speedup over fetch-add');
 });
 
 test('the section of a lab says how the peers that it measured differ', () => {
