@@ -34,6 +34,7 @@ const isObjectWithOneWord = named('counter(fetch-add)');
 const isDefaultObject = named('counter()');
 /** The fixed baseline: one word and an atomic add. A simulated machine cannot run `counter()`. */
 const ATOMIC_ADD = [isObjectWithOneWord, isSharedAdd];
+const DEFAULT_COUNTER = [isDefaultObject, ...ATOMIC_ADD];
 
 /** `striped` has no more shards, so further threads share one. */
 const MAX_SHARDS = 64;
@@ -124,8 +125,8 @@ export default {
       sweep: ({ threads, cpus }) => atThreads(busiest(threads, cpus)),
       baseline: (counter) => ATOMIC_ADD.some((fits) => fits(counter)),
       workload: {},
-      takeaways: [fastestOf({ section: 'read-heavy', over: ATOMIC_ADD })],
-      advice: [{ when: 'for read-heavy counters', over: [isDefaultObject, ...ATOMIC_ADD] }],
+      takeaways: [fastestOf({ section: 'read-heavy', over: DEFAULT_COUNTER })],
+      advice: [{ when: 'for read-heavy counters', over: DEFAULT_COUNTER }],
     }),
     sectionFor('counter', {
       id: 'one-word',

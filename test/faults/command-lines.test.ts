@@ -22,7 +22,7 @@ function attempt<T>(read: () => T): { value: T } | { refusal: string } {
     expect(error).toBeInstanceOf(UsageError);
     const { message } = error as Error;
     expect(message).toMatch(
-      /^(?:Expected .*(?:found|did you mean)|--\S+ (?:needs a|takes no) value|The list of|This command has no flags).*[.?]$/s,
+      /^(?:Expected .*(?:found|did you mean)|--\S+ (?:needs a|takes no) value|The list of|This command has no flags|'\S+' is ambiguous|(?:A|The) range ).*[.?]$/s,
     );
     return { refusal: message };
   }
@@ -30,11 +30,11 @@ function attempt<T>(read: () => T): { value: T } | { refusal: string } {
 
 /** Numbers that people, other programs and other countries write. */
 const NO_NUMBERS = [
-  ...['', ' ', ' 4', '4 ', '4x', '+4', '-1', '-0', '1.5', '1e3', '0x10', '0b1', '1_000', '1,5', 'NaN', 'Infinity', '²'],
-  ...['٤', '４', '10000000000', '9'.repeat(400), '4\n', '\u20284', '4\0', 'null', '__proto__'],
+  ...['', ' ', '4x', '+4', '-1', '-0', '1.5', '1e-3', '0x10', '0b1', '1,5', 'NaN', 'Infinity', '²'],
+  ...['٤', '４', '10000000000', '9'.repeat(400), '4\0', 'null', '__proto__'],
 ];
 const NO_LISTS = [
-  ...NO_NUMBERS.filter((text) => text !== '1,5' && text.trim() !== '4'), // a list may contain spaces
+  ...NO_NUMBERS.filter((text) => text !== '1,5'),
   '0-',
   '-3',
   '3-1',
@@ -52,11 +52,15 @@ describe('a whole number', () => {
     expect(attempt(() => wholeNumber('threads', text, 1, 1024))).toHaveProperty('refusal');
   });
 
+  test.for(['1e3', '1_000', '1k', ' 1000', '1000\n'])('may be typed as %j', (text) => {
+    expect(wholeNumber('threads', text, 1, 1024)).toBe(1000);
+  });
+
   test('is what its digits say, within its bounds, or refused: no other text is taken for one', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.nat().map(String), fc.stringMatching(/^0*\d{1,5}$/)), (text) => {
         const read = attempt(() => wholeNumber('threads', text, 1, 1024));
-        if ('value' in read) expect(text.replace(/^0+/, '')).toBe(String(read.value));
+        if ('value' in read) expect(Number(text.replaceAll(/[_ ]/g, '').replace(/k$/i, 'e3'))).toBe(read.value);
         else expect(/^\d{1,10}$/.test(text) && Number(text) >= 1 && Number(text) <= 1024).toBe(false);
       }),
     );

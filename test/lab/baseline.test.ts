@@ -7,7 +7,7 @@ import { syntheticTopology } from '../machine/synthetic-machine.ts';
 const registry = await discover();
 
 test.for([
-  [['spsc-padded', 'ringbuf-js'], 'ringbuf-js'],
+  [['spsc-padded', 'post-message'], 'post-message'],
   [['spsc-padded', 'spsc-lamport'], 'spsc-padded'],
   [['spsc-lamport', 'spsc-padded'], 'spsc-lamport'],
   [['spsc-padded'], undefined],

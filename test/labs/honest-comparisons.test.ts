@@ -91,7 +91,7 @@ test.for([barriers, delegation, rwlocks])('no model or rationale of $name repeat
 test('an alternative that is far ahead replaces the default', () => {
   expect(
     said(counters, 'read-heavy', 2, ({ subject }) => ({ ns: subject.spec.name.includes('fetch-add') ? 10 : 400 })),
-  ).toContain('use counter(fetch-add): it is 40x as fast as counter()');
+  ).toContain('counter(fetch-add) is 40x as fast as counter()');
 });
 
 test('the oversubscribed section of a large machine has a takeaway', () => {

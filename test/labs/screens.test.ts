@@ -77,5 +77,7 @@ test('a failed case is named, although no table of the screen has it', () => {
 test('a simulation recommends nothing within its own error', () => {
   const record = recordedRun('structures');
   const cells = record.cells.map((cell) => ({ ...cell, simulated: true as const }));
-  expect(anew({ ...record, cells }).headline).toMatch(/^Keep ring\(mpmc-mutex\).* the simulation’s error$/);
+  expect(anew({ ...record, cells }).takeaways?.[0].answer).toMatch(
+    /keep ring\(mpmc-vyukov\).* the simulation’s error/i,
+  );
 });

@@ -66,5 +66,6 @@ function traitsOf(cell: Cell): Map<string, string> {
   const traits = [...Object.entries(cell.params), ['threads', threadsOf(cell)] as const].map(
     ([name, value]) => [name, paramText(name, value)] as const,
   );
-  return new Map([...traits, ['placement', cell.placement.policy]]);
+  // A lab's label names the placement where it matters.
+  return new Map(cell.label === undefined ? [...traits, ['placement', cell.placement.policy]] : traits);
 }

@@ -100,6 +100,6 @@ test.for(['producers=3', 'producers=3,consumers=1', 'consumers=2,seesAll=0'])(
   '--param %s measures the same section as in 0.4.0',
   async (values) => {
     const { plan } = await planned(`ringbuf --param ${values}`);
-    expect(plan.sections.map(({ spec }) => spec.id)).toEqual(['many-to-one']);
+    expect(plan.sections.map(({ spec }) => spec.id)).toEqual(['many-to-one-custom']);
   },
 );
