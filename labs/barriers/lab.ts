@@ -38,7 +38,7 @@ const MIN_SAVED_NS = 1000;
 const WORK_NS = [300, 1_000, 3_000, 10_000, 30_000];
 
 /** The fixed baseline. A simulated machine cannot run `barrier()`. */
-const BARRIER = [isObject, parks];
+const BARRIER = [isObject, parks, isCentral];
 const isBaseline = (barrier: BarrierSpec) => isObject(barrier) || parks(barrier);
 
 /** A barrier that sleeps wins a tie, since it also survives oversubscription. */

@@ -140,7 +140,7 @@ export default {
       scenarioFor: (ring) => (isObject(ring) ? 'blocking' : 'many'),
       effort: 'default',
       subjects: withManyProducers,
-      workload: { over: UNDER_MUTEX },
+      workload: { over: UNDER_MUTEX, isPreferred: () => false },
       backends,
       sweep: shapes((threads) => ({ producers: threads - 1, consumers: 1 })),
       baseline: (ring) => takesLock(ring) && isRaw(ring),

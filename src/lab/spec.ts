@@ -63,7 +63,7 @@ export interface Site {
 export interface WorkloadSpec<S extends AnySubject = AnySubject> {
   /** Values for the parameters that the user does not name. Absent: the middle one of `x` and of `y`. */
   readonly typical?: Params;
-  /** Whether `--param` prefers this section to earlier ones, given the values as typed. Absent: if it names `x` or `y`. */
+  /** Whether `--param` tries this section first or last, given the values as typed. Absent: first if it names `x` or `y`. */
   isPreferred?(typed: ReadonlyMap<string, readonly string[]>): boolean;
   /** The fixed baseline. Absent: that of the first advice, or else the section's. */
   readonly over?: AdviceSpec<S>['over'];

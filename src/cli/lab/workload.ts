@@ -112,11 +112,13 @@ function sectionsWith(
   const hint = `${commandLine(`lab:${lab.name}`, '--list')} lists the parameters of each section.`;
   if (asked === undefined) {
     const complete = sectionsForWorkload(lab).filter((section) => lacking(section).length === 0);
-    const isPreferred = ({ workload, x, y }: SectionSpec): boolean =>
-      workload !== undefined && (workload.isPreferred?.(texts) ?? names.some((name) => name === x || name === y));
+    const preference = ({ workload, x, y }: SectionSpec): number => {
+      if (workload?.isPreferred) return workload.isPreferred(texts) ? 1 : -1;
+      return workload ? Number(names.some((name) => name === x || name === y)) : -1;
+    };
     const taken = (section: SectionSpec): number =>
       subjectsWith(subjects ?? [], section, registry, true).filter(({ name }) => subjects?.includes(name)).length;
-    const [first] = complete.sort((a, b) => taken(b) - taken(a) || Number(isPreferred(b)) - Number(isPreferred(a)));
+    const [first] = complete.sort((a, b) => taken(b) - taken(a) || preference(b) - preference(a));
     if (first === undefined) throw new UsageError(`No section has all of ${names.join(', ')}. ${hint}`);
     return [first];
   }
