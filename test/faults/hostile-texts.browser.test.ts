@@ -85,7 +85,7 @@ describe('a terminal', () => {
       fc.property(anyText, fc.integer({ min: 40, max: 200 }), fc.boolean(), (text, columns, colour) => {
         const { output, said } = terminal(columns, colour);
         const record = planted(text) as LabResult;
-        printResult(output, record, [], {});
+        printResult(output, { ...record, complete: false }, [], { report: 'page.html' });
         expect(said()).toContain('page.html');
         expect(orders(said()), JSON.stringify(said())).toEqual([]);
       }),
@@ -100,7 +100,13 @@ describe('a terminal', () => {
         const { machine } = planted(text);
         const plan = { lab: { title: text }, cells: [{ threads: 1, placement: { sentence: text } }] };
         const settings = { blocks: 1, trialsPerVisit: 1, trialMs: 1 };
-        const planned = { machine, plan, request: { seed: 1, runs: 1, host: { isSimulated: false } }, settings };
+        const planned = {
+          machine,
+          plan,
+          request: { seed: 1, runs: 1, host: { isSimulated: false } },
+          settings,
+          omissions: [{ what: text, reason: text }],
+        };
         printMachine(...([output, planned, 1] as unknown as Parameters<typeof printMachine>));
         const about = { title: text, model: text, caches: [], quota: null };
         for (const line of topologyText(readTopology(), about, columns)) output.line(line);

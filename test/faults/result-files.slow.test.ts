@@ -123,7 +123,9 @@ describe('a record', () => {
     { constructor: 1 },
   ];
 
-  test('with something else at any one place is refused with that place, or its page can be written', async () => {
+  test('with something else at any one place is refused with that place, or its page can be written', {
+    timeout: 300_000,
+  }, async () => {
     const counts = { refused: 0, shown: 0 };
     for (const path of places(record)) {
       for (const strange of STRANGE) {

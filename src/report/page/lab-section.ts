@@ -31,7 +31,8 @@ export function renderSection(
     candidates.find(({ result, isSupporting }) => result.chart !== null && !isSupporting) ?? candidates.at(0);
   const isBare = open === undefined && !isAbove && !countsOutcomes(summary);
   const isTableOpen = isBare || rows.some(({ failure }) => failure !== null);
-  const [takeaway = '', ...more] = takeawaysOf(record, section).flatMap(sentencesOf);
+  const [opening = '', ...more] = takeawaysOf(record, section).flatMap(sentencesOf);
+  const takeaway = first.unsaid(opening);
   const notes = renderNotes(record, summary, [more.join(' '), (above ?? open)?.result.sentence ?? ''], first);
   const table = measurementsTable(summary, record, first);
   const fold = (view: Shown): Content => {
@@ -61,13 +62,16 @@ function renderNotes(
   const cells = rows.map(({ cell }) => cell);
   const placement = placementSentence(cells, record);
   const texts = [
-    section.question,
     ...remarks,
     inverseThroughputNote(cells),
     placement && `${placement} ${smtCaveat(cells, record)}`,
     section.law === null ? '' : `Model: ${section.law}.`,
   ];
-  return [texts.map((text) => note(first.unsaid(text))), first.key(cells.map(({ subject }) => subject))];
+  return [
+    html`<p class="note">${first.unsaid(section.question)}</p>`,
+    texts.map((text) => note(first.unsaid(text))),
+    first.key(cells.map(({ subject }) => subject)),
+  ];
 }
 
 function note(text: string): Content {

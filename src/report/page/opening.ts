@@ -59,7 +59,7 @@ export function renderEvidence(
   main: MainChart | null,
   first: FirstMention,
 ): Html {
-  return html`${main !== null && renderMain(main, record, first)}${answer?.note?.split('\n').map((text) => html`<p>${text}</p>`)}${answer?.code !== undefined && renderUsage({ code: answer.code }, first)}
+  return html`${main !== null && renderMain(main, record, first)}${answer?.note?.split('\n').map((text) => html`<p>${first.unsaid(text)}</p>`)}${answer?.code !== undefined && renderUsage({ code: answer.code }, first)}
 ${answer === undefined && advice !== undefined && recommendedId(advice) === advice.use[0] && renderUsage(advice, first)}`;
 }
 
