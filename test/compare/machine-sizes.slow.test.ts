@@ -28,7 +28,7 @@ let runsMade = 0;
 function runOf(which: string | LabSpec, cpus: 4 | 88, effort: Effort = 'quick', fastest = ''): LabResult {
   const lab = typeof which === 'string' ? (labs.get(which) as LabSpec) : which;
   const invented = invent(lab, MACHINES[cpus], effort);
-  const record = recordOf(invented, ({ subject }) => ({ ns: subject.spec.name === fastest ? 10 : 100 }));
+  const record = recordOf(invented, ({ subject }) => ({ ns: subject.spec.name === fastest ? 1000 : 10_000 }));
   return {
     ...record,
     runId: `run-${runsMade++}`,
@@ -142,7 +142,7 @@ test.for([
   ['counters', 'to count all the time', 'for write-heavy counters'],
   ['ringbuf', '', 'to pass single items from one thread to another'],
   ['ringbuf', 'where every item must be visible at once', 'as a raw ring that publishes each item'],
-  ['rwlocks', 'at 99 % reads', 'for a shared value with 99 % reads'],
+  ['rwlocks', 'at 99 % reads', 'for a 32-byte value with 99 % reads'],
   ['speedup', 'for units of different lengths', 'for work units of uneven length'],
   ['structures', 'for a queue', 'for an MPMC queue with one thread per CPU'],
   ['structures', 'for a map', 'for a map with 90 % gets'],
