@@ -60,7 +60,7 @@ function sentencesOf(text: string): string[] {
     headline,
     ...others.map((answer) => (isTable(answer) ? answer.question : answerSentence(answer, cells))),
     ...claims.map((claim) => claim.needs ?? claimSentence(claim, cells)),
-  ].map(withSingleSpaces);
+  ].flatMap((text) => withSingleSpaces(text).split(/(?<=[.?]) /)); // a page has each sentence once
 }
 
 const CHARACTERS: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };

@@ -1,4 +1,5 @@
 /** `npm run lab:function -- ./work.js`: the lab for a function of the user's. */
+
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isAbsolute, relative, sep } from 'node:path';
@@ -10,7 +11,7 @@ import { FUNCTION_LAB } from '../../lab/function/lab.ts';
 import { prepareLab } from '../../lab/function/prepare.ts';
 import { PEERS } from '../../lab/function/protocol.ts';
 import { thisMachine } from '../../lab/measure/host.ts';
-import { liveLimits } from '../../lab/plan/choice.ts';
+import { DEFAULT_CAPACITY, liveLimits } from '../../lab/plan/choice.ts';
 import { type Arguments, type Flags, seedOf, wholeNumber } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -53,7 +54,14 @@ async function run(args: Arguments): Promise<number> {
   const path = modulePath(typed);
   const { effort, threads, budgetS } = readExtent(args);
   const timeoutS = wholeNumber('timeout', args.text('timeout') ?? String(DEFAULT_TIMEOUT_S), 1, 86_400);
-  const choice = { effort, threads, subjects: null, backends: ['js'], pin: 'none', capacitySlots: 0 } as const;
+  const choice = {
+    effort,
+    threads,
+    subjects: null,
+    backends: ['js'],
+    pin: 'none',
+    capacitySlots: DEFAULT_CAPACITY,
+  } as const;
   const request = {
     ...readOutput(FUNCTION_LAB.name, args),
     choice: { ...choice, ...liveLimits() },

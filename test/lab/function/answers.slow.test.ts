@@ -62,12 +62,15 @@ test.each([
   expect(record.answers[0].code).toEqual(code && expect.stringContaining(code));
 });
 
-test('a failure is the headline', async () => {
+test.for([
+  ['pool', /^No recommendation: pool.* failed\. No memory$/],
+  ['piscina', /^Use pool/],
+] as const)('a failure is the headline, unless only a peer fails: %s', async ([failing, headline]) => {
   const ns = (variant: Variant) => {
-    if (variant.method === 'piscina') throw new Error('no memory');
+    if (variant.method === failing) throw new Error('no memory');
     return heavy(variant);
   };
-  expect((await scriptedRun({ ns })).headline).toBe('No recommendation: Piscina with 1 thread failed. No memory');
+  expect((await scriptedRun({ ns })).headline).toMatch(headline);
 });
 
 test('a case that ends the process is the headline, whatever its section', async () => {

@@ -43,7 +43,7 @@ export async function scriptedRun({ ns, wrong = () => 0, machine = 'core:4 pu:1'
     backends: ['js'],
     threads: null,
     pin: 'none',
-    capacitySlots: 0,
+    capacitySlots: 1024,
   } as const;
   const request = { choice, host, budgetS, seed: 1, runs: 1, label: machine, command: 'npm run lab:function' };
   const module = { path: '/work.js', specifier: './work.js', cwd: '/', exportName: null, timeoutS: 1 };
