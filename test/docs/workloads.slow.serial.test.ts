@@ -20,6 +20,9 @@ const commands = [...guide.matchAll(/^\| [^|]+\? \| `npm run lab:([\w-]+) -- ([^
 
 /** What the headline must speak of, by the first flag and its value. */
 const SUBJECTS_OF_ANSWERS = [
+  ['vs-mutex', /mutex\(\)/],
+  ['vs-post-message', /post-message/],
+  ['scaling', /producers?/],
   ['insideNs', /critical section 200 ns, think time 2 µs/],
   ['locks', /\b64 locks/],
   ['--capacity', /\bslots\b/],
