@@ -7,12 +7,13 @@ import { generateMutants } from '../../src/check/mutants/generate.ts';
 import { mutantId } from '../../src/check/mutants/identity.ts';
 import { withSources } from '../../src/check/mutants/mutated-subject.ts';
 import { scoreOf, shareKilled } from '../../src/check/mutants/score.ts';
-import { targetsOf } from '../../src/check/mutants/targets.ts';
+import { filesToMutate, targetsOf } from '../../src/check/mutants/targets.ts';
 import { tryAll } from '../../src/check/mutants/try-all.ts';
 import { differsAlone } from '../../src/check/mutants/unit.ts';
 import type { LockSpec } from '../../src/contract.ts';
 import { checkDialect } from '../../src/kernel/dialect.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
+import { callAll } from '../cli/calls.ts';
 
 const { subjects } = await discover();
 /** Mutants that differ from their subject even in a single thread, by the subject's file. */
@@ -22,7 +23,7 @@ const DIFFERING = [
   ['src/locks/futex.ts', 'unlock negate-equality: state !== FREE → state === FREE'],
   ['src/atomics/counters/fetch-add.ts', 'add drop-update: Atomics.add(words, COUNT, amount); → ;'],
 ];
-const targets = targetsOf(subjects);
+const targets = targetsOf(filesToMutate(subjects));
 const mutants = targets.flatMap((target) => target.mutants);
 const FUTEX = join(PROJECT, 'src/locks/futex.ts');
 
@@ -30,6 +31,13 @@ test('there are at least 300 mutants, all in the dialect and all different', () 
   expect(mutants.length).toBeGreaterThanOrEqual(300);
   expect(mutants.filter(({ path, text }) => checkDialect(path, text).length > 0).map(mutantId)).toEqual([]);
   expect(new Set(mutants.map(({ path, text }) => path + text)).size).toBe(mutants.length);
+});
+
+test('the command rejects an unknown name, and a file without mutants', () => {
+  expect(callAll(['tass', 'layout'].map((name) => ['mutants', name]))).toMatchObject([
+    { code: 2, stderr: expect.stringContaining('did you mean tas?') },
+    { code: 2, stderr: expect.stringContaining('layout has no code to mutate') },
+  ]);
 });
 
 test('names of mutants are unique within their file', () => {

@@ -17,18 +17,20 @@ export interface Target {
   readonly subjects: readonly FoundSubject[];
 }
 
+export type FileToMutate = Omit<Target, 'mutants'>;
+
 /**
  * A shared piece works the same in all subjects, and each one that does not kill a mutant costs a whole exploration.
  */
 const MOST_SUBJECTS = 4;
 
 /**
- * Files with mutants, subjects first. Controls and peers are excluded: controls are only for comparison, and peers do
+ * The files to mutate, subjects first. Controls and peers are excluded: controls are only for comparison, and peers do
  * not keep their state in words.
  *
  * @param subjects - all subjects of the registry.
  */
-export function targetsOf(subjects: readonly FoundSubject[]): Target[] {
+export function filesToMutate(subjects: readonly FoundSubject[]): FileToMutate[] {
   const scored = subjects.filter(({ spec }) => !spec.control && !spec.peer);
   const files = new Map(scored.map((subject) => [subject.path, [subject]]));
   const owned = new Set(subjects.map(({ path }) => path));
@@ -40,12 +42,13 @@ export function targetsOf(subjects: readonly FoundSubject[]): Target[] {
       files.set(path, direct.includes(path) ? [subject, ...others] : [...others, subject]);
     }
   }
-  return [...files]
-    .map(([path, under]) => ({
-      path,
-      subjects: under.slice(0, MOST_SUBJECTS),
-      mutants: generateMutants(path, readFileSync(path, 'utf8')),
-    }))
+  return [...files].map(([path, under]) => ({ path, subjects: under.slice(0, MOST_SUBJECTS) }));
+}
+
+/** The files that have mutants. Each mutant is parsed and checked, so select the files first. */
+export function targetsOf(files: readonly FileToMutate[]): Target[] {
+  return files
+    .map((file) => ({ ...file, mutants: generateMutants(file.path, readFileSync(file.path, 'utf8')) }))
     .filter(({ mutants }) => mutants.length > 0);
 }
 

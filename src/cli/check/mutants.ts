@@ -7,11 +7,11 @@ import { fromProject } from '../../check/mutants/identity.ts';
 import { OPERATORS } from '../../check/mutants/operators.ts';
 import { runMutants } from '../../check/mutants/run.ts';
 import { scoreOf } from '../../check/mutants/score.ts';
-import { type Target, targetsOf } from '../../check/mutants/targets.ts';
+import { type FileToMutate, filesToMutate, type Target, targetsOf } from '../../check/mutants/targets.ts';
 import { discover } from '../../kernel/registry.ts';
 import { type Arguments, type Flags, knownName, nameList, wholeNumber } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
-import { EXIT } from '../terminal/failure.ts';
+import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { mutantsJson, printMutants } from './mutants-print.ts';
 
@@ -38,7 +38,7 @@ async function mutants(args: Arguments): Promise<number> {
   const operators = operator === undefined ? names : nameList('operator', operator, names);
   const jobs = args.text('jobs');
   const threads = jobs === undefined ? availableParallelism() : wholeNumber('jobs', jobs, 1, 1024);
-  const targets = chosen(targetsOf((await discover()).subjects), args.words);
+  const targets = chosen(filesToMutate((await discover()).subjects), args.words);
 
   const output = new Output(args.has('json'), new AbortController());
   const { outcomes, unsound } = await runMutants(targets, {
@@ -59,10 +59,12 @@ async function mutants(args: Arguments): Promise<number> {
   return survivors.length + wronglyListed.length + errors.length > 0 ? EXIT.incorrect : EXIT.done;
 }
 
-/** @throws UsageError for an unknown name. */
-function chosen(targets: readonly Target[], words: readonly string[]): readonly Target[] {
-  const nameOf = ({ path }: Target): string => basename(path, '.ts');
-  const names = targets.map(nameOf);
-  const chosen = words.map((word) => knownName('subject or shared piece', word, names));
-  return words.length === 0 ? targets : targets.filter((target) => chosen.includes(nameOf(target)));
+/** @throws UsageError for an unknown name, or a file without mutants. */
+function chosen(files: readonly FileToMutate[], words: readonly string[]): readonly Target[] {
+  const nameOf = ({ path }: FileToMutate): string => basename(path, '.ts');
+  const names = words.map((word) => knownName('subject or shared piece', word, files.map(nameOf)));
+  const targets = targetsOf(names.length === 0 ? files : files.filter((file) => names.includes(nameOf(file))));
+  const empty = names.find((name) => !targets.some((target) => nameOf(target) === name));
+  if (empty !== undefined) throw new UsageError(`${empty} has no code to mutate. Name an algorithm instead.`);
+  return targets;
 }
