@@ -28,12 +28,19 @@ const DURATION_UNITS = [
   [1, 'ns'],
 ] as const;
 
+/** By the number of decimals. Creating a format takes far longer than using it. */
+const fixedFormats: Intl.NumberFormat[] = [];
+
 /** Three significant digits without an exponent, with thousands separated: `0.0123`, `1.23`, `123`, `12,345`. */
 export function significant(value: number): string {
   if (!Number.isFinite(value)) return '–';
   if (value === 0) return '0';
   const decimals = Math.min(6, Math.max(0, 2 - Math.floor(Math.log10(Math.abs(Number(value.toPrecision(3)))) + 1e-9)));
-  return value.toLocaleString('en-GB', { minimumFractionDigits: decimals, maximumFractionDigits: decimals });
+  fixedFormats[decimals] ??= new Intl.NumberFormat('en-GB', {
+    minimumFractionDigits: decimals,
+    maximumFractionDigits: decimals,
+  });
+  return fixedFormats[decimals].format(value);
 }
 
 /** The scale for a metric whose values reach up to `largest` (ops/s or ns). */

@@ -72,11 +72,20 @@ export function productOverBlocks(
 /** Draws the typical values of resamples of whole blocks. */
 export function createTypicalResampler(blocks: Blocks): Resampler {
   const logs = logMedians(blocks);
-  const typicalOf = (drawn: readonly number[]): number =>
-    antilog(mean(middleOf(drawn, trimmedOfEstimate(logs.length))));
+  // A fit draws 10,000 times per point, so all draws share one array.
+  const drawn = Float64Array.from(logs);
+  const trimmed = trimmedOfEstimate(logs.length);
+  const middle = drawn.subarray(trimmed, logs.length - trimmed);
+  const typical = (): number => {
+    drawn.sort();
+    return antilog(middle.reduce((sum, log) => sum + log, 0) / middle.length);
+  };
   return {
-    estimate: typicalOf(logs),
-    draw: (picks) => typicalOf(logs.map((_, at) => logs[Math.floor(picks[at] * logs.length)])),
+    estimate: typical(),
+    draw(picks) {
+      for (let at = 0; at < logs.length; at++) drawn[at] = logs[Math.floor(picks[at] * logs.length)];
+      return typical();
+    },
   };
 }
 
