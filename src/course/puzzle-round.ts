@@ -4,13 +4,14 @@ import { STATUS } from '../check/explore/layout.ts';
 import { prepared } from '../check/explore/prepared.ts';
 import { stepText } from '../check/explore/step-text.ts';
 import { SLOT } from '../check/explore/thread-code.ts';
+import { pendingFault } from '../check/play/pending-fault.ts';
 import { Session } from '../check/play/session.ts';
 import { counted } from '../io/counted.ts';
 import { padWidth, wrapWidth } from '../io/text-width.ts';
 import { valueText } from '../kernel/legend.ts';
 import { type FoundPuzzle, programOf } from './puzzle.ts';
 import { type CodeLine, codeRows } from './puzzle-code.ts';
-import { HOLDS, judgeSchedule, pendingFault, scoreText } from './schedule-rung.ts';
+import { HOLDS, judgeSchedule, scoreText } from './schedule-rung.ts';
 
 const INDENT = '  ';
 /** Between the parts of the screen. Older steps do not displace them. */

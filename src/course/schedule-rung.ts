@@ -1,6 +1,7 @@
 /** Judges a schedule: it must break a puzzle's program. */
 import { explore } from '../check/explore/explore.ts';
 import { prepared } from '../check/explore/prepared.ts';
+import { pendingFault } from '../check/play/pending-fault.ts';
 import { Session } from '../check/play/session.ts';
 import { counted } from '../io/counted.ts';
 import type { Failed, Outcome, Rung } from './exercise.ts';
@@ -51,18 +52,6 @@ export function judgeSchedule(puzzle: FoundPuzzle, answer: unknown): Outcome {
   if (fault) return { verdict: 'pass', costs: { preemptions: fault.preemptions } };
   if (session.hasEnded) return told(session, 'All threads have ended, and nothing is broken.');
   return told(session, pendingFault(session) ?? 'Nothing is broken yet.');
-}
-
-/** Some properties are checked only at the end. If one thread is left and will run into a fault, this says so. */
-export function pendingFault({ game, path, choices }: Session): string | null {
-  if (choices.length !== 1) return null;
-  const [{ thread }] = choices;
-  const ahead = new Session(game);
-  ahead.play(path);
-  ahead.run(thread);
-  return ahead.faults.length > 0
-    ? `You have found the bug. Keep running thread ${thread} to complete the schedule.`
-    : null;
 }
 
 /** Plays a link of the page. */

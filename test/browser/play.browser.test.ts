@@ -76,13 +76,26 @@ describeInBrowser('the page of npm run play in a browser', ({ folder, visit }) =
 });
 
 describeInBrowser('the page of an exercise on schedules', ({ folder, visit }) => {
-  test('what is broken there counts in the exercise', async () => {
+  async function exercisePage(only?: string) {
     const folderOf61 = exerciseFolders().find((path) => path.includes('/6.1-')) ?? '';
-    const { id, puzzles = [] } = (await exerciseIn(folderOf61)).exercise;
+    const { id, puzzles: all = [] } = (await exerciseIn(folderOf61)).exercise;
+    const puzzles = all.filter(({ name }) => name === (only ?? name));
     const shown = puzzles.map((puzzle, index) => ({ index, planned: plannedOf(puzzle) }));
     const file = join(folder(), 'exercise.html');
     writeFileSync(file, await puzzlePage(id, puzzles, shown));
-    const { messages } = await visit(pathToFileURL(file).href, {}, async (page) => {
+    return { puzzles, url: pathToFileURL(file).href };
+  }
+
+  test('says that the bug has happened before the last thread has ended', async () => {
+    await visit((await exercisePage('ring')).url, {}, async (page) => {
+      for (const key of '0111') await page.keyboard.press(key);
+      expect(await page.getByRole('status').textContent()).toContain('Keep running thread 0');
+    });
+  });
+
+  test('what is broken there counts in the exercise', async () => {
+    const { puzzles, url } = await exercisePage();
+    const { messages } = await visit(url, {}, async (page) => {
       for (const key of '011100') await page.keyboard.press(key);
       expect(await page.getByRole('status').textContent()).toContain('Broken. Both threads are inside. Score: 2');
       const judged = () => judgeSchedule(puzzles[0], page.url());

@@ -2,6 +2,7 @@
 
 import { counted } from '../../../io/counted.ts';
 import { stepText } from '../../explore/step-text.ts';
+import { pendingFault } from '../pending-fault.ts';
 import type { Session } from '../session.ts';
 import type { ShortestFault, Way } from '../shortest-fault.ts';
 
@@ -50,7 +51,7 @@ export function standing(session: Session, best: number | null): Message {
     };
   const last = steps.at(-1);
   if (!last) return { mood: 'calm', text: 'Press a thread, or its number, to begin.' };
-  return { mood: 'calm', text: `Thread ${last.thread}: ${stepText(last)}` };
+  return { mood: 'calm', text: pendingFault(session) ?? `Thread ${last.thread}: ${stepText(last)}` };
 }
 
 /** For a fault that no single execution shows: from its end on, threads run forever. */
