@@ -113,7 +113,7 @@ function verdict(tallies: readonly Tally[], litmus: LitmusTally, seconds: number
   const rounds = roundsOf(tallies, litmus);
   return (
     `0 violations in ${counted(rounds, 'round')} and ${Math.round(seconds)} s. Checked: ${what}. ` +
-    `Failure rate: at most ${percent(atMost(rounds))} of random configurations (95 % confidence), under the schedules that occurred.`
+    `This run could miss a bug that shows in fewer than ${percent(atMost(rounds))} of rounds (95 % confidence).`
   );
 }
 

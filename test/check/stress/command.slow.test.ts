@@ -134,9 +134,7 @@ describe('the report', () => {
     const running = text.replaceAll('\n', ' ');
     expect(running).not.toMatch(/recorded|kills/i);
     expect(running).toContain('0 violations in 15 rounds and 12 s. Checked: 3.00 M operations and 12 litmus outcomes.');
-    expect(running).toMatch(
-      /Failure rate: at most 18 % of random configurations .*, under the schedules that occurred\.$/,
-    );
+    expect(running).toMatch(/could miss a bug that shows in fewer than 18 % of rounds/);
   });
 
   test('has and explains a column if any subject has a value in it', () => {
