@@ -21,6 +21,7 @@ import { readmeExample } from '../../scripts/readme-example.ts';
 import lockBugs from '../../src/check/seeded-bugs/lock.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { codeHash } from '../../src/lab/measure/code-hash.ts';
+import { PACKED_TARBALL } from './tarball.ts';
 
 const RAW = `import { createRing, createShared } from 'crosscore/arena';
 import type { RegisterSpec, RingSpec } from 'crosscore/contract';
@@ -73,8 +74,8 @@ function install(name: string, ...flags: string[]): string {
 beforeAll(() => {
   root = mkdtempSync(join(tmpdir(), 'crosscore-user-'));
   const cache = `--cache=${join(root, '.npm')}`; // the home folder may be read-only
-  run(PROJECT, 'npm', 'pack', cache, '--silent', '--pack-destination', root);
-  tarball = join(root, globSync('crosscore-*.tgz', { cwd: root })[0]);
+  if (PACKED_TARBALL === undefined) run(PROJECT, 'npm', 'pack', cache, '--silent', '--pack-destination', root);
+  tarball = PACKED_TARBALL ?? join(root, globSync('crosscore-*.tgz', { cwd: root })[0]);
   library = install('library', cache, '--offline', '--omit=optional');
   return () => rmSync(root, { recursive: true });
 }, SETUP_TIMEOUT_MS);

@@ -1,12 +1,14 @@
 /** The package as users install it: built from this checkout into a folder whose programs import it as `crosscore/…`. */
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, cpSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { extract } from 'tar';
 import { bundleLibrary } from '../../scripts/build/bundle.mjs';
 import { withSlashes } from '../on-this-system.ts';
+import { PACKED_TARBALL } from '../package/tarball.ts';
 import { PROJECT } from './checkout.ts';
 
 /** For each exported name the number of parameters, or the type of what is no function. `default.x`: a member of the default export. */
@@ -22,11 +24,17 @@ export function tsc(folder: string, ...args: string[]): string {
 /** Installs the package with its optional dependencies, which `crosscore/exercise` imports. */
 export async function installPackage(folder: string): Promise<void> {
   const installed = join(folder, 'node_modules/crosscore');
+  mkdirSync(installed, { recursive: true });
+  if (PACKED_TARBALL === undefined) await buildInto(installed);
+  else await extract({ file: PACKED_TARBALL, cwd: installed, strip: 1 });
+  symlinkSync(join(PROJECT, 'node_modules'), join(installed, 'node_modules'), 'junction');
+}
+
+async function buildInto(installed: string): Promise<void> {
   const errors = tsc(PROJECT, '-p', 'tsconfig.build.json', '--outDir', join(installed, 'dist'));
   if (errors !== '') throw new Error(`Expected the package to compile, found errors: ${errors}`);
   await bundleLibrary(join(installed, 'dist/src'));
   copyFileSync(join(PROJECT, 'package.json'), join(installed, 'package.json'));
-  symlinkSync(join(PROJECT, 'node_modules'), join(installed, 'node_modules'), 'junction');
 }
 
 /** The commands that `npx crosscore --help` lists, once its sources are added to the package in `folder`. */
