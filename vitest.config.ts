@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import './src/cli/preload.mjs';
 import { linkedTmpdir } from './test/linked-tmpdir.ts';
+import { LongestFirst } from './test/longest-first.ts';
 import { TIMEOUT_MS } from './test/timeout.ts';
 
 /** Threads that pin themselves and spin must not compete for CPUs: one file at a time, after all others. */
@@ -30,6 +31,7 @@ const filesWith = (suffix: string): string => `test/**/*${suffix}.test.ts`;
 export default defineConfig({
   test: {
     experimental: { viteModuleRunner: false },
+    sequence: { sequencer: LongestFirst },
     testTimeout: TIMEOUT_MS + 10_000,
     hookTimeout: TIMEOUT_MS + 10_000,
     projects: PROJECTS.map(({ suffix, ...options }): TestProjectInlineConfiguration => {

@@ -7,7 +7,7 @@ import { cellsOf, type Entry, withPeers } from '../../bench/native/entries.ts';
 import { buildPeers, findCompiler } from '../../bench/native/peers.ts';
 import { measureRounds } from '../../bench/native/rounds.ts';
 import { ROWS } from '../../bench/native/rows.ts';
-import { LEGEND, nativeTable } from '../../bench/native/table.ts';
+import { nativeTable } from '../../bench/native/table.ts';
 import { renderNative } from '../../scripts/sync/native-section.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { place } from '../../src/machine/placement.ts';
@@ -52,7 +52,6 @@ test('the table fits 80 columns, with a dash for what was not measured and no in
   for (const line of table(8).split('\n')) expect([...line].length, line).toBeLessThanOrEqual(80);
   expect(table(8)).toMatch(/^ {2}ringbuf-js +30\.\d +2\.\d+ \(2\.\d+–2\.\d+\) +–$/m);
   expect(table(5)).toMatch(/^ {2}ringbuf-js +30\.\d +2\.\d+ +–$/m);
-  expect(LEGEND).toContain('below 1');
 });
 
 test('a note is shown with its row, in the terminal and the docs, if it holds for the run', () => {

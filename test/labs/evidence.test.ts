@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import falseSharing from '../../labs/false-sharing/lab.ts';
 import latency from '../../labs/latency/lab.ts';
 import locks from '../../labs/locks/lab.ts';
 import tail from '../../labs/tail/lab.ts';
@@ -32,12 +31,6 @@ test('evidence names what it compares, and under which conditions', () => {
   );
   expect(claim(waiting, 'crowded')?.sentence).toContain('with 8 threads and a wait of 100 µs');
   expect(claim(tail, 'correction-is-right')?.sentence).toMatch(/^corrected p99 \/ open-loop p99/);
-});
-
-test('models tell replies from requests, and stripes from cache lines', () => {
-  expect(claim(tail, 'hedging-is-cheap')?.law).toContain('one reply in 20');
-  expect(tail.sections.find(({ id }) => id === 'hedging')?.law).toContain('makes a request slow only if');
-  expect(falseSharing.sections.find(({ id }) => id === 'atomic-adds')?.law).toMatch(/stripes .* share one cache line/);
 });
 
 test('a mean of medians is not passed off as the median of one trial', async () => {

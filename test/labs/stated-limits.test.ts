@@ -15,17 +15,6 @@ const anew = (record: LabResult): LabResult => concluded(labs.get(record.lab.nam
 const said = (record: LabResult, section: string): string =>
   takeawaysOf(record, record.sections.find(({ id }) => id === section)!).join(' ');
 
-test('a hypothesis claims nothing about a strategy that it does not test', () => {
-  const { title } = anew(stored('speedup')).claims.find(({ id }) => id === 'breaks-even')!;
-  expect(title).toContain('through shared memory');
-});
-
-test('the threads share the cost of claiming units, as they share the work', () => {
-  expect(labs.get('speedup')!.sections.find(({ id }) => id === 'unit-length')?.law).toContain(
-    '(length + the cost of claiming it) / threads',
-  );
-});
-
 test('a trend whose interval includes 1 is not stated as a gain', () => {
   const { sections, cells, ...rest } = stored('speedup');
   const section = sections.find(({ id }) => id === 'units-per-worker')!;

@@ -1,5 +1,5 @@
 /**
- * Treiber's stack with a tag in the heads of its two lists, as a base for seeded bugs (stale-tags.test.ts). It is correct
+ * Treiber's stack with a tag in the heads of its two lists, as a base for seeded bugs (stale-tags.slow.test.ts). It is correct
  * while the tag does not wrap, which no explored program reaches.
  *
  * Words: TOP and FREE (tag << 16 | node; node 0: empty), then a link and an item for each node, from 1.

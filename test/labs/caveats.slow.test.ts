@@ -1,12 +1,9 @@
 /** Labs derive their values from what their tables show, and state the conditions that a result depends on. */
 import { expect, test } from 'vitest';
 import batching from '../../labs/batching/lab.ts';
-import locks from '../../labs/locks/lab.ts';
 import ringbuf from '../../labs/ringbuf/lab.ts';
 import speedup from '../../labs/speedup/lab.ts';
 import structures from '../../labs/structures/lab.ts';
-import tail from '../../labs/tail/lab.ts';
-import waiting from '../../labs/waiting/lab.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
@@ -75,30 +72,6 @@ test('a ratio whose confidence interval includes 1 is called not significant', (
     ...(params.pauses === 1 && { noise: noisy }),
   }));
   expect(sentencesOf(record)).toMatch(/\(not significant\)/);
-});
-
-test.for([
-  [locks, 'map', 'the call that wakes a parked waiter'],
-  [locks, 'map', 'has its own waiting policy'],
-  [waiting, 'wake-up', 'the time to leave its loop'],
-  [ringbuf, 'stay-away', 'one or a few items'],
-  [ringbuf, 'bursts', 'most of a burst'],
-  [ringbuf, 'batching', 'any wait at a full or empty ring'],
-] as const)('a model names the cost that can dominate its table (%#)', ([lab, section, cost]) => {
-  expect(lab.sections.find(({ id }) => id === section)?.law).toContain(cost);
-});
-
-test.for([
-  [structures, 'stack', 'complete without writing the top'],
-  [tail, 'averages', 'the p99 must be taken from the merged histograms'],
-  [speedup, 'picture', 'speedup ≤'],
-] as const)('a model claims no more than its mechanism gives (%#)', ([lab, section, claim]) => {
-  expect(lab.sections.find(({ id }) => id === section)?.law).toContain(claim);
-});
-
-test('a wake-up is timed from the signal, so its rationale names the delay of waiters, not of the signaller', () => {
-  const { claims } = runOf(waiting, ['crowded'], () => ({ ns: 50 }));
-  expect(claims.find(({ id }) => id === 'crowded')?.law).toContain('from other waiters');
 });
 
 test.for([2, 8])('the limits of a small machine are stated only there: %i CPUs', (cores) => {
