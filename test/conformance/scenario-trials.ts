@@ -6,7 +6,9 @@ import { OpenCell } from '../../src/lab/harness/cell.ts';
 
 const HANG_MS = 20_000;
 const TRIAL_MS = 10;
-const TRIALS = 2;
+const MIN_TRIALS = 2;
+/** A thread that is scheduled only after a trial has ended does no operation, so such trials are repeated. */
+const MAX_TRIALS = 100;
 
 /** @param asked - every parameter of the scenario; tunables have their defaults. */
 export async function trialsOf(
@@ -24,7 +26,7 @@ export async function trialsOf(
   let operations = 0;
   const violations: string[] = [];
   try {
-    for (let trial = 0; trial < TRIALS; trial++) {
+    for (let trial = 0; trial < (operations > 0 ? MIN_TRIALS : MAX_TRIALS); trial++) {
       const threads = await cell.trial(TRIAL_MS);
       operations += threads.reduce((sum, { ops }) => sum + ops, 0);
       violations.push(...scenario.spec.violations(threads, params, subject.spec));

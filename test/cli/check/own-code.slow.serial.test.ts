@@ -75,8 +75,10 @@ test.each([
   [planted(SEMAPHORE, 'held === permits', 'held > permits'), /permit|critical section/],
   [adapter('barrier', 'wait() {}'), /before thread \d had arrived/],
   [planted(QUEUE, 'w[2 + (head % capacity)]', 'w[2]'), /popped/],
-  [planted(RWLOCK, 'readers < 0', 'readers < -1'), /critical section/],
-  [planted(CONDITION, 'seen); this.lock();', 'seen);'), /critical section/],
+  [RWLOCK.replaceAll(/read(Lock|Unlock)\(\) {/g, '$& return;'), /critical section/],
+  // These two break mutual exclusion, which can also hang them. Either may show first.
+  [planted(RWLOCK, 'readers < 0', 'readers < -1'), /critical section|a deadlock/],
+  [planted(CONDITION, 'seen); this.lock();', 'seen);'), /critical section|a lost wake-up/],
   [SLEEPS, /No thread made progress for 5 s, with thread/],
 ])('stress finds planted bug %#', async (source, sentence) => {
   expect((await stressed(source, 40, 5000)).violation?.result.wrong).toMatch(sentence);
