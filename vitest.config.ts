@@ -32,8 +32,9 @@ export default defineConfig({
   test: {
     experimental: { viteModuleRunner: false },
     sequence: { sequencer: LongestFirst },
-    testTimeout: TIMEOUT_MS + 10_000,
-    hookTimeout: TIMEOUT_MS + 10_000,
+    // A test may wait several times, and some compute for a minute on a slow CPU.
+    testTimeout: 4 * TIMEOUT_MS,
+    hookTimeout: 4 * TIMEOUT_MS,
     projects: PROJECTS.map(({ suffix, ...options }): TestProjectInlineConfiguration => {
       // The longest suffix that matches wins, so every test file is in exactly one project.
       const longer = PROJECTS.map((other) => other.suffix).filter(

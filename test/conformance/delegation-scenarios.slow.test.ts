@@ -26,7 +26,7 @@ const cells = scenarios.flatMap((scenario) =>
 const BACKENDS: readonly Backend[] = ['js', 'wasm'];
 beforeAll(() => buildKernels(cells.map(({ scenario, subject }) => ({ entry: scenario.path, subject: subject.path }))));
 
-test.for(cells)('$name counts and proves what is asked of $of', { timeout: 60_000 }, async ({ scenario, subject }) => {
+test.for(cells)('$name counts and proves what is asked of $of', async ({ scenario, subject }) => {
   for (const backend of BACKENDS) {
     const { operations, violations } = await trialsOf(scenario, subject, backend, PARAMS[backend]);
     expect(violations, backend).toEqual([]);
@@ -43,7 +43,7 @@ test.for([
   },
   { name: 'structure', of: 'combines-without-lock', operation: ADD, says: /than (removed|that of the removed ones)/ },
   { name: 'asking-server', of: 'answers-early', operation: NOTHING, says: /answers belonged to another request/ },
-])('$name notices what is wrong with $of', { timeout: 60_000 }, async ({ name, of, operation, says }) => {
+])('$name notices what is wrong with $of', async ({ name, of, operation, says }) => {
   const scenario = registry.scenario('delegation', name);
   const subject = subjects.find(({ spec }) => spec.name === of) as FoundSubject;
   const { violations } = await trialsOf(scenario, subject, 'js', { ...PARAMS.js, operation });

@@ -38,7 +38,7 @@ beforeAll(() =>
   ),
 );
 
-test.for(cells)('$name: $of gives the results of one thread', { timeout: 60_000 }, async ({ scenario, subject }) => {
+test.for(cells)('$name: $of gives the results of one thread', async ({ scenario, subject }) => {
   const params = PARAMS[scenario.spec.name];
   for (const backend of backendsOf(subject)) {
     const { operations, violations } = await trialsOf(scenario, subject, backend, params);

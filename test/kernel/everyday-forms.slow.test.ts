@@ -66,7 +66,7 @@ test('all three backends return the same values and leave the same memory', asyn
   const stops = inChecker('mixed', PAIRS);
   expect(resultsOf(stops)).toEqual(results);
   expect(stops.at(-1)?.memory).toEqual(words);
-}, 60_000);
+});
 
 test.each([
   ['successor', [1], [2147483647], FAULT.OVERFLOW],

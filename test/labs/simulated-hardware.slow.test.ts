@@ -18,7 +18,7 @@ const RUNS = [
   { name: 'pinning', sections: ['round-trip', 'lock', 'own-work'], effort: 'default', decided: 4 },
 ].flatMap((run) => ['desktop', 'xeon-2s'].map((machine) => ({ ...run, machine })));
 
-test.for(RUNS)('$name on $machine', { timeout: 180_000 }, async (run) => {
+test.for(RUNS)('$name on $machine', async (run) => {
   const { name, sections, effort, decided, machine, trialMs = 0.2 } = run;
   const whole = labs.get(name)!;
   const lab = { ...whole, sections: whole.sections.filter(({ id }) => sections.includes(id)) };
