@@ -31,16 +31,14 @@ function newFolder(): string {
 test.for([
   ['lin-kv', 'raft'],
   ['broadcast', 'labs/gossip/exercises/9.2-topology-budget/solution.ts'],
-])('our nodes pass %s as processes: %s', { timeout: 4 * TIMEOUT_MS }, async ([workload, served]) => {
+])('our nodes pass %s as processes: %s', async ([workload, served]) => {
   const command = [...commandOf('maelstrom'), 'node', served, '--round-trip', '100'];
   const { verdict, sentence, messages } = await tested(workload, command);
   expect(verdict, sentence).toBe('pass');
   expect(messages).toBeGreaterThan(0);
 });
 
-test('a partition outlasts a slow election, and so catches a leader that reads locally', {
-  timeout: 4 * TIMEOUT_MS,
-}, async () => {
+test('a partition outlasts a slow election, and so catches a leader that reads locally', async () => {
   const { path, bugs } = (await findProtocols()).find(({ protocol }) => protocol.name === 'raft')!;
   const { name, replace } = bugs.find((bug) => bug.name === 'leader-reads-locally')!;
   const file = join(newFolder(), 'stale.ts');
