@@ -1,5 +1,6 @@
 import { stripTypeScriptTypes } from 'node:module';
 import { getLineInfo, type Program, parse } from 'acorn';
+import { lruCache } from '../../io/lru-cache.ts';
 
 /** A parsed kernel file. Type stripping keeps every position, so an offset is valid in all three texts. */
 export interface KernelSource {
@@ -24,19 +25,13 @@ export class KernelSyntaxError extends SyntaxError {
   }
 }
 
-/** The sources parsed last, most recent last: a file is parsed for every file and every mutant that imports it. */
-const parsed = new Map<string, KernelSource>();
-const MOST_PARSED = 100;
+/** A file is parsed for every file and every mutant that imports it. */
+const parsed = lruCache<KernelSource>(100);
 
 /** @throws KernelSyntaxError if the file is not erasable TypeScript. */
 export function parseKernel(path: string, text: string): KernelSource {
-  const key = `${path}\0${text}`;
   // The type stripper drops a byte-order mark, which would shift all positions.
-  const source = parsed.get(key) ?? parseAnew(path, text.replace(/^\ufeff/, ' '));
-  parsed.delete(key);
-  parsed.set(key, source);
-  if (parsed.size > MOST_PARSED) parsed.delete(parsed.keys().next().value as string);
-  return source;
+  return parsed(`${path}\0${text}`, () => parseAnew(path, text.replace(/^\ufeff/, ' ')));
 }
 
 function parseAnew(path: string, text: string): KernelSource {

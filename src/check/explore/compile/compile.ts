@@ -5,6 +5,7 @@
  * The stages: library.ts reads and checks the files, lower-thread.ts turns functions into blocks, liveness.ts finds
  * live variables, slots.ts assigns slots to them, emit.ts generates JavaScript.
  */
+import { lruCache } from '../../../io/lru-cache.ts';
 import type { Program, Sources } from '../../program.ts';
 import type { Placed, ThreadCode } from '../thread-code.ts';
 import { emit } from './emit.ts';
@@ -23,6 +24,9 @@ export interface CompiledProgram {
   readonly sourceHash: string;
 }
 
+/** Recently compiled threads: a subject's programs repeat the same calls. */
+const compiled = lruCache<ThreadCode>(100);
+
 /**
  * @param placed - the position of each of the program's regions in the state.
  * @param sources - replace the files' content.
@@ -35,8 +39,12 @@ export function compileProgram(
   sources?: Sources,
 ): CompiledProgram {
   const library = new Library(program, sources);
-  const threads = program.threads.map((_, thread) => compileThread(program, thread, placed, library));
-  return { threads, sourceHash: library.hash() };
+  const sourceHash = library.hash();
+  const threads = program.threads.map((calls, thread) => {
+    const key = JSON.stringify([sourceHash, program.driver, program.subject, program.privateWords, placed, calls]);
+    return compiled(key, () => compileThread(program, thread, placed, library));
+  });
+  return { threads, sourceHash };
 }
 
 /** Compiles one thread of a program. @throws CompileError, see above. */

@@ -190,8 +190,15 @@ function parsedSource(path: string, text: string): KernelSource {
   }
 }
 
+/** Finding a line scans the file, and a call is located wherever it is inlined. */
+const positions = new WeakMap<object, string>();
+
 /** `src/x.ts:12:9`, for messages. */
 export function whereIs(file: KernelFile, node: { readonly start: number }): string {
+  const known = positions.get(node);
+  if (known) return known;
   const { line, column } = getLineInfo(file.source.stripped, node.start);
-  return `${file.source.path}:${line}:${column + 1}`;
+  const position = `${file.source.path}:${line}:${column + 1}`;
+  positions.set(node, position);
+  return position;
 }

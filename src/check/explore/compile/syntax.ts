@@ -2,14 +2,17 @@
 import type { AnyNode } from 'acorn';
 import { nodesOf } from '../../../kernel/dialect/nodes.ts';
 
+/** Each node with all nodes inside it: a function is inspected wherever it is inlined. */
+const subtrees = new WeakMap<AnyNode, readonly AnyNode[]>();
+
 /** Does `asks` hold for the node or any node inside it? */
 export function someNode(node: AnyNode, asks: (node: AnyNode) => boolean): boolean {
-  return (
-    asks(node) ||
-    Object.values(node).some((part) =>
-      (Array.isArray(part) ? part : [part]).some((one) => typeof one?.type === 'string' && someNode(one, asks)),
-    )
-  );
+  let subtree = subtrees.get(node);
+  if (!subtree) {
+    subtree = Array.from(nodesOf(node), (visited) => visited.node);
+    subtrees.set(node, subtree);
+  }
+  return subtree.some(asks);
 }
 
 /** Is `name` assigned inside? A local that shadows it also counts, which costs at most a copy. */
