@@ -69,16 +69,17 @@ function toABound(planned: Planned, bound: number, options: ExamineOptions): Exp
 }
 
 /** Explores with the plan's options: spurious wake-ups, crashes, lock-freedom. */
-export function explorePlanned(
-  { program, spurious, crashes, lockFree }: Planned,
-  options: ExploreOptions,
-): Exploration {
-  return explore(program, {
+export function explorePlanned(planned: Planned, options: ExploreOptions): Exploration {
+  return explore(planned.program, plannedOptions(planned, options));
+}
+
+export function plannedOptions({ spurious, crashes, lockFree }: Planned, options: ExploreOptions): ExploreOptions {
+  return {
     ...(spurious && { spurious }),
     ...(crashes && { crashes }),
     ...(lockFree && { lockFree }),
     ...options,
-  });
+  };
 }
 
 /** As many executions as PCT needs, assuming 12 steps per operation. */

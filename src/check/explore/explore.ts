@@ -5,7 +5,7 @@ import type { Program, Sources } from '../program.ts';
 import { bothInside } from './both-inside.ts';
 import { draw } from './draw.ts';
 import { showLivelock } from './endless.ts';
-import type { Exploration, Failure, Verdict } from './exploration.ts';
+import type { Exploration, Failure, FailureKind, Verdict } from './exploration.ts';
 import type { Fault } from './fault.ts';
 import { Machine } from './machine.ts';
 import type { BrokenRuntime } from './machine-options.ts';
@@ -56,45 +56,9 @@ const MOST_DRAWN_STEPS = 2_000;
 export function explore(program: Program, options: ExploreOptions): Exploration {
   const started = performance.now();
   const { machine, hash } = machineOf(program, options);
-  const seconds = options.seconds ?? DEFAULT_SECONDS;
   const outcomes = options.outcomes ? new Map<string, number>() : null;
   const onEnd = outcomes ? (): void => note(outcomes, machine) : undefined;
-  const { strategy } = options;
-  let found: Found;
-  if (strategy === 'exhaustive' || 'bound' in strategy) {
-    const bound = strategy === 'exhaustive' ? undefined : strategy.bound;
-    const result = searchCalmly(machine, {
-      limits: { states: options.states ?? DEFAULT_STATES, seconds, depth: MOST_STEPS },
-      ...(bound === undefined ? {} : { bound }),
-      lockFree: options.lockFree ?? false,
-      ...(onEnd && { onEnd }),
-    });
-    // A bounded search stores no graph of steps, so it cannot find livelocks: it is never `exhaustive`.
-    const verdict = !result.complete ? 'budget-spent' : bound === undefined ? 'exhaustive' : 'exhaustive-to-bound';
-    const isLivelock = result.fault?.kind === 'livelock' && replay(machine, result.path).fault === null;
-    const shown = isLivelock ? showLivelock(machine, result.path) : result;
-    found = { ...result, ...shown, verdict, ...(bound === undefined ? {} : { bound }) };
-  } else if ('replay' in strategy) {
-    const path = decode(strategy.replay, hash);
-    const { fault, path: made } = replay(machine, path);
-    if (!fault && made.length < path.length)
-      throw new ScheduleError(
-        `Step ${made.length} of the schedule is not possible in this program. Copy the schedule again.`,
-      );
-    found = { verdict: 'sampled', states: 0, steps: path.length, executions: 1, depth: path.length, fault, path };
-  } else {
-    const depth = 'pct' in strategy ? strategy.pct : 0;
-    const result = draw(machine, {
-      depth,
-      executions: strategy.executions,
-      steps: MOST_DRAWN_STEPS,
-      random: createRandom(strategy.seed),
-      deadline: started + seconds * 1000,
-      ...(onEnd && { onEnd }),
-    });
-    const verdict = result.complete ? 'sampled' : 'budget-spent';
-    found = { ...result, verdict, states: 0, depth: result.longest, seed: strategy.seed };
-  }
+  const found = find(machine, hash, options, started, onEnd);
   const { fault, path, verdict, states, steps, executions, depth, bound, seed } = found;
   const failure = fault && failureOf(machine, fault, path, hash, options);
   return {
@@ -110,6 +74,56 @@ export function explore(program: Program, options: ExploreOptions): Exploration 
     ...(outcomes && { outcomes }),
     ...(failure && { failure }),
   };
+}
+
+/** Like `explore`, without the trace, which for an endless loop can have millions of steps. */
+export function exploreUntraced(
+  program: Program,
+  options: ExploreOptions,
+): { verdict: Verdict; failure?: FailureKind } {
+  const started = performance.now();
+  const { machine, hash } = machineOf(program, options);
+  const { verdict, fault, path } = find(machine, hash, options, started);
+  return fault ? { verdict: 'failed', failure: (replay(machine, path).fault ?? fault).kind } : { verdict };
+}
+
+function find(machine: Machine, hash: string, options: ExploreOptions, started: number, onEnd?: () => void): Found {
+  const { strategy } = options;
+  const seconds = options.seconds ?? DEFAULT_SECONDS;
+  if (strategy === 'exhaustive' || 'bound' in strategy) {
+    const bound = strategy === 'exhaustive' ? undefined : strategy.bound;
+    const result = searchCalmly(machine, {
+      limits: { states: options.states ?? DEFAULT_STATES, seconds, depth: MOST_STEPS },
+      ...(bound === undefined ? {} : { bound }),
+      lockFree: options.lockFree ?? false,
+      ...(onEnd && { onEnd }),
+    });
+    // A bounded search stores no graph of steps, so it cannot find livelocks: it is never `exhaustive`.
+    const verdict = !result.complete ? 'budget-spent' : bound === undefined ? 'exhaustive' : 'exhaustive-to-bound';
+    const isLivelock = result.fault?.kind === 'livelock' && replay(machine, result.path).fault === null;
+    const shown = isLivelock ? showLivelock(machine, result.path) : result;
+    return { ...result, ...shown, verdict, ...(bound === undefined ? {} : { bound }) };
+  }
+  if ('replay' in strategy) {
+    const path = decode(strategy.replay, hash);
+    const { fault, path: made } = replay(machine, path);
+    if (!fault && made.length < path.length)
+      throw new ScheduleError(
+        `Step ${made.length} of the schedule is not possible in this program. Copy the schedule again.`,
+      );
+    return { verdict: 'sampled', states: 0, steps: path.length, executions: 1, depth: path.length, fault, path };
+  }
+  const depth = 'pct' in strategy ? strategy.pct : 0;
+  const result = draw(machine, {
+    depth,
+    executions: strategy.executions,
+    steps: MOST_DRAWN_STEPS,
+    random: createRandom(strategy.seed),
+    deadline: started + seconds * 1000,
+    ...(onEnd && { onEnd }),
+  });
+  const verdict = result.complete ? 'sampled' : 'budget-spent';
+  return { ...result, verdict, states: 0, depth: result.longest, seed: strategy.seed };
 }
 
 interface Found {

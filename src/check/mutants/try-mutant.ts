@@ -1,9 +1,9 @@
 /** Tests whether a subject's programs kill a mutant. */
 import type { FoundSubject } from '../../kernel/registry.ts';
-import { explorePlanned } from '../examine.ts';
+import { plannedOptions } from '../examine.ts';
 import { CompileError } from '../explore/compile/compile.ts';
 import type { Exploration, FailureKind } from '../explore/exploration.ts';
-import type { Strategy } from '../explore/explore.ts';
+import { exploreUntraced, type Strategy } from '../explore/explore.ts';
 import type { Planned } from '../plan.ts';
 import type { Sources } from '../program.ts';
 import { programsFor } from '../programs-for.ts';
@@ -131,14 +131,8 @@ function exploreWith(
         ? planned.demands
         : { bound: Math.min(planned.demands, MOST_PREEMPTIONS) };
   try {
-    const { verdict, failure } = explorePlanned(planned, {
-      strategy,
-      sources,
-      states,
-      seconds: MOST_SECONDS,
-      asFound: true,
-    });
-    return failure ? { failure: failure.kind } : { verdict };
+    const options = plannedOptions(planned, { strategy, sources, states, seconds: MOST_SECONDS });
+    return exploreUntraced(planned.program, options);
   } catch (error) {
     if (!(error instanceof CompileError)) throw error;
     return { failure: 'not-compiled' };

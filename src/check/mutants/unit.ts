@@ -38,11 +38,12 @@ function resultsOf(spec: AnySubject, sizes: Sizes, start: number, caller: Caller
     const words = new Int32Array(new SharedArrayBuffer(4 * (footprint(spec, sizes) + GUARD_WORDS)));
     setUp(spec, words, sizes, start);
     for (let nth = 0; nth < CALLS; nth++) {
-      const items = Int32Array.from({ length: ITEMS_WORDS }, (_, i) => 100 * nth + i);
+      const items = new Int32Array(ITEMS_WORDS);
+      for (let i = 0; i < ITEMS_WORDS; i++) items[i] = 100 * nth + i;
       const call = caller.next(random);
       const args = call.args.map((arg) => (arg === 'items' ? items : arg));
       const result = (spec as unknown as Functions)[call.name](words, ...args);
-      results.push(result, ...items);
+      results.push(result, Buffer.from(items.buffer).toString('hex'));
       caller.answered?.(call, Number(result ?? 0), items);
       results.push(...(caller.touch?.(call, Number(result ?? 0), words) ?? []));
     }
