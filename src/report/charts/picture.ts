@@ -7,6 +7,7 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import type { Plugin } from 'chart.js';
 import type { ChartCallback, ChartJSNodeCanvas, ChartJSNodeCanvasOptions } from 'chartjs-node-canvas';
 import { HEAT_PAPER } from '../../io/html/heat-colours.ts';
 import { PAPER } from '../../io/html/page-colours.ts';
@@ -35,7 +36,8 @@ interface PictureCanvas {
   toBuffer(type: 'image/webp', quality: number): Buffer;
 }
 
-let fontChecked = false;
+/** One for all charts: each renderer loads a Chart.js of its own, which is never freed. */
+let renderer: ChartJSNodeCanvas | undefined;
 
 /**
  * Whether charts can be drawn. chartjs-node-canvas needs the `overrides` of package.json, which npm ignores in a dependency:
@@ -51,20 +53,20 @@ export function hasPictures(): boolean {
  * @throws Error when the bundled font cannot be used, since the chart would have no text.
  */
 export function renderPicture(chart: ChartSpec): Buffer {
-  checkFont();
-  const { ChartJSNodeCanvas: Renderer } = require('chartjs-node-canvas') as {
-    ChartJSNodeCanvas: new (options: ChartJSNodeCanvasOptions) => ChartJSNodeCanvas;
-  };
-  const renderer = new Renderer({ width: WIDTH_PX, height: chart.heightPx, backgroundColour: 'white', chartCallback });
+  renderer ??= createRenderer();
   const devicePixelRatio = Math.min(PIXEL_RATIO, MAX_HEIGHT_PIXELS / chart.heightPx);
   const spec = { ...chart, options: { ...chart.options, devicePixelRatio } };
   const config = prepareChart(spec, (name) => COLOURS[name] ?? '#000000', false);
   let picture: Buffer | undefined;
-  // The renderer knows no quality, so the canvas is asked itself.
-  const taker = {
+  // The renderer has a fixed height and no option for the quality.
+  const taker: Plugin = {
     id: 'picture',
-    afterRender: ({ canvas }: { canvas: unknown }) => {
-      picture = (canvas as PictureCanvas).toBuffer('image/webp', QUALITY);
+    beforeInit: (drawn) => {
+      Object.assign(drawn, { height: chart.heightPx });
+    },
+    afterRender: ({ canvas }) => {
+      picture = (canvas as unknown as PictureCanvas).toBuffer('image/webp', QUALITY);
+      canvas.height = 1; // the renderer encodes it again, for a result that is not used
     },
   };
   const all = { ...config, plugins: [...((config.plugins as object[] | undefined) ?? []), taker] };
@@ -73,9 +75,28 @@ export function renderPicture(chart: ChartSpec): Buffer {
   return picture;
 }
 
+function createRenderer(): ChartJSNodeCanvas {
+  checkFont();
+  const { ChartJSNodeCanvas: Renderer } = require('chartjs-node-canvas') as {
+    ChartJSNodeCanvas: new (options: ChartJSNodeCanvasOptions) => ChartJSNodeCanvas;
+  };
+  return new Renderer({ width: WIDTH_PX, height: 1, chartCallback });
+}
+
+const BACKGROUND: Plugin = {
+  id: 'background',
+  beforeDraw({ ctx, width, height }) {
+    ctx.save();
+    ctx.globalCompositeOperation = 'destination-over';
+    ctx.fillStyle = 'white';
+    ctx.fillRect(0, 0, width, height);
+    ctx.restore();
+  },
+};
+
 const chartCallback: ChartCallback = (Chart) => {
-  const errorBars = requireAnew('chartjs-chart-error-bars') as typeof import('chartjs-chart-error-bars');
-  const annotation = requireAnew('chartjs-plugin-annotation') as Parameters<typeof Chart.register>[0];
+  const errorBars = require('chartjs-chart-error-bars') as typeof import('chartjs-chart-error-bars');
+  const annotation = require('chartjs-plugin-annotation') as Parameters<typeof Chart.register>[0];
   const { BarWithErrorBarsController, BarWithErrorBar, ScatterWithErrorBarsController, PointWithErrorBar } = errorBars;
   Chart.register(
     BarWithErrorBarsController,
@@ -83,18 +104,12 @@ const chartCallback: ChartCallback = (Chart) => {
     ScatterWithErrorBarsController,
     PointWithErrorBar,
     annotation,
+    BACKGROUND,
   );
   Chart.defaults.font.family = FONT_FAMILY;
 };
 
-/** Each renderer loads a Chart.js of its own; a plugin that was loaded before would belong to an earlier one. */
-function requireAnew(name: string): unknown {
-  delete require.cache[require.resolve(name)];
-  return require(name);
-}
-
 function checkFont(): void {
-  if (fontChecked) return;
   const { GlobalFonts, createCanvas } = require('canvas') as CanvasModule;
   const registered = GlobalFonts.registerFromPath(require.resolve(FONT_FILE), FONT_FAMILY);
   const context = createCanvas(10, 10).getContext('2d');
@@ -102,5 +117,4 @@ function checkFont(): void {
   if (!registered || context.measureText('x').width === 0) {
     throw new Error(`The chart font ${FONT_FILE} cannot be read. Run npm install.`);
   }
-  fontChecked = true;
 }

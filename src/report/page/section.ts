@@ -1,8 +1,9 @@
 /** The pieces of a section that pages share: views with their charts, tables, folds. */
 
 import { type Content, type Html, html, jsonScript } from '../../io/html/html.ts';
+import { lruCache } from '../../io/lru-cache.ts';
 import { hasPictures, renderPicture } from '../charts/picture.ts';
-import type { TextTwin, View, ViewResult } from '../charts/view.ts';
+import type { ChartSpec, TextTwin, View, ViewResult } from '../charts/view.ts';
 
 /** A view that has been built, and its picture for readers without scripts. */
 export interface Shown extends Pick<View, 'title' | 'isDiagnostic' | 'isSupporting'> {
@@ -11,12 +12,19 @@ export interface Shown extends Pick<View, 'title' | 'isDiagnostic' | 'isSupporti
   readonly image: string | null;
 }
 
+/** Pages repeat charts: a suite's summary shows those of its labs. */
+const pictures = lruCache<string>(200);
+
+function pictureOf(chart: ChartSpec): string {
+  return pictures(JSON.stringify(chart), () => renderPicture(chart).toString('base64'));
+}
+
 export function drawView(
   id: string,
   view: Pick<View, 'title' | 'isDiagnostic' | 'isSupporting'>,
   result: ViewResult,
 ): Shown {
-  const picture = result.chart === null || !hasPictures() ? null : renderPicture(result.chart).toString('base64');
+  const picture = result.chart === null || !hasPictures() ? null : pictureOf(result.chart);
   const { title, isDiagnostic = false, isSupporting = false } = view;
   return {
     id,

@@ -26,6 +26,10 @@ test('the same chart gives the same bytes, and one with other labels looks diffe
   expect(renderPicture(chart).equals(renderPicture({ ...chart, data: { ...chart.data, labels } }))).toBe(false);
 });
 
+test('a picture does not depend on the charts that were drawn before it', () => {
+  expect(charts.toReversed().map(renderPicture).reverse()).toEqual(charts.map(renderPicture));
+});
+
 test('a chart that is higher than WebP allows is drawn at a lower resolution', () => {
   const [width, height] = pictureSize(renderPicture({ ...charts[0], heightPx: 20_000 }));
   expect(height).toBeLessThanOrEqual(16_383);
