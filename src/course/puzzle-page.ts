@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { type PlanToPlay, playData, type Start } from '../check/play/write/play-data.ts';
 import { pageWith } from '../check/play/write/play-page.ts';
+import { counted } from '../io/counted.ts';
 import { sourcePath } from '../io/paths.mjs';
 import type { FoundPuzzle } from './puzzle.ts';
 
@@ -12,7 +13,7 @@ export function puzzlePage(
   shown: readonly PlanToPlay[],
   start?: Start,
 ): Promise<string> {
-  const title = `${puzzles.length} programs`;
+  const title = counted(puzzles.length, 'program');
   const module = join(sourcePath(import.meta.dirname), 'puzzle.ts');
   const drafts = `
 import { programOf } from ${JSON.stringify(module)};
