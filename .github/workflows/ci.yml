@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        parts: [check fast, algorithms, slow, packages]
+        parts: [check fast, algorithms, slow, packages, mutants]
     # As root on Debian, .ci/run installs Chromium, Slurm and sshd for the tests that need them.
     container:
       image: node:26
