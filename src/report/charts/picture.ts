@@ -83,14 +83,12 @@ function createRenderer(): ChartJSNodeCanvas {
   return new Renderer({ width: WIDTH_PX, height: 1, chartCallback });
 }
 
+/** The renderer's `backgroundColour` covers only its fixed height. Registered first, so other plugins draw over it. */
 const BACKGROUND: Plugin = {
   id: 'background',
   beforeDraw({ ctx, width, height }) {
-    ctx.save();
-    ctx.globalCompositeOperation = 'destination-over';
     ctx.fillStyle = 'white';
     ctx.fillRect(0, 0, width, height);
-    ctx.restore();
   },
 };
 
@@ -99,12 +97,12 @@ const chartCallback: ChartCallback = (Chart) => {
   const annotation = require('chartjs-plugin-annotation') as Parameters<typeof Chart.register>[0];
   const { BarWithErrorBarsController, BarWithErrorBar, ScatterWithErrorBarsController, PointWithErrorBar } = errorBars;
   Chart.register(
+    BACKGROUND,
     BarWithErrorBarsController,
     BarWithErrorBar,
     ScatterWithErrorBarsController,
     PointWithErrorBar,
     annotation,
-    BACKGROUND,
   );
   Chart.defaults.font.family = FONT_FAMILY;
 };
