@@ -79,8 +79,24 @@ export type AdapterKind = keyof typeof KIND_METHODS;
 /** The kinds that a lab can benchmark. */
 export type MeasuredKind = Exclude<AdapterKind, 'rwlock' | 'condition'>;
 
+/** Uses that a correct object need not support. An adapter sets a key to `false` to skip its programs. */
+export const OPT_OUTS = {
+  lateOpen: { use: 'a late open()', reason: 'all threads must open the object before any uses it' },
+  overlappingCalls: {
+    use: 'overlapping calls in one thread',
+    reason: 'the object is reentrant, or a thread must await each call before the next',
+  },
+  slowThreads: {
+    use: 'threads that are slower than a timeout',
+    reason: 'the object relies on timing, as a lease does',
+  },
+} as const;
+
+export type OptOut = keyof typeof OPT_OUTS;
+export const OPT_OUT_KEYS = Object.keys(OPT_OUTS) as OptOut[];
+
 /** The default export of such a module, or its named exports. */
-export interface Adapter<Shared = unknown> {
+export interface Adapter<Shared = unknown> extends Readonly<Partial<Record<OptOut, boolean>>> {
   readonly kind: AdapterKind;
   /** Of a queue. Default: 1. */
   readonly producers?: 1 | 'many';
@@ -97,6 +113,7 @@ export interface Shape<Kind = AdapterKind> {
   readonly methods: readonly MethodName[];
   readonly producers: 1 | 'many';
   readonly consumers: 1 | 'many';
+  readonly optOuts?: readonly OptOut[];
   /** Why threads cannot share what `create` returns, if they cannot. */
   readonly notShared?: string;
 }

@@ -5,7 +5,7 @@ import workerThreads, { parentPort, workerData } from 'node:worker_threads';
 import { adapterIn } from './adapter.ts';
 import { asyncMethods } from './async-methods.ts';
 import { load } from './load.ts';
-import { type Inspected, inspectExports } from './shape.ts';
+import { type Inspected, inspectExports, inspectScenarios } from './shape.ts';
 
 const port = parentPort!;
 port.ref(); // an async method may wait without keeping the thread alive
@@ -15,6 +15,11 @@ if (posesAsMain) {
   syncBuiltinESMExports();
 }
 const inspected = await load(prepared)
-  .then<Inspected | string[]>((exports) => (shape ? asyncMethods(adapterIn(exports), shape) : inspectExports(exports)))
+  .then(inspect)
   .catch((error): Inspected => ({ complaints: [`It throws ${error}`] }));
 port.postMessage({ inspected });
+
+async function inspect(exports: unknown): Promise<Inspected | string[]> {
+  if (posesAsMain) return inspectScenarios(exports) ?? { complaints: ['It exports no scenario.'] };
+  return shape ? asyncMethods(adapterIn(exports), shape) : inspectExports(exports);
+}

@@ -67,13 +67,10 @@ export function refusal(path: string, complaints: readonly string[]): ContractEr
   return new ContractError([...lines, help].join('\n'));
 }
 
-/** A scenario may be its own worker, whose code must not run here. */
+/** A scenario may be its own worker, whose code must not run here. An adapter is opened in workers. */
 async function inspectModule(prepared: Prepared): Promise<Inspected> {
-  if ([...prepared.files.values()].some(({ source }) => /\b(?:isMainThread|parentPort)\b/.test(source))) {
-    const inspected = await inspect<Inspected>({ prepared, posesAsMain: true });
-    if ('scenarios' in inspected) return inspected;
-  }
-  return inspect<Inspected>({ prepared });
+  const inspected = await inspect<Inspected>({ prepared, posesAsMain: true });
+  return 'scenarios' in inspected ? inspected : inspect<Inspected>({ prepared });
 }
 
 interface Request {

@@ -11,8 +11,13 @@ export function load({ url, files }: Prepared): Promise<unknown> {
     },
     load(found, context, next) {
       const file = files.get(found);
-      return file ? { format: file.format, source: file.source, shortCircuit: true } : next(found, context);
+      if (!file) return next(found, context);
+      return { format: file.format, source: withPrelude(file.source, file.prelude), shortCircuit: true };
     },
   });
   return import(url);
+}
+
+export function withPrelude(source: string, prelude: string): string {
+  return prelude + source.replace(/^\uFEFF?#!/, '//');
 }

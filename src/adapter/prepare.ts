@@ -2,11 +2,13 @@
  * Makes a user's module loadable in any thread, whatever its package.json says and with all of TypeScript. The files are
  * not bundled, because V8 would then treat their constants as variables.
  */
+
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type BuildOptions, build, type Message, type Plugin } from 'esbuild';
 import { moduleUrl, ownSource } from '../io/paths.mjs';
+import { commonJsPrelude, commonJsVariables, declaredFormat } from './commonjs.ts';
 
 /** The module and the files that it imports, apart from packages. All keys are URLs. */
 export interface Prepared {
@@ -17,6 +19,8 @@ export interface Prepared {
 export interface PreparedFile {
   readonly format: 'module' | 'commonjs';
   readonly source: string;
+  /** Declarations to put before the source, on its first line: see commonjs.ts. */
+  readonly prelude: string;
   /** By specifier. */
   readonly imports: ReadonlyMap<string, string>;
 }
@@ -45,14 +49,9 @@ export async function prepare(path: string): Promise<Prepared> {
     const local = imports.flatMap((one) =>
       one.external || !one.original ? [] : [[one.original, urlOf(one.path)] as const],
     );
-    const source = /\.[cm]?js$/.test(file) ? readFileSync(file, 'utf8') : await withoutTypes(resolve(file));
-    // esbuild gives no format to a file without exports.
-    const isScript = format === undefined && /\b(?:require|__dirname|__filename)\b/.test(source);
-    files.set(urlOf(file), {
-      format: format === 'cjs' || isScript ? 'commonjs' : 'module',
-      source,
-      imports: new Map([...ownImports, ...local]),
-    });
+    const hasImports = imports.some(({ kind }) => kind === 'import-statement');
+    const compiled = await compile(resolve(file), format, hasImports);
+    files.set(urlOf(file), { ...compiled, imports: new Map([...ownImports, ...local]) });
   }
   return { url: urlOf(path), files };
 }
@@ -61,8 +60,22 @@ function urlOf(path: string): string {
   return pathToFileURL(resolve(path)).href;
 }
 
-async function withoutTypes(path: string): Promise<string> {
-  return (await build({ ...OPTIONS, entryPoints: [path] })).outputFiles[0].text;
+/** @param syntax - as esbuild has detected it; none for a file without imports and exports. */
+async function compile(
+  path: string,
+  syntax: 'cjs' | 'esm' | undefined,
+  hasImports: boolean,
+): Promise<Omit<PreparedFile, 'imports'>> {
+  // TypeScript allows `import` beside `module.exports`.
+  const options: BuildOptions = syntax === 'cjs' && hasImports ? { format: 'cjs' } : {};
+  const source = /\.[cm]?js$/.test(path) ? readFileSync(path, 'utf8') : await withoutTypes(path, options);
+  const isScript = syntax === undefined && commonJsVariables(source, 'commonjs').length > 0;
+  if (syntax === 'cjs' || isScript) return { format: 'commonjs', source, prelude: '' };
+  return { format: 'module', source, prelude: declaredFormat(path) === 'module' ? '' : commonJsPrelude(source) };
+}
+
+async function withoutTypes(path: string, options: BuildOptions): Promise<string> {
+  return (await build({ ...options, ...OPTIONS, entryPoints: [path] })).outputFiles[0].text;
 }
 
 /** One sentence for each error of esbuild. Undefined: it is another error. */

@@ -1,7 +1,12 @@
 /** A user's own test program for the model checker: docs/guide/own-code.md. */
 
+interface ScenarioOptions {
+  /** `true`: a `waitAsync` may stay pending after its value has changed, as the loser of a `Promise.race` does. */
+  readonly allowPendingWaits?: boolean;
+}
+
 /** An export of a module. All functions must be deterministic; those of `threads` and `after` may be async. */
-export interface Scenario<Shared = unknown> {
+export interface Scenario<Shared = unknown> extends ScenarioOptions {
   /** Runs once in each interleaving. Each thread gets a structured clone of the result. */
   setup(): Shared;
   readonly threads: readonly ((shared: Shared, thread: number) => unknown)[];
@@ -10,7 +15,7 @@ export interface Scenario<Shared = unknown> {
 }
 
 /** A scenario that starts its own workers, or uses a package that does. */
-export interface MainScenario {
+export interface MainScenario extends ScenarioOptions {
   /** Runs on the main thread, and may be async. It fails by throwing. */
   main(): unknown;
 }
@@ -28,9 +33,12 @@ export function scenariosIn(exports: unknown): Map<string, Scenario | MainScenar
     value !== null &&
     ('setup' in value || 'threads' in value || isMainScenario(value)) &&
     !('open' in value);
-  const found = Object.entries(exports as object).filter(
+  const candidates = Object.entries(exports as object).filter(
     ([name, value]) => name !== 'module.exports' && isScenario(value),
   );
+  // Beside other scenarios, a `main` with parameters is a helper, such as the function of a thread.
+  const others = candidates.filter(([, value]) => !isMainScenario(value) || value.main.length === 0);
+  const found = others.some(([, value]) => !isMainScenario(value)) ? others : candidates;
   const inner = (exports as { default?: unknown }).default; // of CommonJS
   return found.length === 0 && typeof inner === 'object' && inner !== null ? scenariosIn(inner) : new Map(found);
 }

@@ -1,13 +1,31 @@
 /** Finds out what a user's module is, by calling it. Lists all that is wrong with it. */
+
 import { types } from 'node:util';
 import { listed } from '../io/counted.ts';
-import { type Adapter, adapterIn, KIND_METHODS, type MethodName, type OpenOptions, type Shape } from './adapter.ts';
+import {
+  type Adapter,
+  adapterIn,
+  KIND_METHODS,
+  type MethodName,
+  OPT_OUT_KEYS,
+  type OpenOptions,
+  type Shape,
+} from './adapter.ts';
 import { isMainScenario, MAX_SCENARIO_THREADS, type MainScenario, type Scenario, scenariosIn } from './scenario.ts';
+import { type Helper, helpersOf, isNearMiss } from './unknown-keys.ts';
+
+export interface ScenarioShape {
+  /** Of the export. */
+  readonly name: string;
+  /** 0 for a scenario with `main`. */
+  readonly threads: number;
+  readonly allowsPendingWaits: boolean;
+  readonly helpers: readonly Helper[];
+}
 
 export type Inspected =
   | { readonly shape: Shape }
-  /** The names of the exports, with their numbers of threads: 0 for one with `main`. */
-  | { readonly scenarios: readonly { readonly name: string; readonly threads: number }[] }
+  | { readonly scenarios: readonly ScenarioShape[] }
   | { readonly complaints: readonly string[] };
 
 const OPTIONS = { threads: 2, capacity: 2, permits: 1 };
@@ -18,36 +36,34 @@ export function inspectExports(exports: unknown): Inspected {
   const adapter = adapterIn(exports);
   if ('sizeWords' in adapter)
     return { complaints: ['It is an algorithm in the kernel dialect: name it, and pass its file with --also.'] };
-  const scenarios = 'open' in adapter ? [] : [...scenariosIn(exports)];
-  if (scenarios.length === 0) return inspectAdapter(adapter);
+  return inspectScenarios(exports) ?? inspectAdapter(adapter);
+}
+
+/** Undefined if the module has none. It calls no function of the module. */
+export function inspectScenarios(exports: unknown): Inspected | undefined {
+  const adapter = adapterIn(exports);
+  const scenarios = 'open' in adapter || 'sizeWords' in adapter ? [] : [...scenariosIn(exports)];
+  if (scenarios.length === 0) return undefined;
   const complaints = scenarios.flatMap(([name, scenario]) => scenarioComplaints(name, scenario));
   if (complaints.length > 0) return { complaints };
+  return { scenarios: scenarios.map(([name, one]) => shapeOf(name, one)) };
+}
+
+function shapeOf(name: string, scenario: Scenario | MainScenario): ScenarioShape {
   return {
-    scenarios: scenarios.map(([name, one]) => ({ name, threads: isMainScenario(one) ? 0 : one.threads.length })),
+    name,
+    threads: isMainScenario(scenario) ? 0 : scenario.threads.length,
+    allowsPendingWaits: scenario.allowPendingWaits === true,
+    helpers: helpersOf(scenario),
   };
 }
 
 function scenarioComplaints(name: string, scenario: Scenario | MainScenario): string[] {
-  const problems = isMainScenario(scenario)
-    ? uncalled(scenario, ['main']).map((key) => `has ${key}(), which would never run: move its code into main()`)
-    : threadProblems(scenario);
+  const problems = isMainScenario(scenario) ? [] : threadProblems(scenario);
   return problems.map((problem) => `The scenario '${name}' ${problem}.`);
 }
 
-/** The methods that neither the checker nor the scenario's own code calls. */
-function uncalled(scenario: object, known: readonly string[]): string[] {
-  const code = Object.values(scenario)
-    .flat()
-    .filter((value) => typeof value === 'function')
-    .join();
-  return Object.entries(scenario)
-    .filter(([key, value]) => typeof value === 'function' && !known.includes(key) && !code.includes(`.${key}`))
-    .map(([key]) => key);
-}
-
-function threadProblems(scenario: Scenario): string[] {
-  const { setup, threads, after } = scenario;
-  const unknown = uncalled(scenario, ['setup', 'threads', 'after']).filter((key) => !after || key === 'main');
+function threadProblems({ setup, threads, after }: Scenario): string[] {
   const isList = Array.isArray(threads) && threads.every((body) => typeof body === 'function');
   const problems = [
     typeof setup !== 'function' && 'needs a function setup(), which returns what the threads share',
@@ -55,7 +71,6 @@ function threadProblems(scenario: Scenario): string[] {
     !(isList && threads.length > 0 && threads.length <= MAX_SCENARIO_THREADS) &&
       `needs threads, an array of 1 to ${MAX_SCENARIO_THREADS} functions`,
     after !== undefined && typeof after !== 'function' && 'has an after that is not a function',
-    ...unknown.map((key) => `has ${key}(), which would never run: with threads, only setup() and after() do`),
   ];
   return problems.filter((problem) => problem !== false);
 }
@@ -68,7 +83,7 @@ function inspectAdapter(adapter: Adapter): Inspected {
   for (const [name, value] of Object.entries({ producers, consumers }))
     if (value !== 1 && value !== 'many') complaints.push(`Expected ${name} to be 1 or 'many', found ${shown(value)}.`);
   for (const [name, value] of Object.entries(adapter))
-    if (value === 'many' && name !== 'producers' && name !== 'consumers')
+    if (value === 'many' && ['producers', 'consumers'].some((key) => !(key in adapter) && isNearMiss(name, key)))
       complaints.push(`It has ${name}: 'many', which would be ignored: write producers or consumers.`);
   if (typeof adapter.create !== 'function')
     complaints.push('It needs a function create(), which returns what the threads share, such as a SharedArrayBuffer.');
@@ -105,10 +120,20 @@ function inspectAdapter(adapter: Adapter): Inspected {
     const found = listed(methodsOf(objectFor(group[0]))) || 'no methods';
     complaints.push(`A ${kind} needs ${group.join('() or ')}(), but what open() returns has ${found}.`);
   }
-  if (methods.includes('acquireMany') && !methods.includes('releaseMany'))
-    complaints.push('A semaphore with acquireMany() also needs releaseMany().');
   if (complaints.length > 0) return { complaints: [...complaints, ...(notShared ? [notShared] : [])] };
-  return { shape: { kind, methods, producers, consumers, ...(notShared && { notShared }) } };
+  // The programs need both. Alone, acquireMany() may have another counterpart, such as release(n).
+  const usable = methods.filter((name) => name !== 'acquireMany' || methods.includes('releaseMany'));
+  const optOuts = OPT_OUT_KEYS.filter((key) => adapter[key] === false);
+  return {
+    shape: {
+      kind,
+      methods: usable,
+      producers,
+      consumers,
+      ...(optOuts.length > 0 && { optOuts }),
+      ...(notShared && { notShared }),
+    },
+  };
 }
 
 function cloned(created: unknown): { readonly shared: unknown; readonly notShared?: string } {

@@ -1,11 +1,11 @@
 /** The entry point. A command's module is loaded only when it runs. */
 
-import { readFileSync } from 'node:fs';
 import { enableCompileCache } from 'node:module';
 import { join } from 'node:path';
 import { Command as Parser } from 'commander';
 import { commandLine } from '../io/command-line.ts';
-import { cacheFolder, PROJECT } from '../io/paths.mjs';
+import { cacheFolder } from '../io/paths.mjs';
+import { versionOf } from '../io/version.ts';
 import { nearestName } from '../machine/nearest-name.ts';
 import { COMMANDS } from './commands.ts';
 import { execute } from './terminal/command.ts';
@@ -29,7 +29,6 @@ await runCommand(() => main(process.argv.slice(2)));
 
 async function main(typed: readonly string[]): Promise<number> {
   const argv = withoutAliases(typed);
-  const { version } = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8'));
   let code: number = EXIT.done;
   const program = new Parser('crosscore')
     .description('A multicore concurrency laboratory for Node.js.')
@@ -43,7 +42,7 @@ async function main(typed: readonly string[]): Promise<number> {
     .action((options: { version?: true }) => {
       rejectModule('a command', program.args[0] ?? '');
       if (program.args.length > 0) throw unknownCommand(program.args[0]);
-      process.stdout.write(options.version ? `${version}\n` : help(program));
+      process.stdout.write(options.version ? `${versionOf()}\n` : help(program));
     });
   for (const { name, group, summary, load } of COMMANDS)
     program

@@ -8,7 +8,7 @@ export function nearestName(typed: string, names: readonly string[]): string | u
 }
 
 /** Levenshtein distance, in which swapping two neighbouring letters is one edit. */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let before: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {

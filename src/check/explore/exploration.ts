@@ -75,6 +75,8 @@ export interface Failure {
   readonly kind: FailureKind;
   /** One sentence: the violated property, and where. */
   readonly sentence: string;
+  /** How to opt out, if correct code can fail in this way. */
+  readonly hint?: string;
   /** The steps of the (shrunk) execution; the sentence refers to the last ones. */
   readonly steps: readonly TraceStep[];
   /** Indexes of the faulty steps, such as the two accesses of a race. */

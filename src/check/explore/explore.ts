@@ -175,7 +175,7 @@ function decode(schedule: string, hash: string): readonly number[] {
   const { identity, path } = readSchedule(schedule);
   if (identity !== hash)
     throw new ScheduleError(
-      `Expected a schedule of these sources (${hash}), found one of ${identity}: it belongs to another program, or the sources have changed. Run the exploration again.`,
+      `Expected a schedule of these sources (${hash}), found one of ${identity}: it is from another version of crosscore or another program, or the sources have changed. Run the exploration again.`,
     );
   return path;
 }

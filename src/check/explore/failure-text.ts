@@ -18,7 +18,8 @@ const CONTEXT_STEPS = 3;
 const MAX_CONTEXTS = 2;
 
 export function failureText(failure: Failure, columns: number): string[] {
-  return [...wrapWidth(failure.sentence, columns), '', ...stepsText(failure, columns)];
+  const hint = failure.hint ? wrapWidth(failure.hint, columns) : [];
+  return [...wrapWidth(failure.sentence, columns), ...hint, '', ...stepsText(failure, columns)];
 }
 
 /** The same without the sentence. @param flag - shows the steps that are omitted. */

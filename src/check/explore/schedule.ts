@@ -11,13 +11,17 @@ export function scheduleText(path: readonly number[], identity: string): string 
   return `${identity}.${bytes.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
 }
 
+export function isSchedule(text: string): boolean {
+  return /^[0-9a-f]{12}\.[\w-]*$/.test(text) && text.split('.')[1].length % 4 !== 1;
+}
+
 /** @throws ScheduleError if the text is no schedule. */
 export function readSchedule(text: string): { readonly identity: string; readonly path: readonly number[] } {
-  const match = /^([0-9a-f]{12})\.([\w-]*)$/.exec(text);
-  if (!match || match[2].length % 4 === 1)
+  if (!isSchedule(text))
     throw new ScheduleError(
       `Expected a schedule like 0123456789ab.AAEB, found '${text}': copy it from the last line of the failure.`,
     );
-  const bytes = atob(match[2].replaceAll('-', '+').replaceAll('_', '/'));
-  return { identity: match[1], path: [...bytes].map((byte) => byte.charCodeAt(0)).filter((choice) => choice < 32) };
+  const [identity, choices] = text.split('.');
+  const bytes = atob(choices.replaceAll('-', '+').replaceAll('_', '/'));
+  return { identity, path: [...bytes].map((byte) => byte.charCodeAt(0)).filter((choice) => choice < 32) };
 }

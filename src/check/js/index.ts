@@ -98,8 +98,9 @@ export async function check(module: URL | string, options: CheckOptions = {}): P
     stop.signal,
     () => {},
     (_, answer) => {
-      answers.push(answer as Examined); // only a replay is refused
-      if (answers.at(-1)!.exploration.failure) stop.abort();
+      if ('refused' in answer) throw refusal(found.path, [answer.refused]);
+      answers.push(answer);
+      if (answer.exploration.failure) stop.abort();
     },
   );
 

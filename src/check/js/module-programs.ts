@@ -1,7 +1,17 @@
 /** What to check of a user's module: the programs of its kind, or its own scenarios. */
-import { type AdapterKind, adapterIn, KIND_METHODS, type Methods, type Shape } from '../../adapter/adapter.ts';
+
+import {
+  type AdapterKind,
+  adapterIn,
+  KIND_METHODS,
+  type Methods,
+  OPT_OUTS,
+  type Shape,
+} from '../../adapter/adapter.ts';
 import type { FoundModule } from '../../adapter/inspect.ts';
 import { type MainScenario, scenariosIn, type Scenario as UserScenario } from '../../adapter/scenario.ts';
+import type { ScenarioShape } from '../../adapter/shape.ts';
+import type { Helper } from '../../adapter/unknown-keys.ts';
 import { listed } from '../../io/counted.ts';
 import { barrierPrograms } from './programs/barrier.ts';
 import { conditionPrograms } from './programs/condition.ts';
@@ -11,9 +21,11 @@ import { queuePrograms } from './programs/queue.ts';
 import { running } from './running.ts';
 import type { Body, Scenario, Self } from './scenario.ts';
 
-export interface ModuleProgram extends Pick<Program, 'name' | 'isQuick' | 'race'> {
+export interface ModuleProgram extends Pick<Program, 'name' | 'isQuick' | 'race' | 'optOut'> {
   /** Its `library` is the module's exports. The rules for time and races are not set yet. */
   readonly scenario: Scenario;
+  /** The scenario's helpers that no run has looked up so far. */
+  readonly unusedHelpers?: ReadonlySet<Helper>;
 }
 
 const PROGRAMS: Readonly<Record<AdapterKind, (shape: Shape) => Program[]>> = {
@@ -26,16 +38,21 @@ const PROGRAMS: Readonly<Record<AdapterKind, (shape: Shape) => Program[]>> = {
 };
 
 export function programsOf(found: FoundModule): ModuleProgram[] {
-  if ('shape' in found) return PROGRAMS[found.shape.kind](found.shape).map(ofAdapter);
-  return found.scenarios.map(({ name, threads }) => (threads === 0 ? ofMain(name) : ofScenario(name, threads)));
+  if ('scenarios' in found) return found.scenarios.map(ofScenario);
+  const { kind, optOuts = [] } = found.shape;
+  const programs = PROGRAMS[kind](found.shape).filter(({ optOut }) => !optOut || !optOuts.includes(optOut));
+  return programs.map(ofAdapter);
 }
 
 /** What the programs of an adapter leave out. */
-export function untriedOf({ kind, methods, producers, consumers }: Shape): string[] {
+export function untriedOf({ kind, methods, producers, consumers, optOuts = [] }: Shape): string[] {
   const { required, optional } = KIND_METHODS[kind];
-  const absent = [...required.flat(), ...optional].filter((name) => name !== 'flush' && !methods.includes(name));
+  const unusable = [...required.flat(), ...optional].filter((name) => name !== 'flush' && !methods.includes(name));
+  const absent = unusable.filter((name) => name !== 'acquireMany' && name !== 'releaseMany');
   return [
     absent.length > 0 && `${listed(absent.map((name) => `${name}()`))}, which the adapter lacks`,
+    unusable.includes('acquireMany') && 'several permits at once, which need acquireMany() and releaseMany()',
+    ...optOuts.map((key) => `${OPT_OUTS[key].use}, because of ${key}: false`),
     kind === 'queue' && producers === 1 && "concurrent pushes, which need producers: 'many'",
     kind === 'queue' && consumers === 1 && "concurrent pops, which need consumers: 'many'",
     kind === 'condition' && 'notifying without the lock',
@@ -68,14 +85,35 @@ function ofAdapter(program: Program): ModuleProgram {
   return { ...program, scenario };
 }
 
-function ofMain(name: string): ModuleProgram {
-  const main = (_: unknown, { library }: Self): unknown => (scenariosIn(library).get(name) as MainScenario).main();
-  return { name, isQuick: true, scenario: { setup() {}, threads: { main }, isProcess: true } };
+function ofScenario({ name, threads, helpers, allowsPendingWaits }: ScenarioShape): ModuleProgram {
+  const unusedHelpers = new Set(helpers);
+  const own = <T>({ library }: Self): T => {
+    const exported = scenariosIn(library).get(name)!;
+    for (const helper of unusedHelpers) onRead(exported, helper.key, () => unusedHelpers.delete(helper));
+    return exported as T;
+  };
+  const scenario = threads === 0 ? ofMain(own) : ofThreads(threads, own);
+  return { name, isQuick: true, scenario: { ...scenario, allowsPendingWaits }, unusedHelpers };
 }
 
-function ofScenario(name: string, threads: number): ModuleProgram {
-  const own = ({ library }: Self) => scenariosIn(library).get(name) as UserScenario;
-  const scenario: Scenario = {
+/** A property that cannot be observed, as in a frozen object, counts as read. */
+function onRead(object: object, key: string, listener: () => void): void {
+  const descriptor = Object.getOwnPropertyDescriptor(object, key);
+  if (descriptor?.get) return;
+  const get = (): unknown => {
+    listener();
+    return descriptor?.value;
+  };
+  const set = (value: unknown): unknown => Object.defineProperty(object, key, { value, writable: true });
+  if (!Reflect.defineProperty(object, key, { get, set })) listener();
+}
+
+function ofMain(own: (self: Self) => MainScenario): Scenario {
+  return { setup() {}, threads: { main: (_, self) => own(self).main() }, isProcess: true };
+}
+
+function ofThreads(threads: number, own: (self: Self) => UserScenario): Scenario {
+  return {
     setup: (self) => own(self).setup(),
     threads: bodies(threads, (thread, shared, self) => own(self).threads[thread](shared, thread)),
     last: (shared, self) =>
@@ -84,7 +122,6 @@ function ofScenario(name: string, threads: number): ModuleProgram {
         Array.from({ length: threads }, (_, thread) => self.noteOf(threadName(thread))),
       ),
   };
-  return { name, isQuick: true, scenario };
 }
 
 /** Each thread notes the result of its function. */

@@ -1,5 +1,7 @@
 /** A worker that checks the programs of a user's module. Reports the number of each job that it begins. */
+
 import { parentPort } from 'node:worker_threads';
+import { OPT_OUTS, type OptOut } from '../../adapter/adapter.ts';
 import type { FoundModule } from '../../adapter/inspect.ts';
 import type { Answer } from '../examine-all.ts';
 import type { Exploration } from '../explore/exploration.ts';
@@ -12,6 +14,7 @@ import { loaderOf } from './modules/loader.ts';
 import { Sources } from './modules/sources.ts';
 import { EXPLORED_ROUNDS } from './polling.ts';
 import type { Scenario } from './scenario.ts';
+import { whyNotReplayed, withoutVersion, withVersion } from './schedule-version.ts';
 import { patchBuiltIns } from './shared-memory.ts';
 
 export interface ModuleJob extends ModuleOptions {
@@ -44,13 +47,15 @@ export default async function checkJob({ job, at }: { job: ModuleJob; at: number
   let outcome: Outcome | string;
   do
     outcome = await explore(job, sources).catch((error) => {
-      if (error instanceof ScheduleError) return error.message;
+      if (error instanceof ScheduleError) return whyNotReplayed(job.schedule!, error);
       throw error;
     });
   while (await sources.bundleMissing());
   if (typeof outcome === 'string') return { refused: outcome, isUsage: true };
+  const { name, optOut } = programsOf(job.found)[job.index];
+  if (optOut) outcome = withOptOut(outcome, optOut);
   const exploration: Exploration = {
-    program: programsOf(job.found)[job.index].name,
+    program: name,
     states: 0,
     steps: 0,
     executions: 0,
@@ -63,7 +68,14 @@ export default async function checkJob({ job, at }: { job: ModuleJob; at: number
 
 type Outcome = Pick<Exploration, 'verdict'> & Partial<Exploration>;
 
-async function explore(job: ModuleJob, sources: Sources): Promise<Outcome> {
+function withOptOut(outcome: Outcome, key: OptOut): Outcome {
+  const hint = `If ${OPT_OUTS[key].reason}, add ${key}: false to the adapter.`;
+  if (outcome.failure) return { ...outcome, failure: { ...outcome.failure, hint } };
+  return outcome.reason ? { ...outcome, reason: `${outcome.reason} ${hint}` } : outcome;
+}
+
+/** A string is the reason to refuse the module. */
+async function explore(job: ModuleJob, sources: Sources): Promise<Outcome | string> {
   const { found, index, seed, preemptions = MIN_PREEMPTIONS, timeoutMs } = job;
   const code = loaderOf(sources);
   const program = programsOf(found)[index];
@@ -84,9 +96,9 @@ async function explore(job: ModuleJob, sources: Sources): Promise<Outcome> {
     const steps = replayed.log.length;
     if (reason) return { verdict: 'budget-spent', steps, reason };
     if (replayed.failure === undefined) return { verdict: 'sampled', steps, executions: 1 };
-    return { verdict: 'failed', steps, failure: counterexample(replayed, program, schedule) };
+    return { verdict: 'failed', steps, failure: counterexample(replayed, program, withVersion(schedule)) };
   };
-  if (job.schedule) return repeat(job.schedule);
+  if (job.schedule) return repeat(withoutVersion(job.schedule));
 
   const budget = { searchRuns: SEARCH_RUNS, randomRuns: RANDOM_RUNS, shorteningRuns: SHORTENING_RUNS, seed };
   const result = await check(code, scenario, { ...budget, required: { bound: preemptions, timeoutMs } });
@@ -99,7 +111,12 @@ async function explore(job: ModuleJob, sources: Sources): Promise<Outcome> {
     const reason = `is not deterministic, as a failure could not be repeated: ${result.failure}`;
     return { ...(isRepeatable ? repeated : { verdict: 'budget-spent', reason }), executions, steps };
   }
-  const covered = { executions, steps, hasNeededTimer, hasPolled, untried: untried(job, result) };
+  const helpers = [...(program.unusedHelpers ?? [])];
+  const misspelt = helpers.find(({ remedy }) => remedy);
+  if (misspelt && bound >= 0)
+    return `The scenario '${program.name}' has ${misspelt.key}(), which never runs: ${misspelt.remedy}.`;
+  const uncalled = helpers.map(({ key }) => `${key}(), unless the scenario's own code calls it`);
+  const covered = { executions, steps, hasNeededTimer, hasPolled, untried: [...uncalled, ...untried(job, result)] };
   if (bound >= 0 && !result.isAnyShared && 'scenarios' in found && found.scenarios[index].threads > 1)
     return { verdict: 'budget-spent', reason: SHARES_NOTHING, ...covered };
   if (bound === Number.POSITIVE_INFINITY) return { verdict: 'exhaustive', ...covered };

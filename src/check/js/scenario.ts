@@ -41,6 +41,8 @@ export interface Scenario<Library = unknown, Data = unknown> {
   readonly isProcess?: boolean;
   /** A thread whose calls overlap after its first note. A run in which it blocks is skipped: it may be waiting for itself. */
   readonly overlapping?: string;
+  /** Whether a run may end with a pending `waitAsync` on a value that has changed. */
+  readonly allowsPendingWaits?: boolean;
   /** Whether data races are allowed. Plain accesses are then interleaved like atomic ones. */
   readonly allowsRaces?: boolean;
 }

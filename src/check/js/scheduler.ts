@@ -280,7 +280,7 @@ export class Scheduler {
 
   #noteLeftOver(): void {
     const { machine } = this;
-    const { isProcess, last } = this.#scenario;
+    const { isProcess, last, allowsPendingWaits } = this.#scenario;
     if (this.timeouts.leftOver().length > 0) this.untried.add('the timers that were still pending at the end');
     if (this.#state.expired.leftOver > INTERLEAVED_TIMEOUTS)
       this.untried.add('other orders of the timers that nothing awaits');
@@ -290,9 +290,10 @@ export class Scheduler {
     for (const { step } of machine.threads.flatMap((thread) => machine.waitsOf(thread))) {
       if (step.detail !== 'waitAsync' || Number.isFinite(step.operand)) continue;
       this.untried.add('the code after a waitAsync that was still pending at the end');
-      if (machine.memory.valueIn(step.cell) !== step.value)
+      if (!allowsPendingWaits && machine.memory.valueIn(step.cell) !== step.value)
         this.#giveUp(
-          'ends with a pending waitAsync on a value that has changed. Await it to check for a lost wake-up.',
+          'ends with a pending waitAsync on a value that has changed. Await it to check for a lost wake-up. ' +
+            'If it is abandoned on purpose, as in Promise.race, add allowPendingWaits: true to the scenario.',
         );
     }
   }

@@ -64,8 +64,8 @@ export async function exploreModule(args: Arguments, seed: number, diagram: stri
 
   const explorations = checked.map(({ exploration }) => exploration);
   const failures = explorations.flatMap(({ program, failure }) => (failure ? [{ program, failure }] : []));
-  // A program that needs a timeout may be correct, so any other failure comes first.
-  const bugs = failures.filter(({ failure }) => failure.kind !== 'needs-timeout');
+  // A program that needs a timeout or has an opt-out may be correct, so any other failure comes first.
+  const bugs = failures.filter(({ failure }) => failure.kind !== 'needs-timeout' && !failure.hint);
   const [shortest] = (bugs.length > 0 ? bugs : failures).toSorted(
     (a, b) => a.failure.steps.length - b.failure.steps.length,
   );

@@ -1,12 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { versionOf } from '../../io/version.ts';
 import { PROJECT } from '../../kernel/registry.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 
 /** Version and commit of a checkout; no commit if the folder is none, even inside another repository. */
 export function identity(project = PROJECT): Pick<LabResult['lab'], 'version' | 'commit' | 'dirty'> {
-  const { version } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8')) as { version: string };
   const git = (...args: string[]) => {
     try {
       return execFileSync('git', [`--git-dir=${join(project, '.git')}`, `--work-tree=${project}`, ...args], {
@@ -22,7 +21,7 @@ export function identity(project = PROJECT): Pick<LabResult['lab'], 'version' | 
   // A new file can be a subject or a lab, but the results that `--out` writes change nothing.
   const added = git('ls-files', '--others', '--exclude-standard', '--', '.', ':!*.json', ':!*.html');
   return {
-    version,
+    version: versionOf(project),
     commit: git('rev-parse', '--short', 'HEAD')?.trim() ?? null,
     dirty: status === null ? null : status !== '' || Boolean(added),
   };

@@ -1,4 +1,3 @@
-import { expect } from 'vitest';
 import { findModule } from '../../../src/adapter/inspect.ts';
 import { checkTasks, moduleTasks } from '../../../src/check/js/check-module.ts';
 import { moduleFile } from './modules.ts';
@@ -18,7 +17,8 @@ export async function verdictsOf(
     new AbortController().signal,
     () => {},
     (_, answer) => {
-      const { failure, reason } = 'exploration' in answer ? answer.exploration : expect.unreachable();
+      if ('refused' in answer) throw new Error(answer.refused);
+      const { failure, reason } = answer.exploration;
       found.push(failure ? (failure.kind === 'invariant' ? failure.sentence : failure.kind) : (reason ?? 'ok'));
     },
   );

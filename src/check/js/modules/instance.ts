@@ -82,8 +82,10 @@ export class Instance {
     return this.#linker.evaluate('return function () { return eval(arguments[0]); }', this.#base);
   }
 
-  get(name: string): unknown {
+  get(name: string, importer?: Instance): unknown {
     const { exports } = this.module;
+    const compiled = importer ? importer.#compiled : undefined;
+    if (compiled?.isTranspiled && exports?.__esModule && name in exports) return exports[name];
     return name === 'default' && !this.#isModule ? exports : exports?.[name];
   }
 

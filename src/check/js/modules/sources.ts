@@ -1,12 +1,15 @@
 /** The files of the code under test. Each is resolved and compiled once, when a thread first asks for it. */
+
 import { readFileSync } from 'node:fs';
-import { findPackageJSON, SourceMap } from 'node:module';
+import { SourceMap } from 'node:module';
 import { dirname, relative } from 'node:path';
 import { unescape as percentDecoded } from 'node:querystring';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { buildSync } from 'esbuild';
-import { buildErrors, type Prepared } from '../../../adapter/prepare.ts';
+import { declaredFormat } from '../../../adapter/commonjs.ts';
+import { withPrelude } from '../../../adapter/load.ts';
+import { buildErrors, type Prepared, type PreparedFile } from '../../../adapter/prepare.ts';
 import { PROJECT } from '../../../io/paths.mjs';
 import { type Bundle, bundle, firstColumn, LIBRARY, type Place, withMarks } from '../bundle.ts';
 import { GLOBAL_NAMES, type Globals, globalCopiers } from '../node/globals.ts';
@@ -18,6 +21,8 @@ export interface Compiled extends Omit<Transformed, 'code'> {
   /** For code that is not a file, a name such as `[eval]`. */
   readonly filename: string;
   readonly dirname: string;
+  /** Whether only a compiler could run its imports, which it turns into calls of `require`. */
+  readonly isTranspiled: boolean;
   instantiate(globals: Globals, module: object): (...args: unknown[]) => unknown;
 }
 
@@ -101,15 +106,15 @@ export class Sources {
     if (path.endsWith('.wasm')) running().uses('WebAssembly');
     const text = readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
     if (path.endsWith('.json')) return this.#compile(path, `module.exports = ${text}`, false);
-    const format = this.prepared.files.get(url)?.format;
-    return this.#compile(path, withMarks(text), format ? format === 'module' : isDeclaredModule(path));
+    const prepared = this.prepared.files.get(url);
+    return this.#compile(path, withMarks(text), (prepared?.format ?? declaredFormat(path)) === 'module', prepared);
   }
 
-  #compile(filename: string, text: string, isModule: boolean): Compiled {
+  #compile(filename: string, text: string, isModule: boolean, prepared?: PreparedFile): Compiled {
     const { script, lineOf } = /\.(?:[cm]?ts|[jt]sx)$/.test(filename)
-      ? withoutTypes(filename, text)
+      ? withoutTypes(filename, text, prepared?.format === 'commonjs')
       : { script: text, lineOf: (line: number) => line };
-    const { code, ...transformed } = transform(script, isModule);
+    const { code, ...transformed } = transform(withPrelude(script, prepared?.prelude ?? ''), isModule);
     const isFile = !filename.startsWith('[');
     const inStacks = transformed.isModule ? pathToFileURL(filename).href : filename;
     const name = isFile ? inStacks : `${filename}${this.#places.size}`;
@@ -122,22 +127,22 @@ export class Sources {
     const body = `let { ${used} } = $globals; $copiers.push(() => ({ ${used} } = $globals)); return (${code});`;
     const create = compileFunction(body, ['$globals', '$module', '$copiers'], { filename: name });
     const instantiate: Compiled['instantiate'] = (globals, module) => create(globals, module, globalCopiers());
-    return { ...transformed, filename, dirname: dirname(filename), instantiate };
+    const isTranspiled = prepared !== undefined && declaredFormat(filename) === 'commonjs';
+    return { ...transformed, isTranspiled, filename, dirname: dirname(filename), instantiate };
   }
 }
 
-function isDeclaredModule(path: string): boolean {
-  if (/\.[cm][jt]s$/.test(path)) return /\.m.s$/.test(path);
-  const manifest = findPackageJSON(pathToFileURL(path));
-  return manifest?.endsWith('package.json') === true && JSON.parse(readFileSync(manifest, 'utf8')).type === 'module';
-}
-
-function withoutTypes(path: string, text: string): { script: string; lineOf(line: number): number } {
+function withoutTypes(
+  path: string,
+  text: string,
+  isCommonJs: boolean,
+): { script: string; lineOf(line: number): number } {
   // Only a file gets the settings of its tsconfig.json.
   const isUnchanged = text === readFileSync(path, 'utf8');
   try {
     const [map, { text: script }] = buildSync({
       ...(isUnchanged ? { entryPoints: [path] } : { stdin: { contents: text, loader: 'ts' } }),
+      ...(isCommonJs && { format: 'cjs' }),
       outfile: 'script.js',
       write: false,
       platform: 'node',

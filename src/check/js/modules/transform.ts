@@ -85,7 +85,7 @@ class Transformer {
         const name = one.type === 'ImportSpecifier' ? quoted(one.imported) : '"default"';
         this.#bindings.set(
           one.local.name,
-          one.type === 'ImportNamespaceSpecifier' ? `${from}.namespace` : `${from}.get(${name})`,
+          one.type === 'ImportNamespaceSpecifier' ? `${from}.namespace` : `${from}.get(${name}, $module)`,
         );
       }
     else if (node.type === 'ExportAllDeclaration') {
@@ -96,7 +96,10 @@ class Transformer {
     else if (node.type === 'ExportNamedDeclaration') {
       for (const name of node.declaration ? declaredBy(node.declaration) : []) this.#exports.set(`"${name}"`, name);
       for (const { exported, local } of node.specifiers)
-        this.#exports.set(quoted(exported), node.source ? `${from}.get(${quoted(local)})` : (local as Identifier).name);
+        this.#exports.set(
+          quoted(exported),
+          node.source ? `${from}.get(${quoted(local)}, $module)` : (local as Identifier).name,
+        );
     }
   }
 

@@ -1,5 +1,5 @@
 /** Test programs for a user's adapter, and what their threads can do. */
-import type { CreateOptions, MethodName, Methods, OpenOptions } from '../../../adapter/adapter.ts';
+import type { CreateOptions, MethodName, Methods, OpenOptions, OptOut } from '../../../adapter/adapter.ts';
 import { MAX_BUFFERS } from '../memory.ts';
 import { perThread, running } from '../running.ts';
 import type { Self } from '../scenario.ts';
@@ -11,6 +11,8 @@ export interface Program {
   readonly isQuick: boolean;
   readonly options?: Partial<Omit<CreateOptions, 'threads'>>;
   readonly threads: readonly ProgramThread[];
+  /** The key with which an adapter skips it. */
+  readonly optOut?: OptOut;
   /** Whether `open` is interleaved with the calls of other threads. */
   readonly opensLate?: boolean;
   /** The thread whose calls overlap. */
@@ -91,7 +93,7 @@ type Unnamed = Omit<Program, 'name' | 'isQuick'>;
 export const GIVES_UP = 'what follows a call that gives up after a timeout';
 
 export function openedLate(program: Unnamed): Program {
-  return { ...program, name: 'a late open()', isQuick: true, opensLate: true };
+  return { ...program, name: 'a late open()', isQuick: true, opensLate: true, optOut: 'lateOpen' };
 }
 
 /** For a program with a `stall`. A call may give up by throwing. */
@@ -105,7 +107,7 @@ export function withSlowThread(who: string, program: Unnamed): Program {
       },
     }),
   );
-  return { ...program, name: `a slow ${who}`, isQuick: true, threads };
+  return { ...program, name: `a slow ${who}`, isQuick: true, threads, optOut: 'slowThreads' };
 }
 
 /** The same with one thread that stalls before it begins. */
@@ -124,7 +126,14 @@ export function withOverlap(calls: string, overlapping: number, program: Unnamed
   const run: ProgramThread['run'] = (object, self) =>
     thread.run(object, self).catch(() => skip('overlapping calls that the object rejects with an error'));
   const threads = program.threads.with(overlapping, { ...thread, run });
-  return { ...program, name: `overlapping ${calls}, if async`, isQuick: true, threads, overlapping };
+  return {
+    ...program,
+    name: `overlapping ${calls}, if async`,
+    isQuick: true,
+    threads,
+    overlapping,
+    optOut: 'overlappingCalls',
+  };
 }
 
 /** Ends the run without a verdict. @param untried - for the report. */
