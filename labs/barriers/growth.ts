@@ -1,9 +1,5 @@
 /** How a barrier's cost grows with the number of threads, held against the two laws where they are furthest apart. */
-import type { Backend, BarrierSpec } from '../../src/contract.ts';
-import type { Bounds } from '../../src/lab/conclude/claims.ts';
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { COST } from '../../src/lab/conclude/quantities.ts';
-import type { Figure } from '../../src/results/format/schema.ts';
+import { type Backend, type BarrierSpec, type Bounds, COST, type Figure, type Findings } from '../../src/lab.ts';
 import { type Growth, whereLawsDiffer } from './laws.ts';
 
 const BACKENDS: readonly Backend[] = ['wasm', 'js'];

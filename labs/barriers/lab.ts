@@ -1,21 +1,23 @@
-import type { BarrierSpec } from '../../src/contract.ts';
-import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
-import { COST } from '../../src/lab/conclude/quantities.ts';
-import { crossoverOf } from '../../src/lab/conclude/sweep-takeaways.ts';
-import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
-import { objectsOf } from '../../src/lab/objects.ts';
 import {
   atThreads,
+  type BarrierSpec,
+  COST,
+  compared,
+  crossoverOf,
   curveFor,
+  fastestOf,
+  fewerCpusThan,
+  isObject,
+  type LabSpec,
   MAX_THREADS,
   mostOversubscribed,
   mostPerCpu,
+  named,
+  objectsOf,
   onePerCpu,
   scalingCounts,
-} from '../../src/lab/plan/thread-counts.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { LabSpec } from '../../src/lab/spec.ts';
-import { isObject, named } from '../../src/lab/subject-predicates.ts';
+  sectionFor,
+} from '../../src/lab.ts';
 import { growthOf } from './growth.ts';
 import { overview } from './overview.ts';
 

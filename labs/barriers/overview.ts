@@ -1,10 +1,14 @@
-import type { BarrierSpec } from '../../src/contract.ts';
-import { shortDuration } from '../../src/io/quantity.ts';
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import type { Decision, OverviewSpec } from '../../src/lab/conclude/overview.ts';
-import { clearGain, pick } from '../../src/lab/conclude/pick.ts';
-import { objectUsage } from '../../src/lab/conclude/usage.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
+import {
+  type BarrierSpec,
+  clearGain,
+  type Decision,
+  type Findings,
+  type OverviewSpec,
+  objectUsage,
+  pick,
+  shortDuration,
+  statedValue,
+} from '../../src/lab.ts';
 
 /** A simulation cannot run the object. */
 const DEFAULT = ['barrier()', 'parking'];

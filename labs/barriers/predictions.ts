@@ -1,6 +1,4 @@
-import { eachOf, type Predictions } from '../../src/lab/conclude/predictions.ts';
-import { COST } from '../../src/lab/conclude/quantities.ts';
-import { named } from '../../src/lab/subject-predicates.ts';
+import { COST, eachOf, named, type Predictions } from '../../src/lab.ts';
 
 const CENTRAL = { subjects: named('central') };
 const SEATED = { section: 'own-cpu', threads: 'one-per-cpu' } as const;

@@ -1,23 +1,50 @@
-import { existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ContractError, PROJECT } from '../kernel/registry.ts';
 import type { LabSpec } from './spec.ts';
 
-/** Every lab of the project, by name. The folder is the list; one without `lab.ts` holds only exercises. */
-export async function findLabs(): Promise<Map<string, LabSpec>> {
-  const folders = (await readdir(join(PROJECT, 'labs'))).filter((name) =>
-    existsSync(join(PROJECT, 'labs', name, 'lab.ts')),
-  );
-  const labs = await Promise.all(
-    folders.map(async (name) => {
-      const path = join(PROJECT, 'labs', name, 'lab.ts');
-      const lab = ((await import(pathToFileURL(path).href)) as { default?: LabSpec }).default;
-      if (lab?.name !== name)
-        throw new ContractError(`${path}: expected name '${name}' like the folder, found '${lab?.name}': correct it.`);
-      return [name, lab] as const;
-    }),
-  );
-  return new Map(labs.sort(([a], [b]) => (a < b ? -1 : 1)));
+const LABS = join(PROJECT, 'labs');
+
+/** The folder is the list; one without `lab.ts` holds only exercises. */
+export function labNames(): string[] {
+  return readdirSync(LABS)
+    .filter((name) => existsSync(join(LABS, name, 'lab.ts')))
+    .sort();
+}
+
+/** Loads no other lab. @throws ContractError */
+export async function findLab(name: string): Promise<LabSpec> {
+  const path = join(LABS, name, 'lab.ts');
+  if (!labNames().includes(name)) throw new ContractError(`There is no lab '${name}'.`);
+  const lab = await importLabFile<LabSpec>(path);
+  if (lab.name !== name)
+    throw new ContractError(`${path}: expected name '${name}' like the folder, found '${lab.name}': correct it.`);
+  if (!Array.isArray(lab.sections) || typeof lab.threads !== 'function' || typeof lab.question !== 'string')
+    throw new ContractError(`${path}: a lab needs a question, a function threads() and an array of sections.`);
+  return lab;
+}
+
+/**
+ * Every lab of the project, by name.
+ *
+ * @param onFailure - gets the error of each lab that cannot be loaded, which is left out. Absent: the error is thrown.
+ */
+export async function findLabs(onFailure?: (error: ContractError) => void): Promise<Map<string, LabSpec>> {
+  const labs = await Promise.all(labNames().map((name) => findLab(name).catch(onFailure)));
+  return new Map(labs.flatMap((lab) => (lab ? [[lab.name, lab] as const] : [])));
+}
+
+/** The default export of one of a lab's files. @throws ContractError */
+export async function importLabFile<T>(path: string): Promise<T> {
+  const exports = await import(pathToFileURL(path).href).catch((cause: unknown) => {
+    const [place] = /\/labs\/[^\s:]+\.ts:\d+/.exec(String((cause as Error | null)?.stack)) ?? [];
+    const lines = [
+      `${path} cannot be loaded: ${cause}${place ? ` (${place.slice(1)})` : ''}`,
+      'Of crosscore, a lab should import only src/lab.ts. See "Adding a lab" in CONTRIBUTING.md.',
+    ];
+    throw new ContractError(lines.join('\n'), { cause });
+  });
+  if (!exports.default) throw new ContractError(`${path} has no default export.`);
+  return exports.default;
 }

@@ -25,6 +25,7 @@ const FOUNDATIONS = ['stats/', 'io/', 'machine/', 'kernel/', 'adapter/'];
 const RESULTS = ['results/', 'report/charts/', 'report/views/', 'report/page/', 'report/terminal/', 'compare/'];
 const TOOLS = [
   'lab/',
+  'lab.ts',
   'check/',
   'simulate/',
   'net/',
@@ -158,6 +159,7 @@ const LAYERS: Readonly<Record<string, Layer>> = {
     imports: [
       'src/io/',
       'src/lab/',
+      'src/lab.ts',
       'src/results/',
       'src/stats/',
       'type src/machine/types.ts',

@@ -1,10 +1,12 @@
 /** `npx node test/release/add.ts`: record this checkout as the release that package.json names (README.md). */
+
 import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { EXIT } from '../../src/cli/terminal/failure.ts';
 import { cloneProject, PROJECT } from './checkout.ts';
 import { askForHelp, callOf, npmScripts } from './commands.ts';
+import { recordLabs } from './labs.ts';
 import { outputOf, PARSED_COMMANDS } from './outputs.ts';
 import { exportsOf, exportsOfFile, installedCommands, installPackage, modulesOf } from './package.ts';
 import { recordPlans } from './plans.ts';
@@ -30,6 +32,8 @@ const IMPORTED_SOURCES = [
   'src/{atomics,delegation,dispatch,locks,registers,ringbuf,structures}/**/*.ts',
   // Learners' files
   'src/{course/schedule-rung,net/judges/broadcast-set,net/program,replication/kv}.ts',
+  // Users' labs
+  'src/lab.ts',
   // Programs copied from the guides
   'src/{machine/memory,net/faults,net/network,net/topologies,net/workers/network}.ts',
 ];
@@ -61,6 +65,7 @@ try {
 write('exit-codes.json', EXIT);
 write('questions.json', await predictionKeys());
 recordPlans(version);
+recordLabs(PROJECT, version);
 
 const scripts = [...Object.keys(npmScripts()), ...SUBCOMMANDS];
 const called = scripts.map((name) => ({ name, call: callOf(name) })).filter(({ call }) => call.length > 0);

@@ -4,9 +4,8 @@ import { dirname } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
 import { isJsonName } from '../../io/json.ts';
 import { writeWhole } from '../../io/write.ts';
-import { findLabs } from '../../lab/find.ts';
+import { findLab } from '../../lab/find.ts';
 import { planLab } from '../../lab/measure/measure.ts';
-import type { LabSpec } from '../../lab/spec.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { simulatedMachine, USUAL } from '../../simulate/machine.ts';
 import { profileFrom } from '../../simulate/profile-from.ts';
@@ -30,14 +29,13 @@ export async function calibrateProfile(file: string): Promise<number> {
   writableFolder(dirname(path), 'profile');
   const stop = new AbortController();
   const output = new Output(false, stop);
-  const labs = await findLabs();
   const progress = {
     visit: (done: number, total: number, { id }: { id: string }) => output.progress.step(done, total, id),
     trial: () => {},
   };
   const records: LabResult[] = [];
   for (const [name, subjects] of Object.entries(MEASURED)) {
-    const lab = labs.get(name) as LabSpec;
+    const lab = await findLab(name);
     const request = await readRequest(lab, readArguments(['--subjects', subjects, '--backend', 'wasm'], FLAGS));
     const record = await measureInto(request.out, planLab(lab, request), output, { progress, signal: stop.signal });
     const { result } = await saveRun(request.out, record);

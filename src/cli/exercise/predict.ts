@@ -9,7 +9,7 @@ import { moment } from '../../io/moment.ts';
 import { UnreadableFile } from '../../io/user-file.ts';
 import { discover } from '../../kernel/registry.ts';
 import { Findings } from '../../lab/conclude/findings.ts';
-import { findLabs } from '../../lab/find.ts';
+import { findLab } from '../../lab/find.ts';
 import { withOwn } from '../../lab/plan/own-registry.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { type Arguments, type Flags, knownName } from '../terminal/arguments.ts';
@@ -87,7 +87,7 @@ export async function askAndMark(
     const last = given.reduce((time, { answer }) => (answer.answeredAt > time ? answer.answeredAt : time), '');
     const results = ofOneMachine([...resultsAfter(join(folder, 'reports', lab), last).take(MOST_RESULTS)]);
     if (results.length > 0) {
-      const subjects = withOwn((await findLabs()).get(lab) ?? {}, await discover()).subjects.map(({ spec }) => spec);
+      const subjects = withOwn(await findLab(lab), await discover()).subjects.map(({ spec }) => spec);
       const found = results.map((record) => new Findings(record, subjects));
       const [{ command, startedAt }] = results;
       paragraph(output, `${command}, ${moment(startedAt)}`, 'dim');

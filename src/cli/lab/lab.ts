@@ -3,7 +3,7 @@
 import { commandLine } from '../../io/command-line.ts';
 import { table } from '../../io/table.ts';
 import { discover } from '../../kernel/registry.ts';
-import { findLabs } from '../../lab/find.ts';
+import { findLab, findLabs, labNames } from '../../lab/find.ts';
 import { FUNCTION_LAB } from '../../lab/function/lab.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { type Arguments, knownName, pathList } from '../terminal/arguments.ts';
@@ -43,16 +43,16 @@ export default {
 } satisfies Command;
 
 async function run(args: Arguments): Promise<number> {
-  const labs = await findLabs();
   const [name] = args.words;
   if (name === undefined) {
-    list(labs);
+    list(await findLabs(({ message }) => process.stderr.write(`${message}\n\n`)));
     return EXIT.done;
   }
   rejectModule('a lab', name);
-  const named = labs.get(knownName('lab', name, [...labs.keys(), FUNCTION_LAB.name]));
-  if (named === undefined)
+  const known = knownName('lab', name, [...labNames(), FUNCTION_LAB.name]);
+  if (known === FUNCTION_LAB.name)
     throw new UsageError(`This lab's flags follow its name: ${commandLine('lab:function', './work.js --quick')}`);
+  const named = await findLab(known);
   const lab = await labFor(named, args);
   if (args.has('list')) {
     printParameters(new Output(false, new AbortController()), lab, await discover(pathList(args.text('also'))));

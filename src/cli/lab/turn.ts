@@ -1,9 +1,8 @@
 /** One run of a series, in a process of its own. */
 
-import { findLabs } from '../../lab/find.ts';
+import { findLab, labNames } from '../../lab/find.ts';
 import { planLab } from '../../lab/measure/measure.ts';
 import { Turn } from '../../lab/measure/turns.ts';
-import type { LabSpec } from '../../lab/spec.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { type Arguments, knownName } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
@@ -32,8 +31,7 @@ async function run(args: Arguments): Promise<number> {
   if (seriesId === undefined) throw new UsageError('--series is missing. Use lab --runs.');
   const stop = new AbortController();
   const turn = new Turn<RunOfSeries>(stop);
-  const labs = await findLabs();
-  const named = labs.get(knownName('lab', args.words[0], [...labs.keys()])) as LabSpec;
+  const named = await findLab(knownName('lab', args.words[0], labNames()));
   const lab = await labFor(named, args);
   const request = await requestFor(named, lab, args);
   const progress = {

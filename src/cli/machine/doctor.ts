@@ -48,7 +48,8 @@ async function needsHere(): Promise<MemoryNeeds | null> {
   try {
     const host = thisMachine();
     const limits = { ...liveLimits(), l3MB: host.describe().topology.l3MB, maxParked: maxParkedWorkers() };
-    return memoryNeeds([...(await findLabs()).values()], await discover(), host.topology, limits);
+    const labs = await findLabs(() => {}); // a lab that cannot be loaded needs no memory
+    return memoryNeeds([...labs.values()], await discover(), host.topology, limits);
   } catch {
     return null;
   }

@@ -4,9 +4,8 @@ import { dirname, join, relative, sep } from 'node:path';
 import type { Measurement } from '../../compare/fleet/machine-script.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { posixWord } from '../../io/shell-word.ts';
-import { findLabs } from '../../lab/find.ts';
+import { findLab, labNames } from '../../lab/find.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
-import type { LabSpec } from '../../lab/spec.ts';
 import { SUITE_FOLDER } from '../../results/format/suite-result.ts';
 import { givenFlags } from '../lab/command-text.ts';
 import { FLAGS as LAB_FLAGS, readRequest } from '../lab/request.ts';
@@ -63,8 +62,7 @@ async function readLab(args: Arguments): Promise<Task> {
   if (name === undefined) throw new UsageError('Name a lab, for example --lab ringbuf, or add --suite.');
   if (args.text('labs') !== undefined)
     throw new UsageError('--labs chooses the labs of the suite. Use --suite instead of --lab.');
-  const labs = await findLabs();
-  const lab = labs.get(knownName('lab', name, [...labs.keys()])) as LabSpec;
+  const lab = await findLab(knownName('lab', name, labNames()));
   const { seed, runs, out } = await readRequest(lab, args);
   const also = pathList(args.text('also')).map((path) => `--also ${posixWord(path)}`);
   const flags = [...givenFlags(MEASURING, args, ['seed', 'also'], posixWord), `--seed ${seed}`, ...also];

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { commandLine } from '../../io/command-line.ts';
 import { PROJECT } from '../../io/paths.mjs';
-import { findLabs } from '../../lab/find.ts';
+import { findLab, labNames } from '../../lab/find.ts';
 import type { RunRequest } from '../../lab/measure/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { SUITE_FOLDER } from '../../results/format/suite-result.ts';
@@ -59,13 +59,12 @@ export async function readSuiteRequest(args: Arguments): Promise<SuiteRequest> {
     throw new UsageError(
       `Expected only flags, found '${args.words[0]}': to choose labs, write ${commandLine('suite', '--labs latency,locks')}.`,
     );
-  const known = await findLabs();
-  const names = nameList('labs', args.text('labs') ?? (await standardLabs()).join(','), [...known.keys()]);
+  const names = nameList('labs', args.text('labs') ?? (await standardLabs()).join(','), labNames());
   const seed = seedOf(args);
   const runs = wholeNumber('runs', args.text('runs') ?? '1', 1, MOST_RUNS);
   const labArgs = readArguments([...labFlags(args, names.length), `--seed=${seed}`], LAB_FLAGS);
   const labs = [];
-  for (const lab of names.flatMap((name) => known.get(name) ?? [])) {
+  for (const lab of await Promise.all(names.map(findLab))) {
     const request = await readRunRequest(lab, labArgs);
     labs.push({ lab, request });
   }

@@ -1,9 +1,10 @@
 /** The questions of a lab: their text from its handout, and what they ask for from its `predictions.ts`. */
+
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { PROJECT } from '../../kernel/registry.ts';
 import type { Prediction, Predictions } from '../../lab/conclude/predictions.ts';
+import { importLabFile } from '../../lab/find.ts';
 import { type Question, type Round, roundsOf } from './handout.ts';
 
 /** One answer that a question asks for. */
@@ -32,8 +33,7 @@ export function labsWithQuestions(): string[] {
 export async function questionsOf(lab: string): Promise<LabQuestions> {
   const folder = join(PROJECT, 'labs', lab);
   const handout = join(folder, 'README.md');
-  const path = join(folder, 'predictions.ts');
-  const { default: predictions } = (await import(pathToFileURL(path).href)) as { default: Predictions };
+  const predictions = await importLabFile<Predictions>(join(folder, 'predictions.ts'));
   const rounds = roundsOf(readFileSync(handout, 'utf8')).map(({ questions, ...round }) => ({
     ...round,
     asked: questions.flatMap((question) =>

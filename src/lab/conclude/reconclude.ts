@@ -5,22 +5,22 @@
 import { discover, type Registry } from '../../kernel/registry.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Cell, LabResult, Section } from '../../results/format/schema.ts';
-import { findLabs } from '../find.ts';
+import { findLab } from '../find.ts';
 import { recordSection } from '../measure/record.ts';
 import type { Plan, PlannedCell, PlannedSection } from '../plan/plan.ts';
 import { planAgain, scenarioParams, workloadHashes } from '../plan/stored-request.ts';
 import type { LabSpec } from '../spec.ts';
 import { concluded, hasFailedAnalysis } from './concluded.ts';
 
-let project: Promise<[Map<string, LabSpec>, Registry]> | undefined;
+let discovered: Promise<Registry> | undefined;
 
 /** The run in this version's words. Where it keeps conclusions of the version that wrote it, it `hasStoredText`. */
 export async function reconcluded(record: LabResult): Promise<LabResult> {
   if (record.request === undefined && hasConclusions(record)) return asStored(record);
-  project ??= Promise.all([findLabs(), discover()]);
-  const [labs, registry] = await project;
-  const lab = labs.get(record.lab.name);
-  return lab ? reconcludedBy(lab, registry, record) : asStored(record);
+  const lab = await findLab(record.lab.name).catch(() => undefined);
+  if (lab === undefined) return asStored(record);
+  discovered ??= discover();
+  return reconcludedBy(lab, await discovered, record);
 }
 
 export function reconcludedBy(lab: LabSpec, registry: Registry, record: LabResult): LabResult {

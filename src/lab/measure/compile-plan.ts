@@ -32,7 +32,7 @@ const MACHINE = 'node:2 package:1 l3:2 core:4 pu:2';
 
 /** What the plans of all labs need on any machine. */
 export async function plannedKernels(): Promise<KernelRequest[]> {
-  const [registry, labs] = await Promise.all([discover(), findLabs()]);
+  const [registry, labs] = await Promise.all([discover(), findLabs(({ message }) => console.warn(message))]);
   const { read, source } = openSource(MACHINE);
   const topology = readTopology(read, source);
   const choice = { subjects: null, backends: ['wasm'], threads: null, pin: 'cores', capacitySlots: 1024 } as const;

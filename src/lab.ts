@@ -1,0 +1,66 @@
+/** What a lab in labs/ imports. These names stay in later versions, wherever their files move: CONTRIBUTING.md. */
+export type * from './contract.ts';
+export { counted, listed } from './io/counted.ts';
+export { duration, percent, shortDuration, shortTimes } from './io/quantity.ts';
+export { FOR_MODULES } from './lab/conclude/advise.ts';
+export {
+  type AdviceSpec,
+  type AnswerSpec,
+  type Bound,
+  type Bounds,
+  type ClaimSpec,
+  type Comparison,
+  fewerCpusThan,
+  type TakeawaySpec,
+} from './lab/conclude/claims.ts';
+export { bothValues, confidence, contrast } from './lab/conclude/contrast.ts';
+export type { Findings, Rows } from './lab/conclude/findings.ts';
+export {
+  atValues,
+  BACKEND_COLUMNS,
+  type Decision,
+  eachCase,
+  type OverviewSpec,
+  type Part,
+  rowFor,
+} from './lab/conclude/overview.ts';
+export { clearGain, type Filter, pick, pickAll } from './lab/conclude/pick.ts';
+export { eachOf, type Measured, nextOver, type Prediction, type Predictions } from './lab/conclude/predictions.ts';
+export {
+  COST,
+  countOf,
+  FAIRNESS,
+  medianOf,
+  type Quantity,
+  RATE,
+  SPEED,
+  shareOf,
+  TAIL,
+} from './lab/conclude/quantities.ts';
+export { crossoverOf, trendOf, winnersOf } from './lab/conclude/sweep-takeaways.ts';
+export { compared, fastestOf } from './lab/conclude/takeaways.ts';
+export { objectUsage } from './lab/conclude/usage.ts';
+export { objectsOf } from './lab/objects.ts';
+export { distanceSites, lacksPlaces, lacksTwoDistances, ownCores } from './lab/plan/distance-sites.ts';
+export { lacksPinning, lacksSecondCore } from './lab/plan/placement-needs.ts';
+export {
+  ascending,
+  atThreads,
+  curveEnd,
+  curveFor,
+  MAX_THREADS,
+  mostOversubscribed,
+  mostPerCpu,
+  onePerCpu,
+  outermost,
+  scalingCounts,
+  upTo,
+} from './lab/plan/thread-counts.ts';
+export { type SectionFor, sectionFor } from './lab/section-for-kind.ts';
+export type { Effort, LabSpec, MeasuredFrom, SectionSpec, Site, SweepContext } from './lab/spec.ts';
+export { isObject, named } from './lab/subject-predicates.ts';
+export type { Advice, Cell, Figure } from './results/format/schema.ts';
+export { statedValue } from './results/text/figure-text.ts';
+export { paramText, paramValue } from './results/text/param-text.ts';
+export { cellsOf } from './results/text/words.ts';
+export type { SummaryRow } from './results/values/summary.ts';
