@@ -21,6 +21,9 @@ const PROJECTS = [
   { name: 'slow', suffix: '.slow', ...PARALLEL },
   { name: 'slow-serial', suffix: '.slow.serial', ...SERIAL },
   { name: 'browser', suffix: '.browser', ...PARALLEL },
+  { name: 'deep', suffix: '.deep', ...PARALLEL },
+  { name: 'deep-serial', suffix: '.deep.serial', ...SERIAL },
+  { name: 'deep-browser', suffix: '.deep.browser', ...PARALLEL },
 ];
 
 // Inherited by every process and thread that a test starts, which then loads the sources three times sooner.

@@ -1,9 +1,9 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Small files that take minutes. In a fresh clone vitest starts small files last, and the other CPUs then idle. */
-const LONGEST = /interleavings\/scenarios\.slow|labs\/simulated-hardware\.slow|handles\/killed\.slow/;
+const LONGEST = /interleavings\/scenarios\.|labs\/simulated-hardware\.|handles\/killed\.|release\/\w+\.(?:slow|deep)/;
 /** It takes heap snapshots, which are five times slower once other files have filled the worker's heap. */
-const FIRST = /course\/snapshot-isolation\.slow/;
+const FIRST = /course\/snapshot-isolation\.deep/;
 
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

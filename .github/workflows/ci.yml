@@ -19,7 +19,16 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        parts: [check fast, algorithms, slow, packages, mutants]
+        parts:
+          - check fast algorithms slow
+          - deep algorithms
+          - deep mutants
+          - deep library
+          - deep checker
+          - deep labs
+          - deep reports
+          - deep course
+          - deep packages
     # As root on Debian, .ci/run installs Chromium, Slurm and sshd for the tests that need them.
     container:
       image: node:26

@@ -1,4 +1,4 @@
-/** What a dead worker held is released, or those who wait get an error. Scenarios for lifetimes.slow.test.ts: see in-process.ts. */
+/** What a dead worker held is released, or those who wait get an error. Scenarios for lifetimes.deep.test.ts: see in-process.ts. */
 import assert from 'node:assert/strict';
 import { once as event } from 'node:events';
 import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-/** Scenarios for lifetimes.slow.test.ts: see in-process.ts. */
+/** Scenarios for lifetimes.deep.test.ts: see in-process.ts. */
 import assert from 'node:assert/strict';
 import { once as event } from 'node:events';
 import { constants, PerformanceObserver } from 'node:perf_hooks';

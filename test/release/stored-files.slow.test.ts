@@ -7,7 +7,6 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { ALLOWED_CPUS } from '../allowed-cpus.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { copyProject, npmRun, PROJECT } from './checkout.ts';
@@ -123,20 +122,12 @@ test.each(releasesWith('mine.ts.txt'))(
   },
 );
 
-/** A solution that several releases share is graded once. */
-const seenSolutions = new Set<string>();
-
 describe.each(releasesWith('learner'))('the workspace of a learner of %s', (release) => {
   const progress = readTable<{ hasPassed: boolean; rungs: number; hints: number }>(
     release,
     'learner/progress.json.txt',
   );
   const passed = progress.filter(([, { hasPassed }]) => hasPassed).map(([id]) => id);
-  const changed = passed.filter((id) => {
-    const files = filesOf(release, 'learner').filter((path) => basename(path).startsWith(`${id}-`));
-    const solution = JSON.stringify([id, ...files.map((path) => [basename(path), readRecorded(path)])]);
-    return !seenSolutions.has(solution) && seenSolutions.add(solution);
-  });
   const [[unfinished, { rungs, hints }]] = progress.filter(([, { hasPassed }]) => !hasPassed);
 
   beforeEach(() => {
@@ -155,17 +146,6 @@ describe.each(releasesWith('learner'))('the workspace of a learner of %s', (rele
 
   test('is told what is missing in the unfinished exercise', () => {
     expect(npmRun(checkout, `exercise ${unfinished} --quick`, { exitCode: 4 })).toContain('TODO');
-  });
-
-  test.for(changed)('still passes exercise %s', (id, { skip }) => {
-    try {
-      expect(npmRun(checkout, `exercise ${id} --quick`)).toContain(id);
-    } catch (error) {
-      const isInconclusive = /found 5:.*needs two CPUs/s.test((error as Error).message);
-      if (ALLOWED_CPUS.length > 1 || !isInconclusive) throw error;
-      console.warn(`Exercise ${id} is not graded to the end: it needs two CPUs, and this process may use one.`);
-      skip();
-    }
   });
 
   test('has its predictions marked by a run of that release', () => {

@@ -1,4 +1,4 @@
-/** What goes wrong in a cell beside what its threads do on purpose (test/lab/harness/cell.serial.test.ts). */
+/** What goes wrong in a cell beside what its threads do on purpose (test/lab/harness/cell.slow.serial.test.ts). */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Signals to a run of a lab (Ctrl-C and a reader that goes away: test/cli/lab/run-endings.slow.test.ts). */
+/** Signals to a run of a lab (Ctrl-C and a reader that goes away: test/cli/lab/run-endings.deep.test.ts). */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
