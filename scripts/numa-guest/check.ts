@@ -1,4 +1,4 @@
-/** The default job, which runs in the guest: checks pinning, mbind, and the memory placement of `lab:numa`. */
+/** The default job, which runs in the guest: checks pinning, mbind, and the memory placement of the labs. */
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, rmSync } from 'node:fs';
 import { pinThisThread } from '../../src/machine/affinity.ts';
@@ -21,6 +21,8 @@ report(
 );
 await checkBinding();
 checkLab();
+checkObjects('ringbuf', '--section one-at-a-time --subjects ring');
+checkObjects('locks', '--section choosing --subjects mutex --threads 2');
 checkPinning(); // last, because threads and child processes inherit the affinity
 
 function report(passed: boolean, what: string): void {
@@ -59,6 +61,19 @@ function checkLab(): void {
     );
     if (memoryNodes.length > 1)
       report(remote.length > 0, `${section}: ${remote.length} verified rows with remote memory`);
+  }
+}
+
+/** The main thread creates the object on a node of its own, so one of these runs has to migrate it. */
+function checkObjects(lab: string, flags: string): void {
+  for (const node of memoryNodes) {
+    const placing = topology.cpus.some(({ numa }) => numa === node) ? '--pin' : '--memory';
+    const args = `run lab:${lab} -- --quick --budget 1 ${flags} ${placing} node:${node} --out ${OUT}/${node}`;
+    spawnSync('npm', args.split(' '), { stdio: 'ignore' });
+    const [file] = globSync(`${OUT}/${node}/${lab}/*.json`);
+    const [cell] = file === undefined ? [] : readResult(readFileSync(file)).cells;
+    const { memNode, memVerified = false } = cell?.placement ?? {};
+    report(memVerified && memNode === node, `${cell?.subject ?? lab} with ${placing} node:${node}: memNode ${memNode}`);
   }
 }
 

@@ -1,6 +1,8 @@
 /** What a measured thread gets in order to open an adapter's object. */
+
 import { type Adapter, type AdapterKind, adapterIn, type Methods, type OpenOptions } from './adapter.ts';
 import { load } from './load.ts';
+import { logToStderr } from './log-lines.ts';
 import type { Prepared } from './prepare.ts';
 
 export interface AdapterSource {
@@ -14,7 +16,9 @@ export interface Connection extends AdapterSource {
   readonly options: OpenOptions;
 }
 
+/** Call it in a worker. */
 export async function loadAdapter({ prepared, exportName }: AdapterSource): Promise<Adapter> {
+  logToStderr();
   const exports = (await load(prepared)) as Record<string, Adapter>;
   return exportName === undefined ? adapterIn(exports) : exports[exportName];
 }

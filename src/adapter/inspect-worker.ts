@@ -1,22 +1,26 @@
 /** Loads a user's module and reports what it is or, given its shape, which methods are async.
  * The module may change globals, leave timers behind or never return. */
+
 import { syncBuiltinESMExports } from 'node:module';
 import workerThreads, { parentPort, workerData } from 'node:worker_threads';
 import { adapterIn } from './adapter.ts';
 import { asyncMethods } from './async-methods.ts';
+import { withPlace } from './error-place.ts';
 import { load } from './load.ts';
+import { logToStderr } from './log-lines.ts';
 import { type Inspected, inspectExports, inspectScenarios } from './shape.ts';
 
 const port = parentPort!;
 port.ref(); // an async method may wait without keeping the thread alive
 const { prepared, shape, posesAsMain } = workerData;
+if (shape) logToStderr(); // a method may log why it throws
 if (posesAsMain) {
   Object.assign(workerThreads, { isMainThread: true, parentPort: null, workerData: null });
   syncBuiltinESMExports();
 }
 const inspected = await load(prepared)
   .then(inspect)
-  .catch((error): Inspected => ({ complaints: [`It throws ${error}`] }));
+  .catch((error): Inspected => ({ complaints: [withPlace(error, `It throws ${error}`)] }));
 port.postMessage({ inspected });
 
 async function inspect(exports: unknown): Promise<Inspected | string[]> {

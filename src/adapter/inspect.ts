@@ -81,7 +81,12 @@ interface Request {
 
 async function inspect<Result>(workerData: Request): Promise<Result | Complaints> {
   const url = moduleUrl(new URL('./inspect-worker.ts', import.meta.url));
-  const worker = new Worker(url, { workerData, execArgv: ['--no-warnings'], stdout: true });
+  const worker = new Worker(url, {
+    workerData,
+    execArgv: ['--no-warnings'],
+    stdout: true,
+    stderr: workerData.posesAsMain,
+  });
   const { promise, resolve } = Promise.withResolvers<Result | Complaints>();
   const complain = (complaint: string): void => resolve({ complaints: [complaint] });
   const timer = setTimeout(complain, TIMEOUT_MS, `A first call in a single thread takes over ${TIMEOUT_MS / 1000} s.`);

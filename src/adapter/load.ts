@@ -3,6 +3,7 @@ import type { Prepared } from './prepare.ts';
 
 /** Imports a prepared module in this thread, and returns its exports. */
 export function load({ url, files }: Prepared): Promise<unknown> {
+  process.setSourceMapsEnabled(true);
   registerHooks({
     resolve(specifier, context, next) {
       const known = files.get(context.parentURL ?? '')?.imports.get(specifier);
@@ -12,7 +13,8 @@ export function load({ url, files }: Prepared): Promise<unknown> {
     load(found, context, next) {
       const file = files.get(found);
       if (!file) return next(found, context);
-      return { format: file.format, source: withPrelude(file.source, file.prelude), shortCircuit: true };
+      const source = withPrelude(file.source, file.prelude) + sourceMapComment(file.sourceMap);
+      return { format: file.format, source, shortCircuit: true };
     },
   });
   return import(url);
@@ -20,4 +22,8 @@ export function load({ url, files }: Prepared): Promise<unknown> {
 
 export function withPrelude(source: string, prelude: string): string {
   return prelude + source.replace(/^\uFEFF?#!/, '//');
+}
+
+function sourceMapComment(map: string | undefined): string {
+  return map ? `//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString('base64')}` : '';
 }

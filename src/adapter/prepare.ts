@@ -19,6 +19,8 @@ export interface Prepared {
 export interface PreparedFile {
   readonly format: 'module' | 'commonjs';
   readonly source: string;
+  /** Of TypeScript, as JSON. */
+  readonly sourceMap?: string;
   /** Declarations to put before the source, on its first line: see commonjs.ts. */
   readonly prelude: string;
   /** By specifier. */
@@ -68,14 +70,17 @@ async function compile(
 ): Promise<Omit<PreparedFile, 'imports'>> {
   // TypeScript allows `import` beside `module.exports`.
   const options: BuildOptions = syntax === 'cjs' && hasImports ? { format: 'cjs' } : {};
-  const source = /\.[cm]?js$/.test(path) ? readFileSync(path, 'utf8') : await withoutTypes(path, options);
+  const code = /\.[cm]?js$/.test(path) ? { source: readFileSync(path, 'utf8') } : await withoutTypes(path, options);
+  const { source } = code;
   const isScript = syntax === undefined && commonJsVariables(source, 'commonjs').length > 0;
-  if (syntax === 'cjs' || isScript) return { format: 'commonjs', source, prelude: '' };
-  return { format: 'module', source, prelude: declaredFormat(path) === 'module' ? '' : commonJsPrelude(source) };
+  if (syntax === 'cjs' || isScript) return { format: 'commonjs', ...code, prelude: '' };
+  return { format: 'module', ...code, prelude: declaredFormat(path) === 'module' ? '' : commonJsPrelude(source) };
 }
 
-async function withoutTypes(path: string, options: BuildOptions): Promise<string> {
-  return (await build({ ...options, ...OPTIONS, entryPoints: [path] })).outputFiles[0].text;
+async function withoutTypes(path: string, options: BuildOptions): Promise<{ source: string; sourceMap: string }> {
+  const mapped: BuildOptions = { outfile: `${path}.js`, sourcemap: 'external', sourcesContent: false };
+  const [map, script] = (await build({ ...options, ...mapped, ...OPTIONS, entryPoints: [path] })).outputFiles;
+  return { source: script.text, sourceMap: map.text };
 }
 
 /** One sentence for each error of esbuild. Undefined: it is another error. */

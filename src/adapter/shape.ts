@@ -2,6 +2,7 @@
 
 import { types } from 'node:util';
 import { listed } from '../io/counted.ts';
+import { sharedRanges } from '../machine/shared-ranges.ts';
 import {
   type Adapter,
   adapterIn,
@@ -11,6 +12,7 @@ import {
   type OpenOptions,
   type Shape,
 } from './adapter.ts';
+import { withPlace } from './error-place.ts';
 import { isMainScenario, MAX_SCENARIO_THREADS, type MainScenario, type Scenario, scenariosIn } from './scenario.ts';
 import { type Helper, helpersOf, isNearMiss } from './unknown-keys.ts';
 
@@ -98,7 +100,7 @@ function inspectAdapter(adapter: Adapter): Inspected {
       else if (result === undefined || result === null) complaints.push(`${name} returns ${result}.`);
       else return result;
     } catch (error) {
-      complaints.push(`${name} throws ${error}`);
+      complaints.push(withPlace(error, `${name} throws ${error}`));
     }
     return undefined;
   };
@@ -139,7 +141,7 @@ function inspectAdapter(adapter: Adapter): Inspected {
 function cloned(created: unknown): { readonly shared: unknown; readonly notShared?: string } {
   try {
     const shared = structuredClone(created);
-    if (hasSharedMemory(shared)) return { shared };
+    if (sharedRanges(shared).length > 0) return { shared };
     const notShared =
       'What create() returns contains no SharedArrayBuffer after structured cloning, which drops private fields, so each ' +
       'thread would have an object of its own. A package that only orders the async calls of one thread cannot be shared.';
@@ -150,15 +152,6 @@ function cloned(created: unknown): { readonly shared: unknown; readonly notShare
       notShared: `What create() returns cannot be sent to threads: ${(error as Error).message}`,
     };
   }
-}
-
-function hasSharedMemory(value: unknown, seen = new Set<unknown>()): boolean {
-  if (typeof value !== 'object' || value === null || seen.has(value)) return false;
-  seen.add(value);
-  if (types.isSharedArrayBuffer(value) || value instanceof WebAssembly.Memory) return true;
-  if (ArrayBuffer.isView(value)) return types.isSharedArrayBuffer(value.buffer);
-  const parts = value instanceof Map || value instanceof Set ? [...value] : Object.values(value);
-  return parts.some((part) => hasSharedMemory(part, seen));
 }
 
 function methodsOf(object: object): string[] {

@@ -17,10 +17,10 @@ export interface Binding {
 }
 
 /**
- * Makes pages of the view that are not yet touched come from `node`. A node with little free memory is only preferred,
+ * Puts the pages of the view on `node`, now or when they are touched. A node with little free memory is only preferred,
  * because the kernel kills a process whose only node is full.
  *
- * @param view - starts at a page boundary; its last page is bound as a whole.
+ * @param view - its first and last pages are bound as a whole.
  */
 export function bindMemory(
   view: Uint8Array,
@@ -29,7 +29,7 @@ export function bindMemory(
   read: Read = liveRead,
 ): Binding {
   if (typeof calls === 'string') return { isBound: false, notes: [calls] };
-  const ask = (policy: number): number => calls.bind(calls.address(view), view.byteLength, policy, maskOf([node]));
+  const ask = (policy: number): number => bindPages(view, policy, [node], calls);
   const available = availableBytes(read, node);
   let obstacle: string;
   if (view.byteLength > MAX_SHARE * available) {
@@ -48,7 +48,7 @@ export function bindMemory(
 export function bindTo(view: Uint8Array, target: MemoryTarget, calls: MemoryCalls | string = memoryCalls()): Binding {
   if (target.node !== 'several') return bindMemory(view, target.node, calls);
   if (typeof calls === 'string') return { isBound: false, notes: [calls] };
-  const errno = calls.bind(calls.address(view), view.byteLength, MPOL_INTERLEAVE, maskOf(target.nodes));
+  const errno = bindPages(view, MPOL_INTERLEAVE, target.nodes, calls);
   return errno === 0 ? { isBound: true, notes: [] } : { isBound: false, notes: [refusal('mbind', errno)] };
 }
 
@@ -57,6 +57,12 @@ export function whyNoBinding(target: MemoryTarget, calls: MemoryCalls | string =
   const { buffer } = new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true }); // starts at a page boundary
   const { isBound, notes } = bindTo(new Uint8Array(buffer), target, calls);
   return isBound ? null : notes.join(' ');
+}
+
+function bindPages(view: Uint8Array, policy: number, nodes: readonly number[], calls: MemoryCalls): number {
+  const address = calls.address(view);
+  const into = address % BigInt(calls.pageBytes);
+  return calls.bind(address - into, Number(into) + view.byteLength, policy, maskOf(nodes));
 }
 
 function maskOf(nodes: readonly number[]): BigUint64Array {

@@ -18,7 +18,7 @@ export interface MemoryCalls {
   readonly address: (view: View) => bigint;
   /** Fills `status` with the node of the page at each address, or a negative error number. Moves nothing. */
   readonly queryPages: (addresses: BigUint64Array, status: Int32Array) => number;
-  /** mbind: pages of the range that are first touched after this call come from the nodes whose bits are set. */
+  /** mbind: the pages of the range come from the nodes whose bits are set. Those that are elsewhere migrate. */
   readonly bind: (address: bigint, bytes: number, policy: number, nodes: BigUint64Array) => number;
   readonly advise: (address: bigint, bytes: number, advice: number) => number;
 }
@@ -27,6 +27,7 @@ export interface MemoryCalls {
 export const MPOL_PREFERRED = 1;
 export const MPOL_BIND = 2;
 export const MPOL_INTERLEAVE = 3;
+const MPOL_MF_MOVE = 2;
 
 /** Advice on transparent huge pages (asm-generic/mman-common.h). */
 export const MADV_HUGEPAGE = 14;
@@ -96,7 +97,7 @@ function load(): MemoryCalls | string {
         errnoOf(movePages(numbers.movePages, 0, addresses.length, addresses, null, status, 0)),
       // maxNode is the number of bits plus one: the kernel subtracts one (get_nodes in mm/mempolicy.c).
       bind: (address, bytes, policy, nodes) =>
-        errnoOf(mbind(numbers.mbind, address, bytes, policy, nodes, nodes.length * 64 + 1, 0)),
+        errnoOf(mbind(numbers.mbind, address, bytes, policy, nodes, nodes.length * 64 + 1, MPOL_MF_MOVE)),
       advise: (address, bytes, advice) => errnoOf(madvise(address, bytes, advice)),
     };
   });

@@ -59,10 +59,12 @@ export function pageNodes(
   return Array.from(status, (node) => (node < 0 ? null : node));
 }
 
-/** Summarizes on which NUMA node the view's memory is. Never throws. */
-export function whereIs(view: View, calls: MemoryCalls | string = memoryCalls()): MemoryReport {
-  const nodes = pageNodes(view, undefined, calls);
-  if (!Array.isArray(nodes)) return { node: null, pages: null, touched: null, verified: false, reason: nodes.reason };
+/** Summarizes on which NUMA node the views' memory is. Never throws. */
+export function whereIs(views: View | readonly View[], calls: MemoryCalls | string = memoryCalls()): MemoryReport {
+  const answers = [views].flat().map((view) => pageNodes(view, undefined, calls));
+  const failure = answers.find((answer) => 'reason' in answer);
+  if (failure) return { node: null, pages: null, touched: null, verified: false, reason: failure.reason };
+  const nodes = answers.filter((answer) => Array.isArray(answer)).flat();
   const touched = nodes.filter((node) => node !== null);
   const [node = null, ...others] = new Set(touched);
   return {

@@ -8,6 +8,10 @@ export const WORKER_MIB = 11;
 /** The mean heap at which the kept workers of a run are replaced. */
 export const KEPT_HEAP_MIB = 96;
 
+/** V8 maps each page of a heap separately. The other mappings are for stacks, code and the growth of one visit. */
+const HEAP_MAPPING_BYTES = 2 ** 18;
+const MAPPINGS_SHARE = 0.5;
+
 /** V8 reserves so many addresses for each WebAssembly memory. */
 const MEMORY_ADDRESS_BYTES = 10 * 2 ** 30;
 const MAX_KEPT_MEMORIES = 512;
@@ -39,9 +43,11 @@ export function maxParkedWorkers(
   return Math.min(Math.max(MAX_PARKED_WORKERS, PARKED_WORKERS_PER_CPU * cpus), maxCaseWorkers(memoryBytes, read));
 }
 
-/** Of all kept workers together. */
-export function maxKeptHeapBytes(): number {
-  return (SHARE * usableBytes()) / 2;
+/** Of all kept workers together. Linux limits the mappings of a process, and V8 aborts if it gets no more. */
+export function maxKeptHeapBytes(memoryBytes: number = usableBytes(), read: Read = liveRead): number {
+  const used = (read('/proc/self/maps') ?? '').split('\n').length;
+  const spare = Number(read('/proc/sys/vm/max_map_count') ?? Infinity) - used;
+  return Math.min((SHARE * memoryBytes) / 2, MAPPINGS_SHARE * spare * HEAP_MAPPING_BYTES);
 }
 
 /** How many cases' memories may stay reserved. The stack is at the top of the address space, which has 39 bits on some Arm boards. */

@@ -81,6 +81,7 @@ const LAYERS: Readonly<Record<string, Layer>> = {
       'src/atomics/',
       'src/locks/',
       'src/ringbuf/',
+      'src/memory/blocks.ts',
       'src/handles/',
     ],
     outside: true,

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
 import { printable } from '../../io/text-width.ts';
+import { keepRealTimeToThisThread } from '../../machine/real-time.ts';
 import { survivesHangUp } from './hang-up.ts';
 
 /** Exit codes of all commands (also in docs/reference/cli.md). */
@@ -48,6 +49,7 @@ export async function runCommand(body: () => Promise<number>): Promise<void> {
   process.stderr.on('error', () => {}); // nowhere to report it
   if (survivesHangUp()) process.on('SIGHUP', () => {});
   try {
+    limitRealTime();
     process.exitCode = await body();
   } catch (error) {
     process.exitCode = error instanceof Error && error.name === 'Incomparable' ? EXIT.incomparable : EXIT.usage;
@@ -55,6 +57,16 @@ export async function runCommand(body: () => Promise<number>): Promise<void> {
     // The message may quote a file, so escape control characters.
     process.stderr.write(`${known ? error.message.split('\n').map(printable).join('\n') : crashText(error)}\n`);
   }
+}
+
+function limitRealTime(): void {
+  const outcome = keepRealTimeToThisThread();
+  if (typeof outcome === 'string')
+    process.stderr.write(
+      `With a real-time priority, threads that spin on all CPUs never stop. Run it without chrt. ${outcome}\n`,
+    );
+  else if (outcome)
+    process.stderr.write('Only the main thread keeps its real-time priority: spinning workers would starve it.\n');
 }
 
 /** For an error that no command expects. */

@@ -1,9 +1,11 @@
 /** A user's object, and the library's object that it is compared with, as subjects of a lab. */
+
 import { createHash } from 'node:crypto';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { MeasuredKind, Shape } from '../../adapter/adapter.ts';
-import { type AdapterSource, type Connection, loadAdapter } from '../../adapter/connection.ts';
+import type { AdapterSource, Connection } from '../../adapter/connection.ts';
+import { startCreator } from '../../adapter/creator.ts';
 import type { FoundAdapter } from '../../adapter/inspect.ts';
 import { LINE_WORDS } from '../../atomics/layout.ts';
 import type { AnySubject, Peer } from '../../contract.ts';
@@ -56,10 +58,10 @@ async function subjectOf(
 ): Promise<FoundSubject> {
   const { kind } = COUNTERPARTS[adapterKind];
   const { path, spec: inThread } = await subjectAt(join(ADAPTERS, 'subject.ts'));
-  const adapter = await loadAdapter(source);
+  const create = await startCreator(source);
   const connect: Peer['connect'] = ({ capacitySlots = 1024 }, ends) => {
     const common = { threads: ends.length, capacity: capacitySlots, permits: 1 };
-    const shared = adapter.create(common);
+    const shared = create(common);
     return ends.map((role, thread): { connection: Connection } => ({
       connection: { ...source, shared, options: { ...common, thread, ...(kind === 'ring' && { role }) } },
     }));

@@ -1,4 +1,5 @@
 /** The shared memory of a visit: its regions, and their NUMA nodes. */
+
 import { Arena } from '../../arena.ts';
 import type { Params } from '../../contract.ts';
 import type { FoundScenario, FoundSubject } from '../../kernel/registry.ts';
@@ -6,6 +7,7 @@ import { bindTo } from '../../machine/bind-memory.ts';
 import { adviseNoHugePages } from '../../machine/huge-pages.ts';
 import type { MemoryTarget } from '../../machine/memory-policy.ts';
 import { systemPageBytes } from '../../machine/page-size.ts';
+import { whereIs } from '../../machine/pages.ts';
 import { CannotMeasure } from './errors.ts';
 import { MAX_CELL_BYTES, mostMoves, slotBytes } from './page-slots.ts';
 import * as at from './protocol.ts';
@@ -71,7 +73,7 @@ export function allocateCell(setup: MemorySetup, threads: number): CellMemory {
   const regions: Region[] = sizes.map((sizeWords, i) => ({ offset: arena.offsets[i], sizeWords }));
   const [control] = regions;
   const instances = regions.slice(1, 1 + scenario.spec.instances);
-  bindInstances(setup, arena, moves > 0 ? [...instances, ...regions.slice(-1)] : instances, pageBytes);
+  bindInstances(setup, arena, moves > 0 ? [...instances, ...regions.slice(-1)] : instances);
   const [times, own] = [0, threads].map((from) => {
     const start = 1 + scenario.spec.instances + from;
     return regions.slice(start, start + threads);
@@ -88,14 +90,24 @@ export function allocateCell(setup: MemorySetup, threads: number): CellMemory {
 }
 
 /** Where mbind is not available, the first touch on `memoryCpu` places the words instead. */
-function bindInstances(setup: MemorySetup, arena: Arena, instances: readonly Region[], pageBytes: number): void {
+function bindInstances(setup: MemorySetup, arena: Arena, instances: readonly Region[]): void {
   const { memory, memoryCpu } = setup;
   if (!memory) return;
   for (const { offset, sizeWords } of instances) {
-    const into = offset % pageBytes; // regions share no page
-    const pages = new Uint8Array(arena.memory.buffer, offset - into, into + 4 * sizeWords);
+    const pages = new Uint8Array(arena.memory.buffer, offset, 4 * sizeWords); // regions share no page
     const { isBound, notes } = bindTo(pages, memory);
     if (!isBound && memoryCpu === undefined)
       throw new CannotMeasure(`No thread can place this memory by first touch, so it needs mbind. ${notes.join(' ')}`);
   }
+}
+
+/**
+ * A peer or object has memory of its own, which the thread that created it has partly touched. Those pages migrate to where
+ * an algorithm's words would be, and rank 0 touches the others. The visit's report tells whether that has worked.
+ */
+export function placePeerMemory({ memory, nodes }: MemorySetup, ranges: readonly Uint8Array[]): void {
+  const node = nodes?.[0] ?? null;
+  const isElsewhere = node !== null && (whereIs(ranges).node ?? node) !== node;
+  const target = memory ?? (isElsewhere ? { node } : null);
+  if (target) for (const range of ranges) bindTo(range, target);
 }

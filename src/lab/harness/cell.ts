@@ -1,15 +1,18 @@
 /** One cell of a plan, opened for one visit: its memory and its pinned threads, measured trial by trial. */
+
 import { availableParallelism } from 'node:os';
 import { setImmediate as immediate, setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
+import { withPlace } from '../../adapter/error-place.ts';
 import type { Params, ScenarioSpec, ThreadOutcome, Words } from '../../contract.ts';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import { requestFullSpeed } from '../../machine/full-speed.ts';
 import { napNs } from '../../machine/nap.ts';
 import { whereIs } from '../../machine/pages.ts';
 import { runningTime } from '../../machine/running-time.ts';
+import { sharedRanges } from '../../machine/shared-ranges.ts';
 import { tickMsOf } from '../../results/caveats/coarse-timer.ts';
-import { allocateCell, type CellMemory, type MemorySetup } from './cell-memory.ts';
+import { allocateCell, type CellMemory, type MemorySetup, placePeerMemory } from './cell-memory.ts';
 import { CellFailed, WorkersLost } from './errors.ts';
 import { hangTimeoutMs, MAX_START_MS } from './hang-timeout.ts';
 import { workerNames } from './isolation.ts';
@@ -71,6 +74,8 @@ export class OpenCell {
   readonly #times: readonly BigInt64Array[];
   /** The subject's first instance, where it is now. */
   #words: Words;
+  /** What a peer or object uses in their place. */
+  readonly #peerMemory: readonly Uint8Array[] | undefined;
   /** How many threads have loaded the worker's modules. */
   readonly #loaded = new Int32Array(new SharedArrayBuffer(4));
   /** The timeout for a thread that does not return; known once all threads have started. */
@@ -112,6 +117,8 @@ export class OpenCell {
     const connections = peer
       ? instances.map((_, i) => peer.connect(params, scenario.spec.ends?.(params, i) ?? selves.map(() => 'producer')))
       : [];
+    this.#peerMemory = peer && sharedRanges(connections);
+    if (this.#peerMemory) placePeerMemory(setup, this.#peerMemory);
 
     requestFullSpeed(); // first: it shortens naps
     const skipsNaps = tickMsOf(setup.napNs ?? napNs()) > 0 && hasCpuEach(setup.cpus);
@@ -140,6 +147,7 @@ export class OpenCell {
         selves,
         skipsNaps,
         connections: connections.map((ends) => ends[rank].connection),
+        peerMemory: rank === 0 ? (this.#peerMemory ?? []) : [],
         transferred: connections.flatMap((ends) => ends[rank].transfer ?? []),
       }),
     );
@@ -170,9 +178,9 @@ export class OpenCell {
 
   #failure(): CellFailed | null {
     for (const [rank, { error: cause }] of this.#workers.entries())
-      if (cause) return new CellFailed(`Thread ${rank} (${this.#roles[rank]}) failed: ${cause.message}`, { cause });
+      if (cause) return new CellFailed(`Thread ${rank} (${this.#roles[rank]}) failed: ${withPlace(cause)}`, { cause });
     const cause = this.#pool.error;
-    return cause && new CellFailed(`A thread crashed: ${cause.message}`, { cause });
+    return cause && new CellFailed(`A thread crashed: ${withPlace(cause)}`, { cause });
   }
 
   get threads(): number {
@@ -195,11 +203,13 @@ export class OpenCell {
     if (!isFirst) this.#sleep(durationMs + (this.#leadMs ?? 0));
     await this.#until(at.STARTED, this.#trial, 2 * this.#trial - 1, 'reach the start line', hangMs);
     const startedUs = control[at.STARTED_US]; // plain: published by the store of STARTED
-    const ranMs = ((nowUs() - startedUs) | 0) / 1000;
+    // Unsigned, so the deadline is never more than `durationMs` away, however long the process was paused.
+    const ranMs = ((nowUs() - startedUs) >>> 0) / 1000;
     if (ranMs < MIN_TRIAL_SHARE * durationMs) this.#sleep(durationMs - ranMs);
     Atomics.store(control, at.STOP, 1); // [release] pairs with the loops' load of STOP
     await this.#until(at.FINISHED, this.threads, 2 * this.#trial, 'stop', hangMs);
-    if (!isFirst) this.#leadMs = Math.min(this.#leadMs ?? durationMs, ((startedUs - wokenUs) | 0) / 1000);
+    const leadMs = Math.max(0, (startedUs - wokenUs) | 0) / 1000;
+    if (!isFirst) this.#leadMs = Math.min(this.#leadMs ?? durationMs, leadMs);
     await immediate(); // handles signals, now that nothing is timed
     return this.#roles.map((role, rank) => {
       const times = Object.fromEntries(TIMES.map((name, i) => [name, this.#times[rank][i]])) as Times;
@@ -283,7 +293,7 @@ export class OpenCell {
     const reports: (ThreadReport | null)[] = this.#roles.map(() => null);
     const replies = this.#workers.map(async (worker, rank) => {
       const pinning = await worker.ask(type, this.#visit);
-      reports[rank] = pinning && { ...pinning, memory: rank === 0 ? whereIs(this.#words) : null };
+      reports[rank] = pinning && { ...pinning, memory: rank === 0 ? whereIs(this.#peerMemory ?? this.#words) : null };
     });
     // Do not terminate threads at once: terminating one inside a native call crashes the process (the addon's exception
     // finds no environment), and threads make such calls after a trial.

@@ -57,6 +57,8 @@ export interface CrewTask {
   readonly skipsNaps: boolean;
   /** A peer's connections, one per instance; empty for subjects that are made of shared words. */
   readonly connections: readonly unknown[];
+  /** For rank 0: the shared memory in them. */
+  readonly peerMemory: readonly Uint8Array[];
   /** The parts of them that are transferred. Ports are closed after the visit. */
   readonly transferred: readonly object[];
 }

@@ -167,6 +167,7 @@ async function bind(task: CrewTask, own: Words, instances: Words[]): Promise<Bou
   if (task.rank === 0) {
     if (task.memoryCpu !== null) pinThisThread(task.memoryCpu);
     setUp(instances);
+    for (const range of task.peerMemory) touch(range);
     if (task.memoryCpu !== null && task.cpu !== null) pinThisThread(task.cpu);
   }
   setUpOwn(scenario.default, own, task.params);

@@ -49,6 +49,7 @@ export class WorkerPool {
   #start(): Piscina {
     // Loaded only here, so that `lab function` runs without it.
     const { Piscina } = createRequire(import.meta.url)('piscina') as typeof import('piscina');
+    const { NODE_OPTIONS: _, ...env } = process.env; // its preloads and loaders would run in each measured thread
     return new Piscina({
       filename: new URL('entry.mjs', import.meta.url).href,
       workerData: threadSources([WORKER]),
@@ -56,7 +57,7 @@ export class WorkerPool {
       maxThreads: Number.MAX_SAFE_INTEGER,
       idleTimeout: Number.POSITIVE_INFINITY,
       execArgv: [LIBC_FLAG],
-      env: {},
+      env,
       recordTiming: false,
     }).on('error', (error: Error) => {
       this.error ??= error;

@@ -209,7 +209,11 @@ export async function measureLab(
     loads.push((await host.otherLoad?.(cpus)) ?? null);
   };
   const sampling = host.otherLoad ? { ...progress, block } : progress;
-  const runs = await runPlan(plan, kernels, settings, request.seed, sampling, signal, { openCell, checkpoint });
+  const runs = await runPlan(plan, kernels, settings, request.seed, sampling, signal, {
+    openCell,
+    checkpoint,
+    isSimulated: host.isSimulated,
+  });
   const record = recordOf(runs, !signal.aborted, host.controls());
   onMeasured?.(record);
   return concluded(lab, record, subjects);

@@ -147,7 +147,7 @@ function memoryOf({
   const memNode = reported === 'several' ? null : reported;
   if (memory === null) return { memNode, memVerified: memNode !== null };
   const requested = memory.node === 'several' ? { memInterleaved: [...memory.nodes] } : { memRequested: memory.node };
-  if (subject.spec.peer) {
+  if (subject.spec.peer && (found?.pages ?? 0) === 0 && !found?.reason) {
     const memReason = `${subject.spec.name} allocates memory of its own, which is not bound.`;
     return { ...requested, memNode: memory.node === 'several' ? null : memory.node, memVerified: false, memReason };
   }

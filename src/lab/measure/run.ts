@@ -1,4 +1,5 @@
 /** Measures a plan in shuffled blocks. Each block has every benchmark case once, and an extra block those of the headline. */
+
 import { Bench } from 'tinybench';
 import { maxParkedWorkers } from '../../machine/worker-memory.ts';
 import { median } from '../../stats/median.ts';
@@ -13,6 +14,7 @@ import { drivenCell } from './driver.ts';
 import { Jitter } from './jitter.ts';
 import { KeptWorkers } from './kept-workers.ts';
 import { type MeasuredTrial, sumOfSlices } from './measured.ts';
+import { Pauses } from './pauses.ts';
 import { RoundTrip } from './round-trip.ts';
 import { Tour } from './tour.ts';
 import { type CellRun, isMeasurable, Visit, type VisitContext } from './visit.ts';
@@ -31,6 +33,8 @@ export interface RunProgress {
 export interface RunOptions {
   /** Opens a cell on the machine that runs the plan. Default: this one, with real threads. */
   readonly openCell?: ((setup: CellSetup) => MeasuredCell) | undefined;
+  /** Its time is virtual, so a pause of this process changes no trial. */
+  readonly isSimulated?: boolean;
   /** Called between blocks, with all that is measured so far. */
   readonly checkpoint?: ((runs: readonly CellRun[]) => void) | undefined;
 }
@@ -57,7 +61,7 @@ export async function runPlan(
   seed: number,
   progress: RunProgress,
   signal: AbortSignal,
-  { openCell, checkpoint }: RunOptions = {},
+  { openCell, checkpoint, isSimulated }: RunOptions = {},
 ): Promise<CellRun[]> {
   const random = createRandom(seed);
   const runs = new Map(
@@ -68,15 +72,18 @@ export async function runPlan(
   const jitter = openCell ? null : new Jitter();
   const workers = new KeptWorkers();
   const firstSeed = createRandom(seed).below(2 ** 24); // the runs of a series have consecutive seeds, and must not share trials
+  const pauses = new Pauses(settings.trialMs);
+  const open: VisitContext['openCell'] = (setup, { scenario: { driver }, subject, megabytes }, block) => {
+    if (openCell) return openCell(setup);
+    if (driver) return drivenCell(driver, setup, firstSeed + block);
+    return new OpenCell({ ...setup, pool: needsFreshWorkers(subject, megabytes) ? undefined : workers.pool });
+  };
   const context: RunContext = {
     settings,
     kernels,
     signal,
-    openCell(setup, { scenario: { driver }, subject, megabytes }, block) {
-      if (openCell) return openCell(setup);
-      if (driver) return drivenCell(driver, setup, firstSeed + block);
-      return new OpenCell({ ...setup, pool: needsFreshWorkers(subject, megabytes) ? undefined : workers.pool });
-    },
+    openCell: isSimulated ? open : (...args) => pauses.guard(open(...args)),
+    now: () => pauses.now(),
     progress,
     random,
     control,
@@ -95,7 +102,7 @@ export async function runPlan(
       if (block % blocksPerVisit === 0) await workers.endVisits();
       if (block > 0) checkpoint?.([...runs.values()]);
       await progress.block?.();
-      const startMs = performance.now();
+      const startMs = pauses.now();
       let pos = 0;
       for (const group of blockOrder(groups, random)) {
         const number = block * (1 + extraBlocks) + (group.extraBlock ?? 0);
@@ -110,10 +117,11 @@ export async function runPlan(
           context,
         );
       }
-      blocksMs.push(performance.now() - startMs);
+      blocksMs.push(pauses.now() - startMs);
       blocks = blocksInTime(settings, blocksMs);
     }
   } finally {
+    pauses.close();
     await Promise.all([workers.pool.destroy(), control?.close(), jitter?.close()]);
   }
   return [...runs.values()];

@@ -63,8 +63,13 @@ export class RunProcess<Result> {
   #hasEnded = false;
   #pause = Promise.withResolvers<boolean>();
 
-  constructor(entry: string, args: readonly string[], step: (done: number, total: number, what: string) => void) {
-    this.#child = fork(entry, args, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
+  constructor(
+    entry: string,
+    args: readonly string[],
+    step: (done: number, total: number, what: string) => void,
+    execPath?: string,
+  ) {
+    this.#child = fork(entry, args, { execPath, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
     this.#child.stderr?.setEncoding('utf8').on('data', (text) => {
       this.#stderr += text;
     });
@@ -106,6 +111,7 @@ export class RunProcess<Result> {
  *
  * @param entry - the program; `runs` has the arguments of each.
  * @param signal - when aborted, all runs end early with what they have measured.
+ * @param execPaths - the Node.js of each run. Default: this one.
  */
 export async function takeTurns<Result>(
   entry: string,
@@ -113,6 +119,7 @@ export async function takeTurns<Result>(
   progress: { step(done: number, total: number, what: string): void },
   random: Random,
   signal: AbortSignal,
+  execPaths: readonly string[] = [],
 ): Promise<EndedRun<Result>[]> {
   const processes: RunProcess<Result>[] = [];
   signal.addEventListener('abort', () => {
@@ -121,11 +128,12 @@ export async function takeTurns<Result>(
   const visited = runs.map(() => 0);
   for (const [i, args] of runs.entries()) {
     if (signal.aborted) break;
-    const run = new RunProcess<Result>(entry, args, (done, total, what) => {
+    const step = (done: number, total: number, what: string): void => {
       visited[i] = done;
       const all = visited.reduce((sum, visits) => sum + visits, 0);
       progress.step(all, total * runs.length, `run ${i + 1} of ${runs.length}: ${what}`);
-    });
+    };
+    const run = new RunProcess<Result>(entry, args, step, execPaths[i]);
     processes.push(run);
     await run.paused; // one after another: starting takes all CPUs
   }

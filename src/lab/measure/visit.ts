@@ -48,6 +48,8 @@ export interface VisitContext {
   readonly signal: AbortSignal;
   /** The visits that stay open for another block. */
   readonly parked: Map<PlannedCell, MeasuredCell>;
+  /** In milliseconds, without the pauses of the process. */
+  now(): number;
   openCell(setup: CellSetup, cell: PlannedCell, block: number): MeasuredCell;
 }
 
@@ -120,12 +122,12 @@ export class Visit {
     const { scenario, params } = run.cell;
     const early = warmup.isEarly && scenario.spec.warmupParams?.(params);
     if (early) this.#open?.setParams?.({ ...params, ...early });
-    const startMs = performance.now();
+    const startMs = this.#context.now();
     const trial = await this.measure(this.#plan.trialMs);
     if (early) this.#open?.setParams?.(params);
     if (trial === null) return;
     run.warmupTrials++;
-    const ms = Math.max(this.#plan.trialMs, performance.now() - startMs);
+    const ms = Math.max(this.#plan.trialMs, this.#context.now() - startMs);
     warmup.add(ms, costOf(trial, scenario.spec.value === 'median-sample'));
     if (!warmup.isOver) return;
     this.#warmup = null;

@@ -1,0 +1,43 @@
+/** Calls an adapter's `create` in a worker, so that the module's timers, output and globals stay out of the main thread. */
+import { once } from 'node:events';
+import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import { moduleUrl } from '../io/paths.mjs';
+import { runningTime } from '../machine/running-time.ts';
+import type { Adapter } from './adapter.ts';
+import type { AdapterSource } from './connection.ts';
+import { withPlace } from './error-place.ts';
+
+export type Created = { readonly shared: unknown } | { readonly failure: string };
+
+const TIMEOUT_MS = 20_000;
+const POLL_MS = 100;
+
+/** The function blocks, and returns a structured clone. The worker does not keep the process alive. */
+export async function startCreator(source: AdapterSource): Promise<Adapter['create']> {
+  const { port1, port2: port } = new MessageChannel();
+  const replies = new Int32Array(new SharedArrayBuffer(4));
+  const worker = new Worker(moduleUrl(new URL('./creator-worker.ts', import.meta.url)), {
+    workerData: { source, port, replies },
+    transferList: [port],
+    execArgv: ['--no-warnings'],
+  });
+  await once(worker, 'message');
+  let failure: string | undefined;
+  worker.unref();
+  worker.on('error', (error) => {
+    failure = withPlace(error);
+  });
+  return (options) => {
+    port1.postMessage(options);
+    const ranMs = runningTime(2 * POLL_MS);
+    while (failure === undefined) {
+      const seen = Atomics.load(replies, 0); // [acquire] before the port is read; pairs with the worker's add
+      const created: Created | undefined = receiveMessageOnPort(port1)?.message;
+      if (created && 'shared' in created) return created.shared;
+      if (created) throw new Error(`create() failed: ${created.failure}`);
+      if (ranMs() > TIMEOUT_MS) failure = `create() takes over ${TIMEOUT_MS / 1000} s.`;
+      Atomics.wait(replies, 0, seen, POLL_MS); // pairs with the worker's notify
+    }
+    throw new Error(`The module has failed: ${failure}`);
+  };
+}

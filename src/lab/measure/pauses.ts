@@ -1,0 +1,67 @@
+/** Notices when the whole process stands still: Ctrl-Z, a frozen container, a laptop's sleep. */
+import { openThreadClock } from '../../machine/thread-cpu-time.ts';
+import type { MeasuredCell } from '../harness/cell.ts';
+
+const HEARTBEAT_MS = 250;
+/** Beyond the time for which this thread has computed, or may have blocked in a trial. */
+const MIN_PAUSE_MS = 1000;
+/** A machine that stalls in every trial is measured as it is. */
+const MAX_REPEATS = 3;
+
+/** Call `close` at the end. */
+export class Pauses {
+  readonly #trialMs: number;
+  readonly #cpuNs = openThreadClock();
+  readonly #heartbeat = setInterval(() => this.#check(), HEARTBEAT_MS).unref();
+  #last = this.#readClocks();
+  #count = 0;
+  #pausedMs = 0;
+
+  constructor(trialMs: number) {
+    this.#trialMs = trialMs;
+  }
+
+  /** Like `performance.now()`, without the pauses. */
+  now(): number {
+    this.#check();
+    return this.#last.monotonicMs - this.#pausedMs;
+  }
+
+  /** Makes the cell repeat each trial that spans a pause. */
+  guard(cell: MeasuredCell): MeasuredCell {
+    const [trial, move] = [cell.trial.bind(cell), cell.move.bind(cell)];
+    cell.trial = (durationMs) => this.#unpaused(() => trial(durationMs));
+    cell.move = (cpus, durationMs) => this.#unpaused(() => move(cpus, durationMs));
+    return cell;
+  }
+
+  close(): void {
+    clearInterval(this.#heartbeat);
+  }
+
+  async #unpaused<T>(trial: () => Promise<T>): Promise<T> {
+    for (let repeats = 0; ; repeats++) {
+      const before = this.#check();
+      const result = await trial();
+      if (this.#check() === before || repeats === MAX_REPEATS) return result;
+    }
+  }
+
+  /** Returns the number of pauses so far. */
+  #check(): number {
+    const [last, now] = [this.#last, this.#readClocks()];
+    this.#last = now;
+    const elapsedMs = now.monotonicMs - last.monotonicMs;
+    // While Linux is suspended, only the wall clock advances.
+    const idleMs = Math.max(elapsedMs, now.wallMs - last.wallMs) - (now.cpuMs - last.cpuMs);
+    if (idleMs > this.#trialMs + MIN_PAUSE_MS) {
+      this.#count++;
+      this.#pausedMs += elapsedMs;
+    }
+    return this.#count;
+  }
+
+  #readClocks(): { monotonicMs: number; wallMs: number; cpuMs: number } {
+    return { monotonicMs: performance.now(), wallMs: Date.now(), cpuMs: (this.#cpuNs() ?? 0) / 1e6 };
+  }
+}
