@@ -24,7 +24,7 @@ export {
   type Part,
   rowFor,
 } from './lab/conclude/overview.ts';
-export { clearGain, type Filter, pick, pickAll } from './lab/conclude/pick.ts';
+export { clearGain, type Filter, type Outcome, outcomeText, pick, pickAll, versus } from './lab/conclude/pick.ts';
 export { eachOf, type Measured, nextOver, type Prediction, type Predictions } from './lab/conclude/predictions.ts';
 export {
   COST,
@@ -39,11 +39,13 @@ export {
 } from './lab/conclude/quantities.ts';
 export { crossoverOf, trendOf, winnersOf } from './lab/conclude/sweep-takeaways.ts';
 export { compared, fastestOf } from './lab/conclude/takeaways.ts';
-export { objectUsage } from './lab/conclude/usage.ts';
+export { curveOf, payingThreads, takeoverOf, takeoverText } from './lab/conclude/thread-curve.ts';
+export { objectUsage, usageOf } from './lab/conclude/usage.ts';
 export { objectsOf } from './lab/objects.ts';
 export { distanceSites, lacksPlaces, lacksTwoDistances, ownCores } from './lab/plan/distance-sites.ts';
 export { lacksPinning, lacksSecondCore } from './lab/plan/placement-needs.ts';
 export {
+  alongCurve,
   ascending,
   atThreads,
   curveEnd,
@@ -64,3 +66,4 @@ export { statedValue } from './results/text/figure-text.ts';
 export { paramText, paramValue } from './results/text/param-text.ts';
 export { cellsOf } from './results/text/words.ts';
 export type { SummaryRow } from './results/values/summary.ts';
+export { isOnOneKind } from './results/values/thread-landmarks.ts';

@@ -24,7 +24,7 @@ export default {
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that synchronize', word: THREADS },
-    workNs: { default: 0, what: 'nanoseconds of work between episodes', word: WORK_NS },
+    workNs: { default: 0, isWork: true, what: 'nanoseconds of work between episodes', word: WORK_NS },
   },
   roles: ({ threads }) => Array<string>(threads).fill('pass'),
   selves: ({ threads }) => Array.from({ length: threads }, (_, self) => self),

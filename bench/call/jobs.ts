@@ -45,7 +45,7 @@ export default {
   params: {
     threads: { default: 2, what: 'threads of the pool' },
     units: { default: 200, what: 'units of a job', word: UNITS },
-    unitNs: { default: 10_000, what: 'length of a unit in nanoseconds', word: UNIT_NS },
+    unitNs: { default: 10_000, isWork: true, what: 'length of a unit in nanoseconds', word: UNIT_NS },
   },
   roles: () => ['submitJobs'],
   ends: () => ['producer'],

@@ -92,7 +92,7 @@ export default {
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that add', word: THREADS },
-    thinkNs: { default: 0, what: 'nanoseconds of work between additions of a thread', word: THINK_NS },
+    thinkNs: { default: 0, isWork: true, what: 'nanoseconds of work between additions of a thread', word: THINK_NS },
   },
   roles: ({ threads }) => Array.from({ length: threads }, (_, rank) => (rank === 0 ? 'countAndProve' : 'count')),
   selves: ({ threads }) => [...Array(threads).keys()],

@@ -64,7 +64,13 @@ export default {
   params: {
     threads: { default: 2, what: 'threads that read and add', word: THREADS, min: 1 },
     readPercent: { default: 99, what: 'percentage of reads', word: READ_PERCENT, max: 100 },
-    thinkNs: { default: 0, what: 'nanoseconds of work between operations of a thread', word: THINK_NS, max: 250_000 },
+    thinkNs: {
+      default: 0,
+      isWork: true,
+      what: 'nanoseconds of work between operations of a thread',
+      word: THINK_NS,
+      max: 250_000,
+    },
   },
   roles: ({ threads }) => Array<string>(threads).fill('readAndAdd'),
   selves: ({ threads }) => [...Array(threads).keys()],

@@ -29,8 +29,13 @@ export default {
   params: {
     threads: { default: 2, what: 'threads that send requests', word: THREADS },
     operation: { default: WORK, what: 'the operation: nothing (1), an addition (2) or work (3)', word: OPERATION },
-    insideNs: { default: 0, what: 'nanoseconds of work per operation', word: INSIDE_NS },
-    outsideNs: { default: 0, what: 'nanoseconds of other work between operations of a thread', word: OUTSIDE_NS },
+    insideNs: { default: 0, isWork: true, what: 'nanoseconds of work per operation', word: INSIDE_NS },
+    outsideNs: {
+      default: 0,
+      isWork: true,
+      what: 'nanoseconds of other work between operations of a thread',
+      word: OUTSIDE_NS,
+    },
   },
   roles: ({ threads }) => Array.from({ length: threads }, (_, rank) => (rank === 0 ? 'askAndProve' : 'ask')),
   selves: ({ threads }) => [...Array(threads).keys()],

@@ -108,7 +108,7 @@ export default {
   params: {
     threads: { default: 2, what: 'threads that take units', word: THREADS },
     units: { default: 200, what: 'units of a job', word: UNITS },
-    unitNs: { default: 10_000, what: 'mean length of a unit in nanoseconds', word: UNIT_NS },
+    unitNs: { default: 10_000, isWork: true, what: 'mean length of a unit in nanoseconds', word: UNIT_NS },
     exponential: { default: 0, what: '1: lengths are exponentially distributed; 0: all are equal' },
   },
   roles: ({ threads }) => Array<string>(threads).fill('execute'),

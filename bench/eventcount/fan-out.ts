@@ -135,7 +135,7 @@ export default {
     servers: { default: 1, what: 'servers that must reply to a request', word: SERVERS },
     backups: { default: 0, what: '1: each server has a backup', word: BACKUPS },
     copyAfterUs: { default: 0, what: 'microseconds without a reply until the backup gets a copy', word: COPY_AFTER_US },
-    fastUs: { default: 1000, what: 'microseconds that a reply takes, ± 50 %', word: FAST_US },
+    fastUs: { default: 1000, isWork: true, what: 'microseconds that a reply takes, ± 50 %', word: FAST_US },
     slowPercent: { default: 1, what: `percentage of replies that take ${SLOW} times as long`, word: SLOW_PERCENT },
     fastClients: { default: 0, what: 'clients whose servers are never slow', word: FAST_CLIENTS },
   },

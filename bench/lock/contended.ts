@@ -117,8 +117,8 @@ export default {
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that contend for the lock', word: THREADS },
-    insideNs: { default: 0, what: 'length of the critical section in nanoseconds', word: INSIDE_NS },
-    outsideNs: { default: 0, what: 'think time between acquisitions in nanoseconds', word: OUTSIDE_NS },
+    insideNs: { default: 0, isWork: true, what: 'length of the critical section in nanoseconds', word: INSIDE_NS },
+    outsideNs: { default: 0, isWork: true, what: 'think time between acquisitions in nanoseconds', word: OUTSIDE_NS },
     longEvery: { default: 0, what: 'every n-th critical section is long (a power of two); 0: none', word: LONG_EVERY },
     longUs: { default: 0, what: 'length of a long critical section in microseconds', word: LONG_US },
   },

@@ -118,8 +118,8 @@ export default {
   instances: 1,
   params: {
     threads: { default: 2, what: 'threads that contend for the lock', word: THREADS },
-    insideNs: { default: 500, what: 'length of the critical section in nanoseconds', word: INSIDE_NS },
-    outsideNs: { default: 250, what: 'think time between acquisitions in nanoseconds', word: OUTSIDE_NS },
+    insideNs: { default: 500, isWork: true, what: 'length of the critical section in nanoseconds', word: INSIDE_NS },
+    outsideNs: { default: 250, isWork: true, what: 'think time between acquisitions in nanoseconds', word: OUTSIDE_NS },
   },
   roles: ({ threads }) => Array<string>(threads).fill('handOver'),
   selves: ({ threads }) => Array.from({ length: threads }, (_, self) => self),

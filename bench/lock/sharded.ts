@@ -95,9 +95,16 @@ export default {
   params: {
     threads: { default: 2, what: 'threads that contend for the locks', word: THREADS, min: 1 },
     locks: { default: 1, what: 'locks; each acquisition picks one at random', word: LOCKS, min: 1, max: MAX_LOCKS },
-    insideNs: { default: 0, what: 'length of the critical section in nanoseconds', word: INSIDE_NS, max: MAX_WORK_NS },
+    insideNs: {
+      default: 0,
+      isWork: true,
+      what: 'length of the critical section in nanoseconds',
+      word: INSIDE_NS,
+      max: MAX_WORK_NS,
+    },
     outsideNs: {
       default: 0,
+      isWork: true,
       what: 'think time between acquisitions in nanoseconds',
       word: OUTSIDE_NS,
       max: MAX_WORK_NS,

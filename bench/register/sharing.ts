@@ -149,7 +149,7 @@ export default {
     threads: { default: 2, what: 'threads that read and write', word: THREADS },
     readPercent: { default: 90, what: 'percentage of reads', word: READ_PERCENT },
     valueWords: { default: 8, what: '32-bit words of the value', word: VALUE_WORDS },
-    thinkNs: { default: 0, what: 'nanoseconds of work between operations of a thread', word: THINK_NS },
+    thinkNs: { default: 0, isWork: true, what: 'nanoseconds of work between operations of a thread', word: THINK_NS },
   },
   roles: ({ threads }) => Array<string>(threads).fill('share'),
   selves: ({ threads }) => [...Array(threads).keys()],

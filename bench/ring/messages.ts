@@ -99,7 +99,13 @@ export default {
   instances: 1,
   params: {
     capacitySlots: { default: 1024, what: 'capacity of the ring in items' },
-    workNs: { default: 0, what: 'work per item in each of the two threads', word: WORK_NS, max: MAX_WORK_NS },
+    workNs: {
+      default: 0,
+      isWork: true,
+      what: 'work per item in each of the two threads',
+      word: WORK_NS,
+      max: MAX_WORK_NS,
+    },
     messageBytes: {
       default: 4,
       what: 'size of an item, a multiple of 4; above 4, pushMany and popMany copy it',

@@ -150,8 +150,8 @@ export default {
   params: {
     threads: { default: 2, what: 'threads that contend for the lock', word: THREADS },
     readPercent: { default: 90, what: 'percentage of read acquisitions', word: READ_PERCENT },
-    insideNs: { default: 0, what: 'length of the critical section in nanoseconds', word: INSIDE_NS },
-    outsideNs: { default: 0, what: 'think time between acquisitions in nanoseconds', word: OUTSIDE_NS },
+    insideNs: { default: 0, isWork: true, what: 'length of the critical section in nanoseconds', word: INSIDE_NS },
+    outsideNs: { default: 0, isWork: true, what: 'think time between acquisitions in nanoseconds', word: OUTSIDE_NS },
   },
   roles: ({ threads }) => Array<string>(threads).fill('share'),
   selves: ({ threads }) => Array.from({ length: threads }, (_, self) => self),

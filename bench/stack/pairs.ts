@@ -152,7 +152,7 @@ export default {
     capacitySlots: { default: 1024, what: 'capacity of the stack in items', word: CAPACITY },
     threads: { default: 2, what: 'threads that push and pop', word: THREADS },
     burst: { default: 1, what: 'consecutive pushes of a thread, followed by as many pops', word: BURST },
-    thinkNs: { default: 0, what: 'nanoseconds of work between calls of a thread', word: THINK_NS },
+    thinkNs: { default: 0, isWork: true, what: 'nanoseconds of work between calls of a thread', word: THINK_NS },
   },
   roles: ({ threads }) => Array.from({ length: threads }, (_, rank) => (rank === 0 ? 'tradeAndDrain' : 'trade')),
   selves: ({ threads }) => [...Array(threads).keys()],

@@ -1,10 +1,12 @@
 import {
+  alongCurve,
   atThreads,
   type BarrierSpec,
   COST,
   compared,
   crossoverOf,
   curveFor,
+  FOR_MODULES,
   fastestOf,
   fewerCpusThan,
   isObject,
@@ -19,7 +21,7 @@ import {
   sectionFor,
 } from '../../src/lab.ts';
 import { growthOf } from './growth.ts';
-import { overview } from './overview.ts';
+import { overview, pays, riskOf } from './overview.ts';
 
 /** Spins, all threads on one counter. */
 const isCentral = named('central');
@@ -33,9 +35,6 @@ const isLogarithmic = (barrier: BarrierSpec) => barrier.path === 'logarithmic';
 
 /** Up to here, the two laws differ only at the inner points of a curve, so every barrier needs them. */
 const FEW_CPUS = 4;
-
-/** Per episode. Less is not worth a barrier that collapses when its threads share CPUs. */
-const MIN_SAVED_NS = 1000;
 
 const WORK_NS = [300, 1_000, 3_000, 10_000, 30_000];
 
@@ -71,11 +70,8 @@ export default {
         {
           when: 'with one thread per CPU',
           ...CHOICE,
-          pays: (_speedup, savedNs) => savedNs >= MIN_SAVED_NS,
-          note: (barrier) =>
-            spins(barrier)
-              ? 'Its threads spin, so it needs a CPU for each. Unlike barrier(), it handles neither timeouts nor threads that end.'
-              : undefined,
+          pays,
+          note: riskOf,
         },
       ],
       claims: [
@@ -181,6 +177,19 @@ export default {
       views: ['sweep'],
       x: 'workNs',
       takeaways: [crossoverOf({ section: 'work', ...CHOICE })],
+    }),
+    sectionFor('barrier', {
+      id: 'scaling',
+      title: 'barrier() from two threads to many',
+      question: 'From how many threads on is another barrier faster than barrier() in a program?',
+      scenario: 'episodes',
+      subjects: (barrier) => isObject(barrier) || isLawful(barrier),
+      sweep: (context) => alongCurve(context, 2),
+      takeaways: [crossoverOf({ section: 'scaling', ...CHOICE })],
+      backends: FOR_MODULES.backends,
+      baseline: () => false, // algorithms are compared at one thread count
+      views: ['sweep'],
+      x: 'threads',
     }),
   ],
 } satisfies LabSpec;

@@ -1,11 +1,16 @@
-import { percent, shortDuration } from '../../src/io/quantity.ts';
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import type { Decision, OverviewSpec } from '../../src/lab/conclude/overview.ts';
-import { atValues } from '../../src/lab/conclude/overview.ts';
-import { clearGain, pickAll } from '../../src/lab/conclude/pick.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
+import {
+  atValues,
+  clearGain,
+  type Decision,
+  type Findings,
+  type OverviewSpec,
+  percent,
+  pickAll,
+  type SummaryRow,
+  shortDuration,
+  statedValue,
+} from '../../src/lab.ts';
 import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
-import type { SummaryRow } from '../../src/results/values/summary.ts';
 
 const STEPS = [
   { section: 'publishes', name: 'push to a ring' },
@@ -33,6 +38,20 @@ function decide(found: Findings): Decision | undefined {
       ) ?? [],
   );
   if (curves.length === 0) return undefined;
+  const [loss] = curves.flatMap(
+    (rows) =>
+      clearGain(
+        found,
+        rows.find(({ x }) => x === 1),
+        rows.at(-1),
+      ) ?? [],
+  );
+  if (gains.length === 0 && loss)
+    return {
+      headline: `Do not batch here: a unit then takes up to ${statedValue(loss)} as long`,
+      figures: [loss],
+      notes: [],
+    };
   if (gains.length === 0)
     return {
       headline: 'This run shows no significant gain from batching',

@@ -1,15 +1,26 @@
-import type { CounterSpec } from '../../src/contract.ts';
 import { weigh } from '../../src/lab/conclude/conclude.ts';
-import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
-import { COST, countOf } from '../../src/lab/conclude/quantities.ts';
-import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
-import { objectsOf } from '../../src/lab/objects.ts';
-import { atThreads, curveFor, MAX_THREADS, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject, isSharedAdd, named } from '../../src/lab/subject-predicates.ts';
-import type { Figure } from '../../src/results/format/schema.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
+import { isSharedAdd } from '../../src/lab/subject-predicates.ts';
+import {
+  atThreads,
+  COST,
+  type CounterSpec,
+  compared,
+  countOf,
+  curveFor,
+  type Figure,
+  type Findings,
+  fastestOf,
+  isObject,
+  type LabSpec,
+  MAX_THREADS,
+  named,
+  objectsOf,
+  type Rows,
+  type SweepContext,
+  scalingCounts,
+  sectionFor,
+  statedValue,
+} from '../../src/lab.ts';
 import { LOST_SHARE } from './lost-share.ts';
 import { overview } from './overview.ts';
 
@@ -231,7 +242,7 @@ export default {
 function countsOf(context: SweepContext, counter: CounterSpec): readonly number[] {
   const { effort, threads, cpus, isBrief } = context;
   if (effort === 'quick') return ends(threads, cpus);
-  return curveFor(context, isTextbook(counter)).filter((count) => count <= cpus || !isBrief || !isIndependent(counter));
+  return curveFor(context, true).filter((count) => count <= cpus || !isBrief || !isIndependent(counter));
 }
 
 /** Of the counts above 1, the most threads that have a CPU each; all in a thorough run. */

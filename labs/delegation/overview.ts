@@ -1,12 +1,19 @@
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import type { Decision, OverviewSpec } from '../../src/lab/conclude/overview.ts';
-import { atValues } from '../../src/lab/conclude/overview.ts';
-import { clearGain, pick } from '../../src/lab/conclude/pick.ts';
-import { objectUsage } from '../../src/lab/conclude/usage.ts';
-import type { Advice } from '../../src/results/format/schema.ts';
+import {
+  type Advice,
+  atValues,
+  cellsOf,
+  clearGain,
+  type Decision,
+  type Findings,
+  named,
+  type OverviewSpec,
+  objectUsage,
+  pick,
+  statedValue,
+  takeoverOf,
+  takeoverText,
+} from '../../src/lab.ts';
 import { outcomeOf, whyKept } from '../../src/results/text/advice-text.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
-import { cellsOf } from '../../src/results/text/words.ts';
 
 const MUTEX = 'inside-futex';
 const rows = [
@@ -18,6 +25,7 @@ const rows = [
 export const overview: OverviewSpec = {
   tables: [
     { name: 'Time per 50 ns critical section', rows, columns: [{ section: 'choosing' }] },
+    { name: 'Empty critical sections', section: 'threads', rows, byThreads: true },
     {
       name: 'By length, in a tight loop',
       section: 'section-length',
@@ -41,6 +49,10 @@ function decide(found: Findings, advice: readonly Advice[]): Decision | undefine
     pick(found, { section: 'crowded', subject: MUTEX }),
     pick(found, { section: 'crowded', subject }),
   );
+  const takeover = takeoverOf(found, {
+    usual: { section: 'threads', subject: MUTEX },
+    rivals: named(...rows.map((row) => row.subject)),
+  });
   const { threads, simulated } = mutex.cell;
   const pays = outcomeOf(gain) === 'faster';
   return {
@@ -50,6 +62,7 @@ function decide(found: Findings, advice: readonly Advice[]): Decision | undefine
     figures: [...found.figure(mutex), gain],
     notes: [
       pays && choice?.note,
+      takeover && `For empty critical sections, use ${takeoverText(takeover, 'the mutex')}.`,
       loss &&
         `Do not delegate when threads share CPUs: ${subject} then takes ${statedValue(loss)} as long as the mutex.`,
       !pays && !simulated && 'Delegation is made for many contending threads: try --machine xeon-2s.',

@@ -1,26 +1,33 @@
-import type { LockSpec } from '../../src/contract.ts';
-import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { COST, FAIRNESS } from '../../src/lab/conclude/quantities.ts';
-import { trendOf } from '../../src/lab/conclude/sweep-takeaways.ts';
-import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
-import { objectsOf } from '../../src/lab/objects.ts';
+import { isPlainQueue, isPlainTicket, isSharedLock } from '../../src/lab/subject-predicates.ts';
 import {
+  alongCurve,
   ascending,
   atThreads,
+  COST,
+  compared,
+  crossoverOf,
   curveFor,
+  FAIRNESS,
+  type Findings,
+  FOR_MODULES,
+  fastestOf,
+  isObject,
+  type LabSpec,
+  type LockSpec,
   MAX_THREADS,
   mostOversubscribed,
   mostPerCpu,
+  named,
+  objectsOf,
   onePerCpu,
+  type SweepContext,
   scalingCounts,
-} from '../../src/lab/plan/thread-counts.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject, isPlainQueue, isPlainTicket, isSharedLock, named } from '../../src/lab/subject-predicates.ts';
+  sectionFor,
+  trendOf,
+} from '../../src/lab.ts';
 import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 import { isTooShortForFairness, MIN_OPERATIONS_PER_THREAD } from '../../src/results/values/thread-shares.ts';
-import { overview, riskOf, WINNERS } from './overview.ts';
+import { overview, riskOf, WAITS, WINNERS } from './overview.ts';
 import {
   isAlgorithm,
   isFifo,
@@ -134,7 +141,8 @@ export default {
       sweep: (context, lock) =>
         context.isBrief && isForLargerMachines(context, lock) ? [] : onePerCpu(context, [SHORT]),
       baseline: (lock) => isObject(lock) || isFutex(lock),
-      workload: { typical: SHORT },
+      views: ['strategies', 'tails'],
+      workload: { typical: SHORT, table: WAITS },
       takeaways: [fastestOf({ section: 'choosing', over: MUTEX })],
       advice: [
         { when: 'for short critical sections 1 µs apart, with one thread per CPU', over: MUTEX, pays, note: riskOf },
@@ -384,6 +392,22 @@ export default {
       views: ['strategies', 'percentiles', 'breakdown'],
       longTrials: true,
       takeaways: [fastestOf({ section: 'long-holds', over: isFutex })],
+    }),
+    sectionFor('lock', {
+      id: 'scaling',
+      title: 'Short critical sections, from one thread to many',
+      question:
+        'How many threads pay with 200 ns inside the lock and 1 µs outside, and which lock is fastest for each count?',
+      law: 'the lock is saturated once the threads outnumber (time inside + handoff + time outside) / (time inside + handoff)',
+      scenario: 'contended',
+      subjects: (lock) => isObject(lock) || isFutex(lock) || ((isTextbook(lock) || isNumaAware(lock)) && 'default'),
+      sweep: (context, lock) =>
+        context.isBrief && isForLargerMachines(context, lock) ? [] : alongCurve(context, 1, SHORT),
+      takeaways: [crossoverOf({ section: 'scaling', over: MUTEX })],
+      backends: FOR_MODULES.backends,
+      baseline: () => false, // algorithms are compared at one thread count
+      views: ['sweep'],
+      x: 'threads',
     }),
   ],
 } satisfies LabSpec;

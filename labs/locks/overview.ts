@@ -1,48 +1,67 @@
-import type { LockSpec } from '../../src/contract.ts';
 import { contestIn } from '../../src/lab/conclude/advise.ts';
 import { weigh } from '../../src/lab/conclude/conclude.ts';
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import type { Decision, OverviewSpec, Part } from '../../src/lab/conclude/overview.ts';
-import { atValues } from '../../src/lab/conclude/overview.ts';
-import { clearGain, pick, pickAll } from '../../src/lab/conclude/pick.ts';
-import { winnersOf } from '../../src/lab/conclude/sweep-takeaways.ts';
-import { isDefault, objectUsage } from '../../src/lab/conclude/usage.ts';
-import { isObject } from '../../src/lab/subject-predicates.ts';
-import type { Figure } from '../../src/results/format/schema.ts';
+import { isDefault } from '../../src/lab/conclude/usage.ts';
+import {
+  cellsOf,
+  clearGain,
+  type Decision,
+  type Findings,
+  isObject,
+  type LockSpec,
+  type OverviewSpec,
+  objectUsage,
+  type Part,
+  payingThreads,
+  pick,
+  type SummaryRow,
+  statedValue,
+  TAIL,
+  takeoverOf,
+  takeoverText,
+  usageOf,
+  winnersOf,
+} from '../../src/lab.ts';
 import { outcomeOf, whyKept } from '../../src/results/text/advice-text.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
 import { exactDuration } from '../../src/results/text/param-text.ts';
-import { cellsOf } from '../../src/results/text/words.ts';
-import { MUTEX } from './subjects.ts';
+import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
+import { isFifo, MUTEX } from './subjects.ts';
 
 /** The map names the fastest lock, also in a tie. */
 export const WINNERS = winnersOf<LockSpec>({ section: 'map', over: MUTEX, prefer: () => false });
 
+export const WAITS = { name: 'p99 wait', quantity: TAIL };
+
+/** A p99 that is not at least halved is no reason to leave mutex(). */
+const MIN_TAIL_GAIN = 2;
+
+const SHORT = { sections: ['choosing', 'scaling'] };
+/** A simulation has only the algorithm. */
+const USUAL = { ...SHORT, subject: ['mutex()', 'futex'] };
+
 export const overview: OverviewSpec = {
   tables: [
+    { ...SHORT, name: 'Time per acquisition with 200 ns inside and 1 µs outside', byThreads: true, rows },
+    { ...SHORT, ...WAITS, byThreads: true, rows },
     {
-      name: 'Time per acquisition: 200 ns inside, 1 µs outside',
-      columns: [{ section: 'choosing' }, { section: 'choosing-oversubscribed' }],
-    },
-    {
-      name: 'In a tight loop, by time inside',
-      section: 'map',
-      params: { outsideNs: 0 },
-      columns: atValues('insideNs', [0, 100, 1000]),
-    },
-    { name: 'Where another lock gains most', rows: largestGainRows },
-    {
-      name: 'In a tight loop, empty',
+      name: 'Empty sections, oversubscribed',
       rows: [
         { subject: 'futex', name: 'futex (unfair)' },
         { subject: 'ticket', name: 'ticket (FIFO)' },
         { subject: 'mcs-park', name: 'mcs-park (FIFO)' },
       ],
-      columns: [{ section: 'contended' }, { section: 'crowded' }],
+      columns: [{ section: 'crowded' }],
+      bars: 'none',
     },
   ],
   decide,
 };
+
+/** The default, two FIFO locks, and the best alternative. */
+function rows(found: Findings): Part[] {
+  const best = takeoverOf(found, { usual: USUAL })?.rival ?? pick(found, { section: 'choosing' });
+  const names = new Set([pick(found, USUAL)?.cell.subject, 'ticket', 'mcs', best?.cell.subject]);
+  return [...names].flatMap((subject) => (subject ? { subject } : []));
+}
 
 export function riskOf(lock: LockSpec): string | undefined {
   if (lock.setNode) return 'Set each thread’s NUMA node with setNode() before sharing the lock.';
@@ -50,47 +69,52 @@ export function riskOf(lock: LockSpec): string | undefined {
   return isObject(lock) ? undefined : 'As a raw module, it has no async methods.';
 }
 
-/** Of the best alternative over the mutex in each workload, the largest first. */
-function gainsOf(found: Findings): Figure[] {
-  const chosen = contestIn(found, 'choosing', { over: MUTEX })?.gain ?? [];
-  return [chosen, weigh(found, 'map', WINNERS.figures).figures].flat().sort((a, b) => b.estimate - a.estimate);
-}
-
-const isClear = (gain: Figure): boolean => outcomeOf(gain) === 'faster';
-
-function largestGainRows(found: Findings): Part[] {
-  const ids = gainsOf(found).find(isClear)?.cells ?? [];
-  const section = found.record.sections.find(({ cells }) => ids.every((id) => cells.includes(id)));
-  return section ? ids.map((id) => ({ section: section.id, where: ({ cell }) => cell.id === id })) : [];
-}
-
 function decide(found: Findings): Decision | undefined {
   const contest = contestIn(found, 'choosing', { over: MUTEX });
   if (!contest || !isDefault(found.subject(contest.baseline))) return undefined;
-  const gains = gainsOf(found);
-  const best = gains.find(isClear);
+  const { baseline } = contest;
+  const { subject, threads } = baseline.cell;
+  const takeover = takeoverOf(found, { usual: USUAL });
+  const risk = (takeover && riskOf(found.subject(takeover.rival) as LockSpec)) ?? '';
   const [futex, ticket] = ['futex', 'ticket'].map((subject) => pick(found, { section: 'crowded', subject }));
   const collapse = clearGain(found, futex, ticket);
-  const usual = contest.baseline.cell.subject === 'futex' ? 'mutex(), which runs futex' : 'mutex()';
+  const usual = subject === 'futex' ? 'mutex(), which runs futex' : 'mutex()';
+  const notes = [
+    payingThreads(found, USUAL),
+    shorterWaits(found, baseline),
+    otherWorkload(found),
+    collapse &&
+      `Avoid FIFO locks when threads share CPUs: ticket then takes ${statedValue(collapse)} as long as futex.`,
+  ];
+  if (takeover?.isAtEnd)
+    return {
+      headline: `Use ${takeoverText(takeover, subject)}`,
+      figures: [takeover.gain],
+      notes: [`${risk} Otherwise use ${usual}.`, ...notes],
+      code: usageOf(found.subject(takeover.rival), takeover.rival.cell) ?? undefined,
+    };
   return {
-    headline: best
-      ? `Use ${usual} by default: another lock is at most ${statedValue(best)} as fast`
-      : `Use ${usual}: ${whyKept(gains[0], cellsOf(found.record))}`,
-    figures: [...found.figure(contest.baseline), contest.gain],
-    notes: [
-      best && alternative(found, best),
-      collapse &&
-        `Avoid FIFO locks when threads share CPUs: ticket then takes ${statedValue(collapse)} as long as futex.`,
-    ],
+    headline: `Use ${usual}: with ${threads} threads and short critical sections, ${whyKept(contest.gain, cellsOf(found.record))}`,
+    figures: [...found.figure(baseline), contest.gain],
+    notes: [takeover && `Consider ${takeoverText(takeover, subject)}. ${risk}`, ...notes],
     code: objectUsage('mutex', 'lock'),
   };
 }
 
-function alternative(found: Findings, { cells: [id] }: Figure): string {
-  const [row] = ['choosing', 'map'].flatMap((section) =>
-    pickAll(found, { section, where: ({ cell }) => cell.id === id }),
-  );
-  const { subject, params, threads } = row.cell;
-  const workload = `${threads} threads, ${exactDuration(params.insideNs)} inside the lock and ${exactDuration(params.outsideNs)} outside`;
-  return `${subject} gains most, with ${workload}. ${riskOf(found.subject(row) as LockSpec) ?? ''}`.trim();
+function shorterWaits(found: Findings, mutex: SummaryRow): string | undefined {
+  const [fair] = found.select({ subjects: isFifo }, 'choosing', mutex.cell.backend, TAIL);
+  const [ratio] = fair ? found.figure(mutex, fair, {}, TAIL) : [];
+  if ((ratio?.low ?? 0) < MIN_TAIL_GAIN) return undefined;
+  return `For short waits use ${fair.cell.subject}: the p99 of ${mutex.cell.subject} is ${statedValue(ratio)} as long.`;
+}
+
+/** The largest clear gain over the mutex on the map of workloads. */
+function otherWorkload(found: Findings): string | undefined {
+  const [gain] = weigh(found, 'map', WINNERS.figures)
+    .figures.filter((one) => outcomeOf(one) === 'faster' && one.estimate > MAX_TIE_RATIO)
+    .sort((a, b) => b.estimate - a.estimate);
+  if (!gain) return undefined;
+  const [{ subject, params }, mutex] = gain.cells.flatMap((id) => cellsOf(found.record).get(id) ?? []);
+  const workload = `${exactDuration(params.insideNs)} inside and ${exactDuration(params.outsideNs)} outside`;
+  return `With ${workload}, ${subject} is ${statedValue(gain)} as fast as ${mutex.subject}.`;
 }

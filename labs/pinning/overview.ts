@@ -1,8 +1,13 @@
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import type { Decision, OverviewSpec, Part } from '../../src/lab/conclude/overview.ts';
-import { clearGain, pick } from '../../src/lab/conclude/pick.ts';
+import {
+  clearGain,
+  type Decision,
+  type Findings,
+  type OverviewSpec,
+  type Part,
+  pick,
+  statedValue,
+} from '../../src/lab.ts';
 import { isSimulated } from '../../src/results/caveats/model-error.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
 import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 import { farthest, lacksPlacements, type Place, pairsAt, placeOf } from './places.ts';
 
@@ -48,9 +53,13 @@ function decide(found: Findings): Decision | undefined {
   if (isSimulated(found.record) || !pair) return warning ? { headline: warning, figures, notes } : undefined;
   const unpinned = largestLoss(found, 'unpinned', apart);
   const isNoisy = (figures[0].high ?? Infinity) > MAX_TIE_RATIO;
+  const pinned = largestLoss(found, apart, 'unpinned');
+  const tie = isNoisy
+    ? 'this run is too noisy to tell whether pinning helps'
+    : 'pinning gains nothing significant here';
   const headline = unpinned
     ? `Leave threads unpinned unless each can have its own core: without pinning, ${unpinned}`
-    : `Leave threads unpinned: ${isNoisy ? 'this run is too noisy to tell whether pinning helps' : 'pinning gains nothing significant here'}`;
+    : `Leave threads unpinned: ${pinned ? `with pinning, ${pinned}` : tie}`;
   return { headline, figures, notes: [warning && `${warning}.`, ...notes] };
 }
 

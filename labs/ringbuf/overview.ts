@@ -1,17 +1,22 @@
-import { percent, shortDuration } from '../../src/io/quantity.ts';
-import { confidence } from '../../src/lab/conclude/contrast.ts';
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import type { Decision, OverviewSpec } from '../../src/lab/conclude/overview.ts';
-import { atValues, BACKEND_COLUMNS } from '../../src/lab/conclude/overview.ts';
-import type { Filter } from '../../src/lab/conclude/pick.ts';
-import { clearGain, pick } from '../../src/lab/conclude/pick.ts';
-import { RATE } from '../../src/lab/conclude/quantities.ts';
-import { objectUsage } from '../../src/lab/conclude/usage.ts';
+import {
+  atValues,
+  BACKEND_COLUMNS,
+  confidence,
+  type Decision,
+  type Findings,
+  type OverviewSpec,
+  objectUsage,
+  outcomeText,
+  percent,
+  pick,
+  RATE,
+  type SummaryRow,
+  shortDuration,
+  statedValue,
+  versus,
+} from '../../src/lab.ts';
 import { isSaturated, OFFERED_LOAD } from '../../src/results/caveats/saturation.ts';
-import type { Figure } from '../../src/results/format/schema.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
 import { cpuShareOf } from '../../src/results/values/load.ts';
-import type { SummaryRow } from '../../src/results/values/summary.ts';
 
 const RING = { subject: 'ring()' };
 const PORT = { subject: 'post-message', name: 'postMessage' };
@@ -67,11 +72,11 @@ function underLoad({ cell, perOpNs }: SummaryRow): string {
 }
 
 function decide(found: Findings): Decision | undefined {
-  const gainAt = (filter: Filter): Figure | undefined =>
-    clearGain(found, pick(found, { ...filter, ...RING }), pick(found, { ...filter, ...PORT }));
-  const isMeasured = (filter: Filter): boolean => pick(found, { ...filter, ...PORT }) !== undefined;
-  const [gain, awaited, batched] = [SINGLES, EVENT_LOOP, BATCHES[1]].map(gainAt);
-  if (!gain) return undefined;
+  const [single, awaited, batched] = [SINGLES, EVENT_LOOP, BATCHES[1]].map((filter) =>
+    versus(found, pick(found, { ...filter, ...RING }), pick(found, { ...filter, ...PORT })),
+  );
+  if (single.kind !== 'gain') return undefined;
+  const gain = single.figure;
   const [light] = LOADS;
   const latency = found.ratio(pick(found, { ...light, ...RING }), pick(found, { ...light, ...PORT }));
   const isAlike = latency !== null && latency.estimate < MIN_LATENCY_GAIN;
@@ -79,10 +84,8 @@ function decide(found: Findings): Decision | undefined {
     headline: `Use ring() for streams of single integers: with blocking calls it is ${statedValue(gain)} as fast as postMessage${confidence(gain, found)}`,
     figures: [gain],
     notes: [
-      isMeasured(EVENT_LOOP) &&
-        `With for await (async), the gain is ${awaited ? statedValue(awaited) : 'not significant'}.`,
-      isMeasured(BATCHES[1]) &&
-        `If you can send batches of thousands, the gain is ${batched ? statedValue(batched) : 'not significant'}.`,
+      awaited.figure && `With for await (async), it ${outcomeText(awaited, PORT.name)}.`,
+      batched.figure && `With batches of thousands, it ${outcomeText(batched, PORT.name)}.`,
       isAlike && `Keep postMessage at ${light.name} or less, where both wait for a wake-up.`,
       'Under load, the consumer of a ring spins and can use a whole CPU.',
     ],

@@ -1,13 +1,16 @@
-import { counted } from '../../src/io/counted.ts';
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { clearGain, pickAll } from '../../src/lab/conclude/pick.ts';
-import { outermost } from '../../src/lab/plan/thread-counts.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { SectionSpec } from '../../src/lab/spec.ts';
-import { named } from '../../src/lab/subject-predicates.ts';
-import type { Figure } from '../../src/results/format/schema.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
-import type { SummaryRow } from '../../src/results/values/summary.ts';
+import {
+  counted,
+  type Figure,
+  type Findings,
+  named,
+  outcomeText,
+  outermost,
+  pickAll,
+  type SectionSpec,
+  type SummaryRow,
+  sectionFor,
+  versus,
+} from '../../src/lab.ts';
 import { UNDER_MUTEX } from './subjects.ts';
 
 const VYUKOV = ['ring(mpmc-vyukov)', 'mpmc-vyukov'];
@@ -49,11 +52,9 @@ function figures(found: Findings): Figure[] {
   return slower ? found.figure(faster, slower) : [];
 }
 
-function sentence([gain]: readonly Figure[], found: Findings): string {
+function sentence(_: readonly Figure[], found: Findings): string {
   const [faster, slower] = ends(found);
   const shape = ({ cell: { params, threads } }: SummaryRow): string =>
     `${counted(params.producers, 'producer')} and ${counted(params.consumers, 'consumer')}${threads > found.cpus ? ' (oversubscribed)' : ''}`;
-  return clearGain(found, faster, slower)
-    ? `${faster.cell.subject} is ${statedValue(gain)} as fast with ${shape(faster)} as with ${shape(slower)}`
-    : `${faster.cell.subject} is not clearly faster with ${shape(faster)} than with ${shape(slower)}`;
+  return `With ${shape(faster)}, ${faster.cell.subject} ${outcomeText(versus(found, faster, slower), `with ${shape(slower)}`)}`;
 }

@@ -1,24 +1,37 @@
-import type { Params, RegisterSpec, RwLockSpec } from '../../src/contract.ts';
-import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
-import { type ClaimSpec, fewerCpusThan } from '../../src/lab/conclude/claims.ts';
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { COST, countOf, FAIRNESS, medianOf, shareOf, TAIL } from '../../src/lab/conclude/quantities.ts';
-import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
-import { objectsOf } from '../../src/lab/objects.ts';
 import {
+  alongCurve,
   ascending,
   atThreads,
+  type ClaimSpec,
+  COST,
+  compared,
+  countOf,
+  crossoverOf,
+  FAIRNESS,
+  type Figure,
+  type Findings,
+  FOR_MODULES,
+  fastestOf,
+  fewerCpusThan,
+  isObject,
+  type LabSpec,
+  medianOf,
   mostOversubscribed,
   mostPerCpu,
+  named,
+  objectsOf,
   onePerCpu,
+  type Params,
+  type RegisterSpec,
+  type RwLockSpec,
+  type SweepContext,
   scalingCounts,
+  sectionFor,
+  shareOf,
+  statedValue,
+  TAIL,
   upTo,
-} from '../../src/lab/plan/thread-counts.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject, named } from '../../src/lab/subject-predicates.ts';
-import type { Figure } from '../../src/results/format/schema.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
+} from '../../src/lab.ts';
 import { exactDuration } from '../../src/results/text/param-text.ts';
 import { overview } from './overview.ts';
 import { isMutex, versusMutex } from './versus-mutex.ts';
@@ -61,6 +74,8 @@ const FEW_LOCK_USES = [...uses(0, [100, 0]), ...uses(1000, [100, 50, 0])];
 function uses(insideNs: number, readPercents: readonly number[]): Params[] {
   return readPercents.map((readPercent) => ({ insideNs, readPercent }));
 }
+
+const LONG_READS = { readPercent: 90, insideNs: 1000, outsideNs: 1000 } as const;
 
 /** Frequent enough for many torn reads. A writer that waits for readers may not keep this pace. */
 const BUSY_WRITER = { writeEveryNs: 200 } as const;
@@ -324,7 +339,7 @@ export default {
       effort: 'default',
       subjects: (lock) => !isMutex(lock),
       ...FOR_MODULES,
-      sweep: (context) => onePerCpu(context, [{ readPercent: 90, insideNs: 1000, outsideNs: 1000 }]),
+      sweep: (context) => onePerCpu(context, [LONG_READS]),
       baseline: (lock) => RWLOCK.some((fits) => fits(lock)),
       workload: {},
       takeaways: [fastestOf({ section: 'choosing-lock', over: RWLOCK })],
@@ -385,5 +400,34 @@ export default {
       takeaways: [fastestOf({ section: 'crowded', over: isUnderMutex })],
     }),
     versusMutex,
+    sectionFor('register', {
+      id: 'value-threads',
+      title: 'A small value, from one thread to many',
+      question: 'From how many threads on is a 32-byte value with 99 % reads faster without a mutex?',
+      scenario: 'sharing',
+      effort: 'default',
+      subjects: named('under-futex', 'seqlock', 'hazard'),
+      sweep: (context) => alongCurve(forMixes(context), 1, { readPercent: 99 }),
+      label: shareLabel,
+      takeaways: [crossoverOf({ section: 'value-threads', over: isUnderMutex })],
+      backends: FOR_MODULES.backends,
+      baseline: () => false, // algorithms are compared at one thread count
+      views: ['sweep'],
+      x: 'threads',
+    }),
+    sectionFor('rwlock', {
+      id: 'lock-threads',
+      title: 'rwlock() from one thread to many',
+      question: 'How many threads pay with 90 % reads, 1 µs inside the lock and 1 µs outside?',
+      scenario: 'sharing',
+      effort: 'default',
+      subjects: (lock) => isObject(lock) || isFifo(lock),
+      sweep: (context) => alongCurve(context, 1, LONG_READS),
+      takeaways: [crossoverOf({ section: 'lock-threads', over: RWLOCK })],
+      backends: FOR_MODULES.backends,
+      baseline: () => false, // algorithms are compared at one thread count
+      views: ['sweep'],
+      x: 'threads',
+    }),
   ],
 } satisfies LabSpec;

@@ -1,13 +1,18 @@
 /** Jobs on data in shared memory, some in phases: what limits their speedup besides the CPUs. */
 
-import type { DispatchSpec } from '../../src/contract.ts';
-import { type AnswerSpec, type ClaimSpec, fewerCpusThan } from '../../src/lab/conclude/claims.ts';
-import type { Findings, Rows } from '../../src/lab/conclude/findings.ts';
-import { compared } from '../../src/lab/conclude/takeaways.ts';
-import { outermost } from '../../src/lab/plan/thread-counts.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { SectionSpec } from '../../src/lab/spec.ts';
-import type { Figure } from '../../src/results/format/schema.ts';
+import {
+  type AnswerSpec,
+  type ClaimSpec,
+  compared,
+  type DispatchSpec,
+  type Figure,
+  type Findings,
+  fewerCpusThan,
+  outermost,
+  type Rows,
+  type SectionSpec,
+  sectionFor,
+} from '../../src/lab.ts';
 
 const isUnitByUnit = (dispatch: DispatchSpec) => dispatch.assigns === 'on-demand' && dispatch.takes === 'unit';
 /** Every thread does the whole job, with words of its own to write: no thread waits for another's units. */
@@ -105,9 +110,9 @@ export const JOB_SECTIONS: readonly SectionSpec[] = JOBS.map(
       effort: isSpare ? 'thorough' : 'default',
       subjects: (dispatch) => isUnitByUnit(dispatch) || isControl(dispatch) || 'thorough',
       backends: { js: 'thorough' },
-      sweep: ({ effort, threads, cpus }) => {
+      sweep: ({ effort, threads, cpus }, dispatch) => {
         const fitting = threads.filter((count) => count <= cpus);
-        const counts = effort === 'thorough' ? fitting : outermost(fitting);
+        const counts = effort === 'thorough' || isUnitByUnit(dispatch) ? fitting : outermost(fitting);
         return counts.map((count) => ({ threads: count, [name]: perCpu * Math.min(cpus, MOST_CPUS) }));
       },
       baseline: (dispatch, _backend, { threads }) => isUnitByUnit(dispatch) && threads === 1,

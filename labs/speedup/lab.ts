@@ -1,11 +1,24 @@
-import type { CallSpec, DispatchSpec, Params } from '../../src/contract.ts';
-import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
-import type { Rows } from '../../src/lab/conclude/findings.ts';
-import { trendOf } from '../../src/lab/conclude/sweep-takeaways.ts';
-import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
-import { atThreads, curveFor, mostPerCpu, onePerCpu, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { Effort, LabSpec, MeasuredFrom, SweepContext } from '../../src/lab/spec.ts';
+import {
+  ascending,
+  atThreads,
+  type CallSpec,
+  compared,
+  curveFor,
+  type DispatchSpec,
+  type Effort,
+  FOR_MODULES,
+  fastestOf,
+  type LabSpec,
+  type MeasuredFrom,
+  mostPerCpu,
+  onePerCpu,
+  type Params,
+  type Rows,
+  type SweepContext,
+  scalingCounts,
+  sectionFor,
+  trendOf,
+} from '../../src/lab.ts';
 import { JOB_SECTIONS } from './jobs.ts';
 import { limitsOf, serialPartIsSmall } from './laws.ts';
 import { overview } from './overview.ts';
@@ -279,15 +292,17 @@ function lengthsFor({ effort }: SweepContext, dispatch: DispatchSpec): readonly 
 }
 
 /** A plain loop needs one thread; the control shows CPUs, not how threads share one. */
-function countsFor(context: SweepContext, dispatch: DispatchSpec, isFitted = false): readonly number[] {
-  const counts = curveFor(context, isFitted);
+function countsFor(context: SweepContext, dispatch: DispatchSpec): readonly number[] {
+  const counts = curveFor(context, isUnitByUnit(dispatch) || isStatic(dispatch));
   if (isSequential(dispatch)) return counts.includes(1) ? [1] : [];
   return context.effort === 'quick' || isControl(dispatch) ? counts.filter((count) => count <= context.cpus) : counts;
 }
 
-/** The whole curve where a law is to be fitted. */
+/** A law is fitted to the fast cores only, on which the curve of a hybrid machine may have too few points. */
 function countsForPicture(context: SweepContext, dispatch: DispatchSpec): readonly number[] {
-  return countsFor(context, dispatch, isUnitByUnit(dispatch)).filter((count) => count <= context.cpus);
+  const needsMore = context.topology.kinds.length > 1 && context.isBrief && context.effort === 'default';
+  const counts = ascending([...countsFor(context, dispatch), ...(needsMore && isUnitByUnit(dispatch) ? [3, 4] : [])]);
+  return counts.filter((count) => count <= context.cpus);
 }
 
 /** The same picture for all numbers of threads. */

@@ -1,8 +1,14 @@
 /** How far a job of independent units scales: its throughput over the number of threads, as a law. */
-import type { Backend, DispatchSpec } from '../../src/contract.ts';
-import type { AnswerSpec, ClaimSpec } from '../../src/lab/conclude/claims.ts';
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import type { Figure } from '../../src/results/format/schema.ts';
+import {
+  type AnswerSpec,
+  type Backend,
+  type ClaimSpec,
+  type DispatchSpec,
+  type Figure,
+  type Findings,
+  isOnOneKind,
+  pickAll,
+} from '../../src/lab.ts';
 import { scalingLaws } from '../../src/results/values/scaling-laws.ts';
 import type { Interval } from '../../src/stats/interval.ts';
 import { FEWEST_COUNTS, type ScalingFit } from '../../src/stats/scaling-fit.ts';
@@ -35,9 +41,14 @@ export function serialPartIsSmall(section: string, subjects: Subjects): ClaimSpe
     id: 'serial-part-is-small',
     title: 'Less than 5 % of a job of independent units is serial',
     law: 'speedup = N / (1 + s(N - 1)), with s for the part that only one thread can do at a time (Amdahl)',
-    lacks({ record, cpus }) {
+    lacks(found) {
+      const { record, cpus } = found;
       const { cores } = record.machine.topology;
       if (Math.min(cores ?? cpus, cpus) < FEWEST_COUNTS) return `${FEWEST_COUNTS} cores`;
+      const rows = pickAll(found, { section, subjects });
+      const alike = rows.filter(({ cell }) => isOnOneKind(cell, record));
+      if (alike.length < Math.min(rows.length, FEWEST_COUNTS))
+        return `${FEWEST_COUNTS} thread counts on one kind of core`;
       return cores === null ? 'a system that reports its cores' : undefined;
     },
     holds: (found) =>

@@ -1,22 +1,32 @@
-import type { DequeSpec, MapSpec, Params, RingSpec, StackSpec } from '../../src/contract.ts';
-import { FOR_MODULES } from '../../src/lab/conclude/advise.ts';
-import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { medianOf, TAIL } from '../../src/lab/conclude/quantities.ts';
-import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
-import { objectsOf } from '../../src/lab/objects.ts';
 import {
+  alongCurve,
   atThreads,
+  compared,
+  crossoverOf,
+  type DequeSpec,
+  type Findings,
+  FOR_MODULES,
+  fastestOf,
+  fewerCpusThan,
+  isObject,
+  type LabSpec,
+  type MapSpec,
+  medianOf,
   mostOversubscribed,
   mostPerCpu,
+  named,
+  objectsOf,
   onePerCpu,
   outermost,
+  type Params,
+  type RingSpec,
+  type StackSpec,
+  type SweepContext,
   scalingCounts,
+  sectionFor,
+  TAIL,
   upTo,
-} from '../../src/lab/plan/thread-counts.ts';
-import { sectionFor } from '../../src/lab/section-for-kind.ts';
-import type { LabSpec, SweepContext } from '../../src/lab/spec.ts';
-import { isObject, named } from '../../src/lab/subject-predicates.ts';
+} from '../../src/lab.ts';
 import { overview } from './overview.ts';
 
 /** Items of the scenarios distinguish no more threads. */
@@ -467,6 +477,20 @@ export default {
           note: (map) => (isFree(map) ? 'Its capacity must cover all keys ever inserted.' : undefined),
         },
       ],
+    }),
+    sectionFor('ring', {
+      id: 'queue-threads',
+      title: 'ring() from two threads to many',
+      question: 'How does the throughput of ring() change with the number of producers and consumers?',
+      scenario: 'many',
+      effort: 'default',
+      subjects: isQueueObject,
+      sweep: (context) => alongCurve(context, 2).map(({ threads }) => shapeOf(threads)),
+      takeaways: [crossoverOf({ section: 'queue-threads', ...QUEUE_CHOICE })],
+      backends: FOR_MODULES.backends,
+      baseline: () => false, // algorithms are compared at one thread count
+      views: ['sweep'],
+      x: 'threads',
     }),
   ],
 } satisfies LabSpec;

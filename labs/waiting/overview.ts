@@ -1,10 +1,14 @@
-import type { Findings } from '../../src/lab/conclude/findings.ts';
-import type { Decision, OverviewSpec } from '../../src/lab/conclude/overview.ts';
-import { atValues } from '../../src/lab/conclude/overview.ts';
-import type { Filter } from '../../src/lab/conclude/pick.ts';
-import { clearGain, pick } from '../../src/lab/conclude/pick.ts';
-import type { Figure } from '../../src/results/format/schema.ts';
-import { statedValue } from '../../src/results/text/figure-text.ts';
+import {
+  atValues,
+  clearGain,
+  type Decision,
+  type Figure,
+  type Filter,
+  type Findings,
+  type OverviewSpec,
+  pick,
+  statedValue,
+} from '../../src/lab.ts';
 import { CPU_TIME } from './cpu-time.ts';
 
 const DEFAULT = 'spin-then-park';
@@ -25,6 +29,7 @@ export const overview: OverviewSpec = {
     },
     { ...BY_WAIT, name: 'Latency, by length of the wait' },
     { ...BY_WAIT, name: 'CPU time, by length of the wait', quantity: CPU_TIME },
+    { name: 'Latency of waking the others', section: 'crowded', rows, byThreads: true },
   ],
   decide,
 };
@@ -35,6 +40,13 @@ function decide(found: Findings): Decision | undefined {
   const [time] = found.figure(pick(found, { section: 'wake-up', subject: DEFAULT }));
   if (!time) return undefined;
   const short = gainOf({ section: 'gap', params: { gapUs: 3 } }, DEFAULT, 'park');
+  const parking = gainOf({ section: 'gap', params: { gapUs: 3 } }, 'park', DEFAULT);
+  if (parking)
+    return {
+      headline: `Park at once: even after a wait of 3 µs, that wakes ${statedValue(parking)} as fast as spinning first`,
+      figures: [parking],
+      notes: [],
+    };
   const spinning = gainOf({ section: 'wake-up' }, 'pause', DEFAULT);
   const crowded = gainOf({ section: 'crowded', threads: 'oversubscribed' }, 'park', 'pause');
   const reason = short

@@ -24,7 +24,7 @@ import { headlineOf } from './headline.ts';
 import { differingFacts, factsThatSplit } from './machine-facts.ts';
 import { isOneHost, machineNames, machineSummary } from './machines.ts';
 import { distinctCells, isShared, type Match, matchSides, type Occurrence } from './match-cells.ts';
-import { meansOf } from './means.ts';
+import { forMachines, meansOf } from './means.ts';
 import { compareOutcomes } from './outcomes.ts';
 import { overviewOf } from './overview.ts';
 import { type PlannedRow, type PlannedTable, placesOf, planCosts, planRatios } from './plan-tables.ts';
@@ -87,9 +87,11 @@ export function compareSides(
   const used = sides.map((_, at) => comparedRuns(matches, at));
   const described = sides.map((side, at) => ({ ...describeSide(side, at, titles[at]), isBusy: used[at].some(isBusy) }));
   const sections = ofSharedLabs(withResults(places, tables));
-  const labs = overviewOf(sections, sides.length, noiseFloor.ratio);
+  const summarized = (some: typeof sections): typeof sections => (isOneMachine ? some : forMachines(some));
+  const byLab = [...Map.groupBy(sections, ({ record }) => record.lab.name).values()];
+  const labs = overviewOf(byLab.flatMap(summarized), sides.length, noiseFloor.ratio);
   const means = meansOf(
-    sections.flatMap(({ rows }) => rows),
+    summarized(sections).flatMap(({ rows }) => rows),
     sides.length,
   );
   return {

@@ -5,8 +5,16 @@
 import { threadsOf } from '../results/values/case-roles.ts';
 import { exclusionIn } from './cases.ts';
 import { MAIN_WORKLOADS, type Mean, type Means, WORKLOADS, type WorkloadMean } from './schema.ts';
-import type { ComparedCase } from './sections.ts';
-import { hasEqualThreads, meanOfLabs, unequalWorkIn, type Work, workloadOf, workOf } from './workloads.ts';
+import type { ComparedCase, ComparedSection } from './sections.ts';
+import {
+  hasEqualThreads,
+  meanOfLabs,
+  unequalWorkIn,
+  type Work,
+  withoutCalibrated,
+  workloadOf,
+  workOf,
+} from './workloads.ts';
 
 /**
  * Over the cases that every side has measured. A side without any result among the rows takes no part.
@@ -48,6 +56,19 @@ export function meansOf(rows: readonly ComparedCase[], sides: number): Means {
 /** Why no mean includes this case, as the beginning of a sentence. */
 export function whyLeftOut(row: ComparedCase): string | undefined {
   return exclusionIn(row.occurrences.flat())?.reason ?? unequalWorkIn(worksOf(row));
+}
+
+/** The sections with only the cases by which machines are compared. */
+export function forMachines(sections: readonly ComparedSection[]): ComparedSection[] {
+  const kept = new Set(
+    withoutCalibrated(
+      sections.flatMap(({ rows }) => rows),
+      worksOf,
+    ),
+  );
+  return sections
+    .map((section) => ({ ...section, rows: section.rows.filter((row) => kept.has(row)) }))
+    .filter(({ rows }) => rows.length > 0);
 }
 
 function worksOf({ occurrences }: ComparedCase): Work[] {

@@ -59,10 +59,17 @@ function eitherOf(values: readonly string[]): string {
 
 /** What may explain all differences. @param sides - the compared runs of each. */
 export function setupWarnings(sides: readonly (readonly LabResult[])[], titles: readonly string[]): string[] {
-  const disturbances = sides.flatMap((runs, side) => {
-    const worst = runs.find(isBusy) ?? runs.find(disturbanceNotice);
-    return worst ? `${titles[side]}, a run of ${worst.lab.name}: ${disturbanceNotice(worst)}` : [];
+  const disturbed = sides.flatMap((runs, side) => {
+    const run = runs.find(isBusy) ?? runs.find(disturbanceNotice);
+    return run ? { run, title: titles[side] } : [];
   });
+  // One notice for the busy sides, and one for those that were disturbed less.
+  const disturbances = [...Map.groupBy(disturbed, ({ run }) => isBusy(run)).values()].map(
+    ([{ run, title }, ...others]) => {
+      const also = others.length > 0 ? ` This also affects ${listed(others.map((one) => one.title))}.` : '';
+      return `${title}, a run of ${run.lab.name}: ${disturbanceNotice(run)}${also}`;
+    },
+  );
   const methods = new Set(sides.map((runs) => eitherOf(runs.flatMap((run) => methodOf(run) ?? []))).filter(Boolean));
   const method = `${METHOD_FACT}: ${[...methods].join(' against ')}. ${METHOD_NOTICE}`;
   return [...disturbances, ...(differInMethod(sides.flat()) ? [method] : [])];

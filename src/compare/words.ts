@@ -91,10 +91,7 @@ const MODEL_LIMITS =
 
 /** What limits the answer so much that it stands beside it. */
 export function caveats(comparison: LabComparison): string[] {
-  const { sides, facts, labs } = comparison;
-  const unmatched = labs.flatMap(({ lab, rankings: [{ unmatchedLabels, backend }] }) =>
-    unmatchedLabels.length > 0 ? `${listed(unmatchedLabels)} in ${BACKEND_NAMES[backend]} (${lab})` : [],
-  );
+  const { sides, facts } = comparison;
   const isSimulated = sides.some(({ machine }) => machine.isSimulated);
   const failed = costRows(comparison).filter(hasFailed).length;
   const conditions = facts
@@ -105,9 +102,6 @@ export function caveats(comparison: LabComparison): string[] {
   return [
     ...comparison.warnings,
     failed > 0 && `${counted(failed, 'case')} failed on another side, but not on ${sides[0].title}.`,
-    unmatched.length > 0 &&
-      !comparison.isSameMachine &&
-      `“Fastest” also considers cases that only one side measured, and that no ratio includes: ${unmatched.join('; ')}.`,
     isSimulated && MODEL_ERROR_SENTENCE,
     conditions.length > 0 && `The conditions differ too. ${conditions.join(' ')}`,
   ].filter((text) => text !== false);
@@ -121,13 +115,23 @@ export function remarks(comparison: LabComparison): string[] {
   const against = rows.flatMap((row) => row.against);
   const isSimulated = comparison.sides.some(({ machine }) => machine.isSimulated);
   return [
-    ...(isSameMachine ? sameCodeText(rows) : []),
+    ...(isSameMachine ? sameCodeText(rows) : unmatchedText(comparison)),
     ...notes,
     ...notCompared,
     ...(isSimulated ? [MODEL_LIMITS] : []),
     ...(isSameMachine || hasVerdicts(comparison) ? openText(against) : [isSimulated ? SIMULATED : SINGLE_RUNS]),
     ...(against.some((one) => verdictText(one, comparison) !== one.verdict) ? [LIKE_FOR_LIKE] : []),
     `Differences below ${percent(noiseFloor.ratio)} count as none (${noiseFloor.from}).`,
+  ];
+}
+
+function unmatchedText({ labs }: LabComparison): string[] {
+  const unmatched = labs.flatMap(({ lab, rankings: [{ unmatchedLabels, backend }] }) =>
+    unmatchedLabels.length > 0 ? `${listed(unmatchedLabels)} in ${BACKEND_NAMES[backend]} (${lab})` : [],
+  );
+  if (unmatched.length === 0) return [];
+  return [
+    `“Fastest” also considers cases that only one side measured, and that no ratio includes: ${unmatched.join('; ')}.`,
   ];
 }
 

@@ -1,4 +1,5 @@
 /** What kind of work a case is on several machines, and whether it is the same work on all. For `compare` and `collect`. */
+import { hasCalibratedWork } from '../results/format/upgrade.ts';
 import { threadsOf } from '../results/values/case-roles.ts';
 import { pairsOf } from '../results/values/pair-matrix.ts';
 import { cpusOf, usableCpus } from '../results/values/usable-cpus.ts';
@@ -26,6 +27,8 @@ export interface Work {
   /** Not the two ends of a ring on two CPUs: they would be two on any machine. */
   readonly fillsMachine: boolean;
   readonly isIndependent: boolean;
+  /** A part of it takes the same time on every machine, which would pull a ratio of machines towards 1. */
+  readonly isCalibrated: boolean;
   /** Of the median pair, in a case that visits all pairs of CPUs of a known topology. */
   readonly distance: string | null;
 }
@@ -40,8 +43,18 @@ export function workOf({ cell, record }: Occurrence): Work {
     cpus: cpusOf(cell, record),
     fillsMachine: threads === usableCpus(record) && !isPair,
     isIndependent: cases.some(({ plan }) => plan.cases[cell.id].independent),
+    isCalibrated: cases.some(({ plan }) => hasCalibratedWork(cell, plan)),
     distance: pairs.at(pairs.length >> 1)?.distance ?? null,
   };
+}
+
+/** The cases that show a machine's speed. All, if none does: the user has then chosen that workload. */
+export function withoutCalibrated<Case>(
+  cases: readonly Case[],
+  worksOf: (one: Case) => readonly Work[],
+): readonly Case[] {
+  const others = cases.filter((one) => !worksOf(one).some(({ isCalibrated }) => isCalibrated));
+  return others.length > 0 ? others : cases;
 }
 
 export function hasEqualThreads(works: readonly Work[]): boolean {

@@ -9,6 +9,8 @@ export type Params = Readonly<Record<string, number>>;
 export interface ParamSpec {
   readonly default: number;
   readonly what: string;
+  /** It is a length of work that is calibrated to take the same time on every machine. */
+  readonly isWork?: true;
   /** Where threads read it, as an index into their own words. */
   readonly word?: i32;
   /** What `--param` accepts, besides the scenario's `refuses`. Absent: from 0 to the largest 32-bit integer. */

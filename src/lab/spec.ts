@@ -2,7 +2,7 @@ import type { AnySubject, Backend, Kind, Params } from '../contract.ts';
 import type { FoundScenario, Registry } from '../kernel/registry.ts';
 import type { Topology } from '../machine/types.ts';
 import type { AdviceSpec, AnswerSpec, ClaimSpec, TakeawaySpec, Unmodelled } from './conclude/claims.ts';
-import type { OverviewSpec } from './conclude/overview.ts';
+import type { OverviewSpec, TableSpec } from './conclude/overview.ts';
 import type { DrivenScenario } from './measure/driver.ts';
 
 /** How much time a run may take: `quick` 15 s, `default` 90 s, `thorough` as long as good intervals need. */
@@ -71,6 +71,8 @@ export interface WorkloadSpec<S extends AnySubject = AnySubject> {
   subjects?(subject: S): boolean;
   /** Replace the generic sentences and advice, in a section that is not about speed. The first is the headline. */
   readonly takeaways?: readonly TakeawaySpec<S>[];
+  /** A further table in the terminal, such as one of a percentile. */
+  readonly table?: Pick<TableSpec, 'name' | 'quantity'>;
   /** Replace the generic chart. */
   readonly views?: readonly string[];
 }

@@ -85,7 +85,7 @@ describe('a terminal', () => {
       fc.property(anyText, fc.integer({ min: 40, max: 200 }), fc.boolean(), (text, columns, colour) => {
         const { output, said } = terminal(columns, colour);
         const record = planted(text) as LabResult;
-        printResult(output, { ...record, complete: false }, [], { report: 'page.html' });
+        printResult(output, { ...record, complete: false }, { isWhole: true, tables: [] }, { report: 'page.html' });
         expect(said()).toContain('page.html');
         expect(orders(said()), JSON.stringify(said())).toEqual([]);
       }),

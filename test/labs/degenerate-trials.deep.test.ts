@@ -95,8 +95,8 @@ async function textsOf(lab: LabSpec, record: LabResult): Promise<string[]> {
   const texts: string[] = [];
   const output = { columns: 100, colour: false, line: (text = '') => void texts.push(text) } as unknown as Output;
   const summaries = summarize(record);
-  for (const screen of [[], overviewTables(lab.overview, new Findings(record, subjects))])
-    printResult(output, record, screen, {});
+  for (const tables of [[], overviewTables(lab.overview, new Findings(record, subjects))])
+    printResult(output, record, { isWhole: tables.length === 0, tables }, {});
   texts.push(record.headline, ...record.answers.map(({ answer }) => answer));
   texts.push(...record.claims.map(({ sentence }) => sentence), digestOf(record).digest.ratios);
   for (const summary of summaries)

@@ -56,7 +56,7 @@ describe('unpinned threads that never move', () => {
   test('are counted apart in the terminal', () => {
     const lines: string[] = [];
     const output = { columns: 200, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
-    printResult(output, simulated, [], {});
+    printResult(output, simulated, { isWhole: true, tables: [] }, {});
     expect(lines.join('\n')).toMatch(/^Hypotheses: .*, 1 not modelled$/m);
     expect(lines).toContain(
       '  ?  Unpinned threads migrate between CPUs when they outnumber them: The simulator does not model thread migration.',

@@ -24,12 +24,12 @@ import { runLab } from './run.ts';
 const SCRIPT = `lab:${FUNCTION_LAB.name}`;
 const DEFAULT_TIMEOUT_S = 20;
 
-const { quick, thorough, budget, threads, seed, label, out, json, open, strict } = FLAGS;
+const { quick, thorough, budget, threads, seed, label, out, verbose, json, open, strict } = FLAGS;
 
 const FUNCTION_FLAGS = {
   export: { type: 'string', what: 'the name of the function (default: the default export, or the only function)' },
   timeout: { type: 'string', what: `seconds after which a call counts as hanging (default ${DEFAULT_TIMEOUT_S})` },
-  ...{ quick, thorough, budget, threads, seed, label, out, json, open, strict },
+  ...{ quick, thorough, budget, threads, seed, label, out, verbose, json, open, strict },
 } as const satisfies Flags;
 
 export default {

@@ -12,6 +12,7 @@ import { EXIT, UsageError } from '../terminal/failure.ts';
 import { rejectModule } from '../terminal/file-hint.ts';
 import { Output } from '../terminal/output.ts';
 import functionCommand from './function.ts';
+import { compareNodeVersions } from './node-versions.ts';
 import { labFor, requestFor } from './own-module.ts';
 import { FLAGS } from './request.ts';
 import { runLab } from './run.ts';
@@ -22,6 +23,10 @@ export default {
   usage: '[LAB [FILE]] [flags]',
   flags: {
     ...FLAGS,
+    node: {
+      type: 'list',
+      what: 'compare versions of Node.js in alternating runs (default 6 each): the paths of their executables, or of one to compare with the running version',
+    },
     list: { type: 'boolean', what: 'list the sections and parameters of the lab, and measure nothing' },
   },
   subcommands: new Map([[FUNCTION_LAB.name, functionCommand]]),
@@ -59,6 +64,7 @@ async function run(args: Arguments): Promise<number> {
     return EXIT.done;
   }
   const request = await requestFor(named, lab, args);
+  if (args.text('node') !== undefined) return compareNodeVersions(lab, request, args);
   return request.runs > 1 ? runSeries(lab, request, args.argv) : runLab(lab, request);
 }
 

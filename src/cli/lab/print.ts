@@ -8,13 +8,14 @@ import { overviewTables } from '../../lab/conclude/overview.ts';
 import type { PlannedLab } from '../../lab/measure/measure.ts';
 import { ownSubjectsOf } from '../../lab/plan/own-registry.ts';
 import type { LabSpec } from '../../lab/spec.ts';
+import { workloadTables } from '../../lab/workload/workload-tables.ts';
 import { FirstMention } from '../../report/page/first-mention.ts';
 import { leadOf } from '../../report/page/lead.ts';
 import { shownWarnings, warningText } from '../../report/page/warnings.ts';
 import { renderOverviewTable } from '../../report/terminal/overview-table.ts';
 import { renderTable } from '../../report/terminal/table.ts';
 import { disturbanceNotice } from '../../results/caveats/disturbance.ts';
-import { isSimulated, MODEL_ERROR_SENTENCE, simulationNotice } from '../../results/caveats/model-error.ts';
+import { isSimulated, simulationNotice } from '../../results/caveats/model-error.ts';
 import type { Advice, LabResult } from '../../results/format/schema.ts';
 import { outcomeOf, recommendedId } from '../../results/text/advice-text.ts';
 import { cpuCountText } from '../../results/text/cpu-count.ts';
@@ -29,6 +30,7 @@ import {
   VERDICT_WORDS,
   verdictWord,
 } from '../../results/text/words.ts';
+import { minGain } from '../../results/values/contest.ts';
 import { coreKindsSentence } from '../../results/values/core-kinds.ts';
 import { atLastStep, lineWaits, waitsSentence } from '../../results/values/line-waits.ts';
 import type { OverviewTable } from '../../results/values/overview-table.ts';
@@ -41,22 +43,33 @@ import { paint, paragraph } from '../terminal/output-text.ts';
 import type { LabRequest } from './request.ts';
 import type { Saved } from './save.ts';
 
-export function printTitle(output: Output, title: string, { machine: here, request }: PlannedLab): void {
-  const { cpu, os, runtime } = here;
+export function printTitle(
+  output: Output,
+  title: string,
+  { machine: here, request }: PlannedLab,
+  node: string = nodeText(here.runtime.node),
+): void {
+  const { cpu, os } = here;
   const virtual = os.virt === null ? '' : ` (${os.virt})`;
   const name = cpu.model ?? cpu.vendor ?? 'CPU of unknown model';
   const machine = `${name}, ${cpuCountText(here)}${virtual}`;
   paragraph(
     output,
-    request.host.isSimulated ? `${title} (simulated) · ${machine}` : `${title} · ${machine} · Node ${runtime.node}`,
+    request.host.isSimulated ? `${title} (simulated) · ${machine}` : `${title} · ${machine} · Node ${node}`,
     'bold',
   );
 }
 
-/** @param seconds - how long the command takes. */
-export function printMachine(output: Output, planned: PlannedLab, seconds: number): void {
+/** `npm run` starts the project's Node.js, whichever the user has selected. */
+function nodeText(running: string): string {
+  const [, own = running] = /\bnode\/v(\S+)/.exec(process.env.npm_config_user_agent ?? '') ?? [];
+  return own === running ? running : `${running}, not your ${own}`;
+}
+
+/** @param seconds - how long the command takes. @param node - the versions, if there are several. */
+export function printMachine(output: Output, planned: PlannedLab, seconds: number, node?: string): void {
   const { plan, request, settings } = planned;
-  printTitle(output, plan.lab.title, planned);
+  printTitle(output, plan.lab.title, planned, node);
   const { blocks, trialsPerVisit, trialMs, extraBlocks } = settings;
   const extra = extraBlocks ? ` (headline: ${blocks * (1 + extraBlocks)})` : '';
   const trials = `${blocks} × ${counted(trialsPerVisit, 'trial')} of ${trialMs} ms${extra}`;
@@ -68,18 +81,26 @@ export function printMachine(output: Output, planned: PlannedLab, seconds: numbe
   output.line();
 }
 
-/** The tables of the lab's one screen; none where the run is shown whole. */
+export interface Screen {
+  /** Whether all sections, hypotheses and warnings are printed. The tables then add to the sections. */
+  readonly isWhole: boolean;
+  readonly tables: readonly OverviewTable[];
+}
+
+/** The tables of the lab's one screen. @param lab - as planned, with the user's workload. */
 export function screenOf(
   lab: LabSpec,
   record: LabResult,
   { verbose, registry }: Pick<LabRequest, 'verbose' | 'registry'>,
-): OverviewTable[] {
-  if (verbose || record.request?.workload || !record.complete || hasFailedAnalysis(record)) return [];
+): Screen {
+  if (!record.complete || hasFailedAnalysis(record)) return { isWhole: true, tables: [] };
   const subjects = [...registry.subjects.map(({ spec }) => spec), ...ownSubjectsOf(lab)];
-  return overviewTables(lab.overview, new Findings(record, subjects));
+  const found = new Findings(record, subjects);
+  const tables = verbose || record.request?.workload ? [] : overviewTables(lab.overview, found);
+  return tables.length > 0 ? { isWhole: false, tables } : { isWhole: true, tables: workloadTables(lab, found) };
 }
 
-export function printResult(output: Output, record: LabResult, screen: readonly OverviewTable[], saved: Saved): void {
+export function printResult(output: Output, record: LabResult, screen: Screen, saved: Saved): void {
   printEvidence(output, record, screen);
   printEnding(output, record, () => printSaved(output, saved));
 }
@@ -93,10 +114,8 @@ export function printEnding(output: Output, record: LabResult | undefined, print
   printPaths();
 }
 
-/** @param screen - without one, all tables, hypotheses and warnings. */
-export function printEvidence(output: Output, record: LabResult, screen: readonly OverviewTable[]): void {
-  if (screen.length > 0) printScreen(output, record, screen);
-  else printWhole(output, record);
+export function printEvidence(output: Output, record: LabResult, { isWhole, tables }: Screen): void {
+  (isWhole ? printWhole : printScreen)(output, record, tables);
 }
 
 function printScreen(output: Output, record: LabResult, tables: readonly OverviewTable[]): void {
@@ -104,13 +123,14 @@ function printScreen(output: Output, record: LabResult, tables: readonly Overvie
   for (const cell of record.cells) if (failureOf(cell) !== null) item(output, '✗', `${cell.id}: ${failureOf(cell)}`);
   for (const { verdict, title } of record.claims)
     if (verdict === 'did not hold') item(output, '✗', `Refuted: ${title}.`);
-  const warnings = shownWarnings(record);
-  for (const text of [...warnings.map(warningText), coreKindsSentence(record)]) if (text) item(output, '!', text);
-  paragraph(output, 'All tables and hypotheses: --verbose. Sections and parameters: --list.', 'dim');
-  if (isSimulated(record)) paragraph(output, MODEL_ERROR_SENTENCE, 'dim');
+  for (const warning of shownWarnings(record)) item(output, '!', warningText(warning));
+  const landmarks = new Set(tables.flatMap((table) => table.landmarks ?? []));
+  const factor = Math.max(...record.cells.map((cell) => minGain(record, cell)));
+  const error = isSimulated(record) ? [`The simulation’s error is about ${factor}x.`] : [];
+  paragraph(output, [...landmarks, ...error, 'All tables: --verbose.'].join(' '), 'dim');
 }
 
-function printWhole(output: Output, record: LabResult): void {
+function printWhole(output: Output, record: LabResult, tables: readonly OverviewTable[]): void {
   const sections = summarize(record);
   for (const summary of sections) {
     output.line(renderTable(summary, output));
@@ -118,6 +138,7 @@ function printWhole(output: Output, record: LabResult): void {
       if (text !== `${record.headline}.`) item(output, '→', text);
     output.line();
   }
+  for (const table of tables) output.line(`${renderOverviewTable(table, output)}\n`);
   printWaits(output, sections);
   printClaims(output, record.claims, cellsOf(record));
   printWarnings(output, record);

@@ -36,7 +36,7 @@ export async function runLab(lab: LabSpec, request: LabRequest): Promise<number>
   const saved = await saveRun(request.out, record);
   output.event('result', { record });
   try {
-    printResult(output, record, screenOf(lab, record, request), saved);
+    printResult(output, record, screenOf(planned.lab, record, request), saved);
   } catch (error) {
     printSaved(output, { ...saved, error: error as Error });
     throw error;

@@ -41,6 +41,8 @@ export async function runSeries(lab: LabSpec, request: LabRequest, argv: readonl
     'finished cases of all runs',
   );
   output.progress.end();
+  // The log lines of a user's module.
+  if (!stop.signal.aborted) for (const { result, stderr } of ended) if (result) process.stderr.write(stderr);
   const results = ended.flatMap(({ result }) => result ?? []);
   for (const { record } of results) output.event('result', { record });
   let code: number = stop.signal.aborted ? EXIT.interrupted : EXIT.incorrect;
@@ -53,7 +55,7 @@ export async function runSeries(lab: LabSpec, request: LabRequest, argv: readonl
       const merged = mergeRuns(results.map(({ record }) => record));
       const subjects = request.registry.subjects.map(({ spec }) => spec);
       record = concluded(planned.lab, merged, subjects);
-      printEvidence(output, record, screenOf(lab, record, request));
+      printEvidence(output, record, screenOf(planned.lab, record, request));
       code = exitCode(record, request);
     }
     printTooFewRuns(output, results.length);

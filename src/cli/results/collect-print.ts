@@ -1,5 +1,7 @@
 /** What `npm run collect` says in the terminal. */
+
 import type { Collected } from '../../compare/collect/collect.ts';
+import { shownTables } from '../../compare/collect/collect.ts';
 import type { Summary } from '../../compare/collect/summary.ts';
 import { winnerText } from '../../compare/collect/winner.ts';
 import {
@@ -21,11 +23,11 @@ const MOST_LINES = 8;
 const MAX_MACHINES = 40;
 
 export function printCollection(output: TextOutput, collected: Collected): void {
-  const { collection, summary, tables, outliers, missing, problems } = collected;
+  const { collection, summary, outliers, missing, problems } = collected;
   paragraph(output, headline(collection), 'bold');
   printSummary(output, summary);
   for (const note of summaryNotes(summary, collection)) paragraph(output, note, 'dim');
-  const findings = tables.flatMap((table) => {
+  const findings = shownTables(collected).flatMap((table) => {
     const text = winnerText(table);
     return text === '' ? [] : [`${table.lab}, ${table.section.title}: ${text}`];
   });

@@ -29,17 +29,16 @@ export function shortNames(sides: LabComparison['sides'], columns: number): stri
   return names.map((name) => padWidth(name, Math.max(...names.map(textWidth)), 'left'));
 }
 
-export function printChart(output: TextOutput, comparison: LabComparison): void {
+export function printLeaders(output: TextOutput, comparison: LabComparison): void {
   const { labs, isSameMachine } = comparison;
   if (labs.length === 0) return;
-  printSummary(output, comparison);
   if (labs.length > 1) printFastest(output, comparison);
   else if (!isSameMachine) printRanking(output, labs[0], comparison);
   if (labs.length > 1 || !isSameMachine) output.line();
 }
 
 /** With the sides' letters where their names do not fit. */
-function printSummary(output: TextOutput, comparison: LabComparison): void {
+export function printSummary(output: TextOutput, comparison: LabComparison): void {
   const { sides, isSameMachine } = comparison;
   const rows = summaryRows(comparison).map((row) => [row.name, ...speedCells(row, comparison), row.note]);
   if (rows.length === 0) return;
@@ -91,11 +90,6 @@ function printFastest(output: TextOutput, { labs, sides }: LabComparison): void 
   ]);
   const head = ['', ...shortNames(sides, output.columns * (2 / sides.length))];
   for (const line of table([head, ...rows], { columns: output.columns, align: 'left', indent: 2 })) output.line(line);
-  for (const { lab, rankings } of contested)
-    for (const [side, { title }] of sides.entries()) {
-      const details = fastestDetails(rankings[0], side).join('; ');
-      if (details) paragraph(output, `${rankings[0].fastest[side]?.label} (${lab}) on ${title}: ${details}.`, 'dim');
-    }
 }
 
 /** A line for each bar: the group's name, the side, the bar and its value. */

@@ -15,49 +15,75 @@ import {
   runsText,
   tableNote,
 } from '../../compare/words.ts';
-import { counted } from '../../io/counted.ts';
 import { ratioText } from '../../io/quantity.ts';
 import { table as tableLines, tableWidth } from '../../io/table.ts';
 import { printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
 import { paragraph, type TextOutput } from '../terminal/output-text.ts';
-import { printChart, shortNames } from './compare-chart.ts';
+import { printLeaders, printSummary, shortNames } from './compare-chart.ts';
 
-/** With more rows, only those are printed that failed or have a verdict of faster or slower. */
-const MAX_ROWS = 40;
 const MAX_CONCLUSIONS = 5;
 /** Of each finding of the gate. */
 const MAX_ITEMS = 10;
 
-const TIME_NOTE =
-  'Where a lab measures throughput, the time per operation is the inverse of the total throughput of all threads, not the time that one thread waits.';
+/** Without the paths and the gate, which follow. */
+const MAX_SCREEN_LINES = 36;
+
+/** The answer, then as many of the details as fit on one screen. */
+export function printComparisonScreen(output: TextOutput, comparison: LabComparison): void {
+  const { isSameMachine, notCompared } = comparison;
+  const linesOf = (print: (output: TextOutput, comparison: LabComparison) => void): string[] => {
+    const lines: string[] = [];
+    print({ columns: output.columns, colour: output.colour, line: (text = '') => lines.push(text) }, comparison);
+    return lines;
+  };
+  const lines = [printOpening, printSummary, printWarnings].flatMap(linesOf);
+  const fits = (more: readonly string[]): boolean => lines.length + more.length < MAX_SCREEN_LINES;
+  const details = isSameMachine ? [printFacts] : [printLeaders, printConclusions];
+  for (const more of [printOutcomes, ...details].map(linesOf)) if (fits(more)) lines.push(...more);
+  const ranked = isSameMachine ? byChange(comparison).slice(0, MAX_SCREEN_LINES) : [];
+  const choices = ranked.map((_, last) => linesOf((to) => printRows(to, comparison, ranked.slice(0, last + 1))));
+  for (const line of [...lines, ...(choices.findLast(fits) ?? [])]) output.line(line);
+  const left = notCompared.length > 0 ? ', and what was not compared' : '';
+  paragraph(output, `All tables${left}: --verbose, or the page.`, 'dim');
+}
+
+/** The cases that failed, then those with a verdict of faster or slower, then the others; each by the size of the change. */
+function byChange(comparison: LabComparison): Row[] {
+  const rank = (row: Row): number => 2 * Number(hasFailed(row)) + Number(isApart(row));
+  const size = ({ against }: Row): number =>
+    Math.max(0, ...against.map(({ ratio }) => Math.abs(Math.log(ratio.estimate))));
+  return costRows(comparison).toSorted((a, b) => rank(b) - rank(a) || size(b) - size(a));
+}
 
 /** @param withSpeedups - print the tables of ratios too. */
 export function printComparison(output: TextOutput, comparison: LabComparison, withSpeedups = false): void {
+  for (const print of [printOpening, printSummary, printLeaders, printWarnings, printConclusions])
+    print(output, comparison);
+  const speedups = comparison.tables.flatMap(({ quantity, rows }) => (withSpeedups && quantity !== 'cost' ? rows : []));
+  printRows(output, comparison, [...costRows(comparison), ...speedups]);
+  printOutcomes(output, comparison);
+  printFacts(output, comparison);
+  for (const note of remarks(comparison)) paragraph(output, note, 'dim');
+}
+
+function printOpening(output: TextOutput, comparison: LabComparison): void {
   for (const side of comparison.sides)
     printAfter(output, `${side.name}  `, `${side.title}: ${side.machine.summary}; ${runsText(side)}`);
   output.line();
   paragraph(output, leadSentence(comparison), 'bold');
   output.line();
-  printChart(output, comparison);
+}
+
+function printWarnings(output: TextOutput, comparison: LabComparison): void {
   for (const text of caveats(comparison)) paragraph(output, text);
   if (caveats(comparison).length > 0) output.line();
-  printConclusions(output, comparison);
-  const isLong = costRows(comparison).length > MAX_ROWS;
-  let hasSharedTimes = false;
+}
+
+function printRows(output: TextOutput, comparison: LabComparison, shown: readonly Row[]): void {
   for (const table of comparison.tables) {
-    const isCost = table.quantity === 'cost';
-    const rows = table.rows.filter((row) => (isCost ? !isLong || isApart(row) || hasFailed(row) : withSpeedups));
+    const rows = table.rows.filter((row) => shown.includes(row));
     if (rows.length > 0) printTable(output, table, rows, comparison);
-    hasSharedTimes ||= isCost && rows.some(({ threads }) => threads > 1);
   }
-  if (hasSharedTimes) {
-    paragraph(output, TIME_NOTE, 'dim');
-    output.line();
-  }
-  printOutcomes(output, comparison);
-  printFacts(output, comparison);
-  if (isLong) paragraph(output, `The page has all ${counted(costRows(comparison).length, 'case')}.`);
-  for (const note of remarks(comparison)) paragraph(output, note, 'dim');
 }
 
 /** Why a gate did not pass goes to stderr, where scripts that keep stdout still show it. */

@@ -18,7 +18,7 @@ import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { writableFolder } from '../terminal/writable-folder.ts';
-import { printComparison, printGate } from './compare-print.ts';
+import { printComparison, printComparisonScreen, printGate } from './compare-print.ts';
 import { compareMatrices } from './matrices.ts';
 import { chosenReferences, labsOf, offerReferences } from './with-reference.ts';
 
@@ -46,6 +46,7 @@ const FLAGS = {
     type: 'string',
     what: 'folder for comparison.html (default reports/); also writes all cases and trials there as CSV',
   },
+  verbose: { type: 'boolean', what: 'print all tables and remarks instead of one screen' },
   json: { type: 'boolean', what: 'print the comparison as JSON on stdout, everything else on stderr' },
   markdown: { type: 'boolean', what: 'print a summary in Markdown on stdout, everything else on stderr' },
 } as const satisfies Flags;
@@ -112,7 +113,8 @@ async function compare(args: Arguments): Promise<number> {
   const comparison = { ...compared, ...(gate && { gate }) };
   if (args.has('json')) process.stdout.write(`${JSON.stringify(comparison)}\n`);
   if (args.has('markdown')) process.stdout.write(renderMarkdown(comparison));
-  printComparison(output, comparison, reference !== undefined);
+  if (args.has('verbose') || reference !== undefined) printComparison(output, comparison, reference !== undefined);
+  else printComparisonScreen(output, comparison);
   const { renderComparison } = await import('../../compare/page/page.ts');
   writeComparison(output, out, renderComparison(comparison, sides));
   printPaths(output, tables);

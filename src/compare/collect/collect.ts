@@ -85,3 +85,8 @@ export async function collect(
     others,
   };
 }
+
+/** A section that only one of several machines has measured compares nothing. Its cases are in the CSV file. */
+export function shownTables({ tables, collection }: Collected): Table[] {
+  return tables.filter(({ machines }) => machines.size > 1 || collection.machines.size === 1);
+}

@@ -1,4 +1,5 @@
 /** A collection as one HTML file that needs no network, and a script only to sort its first table. */
+
 import { counted } from '../../io/counted.ts';
 import { renderDocument } from '../../io/html/document.ts';
 import { type Html, html } from '../../io/html/html.ts';
@@ -10,6 +11,7 @@ import { median } from '../../stats/median.ts';
 import { quantile } from '../../stats/quantile.ts';
 import { WORKLOAD_NAMES } from '../workloads.ts';
 import type { Collected } from './collect.ts';
+import { shownTables } from './collect.ts';
 import type { Kind, Machine } from './collection.ts';
 import { KIND_COLOURS, nameList, renderAxis, renderDots, scaleOf } from './dots.ts';
 import type { Missing } from './missing.ts';
@@ -36,7 +38,8 @@ import {
 const MOST_LISTED = 1000;
 
 export function renderCollection(collected: Collected): string {
-  const { collection, summary, tables, outliers } = collected;
+  const { collection, summary, outliers } = collected;
+  const tables = shownTables(collected);
   const kinds = [...collection.kinds.values()].sort((a, b) => b.machines.size - a.machines.size);
   const colours = new Map(kinds.slice(0, KIND_COLOURS).map((kind, at) => [kind, at]));
   const observed = [...collection.comparisons.values()].filter(({ observations }) => observations.size > 0);

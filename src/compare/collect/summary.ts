@@ -1,6 +1,14 @@
 /** The four figures of `compare`, for each machine of a collection. */
 import { MAIN_WORKLOADS, type MainWorkload } from '../schema.ts';
-import { meanOfLabs, overSlowest, unequalWorkIn, usesAllCpus, workloadOf } from '../workloads.ts';
+import {
+  meanOfLabs,
+  overSlowest,
+  unequalWorkIn,
+  usesAllCpus,
+  type Work,
+  withoutCalibrated,
+  workloadOf,
+} from '../workloads.ts';
 import type { Collection, Machine } from './collection.ts';
 import { type Timing, timeNs } from './timings.ts';
 
@@ -26,8 +34,9 @@ export function summaryOf(collection: Collection): Summary {
   const machines = [...collection.machines.values()].sort((a, b) =>
     a.name.localeCompare(b.name, 'en', { numeric: true }),
   );
-  const byWorkload = Map.groupBy(sharedCases(machines), (shared) => {
-    const works = [...shared.values()].map(({ work }) => work);
+  const worksOf = (shared: Shared): Work[] => [...shared.values()].map(({ work }) => work);
+  const byWorkload = Map.groupBy(withoutCalibrated(sharedCases(machines), worksOf), (shared) => {
+    const works = worksOf(shared);
     return unequalWorkIn(works) === undefined ? workloadOf(works) : null;
   });
   const columns = MAIN_WORKLOADS.flatMap(

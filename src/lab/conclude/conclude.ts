@@ -56,8 +56,9 @@ export function conclude(lab: LabSpec, record: LabResult, subjects: readonly Any
       .filter((section) => section.id === crowdedId(id) && !lab.sections.some((own) => own.id === section.id))
       .map((section) => ({ ...section, takeaways: [oversubscriptionCost(section.id)] })),
   );
+  const hasTakeaways = lab.overview !== undefined && lab.sections.some(({ takeaways }) => takeaways);
   const own = measured.map((section) =>
-    lab.overview ? { ...section, takeaways: takeawaysFor(found, section) } : section,
+    hasTakeaways ? { ...section, takeaways: takeawaysFor(found, section) } : section,
   );
   const takeaways = [...own, ...crowded].flatMap(({ id: section, question, takeaways: specs = [] }) => {
     const [first] = specs.values().flatMap((spec) => answerOf(found, section, { ...spec, question }, cells));

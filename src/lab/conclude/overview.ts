@@ -1,4 +1,5 @@
 /** A lab's one screen: the few tables that hold its answer, and what to do. */
+
 import type { Backend } from '../../contract.ts';
 import { counted } from '../../io/counted.ts';
 import type { Advice, Figure } from '../../results/format/schema.ts';
@@ -6,11 +7,13 @@ import { statedValue } from '../../results/text/figure-text.ts';
 import { paramValue } from '../../results/text/param-text.ts';
 import type { OverviewTable } from '../../results/values/overview-table.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
+import { landmarkOf } from '../../results/values/thread-landmarks.ts';
 import { cpusOf } from '../../results/values/usable-cpus.ts';
 import { notModelledIn, type Simulable } from './claims.ts';
 import type { Findings } from './findings.ts';
 import { BACKENDS, type Filter, pick, pickAll } from './pick.ts';
 import type { Quantity } from './quantities.ts';
+import { curveOf } from './thread-curve.ts';
 
 export interface OverviewSpec {
   /** Rows, columns and tables that the run lacks are left out. */
@@ -47,6 +50,8 @@ export interface TableSpec extends Part {
   readonly rows?: readonly Part[] | ((found: Findings) => readonly Part[]);
   /** Absent: one. */
   readonly columns?: readonly Part[];
+  /** Before `columns`, a column for each thread count of its first row. */
+  readonly byThreads?: true;
   /** Of the first column. Absent: linear. */
   readonly bars?: 'log' | 'none';
 }
@@ -86,10 +91,14 @@ interface Value {
 }
 
 function tableIn(found: Findings, spec: TableSpec, backend: Backend): OverviewTable {
-  const { name, bars = 'linear', columns: all = [{ name: '' }] } = spec;
+  const { name, byThreads, bars = byThreads ? 'none' : 'linear' } = spec;
   const table = { backend, ...spec };
   const declared = typeof spec.rows === 'function' ? spec.rows(found) : spec.rows;
-  const lines = (declared ?? algorithmsOf(found, merged(table, all[0])))
+  const curves = byThreads ? (declared ?? [{}]).map((line) => curveOf(found, merged(table, line))) : [];
+  const curve = curves.find(({ length }) => length > 0) ?? [];
+  const counts = curve.map(({ cell: { threads } }): Part => ({ name: String(threads), threads }));
+  const all = [...counts, ...(spec.columns ?? (byThreads ? [] : [{ name: '' }]))];
+  const lines = (declared ?? algorithmsOf(found, merged(table, counts.at(-1) ?? all[0] ?? {})))
     .map((line) => ({ line, values: all.map((column) => valueAt(found, merged(table, column, line))) }))
     .filter(({ values }) => values.some(Boolean));
   const columns = all.flatMap((column, at) => {
@@ -97,10 +106,15 @@ function tableIn(found: Findings, spec: TableSpec, backend: Backend): OverviewTa
     return first ? { at, head: column.name ?? threadsText(found, first.row) } : [];
   });
   const cells = lines.flatMap(({ values }) => values.flatMap((value) => value?.row.cell ?? []));
+  const title = byThreads ? `${name}, by threads` : name;
   const isCompiled = cells.every((cell) => cell.backend === 'wasm' && !cell.simulated);
   return {
-    title: isCompiled && !all.some((column) => column.backend) ? `${name} (WebAssembly)` : name,
+    title: isCompiled && !all.some((column) => column.backend) ? `${title} (WebAssembly)` : title,
     heads: columns.map(({ head }) => head),
+    landmarks: curve.flatMap(({ cell }) => {
+      const landmark = landmarkOf(cell, found.record);
+      return landmark ? `${counted(cell.threads, 'thread')}: ${landmark}.` : [];
+    }),
     bars,
     rows: lines.map(({ line, values }) => ({
       name: line.name ?? values.find(Boolean)?.row.cell.subject ?? '',

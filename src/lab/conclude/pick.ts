@@ -1,14 +1,18 @@
 /** Single cases of a run, picked by name for a lab's overview. */
+
 import type { Backend } from '../../contract.ts';
 import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import { minGain } from '../../results/values/contest.ts';
+import { statedValue } from '../../results/text/figure-text.ts';
+import { MAX_TIE_RATIO, minGain } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings, Rows } from './findings.ts';
 
 export interface Filter extends Omit<Rows, 'take'> {
   /** Of several, the first that the run has: a simulation has the algorithm in place of the library's object. */
   readonly subject?: string | readonly string[];
+  /** In place of `section`, for a curve whose points are in several. */
+  readonly sections?: readonly string[];
   where?(row: SummaryRow, found: Findings): boolean;
 }
 
@@ -16,12 +20,14 @@ export interface Filter extends Omit<Rows, 'take'> {
 export const BACKENDS: readonly Backend[] = ['js', 'wasm'];
 
 /** Fastest first, in the first backend that has any. */
-export function pickAll(found: Findings, { subject, where, ...rows }: Filter): SummaryRow[] {
+export function pickAll(found: Findings, { subject, where, sections = [''], ...rows }: Filter): SummaryRow[] {
   for (const name of [subject].flat())
     for (const backend of rows.backend ? [rows.backend] : BACKENDS) {
-      const picked = found
-        .select({ ...rows, take: 'each' }, '', backend)
+      const picked = sections
+        .flatMap((section) => found.select({ ...rows, take: 'each' }, section, backend))
+        .filter((row, at, all) => all.findIndex(({ cell }) => cell.id === row.cell.id) === at)
         .filter((row) => (name ?? row.cell.subject) === row.cell.subject && (where?.(row, found) ?? true));
+      if (sections.length > 1) picked.sort((a, b) => Number(a.perOpNs) - Number(b.perOpNs));
       if (picked.length > 0) return picked;
     }
   return [];
@@ -33,12 +39,37 @@ export function pick(found: Findings, filter: Filter): SummaryRow | undefined {
   return rows.find(({ cell }) => isRankable(cell, found.record)) ?? rows[0];
 }
 
-/** How many times as fast `row` is, if that is beyond the noise, or the error of a simulation. */
+/** `tie`: the difference is within the noise, or the error of a simulation. A `figure` is that of the faster case over the slower. */
+export type Outcome =
+  | { readonly kind: 'gain' | 'loss' | 'tie'; readonly figure: Figure }
+  | { readonly kind: 'not measured'; readonly figure?: undefined };
+
+/** What using `row` instead of `than` does. */
+export function versus(found: Findings, row: SummaryRow | undefined, than: SummaryRow | undefined): Outcome {
+  if (!row || !than) return { kind: 'not measured' };
+  const [[gain], [loss]] = [found.figure(row, than), found.figure(than, row)];
+  if (!gain || !loss) return { kind: 'not measured' };
+  const isClear = ({ low }: Figure): boolean => (low ?? 0) > minGain(found.record, row.cell);
+  if (isClear(gain)) return { kind: 'gain', figure: gain };
+  if (isClear(loss)) return { kind: 'loss', figure: loss };
+  return { kind: 'tie', figure: gain.estimate >= 1 ? gain : loss };
+}
+
+/** The predicate of a sentence: `takes 3.0x as long as postMessage`. */
+export function outcomeText({ kind, figure }: Outcome, than: string): string {
+  if (kind === 'not measured') return `was not compared with ${than}`;
+  if (kind === 'gain') return `is ${statedValue(figure)} as fast as ${than}`;
+  if (kind === 'loss') return `takes ${statedValue(figure)} as long as ${than}`;
+  const isClose = (figure.high ?? Infinity) <= MAX_TIE_RATIO;
+  return isClose ? `is about as fast as ${than}` : `is not clearly faster or slower than ${than}`;
+}
+
+/** For a sentence that is left out unless `row` gains. To word any other outcome, use `versus`. */
 export function clearGain(
   found: Findings,
   row: SummaryRow | undefined,
   than: SummaryRow | undefined,
 ): Figure | undefined {
-  if (!row || !than) return undefined;
-  return found.figure(row, than).find(({ low }) => (low ?? 0) > minGain(found.record, row.cell));
+  const { kind, figure } = versus(found, row, than);
+  return kind === 'gain' ? figure : undefined;
 }

@@ -1,8 +1,11 @@
 /** The lab for one function of the user's. */
+
 import { basename } from 'node:path';
 import type { CallSpec, Params } from '../../contract.ts';
 import { counted } from '../../io/counted.ts';
 import { functionLabName } from '../../results/format/function-lab.ts';
+import { atValues, type OverviewSpec } from '../conclude/overview.ts';
+import type { Filter } from '../conclude/pick.ts';
 import { sectionFor } from '../section-for-kind.ts';
 import type { LabSpec } from '../spec.ts';
 import { COPYING, recommendation } from './answers.ts';
@@ -48,6 +51,7 @@ export function functionLab(context: Context, { threads, chunks, chunkThreads, s
     question: FUNCTION_LAB.question,
     threads: () => threads,
     isUnpinned: true,
+    overview: overviewOf(chunks),
     sections: [
       sectionFor('call', {
         id: 'threads',
@@ -96,6 +100,20 @@ export function functionLab(context: Context, { threads, chunks, chunkThreads, s
         x: 'threads',
         answers: [recommendation(context, 'event-loop')],
       }),
+    ],
+  };
+}
+
+function overviewOf(chunks: readonly number[]): OverviewSpec {
+  const isPlain: Filter['where'] = ({ cell }) => !cell.params.chunk;
+  const threaded = { subjects: isThreaded, where: isPlain, byThreads: true } as const;
+  return {
+    tables: [
+      { name: 'Time per item on the main thread', section: 'threads', subjects: (call: CallSpec) => !isThreaded(call) },
+      { ...threaded, name: 'Time per item', section: 'threads' },
+      { name: 'Time per item, by chunk size', section: 'chunks', columns: atValues('chunk', chunks), bars: 'none' },
+      { ...threaded, name: 'Start-up time', section: 'start-up' },
+      { ...threaded, name: 'Longest stall of the event loop', section: 'event-loop' },
     ],
   };
 }

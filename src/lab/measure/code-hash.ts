@@ -6,6 +6,7 @@ import { threadSources } from '../../kernel/loader/sources.ts';
 
 /** What descriptors hold for readers, the planner and the simulator, at any depth of the default export. */
 const DESCRIPTIONS = [
+  'isWork',
   ...(['title', 'family', 'useWhen', 'restrictions', 'sources'] satisfies (keyof SubjectSpec)[]),
   ...(['question', 'operations', 'sliceable', 'steadyState', 'rareChecks'] satisfies (keyof ScenarioSpec)[]),
   'what',

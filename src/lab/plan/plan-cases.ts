@@ -35,10 +35,15 @@ export function planCases(
     question: spec.question,
     comparesPlacements: spec.tours === true || (spec.sites !== undefined && !isOrdinary(sites)),
     sizedToMachine,
+    calibratedWork: [...new Set(cells.flatMap(workParams))],
     ...(spec.notModelled && { notModelled: spec.notModelled }),
     ...(spec.singleShot && { singleShot: true }),
     cases: Object.fromEntries(cells.map((cell, at) => [cell.id, caseOf(cell, at)])),
   };
+}
+
+function workParams({ scenario: { spec } }: PlannedCell): string[] {
+  return Object.keys(spec.params).filter((name) => spec.params[name].isWork);
 }
 
 function isOrdinary(sites: readonly Site[]): boolean {

@@ -139,3 +139,9 @@ export function atThreads(...counts: readonly (number | null)[]): { threads: num
 export function onePerCpu(context: SweepContext, sets: readonly Params[]): Params[] {
   return atThreads(mostPerCpu(context)).flatMap(({ threads }) => sets.map((params) => ({ threads, ...params })));
 }
+
+/** The parameter set at each thread count from `min` on that has a CPU for each thread. */
+export function alongCurve({ threads, cpus, isBrief }: SweepContext, min: 1 | 2, params: Params = {}): Params[] {
+  const counts = ascending(isBrief ? [min, ...threads] : threads).filter((count) => count >= min && count <= cpus);
+  return counts.map((count) => ({ threads: count, ...params }));
+}

@@ -41,7 +41,18 @@ export function sweepOf(custom: CustomSection, context: SweepContext, subject: A
   const setsThreads =
     threadParams(spec).some((name) => values.has(name)) && (!section.crowds || choice.threads !== null);
   const sets = setsIn(context, ...(setsThreads ? withThreads(context, 2) : []));
-  return sets.flatMap((set) => points.map((point) => ({ ...set, ...point })));
+  return sets.flatMap((set) =>
+    points.filter((point) => isNearest(section, set, sets, point)).map((point) => ({ ...set, ...point })),
+  );
+}
+
+/** Other parameters may follow an axis of the section, so the user's value takes them from the nearest point on it. */
+function isNearest({ x, y }: SectionSpec, set: Params, sets: readonly Params[], point: Params): boolean {
+  return [x, y].every((axis) => {
+    if (axis === undefined || !(axis in point && axis in set)) return true;
+    const distance = (one: Params): number => Math.abs(Math.log1p(one[axis]) - Math.log1p(point[axis]));
+    return set[axis] === sets.reduce((nearest, one) => (distance(one) < distance(nearest) ? one : nearest), set)[axis];
+  });
 }
 
 /** With a CPU for each thread, and oversubscribed: most sections want one of the two. */

@@ -15,7 +15,7 @@ export interface Lead {
 
 export function leadOf(record: LabResult): Lead {
   const lead = firmLead(record);
-  return isBusy(record) ? { ...lead, sentence: `Provisional, since the machine was busy. ${lead.sentence}` } : lead;
+  return isBusy(record) ? { ...lead, sentence: `Provisional: ${lead.sentence}` } : lead;
 }
 
 function firmLead(record: LabResult): Lead {

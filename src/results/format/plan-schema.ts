@@ -23,6 +23,8 @@ export const sectionPlan = z.looseObject({
   comparesPlacements: z.boolean(),
   /** Parameters that follow the thread count or the cache size, so that they differ between machines. */
   sizedToMachine: z.array(z.string()),
+  /** Since 1.5: parameters for lengths of work that is calibrated to take the same time on every machine. */
+  calibratedWork: z.array(z.string()).optional(),
   /** What the section measures that simulated machines lack: `memory bandwidth`. */
   notModelled: z.string().optional(),
   /** Its cases describe a single use and may have few trials, so comparisons of runs leave them out. */

@@ -11,7 +11,7 @@ import { sectionPlan } from './plan-schema.ts';
 import { request } from './request-schema.ts';
 
 export const SCHEMA_NAME = 'lab-result';
-export const SCHEMA_VERSION = '1.4';
+export const SCHEMA_VERSION = '1.5';
 
 /** A plot with its question: the cells it compares and the views that show them. */
 const section = z.looseObject({

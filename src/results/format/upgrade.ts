@@ -1,5 +1,5 @@
 /**
- * What `lab-result` stores about cases (1.3) and the request (1.4), inferred for older files. Only this module may go by
+ * What `lab-result` stores about cases (1.3, 1.5) and the request (1.4), inferred for older files. Only this module may go by
  * names, wording and the command line: it describes the labs of the versions that wrote those files, and never needs
  * to learn a new one.
  */
@@ -32,6 +32,13 @@ const NOT_MODELLED: ReadonlyMap<string, string> = new Map([
 ]);
 
 const MIN_INDEPENDENT_UNIT_NS = 10_000;
+
+const CALIBRATED_WORK: readonly string[] = ['insideNs', 'outsideNs', 'thinkNs', 'unitNs', 'workNs', 'fastUs'];
+
+/** Whether a part of the case's time is the same on every machine. */
+export function hasCalibratedWork({ params }: Cell, { calibratedWork }: SectionPlan): boolean {
+  return (calibratedWork ?? CALIBRATED_WORK).some((name) => params[name] > 0);
+}
 
 /** Records never change. */
 const inferred = new WeakMap<LabResult, Map<Section, SectionPlan>>();

@@ -2,6 +2,8 @@
 export interface OverviewTable {
   readonly title: string;
   readonly heads: readonly string[];
+  /** What some of its thread counts fill: `4 threads: the fast cores.` */
+  readonly landmarks?: readonly string[];
   readonly bars: 'linear' | 'log' | 'none';
   readonly rows: readonly {
     readonly name: string;

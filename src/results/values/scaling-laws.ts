@@ -6,13 +6,14 @@ import { FEWEST_COUNTS, fitScaling, type ScalingFit, type ScalingLaw, throughput
 import type { Cell, LabResult } from '../format/schema.ts';
 import { resamplingOf } from './resampling.ts';
 import { lineStyle, type Series } from './series.ts';
+import { isOnOneKind } from './thread-landmarks.ts';
 import { usableCpus } from './usable-cpus.ts';
 import { isEmpty, nsPerOp, valuesByBlock } from './value.ts';
 
-/** `null`: fewer than five numbers of threads were measured with a core for each. */
+/** `null`: fewer than five numbers of threads were measured with a core for each, all of one kind. */
 export function scalingLaws(cells: readonly Cell[], record: LabResult): ScalingFit | null {
   const fitting = cells
-    .filter((cell) => hasOwnCores(cell, record) && !cell.trials.some(isEmpty))
+    .filter((cell) => hasOwnCores(cell, record) && isOnOneKind(cell, record) && !cell.trials.some(isEmpty))
     .sort((a, b) => a.threads - b.threads);
   if (new Set(fitting.map(({ threads }) => threads)).size < FEWEST_COUNTS) return null;
   const known = remembered.get(fitting[0]);

@@ -14,7 +14,7 @@ function printed(record: LabResult, columns = 200, isTerminal = true): string[] 
     colour: false,
     line: (text = '') => void lines.push(text),
   } as unknown as Output;
-  printResult(output, record, [], { report: 'run.html' });
+  printResult(output, record, { isWhole: true, tables: [] }, { report: 'run.html' });
   return lines.join('\n').split('\n');
 }
 

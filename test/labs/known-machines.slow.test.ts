@@ -1,0 +1,126 @@
+/** The labs' decisions on invented machines, where the right one is known. */
+import { describe, expect, test } from 'vitest';
+import { printResult, screenOf } from '../../src/cli/lab/print.ts';
+import { printComparisonScreen } from '../../src/cli/results/compare-print.ts';
+import type { Output } from '../../src/cli/terminal/output.ts';
+import { Collection } from '../../src/compare/collect/collection.ts';
+import { summaryOf } from '../../src/compare/collect/summary.ts';
+import { compareSides } from '../../src/compare/compare.ts';
+import { summaryRows } from '../../src/compare/summary.ts';
+import { concluded } from '../../src/lab/conclude/concluded.ts';
+import { Findings } from '../../src/lab/conclude/findings.ts';
+import { findLabs } from '../../src/lab/find.ts';
+import type { PlannedCell } from '../../src/lab/plan/plan.ts';
+import { payingThreads, pick, takeoverOf, versus } from '../../src/lab.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { sideOf } from '../compare/series.ts';
+import type { SyntheticMachine } from '../machine/synthetic-machine.ts';
+import { invent, recordOf, registry, subjects } from './invented-runs.ts';
+
+const labs = await findLabs();
+const SIXTEEN = { coresPerL3: 16 };
+const HYBRID: SyntheticMachine = { coresPerL3: 8, kinds: { P: '0-3', E: '4-7' } };
+const TWO_SOCKETS = { packages: 2, coresPerL3: 12, threadsPerCore: 2 };
+
+type Time = (subject: string, cell: PlannedCell) => number;
+
+function run(name: string, machine: SyntheticMachine, time: Time): LabResult {
+  const lab = labs.get(name)!;
+  const record = recordOf(invent(lab, machine), (cell) => ({ ns: time(cell.subject.spec.name, cell) }));
+  return concluded(lab, { ...record, lab: { ...record.lab, name }, warnings: [] }, subjects);
+}
+
+const recommended = ({ highlight, cells }: LabResult) => cells.find(({ id }) => id === highlight?.cells[0])?.subject;
+
+function linesOf(print: (output: Output) => void): string[] {
+  const lines: string[] = [];
+  print({ columns: 80, colour: false, line: (text = '') => void lines.push(...text.split('\n')) } as unknown as Output);
+  return lines;
+}
+
+describe.each([
+  ['16 equal cores', SIXTEEN, [2, 4, 8, 16]],
+  ['4 fast and 4 slow cores', HYBRID, [2, 4, 8]],
+  ['two sockets', TWO_SOCKETS, [2, 12, 24, 48]],
+])('on %s', (_, machine, counts) => {
+  test.each([
+    ['locks', 'mutex()', 'mcs'],
+    ['counters', 'counter()', 'counter(striped)'],
+    ['barriers', 'barrier()', 'dissemination'],
+    ['rwlocks', 'seqlock', 'hazard'],
+    ['speedup', 'shared-index', 'static-split'],
+    ['structures', 'ring(mpmc-vyukov)', 'ring(mpmc-mutex)'],
+  ])('%s recommends %s, and %s once that is 3x slower', (name, best, second) => {
+    for (const [bestNs, expected] of [
+      [60_000, best],
+      [180_000, second],
+    ] as const) {
+      const times = { [best]: bestNs, [second]: 90_000 };
+      const record = run(name, machine, (subject, { threads }) => (times[subject] ?? 150_000) / threads);
+      expect(recommended(record), record.headline).toBe(expected);
+      const screen = screenOf(labs.get(name)!, record, { verbose: false, registry });
+      const [{ heads, rows }] = screen.tables;
+      expect(heads.map(Number)).toEqual(expect.arrayContaining(counts));
+      expect(rows.find((row) => row.name === best)?.values ?? []).not.toContain('–');
+      // These times refute most hypotheses. The title takes three more lines.
+      const lines = linesOf((output) => printResult(output, { ...record, claims: [] }, screen, {}));
+      expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(37);
+    }
+  });
+});
+
+test('the advice knows where a lock saturates, and from which count another one wins', () => {
+  const mutexNs = (threads: number) => (threads > 4 ? 900 : 1200 / threads);
+  const record = run('locks', SIXTEEN, (subject, { threads }) =>
+    subject === 'mcs' ? 1200 / Math.min(threads, 4) : mutexNs(threads),
+  );
+  const found = new Findings(record, subjects);
+  const usual = { section: 'scaling', subject: 'mutex()' };
+  expect(takeoverOf(found, { usual })).toMatchObject({ counts: [8, 16], rival: { cell: { subject: 'mcs' } } });
+  expect(payingThreads(found, usual)).toMatch(/\b4 threads/);
+
+  const at = (subject: string, threads: number) => pick(found, { ...usual, subject, threads });
+  const pairs = [
+    [at('mcs', 8), at('mutex()', 8)],
+    [at('mutex()', 8), at('mcs', 8)],
+    [at('mcs', 2), at('mutex()', 2)],
+    [at('mcs', 2), at('clh', 2)],
+  ];
+  expect(pairs.map(([row, than]) => versus(found, row, than).kind)).toEqual(['gain', 'loss', 'tie', 'not measured']);
+});
+
+test('slow cores are no serial part and no coherency cost, and rule out equal shares', () => {
+  const { answers, claims } = run('speedup', HYBRID, (subject, { threads }) => {
+    if (threads <= 4) return 1e5 / threads;
+    return 1e5 / (subject === 'static-split' ? 0.35 * threads : 4 + 0.35 * (threads - 4));
+  });
+  expect(answers.flatMap(({ figures = [] }) => figures.map(({ quantity }) => quantity))).not.toContain('peak');
+  expect(claims.find(({ id }) => id === 'serial-part-is-small')?.verdict).toBe('undecided');
+  expect(answers[0].note).toContain('Avoid equal shares');
+});
+
+test.each(['locks', 'speedup', 'rwlocks'])(
+  'in %s, compare and collect find a machine at half speed 2x slower',
+  (name) => {
+    const records = [1, 2].map((slowdown): LabResult => {
+      const { machine, ...record } = run(name, { coresPerL3: 4 }, (_, { params }) => {
+        const { insideNs = 0, outsideNs = 0, unitNs = 0 } = params;
+        return 50 * slowdown + insideNs + outsideNs + unitNs;
+      });
+      const id = `machine-${slowdown}`;
+      return { ...record, runId: id, machine: { ...machine, id, profile: id, cpu: { ...machine.cpu, model: id } } };
+    });
+    const comparison = compareSides(
+      records.map((record) => sideOf([record])),
+      { reference: null, isSameMachine: false },
+    );
+    const collection = new Collection();
+    for (const record of records) collection.add(record, { path: record.runId, file: record.runId, student: null });
+    collection.nameMachines();
+    const compared = summaryRows(comparison).map(({ speed }) => speed[0]);
+    const collected = summaryOf(collection).columns.map(({ speeds }) => Math.max(...speeds.values()));
+    for (const speeds of [compared, collected])
+      expect(new Set(speeds.map((one) => one?.toFixed(1)))).toEqual(new Set(['2.0']));
+    expect(linesOf((output) => printComparisonScreen(output, comparison)).length).toBeLessThan(40);
+  },
+);
