@@ -23,6 +23,7 @@ export {
   type OverviewSpec,
   type Part,
   rowFor,
+  type TableSpec,
 } from './lab/conclude/overview.ts';
 export { clearGain, type Filter, type Outcome, outcomeText, pick, pickAll, versus } from './lab/conclude/pick.ts';
 export { eachOf, type Measured, nextOver, type Prediction, type Predictions } from './lab/conclude/predictions.ts';

@@ -5,21 +5,26 @@
  * esbuild would turn each top-level `const` into a `var`, which V8 optimizes less well.
  */
 import { realpathSync } from 'node:fs';
-import { dirname, join, relative, sep } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
 import { build } from 'rolldown';
 
 const INDEX = 'handles/index';
-const POOL_WORKER = 'handles/pool/pool-worker';
+const WORKERS = ['handles/pool/pool-worker', 'handles/team/team-worker'];
 
 /** These join the chunk of another folder. Chunks must not import each other in a cycle. */
-const SMALL_FOLDERS = { 'atomics/counters': 'locks', 'atomics/synchronizers': 'locks', structures: 'ringbuf' };
+const SMALL_FOLDERS = {
+  'atomics/counters': 'locks',
+  'atomics/synchronizers': 'locks',
+  structures: 'ringbuf',
+  dispatch: 'ringbuf',
+};
 
 /** An `import` of node:fs or node:util evaluates all their lazy exports, which loads 20 further modules of Node.js. */
 const BUILTINS = '\0builtins';
 const BUILTINS_CODE = `
   import Module from 'node:module';
   const builtin = (id) => process.getBuiltinModule?.(id) ?? Module.createRequire(process.execPath)(id);
-  export const { existsSync, readFileSync } = builtin('node:fs');
+  export const { existsSync, readFileSync, writeSync } = builtin('node:fs');
   export const { inspect, types } = builtin('node:util');`;
 
 const builtins = {
@@ -43,16 +48,16 @@ export async function bundleLibrary(compiled) {
     const { output } = await build({ ...OPTIONS, input: pathOf(module), treeshake: false, write: false });
     return output[0].moduleIds.filter((path) => path.startsWith(folder)).map(moduleOf);
   };
-  const [ofIndex, ofWorker] = await Promise.all([INDEX, POOL_WORKER].map(loadedBy));
-  const modules = [...ofIndex, ...ofWorker];
+  const [ofIndex, ...ofWorkers] = await Promise.all([INDEX, ...WORKERS].map(loadedBy));
+  const modules = [...ofIndex, ...ofWorkers.flat()];
 
   const chunkOf = (path) => {
     if (path === BUILTINS || path === pathOf('arena')) return 'memory';
     const module = moduleOf(path);
     // By folder: an algorithm loads none of the objects, and the harness can afford an instance of it for each visit.
     if (!module.startsWith('handles/')) return SMALL_FOLDERS[dirname(module)] ?? dirname(module);
-    if (!ofWorker.includes(module)) return 'objects';
-    return ofIndex.includes(module) ? 'threads' : 'pool-worker'; // pool-entry.ts expects this name beside its own file
+    if (WORKERS.includes(module)) return basename(module); // worker-entry.ts expects this name in chunks/
+    return ofWorkers.flat().includes(module) ? 'threads' : 'objects';
   };
   await build({
     ...OPTIONS,

@@ -1,9 +1,12 @@
 /** The default job, which runs in the guest: checks pinning, mbind, and the memory placement of the labs. */
+
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, rmSync } from 'node:fs';
+import { team } from '../../src/handles/index.ts';
 import { pinThisThread } from '../../src/machine/affinity.ts';
 import { allocate, type PlacedMemory } from '../../src/machine/memory.ts';
 import { readTopology } from '../../src/machine/topology.ts';
+import * as machine from '../../src/machine.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 
 const REGION_BYTES = 2 ** 20;
@@ -20,6 +23,7 @@ report(
   `${topology.cpus.length} CPUs, ${topology.numa.length} nodes`,
 );
 await checkBinding();
+await checkTeam();
 checkLab();
 checkObjects('ringbuf', '--section one-at-a-time --subjects ring');
 checkObjects('locks', '--section choosing --subjects mutex --threads 2');
@@ -38,6 +42,33 @@ async function checkBinding(): Promise<void> {
     const pattern = new RegExp(` bind:${node} .* N${node}=${REGION_BYTES / PAGE_BYTES} `);
     const isThere = pattern.test(readFileSync('/proc/self/numa_maps', 'utf8'));
     report(region.method === 'mbind' && region.verified && isThere, `mbind to node ${node} ${region.reason ?? ''}`);
+  }
+}
+
+/** The threads report their own masks, and /proc/self/numa_maps where the pages are. */
+async function checkTeam(): Promise<void> {
+  const source = `import { readFileSync } from 'node:fs';
+    export function fill(from, to, bytes) { bytes.fill(7, from, to); }
+    export const cpu = () => Number(/Cpus_allowed_list:(.*)/.exec(readFileSync('/proc/thread-self/status', 'utf8'))[1]);`;
+  for (const node of memoryNodes.filter((one) => topology.cpus.some(({ numa }) => numa === one))) {
+    const length = (3 + node) * REGION_BYTES;
+    const data = new Uint8Array(new SharedArrayBuffer(length, { maxByteLength: length })); // starts at a page boundary
+    const pin = machine.chooseCpus(`node:${node}`, 2);
+    await using threads = await team(`data:text/javascript,${encodeURIComponent(source)}`, { data, pin });
+    const cpus: number[] = [];
+    threads.reduce('cpu', { to: threads.threads, schedule: 'static' }, (_, cpu) => cpus.push(cpu), 0);
+    report(
+      String(cpus) === String(pin.cpus) && cpus.every((cpu) => nodeOf(cpu) === node),
+      `team on node ${node}: CPUs ${cpus}`,
+    );
+    threads.for('fill', { to: length, schedule: 'static' });
+    report(machine.nodeOf(data) === node, `its first touch: node ${machine.nodeOf(data)}`);
+    const other = memoryNodes.find((one) => one !== node) ?? node;
+    const { placed, reason } = machine.placeMemory(data, other);
+    const isThere = new RegExp(` bind:${other} .* N${other}=${length / PAGE_BYTES} `).test(
+      readFileSync('/proc/self/numa_maps', 'utf8'),
+    );
+    report(placed && isThere && data.at(-1) === 7, `placeMemory to node ${other} ${reason ?? ''}`);
   }
 }
 

@@ -1,8 +1,8 @@
 /** What a measured thread gets in order to open an adapter's object. */
 
+import { STDERR, writeOutputDirectly } from '../handles/threads/output.ts';
 import { type Adapter, type AdapterKind, adapterIn, type Methods, type OpenOptions } from './adapter.ts';
 import { load } from './load.ts';
-import { logToStderr } from './log-lines.ts';
 import type { Prepared } from './prepare.ts';
 
 export interface AdapterSource {
@@ -18,7 +18,7 @@ export interface Connection extends AdapterSource {
 
 /** Call it in a worker. */
 export async function loadAdapter({ prepared, exportName }: AdapterSource): Promise<Adapter> {
-  logToStderr();
+  writeOutputDirectly(STDERR); // stdout is for results
   const exports = (await load(prepared)) as Record<string, Adapter>;
   return exportName === undefined ? adapterIn(exports) : exports[exportName];
 }

@@ -3,17 +3,17 @@
 
 import { syncBuiltinESMExports } from 'node:module';
 import workerThreads, { parentPort, workerData } from 'node:worker_threads';
+import { STDERR, writeOutputDirectly } from '../handles/threads/output.ts';
 import { adapterIn } from './adapter.ts';
 import { asyncMethods } from './async-methods.ts';
 import { withPlace } from './error-place.ts';
 import { load } from './load.ts';
-import { logToStderr } from './log-lines.ts';
 import { type Inspected, inspectExports, inspectScenarios } from './shape.ts';
 
 const port = parentPort!;
 port.ref(); // an async method may wait without keeping the thread alive
 const { prepared, shape, posesAsMain } = workerData;
-if (shape) logToStderr(); // a method may log why it throws
+if (shape) writeOutputDirectly(STDERR); // a method may log why it throws
 if (posesAsMain) {
   Object.assign(workerThreads, { isMainThread: true, parentPort: null, workerData: null });
   syncBuiltinESMExports();

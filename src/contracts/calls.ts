@@ -9,6 +9,8 @@ export interface CallSpec extends SubjectSpec {
   readonly kind: 'call';
   /** Where the called code runs. `socket`: in another event loop, reached only through the kernel's network stack. */
   readonly callee: 'same-thread' | 'other-thread' | 'new-thread' | 'socket';
+  /** A request is a loop of `value` steps of work, which its threads divide. */
+  readonly runsLoops?: true;
   /**
    * Size in words. Subjects that keep no shared state have one line, which identifies the instance. Its first word is the
    * steps of work (src/atomics/work.ts) that a thread pool does for each request.

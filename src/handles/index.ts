@@ -34,4 +34,6 @@ export { type Once, once } from './synchronizers/once.ts';
 export { type RwLock, rwlock } from './synchronizers/rwlock.ts';
 export type { Guard, GuardPromise, Section } from './synchronizers/section.ts';
 export { type Semaphore, semaphore } from './synchronizers/semaphore.ts';
+export type { AsyncLoopOptions, LoopOptions } from './team/loop-options.ts';
+export { type Team, type TeamOptions, team } from './team/team.ts';
 export type { AwaitOptions } from './waiting/limits.ts';

@@ -1,4 +1,5 @@
 import { readOwnFile } from './own-thread.ts';
+import { parseList } from './parse-list.ts';
 import type { ThreadAffinity } from './types.ts';
 import type { Libc } from './worker-libc.ts';
 
@@ -21,15 +22,16 @@ export function linuxAffinity({
   errno,
   status = () => readOwnFile('status'),
 }: LinuxCalls): ThreadAffinity {
-  let mask = new BigUint64Array(MIN_MASK_WORDS);
+  const allow = (cpus: readonly number[]): boolean => {
+    const mask = new BigUint64Array(Math.max(MIN_MASK_WORDS, (Math.max(...cpus) >> 6) + 1));
+    for (const cpu of cpus) mask[cpu >> 6] |= 1n << BigInt(cpu & 63);
+    // 0 names the calling thread, not the process.
+    return setAffinity(0, mask.byteLength, mask) === 0;
+  };
+  const allowedList = (): string | undefined => /^Cpus_allowed_list:\s*(\S+)/m.exec(status() ?? '')?.[1];
   return {
     set(cpu) {
-      const word = cpu >> 6;
-      if (word >= mask.length) mask = new BigUint64Array(word + 1);
-      mask.fill(0n);
-      mask[word] = 1n << BigInt(cpu & 63);
-      // 0 names the calling thread, not the process.
-      if (setAffinity(0, mask.byteLength, mask) === 0) return null;
+      if (allow([cpu])) return null;
       const code = errno();
       const why = {
         [EINVAL]: 'it does not exist, is offline or is not allowed',
@@ -37,8 +39,12 @@ export function linuxAffinity({
       }[code];
       return `The OS refused to pin to CPU ${cpu}: ${why ?? 'the call failed'} (errno ${code}).`;
     },
+    save() {
+      const saved = allowedList();
+      return () => void (saved && allow(parseList(saved)));
+    },
     verify(cpu) {
-      const list = /^Cpus_allowed_list:\s*(\S+)/m.exec(status() ?? '')?.[1];
+      const list = allowedList();
       const running = getCpu();
       if (list === String(cpu) && running === cpu) return null;
       const where = running < 0 ? 'an unknown CPU' : `CPU ${running}`;

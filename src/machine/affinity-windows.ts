@@ -46,6 +46,10 @@ export function windowsAffinity(calls: WindowsCalls): ThreadAffinity {
       const name = `CPU ${cpu} (number ${cpu % CPUS_IN_GROUP} of processor group ${group})`;
       return `The OS refused to pin to ${name}: ${why ?? 'the call failed'} (error ${code}).`;
     },
+    save() {
+      const saved = calls.getGroupAffinity();
+      return () => void (saved && calls.setGroupAffinity(saved));
+    },
     verify(cpu) {
       const asked = affinityOf(cpu);
       const found = calls.getGroupAffinity();

@@ -60,7 +60,7 @@ export function currentCpu(): number | null {
 }
 
 /** The OS's calls, or why there are none; loaded once per thread. */
-function threadAffinity(): ThreadAffinity | string {
+export function threadAffinity(): ThreadAffinity | string {
   loaded ??= load();
   return loaded;
 }

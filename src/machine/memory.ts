@@ -108,7 +108,7 @@ export function touchingCpu({ cpus }: Topology, node: number): number | null {
   return (usable.findLast((cpu) => !cpu.isolated) ?? usable.at(-1))?.id ?? null;
 }
 
-function requireNode(nodes: readonly NumaNode[], node: number): void {
+export function requireNode(nodes: readonly NumaNode[], node: number): void {
   if (nodes.length === 0) return; // unknown on this system: the outcome will say so
   const list = (some: readonly NumaNode[]) => formatList(some.map(({ id }) => id)) || 'none';
   const found = nodes.find(({ id }) => id === node);

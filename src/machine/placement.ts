@@ -48,6 +48,19 @@ export function isPart(policy: string): boolean {
   return policy.startsWith(KIND) || policy.startsWith(NODE);
 }
 
+/** Does the policy place exactly two threads? */
+export function isPairPolicy(policy: string): boolean {
+  return policy in PAIR_POLICIES;
+}
+
+/** @throws PlacementRefused unless it is a policy on some machine. */
+export function requirePolicy(policy: string): void {
+  if (POLICIES.includes(policy) || isPart(policy) || isCpuList(policy)) return;
+  const near = nearestName(policy, POLICIES);
+  const hint = near ? `did you mean ${near}?` : `choose one of ${POLICIES.join(', ')}, or a list of CPUs such as 0,1.`;
+  throw new PlacementRefused(`Expected a placement policy, found "${policy}"`, hint);
+}
+
 /**
  * Chooses a CPU for each thread, from the allowed ones. Pure and deterministic. If there are more threads than CPUs, it
  * wraps around and marks the placement as oversubscribed; the pair policies place exactly two threads.
@@ -65,13 +78,7 @@ export function place(topology: Topology, policy: string, threads: number): Plac
     return { policy, cpus: Array.from({ length: threads }, () => null), sentence, oversubscribed };
   }
   if (isCpuList(policy)) return fill(topology, policy, explicitCpus(topology, policy), threads, 'in the given order');
-  if (!POLICIES.includes(policy) && !isPart(policy)) {
-    const near = nearestName(policy, POLICIES);
-    const hint = near
-      ? `did you mean ${near}?`
-      : `choose one of ${POLICIES.join(', ')}, or a list of CPUs such as 0,1.`;
-    throw new PlacementRefused(`Expected a placement policy, found "${policy}"`, hint);
-  }
+  requirePolicy(policy);
   if (topology.trust === 'unknown') {
     throw new PlacementRefused(
       `Expected to know which CPUs share a core or a cache, for ${policy}, but this system does not report it`,

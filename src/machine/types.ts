@@ -226,6 +226,8 @@ export interface ThreadEvidence {
 export interface ThreadAffinity {
   /** `null`, or why the OS refused. */
   readonly set: (cpu: number) => string | null;
+  /** Returns the function that gives the thread its present CPUs back. */
+  readonly save: () => () => void;
   /** `null`, or how the thread's mask or current CPU differs from `cpu`. */
   readonly verify: (cpu: number) => string | null;
   /** The CPU that the thread runs on; `null` if unknown. */

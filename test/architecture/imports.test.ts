@@ -21,7 +21,7 @@ const LIBRARY = [
   'arena.ts',
   'handles/',
 ];
-const FOUNDATIONS = ['stats/', 'io/', 'machine/', 'kernel/', 'adapter/'];
+const FOUNDATIONS = ['stats/', 'io/', 'machine/', 'machine.ts', 'kernel/', 'adapter/'];
 const RESULTS = ['results/', 'report/charts/', 'report/views/', 'report/page/', 'report/terminal/', 'compare/'];
 const TOOLS = [
   'lab/',
@@ -81,6 +81,8 @@ const LAYERS: Readonly<Record<string, Layer>> = {
       'src/atomics/',
       'src/locks/',
       'src/ringbuf/',
+      'src/dispatch/_shares.ts',
+      'src/io/paths.mjs',
       'src/memory/blocks.ts',
       'src/handles/',
     ],

@@ -1,7 +1,9 @@
 /** What a pool and one of its threads say to each other through their link (pool-link.ts). */
+
 import type { MessagePort } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import type { ErrorCode } from '../../memory/errors.ts';
+import type { Pinning } from '../threads/pinning.ts';
 import type { NumericArray } from './pool-arrays.ts';
 import { type Packed, pack } from './pool-errors.ts';
 import type { LinkEnd } from './pool-link.ts';
@@ -9,6 +11,8 @@ import type { Encoding, Parcel } from './pool-values.ts';
 
 /** What a thread is started with. */
 export interface Seat {
+  readonly pin: Pinning | undefined;
+  readonly index: number;
   /** The user's, which takes the place of this object before the thread loads a module. */
   readonly workerData: unknown;
   readonly link: LinkEnd;

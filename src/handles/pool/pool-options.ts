@@ -1,14 +1,16 @@
 /** The options of `pool()`: their meanings, defaults and checks. */
+
 import { availableParallelism } from 'node:os';
 import { type ResourceLimits, SHARE_ENV, type WorkerOptions } from 'node:worker_threads';
 import { rangeError, typeError } from '../../memory/errors.ts';
 import { quoted, typeName } from '../../memory/quoted.ts';
 import { requireWhole } from '../../memory/whole-number.ts';
 import { requireOptions, strayOption } from '../options.ts';
+import { type Pinning, pinningOf } from '../threads/pinning.ts';
 import { MAX_TIMEOUT_MS } from './pool-timer.ts';
 
 export interface PoolOptions {
-  /** How many threads take calls and items of maps, each one at a time. Default: `os.availableParallelism()`. */
+  /** How many threads take calls and items of maps, each one at a time. Default: one for each CPU of `pin`, or else `os.availableParallelism()`. */
   readonly threads?: number | undefined;
   /**
    * How many calls of `run` may wait for a thread. While `threads + maxQueue` are pending, further ones are rejected with
@@ -35,6 +37,8 @@ export interface PoolOptions {
    * starts a new thread. Default: `Infinity`.
    */
   readonly idleTimeoutMs?: number | undefined;
+  /** Pins each thread to a CPU: `chooseCpus('cores')` of `crosscore/machine`. A failure is a process warning. */
+  readonly pin?: Pinning | undefined;
   /** The `workerData` of each thread, copied when the thread starts. Default: an empty object. */
   readonly workerData?: unknown;
   /** The `process.env` of each thread, or `SHARE_ENV`, as for a `Worker`. Default: a copy of this thread's. */
@@ -55,6 +59,7 @@ export interface Settings {
   readonly replaceAfterMs: number;
   readonly replaceWhen: 'all' | 'any';
   readonly idleTimeoutMs: number;
+  readonly pin: Pinning | undefined;
   readonly worker: WorkerOptions;
 }
 
@@ -62,9 +67,10 @@ const LIMITS = ['maxOldGenerationSizeMb', 'maxYoungGenerationSizeMb', 'codeRange
 
 export function settingsOf(options: PoolOptions): Settings {
   const own = ['threads', 'maxQueue', 'closeTimeoutMs', 'replaceAfterMs', 'replaceWhen', 'idleTimeoutMs'];
-  requireOptions('pool', options, ...own, 'workerData', 'env', 'execArgv', 'resourceLimits');
+  requireOptions('pool', options, ...own, 'workerData', 'env', 'execArgv', 'resourceLimits', 'pin');
+  const pin = pinningOf(options.pin);
   const {
-    threads = availableParallelism(),
+    threads = pin?.cpus.length ?? availableParallelism(),
     maxQueue = Number.POSITIVE_INFINITY,
     closeTimeoutMs = 5000,
     replaceAfterMs = 3000,
@@ -79,7 +85,7 @@ export function settingsOf(options: PoolOptions): Settings {
   if (replaceWhen !== 'all' && replaceWhen !== 'any')
     throw typeError(`Expected replaceWhen to be 'all' or 'any', found ${quoted(replaceWhen)}.`);
   const worker = workerOptionsOf(options);
-  return { threads, maxQueue, closeTimeoutMs, replaceAfterMs, replaceWhen, idleTimeoutMs, worker };
+  return { threads, maxQueue, closeTimeoutMs, replaceAfterMs, replaceWhen, idleTimeoutMs, pin, worker };
 }
 
 function requireLimit(name: string, value: number, least: number, most: number): void {
@@ -98,7 +104,7 @@ function workerOptionsOf({ workerData = {}, env, execArgv, resourceLimits }: Poo
   return { workerData, env, execArgv: execArgv?.slice(), resourceLimits: resourceLimits && { ...resourceLimits } };
 }
 
-function requireResourceLimits(limits: ResourceLimits): void {
+export function requireResourceLimits(limits: ResourceLimits): void {
   const stray = strayOption(limits, LIMITS);
   if (stray !== undefined)
     throw typeError(

@@ -338,9 +338,12 @@ export class Scheduler {
 
   /** @param takeFailed - returns the tasks that fail if the thread cannot be created. */
   #start(parts: readonly PinnedCall[], takeFailed = (): readonly Task[] => parts): PoolThread | undefined {
+    const used = new Set(this.#threads.filter(({ isRetired }) => !isRetired).map(({ index }) => index));
+    let index = 0;
+    while (used.has(index)) index++;
     let thread: PoolThread;
     try {
-      thread = neutral.runInAsyncScope(() => new PoolThread(this.#settings.worker, this.#event, this.#threadListener));
+      thread = neutral.runInAsyncScope(() => new PoolThread(this.#settings, index, this.#event, this.#threadListener));
     } catch (cause) {
       for (const task of takeFailed()) task.fail('ERR_CROSSCORE_THREAD_START_FAILED', cause, 'starting a thread');
       return undefined;

@@ -1,11 +1,12 @@
 /** One thread as its pool sees it: the pool's side of the protocol in pool-link.ts. */
-import { MessageChannel, type MessagePort, Worker, type WorkerOptions } from 'node:worker_threads';
+
+import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../../memory/blocks.ts';
 import { codedError } from '../../memory/errors.ts';
 import { nowMs } from '../threads/host.ts';
+import { entryPoint } from '../threads/worker-entry.ts';
 import { type PinnedCall, Replay } from './pool-broadcast.ts';
-import { entryPoint } from './pool-entry.ts';
 import { describe } from './pool-errors.ts';
 import { createLink, Link, MAX_UNANSWERED, VOID } from './pool-link.ts';
 import {
@@ -20,6 +21,7 @@ import {
   unreadable,
   type WHEN_DRAINED,
 } from './pool-messages.ts';
+import type { Settings } from './pool-options.ts';
 import { StateTimer } from './pool-timer.ts';
 import { type Parcel, Posted } from './pool-values.ts';
 
@@ -48,6 +50,8 @@ export interface ThreadListener {
 export class PoolThread {
   /** The calls of broadcasts that it has to make before it takes other tasks. */
   readonly pinned: PinnedCall[] = [];
+  /** The lowest number that no other working thread had at its start. It selects the CPU of a pinned thread. */
+  readonly index: number;
   /** The number of its tasks that are neither answered nor withdrawn. */
   load = 0;
   /** Whether it takes no more tasks, and is to end once it is idle. */
@@ -78,11 +82,16 @@ export class PoolThread {
   #keepsAlive = true;
 
   /** @param event - is signalled after each reply. */
-  constructor(options: WorkerOptions, event: Words, listener: ThreadListener) {
+  constructor({ worker: options, pin }: Settings, index: number, event: Words, listener: ThreadListener) {
+    this.index = index;
     const { port1, port2 } = new MessageChannel();
     const [mine, link] = createLink(event);
-    const workerData: Seat = { workerData: options.workerData, link, port: port2, item: this.#item };
-    this.#worker = new Worker(entryPoint(), { ...options, workerData, transferList: [port2] });
+    const workerData: Seat = { workerData: options.workerData, link, port: port2, item: this.#item, pin, index };
+    this.#worker = new Worker(entryPoint('pool-worker', import.meta.url), {
+      ...options,
+      workerData,
+      transferList: [port2],
+    });
     this.idleTimer = new StateTimer(listener.onTimer);
     this.abandonedTimer = new StateTimer(listener.onTimer);
     this.#port = port1;

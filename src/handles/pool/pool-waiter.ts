@@ -100,6 +100,14 @@ export class Waiter {
     });
   }
 
+  /** Blocks until the condition holds. For a team, whose threads have nothing else to do. */
+  block(): void {
+    while (!this.#isReady()) {
+      const epoch = prepare(this.#event, EVENT, SHARED);
+      if (!this.#isReady()) Atomics.wait(this.#event, EVENT + SHARED, epoch); // pairs with the wake in event.ts
+    }
+  }
+
   /** Ends a sleep from within this thread. */
   readonly wake = (): void => {
     // [relaxed] only tells senders that this side is awake; pairs with the load of isAwaited. No other waiter needs the bit

@@ -1,9 +1,11 @@
 /** What a thread of a pool runs: the thread's side of the protocol in pool-link.ts. */
+
 import { syncBuiltinESMExports } from 'node:module';
 import workerThreads from 'node:worker_threads';
 import type { i32 } from '../../contract.ts';
 import { typeError } from '../../memory/errors.ts';
 import { isThenable } from '../thenable.ts';
+import { pinAs } from '../threads/pinning.ts';
 import { markCommunicating } from '../threads/threads.ts';
 import { isTurnDue, takeTurn } from '../waiting/turns.ts';
 import { ChunkRun } from './pool-chunk.ts';
@@ -50,6 +52,7 @@ const functions = new Map<i32, Exported>();
 void serve(); // the link's port keeps the thread alive
 
 async function serve(): Promise<never> {
+  if (seat.pin) await pinAs(seat.pin, seat.index);
   for (let ticket = 0; ; ticket = (ticket + 1) | 0) {
     let hasSlept = false;
     while (!link.hasMessage && (hasSlept || !waiter.poll(link.hasWoken))) {

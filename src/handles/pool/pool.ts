@@ -5,7 +5,6 @@ import { isPlain, requireOptions } from '../options.ts';
 import { signalOf } from '../waiting/limits.ts';
 import { isNumericArray, listOf, type NumericArray } from './pool-arrays.ts';
 import { Broadcast } from './pool-broadcast.ts';
-import { findWorkerFile } from './pool-entry.ts';
 import { Job, type MapIntoOptions, type MapOptions } from './pool-job.ts';
 import { loading, type Target } from './pool-messages.ts';
 import { type PoolOptions, type Settings, settingsOf } from './pool-options.ts';
@@ -290,9 +289,7 @@ export class Pool implements AsyncDisposable {
         'ERR_CROSSCORE_CLOSED',
         `The pool is closed: call ${call}() before close(), or make another pool.`,
       );
-    const checked = signal === undefined ? undefined : signalOf({ signal });
-    findWorkerFile();
-    return checked;
+    return signal === undefined ? undefined : signalOf({ signal });
   }
 }
 

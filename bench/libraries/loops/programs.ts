@@ -1,0 +1,112 @@
+/** The ways to run a loop. Each keeps its threads for all kernels and lengths. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Piscina } from 'piscina';
+import { pool, team } from '../../../src/handles/index.ts';
+import { tuned } from '../piscina-options.ts';
+import { WrongResult } from '../trial.ts';
+import * as kernels from './kernels.ts';
+import type { Kernel, Part } from './task.ts';
+
+export interface Trial {
+  readonly kernel: Kernel;
+  readonly length: number;
+  readonly trialMs: number;
+  /** Before each loop. */
+  readonly pauseMs: number;
+}
+
+/** Resolves to the milliseconds per loop. */
+export type Program = (trial: Trial) => Promise<number>;
+
+/** The programs of one language, with the plain loop that their speedups refer to. */
+export interface Language {
+  readonly plain: Program;
+  readonly parallel: Readonly<Record<string, Program>>;
+}
+
+export const MAX_LENGTH = 2 ** 23;
+
+const bodies = { ...kernels };
+const TASK = new URL('./task.ts', import.meta.url);
+const PARTS_PER_THREAD: Readonly<Record<Kernel, number>> = { stencil: 1, mandelbrot: 4, dot: 1 };
+/** OpenMP's threads spin for some milliseconds after a loop, which must not slow the next program. */
+const SETTLE_MS = 20;
+
+export async function startJavaScript(stack: AsyncDisposableStack): Promise<Language> {
+  const [a, b, out] = [7, 5, 1].map((period) => {
+    const array = new Float64Array(new SharedArrayBuffer(8 * (MAX_LENGTH + 2)));
+    for (let i = 0; i < array.length; i++) array[i] = i % period;
+    return array;
+  });
+  const data = { a, b, out };
+  const size = availableParallelism();
+  const threads = stack.use(await team<typeof kernels>(new URL('./kernels.ts', import.meta.url), { data }));
+  const workers = stack.use(pool({ workerData: data }));
+  const piscina = stack.use(
+    new Piscina({ ...tuned(size), filename: TASK.href, workerData: data }),
+  );
+  const inParts = (run: (part: Part) => Promise<number>): Program =>
+    timed(data, async (kernel, length) => {
+      const parts = size * PARTS_PER_THREAD[kernel];
+      const start = (part: number): number => Math.floor((part * length) / parts);
+      const tasks = Array.from({ length: parts }, (_, part) => run([kernel, start(part), start(part + 1), length]));
+      return (await Promise.all(tasks)).reduce((sum, one) => sum + one);
+    });
+  return {
+    plain: timed(data, (kernel, length) => bodies[kernel](0, length, data, length)),
+    parallel: {
+      '`team()`': timed(data, (kernel, length) =>
+        kernel === 'dot' ? threads.sum(kernel, length, length) : threads.for(kernel, length, length),
+      ),
+      '`pool()`': inParts((part) => workers.run(part, TASK)),
+      Piscina: inParts((part) => piscina.run(part)),
+    },
+  };
+}
+
+/** The inputs are small integers, so every order of additions gives the same sum. */
+function timed(data: kernels.Arrays, loop: (kernel: Kernel, length: number) => unknown): Program {
+  return async ({ kernel, length, trialMs, pauseMs }) => {
+    const out = data.out.subarray(0, length).fill(0);
+    let [ms, loops] = [0, 0];
+    let result: unknown;
+    for (const endMs = performance.now() + trialMs; performance.now() < endMs || loops === 0; loops++) {
+      if (pauseMs > 0) await sleep(pauseMs);
+      const startMs = performance.now();
+      result = loop(kernel, length);
+      if (result instanceof Promise) result = await result;
+      ms += performance.now() - startMs;
+    }
+    const found = Buffer.from(out.slice().buffer);
+    const isCorrect =
+      bodies[kernel](0, length, data, length) === (result ?? 0) &&
+      found.equals(Buffer.from(out.buffer, 0, out.byteLength));
+    if (!isCorrect) throw new WrongResult(`A parallel ${kernel} of ${length} elements differs from the plain loop.`);
+    return ms / loops;
+  };
+}
+
+/** Undefined without a C++ compiler that has OpenMP. */
+export function startOpenMp(stack: AsyncDisposableStack): Language | undefined {
+  const folder = stack.adopt(mkdtempSync(join(tmpdir(), 'crosscore-')), (path) => rmSync(path, { recursive: true }));
+  const executable = join(folder, 'openmp');
+  const flags = ['-O2', '-fopenmp', join(import.meta.dirname, 'openmp.cpp'), '-o', executable];
+  if (spawnSync(process.env.CXX ?? 'c++', flags).status !== 0) return undefined;
+  const child = stack.use(spawn(executable, [String(MAX_LENGTH + 2)], { stdio: ['pipe', 'pipe', 'inherit'] }));
+  const lines = createInterface(child.stdout);
+  const program =
+    (isParallel: boolean): Program =>
+    async ({ kernel, length, trialMs, pauseMs }) => {
+      child.stdin.write(`${kernel} ${length} ${Number(isParallel)} ${trialMs} ${pauseMs}\n`);
+      const [line] = await once(lines, 'line');
+      if (isParallel) await sleep(SETTLE_MS);
+      return Number(line);
+    };
+  return { plain: program(false), parallel: { OpenMP: program(true) } };
+}

@@ -1,0 +1,77 @@
+/** The arguments of a team's loops: their meanings, defaults and checks. */
+import { typeError } from '../../memory/errors.ts';
+import { quoted } from '../../memory/quoted.ts';
+import { requireWhole } from '../../memory/whole-number.ts';
+import { requireOptions } from '../options.ts';
+import { type Loop, MAX_ARGS, MAX_PARTIALS } from './loop.ts';
+
+/** A number `n` in its place means `{ to: n }`. */
+export interface LoopOptions {
+  /** The first index. Default: 0. */
+  readonly from?: number | undefined;
+  /** The index after the last one. */
+  readonly to: number;
+  /**
+   * With `'dynamic'`, a thread that has finished its share steals from the others. With `'static'`, each thread runs only
+   * its own share, the same in every such loop, and the loop waits for the slowest. Default: `'dynamic'`.
+   */
+  readonly schedule?: 'dynamic' | 'static' | undefined;
+  /**
+   * Each range but the last is a multiple of this length. A reduction calls the function once per `grain`, and at most 4,096
+   * times. Default: 1; in a reduction, what makes 64 calls, or up to 1,024 for many indices.
+   */
+  readonly grain?: number | undefined;
+}
+
+export interface AsyncLoopOptions extends LoopOptions {
+  /** Starts no further range, and rejects with the signal's reason once none is running. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+const OPTIONS: readonly string[] = ['to', 'from', 'schedule', 'grain'];
+const MAX_INDEX = 2 ** 32;
+
+/** The blocks of a reduction depend on its length alone, so that its rounding does not depend on the machine. */
+const MIN_BLOCKS = 64;
+const MAX_BLOCKS = 1024;
+const INDICES_PER_BLOCK = 1024;
+
+export function requireLoopOptions(call: string, range: number | LoopOptions, ...further: string[]): void {
+  if (typeof range === 'object') requireOptions(call, range, ...OPTIONS, ...further);
+}
+
+export function loopOf(
+  body: number,
+  range: number | LoopOptions,
+  args: readonly unknown[],
+  isReduction: boolean,
+): Loop {
+  const { from = 0, to, schedule = 'dynamic', grain }: LoopOptions = typeof range === 'object' ? range : { to: range };
+  requireWhole('from', from, 0, MAX_INDEX);
+  requireWhole('the end of the loop', to, 0, MAX_INDEX);
+  if (grain !== undefined) requireWhole('grain', grain, 1, MAX_INDEX);
+  if (schedule !== 'dynamic' && schedule !== 'static')
+    throw typeError(`Expected schedule to be 'dynamic' or 'static', found ${quoted(schedule)}.`);
+  if (args.length > MAX_ARGS || !args.every(isNumber))
+    throw typeError(
+      `A loop passes up to ${MAX_ARGS} numbers to its function. Put other values in the team's data, and options in the second argument: { to, signal }.`,
+    );
+  return {
+    body,
+    from,
+    to: Math.max(from, to),
+    grain: isReduction ? reductionGrain(Math.max(1, to - from), grain) : (grain ?? 1),
+    isStatic: schedule === 'static',
+    isReduction,
+    args,
+  };
+}
+
+function isNumber(value: unknown): value is number {
+  return typeof value === 'number';
+}
+
+function reductionGrain(length: number, grain: number | undefined): number {
+  if (grain !== undefined) return grain * Math.ceil(length / (grain * MAX_PARTIALS));
+  return Math.ceil(length / Math.min(MAX_BLOCKS, Math.max(MIN_BLOCKS, Math.floor(length / INDICES_PER_BLOCK))));
+}

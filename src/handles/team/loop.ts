@@ -1,0 +1,130 @@
+/**
+ * A team's current loop in shared memory, and one thread's part of it. Its indices form blocks of `grain`, and its blocks
+ * form the units that src/dispatch hands out.
+ *
+ * All plain accesses are ordered by fork-join.ts: the caller writes the fields and reads the partial results only between
+ * rounds, and each partial result has one writer.
+ */
+import type { i32, Words } from '../../contract.ts';
+import * as stealing from '../../dispatch/range-stealing.ts';
+import * as shares from '../../dispatch/static-split.ts';
+import { allocateWords } from '../../memory/blocks.ts';
+import { typeError } from '../../memory/errors.ts';
+import { typeName } from '../../memory/quoted.ts';
+import { isThenable } from '../thenable.ts';
+import { forkJoinWords, isStopped } from './fork-join.ts';
+
+export type Body = (from: number, to: number, data: unknown, ...args: number[]) => unknown;
+
+export interface Loop {
+  /** Its index among the module's functions. */
+  readonly body: number;
+  readonly from: number;
+  readonly to: number;
+  readonly grain: number;
+  readonly isStatic: boolean;
+  /** Each block is a call of its own, whose result is kept. */
+  readonly isReduction: boolean;
+  readonly args: readonly number[];
+}
+
+export const MAX_ARGS = 16;
+export const MAX_PARTIALS = 4096;
+
+const [BODY, FROM, TO, GRAIN, UNITS, IS_STATIC, IS_REDUCTION, ARG_COUNT, ARGS] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
+
+export interface TeamMemory {
+  /** Of fork-join.ts. */
+  readonly control: Words;
+  readonly stealing: Words;
+  readonly shares: Words;
+  readonly fields: Float64Array;
+  readonly partials: Float64Array;
+}
+
+export function createTeamMemory(threads: i32): TeamMemory {
+  const memory = {
+    control: allocateWords(forkJoinWords(threads)),
+    stealing: allocateWords(stealing.default.sizeWords(threads)),
+    shares: allocateWords(shares.default.sizeWords(threads)),
+    fields: allocateFloats(ARGS + MAX_ARGS),
+    partials: allocateFloats(MAX_PARTIALS),
+  };
+  stealing.init(memory.stealing, threads);
+  shares.init(memory.shares, threads);
+  return memory;
+}
+
+function allocateFloats(length: number): Float64Array {
+  const { buffer, byteOffset } = allocateWords(2 * length);
+  return new Float64Array(buffer, byteOffset, length);
+}
+
+export function blocksOf({ from, to, grain }: Loop): number {
+  return Math.ceil((to - from) / grain);
+}
+
+/** Between two rounds. */
+export function writeLoop(memory: TeamMemory, loop: Loop, maxUnits: i32): void {
+  const { fields } = memory;
+  const { args } = loop;
+  const units = Math.min(maxUnits, blocksOf(loop));
+  update(fields, BODY, loop.body);
+  update(fields, FROM, loop.from);
+  update(fields, TO, loop.to);
+  update(fields, GRAIN, loop.grain);
+  update(fields, UNITS, units);
+  update(fields, IS_STATIC, loop.isStatic ? 1 : 0);
+  update(fields, IS_REDUCTION, loop.isReduction ? 1 : 0);
+  update(fields, ARG_COUNT, args.length);
+  for (let i = 0; i < args.length; i++) update(fields, ARGS + i, args[i]);
+  if (loop.isStatic) shares.start(memory.shares, units);
+  else stealing.start(memory.stealing, units);
+}
+
+/** The fields of a repeated loop stay in the members' caches. */
+function update(fields: Float64Array, at: i32, value: number): void {
+  if (!Object.is(fields[at], value)) fields[at] = value; // plain: see above
+}
+
+const taken = /* @__PURE__ */ new Int32Array(1);
+
+/** Takes units and runs them, until none is left or the loop is stopped. Throws what the body throws. */
+export function runLoop(memory: TeamMemory, self: i32, bodies: readonly Body[], data: unknown): void {
+  const { control, fields, partials } = memory; // plain: see above
+  const body = bodies[fields[BODY]];
+  const args: number[] = [];
+  for (let i = 0; i < fields[ARG_COUNT]; i++) args.push(fields[ARGS + i]);
+  const blocks = Math.ceil((fields[TO] - fields[FROM]) / fields[GRAIN]);
+  while (!isStopped(control)) {
+    const count = fields[IS_STATIC]
+      ? shares.take(memory.shares, self, taken, 0)
+      : stealing.take(memory.stealing, self, taken, 0);
+    if (count === 0) return;
+    const first = Math.floor((taken[0] * blocks) / fields[UNITS]);
+    const end = Math.floor(((taken[0] + count) * blocks) / fields[UNITS]);
+    const step = fields[IS_REDUCTION] ? 1 : end - first;
+    for (let block = first; block < end; block += step) {
+      const result = body(indexOf(fields, block), indexOf(fields, block + step), data, ...args);
+      if (fields[IS_REDUCTION] && typeof result === 'number') partials[block] = result;
+      else if (fields[IS_REDUCTION] || isThenable(result)) throw wrongResult(body, result);
+    }
+  }
+}
+
+/** `Math.floor` gives V8 a small integer. With a float, the body's own counter would be one too. */
+function indexOf(fields: Float64Array, block: number): number {
+  return Math.floor(Math.min(fields[FROM] + block * fields[GRAIN], fields[TO])); // plain: see above
+}
+
+function wrongResult({ name }: Body, result: unknown): Error {
+  return isThenable(result)
+    ? notSynchronous(name)
+    : typeError(`Expected ${name}() to return a number for its range, found ${typeName(result)}.`);
+}
+
+export function notSynchronous(name: string): Error {
+  return typeError(
+    `${name}() is not synchronous, so the loop would end before its work. For async functions, use pool().`,
+  );
+}

@@ -1,0 +1,35 @@
+/** What a team's caller and its threads send each other. */
+import type { MessagePort, ResourceLimits } from 'node:worker_threads';
+import type { Packed } from '../pool/pool-errors.ts';
+import type { Pinning } from '../threads/pinning.ts';
+import type { TeamMemory } from './loop.ts';
+
+/** A key of the environment data: the thread belongs to a team. */
+export const IN_TEAM = 'crosscore.team';
+
+export interface Start {
+  readonly module: string;
+  readonly memory: TeamMemory;
+  readonly pin: Pinning | undefined;
+  /** To the caller. It carries data to a member, its errors back, and a supervisor's `Ending`s. */
+  readonly port: MessagePort;
+}
+
+export interface SupervisorStart extends Start {
+  /** The URL of team-worker.ts. */
+  readonly entry: string;
+  readonly resourceLimits: ResourceLimits | undefined;
+  readonly memberPorts: readonly MessagePort[];
+}
+
+export interface MemberStart extends Start {
+  readonly self: number;
+}
+
+export interface Ending {
+  readonly exitCode: number;
+  readonly cause: Packed | undefined;
+}
+
+/** The names of the functions that a member has found, or why it has ended. */
+export type Started = readonly string[] | Ending;

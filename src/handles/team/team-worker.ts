@@ -1,0 +1,80 @@
+/**
+ * What the threads of a team run. Only a worker's parent learns that it has run out of heap, and the caller blocks. So the
+ * members are children of a supervisor, which runs none of the user's code and sleeps in its event loop.
+ */
+import { parentPort, receiveMessageOnPort, setEnvironmentData, Worker, workerData } from 'node:worker_threads';
+import { type Packed, pack } from '../pool/pool-errors.ts';
+import { STDOUT, writeOutputDirectly } from '../threads/output.ts';
+import { pinAs } from '../threads/pinning.ts';
+import { markCommunicating } from '../threads/threads.ts';
+import { publish } from '../waiting/publish.ts';
+import { Member, markEnded, stop } from './fork-join.ts';
+import { runLoop } from './loop.ts';
+import { frozen, importBodies } from './team-data.ts';
+import { type Ending, IN_TEAM, type MemberStart, type Started, type SupervisorStart } from './team-messages.ts';
+
+const start: SupervisorStart | MemberStart = workerData;
+if ('self' in start)
+  load(start).catch((error: unknown) => {
+    // Uncaught, whatever --unhandled-rejections says.
+    process.nextTick(() => {
+      throw error;
+    });
+  });
+else void supervise(start);
+
+async function supervise(start: SupervisorStart): Promise<void> {
+  setEnvironmentData(IN_TEAM, true);
+  parentPort!.ref(); // its exit would close its port, whose last messages the caller may not have read
+  parentPort!.postMessage(await Promise.all(start.memberPorts.map((_, self) => startMember(start, self))));
+}
+
+function startMember(start: SupervisorStart, self: number): Promise<Started> {
+  const { module, memory, pin, entry, resourceLimits } = start;
+  const port = start.memberPorts[self];
+  const workerData: MemberStart = { module, memory, pin, port, self };
+  const worker = new Worker(new URL(entry), { workerData, transferList: [port], resourceLimits });
+  let cause: Packed | undefined;
+  return new Promise((resolve) => {
+    worker.on('message', (message) => {
+      if (message?.[IN_TEAM]) resolve(message[IN_TEAM]);
+    });
+    worker.on('error', (error) => {
+      cause = pack(error);
+    });
+    worker.on('exit', (exitCode) => {
+      const ending: Ending = { exitCode, cause };
+      start.port.postMessage(ending);
+      markEnded(memory.control, self);
+      resolve(ending);
+    });
+  });
+}
+
+async function load({ module, memory, pin, port, self }: MemberStart): Promise<void> {
+  writeOutputDirectly(STDOUT);
+  markCommunicating(); // through the team's data
+  if (pin) await pinAs(pin, self);
+  const named = await importBodies(module);
+  const bodies = [...named.values()];
+  let data: unknown;
+  const member = new Member(memory.control, self, {
+    receiveData() {
+      data = frozen(receiveMessageOnPort(port)?.message);
+    },
+    work() {
+      try {
+        runLoop(memory, self, bodies, data);
+      } catch (error) {
+        port.postMessage(pack(error));
+        stop(memory.control);
+      }
+      publish(); // what the body has pushed to a ring, since this event loop never turns
+    },
+  });
+  // In a later turn, so that warnings are printed first.
+  setImmediate(() => {
+    parentPort!.postMessage({ [IN_TEAM]: [...named.keys()] });
+    for (;;) member.serve();
+  });
+}

@@ -1,0 +1,233 @@
+/** Threads that run loops over shared arrays together with their caller, like OpenMP's `parallel for`. */
+import { availableParallelism } from 'node:os';
+import { getEnvironmentData, type ResourceLimits } from 'node:worker_threads';
+import { codedError, typeError } from '../../memory/errors.ts';
+import { quoted } from '../../memory/quoted.ts';
+import { requireWhole } from '../../memory/whole-number.ts';
+import { requireOptions } from '../options.ts';
+import { requireResourceLimits } from '../pool/pool-options.ts';
+import { type Pinning, pinAs, pinningOf } from '../threads/pinning.ts';
+import { signalOf } from '../waiting/limits.ts';
+import { createTeamMemory } from './loop.ts';
+import { type AsyncLoopOptions, type LoopOptions, loopOf, requireLoopOptions } from './loop-options.ts';
+import { copyOf, importBodies } from './team-data.ts';
+import { type Combine, nestedLoop, nesting, TeamLoops } from './team-loops.ts';
+import { IN_TEAM } from './team-messages.ts';
+import { TeamThreads } from './team-threads.ts';
+
+export interface TeamOptions<Data = unknown> {
+  /**
+   * The third argument of each function. Every thread gets a frozen copy, as by `structuredClone`, so its typed arrays must
+   * be on a `SharedArrayBuffer`.
+   */
+  readonly data?: Data;
+  /** How many threads work on a loop, the caller included. Default: one for each CPU of `pin`, or else `os.availableParallelism()`. */
+  readonly threads?: number | undefined;
+  /**
+   * Pins each thread to a CPU: `chooseCpus('cores')` of `crosscore/machine`. The caller gets the first, until `close()`. A
+   * failure is a process warning.
+   */
+  readonly pin?: Pinning | undefined;
+  /** The heap and stack limits of each thread but the caller, as for a `Worker`. */
+  readonly resourceLimits?: ResourceLimits | undefined;
+}
+
+type BodyOf<Data, Result> = (from: number, to: number, data: Data, ...args: never[]) => Result;
+type AnyLoops = Record<string, (from: number, to: number, data: unknown, ...args: number[]) => number>;
+/** The names of the synchronous functions that take a range, and return a `Result`. */
+type BodyName<M, Result = unknown> = {
+  [K in keyof M]: M[K] extends BodyOf<never, PromiseLike<unknown>>
+    ? never
+    : M[K] extends BodyOf<never, Result>
+      ? K
+      : never;
+}[keyof M] &
+  string;
+type ArgsOf<F> = F extends (
+  from: never,
+  to: never,
+  data: never,
+  ...args: infer Args extends (number | undefined)[]
+) => unknown
+  ? Args
+  : never;
+/** What all of the functions need. */
+type DataOf<M> = {
+  [K in BodyName<M>]: M[K] extends BodyOf<infer Data, unknown> ? (data: Data) => void : never;
+}[BodyName<M>] extends (data: infer All) => void
+  ? All
+  : never;
+
+/**
+ * Start a team of threads for parallel loops over shared arrays. Each thread imports `module`, whose functions take a range
+ * of indices: `(from, to, data, ...numbers)`. `M` is the type of the module, and is not checked at run time.
+ *
+ * An idle team uses no CPU time and keeps no process alive.
+ *
+ * @example
+ * await using threads = await team(new URL('./steps.js', import.meta.url), { data: { grid, next } });
+ * threads.for('relax', rows, dt); // export function relax(from, to, { grid, next }, dt) { … }
+ */
+export async function team<M = AnyLoops>(module: URL | string, options: TeamOptions<DataOf<M>> = {}): Promise<Team<M>> {
+  requireOptions('team', options, 'data', 'threads', 'pin', 'resourceLimits');
+  const url = String(module);
+  if (!URL.canParse(url))
+    throw typeError(
+      `Expected the URL of a module, found ${quoted(module)}: pass new URL('./steps.js', import.meta.url).`,
+    );
+  if (nesting.isInLoop) throw nestedLoop();
+  if (getEnvironmentData(IN_TEAM))
+    throw codedError(
+      'ERR_CROSSCORE_INVALID_STATE',
+      'A thread of a team cannot start a team. Put the functions in a module of their own.',
+    );
+  const pin = pinningOf(options.pin);
+  const { threads: size = pin?.cpus.length ?? availableParallelism(), resourceLimits } = options;
+  requireWhole('threads', size, 1, 1024);
+  if (resourceLimits !== undefined) requireResourceLimits(resourceLimits);
+  const data = copyOf(options.data);
+
+  const memory = createTeamMemory(size);
+  const threads = new TeamThreads(size, { module: url, memory, pin, resourceLimits });
+  try {
+    const names = await threads.started();
+    threads.supervisor.unref();
+    const bodies = await importBodies(url);
+    if (names.some((found) => String(found) !== String([...bodies.keys()])))
+      throw typeError('The module exports other functions in a worker than in this thread. Export the same in both.');
+    const loops = new TeamLoops(size, threads, memory, bodies);
+    loops.setData(data);
+    return new Team(size, loops, pin && (await pinAs(pin, 0)));
+  } catch (error) {
+    await threads.supervisor.terminate();
+    throw error;
+  }
+}
+
+const add: Combine = (a, b) => a + b;
+
+const dropped = /* @__PURE__ */ new FinalizationRegistry<TeamLoops>((loops) => void loops.close());
+
+export class Team<M = AnyLoops> implements AsyncDisposable {
+  /** How many threads work on a loop. */
+  readonly threads: number;
+  readonly #loops: TeamLoops;
+  readonly #unpin: (() => void) | undefined;
+
+  constructor(threads: number, loops: TeamLoops, unpin: (() => void) | undefined) {
+    this.threads = threads;
+    this.#loops = loops;
+    this.#unpin = unpin;
+    dropped.register(this, loops);
+  }
+
+  /**
+   * Call the function `name` with ranges that cover each index once, on all threads, and block until they have returned.
+   * If a call throws, no further range starts, and the error is thrown once none is running. The team stays usable, unless
+   * one of its threads has ended.
+   *
+   * @param args - up to 16 numbers, which follow the data.
+   */
+  for<K extends BodyName<M>>(name: K, range: number | LoopOptions, ...args: ArgsOf<M[K]>): void {
+    this.#run('for', name, range, args);
+  }
+
+  /** As `for`, and add up what the calls return. The result has the same bits for any number of threads and either schedule. */
+  sum<K extends BodyName<M, number>>(name: K, range: number | LoopOptions, ...args: ArgsOf<M[K]>): number {
+    return this.#run('sum', name, range, args, add);
+  }
+
+  /**
+   * As `sum`, with another operation. `combine` runs in this thread, in the order of the ranges.
+   *
+   * @example const hottest = threads.reduce('max', cells, Math.max, -Infinity);
+   */
+  reduce<K extends BodyName<M, number>>(
+    name: K,
+    range: number | LoopOptions,
+    combine: (a: number, b: number) => number,
+    initial: number,
+    ...args: ArgsOf<M[K]>
+  ): number {
+    requireReduction(combine, initial);
+    return this.#run('reduce', name, range, args, combine, initial);
+  }
+
+  /** As `for`, but another thread works in the caller's place. Async loops run in the order of the calls; a blocking one throws meanwhile. */
+  async forAsync<K extends BodyName<M>>(
+    name: K,
+    range: number | AsyncLoopOptions,
+    ...args: ArgsOf<M[K]>
+  ): Promise<void> {
+    await this.#runAsync('forAsync', name, range, args);
+  }
+
+  /** As `sum`, without blocking. */
+  async sumAsync<K extends BodyName<M, number>>(
+    name: K,
+    range: number | AsyncLoopOptions,
+    ...args: ArgsOf<M[K]>
+  ): Promise<number> {
+    return this.#runAsync('sumAsync', name, range, args, add);
+  }
+
+  /** As `reduce`, without blocking. */
+  async reduceAsync<K extends BodyName<M, number>>(
+    name: K,
+    range: number | AsyncLoopOptions,
+    combine: (a: number, b: number) => number,
+    initial: number,
+    ...args: ArgsOf<M[K]>
+  ): Promise<number> {
+    requireReduction(combine, initial);
+    return this.#runAsync('reduceAsync', name, range, args, combine, initial);
+  }
+
+  /** Replace the data for later loops. It posts a message to each thread: to swap two arrays in each step, pass an index instead. */
+  setData(data: DataOf<M>): void {
+    this.#loops.setData(data);
+  }
+
+  /** Let the pending async loops finish, and end the threads. Garbage collection ends them too. */
+  async close(): Promise<void> {
+    await this.#loops.close();
+    this.#unpin?.();
+  }
+
+  /** Calls `close()`, for `await using`. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #run(
+    call: string,
+    name: string,
+    range: number | LoopOptions,
+    args: unknown[],
+    combine?: Combine,
+    initial?: number,
+  ): number {
+    requireLoopOptions(call, range);
+    const loop = loopOf(this.#loops.bodyNamed(name), range, args, combine !== undefined);
+    return this.#loops.run(loop, combine, initial);
+  }
+
+  #runAsync(
+    call: string,
+    name: string,
+    range: number | AsyncLoopOptions,
+    args: unknown[],
+    combine?: Combine,
+    initial?: number,
+  ): Promise<number> {
+    requireLoopOptions(call, range, 'signal');
+    const loop = loopOf(this.#loops.bodyNamed(name), range, args, combine !== undefined);
+    const signal = typeof range === 'object' ? signalOf({ signal: range.signal }) : undefined;
+    return this.#loops.runAsync(loop, signal, combine, initial);
+  }
+}
+
+function requireReduction(combine: Combine, initial: number): void {
+  if (typeof combine !== 'function' || typeof initial !== 'number')
+    throw typeError("A reduction takes a function and an initial number: reduce('max', length, Math.max, -Infinity).");
+}

@@ -1,0 +1,2 @@
+export * from '../../src/handles/team/fork-join.ts';
+export * from '../../src/handles/team/loop.ts';
