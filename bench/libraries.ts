@@ -1,16 +1,18 @@
 /** `npm run bench:libraries`: the same small programs with crosscore, other libraries and postMessage. */
+
 import type { Arguments } from '../src/cli/terminal/arguments.ts';
 import { nameList, seedOf } from '../src/cli/terminal/arguments.ts';
 import { runTool } from '../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../src/cli/terminal/failure.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { interleave, SEED_FLAG } from './interleave.ts';
+import { compareLoops, LOOP_TASKS } from './libraries/loops/compare.ts';
 import { Runner } from './libraries/runner.ts';
 import { taskTable } from './libraries/table.ts';
 import { TASKS, type Task } from './libraries/tasks.ts';
 import { WrongResult } from './libraries/trial.ts';
 
-const NAMES = TASKS.map(({ name }) => name);
+const NAMES = [...TASKS.map(({ name }) => name), ...Object.keys(LOOP_TASKS)];
 const FLAGS = {
   only: { type: 'list', what: `only these tasks: ${NAMES.join(', ')}` },
   seed: SEED_FLAG,
@@ -30,11 +32,13 @@ async function run(args: Arguments): Promise<number> {
   const names = nameList('only', args.text('only') ?? NAMES.join(), NAMES);
   process.stdout.write(
     `Seed ${seed}. Trimmed means of ${ROUNDS} rounds in random order; ratios of speeds with 95 % confidence intervals.\n` +
-      'Above 1x, a row is faster than crosscore.\n',
+      'Above 1x, a row is faster than crosscore, or a parallel loop than a plain one.\n',
   );
   try {
     for (const task of TASKS.filter(({ name }) => names.includes(name)))
       process.stdout.write(`\n${taskTable(task, await measure(task, seed))}\n`);
+    for (const name of names.filter((one) => one in LOOP_TASKS))
+      process.stdout.write(`\n${await compareLoops(LOOP_TASKS[name], ROUNDS, seed)}\n`);
   } catch (error) {
     if (!(error instanceof WrongResult)) throw error;
     process.stderr.write(`${error.message}\n`);

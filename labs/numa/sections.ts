@@ -35,7 +35,7 @@ import {
   walkersOn,
   walkersPerCache,
 } from './sites.ts';
-import { BANDWIDTH, CONTENDED, HANDOFF, placementNote } from './takeaways.ts';
+import { BANDWIDTH, CONTENDED, HANDOFF, placementCode, placementNote } from './takeaways.ts';
 
 /** 64 MiB for each thread: twice an L3 cache of 32. */
 const REGION_LINES = 1_048_576;
@@ -77,6 +77,7 @@ export const SECTIONS: readonly SectionSpec[] = [
         figures: remoteAgainstLocal,
         sentence: loadSentence,
         note: placementNote,
+        code: placementCode,
       },
       {
         question: 'How long from the memory of each node?',

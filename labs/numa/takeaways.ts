@@ -42,3 +42,13 @@ export function placementNote(found: Findings): string | undefined {
   ];
   return notes.filter(Boolean).join('\n');
 }
+
+/** Keeps a team and its data on the node of the first CPU. */
+export function placementCode(found: Findings): string | undefined {
+  if (lacksNodes(found)) return undefined;
+  const node = found.record.machine.topology.places?.find(({ allowed }) => allowed)?.numa ?? 0;
+  return `import { team } from 'crosscore';
+import { chooseCpus, placeMemory } from 'crosscore/machine';
+placeMemory(data, ${node});
+const threads = await team(steps, { data, pin: chooseCpus('node:${node}') });`;
+}

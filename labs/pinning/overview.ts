@@ -19,6 +19,10 @@ const WORKLOADS = [
   { name: 'unshared work', section: 'own-work' },
 ] as const;
 
+const PINNING = `import { pool } from 'crosscore';
+import { chooseCpus } from 'crosscore/machine';
+const pinned = pool({ pin: chooseCpus('cores') }); // to pin; team() takes it too`;
+
 const at = (name: string, place: Place): Part => ({ name, where: ({ cell }, found) => placeOf(found, cell) === place });
 
 export const overview: OverviewSpec = {
@@ -50,7 +54,8 @@ function decide(found: Findings): Decision | undefined {
   const warning = shared && `Never put threads that spin for each other on one CPU: ${shared}`;
   const notes = [distant && `Keep communicating threads close together: far apart, ${distant}.`];
   // The simulator does not migrate threads.
-  if (isSimulated(found.record) || !pair) return warning ? { headline: warning, figures, notes } : undefined;
+  if (isSimulated(found.record) || !pair)
+    return warning ? { headline: warning, figures, notes, code: PINNING } : undefined;
   const unpinned = largestLoss(found, 'unpinned', apart);
   const isNoisy = (figures[0].high ?? Infinity) > MAX_TIE_RATIO;
   const pinned = largestLoss(found, apart, 'unpinned');
@@ -60,7 +65,7 @@ function decide(found: Findings): Decision | undefined {
   const headline = unpinned
     ? `Leave threads unpinned unless each can have its own core: without pinning, ${unpinned}`
     : `Leave threads unpinned: ${pinned ? `with pinning, ${pinned}` : tie}`;
-  return { headline, figures, notes: [warning && `${warning}.`, ...notes] };
+  return { headline, figures, notes: [warning && `${warning}.`, ...notes], code: PINNING };
 }
 
 /** `a round trip takes 750x as long`; nothing where no workload is clearly slower at `place`. */

@@ -11,6 +11,7 @@ import {
   type LabSpec,
   type MeasuredFrom,
   mostPerCpu,
+  objectsOf,
   onePerCpu,
   type Params,
   type Rows,
@@ -21,6 +22,7 @@ import {
 } from '../../src/lab.ts';
 import { JOB_SECTIONS } from './jobs.ts';
 import { limitsOf, serialPartIsSmall } from './laws.ts';
+import { LOOP_SECTION } from './loops.ts';
 import { overview } from './overview.ts';
 import { againstBest } from './units-per-worker.ts';
 
@@ -80,6 +82,7 @@ export default {
   threads: scalingCounts(1, [2]),
   maxThreads: 64, // the jobs have a result slot for no more
   sizedToMachine: ['units', 'rows', 'blocks', 'chunks', 'runs'],
+  own: await objectsOf('call'),
   overview,
   sections: [
     sectionFor('dispatch', {
@@ -273,6 +276,7 @@ export default {
       ],
     }),
     ...JOB_SECTIONS,
+    LOOP_SECTION,
   ],
 } satisfies LabSpec;
 

@@ -11,6 +11,7 @@ import {
   statedValue,
   versus,
 } from '../../src/lab.ts';
+import { LOOP_TABLE, loopAdvice, TEAM_CODE } from './loops.ts';
 
 const INDEX = 'shared-index';
 const SHARES = 'static-split';
@@ -49,6 +50,7 @@ export const overview: OverviewSpec = {
       rows: DISPATCHERS,
       columns: atValues('unitNs', UNIT_LENGTHS_NS),
     },
+    LOOP_TABLE,
   ],
   decide,
 };
@@ -60,7 +62,11 @@ function decide(found: Findings): Decision | undefined {
   const [speedup] = one ? found.figure(all, one) : [];
   if (!all || !speedup) return undefined;
   const uneven = sharesVersusIndex(found, 'picture');
-  const notes = [payingThreads(found, { section: 'picture', subject: INDEX }, 'a shared index'), unitAdvice(found)];
+  const notes = [
+    payingThreads(found, { section: 'picture', subject: INDEX }, 'a shared index'),
+    unitAdvice(found),
+    loopAdvice(found),
+  ];
   if (uneven.kind === 'gain')
     return {
       headline: `Give threads equal shares: with ${all.cell.threads} threads, that ${outcomeText(uneven, 'a shared index')}`,
@@ -77,6 +83,7 @@ function decide(found: Findings): Decision | undefined {
     headline: `Let threads claim work units from a shared index: ${all.cell.threads} threads are ${statedValue(speedup)} as fast as one`,
     figures: [speedup],
     notes: [sharesAdvice(found, uneven), ...notes],
+    code: TEAM_CODE,
   };
 }
 

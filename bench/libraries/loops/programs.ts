@@ -48,9 +48,7 @@ export async function startJavaScript(stack: AsyncDisposableStack): Promise<Lang
   const size = availableParallelism();
   const threads = stack.use(await team<typeof kernels>(new URL('./kernels.ts', import.meta.url), { data }));
   const workers = stack.use(pool({ workerData: data }));
-  const piscina = stack.use(
-    new Piscina({ ...tuned(size), filename: TASK.href, workerData: data }),
-  );
+  const piscina = stack.use(new Piscina({ ...tuned(size), filename: TASK.href, workerData: data }));
   const inParts = (run: (part: Part) => Promise<number>): Program =>
     timed(data, async (kernel, length) => {
       const parts = size * PARTS_PER_THREAD[kernel];

@@ -1,0 +1,25 @@
+/** `pool()` as a subject: a call for each thread, with an equal share of the loop. */
+import type { CallSpec, i32, Words } from '../../src/contract.ts';
+import { firstOfShare } from '../../src/dispatch/_shares.ts';
+import { type Pool, pool } from '../../src/handles/index.ts';
+import { kept, LOOP_FIELDS, STEPS } from './_loop.ts';
+
+let workers: Pool | undefined;
+
+export async function request(words: Words, self: i32, length: i32): Promise<i32> {
+  workers ??= kept('pool', (threads) => pool({ threads }));
+  const { threads } = workers;
+  const calls: Promise<number>[] = [];
+  for (let i = 0; i < threads; i++)
+    calls.push(workers.run(firstOfShare(length, threads, i + 1) - firstOfShare(length, threads, i), STEPS));
+  return (await Promise.all(calls)).reduce((sum, done) => sum + done, 1);
+}
+
+export default {
+  ...LOOP_FIELDS,
+  name: 'pool()',
+  title: 'The library’s pool(): a call for each thread',
+  callee: 'other-thread',
+  useWhen: 'tasks are long, async, or have data of their own',
+  request,
+} satisfies CallSpec;

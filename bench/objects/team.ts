@@ -1,0 +1,23 @@
+/** `team()` as a subject. The loop is a sum, so that its result proves it complete. */
+import type { CallSpec, i32, Words } from '../../src/contract.ts';
+import { type Team, team } from '../../src/handles/index.ts';
+import { kept, LOOP_FIELDS, STEPS } from './_loop.ts';
+
+const CALLS_PER_THREAD = 16;
+
+let members: Team | undefined;
+
+export async function request(words: Words, self: i32, length: i32): Promise<i32> {
+  members ??= await kept('team', (threads) => team(STEPS, { threads }));
+  const grain = Math.ceil((length + 1) / (CALLS_PER_THREAD * members.threads));
+  return members.sum('steps', { to: length, grain }) + 1;
+}
+
+export default {
+  ...LOOP_FIELDS,
+  name: 'team()',
+  title: 'The library’s team(): fork and join, with work stealing',
+  callee: 'other-thread',
+  useWhen: 'a program loops over shared arrays',
+  request,
+} satisfies CallSpec;
