@@ -8,7 +8,7 @@ import { seedOf } from '../src/cli/terminal/arguments.ts';
 import { runTool } from '../src/cli/terminal/command.ts';
 import { EXIT } from '../src/cli/terminal/failure.ts';
 import { table } from '../src/io/table.ts';
-import { usualPin } from '../src/machine/pin.ts';
+import { usualPin } from '../src/machine/placement/pin.ts';
 import { place } from '../src/machine/placement.ts';
 import { readTopology } from '../src/machine/topology.ts';
 import { initLink, LINK_WORDS } from '../src/net/workers/link.ts';

@@ -2,13 +2,13 @@
 import type { Pinning } from './handles/threads/pinning.ts';
 import { moduleUrl } from './io/paths.mjs';
 import { threadAffinity } from './machine/affinity.ts';
-import { bindTo } from './machine/bind-memory.ts';
+import { bindTo } from './machine/memory/bind-memory.ts';
+import { hasUsableMemory, INTERLEAVE, type MemoryTarget } from './machine/memory/memory-policy.ts';
+import { sharedRanges } from './machine/memory/shared-ranges.ts';
 import { requireNode } from './machine/memory.ts';
-import { hasUsableMemory, INTERLEAVE, type MemoryTarget } from './machine/memory-policy.ts';
 import { isOnNode, touch, whereIs } from './machine/pages.ts';
-import { type PinnedThread, pinThread as pinOwnThread } from './machine/pin-thread.ts';
 import { isCpuList, isPairPolicy, place, requirePolicy } from './machine/placement.ts';
-import { sharedRanges } from './machine/shared-ranges.ts';
+import { type PinnedThread, pinThread as pinOwnThread } from './machine/threads/pin-thread.ts';
 import { readTopology } from './machine/topology.ts';
 import type { Topology } from './machine/types.ts';
 import { typeError } from './memory/errors.ts';
@@ -44,7 +44,7 @@ export function chooseCpus(policy: string = 'cores', threads?: number): Pinning 
   if (typeof policy !== 'string')
     throw typeError(`Expected a policy such as 'cores' or '0-3', found ${quoted(policy)}.`);
   requirePolicy(policy);
-  const module = moduleUrl(new URL('./machine/pin-thread.ts', import.meta.url)).href;
+  const module = moduleUrl(new URL('./machine/threads/pin-thread.ts', import.meta.url)).href;
   if (policy === 'none') return { cpus: [], reason: null, module };
   const machine = topology();
   const affinity = threadAffinity();

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { open, type Ring, ring } from '../../src/handles/index.ts';
-import { openThreadClock } from '../../src/machine/thread-cpu-time.ts';
+import { openThreadClock } from '../../src/machine/threads/thread-cpu-time.ts';
 
 /** Meanwhile V8 compiles the program in threads of its own, for which a small machine has no CPU left. */
 const FIRST_ITEMS = 4_000_000;

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { moduleUrl } from '../io/paths.mjs';
-import { runningTime } from '../machine/running-time.ts';
+import { runningTime } from '../machine/threads/running-time.ts';
 import type { Adapter } from './adapter.ts';
 import type { AdapterSource } from './connection.ts';
 import { withPlace } from './error-place.ts';

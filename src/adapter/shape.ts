@@ -2,7 +2,7 @@
 
 import { types } from 'node:util';
 import { listed } from '../io/counted.ts';
-import { sharedRanges } from '../machine/shared-ranges.ts';
+import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 import {
   type Adapter,
   adapterIn,

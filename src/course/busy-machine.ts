@@ -1,4 +1,4 @@
-import { loadWarning } from '../machine/warnings.ts';
+import { loadWarning } from '../machine/environment/warnings.ts';
 
 /** Long enough that a single tick of another program causes no warning. */
 export const LOAD_WINDOW_MS = 200;

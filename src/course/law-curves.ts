@@ -1,5 +1,5 @@
 /** Measures an exercise's chart with two programs in turn: the learner's and the solution. */
-import { sampleOtherLoad } from '../machine/other-load.ts';
+import { sampleOtherLoad } from '../machine/environment/other-load.ts';
 import { median } from '../stats/median.ts';
 import type { LawChart, Submission } from './exercise.ts';
 import type { LawCurves } from './law-view.ts';

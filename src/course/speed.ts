@@ -6,7 +6,7 @@ import { KINDS } from '../kernel/kinds.ts';
 import { type FoundScenario, PROJECT } from '../kernel/registry.ts';
 import type { ThreadTrial } from '../lab/harness/cell.ts';
 import { measured } from '../lab/measure/measured.ts';
-import { usualPin } from '../machine/pin.ts';
+import { usualPin } from '../machine/placement/pin.ts';
 import { place } from '../machine/placement.ts';
 import { readTopology } from '../machine/topology.ts';
 import type { Submission } from './exercise.ts';

@@ -1,5 +1,5 @@
 /** Fills the tables of an exercise by running the learner's program and those that ship beside it. */
-import { sampleOtherLoad } from '../machine/other-load.ts';
+import { sampleOtherLoad } from '../machine/environment/other-load.ts';
 import { busyWarning, LOAD_WINDOW_MS } from './busy-machine.ts';
 import type { FilledTable, Submission, Table } from './exercise.ts';
 

@@ -76,6 +76,7 @@ const ORIGINS = [
 /** The folders whose files have moved to these subfolders. Users' labs import them by their released paths. */
 const MOVED = new Map([
   [join(PROJECT, 'src/lab'), ['conclude', 'measure', 'plan']],
+  [join(PROJECT, 'src/machine'), ['environment', 'memory', 'placement', 'threads', 'topology']],
   [join(PROJECT, 'src/results'), ['caveats', 'format', 'text', 'values']],
 ]);
 

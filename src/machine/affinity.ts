@@ -2,11 +2,12 @@
  * Pins the calling thread. Workers import this first, so it imports built-in modules only and loads koffi on the first
  * call. Calls must be synchronous: koffi runs asynchronous ones on its own threads and would pin the wrong one.
  */
-import { linuxAffinity, loadLinux } from './affinity-linux.ts';
-import { loadWindows } from './affinity-windows.ts';
+
 import { withKoffi } from './koffi.ts';
+import { linuxAffinity, loadLinux } from './threads/affinity-linux.ts';
+import { loadWindows } from './threads/affinity-windows.ts';
+import { workerLibc } from './threads/worker-libc.ts';
 import type { ThreadAffinity } from './types.ts';
-import { workerLibc } from './worker-libc.ts';
 
 /** The outcome of a request to pin. */
 export interface PinOutcome {

@@ -1,4 +1,4 @@
-import { compactOrder } from './placement-order.ts';
+import { compactOrder } from './placement/placement-order.ts';
 import type { Cpu, CpuPlace, Topology } from './types.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { median } from '../stats/median.ts';
-import { readCpuSets } from './cpu-sets.ts';
+import { saltedId } from './environment/salted-id.ts';
+import { measureTimer } from './environment/timer.ts';
 import { liveRead, type Read, readCount } from './read.ts';
-import { saltedId } from './salted-id.ts';
-import { measureTimer } from './timer.ts';
+import { readCpuSets } from './topology/cpu-sets.ts';
 import type { Environment, Snapshot } from './types.ts';
 
 const CPUS = '/sys/devices/system/cpu';

@@ -1,17 +1,17 @@
 import * as os from 'node:os';
-import { readCaches } from './cache-sizes.ts';
-import { readContainer } from './container.ts';
-import { describeCpu } from './cpu-info.ts';
 import { placeOf } from './distance.ts';
-import { readMemorySpeed } from './memory-speed.ts';
-import { systemPageBytes } from './page-size.ts';
+import { readContainer } from './environment/container.ts';
+import { describeCpu } from './environment/cpu-info.ts';
+import { readMemorySpeed } from './environment/memory-speed.ts';
+import { readQuota } from './environment/quota.ts';
+import { describeRuntime, packageVersions } from './environment/runtime.ts';
+import { saltedId } from './environment/salted-id.ts';
+import { readHypervisor } from './environment/virtual.ts';
+import { systemPageBytes } from './memory/page-size.ts';
 import { formatList } from './parse-list.ts';
-import { readQuota } from './quota.ts';
 import { liveRead, type Read, readCount } from './read.ts';
-import { describeRuntime, packageVersions } from './runtime.ts';
-import { saltedId } from './salted-id.ts';
+import { readCaches } from './topology/cache-sizes.ts';
 import type { MachineInfo, Topology } from './types.ts';
-import { readHypervisor } from './virtual.ts';
 
 /**
  * The `machine` object of a result file: identity, topology summary, OS and versions. It contains no host name, user

@@ -1,7 +1,7 @@
 /** Measured threads load this, so it imports built-in modules only. */
 import { createRequire } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
-import { LIBC_FLAG } from './worker-libc.ts';
+import { LIBC_FLAG } from './threads/worker-libc.ts';
 
 export type Koffi = typeof import('koffi');
 

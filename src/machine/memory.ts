@@ -1,19 +1,19 @@
 import { Worker } from 'node:worker_threads';
 import type { PinOutcome } from './affinity.ts';
-import { bindMemory } from './bind-memory.ts';
-import { adviseHugePages, adviseNoHugePages } from './huge-pages.ts';
-import { type MemoryCalls, memoryCalls } from './memory-calls.ts';
+import { bindMemory } from './memory/bind-memory.ts';
+import { adviseHugePages, adviseNoHugePages } from './memory/huge-pages.ts';
+import { type MemoryCalls, memoryCalls } from './memory/memory-calls.ts';
 import { isOnNode, whereIs } from './pages.ts';
 import { formatList } from './parse-list.ts';
+import { warmThreadPool } from './threads/warm-thread-pool.ts';
 import { readTopology } from './topology.ts';
 import type { NumaNode, Topology } from './types.ts';
-import { warmThreadPool } from './warm-thread-pool.ts';
 
 const WASM_PAGE_BYTES = 65_536;
 /** The address space of 32-bit WebAssembly: 4 GiB. */
 const MOST_BYTES = 2 ** 32;
 
-const TOUCH_WORKER = new URL('./touch-worker.mjs', import.meta.url);
+const TOUCH_WORKER = new URL('./memory/touch-worker.mjs', import.meta.url);
 
 export interface AllocateOptions {
   /**

@@ -3,7 +3,7 @@
  * writes to it; then it is on that thread's node, unless mbind requested another. Measured threads load this, so it
  * imports nothing heavy; a query for a few pages costs about 10 µs.
  */
-import { EFAULT, ENOENT, type MemoryCalls, memoryCalls, refusal, type View } from './memory-calls.ts';
+import { EFAULT, ENOENT, type MemoryCalls, memoryCalls, refusal, type View } from './memory/memory-calls.ts';
 
 /** The smallest page size of any system; larger pages are touched more than once. */
 const SMALLEST_PAGE_BYTES = 4_096;

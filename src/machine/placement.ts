@@ -1,8 +1,8 @@
 import { nearestName } from './nearest-name.ts';
 import { formatInOrder, formatList, parseList } from './parse-list.ts';
-import { compactOrder, coresOrder, type PlacementOrder, scatterOrder } from './placement-order.ts';
-import { findPair, PAIR_POLICIES } from './placement-pairs.ts';
-import { PlacementRefused } from './placement-refused.ts';
+import { compactOrder, coresOrder, type PlacementOrder, scatterOrder } from './placement/placement-order.ts';
+import { findPair, PAIR_POLICIES } from './placement/placement-pairs.ts';
+import { PlacementRefused } from './placement/placement-refused.ts';
 import type { Cpu, Topology } from './types.ts';
 
 export { PlacementRefused };

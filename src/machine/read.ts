@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { withKoffi } from './koffi.ts';
-import { LAYOUT_FILES } from './layout.ts';
-import { askSysctl, macosFiles } from './system-macos.ts';
-import { loadWindowsQueries, windowsFiles } from './system-windows.ts';
+import { LAYOUT_FILES } from './topology/layout.ts';
+import { askSysctl, macosFiles } from './topology/system-macos.ts';
+import { loadWindowsQueries, windowsFiles } from './topology/system-windows.ts';
 
 /**
  * Reads a pseudo-file of a live, recorded or synthetic machine. Takes an absolute path (`/sys/…`, `/proc/…`); returns

@@ -2,10 +2,10 @@ import { statSync } from 'node:fs';
 import { basename, join, resolve, sep } from 'node:path';
 import { parseJson } from '../io/json.ts';
 import { decodeText, readUserFile, UnreadableFile } from '../io/user-file.ts';
-import { readCpuSets } from './cpu-sets.ts';
 import { liveRead, type Read, readFrom } from './read.ts';
-import { SourceRefused } from './source-refused.ts';
-import { syntheticFiles } from './synthetic.ts';
+import { readCpuSets } from './topology/cpu-sets.ts';
+import { SourceRefused } from './topology/source-refused.ts';
+import { syntheticFiles } from './topology/synthetic.ts';
 
 /** A machine to read: this one, a recorded one or a synthetic one. */
 export interface MachineSource {

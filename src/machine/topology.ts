@@ -1,15 +1,15 @@
 import { cpus as osCpus } from 'node:os';
-import { readAllowed } from './allowed.ts';
-import { readCpuSets } from './cpu-sets.ts';
-import { orDoubt } from './doubts.ts';
-import { readKinds } from './kinds.ts';
-import { LAYOUT_FILES } from './layout.ts';
-import { nodeOfCpus, readNodes } from './nodes.ts';
+import { readHypervisor } from './environment/virtual.ts';
 import { liveRead, type Read } from './read.ts';
-import { readSharing } from './sharing.ts';
-import { SourceRefused } from './source-refused.ts';
+import { readAllowed } from './topology/allowed.ts';
+import { readCpuSets } from './topology/cpu-sets.ts';
+import { orDoubt } from './topology/doubts.ts';
+import { readKinds } from './topology/kinds.ts';
+import { LAYOUT_FILES } from './topology/layout.ts';
+import { nodeOfCpus, readNodes } from './topology/nodes.ts';
+import { readSharing } from './topology/sharing.ts';
+import { SourceRefused } from './topology/source-refused.ts';
 import type { Cpu, Topology, Trust } from './types.ts';
-import { readHypervisor } from './virtual.ts';
 
 const ONLINE = '/sys/devices/system/cpu/online';
 

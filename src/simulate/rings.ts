@@ -1,6 +1,6 @@
 /** The distances between the CPUs that a cell uses, and what they cost. */
 import { DISTANCES, type Distance, distanceOf, type Located } from '../machine/distance.ts';
-import { SourceRefused } from '../machine/source-refused.ts';
+import { SourceRefused } from '../machine/topology/source-refused.ts';
 import type { Cpu } from '../machine/types.ts';
 import { JITTER, LEG, type Ring, SOONER_NS } from './lines.ts';
 import type { MachineProfile, Transfer } from './profile.ts';

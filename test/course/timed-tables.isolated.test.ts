@@ -2,10 +2,10 @@ import { expect, test, vi } from 'vitest';
 import { printPass } from '../../src/cli/exercise/print.ts';
 import { coursePage } from '../../src/course/page.ts';
 import { fillTable } from '../../src/course/tables.ts';
-import { sampleOtherLoad } from '../../src/machine/other-load.ts';
+import { sampleOtherLoad } from '../../src/machine/environment/other-load.ts';
 import { passed } from './attempt.ts';
 
-vi.mock('../../src/machine/other-load.ts', () => ({ sampleOtherLoad: vi.fn() }));
+vi.mock('../../src/machine/environment/other-load.ts', () => ({ sampleOtherLoad: vi.fn() }));
 
 test.for([
   [{ isTimed: true }, 0.9, true],

@@ -4,7 +4,7 @@ import { findLabs } from '../../src/lab/find.ts';
 import { blockOrder, groupsOf, keptWorkersOf, workersOf } from '../../src/lab/plan/groups.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
 import { readFrom } from '../../src/machine/read.ts';
-import { maxKeptMemories, maxParkedWorkers } from '../../src/machine/worker-memory.ts';
+import { maxKeptMemories, maxParkedWorkers } from '../../src/machine/threads/worker-memory.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { type SyntheticMachine, syntheticTopology } from '../machine/synthetic-machine.ts';
 

@@ -3,7 +3,7 @@ import { findLabs } from '../../src/lab/find.ts';
 import { memoryNeeds } from '../../src/lab/plan/memory-need.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { freeMemory } from '../../src/machine/doctor/memory.ts';
-import { maxCaseWorkers, WORKER_MIB } from '../../src/machine/worker-memory.ts';
+import { maxCaseWorkers, WORKER_MIB } from '../../src/machine/threads/worker-memory.ts';
 import { registry } from '../labs/invented-runs.ts';
 import { examination } from '../machine/doctor-examination.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { MeasuredCell } from '../../src/lab/harness/cell.ts';
 import { Pauses } from '../../src/lab/measure/pauses.ts';
 import { readFrom } from '../../src/machine/read.ts';
-import { maxKeptHeapBytes } from '../../src/machine/worker-memory.ts';
+import { maxKeptHeapBytes } from '../../src/machine/threads/worker-memory.ts';
 
 const PAUSE_MS = 40 * 60_000;
 

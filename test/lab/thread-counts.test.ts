@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { findLabs } from '../../src/lab/find.ts';
 import { stagesOf } from '../../src/lab/plan/stages.ts';
 import { curveFor, curveOver, scalingCounts } from '../../src/lab/plan/thread-counts.ts';
-import { coresOrder } from '../../src/machine/placement-order.ts';
+import { coresOrder } from '../../src/machine/placement/placement-order.ts';
 import { HYBRID, macOf } from '../machine/mac.ts';
 import { type SyntheticMachine, syntheticTopology } from '../machine/synthetic-machine.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type LinuxCalls, linuxAffinity } from '../../src/machine/affinity-linux.ts';
+import { type LinuxCalls, linuxAffinity } from '../../src/machine/threads/affinity-linux.ts';
 
 /** A kernel that keeps the last mask; `change` replaces some of its answers. */
 function kernel(change: Partial<LinuxCalls> = {}) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type GroupAffinity, type WindowsCalls, windowsAffinity } from '../../src/machine/affinity-windows.ts';
+import { type GroupAffinity, type WindowsCalls, windowsAffinity } from '../../src/machine/threads/affinity-windows.ts';
 
 /** A Windows that does as it is told; `change` replaces some of its answers. */
 function windows(change: Partial<WindowsCalls> = {}) {

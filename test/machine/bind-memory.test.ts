@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { bindMemory } from '../../src/machine/bind-memory.ts';
-import { type MemoryCalls, MPOL_BIND, MPOL_PREFERRED } from '../../src/machine/memory-calls.ts';
+import { bindMemory } from '../../src/machine/memory/bind-memory.ts';
+import { type MemoryCalls, MPOL_BIND, MPOL_PREFERRED } from '../../src/machine/memory/memory-calls.ts';
 
 const meminfo = (freeKB: number, cacheKB: number) =>
   `Node 1 MemTotal: 9999999 kB\nNode 1 MemFree: ${freeKB} kB\nNode 1 Active(anon): 9999 kB\nNode 1 Inactive(file): ${cacheKB} kB\n`;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { cacheLineBytes } from '../../src/machine/cache-line.ts';
 import { readFrom } from '../../src/machine/read.ts';
+import { cacheLineBytes } from '../../src/machine/topology/cache-line.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import { syntheticTopology } from './synthetic-machine.ts';
 

@@ -8,9 +8,9 @@ import {
   pairsByDistance,
   usablePlaces,
 } from '../../src/machine/distance.ts';
-import { compactOrder } from '../../src/machine/placement-order.ts';
+import { compactOrder } from '../../src/machine/placement/placement-order.ts';
 import { readFrom } from '../../src/machine/read.ts';
-import { type SyntheticExtras, syntheticFiles } from '../../src/machine/synthetic.ts';
+import { type SyntheticExtras, syntheticFiles } from '../../src/machine/topology/synthetic.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import { DISTANCE_NAMES } from '../../src/results/text/cpu-distance.ts';
 

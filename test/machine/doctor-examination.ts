@@ -1,8 +1,8 @@
 import type { Examination, Moment } from '../../src/machine/doctor/examination.ts';
 import { takeMoment } from '../../src/machine/doctor/moment.ts';
+import { readHypervisor } from '../../src/machine/environment/virtual.ts';
 import { readFrom } from '../../src/machine/read.ts';
 import { readTopology } from '../../src/machine/topology.ts';
-import { readHypervisor } from '../../src/machine/virtual.ts';
 import { type SyntheticMachine, syntheticFiles } from './synthetic-machine.ts';
 
 /** The process that looks. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { readQuota } from '../../src/machine/environment/quota.ts';
+import { measureTimer } from '../../src/machine/environment/timer.ts';
 import { describeEnvironment, readGovernor, takeSnapshot } from '../../src/machine/environment.ts';
-import { readQuota } from '../../src/machine/quota.ts';
 import { liveRead, readFrom } from '../../src/machine/read.ts';
-import { measureTimer } from '../../src/machine/timer.ts';
 
 test('a snapshot tells load, clocks, temperatures and steal since boot', () => {
   const snapshot = takeSnapshot(

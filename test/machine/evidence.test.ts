@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { evidenceBetween, readEvidence } from '../../src/machine/evidence.ts';
 import { liveRead } from '../../src/machine/read.ts';
+import { evidenceBetween, readEvidence } from '../../src/machine/threads/evidence.ts';
 
 const linux = liveRead('/proc/thread-self/schedstat') !== undefined;
 if (!linux) console.warn('The live test of evidence is skipped: this system has no /proc/thread-self/schedstat.');

@@ -1,11 +1,11 @@
 import { hostname, userInfo } from 'node:os';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { describeRuntime } from '../../src/machine/environment/runtime.ts';
+import { readHypervisor } from '../../src/machine/environment/virtual.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { liveRead, readFrom } from '../../src/machine/read.ts';
-import { describeRuntime } from '../../src/machine/runtime.ts';
 import { readTopology } from '../../src/machine/topology.ts';
-import { readHypervisor } from '../../src/machine/virtual.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import { cpuCountText } from '../../src/results/text/cpu-count.ts';
 import { sampleRecord } from '../results/sample.ts';

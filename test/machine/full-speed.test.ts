@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { unthrottle } from '../../src/machine/full-speed.ts';
+import { systemWarnings } from '../../src/machine/environment/warnings.ts';
 import { withKoffi } from '../../src/machine/koffi.ts';
-import { systemWarnings } from '../../src/machine/warnings.ts';
+import { unthrottle } from '../../src/machine/threads/full-speed.ts';
 
 /** @param known - the throttling mechanisms of this version of Windows. */
 function request(known: number, timerError = 0) {

@@ -1,6 +1,6 @@
 /** Synthetic output of macOS's `sysctl hw`, with the keys of Apple's "Determining system capabilities". */
 import { readFrom } from '../../src/machine/read.ts';
-import { macosFiles } from '../../src/machine/system-macos.ts';
+import { macosFiles } from '../../src/machine/topology/system-macos.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 
 type Level = readonly [name: string | null, cores: number, coresPerL2: number, l2MiB: number];

@@ -1,4 +1,4 @@
-import { type MemoryCalls, memoryCalls } from '../../src/machine/memory-calls.ts';
+import { type MemoryCalls, memoryCalls } from '../../src/machine/memory/memory-calls.ts';
 import { whereIs } from '../../src/machine/pages.ts';
 
 const calls = memoryCalls();

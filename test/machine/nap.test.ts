@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { settingsFor } from '../../src/lab/plan/budget.ts';
 import { blocksMs } from '../../src/lab/plan/costs.ts';
 import { slicesOf, stopsOf } from '../../src/lab/plan/settings.ts';
-import { napNs } from '../../src/machine/nap.ts';
+import { napNs } from '../../src/machine/environment/nap.ts';
 import { napWarnings, tickMsOf } from '../../src/results/caveats/coarse-timer.ts';
 
 test('a nap is measured once', () => {

@@ -2,10 +2,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import { PlacementRefused } from '../../src/machine/placement/placement-refused.ts';
 import { place } from '../../src/machine/placement.ts';
-import { PlacementRefused } from '../../src/machine/placement-refused.ts';
 import { readFrom } from '../../src/machine/read.ts';
-import { type SyntheticExtras, syntheticFiles } from '../../src/machine/synthetic.ts';
+import { type SyntheticExtras, syntheticFiles } from '../../src/machine/topology/synthetic.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 
 // Recorded machines lie beside the checkout; each example also has a synthetic twin, so that every rule is tested anywhere.

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { PlacementRefused } from '../../src/machine/placement/placement-refused.ts';
 import { type Placement, POLICIES, place } from '../../src/machine/placement.ts';
-import { PlacementRefused } from '../../src/machine/placement-refused.ts';
 import { readFrom } from '../../src/machine/read.ts';
-import { syntheticFiles } from '../../src/machine/synthetic.ts';
+import { syntheticFiles } from '../../src/machine/topology/synthetic.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import type { Cpu, Topology } from '../../src/machine/types.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { PlacementRefused } from '../../src/machine/placement/placement-refused.ts';
 import { place } from '../../src/machine/placement.ts';
-import { PlacementRefused } from '../../src/machine/placement-refused.ts';
 import { readFrom } from '../../src/machine/read.ts';
-import { type SyntheticExtras, syntheticFiles } from '../../src/machine/synthetic.ts';
+import { type SyntheticExtras, syntheticFiles } from '../../src/machine/topology/synthetic.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import type { Topology } from '../../src/machine/types.ts';
 

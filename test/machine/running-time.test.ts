@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { runningTime } from '../../src/machine/running-time.ts';
+import { runningTime } from '../../src/machine/threads/running-time.ts';
 
 test('of the time between two looks at most so much counts', () => {
   let now = 1000;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { slurmSeries } from '../../src/machine/slurm-series.ts';
+import { slurmSeries } from '../../src/machine/environment/slurm-series.ts';
 
 test('the tasks of an array are a series, and arrays of one number in two clusters are two', () => {
   const task = {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseMask } from '../../src/machine/parse-list.ts';
 import { readFrom } from '../../src/machine/read.ts';
-import { type SyntheticExtras, syntheticFiles } from '../../src/machine/synthetic.ts';
+import { type SyntheticExtras, syntheticFiles } from '../../src/machine/topology/synthetic.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import type { Cpu } from '../../src/machine/types.ts';
 

@@ -1,6 +1,6 @@
 import { formatList } from '../../src/machine/parse-list.ts';
 import { type Read, readFrom } from '../../src/machine/read.ts';
-import { syntheticFiles as filesOf, type SyntheticExtras } from '../../src/machine/synthetic.ts';
+import { syntheticFiles as filesOf, type SyntheticExtras } from '../../src/machine/topology/synthetic.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import type { Topology } from '../../src/machine/types.ts';
 

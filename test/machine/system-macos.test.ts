@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { readCaches } from '../../src/machine/cache-sizes.ts';
 import { distance, pairsByDistance, usablePlaces } from '../../src/machine/distance.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { formatList } from '../../src/machine/parse-list.ts';
-import { usualPin } from '../../src/machine/pin.ts';
+import { usualPin } from '../../src/machine/placement/pin.ts';
+import { readCaches } from '../../src/machine/topology/cache-sizes.ts';
 import { appleSilicon, HYBRID, macOf } from './mac.ts';
 
 function described(sysctl: string) {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { formatList } from '../../src/machine/parse-list.ts';
-import { usualPin } from '../../src/machine/pin.ts';
+import { usualPin } from '../../src/machine/placement/pin.ts';
 import { place } from '../../src/machine/placement.ts';
 import { readFrom } from '../../src/machine/read.ts';
-import { type WindowsQueries, windowsFiles } from '../../src/machine/system-windows.ts';
+import { type WindowsQueries, windowsFiles } from '../../src/machine/topology/system-windows.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import { cache, core, coreModule, die, groups, node, socket, span, split } from './windows-answer.ts';
 

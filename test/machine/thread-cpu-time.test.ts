@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { memoryCalls } from '../../src/machine/memory-calls.ts';
-import { openThreadClock } from '../../src/machine/thread-cpu-time.ts';
+import { memoryCalls } from '../../src/machine/memory/memory-calls.ts';
+import { openThreadClock } from '../../src/machine/threads/thread-cpu-time.ts';
 
 /** Why the exact clock is not tested; `null`: it is. */
 const lacking = process.platform !== 'linux' ? 'not Linux' : typeof memoryCalls() === 'string' ? 'no koffi' : null;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { machineWarnings } from '../../src/machine/environment/warnings.ts';
 import { describeEnvironment, takeSnapshot } from '../../src/machine/environment.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import type { Environment, MachineInfo } from '../../src/machine/types.ts';
-import { machineWarnings } from '../../src/machine/warnings.ts';
 import { syntheticRead } from './synthetic-machine.ts';
 
 const read = syntheticRead({});

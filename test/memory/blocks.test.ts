@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { createShared } from '../../src/arena.ts';
 import type { Words } from '../../src/contract.ts';
 import futex from '../../src/locks/futex.ts';
-import { cannotBePlaced } from '../../src/machine/huge-pages.ts';
-import { memoryCalls } from '../../src/machine/memory-calls.ts';
+import { cannotBePlaced } from '../../src/machine/memory/huge-pages.ts';
+import { memoryCalls } from '../../src/machine/memory/memory-calls.ts';
 import { allocateWords } from '../../src/memory/blocks.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 

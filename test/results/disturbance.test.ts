@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { loadBetween } from '../../src/machine/other-load.ts';
+import { loadBetween } from '../../src/machine/environment/other-load.ts';
 import { leadOf } from '../../src/report/page/lead.ts';
 import { disturbanceNotice } from '../../src/results/caveats/disturbance.ts';
 import { sampleRecord } from './sample.ts';

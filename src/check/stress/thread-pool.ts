@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Arena } from '../../arena.ts';
 import { LINE_WORDS } from '../../atomics/layout.ts';
 import type { Words } from '../../contract.ts';
-import { runningTime } from '../../machine/running-time.ts';
+import { runningTime } from '../../machine/threads/running-time.ts';
 import { ENTRIES, ENTRY_WORDS, ROOM } from './log.ts';
 import type { Answer, Part, Region } from './part.ts';
 import { ARRIVED, CALLED_OFF, CONTROL_WORDS, OPS, OWN_WORDS, STOP } from './protocol.ts';

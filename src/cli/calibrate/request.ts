@@ -2,7 +2,7 @@
 
 import { discover } from '../../kernel/registry.ts';
 import { type CalibrationPlan, planCalibration } from '../../lab/calibration/plan.ts';
-import { usualPin } from '../../machine/pin.ts';
+import { usualPin } from '../../machine/placement/pin.ts';
 import { POLICIES, place } from '../../machine/placement.ts';
 import { readTopology } from '../../machine/topology.ts';
 import type { Topology } from '../../machine/types.ts';

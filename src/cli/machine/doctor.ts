@@ -12,7 +12,7 @@ import { memoryNeeds } from '../../lab/plan/memory-need.ts';
 import { diagnose } from '../../machine/doctor/diagnosis.ts';
 import type { MemoryNeeds } from '../../machine/doctor/examination.ts';
 import { lookAtMachine } from '../../machine/doctor/look.ts';
-import { maxParkedWorkers } from '../../machine/worker-memory.ts';
+import { maxParkedWorkers } from '../../machine/threads/worker-memory.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';

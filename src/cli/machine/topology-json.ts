@@ -1,5 +1,5 @@
-import type { Cache } from '../../machine/cache-sizes.ts';
 import { formatList } from '../../machine/parse-list.ts';
+import type { Cache } from '../../machine/topology/cache-sizes.ts';
 import type { Topology } from '../../machine/types.ts';
 
 /** The number of units at each level; 0 if unknown or if the machine has no separate level. */

@@ -2,9 +2,9 @@
 
 import { table, tableWidth } from '../../io/table.ts';
 import { printable } from '../../io/text-width.ts';
-import type { Cache } from '../../machine/cache-sizes.ts';
-import { nameCpus } from '../../machine/name-cpus.ts';
 import { formatList } from '../../machine/parse-list.ts';
+import { nameCpus } from '../../machine/placement/name-cpus.ts';
+import type { Cache } from '../../machine/topology/cache-sizes.ts';
 import type { NumaNode, Topology, Trust } from '../../machine/types.ts';
 import { topologyTree } from '../../results/text/topology-tree.ts';
 import { countUnits } from './topology-json.ts';

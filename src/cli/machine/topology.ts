@@ -2,9 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import { shellWord } from '../../io/shell-word.ts';
-import { readCaches } from '../../machine/cache-sizes.ts';
-import { readModel } from '../../machine/cpu-info.ts';
-import { readQuota } from '../../machine/quota.ts';
+import { readModel } from '../../machine/environment/cpu-info.ts';
+import { readQuota } from '../../machine/environment/quota.ts';
+import { readCaches } from '../../machine/topology/cache-sizes.ts';
 import { readTopology } from '../../machine/topology.ts';
 import { openSource } from '../../machine/topology-source.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';

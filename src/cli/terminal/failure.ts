@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { printable } from '../../io/text-width.ts';
-import { keepRealTimeToThisThread } from '../../machine/real-time.ts';
+import { keepRealTimeToThisThread } from '../../machine/threads/real-time.ts';
 import { survivesHangUp } from './hang-up.ts';
 
 /** Exit codes of all commands (also in docs/reference/cli.md). */

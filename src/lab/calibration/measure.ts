@@ -1,4 +1,4 @@
-import { warmThreadPool } from '../../machine/warm-thread-pool.ts';
+import { warmThreadPool } from '../../machine/threads/warm-thread-pool.ts';
 import type { Cell } from '../../results/format/schema.ts';
 import { type CompileProgress, compilePlan } from '../measure/compile-plan.ts';
 import { recordCells } from '../measure/record.ts';

@@ -1,7 +1,7 @@
 /** From the user's module to a lab that can be run like any other. */
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
-import { maxParkedWorkers } from '../../machine/worker-memory.ts';
+import { maxParkedWorkers } from '../../machine/threads/worker-memory.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import type { RunRequest } from '../measure/measure.ts';
 import { planRun } from '../plan/plan.ts';

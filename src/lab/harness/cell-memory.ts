@@ -3,10 +3,10 @@
 import { Arena } from '../../arena.ts';
 import type { Params } from '../../contract.ts';
 import type { FoundScenario, FoundSubject } from '../../kernel/registry.ts';
-import { bindTo } from '../../machine/bind-memory.ts';
-import { adviseNoHugePages } from '../../machine/huge-pages.ts';
-import type { MemoryTarget } from '../../machine/memory-policy.ts';
-import { systemPageBytes } from '../../machine/page-size.ts';
+import { bindTo } from '../../machine/memory/bind-memory.ts';
+import { adviseNoHugePages } from '../../machine/memory/huge-pages.ts';
+import type { MemoryTarget } from '../../machine/memory/memory-policy.ts';
+import { systemPageBytes } from '../../machine/memory/page-size.ts';
 import { whereIs } from '../../machine/pages.ts';
 import { CannotMeasure } from './errors.ts';
 import { MAX_CELL_BYTES, mostMoves, slotBytes } from './page-slots.ts';

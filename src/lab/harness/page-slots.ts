@@ -2,7 +2,7 @@
  * Page slots for the words of a subject whose threads move from CPU to CPU: each move uses untouched pages, since a page
  * stays on the node that touched it, and another cache line of the first page.
  */
-import { systemPageBytes } from '../../machine/page-size.ts';
+import { systemPageBytes } from '../../machine/memory/page-size.ts';
 
 /** Offsets are stored in Int32 words and passed to WebAssembly as i32, so a cell's memory ends here. */
 export const MAX_CELL_BYTES = 2 ** 31;

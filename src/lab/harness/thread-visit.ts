@@ -2,10 +2,10 @@
 import type { Words } from '../../contract.ts';
 import { instantiate } from '../../kernel/instantiate.ts';
 import { currentCpu, type PinOutcome, pinThisThread, verifyPinned } from '../../machine/affinity.ts';
-import { evidenceBetween, readEvidence } from '../../machine/evidence.ts';
-import { raiseQosClass } from '../../machine/full-speed.ts';
 import { touch } from '../../machine/pages.ts';
-import { openThreadClock } from '../../machine/thread-cpu-time.ts';
+import { evidenceBetween, readEvidence } from '../../machine/threads/evidence.ts';
+import { raiseQosClass } from '../../machine/threads/full-speed.ts';
+import { openThreadClock } from '../../machine/threads/thread-cpu-time.ts';
 import { importModules } from './instances.ts';
 import { skipOwnNaps, skipSubjectNaps } from './naps.ts';
 import * as at from './protocol.ts';

@@ -6,7 +6,7 @@ import type { Piscina } from 'piscina';
 import { sourcePath } from '../../io/paths.mjs';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import type { PinOutcome } from '../../machine/affinity.ts';
-import { LIBC_FLAG } from '../../machine/worker-libc.ts';
+import { LIBC_FLAG } from '../../machine/threads/worker-libc.ts';
 import type { Command, CrewTask, Mailbox, Reply } from './task.ts';
 
 const WORKER = join(sourcePath(import.meta.dirname), 'worker.ts');

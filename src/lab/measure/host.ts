@@ -1,16 +1,16 @@
 /** What runs a lab: this machine with real threads, or a simulated one (src/simulate/host.ts). */
 
 import { canPin } from '../../machine/affinity.ts';
+import { napNs } from '../../machine/environment/nap.ts';
+import { sampleOtherLoad } from '../../machine/environment/other-load.ts';
+import { systemWarnings } from '../../machine/environment/warnings.ts';
 import { describeMachine } from '../../machine/fingerprint.ts';
-import { requestFullSpeed } from '../../machine/full-speed.ts';
-import { LAYOUT_FILES } from '../../machine/layout.ts';
-import { napNs } from '../../machine/nap.ts';
-import { sampleOtherLoad } from '../../machine/other-load.ts';
 import { liveRead, type Read } from '../../machine/read.ts';
+import { requestFullSpeed } from '../../machine/threads/full-speed.ts';
+import { warmThreadPool } from '../../machine/threads/warm-thread-pool.ts';
+import { LAYOUT_FILES } from '../../machine/topology/layout.ts';
 import { readTopology } from '../../machine/topology.ts';
 import type { MachineInfo, MachineWarning, Topology } from '../../machine/types.ts';
-import { warmThreadPool } from '../../machine/warm-thread-pool.ts';
-import { systemWarnings } from '../../machine/warnings.ts';
 import { tickMsOf } from '../../results/caveats/coarse-timer.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { settingsFor } from '../plan/budget.ts';

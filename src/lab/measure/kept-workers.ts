@@ -1,5 +1,10 @@
 /** The pool that serves a run. V8 never collects a module instance, so the pool is replaced now and then. */
-import { KEPT_HEAP_MIB, maxKeptHeapBytes, maxKeptMemories, maxParkedWorkers } from '../../machine/worker-memory.ts';
+import {
+  KEPT_HEAP_MIB,
+  maxKeptHeapBytes,
+  maxKeptMemories,
+  maxParkedWorkers,
+} from '../../machine/threads/worker-memory.ts';
 import type { MeasuredCell } from '../harness/cell.ts';
 import { WorkerPool } from '../harness/worker-pool.ts';
 import { keptWorkersOf } from '../plan/groups.ts';

@@ -2,10 +2,10 @@
 
 import { threadSources } from '../../kernel/loader/sources.ts';
 import type { Registry } from '../../kernel/registry.ts';
+import { slurmSeries } from '../../machine/environment/slurm-series.ts';
+import { machineWarnings } from '../../machine/environment/warnings.ts';
 import { describeEnvironment, takeSnapshot, withNap, withOtherLoad } from '../../machine/environment.ts';
-import { slurmSeries } from '../../machine/slurm-series.ts';
 import type { MachineInfo } from '../../machine/types.ts';
-import { machineWarnings } from '../../machine/warnings.ts';
 import { napWarnings, tickMsOf } from '../../results/caveats/coarse-timer.ts';
 import { withLimitsChecked } from '../../results/caveats/limits.ts';
 import { METHOD } from '../../results/format/method.ts';

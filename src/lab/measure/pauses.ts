@@ -1,5 +1,5 @@
 /** Notices when the whole process stands still: Ctrl-Z, a frozen container, a laptop's sleep. */
-import { openThreadClock } from '../../machine/thread-cpu-time.ts';
+import { openThreadClock } from '../../machine/threads/thread-cpu-time.ts';
 import type { MeasuredCell } from '../harness/cell.ts';
 
 const HEARTBEAT_MS = 250;

@@ -1,4 +1,4 @@
-import { usualPin } from '../../machine/pin.ts';
+import { usualPin } from '../../machine/placement/pin.ts';
 import type { Topology } from '../../machine/types.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import type { CellRun } from './run.ts';

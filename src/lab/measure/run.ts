@@ -1,7 +1,7 @@
 /** Measures a plan in shuffled blocks. Each block has every benchmark case once, and an extra block those of the headline. */
 
 import { Bench } from 'tinybench';
-import { maxParkedWorkers } from '../../machine/worker-memory.ts';
+import { maxParkedWorkers } from '../../machine/threads/worker-memory.ts';
 import { median } from '../../stats/median.ts';
 import { createRandom, type Random } from '../../stats/random.ts';
 import { type CellSetup, type MeasuredCell, OpenCell } from '../harness/cell.ts';

@@ -1,7 +1,7 @@
 /** What tells the planned cells of a run apart. */
 import type { AnySubject, Backend, Params } from '../../contract.ts';
 import type { FoundScenario } from '../../kernel/registry.ts';
-import { INTERLEAVE } from '../../machine/memory-policy.ts';
+import { INTERLEAVE } from '../../machine/memory/memory-policy.ts';
 import type { LabSpec } from '../spec.ts';
 import type { Spot } from './spots.ts';
 

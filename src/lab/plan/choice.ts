@@ -1,7 +1,7 @@
 import type { Backend } from '../../contract.ts';
-import { readQuota } from '../../machine/quota.ts';
+import { readQuota } from '../../machine/environment/quota.ts';
 import { liveRead } from '../../machine/read.ts';
-import { maxCaseWorkers } from '../../machine/worker-memory.ts';
+import { maxCaseWorkers } from '../../machine/threads/worker-memory.ts';
 import type { Effort } from '../spec.ts';
 
 export const DEFAULT_CAPACITY = 1024;

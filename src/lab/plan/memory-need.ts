@@ -1,9 +1,9 @@
 /** How much memory runs need, from their plans. */
 import type { Registry } from '../../kernel/registry.ts';
 import type { MemoryNeed, MemoryNeeds } from '../../machine/doctor/examination.ts';
-import { usualPin } from '../../machine/pin.ts';
+import { usualPin } from '../../machine/placement/pin.ts';
+import { KEPT_HEAP_MIB, WORKER_MIB } from '../../machine/threads/worker-memory.ts';
 import type { Topology } from '../../machine/types.ts';
-import { KEPT_HEAP_MIB, WORKER_MIB } from '../../machine/worker-memory.ts';
 import type { Effort, LabSpec } from '../spec.ts';
 import type { Choice } from './choice.ts';
 import { groupsOf, keptWorkersOf, workersOf } from './groups.ts';

@@ -1,8 +1,8 @@
 /** The cells of one section on one stage: which subject, backend, parameters and CPUs, and why others are missing. */
 import type { AnySubject, Backend, Params } from '../../contract.ts';
 import type { FoundScenario, FoundSubject, Registry } from '../../kernel/registry.ts';
-import type { MemoryTarget } from '../../machine/memory-policy.ts';
-import { isSelection } from '../../machine/pin.ts';
+import type { MemoryTarget } from '../../machine/memory/memory-policy.ts';
+import { isSelection } from '../../machine/placement/pin.ts';
 import { TOO_SMALL } from '../../results/caveats/not-measured.ts';
 import type { DrivenScenario } from '../measure/driver.ts';
 import { EFFORTS, type LabSpec, type MeasuredFrom, type SectionSpec, type Site } from '../spec.ts';

@@ -1,8 +1,8 @@
 /** From a lab's sections to the cells of one run, and what cannot be measured here. */
 import type { Registry } from '../../kernel/registry.ts';
 import { usablePlaces } from '../../machine/distance.ts';
-import { memoryTarget } from '../../machine/memory-policy.ts';
-import { usualPin } from '../../machine/pin.ts';
+import { memoryTarget } from '../../machine/memory/memory-policy.ts';
+import { usualPin } from '../../machine/placement/pin.ts';
 import { place } from '../../machine/placement.ts';
 import type { CpuPlace, Topology } from '../../machine/types.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';

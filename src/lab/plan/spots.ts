@@ -1,6 +1,7 @@
 /** Where the cells of a section run: one spot for each site that this machine has, and why the others are missing. */
+
+import { hasUsableMemory, type MemoryTarget } from '../../machine/memory/memory-policy.ts';
 import { touchingCpu } from '../../machine/memory.ts';
-import { hasUsableMemory, type MemoryTarget } from '../../machine/memory-policy.ts';
 import { formatList } from '../../machine/parse-list.ts';
 import { type Placement, PlacementRefused, place } from '../../machine/placement.ts';
 import type { Topology } from '../../machine/types.ts';

@@ -1,8 +1,8 @@
 /** On which CPUs, and with which thread counts, the sections of a run are planned. */
-import { isSelection, restrict } from '../../machine/pin.ts';
+import { isSelection, restrict } from '../../machine/placement/pin.ts';
+import { coresOrder } from '../../machine/placement/placement-order.ts';
+import { PAIR_POLICIES } from '../../machine/placement/placement-pairs.ts';
 import { place } from '../../machine/placement.ts';
-import { coresOrder } from '../../machine/placement-order.ts';
-import { PAIR_POLICIES } from '../../machine/placement-pairs.ts';
 import type { Cpu, Topology } from '../../machine/types.ts';
 import type { LabSpec, SweepContext } from '../spec.ts';
 import type { Choice } from './choice.ts';

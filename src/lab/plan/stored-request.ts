@@ -2,7 +2,7 @@
 import type { Params } from '../../contract.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import { parseList } from '../../machine/parse-list.ts';
-import { usualPin } from '../../machine/pin.ts';
+import { usualPin } from '../../machine/placement/pin.ts';
 import type { Cpu, Topology } from '../../machine/types.ts';
 import { tickMsOf } from '../../results/caveats/coarse-timer.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';

@@ -3,7 +3,7 @@
  * CPUs show as much as all pairs of the machine, and make a heat map without gaps.
  */
 import { DISTANCES, pairsByDistance, usablePlaces } from '../../machine/distance.ts';
-import { compactOrder } from '../../machine/placement-order.ts';
+import { compactOrder } from '../../machine/placement/placement-order.ts';
 import type { Topology } from '../../machine/types.ts';
 import type { Effort } from '../spec.ts';
 

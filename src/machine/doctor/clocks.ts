@@ -1,5 +1,5 @@
+import { batteryWarning, fullSpeedWarning, governorWarning, turboWarning } from '../environment/warnings.ts';
 import { readGovernor, readPower, readTurbo } from '../environment.ts';
-import { batteryWarning, fullSpeedWarning, governorWarning, turboWarning } from '../warnings.ts';
 import { type Check, findings } from './finding.ts';
 
 const CPUS = '/sys/devices/system/cpu';

@@ -1,4 +1,4 @@
-import { readContainer } from '../container.ts';
+import { readContainer } from '../environment/container.ts';
 import { type Check, findings } from './finding.ts';
 
 /** Most fixes change the kernel's settings, which a container cannot. */

@@ -1,8 +1,8 @@
 import { commandLine } from '../../io/command-line.ts';
-import { readCpuset } from '../allowed.ts';
-import { orDoubt } from '../doubts.ts';
-import { nameCpus } from '../name-cpus.ts';
 import { formatList } from '../parse-list.ts';
+import { nameCpus } from '../placement/name-cpus.ts';
+import { readCpuset } from '../topology/allowed.ts';
+import { orDoubt } from '../topology/doubts.ts';
 import { percent, sumOf, timeInWindow } from './cpu-time.ts';
 import { allowedCpus, type Examination, onlineCpus } from './examination.ts';
 import { type Check, findings } from './finding.ts';

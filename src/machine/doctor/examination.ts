@@ -1,6 +1,6 @@
 import type { PinOutcome } from '../affinity.ts';
+import type { TimerQuality } from '../environment/timer.ts';
 import type { Read } from '../read.ts';
-import type { TimerQuality } from '../timer.ts';
 import type { Topology } from '../types.ts';
 
 /** Counters at one moment: the files that the checks compare over a short window. */

@@ -2,13 +2,13 @@ import { readdirSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { moduleUrl } from '../../io/paths.mjs';
-import { requestFullSpeed } from '../full-speed.ts';
-import { sampleOtherLoad } from '../other-load.ts';
+import { sampleOtherLoad } from '../environment/other-load.ts';
+import { measureTimer } from '../environment/timer.ts';
+import { readHypervisor } from '../environment/virtual.ts';
 import { liveRead } from '../read.ts';
-import { measureTimer } from '../timer.ts';
+import { requestFullSpeed } from '../threads/full-speed.ts';
+import { usableBytes } from '../threads/worker-memory.ts';
 import { readTopology } from '../topology.ts';
-import { readHypervisor } from '../virtual.ts';
-import { usableBytes } from '../worker-memory.ts';
 import { allowedCpus, type Examination, onlineCpus } from './examination.ts';
 import { takeMoment } from './moment.ts';
 

@@ -1,4 +1,4 @@
-import { loadWarning, stealWarning } from '../warnings.ts';
+import { loadWarning, stealWarning } from '../environment/warnings.ts';
 import { percent, sumOf, TICKS_PER_SECOND, timeInWindow, timeSinceStart } from './cpu-time.ts';
 import { allowedCpus, type Examination, onlineCpus } from './examination.ts';
 import { type Check, type Finding, findings } from './finding.ts';

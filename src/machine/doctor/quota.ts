@@ -1,8 +1,8 @@
-import { groupFolders, groupMounts, groupOf } from '../control-groups.ts';
+import { groupFolders, groupMounts, groupOf } from '../environment/control-groups.ts';
+import { readQuota } from '../environment/quota.ts';
+import { quotaWarning } from '../environment/warnings.ts';
 import { formatList } from '../parse-list.ts';
-import { readQuota } from '../quota.ts';
 import { fieldOf, type Read } from '../read.ts';
-import { quotaWarning } from '../warnings.ts';
 import { allowedCpus } from './examination.ts';
 import { type Check, findings } from './finding.ts';
 

@@ -1,8 +1,8 @@
 import { commandLine } from '../../io/command-line.ts';
+import { virtualWarning } from '../environment/warnings.ts';
 import { koffiCure } from '../koffi.ts';
-import { LAYOUT_FILES } from '../layout.ts';
+import { LAYOUT_FILES } from '../topology/layout.ts';
 import { VIRTUAL_DOUBT } from '../topology.ts';
-import { virtualWarning } from '../warnings.ts';
 import type { Examination } from './examination.ts';
 import { type Check, type Evidence, findings } from './finding.ts';
 

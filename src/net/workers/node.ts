@@ -7,7 +7,7 @@ import { pause } from '../../atomics/pause.ts';
 import { park } from '../../atomics/wait.ts';
 import type { Words } from '../../contract.ts';
 import { pinThisThread } from '../../machine/affinity.ts';
-import { raiseQosClass } from '../../machine/full-speed.ts';
+import { raiseQosClass } from '../../machine/threads/full-speed.ts';
 import { createRandom, type Random } from '../../stats/random.ts';
 import { EventQueue } from '../event-queue.ts';
 import { boundariesOf, type Fault, fateOf, healed, skewOf } from '../faults.ts';

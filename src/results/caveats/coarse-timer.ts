@@ -1,4 +1,4 @@
-/** What the length of a nap (src/machine/nap.ts) says about the system's timer. */
+/** What the length of a nap (src/machine/environment/nap.ts) says about the system's timer. */
 import { duration } from '../../io/quantity.ts';
 import type { MachineWarning } from '../../machine/types.ts';
 

@@ -1,5 +1,5 @@
 /** What slows down all trials of a run alike, so that no confidence interval shows it. */
-import { NOTABLE_LOAD_PCT } from '../../machine/warnings.ts';
+import { NOTABLE_LOAD_PCT } from '../../machine/environment/warnings.ts';
 import type { LabResult } from '../format/schema.ts';
 import { isSimulated } from './model-error.ts';
 

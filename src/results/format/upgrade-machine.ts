@@ -1,4 +1,4 @@
-import { armName } from '../../machine/arm-names.ts';
+import { armName } from '../../machine/environment/arm-names.ts';
 import type { LabResult } from './schema.ts';
 
 /** Releases up to 0.4.0 stored an Arm core's part number as the processor's name, and left it out of the profile. */

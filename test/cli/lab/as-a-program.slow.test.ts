@@ -30,7 +30,10 @@ test('a module has its environment and its log lines, names its line, and does n
   });
   expect(status, stderr).toBe(4);
   for (const text of ['loaded\n', 'first set\nsecond set\n', '(mine.ts:10)']) expect(stderr).toContain(text);
-  const events = stdout.trim().split('\n').map((line) => JSON.parse(line));
+  const events = stdout
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
   expect(events.at(-1).type).toBe('result');
 });
 
@@ -46,7 +49,7 @@ test('--node records a series for each executable, and compares them', async () 
 
 test('threads do not inherit a real-time priority', ({ skip }) => {
   skip(spawnSync('chrt', ['-f', '1', 'true']).status !== 0, 'chrt -f is missing or not permitted');
-  const program = `require(${JSON.stringify(join(import.meta.dirname, '../../../src/machine/real-time.ts'))}).keepRealTimeToThisThread();
+  const program = `require(${JSON.stringify(join(import.meta.dirname, '../../../src/machine/threads/real-time.ts'))}).keepRealTimeToThisThread();
     new worker_threads.Worker("console.log(fs.readFileSync('/proc/thread-self/stat', 'utf8').split(' ')[40])", { eval: true });`;
   expect(spawnSync('chrt', ['-f', '1', process.execPath, '-e', program], { encoding: 'utf8' }).stdout).toBe('0\n');
 });

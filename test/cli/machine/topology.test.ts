@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { topologyJson } from '../../../src/cli/machine/topology-json.ts';
 import { topologyText } from '../../../src/cli/machine/topology-text.ts';
 import { textWidth } from '../../../src/io/text-width.ts';
-import { readCaches } from '../../../src/machine/cache-sizes.ts';
-import { readModel } from '../../../src/machine/cpu-info.ts';
-import { readQuota } from '../../../src/machine/quota.ts';
+import { readModel } from '../../../src/machine/environment/cpu-info.ts';
+import { readQuota } from '../../../src/machine/environment/quota.ts';
 import { readFrom } from '../../../src/machine/read.ts';
-import { type SyntheticExtras, syntheticFiles } from '../../../src/machine/synthetic.ts';
+import { readCaches } from '../../../src/machine/topology/cache-sizes.ts';
+import { type SyntheticExtras, syntheticFiles } from '../../../src/machine/topology/synthetic.ts';
 import { readTopology } from '../../../src/machine/topology.ts';
 import { callAll } from '../calls.ts';
 

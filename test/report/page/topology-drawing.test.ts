@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeMachine } from '../../../src/machine/fingerprint.ts';
 import { readFrom } from '../../../src/machine/read.ts';
-import { type SyntheticExtras, syntheticFiles } from '../../../src/machine/synthetic.ts';
+import { type SyntheticExtras, syntheticFiles } from '../../../src/machine/topology/synthetic.ts';
 import { readTopology } from '../../../src/machine/topology.ts';
 import { renderTopologyDrawing } from '../../../src/report/page/topology-drawing.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';

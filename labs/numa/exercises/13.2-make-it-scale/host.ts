@@ -1,7 +1,8 @@
 /** This machine, described as a machine with two nodes. */
-import { cacheLineBytes } from '../../../../src/machine/cache-line.ts';
-import { systemPageBytes } from '../../../../src/machine/page-size.ts';
+
+import { systemPageBytes } from '../../../../src/machine/memory/page-size.ts';
 import { liveRead } from '../../../../src/machine/read.ts';
+import { cacheLineBytes } from '../../../../src/machine/topology/cache-line.ts';
 import type { Topology } from '../../../../src/machine/types.ts';
 import type { Machine } from './solution.ts';
 

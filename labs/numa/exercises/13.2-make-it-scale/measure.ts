@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { moduleUrl } from '../../../../src/io/paths.mjs';
-import { bindMemory } from '../../../../src/machine/bind-memory.ts';
+import { bindMemory } from '../../../../src/machine/memory/bind-memory.ts';
 import { allocate } from '../../../../src/machine/memory.ts';
 import type { Host } from './host.ts';
 import { initialize, type Plan, wordsOf } from './program.ts';

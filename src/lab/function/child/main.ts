@@ -1,6 +1,6 @@
 /** The process in which the user's code runs. It answers one request of the lab at a time. */
 import { describe } from '../../../handles/pool/pool-errors.ts';
-import { requestFullSpeed } from '../../../machine/full-speed.ts';
+import { requestFullSpeed } from '../../../machine/threads/full-speed.ts';
 import type { Reply, Request } from '../protocol.ts';
 import { LoadError } from './load.ts';
 import { probeModule } from './probe.ts';

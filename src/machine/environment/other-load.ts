@@ -1,0 +1,45 @@
+/**
+ * How much of the CPUs other programs use, measured while this one sleeps. The load average cannot tell: it covers the
+ * last minute, and so includes our own previous run.
+ */
+import { cpus as logicalCpus } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type CpuTime, sumOf, TICKS_PER_SECOND, timeSinceStart } from '../doctor/cpu-time.ts';
+import { liveRead } from '../read.ts';
+
+/** Five ticks of each CPU: 10 ms each, or 15.6 ms on Windows. */
+const WINDOW_MS = process.platform === 'win32' ? 80 : 50;
+
+/**
+ * From 0 to 1; `null`: the system does not tell. Call it while none of our threads works.
+ *
+ * @param cpus - absent: all.
+ */
+export async function sampleOtherLoad(cpus?: readonly number[], windowMs: number = WINDOW_MS): Promise<number | null> {
+  const [before, ownBefore] = [cpuTimes(), process.cpuUsage()];
+  await sleep(windowMs);
+  const [after, { user, system }] = [cpuTimes(), process.cpuUsage(ownBefore)];
+  const chosen = cpus ?? [...after.keys()];
+  return loadBetween(sumOf(before, chosen), sumOf(after, chosen), ((user + system) / 1e6) * TICKS_PER_SECOND);
+}
+
+/** @param ownTicks - what this process used meanwhile. */
+export function loadBetween(before: CpuTime, after: CpuTime, ownTicks: number): number | null {
+  const total = after.total - before.total;
+  return total > 0 ? Math.min(1, Math.max(0, (after.busy - before.busy - ownTicks) / total)) : null;
+}
+
+/**
+ * On Linux `os.cpus()` also reads each CPU's frequency, which is slow on a large machine. On Windows it covers only one
+ * processor group.
+ */
+function cpuTimes(): Map<number, CpuTime> {
+  if (process.platform === 'linux') return timeSinceStart(liveRead);
+  const ticks = (ms: number): number => (ms / 1000) * TICKS_PER_SECOND;
+  return new Map(
+    logicalCpus().map(({ times: { user, nice, sys, idle } }, cpu) => {
+      const busy = ticks(user + nice + sys);
+      return [cpu, { busy, steal: 0, total: busy + ticks(idle) }];
+    }),
+  );
+}
