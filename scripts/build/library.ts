@@ -14,8 +14,8 @@ import { documentTypes } from './document-types.mjs';
 
 type Exports = Readonly<Record<string, string | { readonly default: string }>>;
 
-/** The subpaths of the course and the model checker, which belong to the full package only. */
-const TOOLS = /^\.\/(?:check|course|exercise|net|replication)\b/;
+/** The subpaths that need other packages, and those of the course, which belong to the full package only. */
+const TOOLS = /^\.\/(?:check|course|exercise|machine|net|replication)\b/;
 
 await runTool('pack:library', 'write a package with only the library, which has no dependencies', {
   usage: '[flags]',

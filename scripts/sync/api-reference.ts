@@ -31,7 +31,7 @@ export function apiBlocks(declarations: ReadonlyMap<string, Declaration>): Recor
     const declaration = declarations.get(name) as Declaration;
     const { signature, paragraphs, tags, members } = declaration;
     if (!signature.startsWith('function ')) return table(`\`${name}\``, members);
-    const result = own(/\): (\w+)/.exec(signature)?.[1]);
+    const result = own(/\): (?:Promise<)?(\w+)/.exec(signature)?.[1]);
     const methods = result ? membersOf(result) : [];
     return [
       `\`${shortened(signature)}\``,

@@ -52,7 +52,7 @@ test('a reduction combines in the order of the ranges', async () => {
   const append = (digits: number, digit: number) => 10 * digits + digit;
   expect(threads.reduce('first', { from: 1, to: 8, grain: 2 }, append, 9)).toBe(91357);
   expect(await threads.reduceAsync('first', 0, Math.max, -Infinity)).toBe(-Infinity);
-  expect(threads.reduce('first', { to: 2 ** 32, grain: 1 }, Math.max, 0)).toBe(2 ** 32 - 2 ** 20);
+  expect(threads.reduce('first', { to: 2 ** 31 - 1, grain: 1 }, Math.max, 0)).toBe(2 ** 31 - 2 ** 19);
 });
 
 test('by default a slow share is stolen from, and a static schedule keeps each share on its thread', () => {

@@ -36,7 +36,7 @@ const caller =
       own.fork(kind);
       if (kind & ASYNC) await own.joinAsync();
       else {
-        library.runLoop(memory, 0, [increment], memory.partials);
+        library.runLoop(memory, 0, new library.BoundBodies([increment], memory.partials, memory.args));
         own.join();
       }
       if (library.isStopped(memory.control)) break;
@@ -50,7 +50,7 @@ const member =
   (memory, { library }) => {
     let isOver = false;
     const own = new library.Member(memory.control, self, {
-      work: () => library.runLoop(memory, self, [increment], memory.partials),
+      work: () => library.runLoop(memory, self, new library.BoundBodies([increment], memory.partials, memory.args)),
       receiveData() {
         isOver = true;
       },

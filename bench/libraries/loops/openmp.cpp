@@ -52,8 +52,8 @@ static void parallel(const std::string &kernel, int length) {
 
 int main(int, char **argv) {
   for (int i = 0, size = std::stoi(argv[1]); i < size; i++) {
-    a.push_back(i % 7);
-    b.push_back(i % 5);
+    a.push_back((i % 7 + 0.5) / 4);
+    b.push_back((i % 5 + 0.5) / 4);
     out.push_back(0);
   }
   std::string kernel;

@@ -41,7 +41,7 @@ const SETTLE_MS = 20;
 export async function startJavaScript(stack: AsyncDisposableStack): Promise<Language> {
   const [a, b, out] = [7, 5, 1].map((period) => {
     const array = new Float64Array(new SharedArrayBuffer(8 * (MAX_LENGTH + 2)));
-    for (let i = 0; i < array.length; i++) array[i] = i % period;
+    for (let i = 0; i < array.length; i++) array[i] = ((i % period) + 0.5) / 4;
     return array;
   });
   const data = { a, b, out };
@@ -56,8 +56,14 @@ export async function startJavaScript(stack: AsyncDisposableStack): Promise<Lang
       const tasks = Array.from({ length: parts }, (_, part) => run([kernel, start(part), start(part + 1), length]));
       return (await Promise.all(tasks)).reduce((sum, one) => sum + one);
     });
+  // A call for each kernel, so that V8 compiles it for these very arrays, as in a program.
+  const plain: Record<Kernel, (length: number) => number> = {
+    stencil: (length) => kernels.stencil(0, length, data, length),
+    mandelbrot: (length) => kernels.mandelbrot(0, length, data, length),
+    dot: (length) => kernels.dot(0, length, data, length),
+  };
   return {
-    plain: timed(data, (kernel, length) => bodies[kernel](0, length, data, length)),
+    plain: timed(data, (kernel, length) => plain[kernel](length)),
     parallel: {
       '`team()`': timed(data, (kernel, length) =>
         kernel === 'dot' ? threads.sum(kernel, length, length) : threads.for(kernel, length, length),
@@ -68,7 +74,7 @@ export async function startJavaScript(stack: AsyncDisposableStack): Promise<Lang
   };
 }
 
-/** The inputs are small integers, so every order of additions gives the same sum. */
+/** The inputs are small multiples of 1/8, so every order of additions gives the same sum. */
 function timed(data: kernels.Arrays, loop: (kernel: Kernel, length: number) => unknown): Program {
   return async ({ kernel, length, trialMs, pauseMs }) => {
     const out = data.out.subarray(0, length).fill(0);

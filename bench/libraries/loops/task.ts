@@ -5,8 +5,14 @@ import * as kernels from './kernels.ts';
 export type Kernel = keyof typeof kernels;
 export type Part = [kernel: Kernel, from: number, to: number, length: number];
 
-const bodies = { ...kernels };
+const data: kernels.Arrays = workerData;
+/** A call for each kernel, so that V8 compiles it for these very arrays. */
+const bodies: Record<Kernel, (from: number, to: number, length: number) => number> = {
+  stencil: (from, to, length) => kernels.stencil(from, to, data, length),
+  mandelbrot: (from, to, length) => kernels.mandelbrot(from, to, data, length),
+  dot: (from, to, length) => kernels.dot(from, to, data, length),
+};
 
 export default function runPart([kernel, from, to, length]: Part): number {
-  return bodies[kernel](from, to, workerData, length);
+  return bodies[kernel](from | 0, to | 0, length);
 }

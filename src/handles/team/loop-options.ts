@@ -9,7 +9,7 @@ import { type Loop, MAX_ARGS, MAX_PARTIALS } from './loop.ts';
 export interface LoopOptions {
   /** The first index. Default: 0. */
   readonly from?: number | undefined;
-  /** The index after the last one. */
+  /** The index after the last one, below 2^31. */
   readonly to: number;
   /**
    * With `'dynamic'`, a thread that has finished its share steals from the others. With `'static'`, each thread runs only
@@ -29,7 +29,8 @@ export interface AsyncLoopOptions extends LoopOptions {
 }
 
 const OPTIONS: readonly string[] = ['to', 'from', 'schedule', 'grain'];
-const MAX_INDEX = 2 ** 32;
+/** V8 compiles a loop over 32-bit integers best. */
+const MAX_INDEX = 2 ** 31 - 1;
 
 /** The blocks of a reduction depend on its length alone, so that its rounding does not depend on the machine. */
 const MIN_BLOCKS = 64;

@@ -5,6 +5,7 @@
  * All plain accesses are ordered by fork-join.ts: the caller writes the fields and reads the partial results only between
  * rounds, and each partial result has one writer.
  */
+
 import type { i32, Words } from '../../contract.ts';
 import * as stealing from '../../dispatch/range-stealing.ts';
 import * as shares from '../../dispatch/static-split.ts';
@@ -12,9 +13,8 @@ import { allocateWords } from '../../memory/blocks.ts';
 import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { isThenable } from '../thenable.ts';
+import type { Body, BoundBodies } from './bound-bodies.ts';
 import { forkJoinWords, isStopped } from './fork-join.ts';
-
-export type Body = (from: number, to: number, data: unknown, ...args: number[]) => unknown;
 
 export interface Loop {
   /** Its index among the module's functions. */
@@ -31,7 +31,7 @@ export interface Loop {
 export const MAX_ARGS = 16;
 export const MAX_PARTIALS = 4096;
 
-const [BODY, FROM, TO, GRAIN, UNITS, IS_STATIC, IS_REDUCTION, ARG_COUNT, ARGS] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
+const [BODY, FROM, TO, GRAIN, UNITS, IS_STATIC, IS_REDUCTION, ARG_COUNT, FIELDS] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 
 export interface TeamMemory {
   /** Of fork-join.ts. */
@@ -39,6 +39,7 @@ export interface TeamMemory {
   readonly stealing: Words;
   readonly shares: Words;
   readonly fields: Float64Array;
+  readonly args: Float64Array;
   readonly partials: Float64Array;
 }
 
@@ -47,7 +48,8 @@ export function createTeamMemory(threads: i32): TeamMemory {
     control: allocateWords(forkJoinWords(threads)),
     stealing: allocateWords(stealing.default.sizeWords(threads)),
     shares: allocateWords(shares.default.sizeWords(threads)),
-    fields: allocateFloats(ARGS + MAX_ARGS),
+    fields: allocateFloats(FIELDS),
+    args: allocateFloats(MAX_ARGS),
     partials: allocateFloats(MAX_PARTIALS),
   };
   stealing.init(memory.stealing, threads);
@@ -77,7 +79,7 @@ export function writeLoop(memory: TeamMemory, loop: Loop, maxUnits: i32): void {
   update(fields, IS_STATIC, loop.isStatic ? 1 : 0);
   update(fields, IS_REDUCTION, loop.isReduction ? 1 : 0);
   update(fields, ARG_COUNT, args.length);
-  for (let i = 0; i < args.length; i++) update(fields, ARGS + i, args[i]);
+  for (let i = 0; i < args.length; i++) update(memory.args, i, args[i]);
   if (loop.isStatic) shares.start(memory.shares, units);
   else stealing.start(memory.stealing, units);
 }
@@ -90,31 +92,30 @@ function update(fields: Float64Array, at: i32, value: number): void {
 const taken = /* @__PURE__ */ new Int32Array(1);
 
 /** Takes units and runs them, until none is left or the loop is stopped. Throws what the body throws. */
-export function runLoop(memory: TeamMemory, self: i32, bodies: readonly Body[], data: unknown): void {
+export function runLoop(memory: TeamMemory, self: i32, bound: BoundBodies): void {
   const { control, fields, partials } = memory; // plain: see above
-  const body = bodies[fields[BODY]];
-  const args: number[] = [];
-  for (let i = 0; i < fields[ARG_COUNT]; i++) args.push(fields[ARGS + i]);
-  const blocks = Math.ceil((fields[TO] - fields[FROM]) / fields[GRAIN]);
+  const body = bound.get(fields[BODY], fields[ARG_COUNT]);
+  const from = fields[FROM];
+  const to = fields[TO];
+  const grain = fields[GRAIN];
+  const units = fields[UNITS];
+  const isReduction = fields[IS_REDUCTION] === 1;
+  const blocks = Math.ceil((to - from) / grain);
   while (!isStopped(control)) {
     const count = fields[IS_STATIC]
       ? shares.take(memory.shares, self, taken, 0)
       : stealing.take(memory.stealing, self, taken, 0);
     if (count === 0) return;
-    const first = Math.floor((taken[0] * blocks) / fields[UNITS]);
-    const end = Math.floor(((taken[0] + count) * blocks) / fields[UNITS]);
-    const step = fields[IS_REDUCTION] ? 1 : end - first;
+    const first = Math.floor((taken[0] * blocks) / units);
+    const end = Math.floor(((taken[0] + count) * blocks) / units);
+    const step = isReduction ? 1 : end - first;
     for (let block = first; block < end; block += step) {
-      const result = body(indexOf(fields, block), indexOf(fields, block + step), data, ...args);
-      if (fields[IS_REDUCTION] && typeof result === 'number') partials[block] = result;
-      else if (fields[IS_REDUCTION] || isThenable(result)) throw wrongResult(body, result);
+      const start = from + block * grain;
+      const result = body(start | 0, Math.min(start + step * grain, to) | 0);
+      if (isReduction && typeof result === 'number') partials[block] = result;
+      else if (isReduction || isThenable(result)) throw wrongResult(bound.bodies[fields[BODY]], result);
     }
   }
-}
-
-/** `Math.floor` gives V8 a small integer. With a float, the body's own counter would be one too. */
-function indexOf(fields: Float64Array, block: number): number {
-  return Math.floor(Math.min(fields[FROM] + block * fields[GRAIN], fields[TO])); // plain: see above
 }
 
 function wrongResult({ name }: Body, result: unknown): Error {

@@ -2,7 +2,7 @@
 import { types } from 'node:util';
 import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
-import type { Body } from './loop.ts';
+import type { Body } from './bound-bodies.ts';
 
 /** By name, in the same order in each thread. */
 export async function importBodies(module: string): Promise<Map<string, Body>> {

@@ -1,11 +1,13 @@
 /** Runs the loops of a team, one at a time. */
+
 import { types } from 'node:util';
 import { codedError, typeError } from '../../memory/errors.ts';
 import { quoted } from '../../memory/quoted.ts';
 import { nowMs, perThread } from '../threads/host.ts';
 import { onAbort } from '../waiting/on-abort.ts';
+import { type Body, BoundBodies } from './bound-bodies.ts';
 import { ASYNC, Caller, isStopped, STATIC, stop } from './fork-join.ts';
-import { type Body, blocksOf, type Loop, notSynchronous, runLoop, type TeamMemory, writeLoop } from './loop.ts';
+import { blocksOf, type Loop, notSynchronous, runLoop, type TeamMemory, writeLoop } from './loop.ts';
 import { copyOf } from './team-data.ts';
 import type { TeamThreads } from './team-threads.ts';
 
@@ -16,6 +18,8 @@ const MIN_UNITS_PER_THREAD = 4;
 const MAX_UNITS_PER_THREAD = 256;
 /** What the claim and the call cost together. */
 const UNIT_COST_MS = 1e-4;
+/** Reading the clock twice would cost a short loop several percent. */
+const TIMED_EVERY = 16;
 
 /** Of all teams of this thread. */
 export const nesting = /* @__PURE__ */ perThread('loops', () => ({ isInLoop: false }));
@@ -32,9 +36,10 @@ export class TeamLoops {
   readonly #names: readonly string[];
   readonly #bodies: readonly Body[];
   readonly #indices = new Map<string, number>();
-  /** By body, in its last blocking loop. */
+  /** By body, in its last timed loop. */
   readonly #msPerIndex: Float64Array;
-  #data: unknown;
+  readonly #loopCounts: Uint32Array;
+  #bound!: BoundBodies;
   /** The async loops that are running or queued, and the end of the last one. */
   #pending = 0;
   #queue: Promise<unknown> = Promise.resolve();
@@ -50,6 +55,7 @@ export class TeamLoops {
     this.#names = [...bodies.keys()];
     this.#bodies = [...bodies.values()];
     this.#msPerIndex = new Float64Array(bodies.size).fill(1);
+    this.#loopCounts = new Uint32Array(bodies.size);
     for (const [at, body] of this.#bodies.entries())
       if (!types.isAsyncFunction(body) && !types.isGeneratorFunction(body)) this.#indices.set(this.#names[at], at);
   }
@@ -63,25 +69,27 @@ export class TeamLoops {
 
   setData(data: unknown): void {
     this.#requireIdle();
-    this.#data = copyOf(data);
-    this.#threads.postData(this.#data);
+    const copy = copyOf(data);
+    this.#bound = new BoundBodies(this.#bodies, copy, this.#memory.args);
+    this.#threads.postData(copy);
     this.#caller.announceData();
   }
 
   run(loop: Loop, combine?: Combine, initial: number = 0): number {
     this.#requireIdle();
     this.#fork(loop, 0);
-    const startMs = nowMs();
+    const isTimed = this.#loopCounts[loop.body]++ % TIMED_EVERY === 0;
+    const startMs = isTimed ? nowMs() : 0;
     let thrown: unknown[] | undefined;
     nesting.isInLoop = true;
     try {
-      runLoop(this.#memory, 0, this.#bodies, this.#data);
+      runLoop(this.#memory, 0, this.#bound);
     } catch (error) {
       thrown = [error];
       stop(this.#memory.control);
     }
     nesting.isInLoop = false;
-    this.#msPerIndex[loop.body] = (nowMs() - startMs) / (loop.to - loop.from || 1);
+    if (isTimed) this.#msPerIndex[loop.body] = (nowMs() - startMs) / (loop.to - loop.from || 1);
     this.#caller.join();
     if (isStopped(this.#memory.control)) this.#fail(thrown);
     return combine ? this.#reduce(loop, combine, initial) : initial;

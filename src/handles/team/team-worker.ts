@@ -2,12 +2,14 @@
  * What the threads of a team run. Only a worker's parent learns that it has run out of heap, and the caller blocks. So the
  * members are children of a supervisor, which runs none of the user's code and sleeps in its event loop.
  */
+
 import { parentPort, receiveMessageOnPort, setEnvironmentData, Worker, workerData } from 'node:worker_threads';
 import { type Packed, pack } from '../pool/pool-errors.ts';
 import { STDOUT, writeOutputDirectly } from '../threads/output.ts';
 import { pinAs } from '../threads/pinning.ts';
 import { markCommunicating } from '../threads/threads.ts';
 import { publish } from '../waiting/publish.ts';
+import { BoundBodies } from './bound-bodies.ts';
 import { Member, markEnded, stop } from './fork-join.ts';
 import { runLoop } from './loop.ts';
 import { frozen, importBodies } from './team-data.ts';
@@ -57,14 +59,14 @@ async function load({ module, memory, pin, port, self }: MemberStart): Promise<v
   if (pin) await pinAs(pin, self);
   const named = await importBodies(module);
   const bodies = [...named.values()];
-  let data: unknown;
+  let bound: BoundBodies;
   const member = new Member(memory.control, self, {
     receiveData() {
-      data = frozen(receiveMessageOnPort(port)?.message);
+      bound = new BoundBodies(bodies, frozen(receiveMessageOnPort(port)?.message), memory.args);
     },
     work() {
       try {
-        runLoop(memory, self, bodies, data);
+        runLoop(memory, self, bound);
       } catch (error) {
         port.postMessage(pack(error));
         stop(memory.control);
