@@ -20,6 +20,7 @@ const PROJECTS = [
   { name: 'fast-isolated', suffix: '.isolated', env, ...ISOLATED },
   { name: 'slow', suffix: '.slow', ...PARALLEL },
   { name: 'slow-serial', suffix: '.slow.serial', ...SERIAL },
+  { name: 'slow-isolated', suffix: '.slow.isolated', ...ISOLATED },
   { name: 'browser', suffix: '.browser', ...PARALLEL },
   { name: 'deep', suffix: '.deep', ...PARALLEL },
   { name: 'deep-serial', suffix: '.deep.serial', ...SERIAL },

@@ -47,8 +47,10 @@ export function placementNote(found: Findings): string | undefined {
 export function placementCode(found: Findings): string | undefined {
   if (lacksNodes(found)) return undefined;
   const node = found.record.machine.topology.places?.find(({ allowed }) => allowed)?.numa ?? 0;
-  return `import { team } from 'crosscore';
-import { chooseCpus, placeMemory } from 'crosscore/machine';
-placeMemory(data, ${node});
-const threads = await team(steps, { data, pin: chooseCpus('node:${node}') });`;
+  return [
+    "import { team } from 'crosscore';",
+    "import { chooseCpus, placeMemory } from 'crosscore/machine';",
+    `placeMemory(data, ${node});`,
+    `const threads = await team(steps, { data, pin: chooseCpus('node:${node}') });`,
+  ].join('\n');
 }

@@ -19,9 +19,11 @@ const WORKLOADS = [
   { name: 'unshared work', section: 'own-work' },
 ] as const;
 
-const PINNING = `import { pool } from 'crosscore';
-import { chooseCpus } from 'crosscore/machine';
-const pinned = pool({ pin: chooseCpus('cores') }); // to pin; team() takes it too`;
+const PINNING = [
+  "import { pool } from 'crosscore';",
+  "import { chooseCpus } from 'crosscore/machine';",
+  "const pinned = pool({ pin: chooseCpus('cores') }); // or team(url, { pin })",
+].join('\n');
 
 const at = (name: string, place: Place): Part => ({ name, where: ({ cell }, found) => placeOf(found, cell) === place });
 

@@ -19,9 +19,11 @@ const LOOPS_NS = [1000, 10_000, 100_000, 1_000_000];
 const PLAIN = 'plain-loop';
 const OBJECTS = ['team()', 'pool()'];
 
-export const TEAM_CODE = `import { team } from 'crosscore';
-const threads = await team(new URL('./steps.js', import.meta.url), { data });
-threads.for('step', length); // export function step(from, to, data) { … }`;
+export const TEAM_CODE = [
+  "import { team } from 'crosscore';",
+  "const threads = await team(new URL('./steps.js', import.meta.url), { data });",
+  "threads.for('step', length); // export function step(from, to, data) { … }",
+].join('\n');
 
 export const LOOP_SECTION: SectionSpec = sectionFor('call', {
   id: 'loops',

@@ -5,7 +5,8 @@ import { sourceFiles } from './source-files.ts';
 const tests = sourceFiles('test').filter(({ path }) => path.endsWith('.test.ts'));
 
 test('every test file has a known suffix', () => {
-  const known = /\/[^./]+(?:\.(?:serial|isolated|slow|slow\.serial|browser))?\.test\.ts$/;
+  const known =
+    /\/[^./]+(?:\.(?:serial|isolated|browser|slow(?:\.serial|\.isolated)?|deep(?:\.serial|\.browser)?))?\.test\.ts$/;
   expect(tests.map(({ path }) => path).filter((path) => !known.test(path))).toEqual([]);
 });
 

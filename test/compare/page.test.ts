@@ -4,7 +4,7 @@ import { compareSides, gateOf } from '../../src/compare/compare.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
 import { summaryRows } from '../../src/compare/summary.ts';
-import { caveats } from '../../src/compare/words.ts';
+import { caveats, remarks } from '../../src/compare/words.ts';
 import { textWidth } from '../../src/io/text-width.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { chartsOf, withoutLibraries } from './page-text.ts';
@@ -42,9 +42,9 @@ test('an algorithm that only one side measured may be its fastest, but enters no
   expect(comparison.headline).toContain('2.0x as many');
   expect(comparison.headline).toContain('among the algorithms that all sides measured');
   expect(comparison.labs[0].rankings[0].fastest.map((best) => best?.label)).toEqual(['ticket', 'mcs']);
-  expect(caveats(comparison)).toEqual([
+  expect(remarks(comparison)).toContainEqual(
     expect.stringContaining('only one side measured, and that no ratio includes: ticket in'),
-  ]);
+  );
 });
 
 test('where the main section failed on a side, the headline is about the next one', () => {

@@ -37,7 +37,7 @@ test('results come from the newest record of each lab', () => {
 test('the results have each headline once, with its exceptions', () => {
   const results = renderResults(gallery, new Map(), null);
   for (const { record } of gallery) expect(results.split(record.headline)).toHaveLength(2);
-  expect(results).toContain('\n- If you can send batches');
+  expect(results).toContain('\n- With batches of thousands');
 });
 
 test('the README compares ring() with the fastest form of each peer, and has a row that it loses', () => {

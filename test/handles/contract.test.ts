@@ -199,8 +199,8 @@ test('the table has every method that is async or takes a timeout or options', (
   const listed = Object.values(SITUATIONS).flatMap(({ create, blocking, async, iterators }) =>
     Object.keys({ ...blocking, ...async, ...iterators }).map((method) => `${handleIn(create()).kind}.${method}`),
   );
-  // The pool and select have tests of their own.
-  const { open, pool, select, transfer, Closed, ...makers } = crosscore;
+  // The pool, the team and select have tests of their own.
+  const { open, pool, team, select, transfer, Closed, ...makers } = crosscore;
   const argumentOf: Record<string, unknown> = { semaphore: 1, latch: 1, barrier: 1, condition: mutex() };
   const waiting: string[] = [];
   const typed = ['ring', () => ring({ type: Uint8Array })] as const;

@@ -103,7 +103,10 @@ test.for([
   expect(placementMarks(cell, record)).toEqual(marks);
 });
 
-test('the memory of a third-party baseline is never called verified', async () => {
-  const record = await scriptedRun(named('ringbuf'), { choice: { memory: 'node:1', subjects: ['ringbuf-js'] } });
+test('the memory of a baseline without shared pages is never called verified', async () => {
+  const record = await scriptedRun(named('ringbuf'), {
+    choice: { memory: 'node:1', subjects: ['post-message'] },
+    report: (usual) => ({ ...usual, memory: whereIs([]) }),
+  });
   expect(placementMarks(record.cells[0], record)).toEqual(['memory unverified']);
 });

@@ -31,12 +31,12 @@ const DECISIONS: Readonly<Record<string, RegExp>> = {
   latency: /takes 32 ns/,
   'line-state': /6\.6x as long/,
   litmus: /store buffering 46 % .* Use atomics/,
-  locks: /gains most .* Use mutex\(\).* 1\.4x.* Avoid FIFO locks/,
+  locks: /p99 wait.* Use mutex\(\).* 1\.4x.* Avoid FIFO locks/,
   numa: /one NUMA node/,
   pinning: /Leave threads unpinned: this run is too noisy.* 760x/,
   replication: /Replicate only .* includes context switches/,
   ringbuf: /spsc-lamport .* spsc-padded .* spsc-cached .* overloaded .* Use ring\(\).* 37x.* Keep postMessage/,
-  rwlocks: /Use a mutex .* 32 bytes, hazard is 3\.1x/,
+  rwlocks: /use hazard .* 3\.1x/,
   speedup: /Speedup by length of a unit .* from a shared index.* Merge units/,
   structures: /Use ring\(\) for several .* Keep stack-futex .* Use chase-lev/,
   tail: /p99 of 360 µs; from the due time, it is 10 ms/,
@@ -54,11 +54,11 @@ test.for([...labs.keys()])('%s says what to do on one screen', (name) => {
     const wide = printed(record, columns)
       .split('\n')
       .filter((line) => textWidth(line) > columns);
-    expect(wide.filter((line) => !/^ {2}(?:import|const) /.test(line))).toEqual([]);
+    expect(wide.filter((line) => !/^ {2}(?:import |const |threads\.)/.test(line))).toEqual([]);
   }
   const { takeaways = [], sections } = record;
   expect(takeaways.map(({ section }) => section)).toEqual(sections.map(({ id }) => id));
-  const prose = [screen.split('--list.')[1], ...takeaways.map(({ answer }) => answer)];
+  const prose = [screen.split('--verbose.')[1], ...takeaways.map(({ answer }) => answer)];
   expect(prose.join(' ')).not.toMatch(/\b0\.\d+x|\.\d\dx/);
 });
 

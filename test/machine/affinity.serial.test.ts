@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
@@ -74,15 +74,7 @@ test.each([-1, 0.5, Number.NaN, 65_536])('%d is no CPU number', (cpu) => {
 test('without koffi nothing is pinned and the reason says so', () => {
   const folder = mkdtempSync(join(tmpdir(), 'crosscore-affinity-'));
   try {
-    for (const name of [
-      'affinity.ts',
-      'affinity-linux.ts',
-      'affinity-windows.ts',
-      'koffi.ts',
-      'own-thread.ts',
-      'worker-libc.ts',
-    ])
-      copyFileSync(new URL(`../../src/machine/${name}`, import.meta.url), join(folder, name));
+    cpSync(new URL('../../src/machine', import.meta.url), folder, { recursive: true });
     const code = `
       const { currentCpu, pinThisThread } = await import(${JSON.stringify(pathToFileURL(join(folder, 'affinity.ts')).href)});
       console.log(JSON.stringify({ ...pinThisThread(0), cpu: currentCpu() }));`;
@@ -107,7 +99,7 @@ function pinnedThreads(warm: boolean): number {
   const code = `
     import { readdirSync, readFileSync } from 'node:fs';
     import { Worker } from 'node:worker_threads';
-    import { warmThreadPool } from ${source('warm-thread-pool')};
+    import { warmThreadPool } from ${source('threads/warm-thread-pool')};
     if (${warm}) await warmThreadPool();
     const worker = new Worker(new URL('data:text/javascript,' + encodeURIComponent(\`
       import { readFile } from 'node:fs/promises';
@@ -136,7 +128,7 @@ test('the module that workers load first imports built-in modules only, also thr
   const importsOf = (name: string): string[] => {
     const text = readFileSync(new URL(`../../src/machine/${name}`, import.meta.url), 'utf8');
     const from = [...text.matchAll(/^import (?!type ).*from '(.*)';$/gm)].map(([, module]) => module);
-    return from.flatMap((module) => (module.startsWith('./') ? importsOf(module) : module));
+    return from.flatMap((module) => (module.startsWith('.') ? importsOf(posix.join(name, '..', module)) : module));
   };
   const imported = importsOf('affinity.ts');
   expect(imported).toContain('node:fs');

@@ -18,7 +18,7 @@ test.for([
 ] as const)('a node %s', ([, text, policy, notes]) => {
   const asked: unknown[] = [];
   const bind: MemoryCalls['bind'] = (_address, bytes, mode, nodes) => (asked.push([bytes, mode, nodes[0]]) ? 0 : 1);
-  const calls = { address: () => 0n, bind } as unknown as MemoryCalls;
+  const calls = { pageBytes: 4096, address: () => 0n, bind } as unknown as MemoryCalls;
   expect(bindMemory(new Uint8Array(2 ** 20), 1, calls, () => text)).toEqual({ isBound: true, notes });
   expect(asked).toEqual([[2 ** 20, policy, 0b10n]]);
 });

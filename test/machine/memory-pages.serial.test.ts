@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import fc from 'fast-check';
@@ -181,16 +181,24 @@ test('a range outside the view is refused', () => {
     );
 });
 
-const LIGHT = ['worker-libc', 'koffi', 'memory-calls', 'page-size', 'pages', 'huge-pages', 'thread-cpu-time'];
+const LIGHT = [
+  'threads/worker-libc',
+  'koffi',
+  'memory/memory-calls',
+  'memory/page-size',
+  'pages',
+  'memory/huge-pages',
+  'threads/thread-cpu-time',
+];
 
 test('without koffi nothing is known, and the reason says so', () => {
   const folder = mkdtempSync(join(tmpdir(), 'crosscore-memory-'));
   try {
-    for (const name of LIGHT) copyFileSync(source(name), join(folder, `${name}.ts`));
+    for (const name of LIGHT) cpSync(source(name), join(folder, `${name}.ts`));
     const load = (name: string) => `await import(${JSON.stringify(pathToFileURL(join(folder, `${name}.ts`)).href)})`;
     const code = `
       const { whereIs } = ${load('pages')};
-      const { adviseNoHugePages } = ${load('huge-pages')};
+      const { adviseNoHugePages } = ${load('memory/huge-pages')};
       const view = new Uint8Array(new SharedArrayBuffer(8));
       console.log(JSON.stringify([whereIs(view), adviseNoHugePages(view.buffer)]));`;
     const text = execFileSync(process.execPath, ['--input-type=module', '-e', code], { encoding: 'utf8', cwd: folder });
@@ -208,8 +216,10 @@ test('what measured threads load imports little, and koffi not before the first 
     const imports = [...readFileSync(source(name), 'utf8').matchAll(/^(?:import|\}) .*from '(.*)';$/gm)].map(
       ([, from]) => from,
     );
-    const light = LIGHT.map((one) => `./${one}.ts`);
-    expect(imports.filter((from) => !from.startsWith('node:') && !light.includes(from))).toEqual([]);
+    const light = LIGHT.map((one) => `${one}.ts`);
+    expect(
+      imports.filter((from) => !from.startsWith('node:') && !light.includes(posix.join(name, '..', from))),
+    ).toEqual([]);
   }
   const code = `
     ${LIGHT.map((name) => `await import(${JSON.stringify(source(name).href)});`).join('\n')}

@@ -26,7 +26,7 @@ test('load and steal time are shown beside the answer, which is provisional on a
   );
   expect(leadOf(withLoad(15)).sentence).not.toContain('Provisional');
   expect(disturbanceNotice(withLoad(0, 30))).toMatch(/^The machine was busy: the hypervisor took 30 %/);
-  expect(leadOf(withLoad(90)).sentence).toMatch(/^Provisional, since the machine was busy\. /);
+  expect(leadOf(withLoad(90)).sentence).toMatch(/^Provisional: /);
 });
 
 test('a busy machine refutes no hypothesis', () => {

@@ -33,7 +33,8 @@ export function payingThreads(found: Findings, filter: Filter, name?: string): s
   const peak = curve.find(({ perOpNs }) => Number(perOpNs) <= MIN_THREAD_GAIN * bestNs) ?? curve[0];
   const last = curve[curve.length - 1];
   const who = name ?? peak.cell.subject;
-  if (peak === last) return `With ${who}, all ${last.cell.threads} threads pay.`;
+  if (peak === last)
+    return `With ${who}, ${last.cell.threads === 2 ? 'both' : `all ${last.cell.threads}`} threads pay.`;
   const loss = clearGain(found, peak, last);
   const beyond = loss ? `${last.cell.threads} take ${statedValue(loss)} as long` : 'more gain little or nothing';
   if (peak.cell.threads === 1) return `With ${who}, one thread does the most: ${beyond}.`;

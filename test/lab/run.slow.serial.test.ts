@@ -52,7 +52,11 @@ test('a run goes on past cells that fail, reports each with its error, and does 
   const [worked, failed, left] = runs;
   expect(worked).toMatchObject({ error: null, violations: new Set() });
   expect(worked.trials.map(({ block }) => block)).toEqual([0, 1]);
-  expect(failed).toMatchObject({ error: 'Thread 1 (fail) failed: out of cheese', trials: [], warmupTrials: 0 });
+  expect(failed).toMatchObject({
+    error: expect.stringMatching(/^Thread 1 \(fail\) failed: out of cheese \(faults\.ts:\d+\)$/),
+    trials: [],
+    warmupTrials: 0,
+  });
   expect(left.error).toMatch(/^Thread 1 \(leave\) failed: /);
   const { cells, sections } = recordCells(plan, runs);
   expect(cells.map(({ id, error }) => [id, error !== undefined])).toEqual([
