@@ -56,8 +56,10 @@ export async function bundleLibrary(compiled) {
     const module = moduleOf(path);
     // By folder: an algorithm loads none of the objects, and the harness can afford an instance of it for each visit.
     if (!module.startsWith('handles/')) return SMALL_FOLDERS[dirname(module)] ?? dirname(module);
-    if (WORKERS.includes(module)) return basename(module); // worker-entry.ts expects this name in chunks/
-    return ofWorkers.flat().includes(module) ? 'threads' : 'objects';
+    const worker = ofWorkers.findIndex((loaded) => loaded.includes(module));
+    if (worker < 0) return 'objects';
+    const isShared = ofIndex.includes(module) || ofWorkers.every((loaded) => loaded.includes(module));
+    return isShared ? 'threads' : basename(WORKERS[worker]);
   };
   await build({
     ...OPTIONS,
@@ -66,7 +68,7 @@ export async function bundleLibrary(compiled) {
     preserveEntrySignatures: 'allow-extension',
     output: {
       dir: folder,
-      chunkFileNames: 'chunks/[name].js',
+      chunkFileNames: 'handles/chunks/[name].js', // worker-entry.ts finds the workers from a folder of handles/
       comments: { jsdoc: false },
       // Short variable names parse faster. Lines and function names stay, for stack traces.
       minify: { compress: false, mangle: { keepNames: true }, codegen: { removeWhitespace: false, asciiOnly: true } },

@@ -87,7 +87,7 @@ export class PoolThread {
     const { port1, port2 } = new MessageChannel();
     const [mine, link] = createLink(event);
     const workerData: Seat = { workerData: options.workerData, link, port: port2, item: this.#item, pin, index };
-    this.#worker = new Worker(entryPoint('pool-worker', import.meta.url), {
+    this.#worker = new Worker(entryPoint('pool/pool-worker'), {
       ...options,
       workerData,
       transferList: [port2],

@@ -10,7 +10,7 @@ export class TeamThreads {
   readonly #members: readonly MessagePort[];
 
   constructor(threads: number, start: Pick<SupervisorStart, 'module' | 'memory' | 'pin' | 'resourceLimits'>) {
-    const entry = entryPoint('team-worker', import.meta.url);
+    const entry = entryPoint('team/team-worker');
     const { port1, port2: port } = new MessageChannel();
     const channels = Array.from({ length: threads }, () => new MessageChannel());
     const memberPorts = channels.map(({ port2 }) => port2);

@@ -3,15 +3,10 @@ import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { codedError } from '../../memory/errors.ts';
 
-/**
- * Throws if a bundler has left the file behind.
- *
- * @param neighbour - the `import.meta.url` of a module in its folder; undefined in a CommonJS bundle.
- */
-export function entryPoint(name: 'pool-worker' | 'team-worker', neighbour: string | undefined): URL {
-  const file = neighbour?.startsWith('file:')
-    ? new URL(`./${name}${extname(new URL(neighbour).pathname)}`, neighbour)
-    : undefined;
+/** Throws if a bundler has left the file behind. */
+export function entryPoint(name: 'pool/pool-worker' | 'team/team-worker'): URL {
+  const url: string | undefined = import.meta.url; // undefined in a CommonJS bundle
+  const file = url?.startsWith('file:') ? new URL(`../${name}${extname(new URL(url).pathname)}`, url) : undefined;
   if (!file || !existsSync(file))
     throw codedError(
       'ERR_CROSSCORE_THREAD_START_FAILED',
