@@ -183,6 +183,7 @@ export default {
       title: 'barrier() from two threads to many',
       question: 'From how many threads on is another barrier faster than barrier() in a program?',
       scenario: 'episodes',
+      effort: 'default',
       subjects: (barrier) => isObject(barrier) || isLawful(barrier),
       sweep: (context) => alongCurve(context, 2),
       takeaways: [crossoverOf({ section: 'scaling', ...CHOICE })],

@@ -141,7 +141,7 @@ export default {
       sweep: (context, lock) =>
         context.isBrief && isForLargerMachines(context, lock) ? [] : onePerCpu(context, [SHORT]),
       baseline: (lock) => isObject(lock) || isFutex(lock),
-      views: ['strategies', 'tails'],
+      views: ['strategies', 'fairness'],
       workload: { typical: SHORT, table: WAITS },
       takeaways: [fastestOf({ section: 'choosing', over: MUTEX })],
       advice: [
@@ -400,7 +400,8 @@ export default {
         'How many threads pay with 200 ns inside the lock and 1 µs outside, and which lock is fastest for each count?',
       law: 'the lock is saturated once the threads outnumber (time inside + handoff + time outside) / (time inside + handoff)',
       scenario: 'contended',
-      subjects: (lock) => isObject(lock) || isFutex(lock) || ((isTextbook(lock) || isNumaAware(lock)) && 'default'),
+      effort: 'default',
+      subjects: (lock) => isObject(lock) || isTextbook(lock) || isNumaAware(lock),
       sweep: (context, lock) =>
         context.isBrief && isForLargerMachines(context, lock) ? [] : alongCurve(context, 1, SHORT),
       takeaways: [crossoverOf({ section: 'scaling', over: MUTEX })],
