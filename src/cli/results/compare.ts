@@ -113,7 +113,9 @@ async function compare(args: Arguments): Promise<number> {
   const comparison = { ...compared, ...(gate && { gate }) };
   if (args.has('json')) process.stdout.write(`${JSON.stringify(comparison)}\n`);
   if (args.has('markdown')) process.stdout.write(renderMarkdown(comparison));
-  if (args.has('verbose') || reference !== undefined) printComparison(output, comparison, reference !== undefined);
+  // A gate's output is a CI log, which has to state the threshold.
+  if (args.has('verbose') || reference !== undefined || gate !== undefined)
+    printComparison(output, comparison, reference !== undefined);
   else printComparisonScreen(output, comparison);
   const { renderComparison } = await import('../../compare/page/page.ts');
   writeComparison(output, out, renderComparison(comparison, sides));
