@@ -99,7 +99,7 @@ function checkLab(): void {
 function checkObjects(lab: string, flags: string): void {
   for (const node of memoryNodes) {
     const placing = topology.cpus.some(({ numa }) => numa === node) ? '--pin' : '--memory';
-    const args = `run lab:${lab} -- --quick --budget 1 ${flags} ${placing} node:${node} --out ${OUT}/${node}`;
+    const args = `run lab:${lab} -- --quick --budget 5 ${flags} ${placing} node:${node} --out ${OUT}/${node}`;
     spawnSync('npm', args.split(' '), { stdio: 'ignore' });
     const [file] = globSync(`${OUT}/${node}/${lab}/*.json`);
     const [cell] = file === undefined ? [] : readResult(readFileSync(file)).cells;

@@ -31,7 +31,8 @@ export async function findLab(name: string): Promise<LabSpec> {
  * @param onFailure - gets the error of each lab that cannot be loaded, which is left out. Absent: the error is thrown.
  */
 export async function findLabs(onFailure?: (error: ContractError) => void): Promise<Map<string, LabSpec>> {
-  const labs = await Promise.all(labNames().map((name) => findLab(name).catch(onFailure)));
+  const leaveOut = onFailure && ((error: ContractError): undefined => void onFailure(error));
+  const labs = await Promise.all(labNames().map((name) => findLab(name).catch(leaveOut)));
   return new Map(labs.flatMap((lab) => (lab ? [[lab.name, lab] as const] : [])));
 }
 

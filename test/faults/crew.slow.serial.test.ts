@@ -18,7 +18,9 @@ test('a rejection that nobody handles fails the cell with the thread’s own wor
     (error: Error) => error,
   );
   expect(failure).toBeInstanceOf(CellFailed);
-  expect(failure?.message).toMatch(/^(?:Thread 1 \(rejectAndTurn\) failed|A thread crashed): out of crackers$/);
+  expect(failure?.message).toMatch(
+    /^(?:Thread 1 \(rejectAndTurn\) failed|A thread crashed): out of crackers( \(\S+\.ts:\d+\))?$/,
+  );
   expect(await open.close()).toMatchObject([{ pinned: false }, null]);
 });
 

@@ -33,8 +33,8 @@ export interface Deletion {
   bundle(onReach?: () => void): Bundle;
 }
 
-/** @param files - those in which to look. The pool has an entry and scenarios of its own. */
-export async function findDeletions(entry = HANDLES, files = /^src\/handles\/(?!pool)/): Promise<Deletion[]> {
+/** @param files - those in which to look. The pool and the team have entries and scenarios of their own. */
+export async function findDeletions(entry = HANDLES, files = /^src\/handles\/(?!pool|team)/): Promise<Deletion[]> {
   const sites: Omit<Deletion, 'bundle'>[] = [];
   const policies = new Set<AnyNode>();
   const instrument: Instrumenter = (node, _, { textOf, placeOf }) => {

@@ -1,19 +1,25 @@
 /** A team's rounds in the model checker: each index runs once, without a data race or a lost wake-up. */
+
 import assert from 'node:assert/strict';
 import { expect, test } from 'vitest';
-import { bundle } from '../../src/check/js/bundle.ts';
+import { type Bundle, bundle } from '../../src/check/js/bundle.ts';
 import { check } from '../../src/check/js/check.ts';
 import { running } from '../../src/check/js/running.ts';
 import type { Body, Scenario } from '../../src/check/js/scenario.ts';
 import { budgetOf } from './budget.ts';
+import { findDeletions } from './deletions.ts';
 import * as parts from './team-parts.ts';
 
 type Library = typeof parts;
 type Thread = Body<Library, parts.TeamMemory>;
 
 const { ASYNC, STATIC } = parts;
-const code = await bundle(`${import.meta.dirname}/team-parts.ts`, { reusesFunctions: true });
-const budget = budgetOf(Number(process.env.INTERLEAVINGS_RUNS ?? 2000));
+const ENTRY = `${import.meta.dirname}/team-parts.ts`;
+const code = await bundle(ENTRY, { reusesFunctions: true });
+const budget = {
+  ...budgetOf(Number(process.env.INTERLEAVINGS_RUNS ?? 2000)),
+  required: { bound: 2, timeoutMs: Infinity },
+};
 const LENGTH = 3;
 
 /** With plain accesses, so a missing synchronization is a data race. */
@@ -42,6 +48,7 @@ const caller =
       if (library.isStopped(memory.control)) break;
       for (let i = 0; i < LENGTH; i++) assert.equal(memory.partials[i], 2 ** (round + 1) - 1);
     }
+    running().refs.delete(own);
     own.announceData(); // ends the members
   };
 
@@ -58,37 +65,42 @@ const member =
     while (!isOver) own.serve();
   };
 
-async function failureOf(size: number, scenario: Omit<Scenario<Library, parts.TeamMemory>, 'setup'>) {
-  const { failure } = await check(
-    code,
-    { ...scenario, setup: ({ library }) => library.createTeamMemory(size) },
-    { ...budget, required: { bound: 2, timeoutMs: Infinity } },
-  );
-  return failure;
+type TeamScenario = Scenario<Library, parts.TeamMemory>;
+
+function rounds(size: number, kinds: number[], members: number[]): TeamScenario {
+  const others = Object.fromEntries(members.map((self) => [`member ${self}`, member(self)]));
+  return { setup: ({ library }) => library.createTeamMemory(size), threads: { main: caller(size, kinds), ...others } };
 }
 
-test.each([
-  ['dynamic loops', 2, [0, 0, 0], [1]],
-  ['three threads', 3, [0, 0], [1, 2]],
-  ['a member that never wakes', 3, [0, 0], [2]],
-  ['static and dynamic loops', 2, [STATIC, 0, STATIC], [1]],
-  ['async and blocking loops', 2, [ASYNC, 0], [0, 1]],
-  ['a static async loop', 2, [ASYNC | STATIC], [0, 1]],
-  ['async loops of one thread', 1, [ASYNC, 0, ASYNC], [0]],
-])('%s', async (_, size, kinds, members) => {
-  const others = Object.fromEntries(members.map((self) => [`member ${self}`, member(self)]));
-  expect(await failureOf(size, { threads: { main: caller(size, kinds), ...others } })).toBeUndefined();
-});
-
-test.each([0, STATIC])('a member that dies anywhere in a loop of kind %i leaves no caller waiting', async (kind) => {
+function death(kind: number): TeamScenario {
   const main: Thread = async ({ control }, { library, exitOf }) => {
     await exitOf('victim');
     library.markEnded(control, 1);
   };
-  const blocking: Thread = async (memory, self) => {
-    await caller(2, [kind])(memory, self);
-    running().refs.clear();
-  };
-  const threads = { main, blocking, victim: member(1) };
-  expect(await failureOf(2, { threads, victim: 'victim', exits: ['victim'] })).toBeUndefined();
+  const threads = { main, blocking: caller(2, [kind]), victim: member(1) };
+  return { ...rounds(2, [], []), threads, victim: 'victim', exits: ['victim'] };
+}
+
+const SCENARIOS = {
+  'a static async loop': rounds(2, [ASYNC | STATIC], [0, 1]),
+  'a member dies in a static loop': death(STATIC),
+  'a member dies in a dynamic loop': death(0),
+  'dynamic loops': rounds(2, [0, 0, 0], [1]),
+  'three threads': rounds(3, [0, 0], [1, 2]),
+  'a member that never wakes': rounds(3, [0, 0], [2]),
+  'static and dynamic loops': rounds(2, [STATIC, 0, STATIC], [1]),
+  'async and blocking loops': rounds(2, [ASYNC, 0], [0, 1]),
+  'async loops of one thread': rounds(1, [ASYNC, 0, ASYNC], [0]),
+};
+
+const failureOf = async (bundled: Bundle, scenario: TeamScenario) => (await check(bundled, scenario, budget)).failure;
+
+test.each(Object.entries(SCENARIOS))('%s', async (_, scenario) => {
+  expect(await failureOf(code, scenario)).toBeUndefined();
+});
+
+test.each(await findDeletions(ENTRY, /^src\/handles\/team/))('a scenario fails without $name', async (deletion) => {
+  let failure: string | undefined;
+  for (const scenario of Object.values(SCENARIOS)) failure ??= await failureOf(deletion.bundle(), scenario);
+  expect(failure).toContain('Deadlock');
 });

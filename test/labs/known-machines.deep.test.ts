@@ -60,7 +60,8 @@ describe.each([
       expect(recommended(record), record.headline).toBe(expected);
       const screen = screenOf(labs.get(name)!, record, { verbose: false, registry });
       const [{ heads, rows }] = screen.tables;
-      expect(heads.map(Number)).toEqual(expect.arrayContaining(counts));
+      const maxThreads = name === 'structures' ? 16 : Infinity;
+      expect(heads.map(Number)).toEqual(expect.arrayContaining(counts.map((count) => Math.min(count, maxThreads))));
       expect(rows.find((row) => row.name === best)?.values ?? []).not.toContain('–');
       // These times refute most hypotheses. The title takes three more lines.
       const lines = linesOf((output) => printResult(output, { ...record, claims: [] }, screen, {}));

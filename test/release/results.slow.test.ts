@@ -1,8 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { readNativeResult } from '../../src/results/format/native-result.ts';
 import { readResult, readResults } from '../../src/results/format/read-result.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { answerSentence, cellsOf, claimSentence, isTable } from '../../src/results/text/words.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { npmRun, PROJECT } from './checkout.ts';
@@ -30,14 +32,16 @@ test.each(releasesWith('suite.json.gz'))('the suite-result of %s is read with ev
 describe('npm run report', () => {
   test(
     `renders ${results.length} files with their headline, answers and claims`,
-    () => {
+    async () => {
       const folder = temporaryFolder();
       const copies = results.map(({ name, text }, i) => ({ name, text, path: join(folder, `${i}.json`) }));
       for (const { text, path } of copies) writeFileSync(path, text);
       npmRun(PROJECT, ['report', ...copies.map(({ path }) => path)]);
-      const missing = copies.flatMap(({ name, text, path }) => {
+      // Since 1.4, a report draws the conclusions again from the stored request.
+      const records = await Promise.all(copies.map(({ text }) => reconcluded(readResult(text))));
+      const missing = copies.flatMap(({ name, path }, i) => {
         const shown = textOf(readFileSync(path.replace('.json', '.html'), 'utf8'));
-        const sentences = sentencesOf(text);
+        const sentences = sentencesOf(records[i]);
         expect(sentences.length, name).toBeGreaterThan(1);
         return sentences.filter((sentence) => !shown.includes(sentence)).map((sentence) => `${name}: ${sentence}`);
       });
@@ -51,8 +55,7 @@ describe('npm run report', () => {
  * The stored text, or today's wording where the file has the figures. Several values are a table under their question, and
  * of a claim that the run could not decide, the page shows what it needs.
  */
-function sentencesOf(text: string): string[] {
-  const record = readResult(text);
+function sentencesOf(record: LabResult): string[] {
   const { headline, answers, claims } = record;
   const cells = cellsOf(record);
   const others = answers.filter(({ answer }) => answer !== `${headline}.`);

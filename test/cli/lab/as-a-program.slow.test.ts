@@ -22,7 +22,7 @@ export default { kind: 'lock', create: () => new SharedArrayBuffer(4), open: () 
 test('a module has its environment and its log lines, names its line, and does not keep the lab alive', () => {
   const folder = temporaryFolder({ 'mine.ts': LOCK });
   const [node, ...lab] = commandOf('lab');
-  const flags = ['--quick', '--budget', '1', '--section', 'uncontended', '--json', '--out', folder];
+  const flags = ['--quick', '--budget', '5', '--section', 'uncontended', '--json', '--out', folder];
   const { status, stdout, stderr } = spawnSync(node, [...lab, 'locks', join(folder, 'mine.ts'), ...flags], {
     encoding: 'utf8',
     env: { ...process.env, MY_SETTING: 'set' },
@@ -39,7 +39,7 @@ test('a module has its environment and its log lines, names its line, and does n
 
 test('--node records a series for each executable, and compares them', async () => {
   const out = temporaryFolder();
-  const flags = 'counters --quick --budget 1 --subjects fetch-add --threads 1 --backend js --runs 1'.split(' ');
+  const flags = 'counters --quick --budget 5 --subjects fetch-add --threads 1 --backend js --runs 1'.split(' ');
   const { code, stdout, stderr } = await runLab(...flags, '--out', out, '--node', process.execPath);
   expect(code, stderr).toBe(0);
   expect(stdout).toContain('comparison.html');
@@ -50,6 +50,6 @@ test('--node records a series for each executable, and compares them', async () 
 test('threads do not inherit a real-time priority', ({ skip }) => {
   skip(spawnSync('chrt', ['-f', '1', 'true']).status !== 0, 'chrt -f is missing or not permitted');
   const program = `require(${JSON.stringify(join(import.meta.dirname, '../../../src/machine/threads/real-time.ts'))}).keepRealTimeToThisThread();
-    new worker_threads.Worker("console.log(fs.readFileSync('/proc/thread-self/stat', 'utf8').split(' ')[40])", { eval: true });`;
+    new worker_threads.Worker("console.log(require('fs').readFileSync('/proc/thread-self/stat', 'utf8').split(' ')[40])", { eval: true });`;
   expect(spawnSync('chrt', ['-f', '1', process.execPath, '-e', program], { encoding: 'utf8' }).stdout).toBe('0\n');
 });

@@ -92,7 +92,7 @@ test('from what size postMessage is as good', async () => {
 
 test('how a queue scales', async () => {
   expect(await answer('ringbuf --section scaling', ({ threads }) => 10 * threads)).toMatch(
-    /4(\.0)?x as fast with 1 producer and 1 consumer as with 4 producers and 4 consumers \(oversubscribed\)/,
+    /With 1 producer and 1 consumer, .* 4(\.0)?x as fast as with 4 producers and 4 consumers \(oversubscribed\)/,
   );
 });
 

@@ -96,7 +96,7 @@ test('rings that throw or lose items do not end the run: exit code 4, the error 
   expect(complete).toBe(true);
   expect(cell('spsc-lamport')).toMatchObject({ checks: { invariantsHeld: true, details: [] } });
   expect(cell('spsc-lamport').trials.length).toBeGreaterThan(0);
-  expect(cell('ring-throws').error).toBe('Thread 0 (produce) failed: out of cheese');
+  expect(cell('ring-throws').error).toMatch(/^Thread 0 \(produce\) failed: out of cheese \(\S+:\d+\)$/);
   expect(cell('ring-throws').trials).toEqual([]);
   expect(cell('ring-loses').checks.invariantsHeld).toBe(false);
   expect(cell('ring-loses').checks.details.join()).toMatch(/items came out of order or were lost/);

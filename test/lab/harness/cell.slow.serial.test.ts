@@ -65,7 +65,7 @@ test('a trial shorter than a scheduler tick has CPU time', async ({ skip }) => {
 });
 
 const FAULTS: readonly [what: string, fault: Parameters<typeof faultyCell>[0], lost: number, message: RegExp][] = [
-  ['throws', 'fail', 1, /^Thread 1 \(fail\) failed: out of cheese$/],
+  ['throws', 'fail', 1, /^Thread 1 \(fail\) failed: out of cheese \(faults\.ts:\d+\)$/],
   ['calls process.exit', 'leave', 1, /^Thread 1 \(leave\) failed: .*7/],
   ['never stops', 'hang', 1, /^Expected all threads to stop within 1\.5 s, found thread 1 \(hang\) hanging\.$/],
   [
