@@ -37,6 +37,7 @@ const TYPES: Readonly<Record<string, readonly (readonly [code: string, typed: st
     ['invert(pixels)', 'invert(pixels: Uint8Array<ArrayBuffer>)'],
     ['workers.run(', 'workers.run<Uint8Array>('],
   ],
+  'api-team': [['(from, to, values)', '(from: number, to: number, values: Float64Array)']],
   'api-pool': [['square(number)', 'square(number: number)']],
   'work-stealing': [['(limit)', '(limit: number)']],
 };
