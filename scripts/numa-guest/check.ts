@@ -99,8 +99,8 @@ function checkLab(): void {
 function checkObjects(lab: string, flags: string): void {
   for (const node of memoryNodes) {
     const placing = topology.cpus.some(({ numa }) => numa === node) ? '--pin' : '--memory';
-    const args = `run lab:${lab} -- --quick --budget 5 ${flags} ${placing} node:${node} --out ${OUT}/${node}`;
-    spawnSync('npm', args.split(' '), { stdio: 'ignore' });
+    const args = `run lab:${lab} -- --quick --backend js ${flags} ${placing} node:${node} --out ${OUT}/${node}`;
+    spawnSync('npm', args.split(' '), { stdio: 'inherit' });
     const [file] = globSync(`${OUT}/${node}/${lab}/*.json`);
     const [cell] = file === undefined ? [] : readResult(readFileSync(file)).cells;
     const { memNode, memVerified = false } = cell?.placement ?? {};
