@@ -59,7 +59,9 @@ export async function bundleLibrary(compiled) {
     const worker = ofWorkers.findIndex((loaded) => loaded.includes(module));
     if (worker < 0) return 'objects';
     const isShared = ofIndex.includes(module) || ofWorkers.every((loaded) => loaded.includes(module));
-    return isShared ? 'threads' : basename(WORKERS[worker]);
+    if (isShared) return 'threads';
+    // Importing a worker's chunk runs the worker, so it holds no module of another folder, which other code may import.
+    return basename(dirname(module) === dirname(WORKERS[worker]) ? WORKERS[worker] : module);
   };
   await build({
     ...OPTIONS,
