@@ -15,6 +15,7 @@ import type { Machine, Thread } from './machine.ts';
 import { running } from './running.ts';
 import { type Scenario, threadNames } from './scenario.ts';
 import { type Entry, Scheduler, type Snapshot, type Strategy } from './scheduler.ts';
+import { patchBuffers } from './shared-memory.ts';
 import { BoundedSearch, Pct, replaying } from './strategies.ts';
 import { ThreadRunner } from './thread.ts';
 
@@ -121,9 +122,11 @@ async function simulating<T>(stackTraceLimit: number, body: () => Promise<T>): P
       running().uncaught(error, name, promise);
     });
   Error.stackTraceLimit = stackTraceLimit;
+  const restoreBuffers = patchBuffers();
   try {
     return await body();
   } finally {
+    restoreBuffers();
     Error.stackTraceLimit = limit;
     for (const [i, name] of UNCAUGHT.entries()) {
       events.removeAllListeners(name);

@@ -2,7 +2,7 @@
 import { StringDecoder } from 'node:string_decoder';
 import { types } from 'node:util';
 import { racyRead, simulatedAtomics } from './atomics.ts';
-import { compareBuffer, copyBuffer, METHOD_MODELS } from './view-methods.ts';
+import { BUFFER, compareBuffer, METHOD_MODELS } from './view-methods.ts';
 import { localCopy, MODELS, proxyOf, SharedBuffer, VIEW_TYPES, View, type ViewType, viewBehind } from './views.ts';
 
 /** @param type - undefined for DataView. */
@@ -55,25 +55,24 @@ export const TYPE_TESTS = {
   isDataView: (value: unknown) => value instanceof DataView,
 };
 
+const REAL_METHODS = Object.fromEntries(Object.keys(BUFFER).map((name) => [name, Reflect.get(Buffer.prototype, name)]));
+
+/** For `local.copy(shared)` and `Buffer.prototype.copy.call(shared, …)`. Returns a function that undoes the change. */
+export function patchBuffers(): () => void {
+  for (const [name, model] of Object.entries(BUFFER))
+    Reflect.set(Buffer.prototype, name, function (this: unknown, ...args: unknown[]) {
+      const isSimulated = viewBehind(this) || viewBehind(args[0]);
+      return Reflect.apply(isSimulated ? model : REAL_METHODS[name], this, args);
+    });
+  return () => Object.assign(Buffer.prototype, REAL_METHODS);
+}
+
 /** Lets real objects take simulated memory as an argument. It changes built-in prototypes: call it in a worker of its own. */
 export function patchBuiltIns(): void {
   const { decode } = TextDecoder.prototype;
   const { encodeInto } = TextEncoder.prototype;
-  const { copy, compare, equals } = Buffer.prototype;
-  const forViews = (real: () => unknown, model: (...args: never[]) => unknown): unknown => {
-    function patched(this: unknown, ...args: unknown[]): unknown {
-      return Reflect.apply(args.some(viewBehind) ? model : real, this, args);
-    }
-    if (MODELS.has(real)) MODELS.set(patched, MODELS.get(real));
-    return patched;
-  };
   for (const type of [...VIEW_TYPES, DataView]) Object.assign(type.prototype, { constructor: MODELS.get(type) });
   Object.assign(ArrayBuffer, { isView: TYPE_TESTS.isArrayBufferView });
-  Object.assign(Buffer.prototype, {
-    copy: forViews(copy, copyBuffer),
-    compare: forViews(compare, compareBuffer),
-    equals: forViews(equals, MODELS.get(equals) as () => boolean),
-  });
   const { write } = StringDecoder.prototype;
   StringDecoder.prototype.write = function (input) {
     return write.call(this, localCopy(input));

@@ -60,10 +60,19 @@ const TYPED_ARRAY: Readonly<Record<string, Method>> = {
   },
 };
 
+function bytesOf(array: Uint8Array): Uint8Array {
+  const { buffer, byteOffset, byteLength } = array;
+  const view = viewBehind(array);
+  return view
+    ? proxyOf(new View(Uint8Array, view.buffer, byteOffset, byteLength))
+    : new Uint8Array(buffer, byteOffset, byteLength);
+}
+
 /** Also for a real Buffer with a simulated target. */
-export function copyBuffer(this: Uint8Array, target: Uint8Array, at = 0, from = 0, to = this.length): number {
-  if (at < 0 || from < 0 || to < 0 || from > this.length) throw new RangeError('The range to copy is out of range.');
-  const part = this.subarray(from, Math.min(to, from + Math.max(0, target.length - at)));
+function copyBuffer(this: Uint8Array, into: Uint8Array, at = 0, from = 0, to = this.byteLength): number {
+  const [source, target] = [this, into].map(bytesOf);
+  if (at < 0 || from < 0 || to < 0 || from > source.length) throw new RangeError('The range to copy is out of range.');
+  const part = source.subarray(from, Math.min(to, from + Math.max(0, target.length - at)));
   if (part.length > 0) target.set(part, at);
   return part.length;
 }
@@ -81,8 +90,28 @@ function searchBuffer(name: 'includes' | 'indexOf' | 'lastIndexOf'): Method {
   };
 }
 
+/** `write`, or a method for one encoding, such as `latin1Write`. */
+function writeText(name: string): Method {
+  return function (this: Buffer, ...args: unknown[]) {
+    const scratch = Buffer.allocUnsafe(this.length);
+    const count = Reflect.get(scratch, name).apply(scratch, args);
+    const at = typeof args[1] === 'number' ? args[1] : 0;
+    this.set(scratch.subarray(at, at + count), at);
+    return count;
+  };
+}
+
+function readText(name: string): Method {
+  return function (this: Buffer, from = 0, to = this.length) {
+    if (from < 0 || to > this.length) throw new RangeError('Index out of range');
+    return Reflect.get(Buffer.prototype, name).call(localCopy(this.subarray(from, to)));
+  };
+}
+
+const ENCODINGS = ['ascii', 'base64', 'base64url', 'hex', 'latin1', 'ucs2', 'utf8'];
+
 /** Node.js implements `readInt32LE` and its like in JavaScript by indexing, which needs no model. */
-const BUFFER: Readonly<Record<string, Method>> = {
+export const BUFFER: Readonly<Record<string, Method>> = {
   ...Object.fromEntries(['equals', 'toJSON'].map((name) => [name, onCopy(Buffer.prototype, name)])),
   ...Object.fromEntries(['swap16', 'swap32', 'swap64'].map((name) => [name, inPlace(Buffer.prototype, name)])),
   includes: searchBuffer('includes'),
@@ -95,13 +124,9 @@ const BUFFER: Readonly<Record<string, Method>> = {
   toString(this: Buffer, encoding?: BufferEncoding, from = 0, to = this.length) {
     return localCopy(this.subarray(Math.max(0, from), Math.max(0, to))).toString(encoding);
   },
-  write(this: Buffer, ...args: [string, number?]) {
-    const scratch = Buffer.alloc(this.length);
-    const count = scratch.write(...(args as [string]));
-    const at = typeof args[1] === 'number' ? args[1] : 0;
-    this.set(scratch.subarray(at, at + count), at);
-    return count;
-  },
+  write: writeText('write'),
+  ...Object.fromEntries(ENCODINGS.map((name) => [`${name}Write`, writeText(`${name}Write`)])),
+  ...Object.fromEntries(ENCODINGS.map((name) => [`${name}Slice`, readText(`${name}Slice`)])),
   fill(this: Buffer, value: string, ...rest: number[]) {
     const [from = 0, to] = rest.map((argument) => (typeof argument === 'number' ? argument : undefined));
     const scratch = Buffer.alloc(this.length).fill(localCopy(value), ...rest);

@@ -61,6 +61,8 @@ const GUARANTEED = [
   "assert(process.memoryUsage().heapUsed > 0 && crypto.randomUUID() !== crypto.randomUUID()); (await import('node:perf_hooks')).createHistogram().record(1)",
   'let isDone; setTimeout(() => (isDone = true), 5); while (!isDone) await new Promise(setImmediate)',
   'const real = setTimeout; globalThis.setTimeout = () => 7; same(setTimeout(), 7); globalThis.setTimeout = real',
+  "const b = Buffer.from(w.buffer); b.latin1Write('abc', 1, 2); Buffer.prototype.utf8Write.call(b, 'd', 3); Buffer.from('e').copy(b, 4); same(b.latin1Slice(1, 5), 'abde')",
+  'w[1] = 0x01010101; const b = Buffer.from(w.buffer), own = Buffer.alloc(2); Buffer.prototype.copy.call(b, own, 0, 3); same([...own, ...Buffer.alloc(1).fill(b.subarray(4))], [0, 1, 1])',
   'assert(performance.now() > 0); same(Atomics.store(w, 0, 1.5), 1)',
 ];
 
@@ -77,6 +79,7 @@ const NOT_GUARANTEED = {
   "await once(start('parentPort.postMessage(0); workerData[0]++; parentPort.postMessage(0)', w), 'message'); w[0]++":
     'race',
   "start('Atomics.wait(workerData, 0, 0)', w); Atomics.store(w, 0, 1)": 'lost-wake-up',
+  "start('Buffer.from(workerData.buffer).latin1Write(`a`)', w); Buffer.from(w.buffer).copy(Buffer.alloc(1))": 'race',
   "start('throw new Error(`unheard`)')": 'unheard',
   "const worker = start(''); worker.unref(); await once(worker, 'exit')": 'event loop is empty',
   "await once(port1, 'message')": 'deadlock',
