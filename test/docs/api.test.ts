@@ -7,6 +7,11 @@ import { Shared } from '../../src/handles/shared.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 
 const PAGE = readFileSync(join(PROJECT, 'docs/reference/api.md'), 'utf8');
+const RECIPES = readFileSync(join(PROJECT, 'docs/recipes.md'), 'utf8');
+
+function sectionOf(page: string, heading: string): string {
+  return page.split(`\n## ${heading}\n`)[1].split('\n## ')[0];
+}
 
 const OBJECTS = {
   ring: api.ring(),
@@ -36,9 +41,19 @@ const PROTECTED = [
 ];
 
 test.each(Object.entries(OBJECTS))('the API reference lists every method of %s', (name, object) => {
-  const section = PAGE.split(`\n## ${name}\n`)[1].split('\n## ')[0];
+  const section = sectionOf(PAGE, name);
   const methods = Object.getOwnPropertyNames(Object.getPrototypeOf(object)).filter((one) => !PROTECTED.includes(one));
   expect(methods).not.toEqual([]);
   expect(methods.filter((method) => !new RegExp(`^\\| \`${method}[(<:]`, 'm').test(section))).toEqual([]);
   expect(section).not.toMatch(/vacate|constructor|@example/);
+});
+
+const FUNCTIONS = Object.keys(api).filter((name) => name !== 'open' && name !== 'Closed');
+
+test.each(FUNCTIONS)('the API reference has an example of %s, or links to a recipe that calls it', (name) => {
+  const section = sectionOf(PAGE, name);
+  const links = section.matchAll(/\[([^\]]+)\]\(\.\.\/recipes\.md#/g);
+  const texts = [section, ...Array.from(links, ([, heading]) => sectionOf(RECIPES, heading))];
+  const programs = texts.flatMap((text) => text.match(/^```js\n\/\/ .*\.mjs\n[\s\S]*?^```$/gm) ?? []);
+  expect(programs.join()).toContain(`${name}(`);
 });

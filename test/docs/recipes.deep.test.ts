@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { parse } from 'acorn';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import * as api from '../../src/handles/index.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 
 /** By name. */
@@ -32,10 +31,6 @@ const TYPES: Readonly<Record<string, readonly (readonly [code: string, typed: st
   http: [
     ['sha256(body)', 'sha256(body: ArrayBuffer)'],
     ['module(', "module<typeof import('./http.js')>("],
-  ],
-  'api-transfer': [
-    ['invert(pixels)', 'invert(pixels: Uint8Array<ArrayBuffer>)'],
-    ['workers.run(', 'workers.run<Uint8Array>('],
   ],
   'api-team': [['(from, to, values)', '(from: number, to: number, values: Float64Array)']],
   'api-pool': [['square(number)', 'square(number: number)']],
@@ -69,11 +64,6 @@ test('the page has its programs', () => {
     'http',
     'barriers',
   ]);
-});
-
-test('the reference has an example of every object', () => {
-  const objects = Object.keys(api).filter((name) => name !== 'open' && name !== 'Closed');
-  expect(objects.filter((name) => !PROGRAMS.get(`api-${name}`)?.includes(`${name}(`))).toEqual([]);
 });
 
 test('no program uses syntax that Node.js 20 lacks', () => {
