@@ -30,7 +30,6 @@ export interface GeneratedFile {
 /** All files that are generated or contain a generated block. @throws UsageError if a block's markers are missing. */
 export async function generateFiles(): Promise<GeneratedFile[]> {
   const { subjects } = await discover();
-  const specs = subjects.map(({ spec }) => spec);
   const labs = await findLabs();
   const gallery = await readGallery();
   const native = readNative();
@@ -38,7 +37,7 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
   const manifest = await read('package.json');
   return Promise.all([
     whole('docs/catalogue.md', renderCatalogue(subjects)),
-    withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated(), specs) }),
+    withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated()) }),
     withBlocks('README.md', { headlines: renderHeadlines(gallery) }),
     withBlocks('docs/choosing.md', { labs: renderLabs(labs.values()) }),
     withBlocks('docs/reference/replication.md', protocolBlocks(await findProtocols())),

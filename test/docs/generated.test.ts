@@ -6,6 +6,7 @@ import { renderResults } from '../../scripts/sync/results-page.ts';
 import { readGallery, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { sampleNative } from '../bench/native-sample.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
 
 const gallery = await readGallery();
 const simulations = await readSimulated();
@@ -37,7 +38,10 @@ test('results come from the newest record of each lab', () => {
 test('the results have each headline once, with its exceptions', () => {
   const results = renderResults(gallery, new Map(), null);
   for (const { record } of gallery) expect(results.split(record.headline)).toHaveLength(2);
-  expect(results).toContain('\n- With batches of thousands');
+  const run = recordedRun('ringbuf');
+  const answers = [{ ...run.answers[0], answer: `${run.headline}.`, note: 'First.\nSecond.' }];
+  const page = renderResults([{ path: 'ringbuf.json', record: { ...run, answers } }], new Map(), null);
+  expect(page).toContain(`${run.headline}.\n\n- First.\n- Second.\n`);
 });
 
 test('the README compares ring() with the fastest form of each peer, and has a row that it loses', () => {
@@ -58,17 +62,8 @@ test('the README compares ring() with the fastest form of each peer, and has a r
   expect(numbers.at(-1)?.[2]).toBeLessThan(1);
 });
 
-test('the section of a lab says how the peers that it measured differ', () => {
-  const speedup = gallery.filter(({ record }) => record.lab.name === 'speedup');
-  const results = renderResults(
-    speedup,
-    new Map(),
-    null,
-    [],
-    subjects.map(({ spec }) => spec),
-  );
-  expect(results).toContain('`port-per-worker` posts one message per unit');
-  expect(results).not.toContain('ringbuf-js');
+test('the catalogue says how a peer is used differently', () => {
+  expect(renderCatalogue(subjects)).toContain('It posts one message per unit');
 });
 
 test('simulated results have a section of their own, and say so in each table', () => {
