@@ -1,6 +1,4 @@
 /** The same runs give the same value in every command, and a ratio is the quotient of the values beside it. */
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { caseTimes } from '../../src/compare/ci/case-times.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
@@ -8,22 +6,17 @@ import { tablesOf } from '../../src/compare/collect/table.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import type { Against } from '../../src/compare/schema.ts';
 import { costRows, verdictText } from '../../src/compare/words.ts';
-import { PROJECT } from '../../src/io/paths.mjs';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { costTexts } from '../../src/report/terminal/native-text.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
-import { readResultFile } from '../../src/results/format/result-file.ts';
-import type { LabResult } from '../../src/results/format/schema.ts';
 import { caseValue } from '../../src/results/values/case-value.ts';
 import { pairsOf } from '../../src/results/values/pair-matrix.ts';
 import { costBounds } from '../../src/results/values/series.ts';
 import { summarize } from '../../src/results/values/summary.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
 import { sideOf } from './series.ts';
 
-const MACHINE = join(PROJECT, 'reports/gallery/epyc-kvm-2c');
-const read = (...path: string[]): LabResult => readResult(readResultFile(join(MACHINE, ...path)));
-const [before, after] = ['locks-1', 'locks-2'].map((name) =>
-  readdirSync(join(MACHINE, name)).map((file) => read(name, file)),
+const [before, after] = ['locks-1', 'locks-2'].map((series) =>
+  [1, 2, 3, 4, 5].map((run) => recordedRun(`${series}/${run}`)),
 );
 const comparison = compareSides([sideOf(before), sideOf(after)], { reference: null, isSameMachine: false });
 const rounded = (values: readonly (number | null)[]) => values.map((value) => Number(value?.toPrecision(9)));
@@ -75,7 +68,7 @@ test('a verdict that the speed does not explain names the ratio that was tested'
 });
 
 test('the only pair of CPUs has the value of its case', () => {
-  const tours = read('latency.json').cells.filter(({ pairs }) => pairs?.length === 1);
+  const tours = recordedRun('latency').cells.filter(({ pairs }) => pairs?.length === 1);
   expect(tours.length).toBeGreaterThan(0);
   for (const cell of tours) expect(pairsOf(cell, [])[0].ns).toBeCloseTo(caseValue(cell).estimate, 0);
 });
