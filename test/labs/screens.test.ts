@@ -1,4 +1,5 @@
 /** Each lab's one screen, from recorded trials. */
+
 import { expect, test } from 'vitest';
 import { printResult, screenOf } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
@@ -6,6 +7,7 @@ import { textWidth } from '../../src/io/text-width.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLabs } from '../../src/lab/find.ts';
+import { MODEL_ERROR } from '../../src/results/caveats/model-error.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
@@ -76,7 +78,11 @@ test('a failed case is named, although no table of the screen has it', () => {
 
 test('a simulation recommends nothing within its own error', () => {
   const record = recordedRun('structures');
-  const cells = record.cells.map((cell) => ({ ...cell, simulated: true as const }));
+  const cells = record.cells.map((cell) => {
+    const costNs = cell.subject === 'ring(mpmc-vyukov)' ? 950 * MODEL_ERROR.rings : 1000;
+    const trials = cell.trials.map((trial) => ({ ...trial, ops: Math.round(trial.durationNs / costNs) }));
+    return { ...cell, trials, simulated: true as const };
+  });
   expect(anew({ ...record, cells }).takeaways?.[0].answer).toMatch(
     /keep ring\(mpmc-vyukov\).* the simulation’s error/i,
   );
