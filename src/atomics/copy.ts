@@ -1,4 +1,5 @@
 import type { i32, Words } from '../contract.ts';
+import { copyBytes, MIN_BULK_BYTES, MIN_BULK_LENGTH } from './bulk-copy.ts';
 
 /**
  * From this length, `TypedArray.set` beats the loop although it needs a view, provided that both ranges have the same
@@ -67,9 +68,17 @@ function fetchLines(to: Words, toAt: i32, from: Words, fromAt: i32, count: i32):
  * Both ranges must lie inside their words and must not overlap. copy.wasm.ts is the WebAssembly variant.
  */
 export function copyWords(to: Words, toAt: i32, from: Words, fromAt: i32, count: i32): void {
-  if (count >= BULK_WORDS && ((to.byteOffset + 4 * toAt - from.byteOffset - 4 * fromAt) & 7) === 0) {
+  if (
+    count >= BULK_WORDS &&
+    4 * count < MIN_BULK_BYTES &&
+    ((to.byteOffset + 4 * toAt - from.byteOffset - 4 * fromAt) & 7) === 0
+  ) {
     fetchLines(to, toAt, from, fromAt, count);
     to.set(viewOf(from, fromAt, count), toAt);
+    return;
+  }
+  if (count >= MIN_BULK_LENGTH) {
+    copyBytes(to, 4 * toAt, from, 4 * fromAt, 4 * count);
     return;
   }
   let i = 0;

@@ -7,6 +7,7 @@
  * no two such records can begin in the same eighth.
  */
 
+import { copyArray } from '../../atomics/bulk-copy.ts';
 import type { i32, RecordRingSpec, Words } from '../../contract.ts';
 import { rangeError, typeError, withCode } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
@@ -62,8 +63,7 @@ export class Records {
     const shared = this.cells;
     for (let i = 0, first = payload >> 1; i < cells.length; i++) shared[first + i] = cells[i];
     const at = 4 * payload + CELL_BYTES * cells.length;
-    // V8 copies to shared memory byte by byte unless both are aligned: two copies are faster.
-    if (typeof content !== 'string') this.bytes.set(content.byteOffset & 7 ? new Uint8Array(content) : content, at);
+    if (typeof content !== 'string') copyArray(this.bytes, at, content);
     else if (content !== '') this.bytes.write(content, at, encodingOf(form));
     const messageBytes = encodedBytes(encoded);
     if (messageBytes + 1 < this.maxBytes) this.bytes[4 * payload + messageBytes] = form;
@@ -112,7 +112,7 @@ export class Records {
       throw rangeError(
         `The next message has ${length} elements, but this ${name} has room for ${into.length}. It stays in the channel: pass a longer array, or call receive().`,
       );
-    bytesOf(into).set(this.bytes.subarray(4 * payload, 4 * payload + messageBytes));
+    copyArray(bytesOf(into), 0, this.bytes.subarray(4 * payload, 4 * payload + messageBytes));
     return length;
   }
 

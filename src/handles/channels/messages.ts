@@ -3,11 +3,13 @@
  * of a typed array. The record's form says which; message-records.ts stores it.
  *
  * Text takes one byte per character if all are Latin-1 and two if not, which preserves every string. Its length is known
- * before it is written, and for Latin-1 text V8 knows the answer without looking at the characters.
+ * before it is written.
  */
+
 import { types } from 'node:util';
 import type { i32 } from '../../contract.ts';
 import { typeName } from '../../memory/quoted.ts';
+import { ARRAY_NAMES, arrayFrom, BEYOND_LATIN_1 } from '../payloads.ts';
 import { isHandle } from '../shared.ts';
 import { CHECKS_ALL } from '../waiting/limits.ts';
 
@@ -17,23 +19,6 @@ export const JSON_TEXT: i32 = 2;
 export const WIDE: i32 = 4;
 export const BATCH: i32 = 8;
 const ARRAY_SHIFT: i32 = 4;
-
-const ARRAY_NAMES = [
-  'Uint8Array',
-  'Int8Array',
-  'Uint8ClampedArray',
-  'Int16Array',
-  'Uint16Array',
-  'Int32Array',
-  'Uint32Array',
-  'Float16Array',
-  'Float32Array',
-  'Float64Array',
-  'BigInt64Array',
-  'BigUint64Array',
-];
-
-const BEYOND_LATIN_1 = /[^\0-\xff]/;
 
 export const CELL_BYTES: i32 = 8;
 const NO_CELLS: readonly number[] = [];
@@ -90,9 +75,7 @@ export function decode(form: i32, from: Buffer, at: i32, end: i32): unknown {
     const text = from.toString(encodingOf(form), at, end);
     return form & JSON_TEXT ? JSON.parse(text) : text;
   }
-  const bytes = new Uint8Array(from.subarray(at, end));
-  // By name, because older versions of Node.js lack Float16Array.
-  return form === 0 ? bytes : new (Reflect.get(globalThis, arrayNameOf(form)!))(bytes.buffer);
+  return arrayFrom(form >> ARRAY_SHIFT, from, at, end - at);
 }
 
 /** @throws TypeError if JSON cannot represent the message as a whole. */

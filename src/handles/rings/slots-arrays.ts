@@ -1,5 +1,6 @@
 /** Slots that hold the elements of a typed array: one each, or a block of them. */
 
+import { copyArray, copyBytes, MIN_BULK_LENGTH } from '../../atomics/bulk-copy.ts';
 import type { Words } from '../../contract.ts';
 import { rangeError, typeError } from '../../memory/errors.ts';
 import { describe, FIELD_TYPES, floats, rejectValue, type ValueRange } from '../queues/fields.ts';
@@ -29,13 +30,11 @@ export function arrayTypeOf(name: string): ElementsType {
   );
 }
 
-/** Single elements are read in chunks of 64. Fewer are copied by a loop, which needs no view. */
+/** Short runs of single elements are read in chunks of 64. Fewer are copied by a loop, which needs no view. */
 const CHUNK_BITS = 6;
 const CHUNK_LENGTH = 1 << CHUNK_BITS;
 /** A view takes about 100 bytes of the heap. */
 const MAX_VIEWS = 2 ** 16;
-/** From this many elements on, part of a batch is copied through a new view instead of a loop. */
-const MIN_VIEW_LENGTH = 1024;
 
 abstract class ArraySlots {
   // `declare`: see RingEnd.
@@ -67,8 +66,7 @@ abstract class ArraySlots {
     const at = slot * itemLength;
     const start = from * itemLength;
     const length = count * itemLength;
-    if (length === batch.length) elements.set(batch, at);
-    else if (length >= MIN_VIEW_LENGTH) elements.set(batch.subarray(start, start + length), at);
+    if (length === batch.length) copyArray(elements, at, batch);
     else copy(elements, at, batch, start, length);
   }
 
@@ -109,7 +107,9 @@ abstract class ArraySlots {
 }
 
 function copy(to: Elements, at: number, from: Elements, start: number, length: number): void {
-  for (let i = 0; i < length; i++) to[at + i] = from[start + i];
+  const size = to.BYTES_PER_ELEMENT;
+  if (length >= MIN_BULK_LENGTH) copyBytes(to, size * at, from, size * start, size * length);
+  else for (let i = 0; i < length; i++) to[at + i] = from[start + i];
 }
 
 export class ElementSlots extends ArraySlots implements Slots<unknown, Elements> {
@@ -134,6 +134,10 @@ export class ElementSlots extends ArraySlots implements Slots<unknown, Elements>
   }
 
   readMany(slot: number, batch: Elements, at: number, count: number): void {
+    if (count > 2 * MIN_BULK_LENGTH) {
+      copy(batch, at, this.elements, slot, count);
+      return;
+    }
     const shift = at - slot;
     const end = slot + count;
     let from = Math.min((slot + CHUNK_LENGTH - 1) & -CHUNK_LENGTH, end);
@@ -161,7 +165,7 @@ export class BlockSlots extends ArraySlots implements Slots<Elements, Elements> 
 
   write(slot: number, block: Elements): void {
     this.check(block);
-    this.elements.set(block, slot * this.itemLength);
+    copyArray(this.elements, slot * this.itemLength, block);
   }
 
   read(slot: number): Elements {
@@ -169,7 +173,10 @@ export class BlockSlots extends ArraySlots implements Slots<Elements, Elements> 
   }
 
   readMany(slot: number, batch: Elements, at: number, count: number): void {
-    for (let i = 0; i < count; i++) batch.set(this.chunk(slot + i), (at + i) * this.itemLength);
+    const { itemLength } = this;
+    if (count > 2 && count * itemLength > 2 * MIN_BULK_LENGTH)
+      copy(batch, at * itemLength, this.elements, slot * itemLength, count * itemLength);
+    else for (let i = 0; i < count; i++) copyArray(batch, (at + i) * itemLength, this.chunk(slot + i));
   }
 
   view(slot: number): Elements {

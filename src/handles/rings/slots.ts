@@ -13,6 +13,7 @@ export interface ArrayType {
 export interface Elements extends ArrayBufferView {
   [index: number]: unknown;
   readonly length: number;
+  readonly BYTES_PER_ELEMENT: number;
   readonly [Symbol.toStringTag]: string;
   set(source: Elements, at?: number): void;
   subarray(from: number, to: number): Elements;
