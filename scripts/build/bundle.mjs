@@ -4,12 +4,14 @@
  *
  * esbuild would turn each top-level `const` into a `var`, which V8 optimizes less well.
  */
-import { realpathSync } from 'node:fs';
+import { realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { build } from 'rolldown';
 
 const INDEX = 'handles/index';
-const WORKERS = ['handles/pool/pool-worker', 'handles/team/team-worker'];
+/** By their names in embedded-workers.ts. */
+const EMBEDDED = { POOL_WORKER: 'handles/pool/pool-worker', TEAM_WORKER: 'handles/team/team-worker' };
+const WORKERS = Object.values(EMBEDDED);
 
 /** These join the chunk of another folder. Chunks must not import each other in a cycle. */
 const SMALL_FOLDERS = {
@@ -39,6 +41,29 @@ const builtins = {
 /** Nothing is inlined, so that a lab measures the same code in the package as in a checkout. */
 const OPTIONS = { platform: 'neutral', tsconfig: false, optimization: { inlineConst: false }, plugins: [builtins] };
 
+/** An error of `import()` names the importing module, whose data: URL is all of its code. So a tiny module imports. */
+const shortImporter = {
+  name: 'short-importer',
+  renderChunk: (code) =>
+    `import importModule from 'data:text/javascript,export default (url) => import(url)';\n${code.replaceAll('await import(', 'await importModule(')}`,
+};
+
+/**
+ * A worker with all that it imports, to run from a data: URL.
+ *
+ * @param {string} path
+ */
+async function asOneModule(path) {
+  const { output } = await build({
+    ...OPTIONS,
+    plugins: [builtins, shortImporter],
+    input: path,
+    write: false,
+    output: { comments: false, minify: { compress: false, mangle: { keepNames: true }, codegen: { asciiOnly: true } } },
+  });
+  return `${output[0].code}\n//# sourceURL=crosscore/${basename(path)}`; // for stack traces
+}
+
 /** @param {string} compiled - the compiled form of src/, which is changed in place. */
 export async function bundleLibrary(compiled) {
   const folder = realpathSync(compiled);
@@ -48,6 +73,10 @@ export async function bundleLibrary(compiled) {
     const { output } = await build({ ...OPTIONS, input: pathOf(module), treeshake: false, write: false });
     return output[0].moduleIds.filter((path) => path.startsWith(folder)).map(moduleOf);
   };
+  const embedded = Object.entries(EMBEDDED).map(
+    async ([name, module]) => `export const ${name} = ${JSON.stringify(await asOneModule(pathOf(module)))};\n`,
+  );
+  writeFileSync(pathOf('handles/threads/embedded-workers'), (await Promise.all(embedded)).join(''));
   const [ofIndex, ...ofWorkers] = await Promise.all([INDEX, ...WORKERS].map(loadedBy));
   const modules = [...ofIndex, ...ofWorkers.flat()];
 

@@ -42,7 +42,7 @@ test.each([
   }
 });
 
-test.each(['esm', 'cjs'] as const)('a bundled pool says what to mark as external: %s', async (format) => {
+test.each(['esm', 'cjs'] as const)('a pool that is bundled from the sources says what to do: %s', async (format) => {
   const outfile = join(temporaryFolder(), format === 'esm' ? 'program.mjs' : 'program.cjs');
   const contents = `
     import { pool } from ${INDEX};
@@ -50,5 +50,5 @@ test.each(['esm', 'cjs'] as const)('a bundled pool says what to mark as external
   const stdin = { contents, resolveDir: import.meta.dirname };
   await build({ stdin, outfile, format, bundle: true, platform: 'node', logLevel: 'error' });
   const { stdout } = spawnSync(process.execPath, [outfile], { encoding: 'utf8', timeout: TIMEOUT_MS });
-  expect(stdout).toContain("Mark 'crosscore' as external");
+  expect(stdout).toContain("mark 'crosscore' as external");
 });

@@ -19,15 +19,8 @@ import { allocateWords } from '../../memory/blocks.ts';
 import spscBytes, { claim, commit, lengthBytes, peek, release, size } from '../../ringbuf/spsc-bytes.ts';
 import { isAwaited, signal } from '../waiting/event.ts';
 import { restoreBuffers } from './pool-buffers.ts';
-import {
-  byteLengthOf,
-  MAX_VALUE_BYTES,
-  NUMBER_BYTES,
-  type Parcel,
-  Posted,
-  postedOf,
-  ValueCodec,
-} from './pool-values.ts';
+import { byteLengthOf, MAX_VALUE_BYTES, NUMBER_BYTES, ValueReader, ValueWriter } from './pool-records.ts';
+import { type Parcel, Posted, postedOf } from './pool-values.ts';
 import { createEvent, EVENT } from './pool-waiter.ts';
 
 /** A power of two, so that tickets may wrap. */
@@ -35,15 +28,18 @@ export const MAX_UNANSWERED = 1024; // [explored as 2]
 
 /** Few enough that the other side is still polling when the next batch arrives. */
 const MAX_HELD = 64;
+const MAX_HELD_BYTES = 2 ** 15;
 
 /** A record is a header word and a value. Without a value, it stands for the next one at the port. */
 const HEADER_BYTES = 4;
 /** The ring's own header and rounding. */
 const OVERHEAD_BYTES = 14;
-const RING_BYTES = 2 ** 17;
+const RING_BYTES = 2 ** 18;
 /** Above this, all values but numbers are posted. The rest takes one such value, the padding at the end, and EXIT. */
 const MAX_FILL_BYTES =
   RING_BYTES - (MAX_UNANSWERED + 3) * (OVERHEAD_BYTES + HEADER_BYTES + NUMBER_BYTES) - 2 * MAX_VALUE_BYTES;
+/** The pool sends no more while its unanswered values take so many bytes, which leaves room for replies of their size. */
+export const MAX_UNANSWERED_BYTES = MAX_FILL_BYTES - 2 * MAX_VALUE_BYTES;
 
 /** The header of a message whose value could not be cloned. A number is posted in its place, which no value ever is. */
 export const VOID: i32 = -1;
@@ -84,12 +80,14 @@ export class Link {
   hasWoken = false;
   readonly #end: LinkEnd;
   readonly #port: MessagePort;
-  readonly #reader: ValueCodec;
-  readonly #writer: ValueCodec;
+  readonly #reader: ValueReader;
+  readonly #writer: ValueWriter;
   /** The first of the records that are held back, whose open claim hides the others, their number and their size. */
   #firstHeld: i32 = 0;
   #held = 0;
   #heldBytes = 0;
+  /** The size of the outgoing records that may be unread. Loading the ring's size would move a cache line for each. */
+  #fillBytes = 0;
   /** The next incoming record; -1: none was found yet. */
   #found: i32 = -1;
   readonly #arrivals: Arrival[] = [];
@@ -98,8 +96,8 @@ export class Link {
   constructor(end: LinkEnd, port: MessagePort, onArrival: () => void) {
     this.#end = end;
     this.#port = port;
-    this.#reader = new ValueCodec(end.incoming);
-    this.#writer = new ValueCodec(end.outgoing);
+    this.#reader = new ValueReader(end.incoming);
+    this.#writer = new ValueWriter(end.outgoing);
     const arrive = (arrival: Arrival): void => {
       this.#arrivals.push(arrival);
       onArrival();
@@ -122,20 +120,20 @@ export class Link {
    */
   send(header: i32, parcel: Parcel, mayHold = false): void {
     const { outgoing } = this.#end;
-    const isSmall =
-      typeof parcel === 'number' || (!(parcel instanceof Posted) && size(outgoing) + this.#heldBytes <= MAX_FILL_BYTES);
+    const isSmall = typeof parcel === 'number' || (!(parcel instanceof Posted) && this.#hasRoom());
+    const posted = isSmall ? undefined : postedOf(parcel);
     const recordBytes = HEADER_BYTES + (isSmall ? byteLengthOf(parcel) : 0);
     const at = claim(outgoing, 0, recordBytes);
     this.#heldBytes += recordBytes + OVERHEAD_BYTES;
-    const hasBuffers = parcel instanceof Posted && parcel.buffers.length > 0;
-    outgoing[at] = hasBuffers ? header | WITH_BUFFERS : header; // plain: published by commit
+    this.#fillBytes = Math.min(this.#fillBytes + recordBytes + OVERHEAD_BYTES, RING_BYTES);
+    outgoing[at] = posted?.buffers.length ? header | WITH_BUFFERS : header; // plain: published by commit
     if (isSmall) this.#writer.write(parcel, at + 1);
     if (this.#held++ === 0) this.#firstHeld = at;
     else commit(outgoing, 0, at);
-    if (!isSmall) {
+    if (posted) {
       this.#publish(); // no signal: the posted value, or VOID, wakes the other side
-      this.#post(postedOf(parcel));
-    } else if (!mayHold || this.#held === MAX_HELD) this.#flush();
+      this.#post(posted);
+    } else if (!mayHold || this.#held === MAX_HELD || this.#heldBytes > MAX_HELD_BYTES) this.#flush();
     else if (this.#held === 1) void Promise.resolve().then(this.#flush);
   }
 
@@ -147,9 +145,11 @@ export class Link {
     const valueBytes = lengthBytes(incoming, at) - HEADER_BYTES;
     const word = incoming[at]; // plain: ordered by peek
     this.header = word & ~WITH_BUFFERS;
-    const small = valueBytes > 0 ? this.#reader.read(at + 1, valueBytes) : undefined;
-    release(incoming, 0);
-    if (valueBytes > 0) return small;
+    try {
+      if (valueBytes > 0) return this.#reader.read(at + 1, valueBytes);
+    } finally {
+      release(incoming, 0); // also if a typed array cannot be allocated
+    }
     const arrival = this.#arrivals.shift()!;
     if ('error' in arrival) throw arrival.error;
     if (typeof arrival.message === 'number') this.header = VOID;
@@ -164,6 +164,11 @@ export class Link {
     const earlier = (ticket - MAX_UNANSWERED) | 0;
     // [relaxed] pairs with the other side's claim; the data travels in the ring
     return Atomics.compareExchange(this.#end.claimed, ticket & (MAX_UNANSWERED - 1), earlier, ticket) === earlier;
+  }
+
+  #hasRoom(): boolean {
+    if (this.#fillBytes > MAX_FILL_BYTES) this.#fillBytes = size(this.#end.outgoing) + this.#heldBytes;
+    return this.#fillBytes <= MAX_FILL_BYTES;
   }
 
   readonly #flush = (): void => {

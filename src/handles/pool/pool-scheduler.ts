@@ -24,9 +24,9 @@
  * |----------|---------------------------------|-------------------------------------------------------------------------|
  * | open     | !#isDraining                    | draining by `close`, or by `drain` when the Pool is garbage-collected   |
  * | draining | #isDraining && #hasPendingWork  | ending when the last work has settled                                   |
- * | ending   | #isDraining && !#hasPendingWork | ended when all threads have exited. After `close`, idle ones exit at    |
- * |          |                                 | once, and the others are terminated after closeTimeoutMs. After `drain` |
- * |          |                                 | alone, each exits when it has no task, timers or I/O left               |
+ * | ending   | #isDraining && !#hasPendingWork | ended when all threads have exited. Idle ones exit at once, or with     |
+ * |          |                                 | #finishesIo when they have no timers or I/O left. After `close`, those  |
+ * |          |                                 | that remain are terminated after closeTimeoutMs                         |
  * | ended    | ending, and no #threads         | none; `close` resolves                                                  |
  */
 import { AsyncResource } from 'node:async_hooks';
@@ -76,6 +76,8 @@ export class Scheduler {
   #isDraining = false;
   /** Set by `close`. */
   #closed: Promise<void> | undefined;
+  /** Whether the threads of an ending pool finish their timers and I/O. */
+  #finishesIo = true;
   #resolveClosed: (() => void) | undefined;
   #closeTimer: NodeJS.Timeout | undefined;
   #isUpdating = false;
@@ -127,7 +129,8 @@ export class Scheduler {
   }
 
   /** Ends each thread once no work is pending, with the close timeout. Resolves when all threads have exited. */
-  close(): Promise<void> {
+  close(finishesIo: boolean): Promise<void> {
+    if (!this.isClosed) this.#finishesIo = finishesIo;
     this.#closed ??= new Promise((resolve) => {
       this.#resolveClosed = resolve;
     });
@@ -137,6 +140,7 @@ export class Scheduler {
 
   /** Rejects the pending work and interrupts all threads. */
   terminate(reason: Error): void {
+    this.#finishesIo = false;
     for (const work of [...this.#pending, ...this.#queue]) work.reject(reason);
     for (const thread of this.#threads) thread.terminate(reason);
   }
@@ -392,7 +396,7 @@ export class Scheduler {
   }
 
   #endThreads(): void {
-    for (const thread of this.#threads) if (thread.isIdle) thread.end(this.isClosed ? AT_ONCE : WHEN_DRAINED);
+    for (const thread of this.#threads) if (thread.isIdle) thread.end(this.#finishesIo ? WHEN_DRAINED : AT_ONCE);
     if (this.#threads.length === 0) {
       clearTimeout(this.#closeTimer);
       this.#resolveClosed?.();
@@ -406,6 +410,10 @@ export class Scheduler {
     if (interrupted.includes(true))
       process.emitWarning(
         `close() has terminated abandoned items or calls that were still running after ${this.#settings.closeTimeoutMs} ms: raise closeTimeoutMs to let them finish, or call close({ force: true }) to skip the wait.`,
+      );
+    else if (this.#finishesIo)
+      process.emitWarning(
+        `close({ drain: true }) has terminated threads that still had timers or I/O after ${this.#settings.closeTimeoutMs} ms: close their intervals and connections first, or raise closeTimeoutMs.`,
       );
   }
 }

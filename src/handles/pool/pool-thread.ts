@@ -4,11 +4,12 @@ import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../../memory/blocks.ts';
 import { codedError } from '../../memory/errors.ts';
+import { POOL_WORKER } from '../threads/embedded-workers.ts';
 import { nowMs } from '../threads/host.ts';
 import { entryPoint } from '../threads/worker-entry.ts';
 import { type PinnedCall, Replay } from './pool-broadcast.ts';
 import { describe } from './pool-errors.ts';
-import { createLink, Link, MAX_UNANSWERED, VOID } from './pool-link.ts';
+import { createLink, Link, MAX_UNANSWERED, MAX_UNANSWERED_BYTES, VOID } from './pool-link.ts';
 import {
   type AT_ONCE,
   CHUNK,
@@ -22,6 +23,7 @@ import {
   type WHEN_DRAINED,
 } from './pool-messages.ts';
 import type { Settings } from './pool-options.ts';
+import { byteLengthOf } from './pool-records.ts';
 import { StateTimer } from './pool-timer.ts';
 import { type Parcel, Posted } from './pool-values.ts';
 
@@ -69,6 +71,9 @@ export class PoolThread {
   readonly #isDefined: boolean[] = [];
   /** The tasks by ticket, from `#oldest` up to `#next`. Other messages and withdrawn tasks leave a gap. */
   readonly #sent = new Array<Task | undefined>(MAX_UNANSWERED).fill(undefined);
+  /** The sizes of their values in the ring, and the sum. */
+  readonly #sentBytes = new Int32Array(MAX_UNANSWERED);
+  #unansweredBytes = 0;
   #oldest: i32 = 0;
   #next: i32 = 0;
   /** The load up to which it takes tasks. */
@@ -87,7 +92,7 @@ export class PoolThread {
     const { port1, port2 } = new MessageChannel();
     const [mine, link] = createLink(event);
     const workerData: Seat = { workerData: options.workerData, link, port: port2, item: this.#item, pin, index };
-    this.#worker = new Worker(entryPoint('pool/pool-worker'), {
+    this.#worker = new Worker(entryPoint('pool/pool-worker', POOL_WORKER), {
       ...options,
       workerData,
       transferList: [port2],
@@ -156,7 +161,8 @@ export class PoolThread {
 
   /** A task may take two messages. */
   get #canSend(): boolean {
-    return !this.#isEnding && ((this.#next - this.#oldest) | 0) + 2 <= MAX_UNANSWERED;
+    if (this.#isEnding || this.#unansweredBytes > MAX_UNANSWERED_BYTES) return false;
+    return ((this.#next - this.#oldest) | 0) + 2 <= MAX_UNANSWERED;
   }
 
   /** Fails the task if it cannot be cloned. */
@@ -255,6 +261,8 @@ export class PoolThread {
   #post(header: i32, parcel: Parcel, task: Task | undefined): void {
     const at = this.#next & (MAX_UNANSWERED - 1);
     this.#next = (this.#next + 1) | 0; // also if it throws: a VOID message gets its reply
+    this.#sentBytes[at] = parcel instanceof Posted ? 0 : byteLengthOf(parcel);
+    this.#unansweredBytes += this.#sentBytes[at];
     this.#link.send(header, parcel, this.load >= MIN_BATCHED_LOAD);
     this.#sent[at] = task;
   }
@@ -296,6 +304,7 @@ export class PoolThread {
     const ticket = this.#oldest;
     const task = this.#taskOf(ticket);
     this.#oldest = (ticket + 1) | 0;
+    this.#unansweredBytes -= this.#sentBytes[ticket & (MAX_UNANSWERED - 1)];
     if (task) this.#remove(ticket);
     task?.receive(header, value);
     return task !== undefined;

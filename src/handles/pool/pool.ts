@@ -74,6 +74,11 @@ export interface PoolModule<M> {
 export interface CloseOptions {
   /** Reject the pending work and terminate all threads now. Their `finally` blocks do not run, so locks stay held. */
   readonly force?: boolean | undefined;
+  /**
+   * Let each thread finish its timers and I/O, such as buffered writes to a log, which are otherwise dropped. A thread that
+   * still has some after `closeTimeoutMs` is terminated with a process warning. Pass it to the first `close`.
+   */
+  readonly drain?: boolean | undefined;
 }
 
 /**
@@ -186,11 +191,12 @@ export class Pool implements AsyncDisposable {
    * with a process warning. `close({ force: true })` waits for no item, and also cuts an earlier `close()` short.
    */
   async close(options: CloseOptions = {}): Promise<void> {
-    if (isForced(options))
+    const { force, drain } = closeOptionsOf(options);
+    if (force)
       this.#scheduler.terminate(
         codedError('ERR_CROSSCORE_CLOSED', 'The pool was closed with force before this work had finished.'),
       );
-    await this.#scheduler.close();
+    await this.#scheduler.close(drain === true);
   }
 
   /** Calls `close()`, for `await using`. */
@@ -294,13 +300,16 @@ export class Pool implements AsyncDisposable {
 }
 
 /** `close` may be a listener or a callback, so arguments such as a signal's name or an event are no options. */
-function isForced(options: CloseOptions): boolean {
-  if (typeof options !== 'boolean' && !(options?.force !== undefined || isPlain(options))) return false;
-  requireOptions('close', options, 'force');
-  const { force = false } = options;
-  if (typeof force !== 'boolean')
-    throw typeError(`Expected force to be a boolean, found ${quoted(force)}: write close({ force: true }).`);
-  return force;
+function closeOptionsOf(options: CloseOptions): CloseOptions {
+  const hasOption = options?.force !== undefined || typeof options?.drain === 'boolean';
+  if (typeof options !== 'boolean' && !hasOption && !isPlain(options)) return {};
+  requireOptions('close', options, 'force', 'drain');
+  const { force = false, drain = false } = options;
+  for (const [name, value] of Object.entries({ force, drain }))
+    if (typeof value !== 'boolean')
+      throw typeError(`Expected ${name} to be a boolean, found ${quoted(value)}: write close({ ${name}: true }).`);
+  if (force && drain) throw typeError('Expected either force or drain, found both: leave one out.');
+  return { force, drain };
 }
 
 function queueFull(maxQueue: number): Error {

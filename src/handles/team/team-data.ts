@@ -1,4 +1,6 @@
 /** What each thread of a team has for itself: the module's functions, and a copy of the data. */
+import Module from 'node:module';
+import { fileURLToPath } from 'node:url';
 import { types } from 'node:util';
 import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
@@ -6,7 +8,11 @@ import type { Body } from './bound-bodies.ts';
 
 /** By name, in the same order in each thread. */
 export async function importBodies(module: string): Promise<Map<string, Body>> {
-  const exports = await import(module);
+  const exports = await import(/* webpackIgnore: true */ /* @vite-ignore */ module).catch((error) => {
+    // The main script of a single executable can import only built-in modules.
+    if (error?.code !== 'ERR_UNKNOWN_BUILTIN_MODULE' || !module.startsWith('file:')) throw error;
+    return Module.createRequire(module)(fileURLToPath(module));
+  });
   // The default export of a CommonJS module is its `exports`.
   const all = Object.entries<Body>({ ...exports.default, ...exports });
   return new Map(all.filter(([, value]) => typeof value === 'function'));

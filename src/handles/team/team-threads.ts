@@ -1,6 +1,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import type { ErrorCode } from '../../memory/errors.ts';
 import { failure, unpack } from '../pool/pool-errors.ts';
+import { TEAM_WORKER } from '../threads/embedded-workers.ts';
 import { entryPoint } from '../threads/worker-entry.ts';
 import type { Ending, Started, SupervisorStart } from './team-messages.ts';
 
@@ -10,7 +11,7 @@ export class TeamThreads {
   readonly #members: readonly MessagePort[];
 
   constructor(threads: number, start: Pick<SupervisorStart, 'module' | 'memory' | 'pin' | 'resourceLimits'>) {
-    const entry = entryPoint('team/team-worker');
+    const entry = entryPoint('team/team-worker', TEAM_WORKER);
     const { port1, port2: port } = new MessageChannel();
     const channels = Array.from({ length: threads }, () => new MessageChannel());
     const memberPorts = channels.map(({ port2 }) => port2);

@@ -29,7 +29,7 @@ export function pinningOf(pin: Pinning | undefined): Pinning | undefined {
 
 /** Pins this thread, or warns. Returns the function that undoes it. */
 export async function pinAs({ cpus, module }: Pinning, thread: number): Promise<() => void> {
-  const { pinThread }: PinModule = await import(module);
+  const { pinThread }: PinModule = await import(/* webpackIgnore: true */ /* @vite-ignore */ module);
   const { reason, unpin } = pinThread(cpus[thread % cpus.length]);
   if (reason !== null) warn(reason);
   return unpin;

@@ -3,17 +3,26 @@ import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { codedError } from '../../memory/errors.ts';
 
-/** Throws if a bundler has left the file behind. */
-export function entryPoint(name: 'pool/pool-worker' | 'team/team-worker'): URL {
-  const url: string | undefined = import.meta.url; // undefined in a CommonJS bundle
-  const file = url?.startsWith('file:') ? new URL(`../${name}${extname(new URL(url).pathname)}`, url) : undefined;
-  if (!file || !existsSync(file))
+/** Where this module lies in a checkout and in the package. Beside a bundle, a file with a worker's name is not ours. */
+const OWN_URL = /^file:.*\/handles\/(?:threads|chunks)\/[^/]+$/;
+
+/** @param embedded - the worker's code, for the case that a bundler has left its file behind. */
+export function entryPoint(name: 'pool/pool-worker' | 'team/team-worker', embedded: string): URL {
+  const url = import.meta.url; // undefined in a CommonJS bundle
+  const file = OWN_URL.test(url) ? new URL(`../${name}${extname(new URL(url).pathname)}`, url) : undefined;
+  if (!file || !existsSync(file)) {
+    if (embedded !== '') return moduleUrl(embedded);
     throw codedError(
       'ERR_CROSSCORE_THREAD_START_FAILED',
-      "The threads start from a file of the package, which this bundle lacks. Mark 'crosscore' as external: --external:crosscore for esbuild, ssr.external for Vite, externals for webpack.",
+      "This bundle was made from crosscore's sources, and lacks the code of its threads. Bundle the package that npm pack writes, or mark 'crosscore' as external.",
     );
+  }
   // Threads inherit --input-type, with which Node.js rejects a file as entry point. Passing `execArgv` without it does
   // not help: Worker then rejects V8's options, such as --max-old-space-size.
   if (!/--input[-_]type/.test(`${process.execArgv} ${process.env.NODE_OPTIONS}`)) return file;
-  return new URL(`data:text/javascript,${encodeURIComponent(`import ${JSON.stringify(file.href)};`)}`);
+  return moduleUrl(`import ${JSON.stringify(file.href)};`);
+}
+
+function moduleUrl(code: string): URL {
+  return new URL(`data:text/javascript,${encodeURIComponent(code)}`);
 }
