@@ -8,11 +8,12 @@ import { createRandom } from '../src/stats/random.ts';
 import { interleave, SEED_FLAG } from './interleave.ts';
 import { compareLoops, LOOP_TASKS } from './libraries/loops/compare.ts';
 import { Runner } from './libraries/runner.ts';
-import { taskTable } from './libraries/table.ts';
+import { SWEEPS } from './libraries/sweeps.ts';
+import { sweepTable, taskTable } from './libraries/table.ts';
 import { TASKS, type Task } from './libraries/tasks.ts';
 import { WrongResult } from './libraries/trial.ts';
 
-const NAMES = [...TASKS.map(({ name }) => name), ...Object.keys(LOOP_TASKS)];
+const NAMES = [...[...TASKS, ...SWEEPS].map(({ name }) => name), ...Object.keys(LOOP_TASKS)];
 const FLAGS = {
   only: { type: 'list', what: `only these tasks: ${NAMES.join(', ')}` },
   seed: SEED_FLAG,
@@ -32,11 +33,16 @@ async function run(args: Arguments): Promise<number> {
   const names = nameList('only', args.text('only') ?? NAMES.join(), NAMES);
   process.stdout.write(
     `Seed ${seed}. Trimmed means of ${ROUNDS} rounds in random order; ratios of speeds with 95 % confidence intervals.\n` +
-      'Above 1x, a row is faster than crosscore, or a parallel loop than a plain one.\n',
+      'Above 1x, a program is faster than crosscore, or a parallel loop than a plain one.\n',
   );
   try {
     for (const task of TASKS.filter(({ name }) => names.includes(name)))
       process.stdout.write(`\n${taskTable(task, await measure(task, seed))}\n`);
+    for (const sweep of SWEEPS.filter(({ name }) => names.includes(name))) {
+      const perSecond: Map<string, number[]>[] = [];
+      for (const task of sweep.tasks) perSecond.push(await measure(task, seed));
+      process.stdout.write(`\n${sweepTable(sweep, perSecond)}\n`);
+    }
     for (const name of names.filter((one) => one in LOOP_TASKS))
       process.stdout.write(`\n${await compareLoops(LOOP_TASKS[name], ROUNDS, seed)}\n`);
   } catch (error) {

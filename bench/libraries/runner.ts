@@ -1,6 +1,7 @@
 /** A process for one program, so that neither V8's type feedback nor garbage carries over from another library. */
 import { type ChildProcess, fork } from 'node:child_process';
-import { TASKS, type Task } from './tasks.ts';
+import { ALL_TASKS } from './sweeps.ts';
+import type { Task } from './tasks.ts';
 import { calibrate, fileOf, trial, WrongResult } from './trial.ts';
 
 /** Without its start-up. */
@@ -41,7 +42,7 @@ export class Runner implements Disposable {
 
 if (import.meta.main) {
   const [name, file] = process.argv.slice(2);
-  const task = TASKS.find((one) => one.name === name)!;
+  const task = ALL_TASKS.find((one) => one.name === name)!;
   let steps: number | undefined;
   process.on('disconnect', () => process.exit());
   process.on('message', async () => {

@@ -1,7 +1,8 @@
-/** The results of one task as a Markdown table. */
+/** The results of a task or a sweep as a Markdown table. */
 import { readFileSync } from 'node:fs';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { pairedRatioText, rateText } from '../interleave.ts';
+import type { Sweep } from './sweeps.ts';
 import type { Task } from './tasks.ts';
 import { fileOf } from './trial.ts';
 
@@ -26,4 +27,20 @@ export function taskTable(task: Task, perSecond: ReadonlyMap<string, readonly nu
     head.slice(0, columns),
     rows.map((row) => row.slice(0, columns)),
   )}`;
+}
+
+/** @param perSecond - by task, then as for `taskTable`. */
+export function sweepTable(
+  { title, tasks }: Sweep,
+  perSecond: readonly ReadonlyMap<string, readonly number[]>[],
+): string {
+  const { programs } = tasks[0].forms[0];
+  const [ours, ...others] = Object.keys(programs);
+  const rows = perSecond.map((rates, at) => [
+    tasks[at].title,
+    rateText(rates.get(ours)!),
+    ...others.map((name) => pairedRatioText(rates.get(name)!, rates.get(ours)!)),
+  ]);
+  const head = ['payload', `${programs[ours]}, items/s`, ...others.map((name) => programs[name])];
+  return `### ${title}\n\n${markdownTable(head, rows)}`;
 }

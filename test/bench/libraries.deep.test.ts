@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { interleave, pairedRatioText } from '../../bench/interleave.ts';
+import { ALL_TASKS } from '../../bench/libraries/sweeps.ts';
 import { taskTable } from '../../bench/libraries/table.ts';
 import { TASKS } from '../../bench/libraries/tasks.ts';
 import { fileOf, MIN_STEPS, trial } from '../../bench/libraries/trial.ts';
@@ -13,16 +14,16 @@ const taskOf = (name: string) => TASKS.find((task) => task.name === name)!;
 const sourceOf = (file: string) => JSON.stringify(new URL(`../../bench/libraries/${file}`, import.meta.url).href);
 
 // In a process of its own: the programs start workers from their TypeScript files.
-test.each(TASKS)(
+test.each(ALL_TASKS)(
   'every program of $name delivers the right results',
   (task) => {
     const programs = task.forms.flatMap((form) => Object.keys(form.programs));
     const folder = temporaryFolder({
       'run.mjs': `
-        import { TASKS } from ${sourceOf('tasks.ts')};
+        import { ALL_TASKS } from ${sourceOf('sweeps.ts')};
         import { fileOf, MIN_STEPS, trial } from ${sourceOf('trial.ts')};
         const [name, ...programs] = process.argv.slice(2);
-        const task = TASKS.find((one) => one.name === name);
+        const task = ALL_TASKS.find((one) => one.name === name);
         for (const program of programs) {
           await trial(task, (await import(fileOf(task, program))).default, MIN_STEPS);
           console.log(program);

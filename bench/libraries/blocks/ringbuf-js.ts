@@ -1,10 +1,7 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { RingBuffer } from 'ringbuf.js';
+import { backOff } from '../back-off.ts';
 import { type Blocks, write } from './contents.ts';
-
-function backOff(): void {
-  for (let i = 0; i < 32; i++) Atomics.pause();
-}
 
 export default async function stream(
   { length, inFlight, count }: Blocks,

@@ -1,6 +1,6 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { channel, open } from '../../../src/handles/index.ts';
-import { type Messages, PAYLOADS } from './payloads.ts';
+import { type Messages, makerOf } from './payloads.ts';
 
 export default async function stream(input: Messages, take: (message: unknown) => void): Promise<void> {
   const messages = channel();
@@ -10,6 +10,6 @@ export default async function stream(input: Messages, take: (message: unknown) =
 
 if (!isMainThread) {
   const { messages, payload, count } = open(workerData);
-  for (let i = 0; i < count; i++) messages.send(PAYLOADS[payload].make(i));
+  for (let i = 0, make = makerOf(payload); i < count; i++) messages.send(make(i));
   messages.close();
 }

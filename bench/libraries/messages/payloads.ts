@@ -1,5 +1,6 @@
 /** The messages of a stream, by their index, and how a batch of them is written as one string. */
 import type { RecordOf } from '../../../src/handles/queues/fields.ts';
+import { MESSAGES } from './sized.ts';
 
 export const BATCH = 64;
 
@@ -42,8 +43,12 @@ const strings: Payload<string> = {
 
 export const PAYLOADS: Readonly<Record<string, Payload>> = { records, objects, strings };
 
+export function makerOf(payload: string): Payload['make'] {
+  return (PAYLOADS[payload] ?? MESSAGES[payload]).make;
+}
+
 export interface Messages {
-  /** A key of PAYLOADS. */
+  /** A key of PAYLOADS or of MESSAGES. */
   readonly payload: string;
   /** A multiple of BATCH. */
   readonly count: number;

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { type Messages, PAYLOADS } from './payloads.ts';
+import { type Messages, makerOf } from './payloads.ts';
 
 export default async function stream(input: Messages, take: (message: unknown) => void): Promise<void> {
   const worker = new Worker(new URL(import.meta.url), { workerData: input });
@@ -10,5 +10,5 @@ export default async function stream(input: Messages, take: (message: unknown) =
 
 if (!isMainThread) {
   const { payload, count } = workerData;
-  for (let i = 0; i < count; i++) parentPort!.postMessage(PAYLOADS[payload].make(i));
+  for (let i = 0, make = makerOf(payload); i < count; i++) parentPort!.postMessage(make(i));
 }

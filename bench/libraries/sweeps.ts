@@ -1,0 +1,74 @@
+/** The same programs with several payloads: a table with a row for each payload. */
+import { type Batch, type Batches, matches } from './copies/batches.ts';
+import { IN_FLIGHT } from './echo/echo.ts';
+import { BATCH, type Messages } from './messages/payloads.ts';
+import { ARGUMENTS, MESSAGES, type Sized } from './messages/sized.ts';
+import { type Form, TASKS, type Task } from './tasks.ts';
+
+export interface Sweep {
+  /** For `--only`. */
+  readonly name: string;
+  readonly title: string;
+  /** Each has the same single form. */
+  readonly tasks: readonly Task[];
+}
+
+function tasksFor(
+  payloads: Readonly<Record<string, Sized>>,
+  folder: string,
+  step: number,
+  programs: Form['programs'],
+): Task[] {
+  return Object.entries(payloads).map(([payload, sized]) => ({
+    name: `${folder}: ${payload}`,
+    title: payload,
+    folder,
+    step,
+    input: (count): Messages => ({ payload, count }),
+    isCorrect: sized.matches,
+    forms: [{ title: payload, programs }],
+  }));
+}
+
+function copies(type: Batches['type'], length: number): Task<Batch> {
+  const title = `\`${type}\` of ${length.toLocaleString('en')}`;
+  return {
+    name: title,
+    title,
+    folder: 'copies',
+    step: 64,
+    itemsPerResult: length,
+    input: (count): Batches => ({ type, length, count }),
+    isCorrect: matches,
+    forms: [{ title, programs: { crosscore: '`ring()`', 'ringbuf-js': 'ringbuf.js, spinning' } }],
+  };
+}
+
+export const SWEEPS: readonly Sweep[] = [
+  {
+    name: 'copies',
+    title: 'Batches that are only copied',
+    tasks: [
+      copies('Int32Array', 4096),
+      copies('Int32Array', 4097),
+      copies('Uint8Array', 1499),
+      copies('Uint8Array', 16_384),
+    ],
+  },
+  {
+    name: 'message-sizes',
+    title: 'Messages by size, into an event loop',
+    tasks: tasksFor(MESSAGES, 'messages', BATCH, {
+      crosscore: '`channel()`',
+      'post-message': '`postMessage`',
+      'post-message-bounded': '`postMessage`, with backpressure',
+    }),
+  },
+  {
+    name: 'arguments',
+    title: '100 calls in flight that return their argument',
+    tasks: tasksFor(ARGUMENTS, 'echo', IN_FLIGHT, { crosscore: '`pool().run`', piscina: 'Piscina, tuned' }),
+  },
+];
+
+export const ALL_TASKS: readonly Task[] = [...TASKS, ...SWEEPS.flatMap(({ tasks }) => tasks)];
