@@ -77,8 +77,12 @@ export function init(words: Words, capacitySlots: i32, consumers: i32): void {
 }
 
 export function tryPush(words: Words, self: i32, value: i32): boolean {
+  return sendMessage(words, value);
+}
+
+export function sendMessage(words: Words, message: unknown): boolean {
   if (free(words, 1) < 1) return false;
-  endsOf(words).producer!.postMessage(value);
+  endsOf(words).producer!.postMessage(message);
   words[SENT] = (words[SENT] + 1) | 0; // plain: private to the producer; `size` in another thread may see an old value
   return true;
 }
@@ -96,7 +100,7 @@ export function pushMany(words: Words, self: i32, from: Words, at: i32, count: i
     copyWords(outgoing, 0, from, at, n);
     port.postMessage(outgoing);
   }
-  words[SENT] = (words[SENT] + n) | 0; // plain: as in tryPush
+  words[SENT] = (words[SENT] + n) | 0; // plain: as in sendMessage
   return n;
 }
 
@@ -141,14 +145,27 @@ export function popMany(words: Words, self: i32, into: Words, at: i32, count: i3
 }
 
 export function listen(words: Words, onItems: (items: Words) => boolean): Promise<void> {
-  const port = endsOf(words).consumer!;
   const single = new Int32Array(1);
+  return listenUntil(words, (message) => {
+    if (typeof message === 'number') single[0] = message;
+    const items = typeof message === 'number' ? single : (message as Int32Array);
+    Atomics.store(words, RECEIVED, (words[RECEIVED] + items.length) | 0); // [relaxed] as in popMany
+    return !onItems(items);
+  });
+}
+
+export function listenForMessages(words: Words, onMessage: (message: unknown) => boolean): Promise<void> {
+  return listenUntil(words, (message) => {
+    Atomics.store(words, RECEIVED, (words[RECEIVED] + 1) | 0); // [relaxed] as in popMany
+    return !onMessage(message);
+  });
+}
+
+function listenUntil(words: Words, isLast: (message: unknown) => boolean): Promise<void> {
+  const port = endsOf(words).consumer!;
   return new Promise((resolve) => {
-    const onMessage = (message: number | Int32Array): void => {
-      if (typeof message === 'number') single[0] = message;
-      const items = typeof message === 'number' ? single : message;
-      Atomics.store(words, RECEIVED, (words[RECEIVED] + items.length) | 0); // [relaxed] as in popMany
-      if (onItems(items)) return;
+    const onMessage = (message: unknown): void => {
+      if (!isLast(message)) return;
       port.off('message', onMessage);
       resolve();
     };
@@ -204,6 +221,8 @@ export default {
   pushMany,
   popMany,
   listen,
+  sendMessage,
+  listenForMessages,
   flush,
   size,
 } satisfies RingSpec;

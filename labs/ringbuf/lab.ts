@@ -10,6 +10,7 @@ import type { Effort, LabSpec, MeasuredFrom, SweepContext } from '../../src/lab/
 import { isCachedPair, isObject } from '../../src/lab/subject-predicates.ts';
 import { burstyLoad, steadyLoad } from './load.ts';
 import { overview } from './overview.ts';
+import { byteArrays, smallObjects } from './payloads.ts';
 import { scaling } from './scaling.ts';
 import { singles, USUAL_PAUSES } from './singles.ts';
 import { capacity, messageSize, workPerItem } from './sizing.ts';
@@ -181,6 +182,8 @@ export default {
         compared('Into an event loop', { rows: { subjects: isPlainObject }, than: { subjects: isMessagePort } }),
       ],
     }),
+    smallObjects,
+    byteArrays,
     capacity,
     workPerItem,
     messageSize,

@@ -17,13 +17,20 @@ import {
 } from '../../src/lab.ts';
 import { isSaturated, OFFERED_LOAD } from '../../src/results/caveats/saturation.ts';
 import { cpuShareOf } from '../../src/results/values/load.ts';
+import { ONE_KIB } from './payloads.ts';
 
+const CHANNEL = { subject: 'channel()' };
 const RING = { subject: 'ring()' };
 const PORT = { subject: 'post-message', name: 'postMessage' };
 const SINGLES = { name: 'single', section: 'one-at-a-time' };
 const EVENT_LOOP = { name: 'async', section: 'event-loop' };
 const BATCHES = [256, 4096].map((batch) => ({ name: `batch ${batch}`, section: 'batching', params: { batch } }));
-const LOADS = atValues(OFFERED_LOAD, [1e4, 1e5, 1e6]).map((load) => ({ ...load, section: 'load' }));
+const PAYLOADS = [
+  { name: 'small object', section: 'objects' },
+  { name: '1 KiB', section: 'bytes', params: ONE_KIB },
+];
+const LOADS = atValues(OFFERED_LOAD, [1e4, 1e5, 1e6]).map((load) => ({ ...load, section: 'load', text: underLoad }));
+const ROUND_TRIP = { name: 'round trip', section: 'round-trip' };
 
 /** A latency that is not at least halved is no reason to leave postMessage. */
 const MIN_LATENCY_GAIN = 2;
@@ -36,6 +43,7 @@ export const overview: OverviewSpec = {
       rows: [RING, { subject: 'ringbuf-js', name: 'ringbuf.js' }, PORT],
       columns: [SINGLES, EVENT_LOOP, ...BATCHES],
     },
+    { name: 'Objects and bytes, async', quantity: RATE, rows: [CHANNEL, PORT], columns: PAYLOADS },
     {
       ...SINGLES,
       name: 'What makes a ring fast',
@@ -52,8 +60,7 @@ export const overview: OverviewSpec = {
         },
       ],
     },
-    { name: 'Median latency, consumer’s CPU', rows: [RING, PORT], columns: LOADS, text: underLoad, bars: 'none' },
-    { name: 'Round trip, polling', section: 'round-trip', rows: [RING, PORT] },
+    { name: 'Latency, consumer’s CPU', rows: [RING, PORT], columns: [...LOADS, ROUND_TRIP], bars: 'none' },
     {
       name: 'Several producers',
       section: 'many-to-one',
@@ -71,6 +78,13 @@ function underLoad({ cell, perOpNs }: SummaryRow): string {
   return `${shortDuration(Number(perOpNs))}${cpu === null ? '' : percent(cpu).padStart(6)}`;
 }
 
+function isPaddingSlower(found: Findings): boolean {
+  const [padded, textbook] = ['spsc-padded', 'spsc-lamport'].map((subject) =>
+    pick(found, { ...SINGLES, subject, backend: 'js' }),
+  );
+  return (found.ratio(padded, textbook)?.estimate ?? 1) < 1;
+}
+
 function decide(found: Findings): Decision | undefined {
   const [single, awaited, batched] = [SINGLES, EVENT_LOOP, BATCHES[1]].map((filter) =>
     versus(found, pick(found, { ...filter, ...RING }), pick(found, { ...filter, ...PORT })),
@@ -80,14 +94,17 @@ function decide(found: Findings): Decision | undefined {
   const [light] = LOADS;
   const latency = found.ratio(pick(found, { ...light, ...RING }), pick(found, { ...light, ...PORT }));
   const isAlike = latency !== null && latency.estimate < MIN_LATENCY_GAIN;
+  const objects = versus(found, pick(found, { ...PAYLOADS[0], ...CHANNEL }), pick(found, { ...PAYLOADS[0], ...PORT }));
   return {
     headline: `Use ring() for streams of single integers: with blocking calls it is ${statedValue(gain)} as fast as postMessage${confidence(gain, found)}`,
     figures: [gain],
     notes: [
       awaited.figure && `With for await (async), it ${outcomeText(awaited, PORT.name)}.`,
       batched.figure && `With batches of thousands, it ${outcomeText(batched, PORT.name)}.`,
+      objects.figure && `For small objects, channel() ${outcomeText(objects, PORT.name)}.`,
       isAlike && `Keep postMessage at ${light.name} or less, where both wait for a wake-up.`,
       'Under load, the consumer of a ring spins and can use a whole CPU.',
+      isPaddingSlower(found) && 'Padding alone is slower: each call then needs two cache lines, not one.',
     ],
     code: objectUsage('ring', 'queue'),
   };

@@ -9,6 +9,7 @@ import type { MeasuredFrom, SectionSpec } from '../../src/lab/spec.ts';
 import { isCachedPair, isObject, named } from '../../src/lab/subject-predicates.ts';
 import {
   isAdaptive,
+  isChannel,
   isFloor,
   isLibraryRing,
   isMessagePort,
@@ -40,6 +41,7 @@ export function singlesScenario(ring: RingSpec): string {
 }
 
 function measuredFrom(ring: RingSpec): MeasuredFrom {
+  if (isChannel(ring)) return false;
   if (isThirdParty(ring) || isPlainObject(ring) || (isAdaptive(ring) && !isObject(ring))) return true;
   if (isPacked(ring) || isAdaptive(ring)) return 'default';
   return (isRawAtOnce(ring) && ring.otherSide !== 'slot') || (!isFloor(ring) && 'thorough');

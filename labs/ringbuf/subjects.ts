@@ -2,10 +2,12 @@
 import type { Params, RingSpec } from '../../src/contract.ts';
 import { isObject, named } from '../../src/lab/subject-predicates.ts';
 
+export const isChannel = named('channel()');
+
 const oneToOne = (ring: RingSpec): boolean => ring.producers === 1 && ring.consumers === 1;
 export const isRaw = (ring: RingSpec): boolean => ring.peer === undefined && ring.control === undefined;
 export const isRawPair = (ring: RingSpec): boolean => oneToOne(ring) && isRaw(ring);
-export const isObjectPair = (ring: RingSpec): boolean => oneToOne(ring) && isObject(ring);
+export const isObjectPair = (ring: RingSpec): boolean => oneToOne(ring) && isObject(ring) && !isChannel(ring);
 export const isLibraryRing = (ring: RingSpec): boolean => ring.peer?.wraps === 'library-ring';
 export const isMessagePort = (ring: RingSpec): boolean => ring.peer?.wraps === 'message-port';
 export const isThirdParty = (ring: RingSpec): boolean => isLibraryRing(ring) || isMessagePort(ring);

@@ -1,0 +1,34 @@
+import type { RingSpec } from '../../src/contract.ts';
+import { compared } from '../../src/lab/conclude/takeaways.ts';
+import { type SectionSpec, sectionFor } from '../../src/lab.ts';
+import { isChannel, isMessagePort } from './subjects.ts';
+
+export const ONE_KIB = { payloadBytes: 1024 };
+
+const common = {
+  law: 'both serialize each message and allocate its copy; postMessage also takes a lock and dispatches an event',
+  scenario: 'payloads',
+  effort: 'default',
+  subjects: (ring: RingSpec): boolean => isChannel(ring) || isMessagePort(ring),
+  baseline: isMessagePort,
+  views: ['strategies'],
+} as const;
+const pair = { rows: { subjects: isChannel }, than: { subjects: isMessagePort } };
+
+export const smallObjects: SectionSpec = sectionFor('ring', {
+  ...common,
+  id: 'objects',
+  title: 'Small objects',
+  question: 'What does an object with three fields cost: for await on channel(), against a message listener?',
+  takeaways: [compared('For a small object', pair)],
+});
+
+export const byteArrays: SectionSpec = sectionFor('ring', {
+  ...common,
+  id: 'bytes',
+  title: 'Byte arrays',
+  question: 'What does a Uint8Array cost: for await on channel(), against a message listener?',
+  sweep: () => [ONE_KIB],
+  workload: { over: isMessagePort, isPreferred: (typed) => typed.has('payloadBytes') },
+  takeaways: [compared('For a byte array', pair)],
+});
