@@ -22,9 +22,8 @@ interface Job {
 export function produce(ring: Words, control: Words, mine: Words, self: i32): void {
   const bytes = new Uint8Array(mine[PAYLOAD_BYTES]); // plain: own words
   let items: i32 = 0;
-  // [acquire] pairs with the main thread's store
   do send(ring, mine, messageOf(items++, bytes));
-  while (Atomics.load(control, STOP) === 0);
+  while (Atomics.load(control, STOP) === 0); // [acquire] pairs with the main thread's store
   send(ring, mine, END);
   mine[ITEMS] = items; // plain: own words, published by the worker's add to FINISHED
 }
