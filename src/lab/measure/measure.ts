@@ -189,7 +189,9 @@ export async function measureLab(
       warnings: [
         ...host.warnings,
         ...machineWarnings(machine, environment),
-        ...(host.isSimulated || lab.isUnpinned ? [] : pinWarnings(runs, machine.topology, host.cannotPin)), // simulated threads never move
+        ...(host.isSimulated || lab.isUnpinned
+          ? []
+          : pinWarnings(runs, machine.topology, request.choice.pin, host.cannotPin)), // simulated threads never move
         ...(lab.isUnpinned ? [] : napWarnings(host.napNs?.())), // a program's own threads take no naps of ours
         ...(host.isSimulated ? [] : memoryWarnings(cells, machine)),
       ],

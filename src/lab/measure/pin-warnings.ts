@@ -3,10 +3,15 @@ import type { Topology } from '../../machine/types.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import type { CellRun } from './run.ts';
 
-/** What a run could not do about the placement of its threads. */
+/**
+ * What a run could not do about the placement of its threads.
+ *
+ * @param pin - the requested policy. Some sections are unpinned with any.
+ */
 export function pinWarnings(
   runs: readonly Pick<CellRun, 'cell' | 'reports'>[],
   topology: Pick<Topology, 'trust'>,
+  pin: string,
   cannotPin: boolean = false,
 ): LabResult['warnings'] {
   if (runs.every((run) => run.cell.placement.policy === 'none'))
@@ -16,7 +21,7 @@ export function pinWarnings(
         severity: 'warn',
         message: 'The threads were not pinned: the system may have moved them from CPU to CPU within a trial.',
         evidence: { policy: 'none' },
-        cure: cannotPin || usualPin(topology) === 'none' ? null : 'Leave --pin none out.',
+        cure: pin !== 'none' || cannotPin || usualPin(topology) === 'none' ? null : 'Leave --pin none out.',
       },
     ];
   const asked = runs.filter((run) => run.cell.placement.policy !== 'none' && run.reports.length > 0);
