@@ -11,6 +11,7 @@ export function puzzlePage(
   id: string,
   puzzles: readonly FoundPuzzle[],
   shown: readonly PlanToPlay[],
+  showsSolutions: boolean,
   start?: Start,
 ): Promise<string> {
   const title = counted(puzzles.length, 'program');
@@ -19,5 +20,6 @@ export function puzzlePage(
 import { programOf } from ${JSON.stringify(module)};
 ${puzzles.map(({ path }, at) => `import puzzle${at} from ${JSON.stringify(path)};`).join('\n')}
 const drafts = [${puzzles.map((_, at) => `puzzle${at}`).join()}].map((puzzle) => ({ program: programOf(puzzle) }));`;
-  return pageWith(title, drafts, playData({ spec: { name: id, title } }, shown, start));
+  const { data, advance } = playData({ spec: { name: id, title } }, shown, start);
+  return pageWith(title, drafts, { data: { ...data, exercise: { showsSolutions } }, advance });
 }

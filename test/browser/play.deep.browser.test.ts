@@ -76,13 +76,13 @@ describeInBrowser('the page of npm run play in a browser', ({ folder, visit }) =
 });
 
 describeInBrowser('the page of an exercise on schedules', ({ folder, visit }) => {
-  async function exercisePage(only?: string) {
+  async function exercisePage(only?: string, showsSolutions = true) {
     const folderOf61 = exerciseFolders().find((path) => path.includes('/6.1-')) ?? '';
     const { id, puzzles: all = [] } = (await exerciseIn(folderOf61)).exercise;
     const puzzles = all.filter(({ name }) => name === (only ?? name));
     const shown = puzzles.map((puzzle, index) => ({ index, planned: plannedOf(puzzle) }));
     const file = join(folder(), 'exercise.html');
-    writeFileSync(file, await puzzlePage(id, puzzles, shown));
+    writeFileSync(file, await puzzlePage(id, puzzles, shown, showsSolutions));
     return { puzzles, url: pathToFileURL(file).href };
   }
 
@@ -90,6 +90,41 @@ describeInBrowser('the page of an exercise on schedules', ({ folder, visit }) =>
     await visit((await exercisePage('ring')).url, {}, async (page) => {
       for (const key of '0111') await page.keyboard.press(key);
       expect(await page.getByRole('status').textContent()).toContain('Keep running thread 0');
+    });
+  });
+
+  test('with solutions off, no button or key solves a puzzle', async () => {
+    await visit((await exercisePage('flag-lock', false)).url, { reducedMotion: 'reduce' }, async (page) => {
+      expect(await page.getByRole('button', { name: /Shortest|still go wrong/ }).count()).toBe(0);
+      for (const key of 'bw') {
+        const press = (key: string): boolean => dispatchEvent(new KeyboardEvent('keydown', { key, cancelable: true }));
+        expect(await page.evaluate(press, key), `${key} is ignored`).toBe(true);
+      }
+      await page.keyboard.press('h');
+      await page.getByText('A schedule with 2 preemptions breaks it.').waitFor();
+      expect(await page.locator('header').textContent()).toContain('0 solved');
+    });
+  });
+
+  test("the player's own answers are there at the next visit", async () => {
+    const { puzzles, url } = await exercisePage();
+    await visit(url, { reducedMotion: 'reduce' }, async (page) => {
+      for (const key of '011100') await page.keyboard.press(key);
+      for (const [index, name, said] of [
+        [1, 'It holds', 'Nothing breaks it.'],
+        [2, 'Shortest way', 'Broken.'],
+      ] as const) {
+        await page.getByRole('combobox').selectOption({ index });
+        await page.getByRole('button', { name }).click();
+        await page.getByRole('status').getByText(said).waitFor();
+      }
+      await page.goto(url);
+      expect(await page.locator('option', { hasText: '✓' }).allTextContents()).toEqual([
+        'Flag lock ✓',
+        'Exchange lock ✓',
+      ]);
+      await page.getByRole('button', { name: 'My answer' }).click();
+      await expect.poll(() => judgeSchedule(puzzles[0], page.url()).verdict).toBe('pass');
     });
   });
 

@@ -19,6 +19,7 @@ import { writeWhole } from '../../io/write.ts';
 import { discover, type FoundSubject, PROJECT } from '../../kernel/registry.ts';
 import { nearestName } from '../../machine/nearest-name.ts';
 import { learnerFile } from '../exercise/learner-file.ts';
+import { showsSolutions } from '../exercise/starter-repository.ts';
 import { type Arguments, type Flags, knownName, pathList } from '../terminal/arguments.ts';
 import { fromCaller, REPORTS, toCaller, WORK_FOLDER } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -81,7 +82,9 @@ async function playExercise(found: FoundExercise, args: Arguments): Promise<numb
   const path = pathFor(name, args);
   writeWhole(
     path,
-    await pageFor(puzzles.map(plannedOf), args, (shown, start) => puzzlePage(id, puzzles, shown, start)),
+    await pageFor(puzzles.map(plannedOf), args, (shown, start) =>
+      puzzlePage(id, puzzles, shown, showsSolutions(), start),
+    ),
   );
   return written(path, args);
 }

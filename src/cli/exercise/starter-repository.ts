@@ -5,7 +5,7 @@ import type { FoundExercise } from '../../course/find.ts';
 import { decodeText, readUserFile } from '../../io/user-file.ts';
 import { WORK_FOLDER } from '../terminal/caller-folder.ts';
 
-/** `"crosscore": { "solutions": false }` in package.json turns --solution off. */
+/** `"crosscore": { "solutions": false }` in package.json turns off --solution, and the searches on a page of puzzles. */
 export function showsSolutions(): boolean {
   try {
     return JSON.parse(decodeText(readUserFile(join(WORK_FOLDER, 'package.json')))).crosscore?.solutions !== false;

@@ -10,6 +10,8 @@ export interface PlayData {
   readonly sites: readonly SiteData[];
   readonly contexts: readonly Context[];
   readonly files: readonly SourceFile[];
+  /** The programs are an exercise's puzzles. Without `showsSolutions`, the page offers no search that solves them. */
+  readonly exercise?: { readonly showsSolutions: boolean };
   /** Where the page begins if its address does not say it. `verdict`: what a grader says about that schedule. */
   readonly start?: { readonly program: string; readonly schedule: string; readonly verdict?: string };
 }

@@ -1,5 +1,6 @@
+import type { PlayData } from './data.ts';
 import type { ThreadActions } from './threads-view.ts';
-import type { ToolActions } from './tools-view.ts';
+import { isOffered, type ToolActions } from './tools-view.ts';
 
 const TOOLS: Readonly<Record<string, keyof ToolActions>> = {
   arrowleft: 'back',
@@ -7,10 +8,11 @@ const TOOLS: Readonly<Record<string, keyof ToolActions>> = {
   home: 'restart',
   w: 'askOutlook',
   b: 'showShortest',
+  h: 'claimHolds',
 };
 
 /** A digit makes a step of that thread, with Shift it lets the thread run. */
-export function listenToKeys(actions: ThreadActions & ToolActions): void {
+export function listenToKeys(actions: ThreadActions & ToolActions, data: PlayData): void {
   addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const key = event.key.toLowerCase(); // also with Caps Lock
@@ -19,7 +21,7 @@ export function listenToKeys(actions: ThreadActions & ToolActions): void {
     if (digit) {
       list?.blur(); // arrows would choose another program
       actions[event.shiftKey ? 'run' : 'step'](Number(digit[1]));
-    } else if (!list && Object.hasOwn(TOOLS, key)) actions[TOOLS[key]]();
+    } else if (!list && Object.hasOwn(TOOLS, key) && isOffered(TOOLS[key], data)) actions[TOOLS[key]]();
     else return;
     event.preventDefault();
   });

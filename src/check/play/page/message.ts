@@ -98,6 +98,16 @@ export function unbroken({ isComplete, states, hasEnded }: Searched, why = ''): 
   };
 }
 
+/** The answer to "It holds". It tells no more than the exercise's grader does. */
+export function claimed(search: Searched, why = ''): Message {
+  if (!search.way) return unbroken(search, `${why} In your file, answer 'holds'.`);
+  return {
+    mood: 'bad',
+    title: 'No.',
+    text: `A schedule with ${counted(search.way.preemptions, 'preemption')} breaks it.`,
+  };
+}
+
 export function wayText({ path, preemptions }: Way): string {
   return `${counted(preemptions, 'preemption')}, ${counted(path.length, 'step')}`;
 }

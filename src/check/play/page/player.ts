@@ -1,14 +1,16 @@
 /** The page: a program, its threads, and a player who schedules them. */
 import type { Game } from '../game.ts';
+import type { Session } from '../session.ts';
 import type { PlayData } from './data.ts';
-import { element } from './element.ts';
+import { element, setText } from './element.ts';
 import { listenToKeys } from './keys.ts';
 import { type Link, linkText, readLink, showLink } from './link.ts';
-import { broken, goalText, type Message, outlook, standing, unbroken, wayText } from './message.ts';
+import { broken, claimed, goalText, type Message, outlook, standing, unbroken, wayText } from './message.ts';
 import { Playback } from './playback.ts';
 import { ProgramView } from './program-view.ts';
 import { Searching } from './searching.ts';
-import { ToolsView } from './tools-view.ts';
+import { Solved } from './solved.ts';
+import { isOffered, ToolsView } from './tools-view.ts';
 
 const OLD_LINK = 'This link belongs to another version of the source: its steps may mean something else now. ';
 const BAD_LINK = 'This link is incomplete or belongs to another page. ';
@@ -23,6 +25,8 @@ export class Player {
   readonly #tools: ToolsView;
   readonly #searching = new Searching();
   readonly #playback = new Playback();
+  readonly #solved = new Solved();
+  readonly #progress = element('span');
   /** The fewest preemptions that break each program, as far as known. */
   readonly #best = new Map<Game, number>();
   /** Stands before every message until the player does something. */
@@ -34,9 +38,9 @@ export class Player {
     this.#games = games;
     const options = games.map(({ program }, index) => element('option', { value: index }, program.name));
     this.#select = element('select', { change: () => this.#choose(games[Number(this.#select.value)]) }, options);
-    this.#tools = new ToolsView(this);
+    this.#tools = new ToolsView(this, data);
     this.#view = this.#viewOf(games[0]);
-    listenToKeys(this);
+    listenToKeys(this, data);
     addEventListener('hashchange', () => this.#open(readLink(location.hash)));
     document.body.append(this.#page());
     this.#open(readLink(location.hash) ?? data.start ?? null);
@@ -49,7 +53,7 @@ export class Player {
       'header',
       {},
       element('h1', {}, 'You are the scheduler'),
-      element('label', {}, `${title} (${subject}) `, this.#select),
+      element('label', {}, `${title} (${subject}) `, this.#select, this.#progress),
       this.#goal,
     );
     return element('main', {}, header, threads.root, this.#message, this.#tools.root, panels);
@@ -85,19 +89,28 @@ export class Player {
     this.#update();
     // The explorer's schedule of a livelock ends before threads begin to turn in circles: a search shows that they do.
     const isFailure = isCurrent && link === this.#data.start && session.steps.length > 0;
-    if (isFailure && session.faults.length === 0 && !this.#verdict()) this.askOutlook();
+    const isUnexplained = isFailure && session.faults.length === 0 && !this.#verdict();
+    if (isUnexplained && isOffered('askOutlook', this.#data)) this.askOutlook();
   }
 
   /** Shows the session's state; `message` instead of the usual one. */
   #update(message?: Message): void {
     const { session } = this.#view;
     this.#view.update();
-    this.#tools.update(session);
+    this.#tools.update(session, this.#solved.answerTo(session.game) !== undefined);
+    if (this.#data.exercise) this.#showProgress();
     const best = this.#best.get(session.game);
     const given = message ?? this.#verdict();
     this.#say(given ?? standing(session, best ?? null));
     showLink(this.#link());
     if (!given && best === undefined && session.faults.length > 0) this.#findBest();
+  }
+
+  #showProgress(): void {
+    const solved = this.#games.filter((game) => this.#solved.answerTo(game));
+    for (const [at, game] of this.#games.entries())
+      setText(this.#select.options[at], `${game.program.name}${solved.includes(game) ? ' ✓' : ''}`);
+    setText(this.#progress, ` ${solved.length} solved`);
   }
 
   /** At the end of a grader's counterexample. */
@@ -137,15 +150,26 @@ export class Player {
   }
 
   step(choice: number): void {
-    this.#answer(this.#view.session.step(choice));
+    this.#ownMove((session) => session.step(choice));
   }
 
   run(thread: number): void {
-    this.#answer(this.#view.session.run(thread) > 0);
+    this.#ownMove((session) => session.run(thread) > 0);
   }
 
   goTo(step: number): void {
     this.#answer(this.#view.session.goTo(step));
+  }
+
+  /** Only the player's own steps solve a puzzle, not a link or a search. */
+  #ownMove(move: (session: Session) => boolean): void {
+    const { session } = this.#view;
+    const wasBroken = session.faults.length > 0;
+    const hasMoved = move(session);
+    const [fault] = session.faults;
+    if (this.#data.exercise && fault && !wasBroken)
+      this.#solved.add(session.game, { schedule: session.schedule, preemptions: fault.preemptions });
+    this.#answer(hasMoved);
   }
 
   /** What is not possible has no effect: a search goes on. */
@@ -196,6 +220,26 @@ export class Player {
         });
       },
     );
+  }
+
+  claimHolds(): void {
+    this.#halt();
+    const { session } = this.#view;
+    this.#searching.run(
+      () => session.shortestFault(),
+      (search) => this.#say(unbroken(search)),
+      (search) => {
+        if (!search.way && search.isComplete) this.#solved.add(session.game, { schedule: '', preemptions: 0 });
+        this.#update(claimed(search, session.game.program.why));
+      },
+    );
+  }
+
+  showAnswer(): void {
+    const { game } = this.#view.session;
+    const answer = this.#solved.answerTo(game);
+    if (answer?.schedule) this.#open({ program: game.program.name, schedule: answer.schedule });
+    else if (answer) this.claimHolds();
   }
 
   copyLink(): void {
