@@ -58,8 +58,6 @@ export default {
       title: 'Atomic adds',
       law: 'at small strides, the stripes of two writers share one cache line, which costs a line transfer whenever the writer changes; an atomic add waits until its core owns the line, and a core may make several before it loses the line again',
       subjects: (counter) => hasStride(counter) && counter.cells === 'several',
-      // In JavaScript a call around each atomic operation covers part of what a line costs.
-      backends: { js: 'default' },
       claims: [
         sideBySide('atomic-adds', 'False sharing slows atomic adds down'),
         {
@@ -77,7 +75,7 @@ export default {
 
 /** Every thread writes its own word, at some distance from the next one's. */
 function stride(
-  section: Pick<SectionFor<'counter'>, 'id' | 'title' | 'law' | 'subjects' | 'backends' | 'answers' | 'claims'>,
+  section: Pick<SectionFor<'counter'>, 'id' | 'title' | 'law' | 'subjects' | 'answers' | 'claims'>,
 ): SectionSpec {
   return sectionFor('counter', {
     ...section,

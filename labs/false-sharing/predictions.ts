@@ -24,7 +24,7 @@ const atomicSteps: Measured = (found) => {
 };
 
 export default {
-  1: [{ asks: 'number', within: 1.5, of: atomicSteps }],
+  1: [{ asks: 'bytes', within: 1.5, of: atomicSteps }],
   2: [{ asks: 'factor', of: overFarthest(4) }],
   3: [{ asks: 'factor', of: overFarthest(32) }],
   4: [

@@ -18,7 +18,7 @@ const unitsPerWorker = (name: string): Prediction => ({
   among: Object.fromEntries(
     [1, 10, 100, 1_000, 10_000].map((each): [string, Rows] => [
       String(each),
-      { section: 'units-per-worker', subjects: named(name), threads: 2, params: { units: 2 * each } },
+      { section: 'units-per-worker', subjects: named(name), threads: 'one-per-cpu', paramsPerThread: { units: each } },
     ]),
   ),
 });

@@ -82,6 +82,10 @@ test.each(['Two hours', 'One day', 'A term'])('the plan "%s" includes pinning', 
   expect(sectionOf(heading)).toMatch(/^\|.*pinning/m);
 });
 
+test('the two-hour plan meets false sharing', () => {
+  expect(sectionOf('Two hours')).toContain('predict false-sharing');
+});
+
 test('the class plans require only the core path, and a term has all of it', () => {
   expect(idsIn('A term', 2, 3)).toEqual(idsOf(core));
   expect(idsOf(core)).toEqual(expect.arrayContaining([...idsIn('Two hours', 2), ...idsIn('One day', 2)]));

@@ -15,8 +15,7 @@ export interface Round {
   readonly questions: readonly Question[];
 }
 
-/** Not the variants for PowerShell. */
-const COMMAND = /(?<!PowerShell: )npm run (lab:[\w-]+)(?: -- ([^#`\n]*[^#`\s]))?/g;
+const COMMAND = /npm run (lab:[\w-]+)(?: -- ([^#`\n]*[^#`\s]))?/g;
 
 /** Each section that begins with questions and then says where to **look**. @param markdown - the text of the handout. */
 export function roundsOf(markdown: string): Round[] {

@@ -28,24 +28,31 @@ const FORMS: Readonly<Record<NumberAsked['asks'], NumberForm>> = {
     text: timeText,
   },
   'of 100': {
-    example: 'A number, such as 30.',
+    example: 'A number per 100, such as 30 or 30 %.',
     units: Object.fromEntries(['', '%', 'percent', 'of 100', 'in 100'].map((name) => [name, by(0.01)])),
     text: (value) => significant(100 * value),
     grain: 0.005,
   },
+  bytes: { example: 'A size, such as 16 bytes.', units: { '': by(1), b: by(1), bytes: by(1) }, text: significant },
   number: { example: 'A number, such as 0.7 or 12.', units: { '': by(1) }, text: significant },
 };
 
-const ANSWER = /^(?:about|around|roughly|ca\.?|~|≈)?\s*(\d[\d.,]*)\s*(?:(?:x|×|times|-?fold)(?=\s|$))?\s*(.*)$/i;
+const WORDS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+const RATIOS: ReadonlyMap<string, number> = new Map([
+  ['a quarter', 1 / 4],
+  ['a third', 1 / 3],
+  ['half', 1 / 2],
+  ['twice', 2],
+]);
+const ABOUT = /^(?:about|around|roughly|ca\.?|~|≈)\s*/;
+const ANSWER = /^(\d[\d.,]*)\s*(?:(?:x|×|times|-?fold)(?=\s|$))?\s*(.*)$/i;
 
 export function numberForm({ asks, of, times: scale = 1, within = 2 }: NumberAsked): Form {
   const { example, units, text: textOf, grain = 0 } = FORMS[asks];
   return {
     hint: `${example} Right within a factor of ${within}${grain > 0 ? `, or if less than ${100 * grain} off` : ''}.`,
     read(text) {
-      const [, digits, unit] = ANSWER.exec(text) ?? [];
-      const number = numberOf(digits ?? '');
-      const worth = Object.hasOwn(units, unit?.toLowerCase()) ? units[unit.toLowerCase()](number) : Number.NaN;
+      const worth = worthOf(text.toLowerCase().replace(ABOUT, ''), units);
       if (!Number.isFinite(worth) || (worth === 0 && grain === 0)) return null;
       const bounds = { above: (worth / within - grain) / scale, below: (worth * within + grain) / scale };
       return (found) => {
@@ -57,6 +64,17 @@ export function numberForm({ asks, of, times: scale = 1, within = 2 }: NumberAsk
       };
     },
   };
+}
+
+/** In the unit of the figure; NaN if the text is no such answer. */
+function worthOf(text: string, units: NumberForm['units']): number {
+  // A ratio is not scaled: half is 0.5 as a factor, and 50 of 100.
+  const [, over, under] = /^(\d+)\s*\/\s*(\d+)$/.exec(text) ?? [];
+  const ratio = over ? Number(over) / Number(under) : RATIOS.get(text);
+  if (ratio !== undefined && '' in units) return ratio;
+  const inDigits = text.replace(/^[a-z]+/, (word) => (WORDS.includes(word) ? String(WORDS.indexOf(word)) : word));
+  const [, digits, unit] = ANSWER.exec(inDigits) ?? [];
+  return Object.hasOwn(units, unit) ? units[unit](numberOf(digits)) : Number.NaN;
 }
 
 /** A comma separates thousands where three digits follow, else decimals. */

@@ -92,7 +92,7 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
   ],
   [
     'Two threads add to a counter cell each, and share nothing. What is left of their speed on one CPU?',
-    'Two threads each add to a counter of their own, and share nothing. What fraction of their throughput remains on one CPU?',
+    'Two threads each add to a counter of their own, and share nothing. What percentage of their throughput remains on one CPU?',
   ],
   [
     'One item goes to the other thread, and an answer comes back. How many times as long does that take on one CPU?',
@@ -100,7 +100,7 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
   ],
   [
     'Two threads want one lock, with 200 ns of work inside and 200 ns outside. What is left of their speed on one CPU with ticket, which spins, and with futex, which parks?',
-    'Two threads contend for one lock, with 200 ns of work inside the critical section and 200 ns outside. What fraction of their throughput remains on one CPU with ticket, which spins, and with futex, which parks?',
+    'Two threads contend for one lock, with 200 ns of work inside the critical section and 200 ns outside. What percentage of their throughput remains on one CPU with ticket, which spins, and with futex, which parks?',
   ],
   [
     'The scheduler places the threads. Which of these four become slower than pinned to two cores: none, some, all?',
@@ -185,6 +185,18 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
   [
     'One thread dispatches the units: it passes their numbers to the other thread through a ring (ring-per-worker), or with postMessage (port-per-worker). How many times as cheap is the ring? How long must units be for two threads to beat one, with each of them, and with a thread pool?',
     'Both threads work, and one also dispatches: it passes unit numbers to the other through a ring (ring-per-worker), or with postMessage (port-per-worker). How many times as cheap is the ring? How long must units be for two threads to beat one, with each of them, and with a thread pool?',
+  ],
+  [
+    'Two threads each add to a counter of their own, and share nothing. What fraction of their throughput remains on one CPU?',
+    'Two threads each add to a counter of their own, and share nothing. What percentage of their throughput remains on one CPU?',
+  ],
+  [
+    'Two threads contend for one lock, with 200 ns of work inside the critical section and 200 ns outside. What fraction of their throughput remains on one CPU with ticket, which spins, and with futex, which parks?',
+    'Two threads contend for one lock, with 200 ns of work inside the critical section and 200 ns outside. What percentage of their throughput remains on one CPU with ticket, which spins, and with futex, which parks?',
+  ],
+  [
+    'Now there are four threads per CPU. How many times slower than with two threads does ticket become, and how many times futex, whose waiting threads park?',
+    'Now there are four threads per CPU. How many times slower than with one thread per CPU does ticket become, and how many times futex, whose waiting threads park?',
   ],
 ]);
 

@@ -32,6 +32,8 @@ export interface Rows<S extends AnySubject = AnySubject> {
    */
   readonly threads?: number | 'one-per-cpu' | 'oversubscribed' | 'same-cpus' | undefined;
   readonly params?: Params;
+  /** Parameters that grow with the thread count, by their value for each thread. */
+  readonly paramsPerThread?: Params;
   /** Absent: each in turn; WebAssembly decides, JavaScript is shown for comparison. */
   readonly backend?: Backend;
   /** Of several rows. Absent: the best. */
@@ -192,11 +194,15 @@ export class Findings {
     return known.sort((a, b) => a.value.estimate - b.value.estimate).map(({ row }) => row);
   }
 
-  #fits({ subjects, threads, params = {} }: Rows, section: string): (subject: AnySubject, row: SummaryRow) => boolean {
+  #fits(
+    { subjects, threads, params = {}, paramsPerThread = {} }: Rows,
+    section: string,
+  ): (subject: AnySubject, row: SummaryRow) => boolean {
     const count = typeof threads === 'string' ? this.#threadsAt(section, threads) : threads;
     return (subject, { cell }) =>
       (count === undefined || cell.threads === count) &&
       Object.entries(params).every(([name, value]) => cell.params[name] === value) &&
+      Object.entries(paramsPerThread).every(([name, value]) => cell.params[name] === value * cell.threads) &&
       (subjects === undefined || subjects(subject));
   }
 

@@ -79,9 +79,12 @@ export function rowFor(figure: Figure): Part {
 }
 
 export function overviewTables(overview: OverviewSpec | undefined, found: Findings): OverviewTable[] {
-  return (overview?.tables ?? []).flatMap(
-    (spec) => BACKENDS.map((backend) => tableIn(found, spec, backend)).find(({ rows }) => rows.length > 0) ?? [],
-  );
+  return (overview?.tables ?? []).flatMap((spec) => {
+    const tables = BACKENDS.map((backend) => tableIn(found, spec, backend));
+    // Rows that name their own backend are in every table, so they do not show that the run has a backend.
+    const chosen = tables.find(({ hasBackend }) => hasBackend);
+    return chosen?.table ?? [];
+  });
 }
 
 interface Value {
@@ -90,7 +93,7 @@ interface Value {
   readonly size: number;
 }
 
-function tableIn(found: Findings, spec: TableSpec, backend: Backend): OverviewTable {
+function tableIn(found: Findings, spec: TableSpec, backend: Backend): { table: OverviewTable; hasBackend: boolean } {
   const { name, byThreads, bars = byThreads ? 'none' : 'linear' } = spec;
   const table = { backend, ...spec };
   const declared = typeof spec.rows === 'function' ? spec.rows(found) : spec.rows;
@@ -108,7 +111,7 @@ function tableIn(found: Findings, spec: TableSpec, backend: Backend): OverviewTa
   const cells = lines.flatMap(({ values }) => values.flatMap((value) => value?.row.cell ?? []));
   const title = byThreads ? `${name}, by threads` : name;
   const isCompiled = cells.every((cell) => cell.backend === 'wasm' && !cell.simulated);
-  return {
+  const shown: OverviewTable = {
     title: isCompiled && !all.some((column) => column.backend) ? `${title} (WebAssembly)` : title,
     heads: columns.map(({ head }) => head),
     landmarks: curve.flatMap(({ cell }) => {
@@ -122,6 +125,7 @@ function tableIn(found: Findings, spec: TableSpec, backend: Backend): OverviewTa
       values: columns.map(({ at }) => values[at]?.text ?? '–'),
     })),
   };
+  return { table: shown, hasBackend: cells.some((cell) => cell.backend === backend) };
 }
 
 function algorithmsOf(found: Findings, filter: Filter): Part[] {

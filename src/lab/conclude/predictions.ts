@@ -16,8 +16,8 @@ interface Asked extends Simulable {
 
 /** Right if at most `within` times too high or too low. */
 export interface NumberAsked extends Asked {
-  /** `4x`, `4x slower`, `2 µs`, `30` of 100, `0.9`. */
-  readonly asks: 'factor' | 'change' | 'time' | 'of 100' | 'number';
+  /** `4x`, `4x slower`, `2 µs`, `30` of 100, `64 bytes`, `0.9`. */
+  readonly asks: 'factor' | 'change' | 'time' | 'of 100' | 'bytes' | 'number';
   readonly of: Measured;
   /** What the figure is multiplied by to be the answer. Absent: 1. */
   readonly times?: number;

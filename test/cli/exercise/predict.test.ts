@@ -41,7 +41,7 @@ test('answers are kept before the run and marked after it', async () => {
 
   const answered = await type(folder, '', '4x, because a call is cheap');
   expect(answered.text).not.toContain('postMessage'); // no question twice
-  expect(answered.text).toMatch(/Now run: {2}npm run lab:ringbuf "?--"? --quick\n/);
+  expect(answered.text).toMatch(/Now run: {2}npm run lab:ringbuf "?--"? --quick --verbose\n/);
   expect(answered.marks).toEqual([]);
   expect(readFileSync(file, 'utf8')).toContain('a later version');
 

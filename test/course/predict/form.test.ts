@@ -13,12 +13,12 @@ test.each<[string, Prediction, string[], string[]]>([
   [
     'factor',
     asked('factor'),
-    ['4', '4x', '4 times', 'About 4', '4,000', '4,5', '~4×', '4x, because I think so.'],
-    ['four', '4 ns', '0', '-4', '4-5'],
+    ['4', 'Four', 'twice', '4x', '4 times', 'About 4', '4,000', '4,5', '~4×', '4x, because I think so.'],
+    ['many', '1/0', '4 ns', '0', '-4', '4-5'],
   ],
   ['change', asked('change'), ['4x faster', '4 times slower', '4 slower'], ['4', 'faster']],
-  ['time', asked('time'), ['150 ns', '2 µs', '2us', 'about 3 days'], ['150', '2 parsecs']],
-  ['of 100', asked('of 100'), ['30', '30 %', '0', '30 of 100'], ['30x slower', 'most']],
+  ['time', asked('time'), ['150 ns', '2 µs', '2us', 'about 3 days'], ['150', 'half', '2 parsecs']],
+  ['of 100', asked('of 100'), ['30', '30 %', '0', '30 of 100', 'about half', '1/2'], ['30x slower', 'most']],
   [
     'ranking',
     ranking,

@@ -28,7 +28,7 @@ test.for(labsWithQuestions())('the questions of %s ask for what its handout asks
   expect(new Set(rounds.flatMap(({ asked }) => asked.map(({ question }) => String(question.number))))).toEqual(
     new Set(numbers),
   );
-  for (const { command } of rounds) expect(command).toMatch(new RegExp(`^npm run lab:${lab}( "?--"? --quick.*)?$`));
+  for (const { command } of rounds) expect(command).toMatch(new RegExp(`^npm run lab:${lab}( "?--"? --.*)?$`));
 
   const kinds = new Set(labs.get(lab)?.sections.map(({ kind }) => kind));
   const names = subjects.filter(({ kind }) => kinds.has(kind)).map(({ name }) => name);

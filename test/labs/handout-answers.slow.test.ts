@@ -1,0 +1,46 @@
+/** `predict` agrees with each handout's own answers, on the recorded run that they describe. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { askAndMark } from '../../src/cli/exercise/predict.ts';
+import { labsWithQuestions, questionsOf } from '../../src/course/predict/find.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { handoutRounds } from './handout-text.ts';
+
+/** The recorded machine has two CPUs. With it, `postMessage` pays even for the shortest measured unit. */
+const UNMEASURED = ['latency 4 factor', 'numa 4', 'numa 5', 'speedup 6 length with port-per-worker'];
+
+/** Their confidence intervals are wider than the tolerance. */
+const TOO_NOISY = [
+  'false-sharing 5 more nanoseconds',
+  'pinning 4 ticket',
+  'ringbuf 3',
+  'ringbuf 4',
+  'ringbuf 5 pauses',
+  'tail 4 servers for half',
+];
+
+test.for(labsWithQuestions())('%s', async (lab) => {
+  const folder = temporaryFolder();
+  const record = { ...recordedRun(lab), startedAt: '2999-01-01T00:00:00.000Z' };
+  mkdirSync(join(folder, 'reports', lab), { recursive: true });
+  writeFileSync(join(folder, 'reports', lab, `${record.runId}.json`), JSON.stringify(record));
+
+  const rounds = await handoutRounds(lab);
+  const typed = rounds.flatMap(({ answers }) => answers);
+  const verdicts: unknown[] = [];
+  const output = {
+    line: (text = '') => expect(text).not.toContain('Not understood'),
+    event: (_type: string, { verdict }: Record<string, unknown>) => void verdicts.push(verdict),
+    ...{ columns: 80, colour: false },
+  };
+  const input = { next: async () => typed.shift() ?? null, interrupted: false };
+  await askAndMark(output, input, await questionsOf(lab), { again: false, folder });
+
+  for (const [at, { question, prediction }] of rounds.flatMap(({ asked }) => asked).entries()) {
+    const name = [lab, question.number, prediction.part].join(' ').trim();
+    if (prediction.asks !== 'text' && !UNMEASURED.includes(name))
+      expect.soft(verdicts[at], name).toBe(TOO_NOISY.includes(name) ? 'undecided' : 'right');
+  }
+});

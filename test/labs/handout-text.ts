@@ -1,0 +1,34 @@
+/** What a lab's handout says after each round of questions. */
+import { readFileSync } from 'node:fs';
+import { type AskedRound, questionsOf } from '../../src/course/predict/find.ts';
+
+export interface HandoutRound extends AskedRound {
+  /** The sentences of its **Look** paragraph. */
+  readonly look: readonly string[];
+  /** For each of `asked`, what *Why* has in bold; empty if nothing. */
+  readonly answers: readonly string[];
+}
+
+export async function handoutRounds(lab: string): Promise<HandoutRound[]> {
+  const { handout, rounds } = await questionsOf(lab);
+  const [, ...rests] = readFileSync(handout, 'utf8').replaceAll('\r\n', '\n').split('**Look**');
+  return rounds.map((round, at) => {
+    const [look, ...why] = rests[at].split('</details>')[0].split('\n\n');
+    const answers = round.asked.map(({ question, prediction }) =>
+      answerIn(why.join('\n'), question.number, prediction.part),
+    );
+    return { ...round, look: inOneLine(look).split(/(?<=[.?]) /), answers };
+  });
+}
+
+/** `4. **ticket: 3 %; futex: 85 %.**` */
+function answerIn(why: string, number: number, part: string | undefined): string {
+  const [, bold = ''] = new RegExp(`^${number}\\. \\*\\*([^*]+)\\.\\*\\*`, 'm').exec(why) ?? [];
+  const label = part === undefined ? '' : `${part}: `;
+  const answers = inOneLine(bold).split('; ');
+  return answers.find((answer) => answer.startsWith(label))?.slice(label.length) ?? '';
+}
+
+function inOneLine(text: string): string {
+  return text.replaceAll(/\s+/g, ' ');
+}
