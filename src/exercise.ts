@@ -39,6 +39,7 @@ export { inAllOrders } from './course/stages/orders.ts';
 export { loadPuzzles } from './course/stages/schedules.ts';
 export { type ScriptedNode, scriptStage } from './course/stages/scripts.ts';
 export { runStore, storeStage } from './course/stages/stores.ts';
+export { excerpt } from './course/trace-excerpt.ts';
 export { withAtomics } from './course/with-atomics.ts';
 export { counted, listed } from './io/counted.ts';
 export type { FoundSubject } from './kernel/registry.ts';

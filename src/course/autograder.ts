@@ -20,14 +20,21 @@ const CROSSCORE = 'node node_modules/crosscore/src/cli/crosscore.mjs';
 const START = `root=\${AUTOGRADER_ROOT:-/autograder}
 export PATH=$root/source/tools/node/bin:$PATH`;
 
-/**
- * @param dependency - how npm finds crosscore.
- * @param minutes - the assignment's timeout on Gradescope.
- */
-export function autograderFiles(exercises: readonly FoundExercise[], dependency: string, minutes: number): Files {
+interface AutograderOptions {
+  /** The assignment's timeout on Gradescope. */
+  readonly minutes: number;
+  readonly perPart: boolean;
+}
+
+/** @param dependency - how npm finds crosscore. */
+export function autograderFiles(
+  exercises: readonly FoundExercise[],
+  dependency: string,
+  options: AutograderOptions,
+): Files {
   return new Map([
     ['setup.sh', setup()],
-    ['run_autograder', runAutograder(exercises, minutes)],
+    ['run_autograder', runAutograder(exercises, options)],
     ['package.json', json({ private: true, type: 'module', dependencies: { crosscore: dependency } })],
     ['unfinished.json', json(UNFINISHED_RESULTS)],
     ...exercises.flatMap(ownExerciseFiles),
@@ -57,7 +64,7 @@ ${CROSSCORE} exercise
 `;
 }
 
-function runAutograder(exercises: readonly FoundExercise[], minutes: number): string {
+function runAutograder(exercises: readonly FoundExercise[], { minutes, perPart }: AutograderOptions): string {
   const ids = exercises.map(({ exercise }) => posixWord(exercise.id)).join(' ');
   return `#!/usr/bin/env bash
 # Gradescope runs this for each submission, and then reads results/results.json.
@@ -68,7 +75,7 @@ cp unfinished.json "$root/results/results.json" # the grader replaces it
 
 # After an interrupt, the grader saves the exercises that it has finished.
 timeout --signal=INT --kill-after=${RESERVE_SECONDS / 2} ${60 * minutes - RESERVE_SECONDS} \\
-  ${CROSSCORE} exercise grade "$root/submission" ${ids} --gradescope --jobs 1 --out "$root/results"
+  ${CROSSCORE} exercise grade "$root/submission" ${ids}${perPart ? ' --per-part' : ''} --gradescope --jobs 1 --out "$root/results"
 exit 0
 `;
 }

@@ -105,7 +105,11 @@ async function judge<Program>(
   return { ...result, outcome: { verdict: 'fail', sentence }, isOverBudget: true };
 }
 
-async function tryOnce<Program>(rung: Rung<Program>, submission: Submission<Program>, trial: Trial): Promise<Outcome> {
+export async function tryOnce<Program>(
+  rung: Rung<Program>,
+  submission: Submission<Program>,
+  trial: Trial,
+): Promise<Outcome> {
   try {
     return await rung.try(submission, trial);
   } catch (error) {

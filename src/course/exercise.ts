@@ -23,6 +23,11 @@ export interface Exercise<Program = unknown> {
   readonly writes: 'program' | 'subject';
   /** From the simplest situation to the hardest. Learners see the first one that fails. */
   readonly rungs: readonly Rung<Program>[];
+  /**
+   * For each piece of the file that works without the others, such as one of three locks, the names of its rungs. With
+   * `grade --per-part`, they need only the earlier rungs of their part.
+   */
+  readonly parts?: readonly (readonly string[])[];
   /** Programs that the learner schedules, step by step, with --play. */
   readonly puzzles?: readonly FoundPuzzle[];
   /** A nudge, the idea, almost the code. */
@@ -78,6 +83,8 @@ export interface Failed {
   /** What happened, with names, numbers and times. */
   readonly sentence: string;
   readonly story?: Story;
+  /** The last lines that the program printed outside the story's steps, below their calls. Set by the judge. */
+  readonly printed?: readonly string[];
   /** The state at the failure, such as each node's log. */
   readonly state?: FilledTable;
   /** The file broke a rule or broke off, at this line or (`null`) as a whole. Set by the judge. */

@@ -51,3 +51,9 @@ export function placed(error: unknown, folder: string): string {
 export function findExercises(): Promise<FoundExercise[]> {
   return Promise.all(exerciseFolders().map(exerciseIn));
 }
+
+/** The exercise without its other stages. */
+export function withStages(found: FoundExercise, names: readonly string[]): FoundExercise {
+  const rungs = found.exercise.rungs.filter(({ name }) => names.includes(name));
+  return { ...found, exercise: { ...found.exercise, rungs } };
+}

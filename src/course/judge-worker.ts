@@ -3,34 +3,38 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { type Begun, climb, type RungResult } from './climb.ts';
 import type { Failed, Rung, Submission, Trial } from './exercise.ts';
 import { outcomeWithoutFrame } from './fault-in.ts';
-import { exerciseIn } from './find.ts';
+import { exerciseIn, withStages } from './find.ts';
 import type { JudgeReport, JudgeRequest } from './judge.ts';
 import { judgeFile } from './judge-file.ts';
 import { lawCurves } from './law-curves.ts';
 import { load } from './load.ts';
-import { capturePrinted } from './printed.ts';
+import { captureConsole, startRecording } from './printed.ts';
 import { fillTable } from './tables.ts';
+import { withPrinted } from './with-printed.ts';
 
-const { folder, path, isGrading, ...options } = workerData as JudgeRequest;
+const { folder, stages, path, isGrading, ...options } = workerData as JudgeRequest;
 const report = (message: JudgeReport): void => parentPort?.postMessage(message);
-const found = await exerciseIn(folder);
+const found = withStages(await exerciseIn(folder), stages);
 const { exercise, solution } = found;
-const printed = capturePrinted();
+const consoleUsage = captureConsole();
+const whileLoading = startRecording();
 
 let latest = null as Begun | null;
+let last = null as RungResult | null;
 let begunAt = 0;
 const durations = new WeakMap<Trial, number>();
 const endTrial = (): unknown => latest && durations.set(latest.trial, performance.now() - begunAt);
 const onTrial = ({ name: rung, property }: Rung, trial: Trial): void => {
   endTrial();
   begunAt = performance.now();
-  printed.begin(trial);
+  if (latest === null) whileLoading.stop(false);
   latest = { rung, property, trials: 1, trial };
   report({ kind: 'trial', begun: latest });
 };
 const onRung = (result: RungResult): void => {
   endTrial();
-  report({ kind: 'rung', result, printed: printed.in(result.trial), trialMs: durations.get(result.trial) ?? 0 });
+  last = result;
+  report({ kind: 'rung', result, trialMs: durations.get(result.trial) ?? 0 });
 };
 
 /** Puzzles may be solved in any order, so each earns its point. */
@@ -63,7 +67,16 @@ try {
   onRung({ ...latest, outcome: outcomeWithoutFrame(path, error as Error, lacks) });
   hasPassed = false;
 }
-report({ kind: 'decided' });
+report({ kind: 'decided', hasPrinted: consoleUsage.wasUsed });
+
+if (consoleUsage.wasUsed && last && last.outcome.verdict !== 'pass' && !last.isOverBudget && !isGrading) {
+  const rung = exercise.rungs.find(({ name }) => name === last?.rung) as Rung;
+  const outcome =
+    last.trials === 0
+      ? { ...last.outcome, printed: whileLoading.stop(false) }
+      : await withPrinted(last.outcome, rung, await load(found, path), last.trial);
+  report({ kind: 'printed', result: { ...last, outcome } });
+}
 
 if (failed?.story?.kind === 'threads' && !isGrading) {
   const { playableOf } = await import('./counterexample/playable.ts');

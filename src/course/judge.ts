@@ -9,7 +9,6 @@ import type { Effort, FilledTable } from './exercise.ts';
 import { FaultyFile } from './fault-in.ts';
 import type { FoundExercise } from './find.ts';
 import type { LawCurves } from './law-view.ts';
-import type { Printed } from './printed.ts';
 
 export interface JudgeOptions extends Omit<Climb, 'onTrial'> {
   /** Ends it early. */
@@ -29,6 +28,8 @@ export interface Limits {
 export interface JudgeRequest extends Omit<Climb, 'onTrial'> {
   /** That of the exercise. */
   readonly folder: string;
+  /** The names of those to run. */
+  readonly stages: readonly string[];
   readonly path: string;
   readonly isGrading: boolean;
 }
@@ -36,9 +37,11 @@ export interface JudgeRequest extends Omit<Climb, 'onTrial'> {
 /** What the thread reports. */
 export type JudgeReport =
   | { readonly kind: 'trial'; readonly begun: Begun }
-  | { readonly kind: 'rung'; readonly result: RungResult; readonly printed: Printed; readonly trialMs: number }
+  | { readonly kind: 'rung'; readonly result: RungResult; readonly trialMs: number }
   /** No more rungs follow. */
-  | { readonly kind: 'decided' }
+  | { readonly kind: 'decided'; readonly hasPrinted: boolean }
+  /** The last result again, with what the program printed. */
+  | { readonly kind: 'printed'; readonly result: RungResult }
   /** After a pass: what the solution needs at a rung that counts something. */
   | { readonly kind: 'reference'; readonly result: RungResult }
   | { readonly kind: 'playable'; readonly playable: Playable }
@@ -48,9 +51,9 @@ export type JudgeReport =
 export interface Judgement {
   /** Up to the first rung that did not pass; for a score, of all puzzles. */
   readonly results: RungResult[];
-  /** By the program, in the trial that decided. */
-  printed: Printed;
-  /** How long that trial took on the clock. */
+  /** The program has used the console. */
+  hasPrinted?: boolean;
+  /** How long the trial that decided took on the clock. */
   trialMs?: number;
   /** After a pass: the solution's results at the rungs that count something. */
   readonly references: RungResult[];
@@ -76,9 +79,10 @@ export async function judge(
   { signal, effort, seed, grading }: JudgeOptions,
   onRung: (result: RungResult) => void,
 ): Promise<Judgement> {
-  const judgement: Judgement = { results: [], printed: { lines: [], more: 0 }, references: [] };
+  const judgement: Judgement = { results: [], references: [] };
   const { seconds, memoryMb } = grading ?? { seconds: MAX_SECONDS[effort], memoryMb: MAX_MEMORY_MB };
-  const request: JudgeRequest = { folder, path, effort, seed, isGrading: grading !== undefined };
+  const stages = exercise.rungs.map(({ name }) => name);
+  const request: JudgeRequest = { folder, stages, path, effort, seed, isGrading: grading !== undefined };
   const worker = new Worker(moduleUrl(new URL('./judge-worker.ts', import.meta.url)), {
     workerData: request,
     execArgv: ['--no-warnings', ...permissionFlags()],
@@ -125,9 +129,11 @@ export async function judge(
     else if (report.kind === 'playable') judgement.playable = report.playable;
     else if (report.kind === 'curves') judgement.curves = report.curves;
     else if (report.kind === 'table') judgement.tables = [...(judgement.tables ?? []), report.table];
-    else if (report.kind === 'decided') isDecided = true;
-    else {
-      judgement.printed = report.printed;
+    else if (report.kind === 'printed') judgement.results.splice(-1, 1, report.result);
+    else if (report.kind === 'decided') {
+      isDecided = true;
+      judgement.hasPrinted = report.hasPrinted;
+    } else {
       judgement.trialMs = report.trialMs;
       add(report.result, false);
     }

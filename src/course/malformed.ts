@@ -16,7 +16,7 @@ export function malformed(exercise: Exercise | undefined, folder: string): strin
 
 /** Each rule may rely on those before it. */
 function* rulesOf(exercise: Exercise, folder: string): Generator<Rule> {
-  const { id, title, task, minutes, writes, rungs, hints, mistakes, chart, tables = [] } = exercise;
+  const { id, title, task, minutes, writes, rungs, hints, mistakes, chart, tables = [], parts = [] } = exercise;
   const [prefix, ...rest] = folder.split('-');
   yield ["its folder's name", folder, '<id>-<name>, such as 20.1-quorum,', rest.length > 0];
   yield ['id', id, `'${prefix}', with which its folder's name begins,`, id === prefix];
@@ -31,6 +31,7 @@ function* rulesOf(exercise: Exercise, folder: string): Generator<Rule> {
     yield* stageRules(`stages[${at}]`, rung);
     yield [`stages[${at}].name`, rung.name, 'a name that no other stage has', names.indexOf(rung.name) === at];
   }
+  yield* partRules(parts, names);
   yield ['mistakes', mistakes, 'a list', Array.isArray(mistakes)];
   for (const [at, mistake] of mistakes.entries()) yield* mistakeRules(`mistakes[${at}]`, mistake, names);
   if (chart !== undefined) yield* chartRules(chart);
@@ -48,6 +49,16 @@ function* stageRules(field: string, stage: Rung): Generator<Rule> {
     yield [`${field}.seeds`, count, 'a positive integer', Number.isInteger(count) && count > 0];
   const hasLimits = budget instanceof Object && Object.values(budget).every(Number.isFinite);
   yield [`${field}.budget`, budget, "limits by name, such as { 'messages per item': 2 },", hasLimits];
+}
+
+function* partRules(parts: readonly (readonly string[])[], stages: readonly string[]): Generator<Rule> {
+  yield ['parts', parts, 'a list', Array.isArray(parts)];
+  const unused = new Set(stages);
+  for (const [at, part] of parts.entries()) {
+    yield [`parts[${at}]`, part, 'a list of one or more names of stages', isListOf(part, isString)];
+    for (const name of part)
+      yield [`parts[${at}]`, name, 'the name of a stage that no other part has', unused.delete(name)];
+  }
 }
 
 function* mistakeRules(field: string, mistake: Mistake, stages: readonly string[]): Generator<Rule> {

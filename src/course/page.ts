@@ -39,10 +39,15 @@ export const SHEETS: readonly URL[] = [new URL('page.css', import.meta.url), DIA
 export const MARK_CAUSES: URL = new URL('../net/mark-causes.ts', import.meta.url);
 
 export function coursePage(source: CoursePage): string {
-  const { exercise, results, printed, curves, tables = [], command, handout, next, play } = source;
+  const { exercise, results, curves, tables = [], command, handout, next, play } = source;
   const { id, title, task, rungs } = exercise;
   const last = results.at(-1);
   const failed = last?.outcome.verdict === 'pass' ? undefined : last?.outcome;
+  const happened = [
+    play && html`<p><a href="${play.href}">${play.title}</a></p>`,
+    failed?.story && renderStory(failed.story, failed.sentence, id),
+    failed?.printed?.length && html`<pre tabindex="0">${failed.printed.join('\n')}</pre>`,
+  ].filter(Boolean);
   const costs = last?.outcome.verdict === 'pass' ? costRows(rungs, source) : [];
   const shown = curves ? [drawView('law-chart', curves, lawView(curves))] : [];
   const body = html`<a class="skip" href="#content">Skip to the result</a>
@@ -56,8 +61,7 @@ ${(handout || next) && html`<nav class="handouts" aria-label="Handouts">${handou
 <ol class="rungs">${rungs.map((rung, at) => renderRung(rung, results[at]))}</ol>
 ${last && renderResult(last, rungs.length)}
 ${failed?.state && part('state', 'The state', html`<p>${failed.state.title}</p>${renderTwin('The state', failed.state)}`)}
-${failed?.story && part('story', 'What happened', [play && html`<p><a href="${play.href}">${play.title}</a></p>`, renderStory(failed.story, failed.sentence, id)])}
-${part('printed', 'What your program printed', printed.lines.length > 0 && html`<pre tabindex="0">${[...printed.lines, ...(printed.more > 0 ? [`… and ${printed.more} more lines`] : [])].join('\n')}</pre>`)}
+${part('story', 'What happened', happened.length > 0 && happened)}
 ${part('law', 'The law', shown.length > 0 && shown.map((view) => renderView(title, view)))}
 ${tables.map((table, nth) => part(`table-${nth + 1}`, table.title, [table.warning && html`<p class="result unknown">${table.warning}</p>`, renderTwin(table.title, table)]))}
 ${part('measured', 'Compared with the solution', costs.length > 0 && renderTwin('Measured', { head: COST_HEAD, rows: costs }))}

@@ -1,6 +1,6 @@
 /** The thread of a search. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { capturePrinted } from '../course/printed.ts';
+import { captureConsole, startRecording, withTrackedCalls } from '../course/printed.ts';
 import { withProtocolBug } from '../replication/find.ts';
 import { mixedScenarioOf } from '../replication/mix.ts';
 import type { Protocol } from '../replication/protocol.ts';
@@ -11,7 +11,8 @@ import type { SearchReport, SearchRequest } from './search.ts';
 
 const { path, bug, replicas, firstSeed, seeds } = workerData as SearchRequest;
 const report = (message: SearchReport): void => parentPort?.postMessage(message);
-const output = capturePrinted();
+const consoleUsage = captureConsole();
+const whileLoading = startRecording();
 
 /** Whether the search goes on. */
 function passes(protocol: Protocol, scenario: Scenario): boolean {
@@ -25,27 +26,43 @@ function passes(protocol: Protocol, scenario: Scenario): boolean {
   const finding = { seed, property: failure.property, sentence: failure.sentence };
   report({ kind: failure.verdict === 'fail' ? 'failure' : 'inconclusive', finding });
   if (failure.verdict !== 'fail') return true;
-  const shrunk = shrink(protocol, scenario);
-  output.begin(shrunk);
-  runTrial(protocol, shrunk.scenario); // for what it prints
+  if (consoleUsage.wasUsed) startRecording();
+  const shrunk = shrink(tracked(protocol), scenario);
   const { sentence } = shrunk.failure;
-  report({ kind: 'failure', finding: { ...finding, sentence, shrunk, printed: output.in(shrunk) } });
+  report({ kind: 'failure', finding: { ...finding, sentence, shrunk } });
   return false;
 }
 
+function tracked(protocol: Protocol): Protocol {
+  return { ...protocol, program: (...args) => withTrackedCalls(protocol.program(...args)) };
+}
+
+function printedBeforeError(protocol: Protocol, seed: number): string[] {
+  const recording = startRecording();
+  try {
+    runTrial(tracked(protocol), mixedScenarioOf(protocol, seed, replicas));
+    return []; // it threw in a shrunk scenario
+  } catch {
+    return recording.stop(false);
+  }
+}
+
 report({ kind: 'loading' });
+let protocol: Protocol | undefined;
 let current = { seed: firstSeed };
 try {
   const original = asProtocol(path, await defaultExportOf(path));
-  const protocol = bug ? await withProtocolBug({ path, protocol: original, bugs: [] }, bug) : original;
+  protocol = bug ? await withProtocolBug({ path, protocol: original, bugs: [] }, bug) : original;
+  whileLoading.stop(false);
   report({ kind: 'loaded', consistency: protocol.consistency });
   for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
     current = { seed };
-    output.begin(current);
     if (!passes(protocol, mixedScenarioOf(protocol, seed, replicas))) break;
   }
 } catch (error) {
   const sentence = errorText(path, error);
-  report({ kind: 'failure', finding: { ...current, property: 'program', sentence, printed: output.in(current) } });
+  const printed =
+    protocol && consoleUsage.wasUsed ? printedBeforeError(protocol, current.seed) : whileLoading.stop(false);
+  report({ kind: 'failure', finding: { ...current, property: 'program', sentence, printed } });
 }
 report({ kind: 'done' });

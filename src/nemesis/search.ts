@@ -3,7 +3,6 @@ import { Worker } from 'node:worker_threads';
 import { busyLine } from '../course/busy-line.ts';
 import { FaultyFile } from '../course/fault-in.ts';
 import { MAX_MEMORY_MB, memorySentence } from '../course/judge.ts';
-import type { Printed } from '../course/printed.ts';
 import { moduleUrl } from '../io/paths.mjs';
 import type { Consistency } from '../replication/consistency.ts';
 import type { ProtocolBug } from '../replication/find.ts';
@@ -27,7 +26,8 @@ export interface Finding {
   readonly property: Failure['property'] | 'program';
   readonly sentence: string;
   readonly shrunk?: Counterexample;
-  readonly printed?: Printed;
+  /** The last lines that the program printed before it threw. */
+  readonly printed?: readonly string[];
 }
 
 export interface Search {

@@ -13,7 +13,6 @@ function attemptWith(outcomes: readonly Outcome[], more: Partial<CoursePage> = {
     results: outcomes.map((outcome, at) => ({
       ...{ rung: RUNGS[at].name, property: RUNGS[at].property, trials: 1, trial: TRIAL, outcome },
     })),
-    printed: { lines: ['<hello>'], more: 2 },
     references: [],
     command: 'npm run exercise -- 3.1 --seed 3',
     ...more,

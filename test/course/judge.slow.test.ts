@@ -100,7 +100,7 @@ test('a file without a default export, and files in other encodings', async () =
   expect(await sentenceFor(Buffer.from(`\ufeff${program('')}`.replaceAll('\n', '\r\n'), 'utf16le'))).toBe('pass');
 });
 
-test('a thread of its own judges: it keeps what the program prints, and compares a pass with the solution', async () => {
+test('a thread of its own judges: it compares a pass with the solution', async () => {
   const folder = temporaryFolder({
     'good.ts': program("for (let i = 0; i < 1000; i++) console.log('hop', token.hops);"),
     'bad.ts': program("context.send('n9', token);"),
@@ -108,8 +108,7 @@ test('a thread of its own judges: it keeps what the program prints, and compares
   const rungs: string[] = [];
   const passed = await judge(found, join(folder, 'good.ts'), { effort: 'default' }, ({ rung }) => rungs.push(rung));
   expect(rungs).toEqual(found.exercise.rungs.map(({ name }) => name));
-  expect(passed.printed.lines[0]).toBe('hop 0');
-  expect(passed.printed.more).toBeGreaterThan(900);
+  expect(passed.hasPrinted).toBe(true);
   expect(passed.references[0].outcome).toEqual(passed.results[0].outcome);
   expect(passed.curves?.points[0]).toEqual({ x: 2, law: 200, reference: 200, own: 200, beside: [] });
 

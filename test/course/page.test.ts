@@ -39,7 +39,7 @@ test('after a failure: rungs, the sentence, the diagram, the same as text, a log
   const log = /href="data:text\/plain;base64,([^"]+)" download="3\.1-shiviz\.log"/.exec(page)?.[1] ?? '';
   expect(Buffer.from(log, 'base64').toString()).toContain('n1 {"n1":1}');
   expect(page).toContain('npm run exercise -- 3.1 --seed 3');
-  expect(page).toContain('&lt;hello&gt;\n… and 2 more lines');
+  expect(coursePage(failed({ printed: ['log: <hello>'] }))).toContain('log: &lt;hello&gt;');
 });
 
 test('it links to its handout and to the next exercise', () => {

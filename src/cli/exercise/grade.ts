@@ -23,11 +23,17 @@ import { EXERCISES_FLAG, folderOf, knownFolders, withFolders } from './choose.ts
 import { effortOf } from './effort.ts';
 import { printCopies, printGrades } from './grade-print.ts';
 
+export const PER_PART_FLAG = {
+  type: 'boolean',
+  what: 'after a failure, also grade the independent parts of an exercise, such as the other locks of 5.4',
+} as const;
+
 const FLAGS = {
   out: { type: 'string', what: 'folder for the grades (default: a new one in reports/grades/)' },
   single: { type: 'boolean', what: "DIR is one student's submission" },
   gradescope: { type: 'boolean', what: 'as --single, and write results.json even if there is no score' },
   exercises: EXERCISES_FLAG,
+  'per-part': PER_PART_FLAG,
   jobs: { type: 'string', what: 'submissions to grade at a time (default: one per CPU, if the memory suffices)' },
   timeout: {
     type: 'string',
@@ -59,6 +65,7 @@ async function run(args: Arguments): Promise<number> {
   const root = fromCaller(typed);
   if (!existsSync(root)) throw new UsageError(`${typed} does not exist. Name the submissions first, as in ${example}.`);
   const effort = effortOf(args);
+  const perPart = args.has('per-part');
   const number = (flag: string, least: number, most: number, usual: number): number =>
     wholeNumber(flag, args.text(flag) ?? String(usual), least, most);
   const memoryMb = number('memory', 64, 2 ** 20, MAX_MEMORY_MB);
@@ -93,13 +100,13 @@ async function run(args: Arguments): Promise<number> {
   const output = new Output(false, stop);
   output.handleInterrupts('finished grades');
   const onProgress = (done: number, what: string): void => output.progress.step(done, tasks.length, printable(what));
-  const grades = await gradeClass(tasks, { effort, limits, jobs, signal: stop.signal, onProgress });
+  const grades = await gradeClass(tasks, { effort, limits, jobs, perPart, signal: stop.signal, onProgress });
   output.progress.end();
 
   const check = findCopies(tasks);
   printGrades(output, grades, ignored);
   printCopies(output, check, !isSingle);
-  writeGrades(out, { gradedAt, effort, limits, grades, ignored, copies: check.copies }, layout);
+  writeGrades(out, { gradedAt, effort, limits, perPart, grades, ignored, copies: check.copies }, layout);
   output.line();
   output.line(`Grades of ${counted(students.length, 'student')}: ${toCaller(join(out, 'grades.csv'))}`);
   await output.flush();

@@ -12,6 +12,7 @@ import { EXIT, UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
 import { ASSIGNMENT_FLAGS, assignedExercises, PUBLIC_SOLUTIONS, withPackage } from './assignment.ts';
+import { PER_PART_FLAG } from './grade.ts';
 
 /** Gradescope's default timeout, and its longest. */
 const DEFAULT_MINUTES = 10;
@@ -19,6 +20,7 @@ const MAX_MINUTES = 40;
 
 const FLAGS = {
   ...ASSIGNMENT_FLAGS,
+  'per-part': PER_PART_FLAG,
   minutes: {
     type: 'string',
     what: `the assignment's timeout on Gradescope, before which grading stops (default ${DEFAULT_MINUTES})`,
@@ -45,8 +47,9 @@ async function run(args: Arguments): Promise<number> {
   const path = fromCaller(typed);
   if (existsSync(path)) throw new UsageError(`${typed} exists. Remove it, or name a new file.`);
 
+  const options = { minutes, perPart: args.has('per-part') };
   const zip = new ZipFile();
-  for (const [name, content] of withPackage(args, (dependency) => autograderFiles(exercises, dependency, minutes)))
+  for (const [name, content] of withPackage(args, (dependency) => autograderFiles(exercises, dependency, options)))
     zip.addBuffer(Buffer.from(content), name, { mode: SCRIPTS.includes(name) ? 0o100755 : 0o100644 });
   zip.end();
   writeWhole(path, await buffer(zip.outputStream));

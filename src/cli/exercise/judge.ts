@@ -56,7 +56,7 @@ export async function judgeExercise(output: Output, judged: Judged, options: Jud
   const hasPassed = outcome.verdict === 'pass';
   output.line();
   if (outcome.verdict === 'pass') printPass(output, rungs, judgement);
-  else printFailure(output, path, last, outcome, judgement.printed, judged.isFullTrace);
+  else printFailure(output, path, last, outcome, judged.isFullTrace);
   output.line();
 
   const file = workspace ? [] : [`--file ${shellWord(toCaller(path))}`];

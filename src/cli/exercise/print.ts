@@ -5,8 +5,7 @@ import type { RungResult } from '../../course/climb.ts';
 import { COST_HEAD, costRows } from '../../course/cost-rows.ts';
 import type { Failed, FilledTable, Rung } from '../../course/exercise.ts';
 import type { Judgement } from '../../course/judge.ts';
-import type { Printed } from '../../course/printed.ts';
-import { storyText } from '../../course/story-text.ts';
+import { MAX_PRINTED_LINES, printedText, storyText } from '../../course/story-text.ts';
 import { TODO } from '../../course/stub.ts';
 import { table, tableWidth } from '../../io/table.ts';
 import { printable } from '../../io/text-width.ts';
@@ -28,17 +27,17 @@ export function printFailure(
   output: TextOutput,
   path: string,
   { property, isOverBudget }: RungResult,
-  { sentence, line, story, state }: Failed,
-  printed: Printed,
+  { sentence, line, story, state, printed = [] }: Failed,
   isFullTrace = false,
 ): void {
   const maxEvents = isFullTrace ? Number.MAX_SAFE_INTEGER : undefined;
   const rows = story ? storyText(story, Math.min(output.columns, MOST_COLUMNS), maxEvents) : [];
+  rows.push(...printedText(printed, output.columns, maxEvents));
+  if (!isFullTrace && printed.length > MAX_PRINTED_LINES) rows.push('--full-trace shows earlier calls.');
   if (line === undefined && !isOverBudget) paragraph(output, property, 'bold');
   paragraph(output, sentence.replace(basename(path), toCaller(path))); // terminals open it with a click
   const isHole = sentence.includes(TODO);
   if (line && !isHole) output.line(`${String(line).padStart(5)} | ${printable(lineOf(path, line))}`);
-  printPrinted(output, printed);
   if (rows.length > 0) output.line();
   for (const row of rows) output.line(row);
   if (state) printTable(output, state);
@@ -57,7 +56,8 @@ export function printPass(output: TextOutput, rungs: readonly Rung[], judgement:
     for (const line of table([COST_HEAD, ...rows], { columns: output.columns })) output.line(line);
   }
   for (const filled of judgement.tables ?? []) printTable(output, filled);
-  printPrinted(output, judgement.printed);
+  if (judgement.hasPrinted)
+    paragraph(output, '\nWhat console.log prints is shown only in the trace of a failure.', 'dim');
 }
 
 function printTable(output: TextOutput, { title, head, rows, warning }: FilledTable): void {
@@ -75,12 +75,4 @@ function printTable(output: TextOutput, { title, head, rows, warning }: FilledTa
     const cells = row.map((cell, at) => [head[at], cell]).slice(1);
     for (const line of table(cells, { columns, indent: 2, wrapLast: true })) output.line(line);
   }
-}
-
-export function printPrinted(output: TextOutput, { lines, more }: Printed): void {
-  if (lines.length === 0) return;
-  output.line();
-  output.line('Your program printed:');
-  for (const line of lines) output.line(`  ${printable(line)}`);
-  if (more > 0) output.line(`  … and ${more.toLocaleString('en')} more times`);
 }

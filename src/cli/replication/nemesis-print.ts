@@ -1,11 +1,12 @@
 /** The terminal output of `nemesis`. */
+
+import { printedText } from '../../course/story-text.ts';
 import { counted } from '../../io/counted.ts';
 import { printable } from '../../io/text-width.ts';
 import { coverageText } from '../../nemesis/coverage.ts';
 import { faultLines, shrunkText } from '../../nemesis/page.ts';
 import type { Finding, Search } from '../../nemesis/search.ts';
 import { runColumns } from '../../net/columns.ts';
-import { printPrinted } from '../exercise/print.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 
 export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'interrupted';
@@ -41,7 +42,7 @@ export function printVerdict(output: TextOutput, name: string, verdict: Verdict,
     paragraph(output, coverageText(coverage), coverage.unavailableDuring.length > 0 ? 'yellow' : 'dim');
 }
 
-export function printFinding(output: TextOutput, { sentence, shrunk, printed }: Finding): void {
+export function printFinding(output: TextOutput, { sentence, shrunk, printed = [] }: Finding): void {
   output.line();
   paragraph(output, sentence, 'bold');
   if (shrunk) {
@@ -51,6 +52,6 @@ export function printFinding(output: TextOutput, { sentence, shrunk, printed }: 
     output.line();
     for (const line of runColumns(shrunk.run, Math.min(output.columns, MAX_COLUMNS), MAX_EVENTS)) output.line(line);
   }
-  if (printed) printPrinted(output, printed);
+  for (const line of printedText(printed, output.columns)) output.line(line);
   output.line();
 }

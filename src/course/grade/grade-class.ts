@@ -1,6 +1,7 @@
 /** Grades many submissions, a few at a time, and makes sure that each failure is the student's. */
 import type { FoundExercise } from '../find.ts';
 import { type Attempt, type Grade, scoreOf } from './grade.ts';
+import { runByParts } from './grade-parts.ts';
 import { attemptOf, type ProcessOptions, type Run, runSubmission } from './grade-process.ts';
 import type { NotSubmitted, Submitted } from './submission.ts';
 
@@ -13,6 +14,8 @@ export interface Task {
 export interface ClassOptions extends ProcessOptions {
   /** Processes at a time. */
   readonly jobs: number;
+  /** Grades the exercise's other parts after a failure. */
+  readonly perPart: boolean;
   onProgress(done: number, what: string): void;
 }
 
@@ -22,11 +25,12 @@ const MIN_CPU_SHARE = 0.5;
 
 /** @returns a grade for each task, in their order, also after an interrupt. */
 export async function gradeClass(tasks: readonly Task[], options: ClassOptions): Promise<Grade[]> {
-  const { jobs, signal, onProgress } = options;
+  const { jobs, perPart, signal, onProgress } = options;
+  const runStages = perPart ? runByParts : runSubmission;
   const interrupted = (found: FoundExercise): Attempt => attemptOf(found, 'interrupted', '');
   const run = async (found: FoundExercise, submitted: Submitted | NotSubmitted | null): Promise<Run> => {
     if (submitted && 'status' in submitted) return attemptOf(found, submitted.status, submitted.message);
-    return signal.aborted ? interrupted(found) : runSubmission(found, submitted, options);
+    return signal.aborted ? interrupted(found) : runStages(found, submitted, options);
   };
 
   /** A failure counts only if the reference solution passes that stage, on this machine and with these limits. */

@@ -14,6 +14,7 @@ export interface ClassGrades {
   readonly gradedAt: string;
   readonly effort: Effort;
   readonly limits: Limits;
+  readonly perPart: boolean;
   readonly grades: readonly Grade[];
   readonly ignored: readonly string[];
   readonly copies: readonly Copies[];

@@ -21,6 +21,8 @@ export interface ProcessOptions {
 export interface ProcessRequest extends Omit<ProcessOptions, 'signal'> {
   /** That of the exercise. */
   readonly folder: string;
+  /** The names of those to run. */
+  readonly stages: readonly string[];
   readonly path: string;
 }
 
@@ -89,7 +91,8 @@ async function inProcess(
   temporary: string,
   { effort, limits, signal }: ProcessOptions,
 ): Promise<Run> {
-  const request: ProcessRequest = { folder: found.folder, path, effort, limits };
+  const stages = found.exercise.rungs.map(({ name }) => name);
+  const request: ProcessRequest = { folder: found.folder, stages, path, effort, limits };
   const child = fork(moduleUrl(new URL('./grade-worker.ts', import.meta.url)), [JSON.stringify(request)], {
     execArgv: ['--no-warnings', '--permission', '--allow-worker', ...readable(found, temporary)],
     cwd: temporary,

@@ -1,14 +1,14 @@
 /** The process that grades one submission. This thread watches the limits, and another one runs the student's code. */
 import { table } from '../../io/table.ts';
 import type { Failed } from '../exercise.ts';
-import { exerciseIn } from '../find.ts';
+import { exerciseIn, withStages } from '../find.ts';
 import { judge } from '../judge.ts';
 import { storyText } from '../story-text.ts';
 import type { ProcessReport, ProcessRequest } from './grade-process.ts';
 
 const TRACE_COLUMNS = 100;
 
-const { folder, path, effort, limits } = JSON.parse(process.argv[2]) as ProcessRequest;
+const { folder, stages, path, effort, limits } = JSON.parse(process.argv[2]) as ProcessRequest;
 const report = (message: ProcessReport): unknown => process.send?.(message);
 // Without its parent, nothing would end it.
 process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
@@ -21,7 +21,7 @@ function traceOf({ story, state }: Failed): string {
 
 try {
   const { results, trialMs = 0 } = await judge(
-    await exerciseIn(folder),
+    withStages(await exerciseIn(folder), stages),
     path,
     { effort, grading: limits },
     (result) => {

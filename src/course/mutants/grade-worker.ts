@@ -1,9 +1,9 @@
 import { exerciseIn } from '../find.ts';
 import { judgeFile } from '../judge-file.ts';
-import { capturePrinted } from '../printed.ts';
+import { captureConsole } from '../printed.ts';
 import type { Fate } from './grade.ts';
 
-capturePrinted();
+captureConsole();
 
 export default async ({ folder, path }: { folder: string; path: string }): Promise<Fate> => {
   const results = judgeFile(await exerciseIn(folder), path, { effort: 'quick', shrinkingMs: 0 });

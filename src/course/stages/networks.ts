@@ -7,6 +7,8 @@ import type { Body, NodeProgram } from '../../net/program.ts';
 import { type Topology, topology } from '../../net/topologies.ts';
 import type { Random } from '../../stats/random.ts';
 import type { Rung } from '../exercise.ts';
+import { withTrackedCalls } from '../printed.ts';
+import { excerpt } from '../trace-excerpt.ts';
 import { caseStage, fail, type Generated, outcomeOf, type StageOptions, type Verdict } from './cases.ts';
 
 export interface NetworkTrial extends Generated {
@@ -76,14 +78,14 @@ export function networkStage({
         return latency(random);
       };
       const settings = { seed, faults, latency: limited, isTraced: true, isFifo, tracesClients };
-      network = new Network(nodeProgram(program, trial), peers, settings);
+      network = new Network(withTrackedCalls(nodeProgram(program, trial)), peers, settings);
       try {
         const outcome = outcomeOf(check(network, trial));
         if (outcome.verdict !== 'fail' || outcome.story) return outcome;
         return { ...outcome, ...fail(outcome.sentence, { nodes, trace: network.trace, faults }) };
       } catch (error) {
         if (!(error instanceof Flood)) throw error;
-        const trace = { flights: network.trace.flights.slice(0, MAX_SHOWN_OF_FLOOD), notes: [] };
+        const trace = excerpt(network.trace, network.trace.flights.slice(0, MAX_SHOWN_OF_FLOOD));
         const sentence = `The nodes sent more than ${maxMessages.toLocaleString('en')} messages in ${ms(network.nowMs)}.`;
         return fail(sentence, { nodes, trace, faults });
       }

@@ -4,6 +4,7 @@ import { exploreReliableOrders, type ReliableSearch } from '../../net/reliable-o
 import { replay } from '../../net/replay.ts';
 import type { Run } from '../../net/trace.ts';
 import type { Outcome } from '../exercise.ts';
+import { forgetPrinted, withTrackedCalls } from '../printed.ts';
 import { fail, pass } from './cases.ts';
 
 /** For the `check` of a `caseStage`. A failure has a shortest run as its trace; too many states are inconclusive. */
@@ -12,8 +13,12 @@ export function inAllOrders<State, Message extends Body>(
   search: ReliableSearch<State>,
 ): Outcome {
   const { worlds, isComplete, violation } = exploreReliableOrders(program, search);
+  forgetPrinted();
   if (violation)
-    return fail(violation.sentence, withCausesFirst(replay(program, search.topology, violation.deliveries)));
+    return fail(
+      violation.sentence,
+      withCausesFirst(replay(withTrackedCalls(program), search.topology, violation.deliveries)),
+    );
   if (isComplete) return pass();
   const advice = "Remove logs and statistics from the nodes' state, and send fewer messages.";
   return { verdict: 'unknown', sentence: `The search stopped after ${worlds.toLocaleString('en')} states. ${advice}` };

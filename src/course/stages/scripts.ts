@@ -6,6 +6,7 @@ import { type NodeEvent, type NodeState, type Sending, step } from '../../net/st
 import type { Flight, Run, Trace } from '../../net/trace.ts';
 import type { Random } from '../../stats/random.ts';
 import type { FilledTable, Rung } from '../exercise.ts';
+import { forgetPrinted } from '../printed.ts';
 import { caseStage, fail, type Generated, type StageOptions } from './cases.ts';
 
 export interface ScriptStage<Message extends Body> extends StageOptions {
@@ -21,6 +22,7 @@ export function scriptStage<Message extends Body>({ nodes, scripts, ...options }
     ...options,
     check(program, trial) {
       for (const script of scripts) {
+        forgetPrinted();
         const node = new ScriptedNode(program as NodeProgram<unknown, Message>, nodes(trial), trial.random);
         try {
           script(node, trial);

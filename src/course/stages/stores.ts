@@ -6,6 +6,7 @@ import type { Protocol, Setting } from '../../replication/protocol.ts';
 import { shrink } from '../../replication/shrink.ts';
 import { runTrial, type Scenario, scenarioOf, type Trial, type TrialOptions } from '../../replication/trial.ts';
 import type { Rung } from '../exercise.ts';
+import { withTrackedCalls } from '../printed.ts';
 import { caseStage, fail, type Generated, outcomeOf, type StageOptions, type Verdict } from './cases.ts';
 
 export interface StoreOptions extends Pick<Protocol, 'consistency' | 'workload' | 'services'>, TrialOptions {
@@ -37,7 +38,7 @@ export function storeStage<Program>(stage: StoreStage<Program>): Rung<Program> {
   return caseStage({
     ...{ name, property, sizes, ...(seeds !== undefined && { seeds }), ...(budget && { budget }) },
     check(program, trial) {
-      const protocol = protocolOf((setting) => nodeProgram(program, setting, trial), stage);
+      const protocol = protocolOf((setting) => withTrackedCalls(nodeProgram(program, setting, trial)), stage);
       const scenario = scenarioFor(protocol, stage, trial.size, trial.seed);
       const options = stage.latency ? { latency: stage.latency } : {};
       const result = runTrial(protocol, scenario, { ...options, isTraced: check !== undefined });

@@ -21,7 +21,10 @@ async function failureOf(from: string, to: string, widths: readonly number[]): P
   return widths.map((columns) => {
     const lines: string[] = [];
     const output = { line: (text = '') => lines.push(text), columns, colour: false };
-    printFailure(output, path, result, result.outcome as Failed, { lines: ['hop \x1b[2J'], more: 3 });
+    printFailure(output, path, result, {
+      ...(result.outcome as Failed),
+      printed: [`log: hop \x1b[2J ${'x '.repeat(150)}`],
+    });
     return lines;
   });
 }
@@ -33,7 +36,7 @@ test('a failure: what should have held, what happened, what was printed, and eve
     for (const line of lines) expect(textWidth(line), line).toBeLessThanOrEqual(widths[i]);
   const text = printed[1].join('\n');
   expect(text).toMatch(/^The token comes back.*\nAfter 1 round of 2 nodes .* it came back with\s4\./);
-  expect(text).toContain('Your program printed:\n  hop \ufffd[2J\n  … and 3 more times\n');
+  expect(text).toContain('log: hop \ufffd[2J x x');
   expect(text).toMatch(/^ +ms +n0 +n1$/m);
 });
 

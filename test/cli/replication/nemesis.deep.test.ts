@@ -61,11 +61,7 @@ test('a seeded bug is shrunk and drawn, and the printed command repeats it', asy
 });
 
 test.for([
-  [
-    'throws',
-    "console.log('look'); throw new Error('oh');",
-    /throws\.ts:3: oh[\s\S]*printed:\n {2}look[\s\S]*--seed 1\n/,
-  ],
+  ['throws', "console.log('look'); throw new Error('oh');", /throws\.ts:3: oh[\s\S]*\n {2}log: look[\s\S]*--seed 1\n/],
   ['exits', 'process.exit(0);', /exits\.ts: it ends the program/],
   ['silent', '', /still cannot write and\s+read/],
   ['strays', "node.send('nobody', { type: 'hi' });", /Expected a node of the network, found 'nobody'/],

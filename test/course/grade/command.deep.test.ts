@@ -214,3 +214,32 @@ test(
     });
   },
 );
+
+test('--per-part grades the other parts, even after a stage has run out of time', LONG, async () => {
+  const stages = "stage('two', 2), stage('three', 3), stage('four', 4), stage('all', 5)]";
+  const folder = folderWith({
+    ...OWN,
+    'own/20.1-double/exercise.ts': EXERCISE.replace(
+      "stage('two', 2)]",
+      `${stages}, parts: [['one', 'two', 'three'], ['four']]`,
+    ),
+    'class/right.ts': atTwo(''),
+    'class/slow.ts': atTwo('const f = (n) => n < 2 ? n : f(n - 1) + f(n - 2); f(99);'),
+    'class/wrong.ts': atTwo('return 0;'),
+  });
+  const graded = async (...flags: string[]): Promise<Grade[]> => {
+    await exercise(folder, 'grade', 'class', 'own/20.1-double', '--timeout', '3', '--out', 'out', ...flags);
+    return JSON.parse(readFileSync(join(folder, 'out/grades.json'), 'utf8')).grades;
+  };
+  const byParts = await graded('--per-part');
+  expect(byParts.map(({ score }) => score)).toEqual([5, 2, 2]);
+  expect(byParts[2].stages.map(({ status }) => status)).toEqual([
+    'passed',
+    'failed',
+    'not tried',
+    'passed',
+    'not tried',
+  ]);
+  rmSync(join(folder, 'class/slow.ts'));
+  expect((await graded()).map(({ score }) => score)).toEqual([5, 1]);
+});

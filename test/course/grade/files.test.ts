@@ -18,7 +18,7 @@ const ERROR: Grade = { ...FAILED, status: 'error', score: null, message: 'ours' 
 
 function write(folder: string, grades: Grade[], layout: Layout = 'class', copies: Copies[] = []): void {
   const limits = { seconds: 1, memoryMb: 1 };
-  writeGrades(folder, { gradedAt: '', effort: 'default', limits, grades, ignored: [], copies }, layout);
+  writeGrades(folder, { gradedAt: '', effort: 'default', limits, perPart: false, grades, ignored: [], copies }, layout);
 }
 
 test('the CSV has a row per student, no formula, and no zero where there is no score', () => {

@@ -97,6 +97,10 @@ export default defineExercise<Program>({
       check: (network, trial) => requestIds(network, trial, CRASH_LOOP.plan(trial)),
     }),
   ],
+  parts: [
+    ['Lamport times', 'total order', 'one client', 'contention', 'causal order', 'indirect causes'],
+    ['bursts of IDs', 'NTP steps', 'restarts', 'crash loop'],
+  ],
   hints: [
     'Clock: an event must come after the previous event of its node, and a receipt also after the send. Lock: stamp each acquire, and serve them in the total order; a node may enter once it knows that no smaller stamp can still be waiting anywhere. IDs: treat the timestamp field as a Lamport clock that also receives the wall clock.',
     'Lock: put the time on every message and advance the clock on every receipt. Send the stamp of an acquire to all peers, and enter when all have acknowledged it. A peer whose own request has a smaller stamp holds back its ack until it releases. IDs: remember the last timestamp and sequence number where a crash cannot erase them, and never go below them.',

@@ -109,9 +109,14 @@ export function requestIds(network: Nodes, { nodes, faults }: NetworkTrial, plan
       const wrong = lateReply(request, own) ?? (request.reply && wrongId(request, answered, own));
       if (request.reply) answered.push(request);
       if (!wrong) continue;
-      const notes = answered.slice(-SHOWN_IDS).map(({ atMs, reply }, step) => {
-        return { node, atMs, step, text: `wall clock ${wallClock(own, atMs)}: ID ${idText(reply?.id)}` };
+      const ids = answered.slice(-SHOWN_IDS).map(({ atMs, reply }) => {
+        return { node, atMs, text: `wall clock ${wallClock(own, atMs)}: ID ${idText(reply?.id)}` };
       });
+      const sinceMs = ids[0]?.atMs ?? request.atMs;
+      const noted = network.trace.notes.filter(
+        (one) => one.node === node && sinceMs <= one.atMs && one.atMs <= request.atMs,
+      );
+      const notes = [...noted, ...ids].sort((a, b) => a.atMs - b.atMs).map((note, step) => ({ ...note, step }));
       return fail(wrong, { nodes: [node], trace: { flights: [], notes }, faults: own });
     }
   }

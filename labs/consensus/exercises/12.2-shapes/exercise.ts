@@ -4,6 +4,7 @@ import {
   createRandom,
   defineExercise,
   ERROR,
+  excerpt,
   fail,
   findProtocols,
   latency,
@@ -47,7 +48,13 @@ function everyUpdateAnswered(run: Run): Verdict {
     if (type !== 'read' && !answered.has(`${from} ${msg_id}`))
       return fail(
         `Update #${msg_id} of ${from} reached the first replica, but never got its reply. Note that different clients use the same msg_id for different requests.`,
-        { ...run, trace: { flights: flights.filter(({ sentStep }) => sentStep <= arrivedStep!), notes: [] } },
+        {
+          ...run,
+          trace: excerpt(
+            run.trace,
+            flights.filter(({ sentStep }) => sentStep <= arrivedStep!),
+          ),
+        },
       );
   }
 }
@@ -106,6 +113,10 @@ export default defineExercise<Program>({
     property: "The history of the chain's clients is linearizable.",
     consistency: 'linearizable',
   }),
+  parts: [
+    ['chain', 'chain, reordered', 'chain, clients'],
+    ['leader', 'quorum shapes', 'leader, reordered', 'leader, clients'],
+  ],
   hints: [
     'Which replica decides the order of the updates, and how do the others learn it if messages overtake each other? Which replica is the first to know that an update is committed?',
     'The first replica appends { client: from, request } to its log, and sends the entry with its index. A receiver stores it at that index, even after a gap. Only one replica needs to apply entries, in the order of the log: the tail as soon as it has the next one, the leader as soon as a quorum has.',

@@ -57,6 +57,10 @@ export default defineExercise<CounterSpec>({
     several('cells, several threads', 1),
     realThreadsStage('No addition is lost when threads run on several CPUs at once.'),
   ],
+  parts: [
+    ['one word, one thread', 'one word, several threads', 'one word, many conflicts'],
+    ['cells, one thread', 'cells, several threads'],
+  ],
   hints: [
     'Reading the count and writing it back are two steps. What another thread adds in between is lost, unless you notice it before you write.',
     'Atomics.compareExchange(words, COUNT, seen, next) stores `next` only if COUNT is still `seen`. It returns what it found there: if that is not `seen`, nothing was stored.',

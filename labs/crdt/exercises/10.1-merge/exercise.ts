@@ -56,6 +56,10 @@ export default defineExercise<Data>({
     largeCounters,
     largeSets,
   ],
+  parts: [
+    ['a counter', 'two counters', 'counters in any order', 'large counters'],
+    ['a set', 'two sets', 'sets in any order', 'large sets'],
+  ],
   hints: [
     'Let each node write only its own part of the data. Then two copies never contradict each other: where they differ, one is older.',
     'Of two numbers for the same node, the larger one is newer. A removed tag stays removed forever, so a merge keeps the tags of both sides.',

@@ -1,5 +1,15 @@
 /** The stages that limit what one value may cost on a network without faults. */
-import { type Broadcast, caseStage, type Flight, fail, ms, pass, type Read, type Stage } from 'crosscore/exercise';
+import {
+  type Broadcast,
+  caseStage,
+  excerpt,
+  type Flight,
+  fail,
+  ms,
+  pass,
+  type Read,
+  type Stage,
+} from 'crosscore/exercise';
 import {
   busiestNode,
   connections,
@@ -46,7 +56,7 @@ function bounded({ name, property, what, most, count, complaint }: Bound): Stage
           if (count(run) <= most(size)) continue;
           const [sentence, flights] = complaint(run);
           const nodes = run.nodes.filter((node) => flights.some(({ from, to }) => node === from || node === to));
-          return fail(sentence, { nodes, trace: { flights: [...flights], notes: [] }, faults: [] });
+          return fail(sentence, { nodes, trace: excerpt(run.trace, flights), faults: [] });
         }
       return pass({ [what]: highest });
     },

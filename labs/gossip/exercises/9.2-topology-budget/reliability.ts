@@ -1,6 +1,7 @@
 /** Broadcasts several values while the network fails, and judges what clients read after it has healed. */
 import {
   type Broadcast,
+  excerpt,
   fail,
   messageText,
   ms,
@@ -91,7 +92,7 @@ export function reliable(
 ): Verdict {
   const { trace, counts } = network;
   const failed = (sentence: string, flights = trace.flights): Verdict =>
-    fail(sentence, { nodes, faults, trace: { flights: flights.slice(0, SHOWN_MESSAGES), notes: [] } });
+    fail(sentence, { nodes, faults, trace: excerpt(trace, flights.slice(0, SHOWN_MESSAGES)) });
   const late = give(network, nodes, given, faults.length === 0);
   if (late) return failed(late);
 

@@ -1,6 +1,6 @@
 /** What the handout requires of one broadcast, or of several that overlap. */
 
-import { counted, fail, listed, messageText, ms, type Random, shown, type Verdict } from 'crosscore/exercise';
+import { counted, excerpt, fail, listed, messageText, ms, type Random, shown, type Verdict } from 'crosscore/exercise';
 import { type Broadcast, type Cluster, HOP_MS, PAUSE_MS } from './cluster.ts';
 
 const MAX_REPAIR_MS = 300_000;
@@ -17,7 +17,7 @@ function failed(cluster: Cluster, broadcast: Broadcast, what: string): Verdict {
   const flights = cluster.flightsSince(broadcast).slice(0, MAX_SHOWN_MESSAGES);
   return fail(
     `Broadcast ${broadcasts.indexOf(broadcast) + 1} (ID ${shown(broadcast.id)}, from ${broadcast.origin}) ${what}${after}`,
-    { nodes: Object.keys(overlay), trace: { flights, notes: [] }, faults: network.faults },
+    { nodes: Object.keys(overlay), trace: excerpt(network.trace, flights), faults: network.faults },
   );
 }
 

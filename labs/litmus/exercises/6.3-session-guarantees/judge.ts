@@ -1,5 +1,5 @@
 /** Judges a history: well-formed replies, the guarantees, and no more waiting or staleness than the lag explains. */
-import { fail, ms, type Trace, type Verdict } from 'crosscore/exercise';
+import { excerpt, fail, ms, type Trace, type Verdict } from 'crosscore/exercise';
 import { ALL, type Complaint, callText, GUARANTEES, kindOf, predecessors, valuesOf, violation } from './anomalies.ts';
 import { type Call, type History, isWrite, listText, quoted } from './sessions.ts';
 
@@ -9,7 +9,7 @@ const MAX_SHOWN_OF_FLOOD = 100;
 export function judge(history: History): Verdict {
   const { calls, flood, trace } = history;
   if (flood) {
-    const start = { flights: trace.flights.slice(0, MAX_SHOWN_OF_FLOOD), notes: [] };
+    const start = excerpt(trace, trace.flights.slice(0, MAX_SHOWN_OF_FLOOD));
     return fail(`The replicas sent more than ${flood.toLocaleString('en')} messages.`, { ...history, trace: start });
   }
   const about = (call: Call, sentence?: string) => (sentence ? { sentence, call } : undefined);

@@ -1,5 +1,5 @@
 /** What is wrong with a run: a sentence, and the events that show it. */
-import { type Flight, fail, ms, type Note, type Outcome, valueText } from 'crosscore/exercise';
+import { excerpt, type Flight, fail, ms, type Note, type Outcome, valueText } from 'crosscore/exercise';
 import type { Decision, Watched } from './runs.ts';
 import type { Message } from './solution.ts';
 
@@ -17,7 +17,8 @@ function failed(
   sentence: string,
   isShown: (event: Flight<Message> | Note) => boolean = () => false,
 ): Outcome {
-  const shown = { flights: trace.flights.filter(isShown), notes: trace.notes.filter(isShown) };
+  const { flights, notes } = excerpt(trace, trace.flights.filter(isShown));
+  const shown = { flights, notes: trace.notes.filter((note) => isShown(note) || notes.includes(note)) };
   const hasStory = shown.flights.length + shown.notes.length > 0;
   return fail(sentence, hasStory ? { nodes, trace: shown, faults } : undefined);
 }

@@ -62,6 +62,11 @@ export default defineExercise<Program>({
       check: (program, trial) => checkFullPartition(program, trial) ?? checkRandomRun(program, trial, 40),
     }),
   ],
+  parts: [
+    ['partitioner'],
+    ['append and fetch', 'retried appends', 'committed offsets'],
+    ['consumer', 'one crash', 'many crashes'],
+  ],
   hints: [
     'A retry looks exactly like the first request, and two different records may have the same key and value. What identifies a record? For the consumer: a crash can separate any two calls, so which facts must be written by the same call?',
     "Partition: remember for each producer the offset of each sequence number. Consumer: commit only after processing, so that nothing is lost. Records are then delivered again after a crash, and the row itself must say which of them it already contains. A key's offsets only grow.",

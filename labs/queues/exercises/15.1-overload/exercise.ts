@@ -93,6 +93,7 @@ export default defineExercise<Program>({
       },
     }),
   ],
+  parts: [['unbounded'], ['rejecting'], ['shedding'], ['blocking'], ['backoff', 'retry storm', 'retry budget']],
   hints: [
     'Each queue is a list of jobs and a count of their bytes, kept in variables of the function that creates it. Since sizes differ, one job can displace several, and one take can make room for several. Backoff only delays retries; to end a storm, there must be fewer of them.',
     'Blocking: keep the blocked jobs in a second list, and let every new job pass through it, so that none can overtake. Retries: a token bucket enforces the budget over every stretch. It starts full, each new request adds a fraction of a token, each retry takes a whole one, and it never holds more than burst.',

@@ -29,6 +29,7 @@ export default defineExercise<Instruments>({
       property: 'However many items arrive, none stays too long, and none is rejected without need.',
     }),
   ],
+  parts: [['mean depth'], ['mean time']],
   hints: [
     'A depth that lasted ten times as long counts ten times as much. And when a queue is full, each item that leaves makes room for one.',
     'Before the depth changes, the old one has lasted since gauge.sinceMs: add gauge.depth * (nowMs - gauge.sinceMs). meanDepth also needs the time since the last change. A full queue with n slots passes servedPerS items per second, so Little’s law gives the time in it.',

@@ -48,6 +48,10 @@ export default defineExercise<DispatchSpec>({
     atOnce('chunks'),
     realThreadsStage('Each unit of each job is taken once when threads run on several CPUs at once.'),
   ],
+  parts: [
+    ['parts', 'chunks', 'chunks of any job', 'chunks, several threads'],
+    ['units', 'units, several threads', 'units, under contention'],
+  ],
   hints: [
     'A part begins where the one before ends. Two threads that read NEXT before one of them writes it get the same unit. And a chunk may be large only as long as the other threads have enough left to do meanwhile.',
     'Part i of n begins at i/n of all units: multiply first, then divide, so that nothing is lost by rounding. Atomics.add(words, NEXT, 1) returns what NEXT was before, and no two threads get the same. Make chunks smaller and smaller: a share of what is left.',

@@ -1,5 +1,5 @@
 /** What the operator and the network do in each stage. Every cluster starts with version 1. */
-import { CLIENT, caseStage, fail, messageText, type Random, type Stage } from 'crosscore/exercise';
+import { CLIENT, caseStage, excerpt, fail, messageText, type Random, type Stage } from 'crosscore/exercise';
 import { Client, FINALIZE, type Order } from './client.ts';
 import { Cluster, MAX_LATENCY_MS, TIMEOUT_MS, Violation } from './cluster.ts';
 import type { Message, Release } from './solution.ts';
@@ -46,7 +46,7 @@ export function stage(
         if (!(error instanceof Violation)) throw error;
         const { trace, faults } = cluster.network;
         const flights = trace.flights.slice(0, MAX_SHOWN_MESSAGES);
-        const shown = flights.length < trace.flights.length ? { flights, notes: [] } : trace;
+        const shown = flights.length < trace.flights.length ? excerpt(trace, flights) : trace;
         return fail(error.message, { nodes: cluster.nodes, trace: shown, faults });
       }
     },

@@ -32,6 +32,7 @@ export default defineExercise<Classifier>({
       check: (program, { size, random }) => judgeNames(program, size, random),
     }),
   ],
+  parts: [['dirty reads'], ['before']],
   hints: [
     'Take a history from a failure and write down for each item who saw whose version. A transaction that has seen a version comes after its writer. What about one that has not?',
     'A read with a version comes after its writer, and a read without it comes before: it is stale. Count the stale reads (rw) of a cycle. Without any, transactions have touched what was not committed; with one, a transaction has relied on an old version; with more, several have.',
