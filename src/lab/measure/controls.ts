@@ -2,13 +2,14 @@
  * Did the machine move during the run? Two figures that no subject touches, taken on the main thread before and after:
  * dependent integer arithmetic (the clock) and an atomic add on a line that no other thread uses. Each trial has a third one.
  */
+import { Bench } from 'tinybench';
 import type { LabResult } from '../../results/format/schema.ts';
 import { median } from '../../stats/median.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { CellRun } from './run.ts';
 
 /** V8 optimizes a control on another thread, which can take longer than a few runs. */
-const MIN_DURATION_NS = 40_000_000n;
+const MIN_DURATION_MS = 40;
 const MIN_REPEATS = 7;
 const STEPS = 200_000;
 
@@ -27,17 +28,15 @@ export function typicalRoundTrip({ control }: Plan, runs: readonly CellRun[]): L
     : [];
 }
 
-/** The fastest of several short runs: interruptions only ever add. */
+/** The fastest of several short runs: interruptions only ever add, and so does cold code, which therefore needs no warm-up. */
 function fastest(steps: (words: Int32Array) => void): number {
   const words = new Int32Array(new SharedArrayBuffer(256));
-  let best = Number.POSITIVE_INFINITY;
-  const endNs = process.hrtime.bigint() + MIN_DURATION_NS;
-  for (let i = 0; i < MIN_REPEATS || process.hrtime.bigint() < endNs; i++) {
-    const startNs = process.hrtime.bigint();
-    steps(words);
-    best = Math.min(best, Number(process.hrtime.bigint() - startNs) / STEPS);
-  }
-  return Math.round(best * 1000) / 1000;
+  const bench = new Bench({ time: MIN_DURATION_MS, iterations: MIN_REPEATS, warmup: false, throws: true });
+  // Without `async`, tinybench calls the function once more, untimed, to see whether it returns a promise.
+  const [{ result }] = bench.add(steps.name, () => steps(words), { async: false }).runSync();
+  if (result.state !== 'completed') throw new Error(`The control ${steps.name} was not measured: ${result.state}.`);
+  const stepNs = (result.latency.min * 1e6) / STEPS;
+  return Math.round(stepNs * 1000) / 1000;
 }
 
 function alu(words: Int32Array): void {

@@ -1,6 +1,5 @@
 /** Measures a plan in shuffled blocks. Each block has every benchmark case once, and an extra block those of the headline. */
 
-import { Bench } from 'tinybench';
 import { maxParkedWorkers } from '../../machine/threads/worker-memory.ts';
 import { median } from '../../stats/median.ts';
 import { createRandom, type Random } from '../../stats/random.ts';
@@ -139,17 +138,13 @@ async function measureGroup(visits: readonly Visit[], group: Group, context: Run
   for (const visit of visits) if (!signal.aborted) await visit.start();
   // In rounds, so that V8 compiles the code of one case in the background while the others warm up.
   while (!signal.aborted && visits.some(({ isWarm }) => !isWarm)) for (const visit of visits) await visit.warmUp();
-  // tinybench drives the trials; each reports its own duration. It sorts its samples, so ours are kept in measured order.
-  const bench = new Bench({ time: 0, iterations: settings.trialsPerVisit, warmup: false, throws: true });
-  bench.add(visits[0].run.cell.id, async () => {
-    const trials = signal.aborted ? [] : await (group.isSliced ? slicedTrials : longTrials)(visits, context);
+  for (let nth = 0; nth < settings.trialsPerVisit && !signal.aborted; nth++) {
+    const trials = await (group.isSliced ? slicedTrials : longTrials)(visits, context);
     for (const [{ run }, trial] of trials) {
       run.trials.push(trial);
       progress.trial(run.cell, trial);
     }
-    return { overriddenDuration: trials.reduce((ms, [, { durationNs }]) => ms + durationNs / 1e6, 0) };
-  });
-  await bench.run();
+  }
   for (const visit of visits) await visit.end();
   await measureGroup(
     visits.flatMap((visit) => visit.retry() ?? []),
