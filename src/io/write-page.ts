@@ -16,11 +16,16 @@ export class ForeignPage extends WriteFailed {}
  * @throws ForeignPage, WriteFailed.
  */
 export function writePage(path: string, page: string | Buffer, own = OWN): void {
-  if (lstatSync(path, { throwIfNoEntry: false }) && !isOwnPage(path, own))
+  if (isForeign(path, own))
     throw new ForeignPage(
       `Cannot write ${path}: a file that is not from crosscore is there. Move it or choose another folder.`,
     );
   writeWhole(path, page);
+}
+
+/** Whether something that crosscore did not write has this name. */
+export function isForeign(path: string, own: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false }) !== undefined && !isOwnPage(path, own);
 }
 
 /** Whether crosscore wrote this file. */

@@ -48,7 +48,7 @@ test('a run of the lab measures it: the result, the table and the report name it
   expect(code, stderr).toBe(0);
   expect(stdout).toContain('my-ring');
   const files = readdirSync(join(out, 'ringbuf')).sort();
-  expect(files).toEqual([expect.stringMatching(/^\w{26}\.html$/), expect.stringMatching(/^\w{26}\.json$/)]);
+  expect(files.map((name) => name.replace(/^\w{26}/, 'ID'))).toEqual(['ID.html', 'ID.json', 'ID.png']);
   const [html, json] = files.map((name) => readFileSync(join(out, 'ringbuf', name), 'utf8'));
   const record = readResult(json);
   expect(record.complete).toBe(true);

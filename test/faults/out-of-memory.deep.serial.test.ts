@@ -93,7 +93,7 @@ describe('a thread that fills its heap', () => {
     const { code, stdout, stderr } = await runLab('ringbuf', ...flags, '--also', subjects, '--out', out);
     expect(code).not.toBe(0);
     expect(stdout + stderr).toMatch(/out of memory/);
-    const files = readdirSync(join(out, 'ringbuf')).filter((name) => !name.endsWith('.html'));
+    const files = readdirSync(join(out, 'ringbuf')).filter((name) => !/\.(html|png)$/.test(name));
     // V8 may also end the whole process: then there is no result at all.
     const records = files.map((name) => readResult(readFileSync(join(out, 'ringbuf', name), 'utf8')));
     expect(records.length).toBeLessThan(2);

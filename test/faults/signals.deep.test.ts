@@ -21,7 +21,7 @@ function recordsIn(out: string): LabResult[] {
   const folder = join(out, 'ringbuf');
   const files = existsSync(folder) ? readdirSync(folder) : [];
   const records = files.filter((name) => name.endsWith('.json'));
-  const pages = records.map((name) => name.replace('.json', '.html'));
+  const pages = records.flatMap((name) => ['.html', '.png'].map((end) => name.replace('.json', end)));
   expect(
     files.filter((name) => !records.includes(name) && !pages.includes(name)),
     'files that belong to no record',

@@ -11,7 +11,7 @@ import { samplesIn } from './gallery.ts';
 export interface Saved {
   readonly result?: string;
   readonly report?: string;
-  /** A PNG, where the lab has one. */
+  /** A PNG, where one could be drawn. */
   readonly slide?: string;
   /** Why there is no new index, where the one that stands there is not ours. */
   readonly notice?: string;

@@ -1,5 +1,5 @@
 /**
- * Charts as pictures, for print and for readers without scripts. The only file that knows chartjs-node-canvas.
+ * Charts as pictures, for print, for slides and for readers without scripts. The only file that knows chartjs-node-canvas.
  *
  * Plugins are loaded by `require`: their ES modules would import a second Chart.js. Only `renderToBufferSync` works
  * with the canvas in use. The font is bundled, because text on a machine without fonts vanishes silently.
@@ -13,6 +13,7 @@ import { HEAT_PAPER } from '../../io/html/heat-colours.ts';
 import { PAPER } from '../../io/html/page-colours.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { prepareChart } from './prepare-chart.ts';
+import { withMark } from './slide.ts';
 import type { ChartSpec } from './view.ts';
 
 const require = createRequire(import.meta.url);
@@ -21,6 +22,7 @@ const FONT_FILE = 'dejavu-fonts-ttf/ttf/DejaVuSans.ttf';
 const WIDTH_PX = 920;
 /** Pixels per CSS pixel. */
 const PIXEL_RATIO = 1.25;
+const PNG_PIXEL_RATIO = 2;
 /** WebP's limit. A higher chart is drawn at a lower resolution. */
 const MAX_HEIGHT_PIXELS = 16_383;
 /** Of 100: text stays sharp. */
@@ -34,7 +36,19 @@ interface CanvasModule {
 
 interface PictureCanvas {
   toBuffer(type: 'image/webp', quality: number): Buffer;
+  toBuffer(type: 'image/png'): Buffer;
 }
+
+/** A chart with the words that make it clear without its page. */
+export interface CaptionedChart {
+  readonly chart: ChartSpec;
+  readonly title: string;
+  /** A line each. */
+  readonly notes: readonly string[];
+}
+
+/** Of a caption, in CSS pixels. */
+const [MARGIN_PX, LINE_PX] = [12, 20];
 
 /** One for all charts: each renderer loads a Chart.js of its own, which is never freed. */
 let renderer: ChartJSNodeCanvas | undefined;
@@ -53,8 +67,39 @@ export function hasPictures(): boolean {
  * @throws Error when the bundled font cannot be used, since the chart would have no text.
  */
 export function renderPicture(chart: ChartSpec): Buffer {
+  return draw(chart, PIXEL_RATIO, (canvas) => canvas.toBuffer('image/webp', QUALITY));
+}
+
+/** As `renderPicture`, but as a PNG, with the caption above the chart. */
+export function renderPng({ chart, title, notes }: CaptionedChart): Buffer {
+  const lines = [title, ...notes];
+  const top = 2 * MARGIN_PX + LINE_PX * lines.length;
+  // Chart.js's own title would cut off a long line, which `fillText` condenses.
+  const caption: Plugin = {
+    id: 'caption',
+    afterDraw({ ctx, width }) {
+      Object.assign(ctx, { textAlign: 'left', textBaseline: 'middle' });
+      for (const [at, line] of lines.entries()) {
+        ctx.font = `${at === 0 ? 16 : 12}px "${FONT_FAMILY}"`;
+        ctx.fillStyle = COLOURS[at === 0 ? '--ink' : '--muted'];
+        ctx.fillText(line, MARGIN_PX, MARGIN_PX + LINE_PX * (at + 0.5), width - 2 * MARGIN_PX);
+      }
+    },
+  };
+  const options = { ...chart.options, margins: { top, left: MARGIN_PX, bottom: MARGIN_PX } };
+  const padded = { ...chart, options, heightPx: top + chart.heightPx + MARGIN_PX };
+  return withMark(draw(padded, PNG_PIXEL_RATIO, (canvas) => canvas.toBuffer('image/png'), [caption]));
+}
+
+function draw(
+  chart: ChartSpec,
+  pixelRatio: number,
+  encode: (canvas: PictureCanvas) => Buffer,
+  plugins: readonly Plugin[] = [],
+): Buffer {
   renderer ??= createRenderer();
-  const devicePixelRatio = Math.min(PIXEL_RATIO, MAX_HEIGHT_PIXELS / chart.heightPx);
+  const { heightPx } = chart;
+  const devicePixelRatio = Math.min(pixelRatio, MAX_HEIGHT_PIXELS / heightPx);
   const spec = { ...chart, options: { ...chart.options, devicePixelRatio } };
   const config = prepareChart(spec, (name) => COLOURS[name] ?? '#000000', false);
   let picture: Buffer | undefined;
@@ -62,14 +107,14 @@ export function renderPicture(chart: ChartSpec): Buffer {
   const taker: Plugin = {
     id: 'picture',
     beforeInit: (drawn) => {
-      Object.assign(drawn, { height: chart.heightPx });
+      Object.assign(drawn, { height: heightPx });
     },
     afterRender: ({ canvas }) => {
-      picture = (canvas as unknown as PictureCanvas).toBuffer('image/webp', QUALITY);
+      picture = encode(canvas as unknown as PictureCanvas);
       canvas.height = 1; // the renderer encodes it again, for a result that is not used
     },
   };
-  const all = { ...config, plugins: [...((config.plugins as object[] | undefined) ?? []), taker] };
+  const all = { ...config, plugins: [...((config.plugins as object[] | undefined) ?? []), ...plugins, taker] };
   renderer.renderToBufferSync(all as unknown as Parameters<ChartJSNodeCanvas['renderToBufferSync']>[0], 'image/jpeg');
   if (picture === undefined) throw new Error('The chart could not be drawn. Run npm install.');
   return picture;

@@ -45,7 +45,12 @@ export function prepareChart(spec: Json, colourOf: ColourOf, animate: boolean): 
     responsive: true,
     maintainAspectRatio: false,
     animation: animate && { duration: 250 },
-    layout: { padding: ({ chart }: { chart: DrawnChart }) => ({ right: 12 + widestFigure(chart) }) },
+    layout: {
+      padding: ({ chart }: { chart: DrawnChart }) => ({
+        ...(options.margins as Json),
+        right: 12 + widestFigure(chart),
+      }),
+    },
     plugins: {
       annotation,
       // A part that a click took away would leave bars that are no whole.

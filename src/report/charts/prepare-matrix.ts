@@ -46,7 +46,10 @@ export function prepareMatrix(matrix: Matrix, datasets: Record<string, unknown>[
   for (const dataset of datasets) dataset.data = pointsOf(matrix, dataset.cells as MatrixCell[]);
   options.animation = false;
   options.layout = {
-    padding: ({ chart }: { chart: MatrixChart }) => ({ right: Math.max(8, chart.width - matrix.widthPx) }),
+    padding: ({ chart }: { chart: MatrixChart }) => ({
+      ...(options.margins as object),
+      right: Math.max(8, chart.width - matrix.widthPx),
+    }),
   };
   return {
     id: 'matrix',

@@ -55,7 +55,8 @@ export function drawSlide(draw: (context: Context) => void): Buffer {
 /** Signature and first chunk of a PNG have 33 bytes; texts may follow them. */
 const TEXT_AT = 33;
 
-function withMark(png: Buffer): Buffer {
+/** Marks a PNG as ours, so that a later report may replace it. */
+export function withMark(png: Buffer): Buffer {
   const chunk = Buffer.alloc(12 + SLIDE_MARK.length);
   chunk.writeUInt32BE(SLIDE_MARK.length);
   chunk.write(`tEXt${SLIDE_MARK}`, 4, 'latin1');

@@ -63,12 +63,17 @@ export function renderEvidence(
 ${answer === undefined && advice !== undefined && recommendedId(advice) === advice.use[0] && renderUsage(advice, first)}`;
 }
 
-function origin(record: LabResult): Content {
+/** The machine and the day. */
+export function originText(record: LabResult): string {
   const { machine, startedAt } = record;
   const parts = [machine.label, machine.cpu.model, cpuCountText(machine), day(startedAt), storedTextNotice([record])];
+  return parts.filter((part) => part !== null).join(' · ');
+}
+
+function origin(record: LabResult): Content {
   const warnings = shownWarnings(record).length;
   const link = warnings > 0 && html` · <a href="#warnings">${counted(warnings, 'warning')}</a>`;
-  return [parts.filter((part) => part !== null).join(' · '), link];
+  return [originText(record), link];
 }
 
 /** What limits the finding so much that it cannot wait for the warnings. */

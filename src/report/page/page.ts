@@ -2,11 +2,13 @@
 import { renderDocument } from '../../io/html/document.ts';
 import { html } from '../../io/html/html.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import type { CaptionedChart } from '../charts/picture.ts';
 import { shownSummaries } from '../charts/shown-summaries.ts';
 import { buildViews } from './build-views.ts';
 import { pageScripts } from './chart-scripts.ts';
 import { type PageSource, renderDetails } from './facts.ts';
 import { renderFindings, renderHypotheses } from './findings.ts';
+import { firstChartOf } from './first-chart.ts';
 import { FirstMention, namedSubjects } from './first-mention.ts';
 import { FRAME_SHEET, type Part, renderFrame } from './frame.ts';
 import { renderSection } from './lab-section.ts';
@@ -19,6 +21,14 @@ export type { PageSource };
 
 /** @throws InvalidResult when a section asks for a view that does not exist. */
 export async function renderPage(record: LabResult, source: PageSource): Promise<string> {
+  return (await renderReport(record, source)).page;
+}
+
+/** The page, and the first chart on it, if it has any. */
+export async function renderReport(
+  record: LabResult,
+  source: PageSource,
+): Promise<{ page: string; chart: CaptionedChart | null }> {
   const summaries = shownSummaries(record);
   const lead = leadOf(record);
   const built = await Promise.all(summaries.map((summary) => buildViews(record, summary, lead)));
@@ -37,10 +47,11 @@ export async function renderPage(record: LabResult, source: PageSource): Promise
     { id: 'warnings', title: 'Warnings', content: renderWarnings(record, summaries, first) },
     { id: 'method', title: 'Machine and method', content: renderDetails(record, source) },
   ].filter(({ content }) => content !== false);
-  return renderDocument({
+  const page = renderDocument({
     title: `${titleOf(record)}: ${record.headline}`,
     sheets: [FRAME_SHEET],
     body: html`${renderFrame(record.lab.name, opening, parts)}\n${chartData(views.flat())}`,
     scripts: pageScripts(),
   });
+  return { page, chart: firstChartOf(record, main, summaries, views) };
 }

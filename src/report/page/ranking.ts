@@ -8,6 +8,9 @@ import { paramText } from '../../results/text/param-text.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
 import { algorithmColour, backendName } from '../../results/text/series-style.ts';
 import type { Ratio, SectionSummary, SummaryRow } from '../../results/values/summary.ts';
+import { linearAxis } from '../charts/axis.ts';
+import type { CaptionedChart } from '../charts/picture.ts';
+import { barRows } from '../charts/row-chart.ts';
 import { shownRatio } from '../charts/shown-summaries.ts';
 import type { FirstMention } from './first-mention.ts';
 
@@ -106,34 +109,79 @@ function competes(cell: Cell, best: Cell, varied: readonly string[], record: Lab
 }
 
 export function renderRanking(ranking: Ranking, record: LabResult, first: FirstMention): Html {
-  const { summary, rows, advice, best, situation } = ranking;
-  const { metric, backend, simulated } = best.cell;
+  const { summary, rows, advice, best } = ranking;
+  const { metric, backend } = best.cell;
   const recommended = recommendedId(advice);
   const scale = sectionScale({ rows });
-  const longest = Math.max(...rows.map(({ median }) => median ?? 0));
-  const largest = Math.min(MAX_REACH * longest, Math.max(longest, ...rows.map(({ high }) => high ?? 0)));
+  const largest = axisEnd(rows);
   const hasIntervals = rows.some(({ low }) => low !== null);
   const line = (row: SummaryRow) => {
-    const { cell, median } = row;
+    const { cell } = row;
     const ratio = speedupOf(row, ranking, record);
-    const mark = cell.id === recommended ? 'recommended' : recommended === best.cell.id ? tieMark(advice, cell) : null;
-    const notes = notesOf(cell, backend, record, first);
+    const mark = markOf(cell, ranking);
+    const notes = [first.description(cell.subject) ?? [], notesOf(cell, backend, record)].flat();
     return html`<tr${cell.id === recommended && html` class="recommended"`}>
 <th scope="row"><b>${cell.subject}</b>${mark !== null && html` <mark>${mark}</mark>`} <span>${notes.join(', ')}</span></th>
 <td class="bar">${bar(row, largest, scale)}</td>
-<td class="number">${metric.unit === 'ns' ? duration(median ?? 0) : significant((median ?? 0) / scale.divisor)}</td>
+<td class="number">${valueText(row, scale)}</td>
 <td class="number">${ratio === null ? '–' : times(ratio.estimate)}</td>
 ${hasIntervals && html`<td class="number interval">${ratio?.low != null && ratio.high !== null && ratioRange(ratio.low, ratio.high)}</td>`}</tr>`;
   };
-  const setting = [...situation, ...(simulated ? [] : [backendName(best.cell)])].join(', ');
   const remarks = caption(ranking, record);
   return html`<figure class="ranking"><table>
-<thead><tr><th scope="col"><b>${summary.section.title}</b> <span>${setting}</span></th>
+<thead><tr><th scope="col"><b>${summary.section.title}</b> <span>${settingText(ranking)}</span></th>
 <th scope="col" class="bar">${metric.better} is better</th>
 <th scope="col" class="number unit">${metric.unit === 'ns' ? `per ${singular(metric.ops)}` : scale.unit}</th>
 <th scope="col" class="number">speedup</th>${hasIntervals && html`<th scope="col" class="number interval">95 % CI</th>`}</tr></thead>
 <tbody>${rows.map(line)}</tbody></table>
 ${remarks !== '' && html`<figcaption>${remarks}</figcaption>`}</figure>`;
+}
+
+/** The same bars for Chart.js, to be saved as a picture. */
+export function rankingChart(ranking: Ranking, record: LabResult): CaptionedChart {
+  const { summary, rows, best } = ranking;
+  const { metric, backend } = best.cell;
+  const scale = sectionScale({ rows });
+  const largest = axisEnd(rows);
+  const names = rows.map(({ cell }) => {
+    const notes = [markOf(cell, ranking) ?? [], notesOf(cell, backend, record)].flat();
+    return notes.length === 0 ? cell.subject : `${cell.subject} (${notes.join(', ')})`;
+  });
+  const data = rows.map((row) => {
+    const { median, low, high } = row;
+    const ratio = speedupOf(row, ranking, record);
+    const figure = `${valueText(row, scale)}${ratio === null ? '' : ` (${times(ratio.estimate)})`}`;
+    if (low === null || high === null) return { x: median, figure };
+    return { x: median, xMin: low, xMax: Math.min(high, largest), figure: high > largest ? `» ${figure}` : figure };
+  });
+  const borderColor = rows.map(({ style }) => algorithmColour(style));
+  const datasets = [{ data, borderColor, borderWidth: 1, isTinted: true, errorBarColor: 'var(--ink)' }];
+  const unit = metric.unit === 'ns' ? `${scale.unit} per ${singular(metric.ops)}` : scale.unit;
+  const x = linearAxis(largest, { title: `${unit}, ${metric.better} is better`, divisor: scale.divisor });
+  const key = [
+    settingText(ranking),
+    'speedup in parentheses',
+    rows.some(({ low }) => low !== null) && 'whiskers are 95 % confidence intervals',
+    rows.some(({ high }) => high !== null && high > largest) && '» marks one that is cut off',
+  ];
+  return {
+    chart: barRows({ names, datasets, x }),
+    title: summary.section.title,
+    notes: [key.filter(Boolean).join(' · ')],
+  };
+}
+
+function axisEnd(rows: readonly SummaryRow[]): number {
+  const longest = Math.max(...rows.map(({ median }) => median ?? 0));
+  return Math.min(MAX_REACH * longest, Math.max(longest, ...rows.map(({ high }) => high ?? 0)));
+}
+
+function valueText({ cell, median }: SummaryRow, { divisor }: Scale): string {
+  return cell.metric.unit === 'ns' ? duration(median ?? 0) : significant((median ?? 0) / divisor);
+}
+
+function settingText({ situation, best: { cell } }: Ranking): string {
+  return [...situation, ...(cell.simulated ? [] : [backendName(cell)])].join(', ');
 }
 
 /** The advice's own figure goes first: its interval allows for having picked the best of several. */
@@ -144,9 +192,8 @@ function speedupOf({ cell }: SummaryRow, { advice, reference }: Ranking, record:
   return stated?.cells[0] === cell.id && stated.estimate === ratio?.estimate ? stated : ratio;
 }
 
-function notesOf(cell: Cell, backend: Cell['backend'], record: LabResult, first: FirstMention): string[] {
+function notesOf(cell: Cell, backend: Cell['backend'], record: LabResult): string[] {
   return [
-    first.description(cell.subject),
     factsOf(cell, record).publishes === 'several' ? 'withholds items' : null,
     cell.backend === backend ? null : backendName(cell),
   ].filter((note) => note !== null);
@@ -170,7 +217,11 @@ function caption({ summary, rows, advice, best, reference, omitted }: Ranking, r
     .join(' ');
 }
 
-function tieMark({ use, inconclusive = [] }: Advice, { id }: Cell): string | null {
+function markOf({ id }: Cell, { advice, best }: Ranking): string | null {
+  const { use, inconclusive = [] } = advice;
+  const recommended = recommendedId(advice);
+  if (id === recommended) return 'recommended';
+  if (recommended !== best.cell.id) return null;
   if (inconclusive.includes(id)) return 'inconclusive';
   return use.includes(id) ? 'tie' : null;
 }

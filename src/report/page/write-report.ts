@@ -1,17 +1,18 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
-import { SLIDE_MARK, writePage } from '../../io/write-page.ts';
+import { isForeign, SLIDE_MARK, writePage } from '../../io/write-page.ts';
 import { readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult } from '../../results/format/suite-result.ts';
 import { cellValues } from '../../results/values/value.ts';
-import { type PageSource, renderPage } from './page.ts';
+import { hasPictures, renderPng } from '../charts/picture.ts';
+import { type PageSource, renderReport } from './page.ts';
 import { renderSummary } from './suite/summary.ts';
 import { loadView } from './view-folder.ts';
 
 /**
- * Render a result file to the HTML beside it, and to a PNG for slides where a view of it has one. A suite's file gives
+ * Render a result file to the HTML beside it, and to a PNG: a view's own slide, or else the first chart. A suite's file gives
  * its summary, and a report for each lab.
  *
  * @param path - a `lab-result` or `suite-result` file.
@@ -50,9 +51,13 @@ function contentOf(bytes: Buffer): LabResult | SuiteResult {
 }
 
 async function writeRun(target: string, record: LabResult, source: PageSource): Promise<void> {
-  writePage(target, await orInvalid([record], renderPage(record, source)));
+  const { page, chart } = await orInvalid([record], renderReport(record, source));
+  writePage(target, page);
+  const path = target.replace(/html$/, 'png');
   const slide = await slideOf(record);
-  if (slide) writePage(target.replace(/html$/, 'png'), slide, SLIDE_MARK);
+  if (slide) writePage(path, slide, SLIDE_MARK);
+  // The user's own picture of that name, such as a screenshot, must not fail the report.
+  else if (chart && hasPictures() && !isForeign(path, SLIDE_MARK)) writePage(path, renderPng(chart), SLIDE_MARK);
 }
 
 /** @param lab - for a lab of a suite. Its name comes from the file, and must not lead out of the folder. */
@@ -70,7 +75,7 @@ function beside(path: string, extension: string): string {
 }
 
 /** The schema accepts a trial whose rate overflows, but no statistic does. Any other failure to render is our bug. */
-async function orInvalid(records: readonly LabResult[], page: Promise<string>): Promise<string> {
+async function orInvalid<Page>(records: readonly LabResult[], page: Promise<Page>): Promise<Page> {
   try {
     return await page;
   } catch (cause) {

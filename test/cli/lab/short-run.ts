@@ -8,9 +8,9 @@ import type { LabResult } from '../../../src/results/format/schema.ts';
 /** The shortest run there is: one cell, visited three times. */
 export const SHORT = ['ringbuf', '--quick', '--backend', 'js', '--pin', 'none', '--subjects', 'spsc-lamport'];
 
-/** The one result that a run left: a page and a valid record, and no temporary file. */
+/** The one result that a run left: a page, a valid record, a picture if it has a chart, and no temporary file. */
 export function resultIn(out: string): LabResult {
-  const files = readdirSync(join(out, 'ringbuf'));
+  const files = readdirSync(join(out, 'ringbuf')).filter((name) => !/^\w{26}\.png$/.test(name));
   expect(files.map((name) => name.replace(/^\w{26}/, 'ID')).sort()).toEqual(['ID.html', 'ID.json']);
   return readResult(readFileSync(join(out, 'ringbuf', files.find((name) => name.endsWith('.json'))!), 'utf8'));
 }

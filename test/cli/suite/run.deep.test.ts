@@ -21,7 +21,7 @@ test('a suite writes one result file, a summary, a report for each lab and the i
   const { suiteId, runs, notMeasured, command } = suiteIn(out);
   expect(readdirSync(out).sort()).toEqual(['index.html', 'suite']);
   expect(readdirSync(join(out, 'suite')).sort()).toEqual(
-    ['html', 'json', 'ladder.html', 'numa.html'].map((end) => `${suiteId}.${end}`),
+    ['html', 'json', 'ladder.html', 'ladder.png', 'numa.html', 'numa.png'].map((end) => `${suiteId}.${end}`),
   );
   expect(notMeasured).toEqual([]);
   expect(command).toBe("npm run suite -- --label 'my desk' --machine 'core:2 pu:1' --labs numa,ladder --seed 1");
