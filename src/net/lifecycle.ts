@@ -23,7 +23,7 @@ export class Lifecycle<State, Message extends Body, Disk> {
   /** `state` is `undefined` from a crash until `init` sets it. */
   readonly node: NodeState<State, Disk> = { state: undefined as State, disk: null };
   readonly #self: string;
-  readonly #step: (event: NodeEvent<Message>) => number;
+  readonly #step: (event: NodeEvent<Message>, flight?: Flight<Message>) => number;
   /** What has arrived during a pause, oldest first. */
   readonly #held: Arrival<Message>[] = [];
   /** The crashes and pauses of this node. */
@@ -37,7 +37,11 @@ export class Lifecycle<State, Message extends Body, Disk> {
   #needsInit = true;
 
   /** @param step - runs the program on `node`, and returns the number of that step in the trace. */
-  constructor(self: string, faults: readonly Fault[], step: (event: NodeEvent<Message>) => number) {
+  constructor(
+    self: string,
+    faults: readonly Fault[],
+    step: (event: NodeEvent<Message>, flight?: Flight<Message>) => number,
+  ) {
     this.#self = self;
     this.#faults = faults.filter((one) => concerns(one, self));
     this.#step = step;
@@ -116,7 +120,7 @@ export class Lifecycle<State, Message extends Body, Disk> {
     } else {
       event.arrivedMs = this.#nowMs;
       event.fate = 'delivered';
-      event.arrivedStep = this.#step({ kind: 'message', from: event.from, message: event.message });
+      event.arrivedStep = this.#step({ kind: 'message', from: event.from, message: event.message }, event);
     }
   }
 

@@ -214,7 +214,7 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
       self,
       peers,
       random,
-      lifecycle: new Lifecycle(self, this.#faults, (event) => this.#step(host, event)),
+      lifecycle: new Lifecycle(self, this.#faults, (event, flight) => this.#step(host, event, flight)),
       sentMs: -1,
       group: 0,
       arrivalsMs: new Map(),
@@ -239,7 +239,7 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
   }
 
   /** @returns the number of this step. */
-  #step(host: Host<State, Message, Disk>, event: NodeEvent<Message>): number {
+  #step(host: Host<State, Message, Disk>, event: NodeEvent<Message>, flight?: Flight<Message>): number {
     const { self, lifecycle } = host;
     if (event.kind === 'init') host.program = this.#programOf(self);
     const { sent: all, cancelled, timers, notes } = step(host.program!, lifecycle.node, event, host);
@@ -259,6 +259,7 @@ export class Network<State = unknown, Message extends Body = Body, Disk = unknow
       for (const text of this.#tracesClients ? withClients(event, notes, sent) : notes)
         this.trace.notes.push({ node: self, atMs: this.#nowMs, step: this.#steps, text });
     const nth = this.#steps++;
+    if (flight) flight.arrivedStep = nth; // the trace must show this delivery even if `afterStep` throws
     this.afterStep?.(self, sent);
     if (crashMs !== undefined) {
       host.crashMs = undefined;

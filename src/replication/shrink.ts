@@ -48,12 +48,13 @@ export function shrink(protocol: Protocol, failing: Scenario, options: TrialOpti
   if (scenario.workload.keys > 1) accepts({ workload: { ...scenario.workload, keys: 1 } });
   const { run, failure: last } = runTrial(protocol, scenario, { ...options, isTraced: true });
   failure = last?.verdict === 'fail' ? last : failure;
-  return { scenario: { ...scenario, faults: begunFaults() }, failure, run: upTo(run, failure.atMs) };
+  return { scenario: { ...scenario, faults: begunFaults() }, failure, run: upTo(run, failure) };
 }
 
-function upTo({ nodes, trace, faults }: Run, atMs: number): Run {
+/** An invariant may be violated by what the last step sends, so those messages are kept. */
+function upTo({ nodes, trace, faults }: Run, { atMs, property }: Failure): Run {
   const flights = trace.flights
-    .filter(({ sentMs }) => sentMs < atMs)
+    .filter(({ sentMs }) => sentMs < atMs || property === 'invariant')
     .slice(-MAX_SHOWN_MESSAGES)
     .map((flight) =>
       (flight.arrivedMs ?? 0) > atMs
