@@ -28,7 +28,7 @@ function latencies(protocol: Protocol, { continents }: Params, seed: number): Ob
   const workload = { ...workloadOf(protocol, { keys: 1, sessions: 1, timeoutMs, untilMs }), maxPauseMs: roundTripMs };
   const runs = Array.from({ length: RUNS }, (_, run) => {
     const scenario = { ...CLUSTER, seed: (seed * RUNS + run) >>> 0, clients: 1, roundTripMs, workload, faults: [] };
-    const { history, failure } = runTrial(protocol, scenario, { latency });
+    const { history, failure } = runTrial(protocol, scenario, { latency, checksRules: false });
     const calls = succeeded(history).filter(({ startMs }) => startMs >= SETTLING * roundTripMs);
     const [updates, reads] = [true, false].map((kind) =>
       calls
@@ -65,7 +65,7 @@ function outage(protocol: Protocol, { sessions, fault }: Params, seed: number): 
   const faults: PlannedFault[] =
     kind === null ? [] : [{ kind, atMs: FAULT_AT_MS, durationMs: FAULT_MS, target: 'leader', seed, isolates: true }];
   const scenario = { ...CLUSTER, seed, clients: 1, roundTripMs, workload, faults };
-  const { history, failure } = runTrial(protocol, scenario, { latency: ONE_LAN.latency });
+  const { history, failure } = runTrial(protocol, scenario, { latency: ONE_LAN.latency, checksRules: false });
   const updates = succeeded(history).filter((call) => isUpdate(call) && call.endMs >= FAULT_AT_MS);
   const times = [FAULT_AT_MS, ...updates.map(({ endMs }) => endMs), untilMs].sort((a, b) => a - b);
   const longestMs = Math.max(...times.slice(1).map((atMs, nth) => atMs - times[nth]));

@@ -9,15 +9,12 @@ export function protocolBlocks(found: readonly FoundProtocol[]): Record<string, 
     source,
     omits.join('; '),
   ]);
-  const bugs = found.flatMap(({ protocol: { name }, bugs }) =>
-    bugs.map((bug, nth) => [
-      nth === 0 ? `[\`${name}\`](../../src/replication/bugs/${name}.ts)` : '',
-      `\`${bug.name}\``,
-      bug.source,
-    ]),
-  );
+  const bugs = found.map(({ protocol: { name }, bugs }) => [
+    `[\`${name}\`](../../src/replication/bugs/${name}.ts)`,
+    bugs.map((bug) => `\`${bug.name}\``).join(', '),
+  ]);
   return {
     protocols: markdownTable(['protocol', 'consistency', 'source', 'leaves out'], protocols),
-    bugs: markdownTable(['protocol', '`--bug`', 'source of the bug, or of the rule that it breaks'], bugs),
+    bugs: markdownTable(['protocol', '`--bug`'], bugs),
   };
 }

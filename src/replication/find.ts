@@ -8,7 +8,7 @@ import { PROJECT } from '../io/paths.mjs';
 import '../kernel/loader/hooks.mjs';
 import type { Protocol } from './protocol.ts';
 
-/** A known way to get a protocol wrong, as a change of its file. `caughtBy` is a part of the failure's sentence. */
+/** A known way to get a protocol wrong, as a change of its file. `caughtBy` is a part of the failure's sentence without `checksRules`. */
 export interface ProtocolBug extends Omit<SeededBug, 'of'> {
   /** Where the bug, or the rule that it breaks, is published. */
   readonly source: string;

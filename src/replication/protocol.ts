@@ -50,8 +50,8 @@ export interface Protocol<State = unknown, Message extends Body = Body, Disk = u
   readonly services?: Readonly<Record<string, (setting: Setting) => NodeProgram<unknown, Message>>>;
   /** The program of a replica. */
   program(setting: Setting): NodeProgram<State, Message, Disk>;
-  /** A new invariant for each run, which may remember earlier steps. */
-  invariant?(setting: Setting): Invariant<State, Disk>;
+  /** A new invariant for each run, which may remember earlier steps. `running` is the run's `program`, for `invariantOf`. */
+  invariant?(setting: Setting, running?: unknown): Invariant<State, Disk>;
   /** An operator's request to the leader, such as a membership change, for the fault `administer`. */
   administer?(setting: Setting, random: Random): Body;
 }

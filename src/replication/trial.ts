@@ -31,6 +31,8 @@ export interface TrialOptions {
   /** Default: from 5 to 50 % of the scenario's round trip. */
   readonly latency?: LinkLatency;
   readonly isTraced?: boolean;
+  /** `false` skips the rules of rule.ts, which read the whole log at each step. */
+  readonly checksRules?: boolean;
   /** A run that has not ended by then fails. */
   readonly maxMs?: number;
 }
@@ -119,11 +121,12 @@ export function runTrial(protocol: Protocol, scenario: Scenario, options: TrialO
   const {
     latency = uniform(roundTripMs / 20, roundTripMs / 2),
     isTraced = false,
+    checksRules = true,
     maxMs = Number.POSITIVE_INFINITY,
   } = options;
   const { replicas, servers, clients, topology } = clusterOf(protocol, scenario);
   const setting: Setting = { replicas, roundTripMs, maxBatch };
-  const invariant = protocol.invariant?.(setting);
+  const invariant = protocol.invariant?.(setting, checksRules ? protocol.program : undefined);
   const victims = { ...setting, servers, administer: protocol.administer?.bind(protocol, setting) };
   const observer = new Observer(replicas, roundTripMs);
   const struck: PlannedFault[] = [];

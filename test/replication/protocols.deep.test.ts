@@ -30,10 +30,10 @@ describe.for(await findProtocols())('$protocol.name', { timeout: 600_000 }, (fou
     expect(bugs.length).toBeGreaterThan(0);
   });
 
-  test.for(bugs)('the bug $name is found', async (bug) => {
+  test.for(bugs)('the bug $name is found by its damage alone', async (bug) => {
     const broken = await withProtocolBug(found, bug);
     const isCaught = (seed: number) =>
-      runTrial(broken, mixedScenarioOf(broken, seed)).failure?.sentence.includes(bug.caughtBy);
+      runTrial(broken, mixedScenarioOf(broken, seed), { checksRules: false }).failure?.sentence.includes(bug.caughtBy);
     expect(Array.from({ length: MAX_SEEDS_PER_BUG }, (_, i) => i + 1).find(isCaught)).toBeDefined();
   });
 });

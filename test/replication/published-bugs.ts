@@ -157,7 +157,7 @@ export const HELD_OUT: readonly PublishedBug[] = [
     protocol: 'raft',
     name: 'commit-index-decreases',
     source: 'github.com/bakwc/PySyncObj/issues/166',
-    seed: null,
+    seed: 1,
     replace: [
       [
         '    commitUpTo(node, Math.min(commit, index));',

@@ -8,6 +8,8 @@ import { type Command, isRequest, type Reply, type Request } from '../kv.ts';
 import { CRASH_RECOVERY } from '../nemesis.ts';
 import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
+import { invariantOf } from '../rule.ts';
+import { RULES } from '../rules/abd.ts';
 import { majorityOf } from './_log.ts';
 import { isNewer, newestOf, notSupported, replyWith, UNWRITTEN, type Version, type Versions } from './_versions.ts';
 
@@ -113,4 +115,5 @@ export default {
   tolerates: CRASH_RECOVERY,
   availableDuring: OUTAGES,
   program,
+  invariant: invariantOf<State, Disk>(program, RULES),
 } satisfies Protocol<State, Message, Disk>;

@@ -10,6 +10,8 @@ import { type Command, isRequest, type Reply, type Request, Store } from '../kv.
 import { CRASH_RECOVERY } from '../nemesis.ts';
 import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
+import { invariantOf } from '../rule.ts';
+import { RULES } from '../rules/ben-or.ts';
 import { appliedAlike, majorityOf } from './_log.ts';
 
 interface Submitted extends Command {
@@ -182,5 +184,5 @@ export default {
   tolerates: CRASH_RECOVERY,
   availableDuring: OUTAGES,
   program,
-  invariant: () => appliedAlike(({ log }, slot) => log[slot]),
+  invariant: invariantOf<State, Disk>(program, RULES, () => appliedAlike(({ log }, slot) => log[slot])),
 } satisfies Protocol<State, Message, Disk>;

@@ -10,6 +10,8 @@ import { type Command, isRequest, type Reply, type Request, Store, unavailable }
 import { CRASH_RECOVERY } from '../nemesis.ts';
 import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
+import { invariantOf } from '../rule.ts';
+import { RULES } from '../rules/chain.ts';
 import { appliedAlike, Progress } from './_log.ts';
 
 const SERVICE = 'config';
@@ -222,5 +224,5 @@ export default {
   },
   services: { [SERVICE]: service },
   program: replica,
-  invariant: () => appliedAlike(({ log }, index) => log[index]),
+  invariant: invariantOf<State, Disk>(replica, RULES, () => appliedAlike(({ log }, index) => log[index])),
 } satisfies Protocol<State, Message, Disk>;

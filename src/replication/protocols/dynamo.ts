@@ -8,6 +8,8 @@ import { type Command, isRequest, type Reply, type Request } from '../kv.ts';
 import { CRASH_RECOVERY } from '../nemesis.ts';
 import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
+import { invariantOf } from '../rule.ts';
+import { RULES } from '../rules/dynamo.ts';
 import { majorityOf } from './_log.ts';
 import { isNewer, newestOf, notSupported, replyWith, UNWRITTEN, type Version, type Versions } from './_versions.ts';
 
@@ -107,6 +109,8 @@ export function dynamo(
   };
 }
 
+const program = (setting: Setting): NodeProgram<State, Message, Disk> => dynamo(setting);
+
 export default {
   name: 'dynamo',
   title: 'Dynamo-style quorums',
@@ -121,5 +125,6 @@ export default {
   workload: { operations: ['read', 'write'], retriesWrites: false },
   tolerates: CRASH_RECOVERY,
   availableDuring: OUTAGES,
-  program: (setting) => dynamo(setting),
+  program,
+  invariant: invariantOf<State, Disk>(program, RULES),
 } satisfies Protocol<State, Message, Disk>;

@@ -8,6 +8,8 @@ import { type Command, isRequest, type Reply, type Request, Store, unavailable }
 import { CRASH_RECOVERY } from '../nemesis.ts';
 import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
+import { invariantOf } from '../rule.ts';
+import { rulesFor } from '../rules/multi-paxos.ts';
 import { appliedAlike, checkQuorum, Progress, storedBy } from './_log.ts';
 
 interface Accepted {
@@ -200,6 +202,12 @@ export function multiPaxos(
   };
 }
 
+/** The replication quorum of `program`, which its rules and outages depend on. */
+const quorumOf = (replicas: number): number => Math.min(replicas, Math.max(2, replicas >> 1));
+
+const program = (setting: Setting): NodeProgram<State, Message, Disk> =>
+  multiPaxos(setting, quorumOf(setting.replicas.length));
+
 export default {
   name: 'multi-paxos',
   title: 'Multi-Paxos with flexible quorums',
@@ -208,8 +216,10 @@ export default {
   consistency: 'linearizable',
   tolerates: CRASH_RECOVERY,
   availableDuring: OUTAGES,
-  // An election quorum must remain.
-  maxDown: (replicas) => Math.min(replicas.length, Math.max(2, replicas.length >> 1)) - 1, // the default replication quorum, less one
-  program: (setting) => multiPaxos(setting),
-  invariant: () => appliedAlike(({ log }, slot) => log[slot].command),
+  // An election quorum and a replication quorum must remain.
+  maxDown: ({ length }) => Math.min(quorumOf(length) - 1, length - quorumOf(length)),
+  program,
+  invariant: invariantOf<State, Disk>(program, rulesFor(quorumOf), () =>
+    appliedAlike(({ log }, slot) => log[slot].command),
+  ),
 } satisfies Protocol<State, Message, Disk>;

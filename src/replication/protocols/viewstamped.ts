@@ -7,6 +7,8 @@ import { type Command, isRequest, type Reply, type Request, Store, unavailable }
 import { CRASH_RECOVERY } from '../nemesis.ts';
 import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
+import { invariantOf } from '../rule.ts';
+import { RULES } from '../rules/viewstamped.ts';
 import { appliedAlike, checkQuorum, majorityOf, Progress, storedBy } from './_log.ts';
 
 /** A replica's log, and the last view in which its status was normal. */
@@ -213,5 +215,5 @@ export default {
   tolerates: CRASH_RECOVERY,
   availableDuring: OUTAGES,
   program,
-  invariant: () => appliedAlike(({ log }, index) => log[index]),
+  invariant: invariantOf<State, Disk>(program, RULES, () => appliedAlike(({ log }, index) => log[index])),
 } satisfies Protocol<State, Message, Disk>;

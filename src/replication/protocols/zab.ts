@@ -8,6 +8,8 @@ import { type Command, isRequest, type Reply, type Request, Store, unavailable }
 import { CRASH_RECOVERY } from '../nemesis.ts';
 import { OUTAGES } from '../outage.ts';
 import type { Protocol, Setting } from '../protocol.ts';
+import { invariantOf } from '../rule.ts';
+import { RULES } from '../rules/zab.ts';
 import { appliedAlike, checkQuorum, majorityOf, Progress, storedBy } from './_log.ts';
 
 /** A follower's history, and the epoch of the last leader that it has synchronized with. */
@@ -225,5 +227,5 @@ export default {
   tolerates: CRASH_RECOVERY,
   availableDuring: OUTAGES,
   program,
-  invariant: () => appliedAlike(({ history }, index) => history[index]),
+  invariant: invariantOf<State, Disk>(program, RULES, () => appliedAlike(({ history }, index) => history[index])),
 } satisfies Protocol<State, Message, Disk>;
