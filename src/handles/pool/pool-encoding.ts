@@ -29,6 +29,8 @@ const builtIn = <T>(key: PropertyKey): (() => T) =>
 const getBuffer = /* @__PURE__ */ builtIn<ArrayBufferLike>('buffer');
 const getByteLength = /* @__PURE__ */ builtIn<number>('byteLength');
 const getName = /* @__PURE__ */ builtIn<string>(Symbol.toStringTag);
+/** For an array's element, three times as fast as `getOwnPropertyDescriptor`. */
+const lookUpGetter: (key: PropertyKey) => unknown = /* @__PURE__ */ Reflect.get(Object.prototype, '__lookupGetter__');
 
 const float = new Float64Array(1);
 const floatWords = new Int32Array(float.buffer);
@@ -129,8 +131,8 @@ export class Encoded {
     this.tokens.push((isArray ? ARRAY : OBJECT) | (keys.length << TAG_BITS));
     for (let i = 0; i < keys.length; i++) {
       if (!isArray && !this.#addKey(keys[i])) return false;
-      const field = Object.getOwnPropertyDescriptor(object, isArray ? i : keys[i])!;
-      if (!('value' in field && this.#add(field.value, seen))) return false;
+      const key = isArray ? i : keys[i];
+      if (lookUpGetter.call(object, key) || !this.#add(object[key as never], seen)) return false;
     }
     return true;
   }
