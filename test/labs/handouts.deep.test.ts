@@ -25,6 +25,8 @@ describe.for(CLASS_MACHINES)('on $name', (machine) => {
         const lines = /\breport\b/.test(sentence) ? textsOf(await renderPage(record, SOURCE)) : screen.split('\n');
         const missing = titlesIn(sentence).filter((title) => !lines.some((line) => line.startsWith(title)));
         expect.soft(missing, command).toEqual([]);
+        if (/\b(?:row|column)s? `/.test(sentence))
+          for (const [, name] of sentence.matchAll(/`([^`]+)`/g)) expect.soft(screen, command).toContain(name);
       }
       const found = new Findings(record, subjects);
       for (const [at, { question, prediction }] of asked.entries()) {

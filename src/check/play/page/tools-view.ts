@@ -30,7 +30,7 @@ export class ToolsView {
 
   constructor(actions: ToolActions, data: PlayData) {
     const tool = (text: string, title: string, action: keyof ToolActions): HTMLButtonElement =>
-      element('button', { title, click: () => actions[action](), hidden: !isOffered(action, data) }, text);
+      element('button', isOffered(action, data) ? { title, click: () => actions[action]() } : { hidden: true }, text);
     this.#back = tool('← Back', 'One step back (←)', 'back');
     this.#forward = tool('Forward →', 'The next step again (→)', 'forward');
     this.#restart = tool('Start again', 'Before the first step (Home)', 'restart');
