@@ -1,6 +1,7 @@
 /** The page: a program, its threads, and a player who schedules them. */
 import type { Game } from '../game.ts';
 import type { Session } from '../session.ts';
+import type { ShortestFault } from '../shortest-fault.ts';
 import type { PlayData } from './data.ts';
 import { element, setText } from './element.ts';
 import { listenToKeys } from './keys.ts';
@@ -198,41 +199,41 @@ export class Player {
     this.#searching.run(() => session.nextFault(), say, say);
   }
 
-  showShortest(): void {
+  #searchFromStart(onEnd: (search: ShortestFault) => void): void {
     this.#halt();
     const { session } = this.#view;
     this.#searching.run(
       () => session.shortestFault(),
       (search) => this.#say(unbroken(search)),
-      (search) => {
-        const { way } = search;
-        if (!way) {
-          this.#say(unbroken(search, session.game.program.why));
-          return;
-        }
-        this.#best.set(session.game, way.preemptions);
-        session.play(way.path);
-        const text = `${wayText(way)}.`;
-        this.#playback.run(way.path.length, (step, isLast) => {
-          session.goTo(step);
-          const onTheWay: Message = { mood: 'calm', title: 'The shortest way:', text };
-          this.#update(!isLast ? onTheWay : session.faults.length > 0 ? undefined : broken(way));
-        });
-      },
+      onEnd,
     );
   }
 
-  claimHolds(): void {
-    this.#halt();
+  showShortest(): void {
     const { session } = this.#view;
-    this.#searching.run(
-      () => session.shortestFault(),
-      (search) => this.#say(unbroken(search)),
-      (search) => {
-        if (!search.way && search.isComplete) this.#solved.add(session.game, { schedule: '', preemptions: 0 });
-        this.#update(claimed(search, session.game.program.why));
-      },
-    );
+    this.#searchFromStart((search) => {
+      const { way } = search;
+      if (!way) {
+        this.#say(unbroken(search, session.game.program.why));
+        return;
+      }
+      this.#best.set(session.game, way.preemptions);
+      session.play(way.path);
+      const text = `${wayText(way)}.`;
+      this.#playback.run(way.path.length, (step, isLast) => {
+        session.goTo(step);
+        const onTheWay: Message = { mood: 'calm', title: 'The shortest way:', text };
+        this.#update(!isLast ? onTheWay : session.faults.length > 0 ? undefined : broken(way));
+      });
+    });
+  }
+
+  claimHolds(): void {
+    const { session } = this.#view;
+    this.#searchFromStart((search) => {
+      if (!search.way && search.isComplete) this.#solved.add(session.game, { schedule: '', preemptions: 0 });
+      this.#update(claimed(search, session.game.program.why));
+    });
   }
 
   showAnswer(): void {
