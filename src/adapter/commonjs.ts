@@ -9,7 +9,7 @@ const DECLARATIONS: Readonly<Record<string, string>> = {
   require:
     "import { createRequire as $createRequire } from 'node:module'; const require = $createRequire(import.meta.url);",
   // For `require.main === module`. The file's exports are those of its `export` statements.
-  module: 'const module = {};',
+  module: 'const module = (import.meta.main && process.mainModule) || {};',
   __filename: 'const __filename = import.meta.filename;',
   __dirname: 'const __dirname = import.meta.dirname;',
 };

@@ -1,29 +1,23 @@
 /** Loads a user's module and reports what it is or, given its shape, which methods are async.
  * The module may change globals, leave timers behind or never return. */
 
-import { syncBuiltinESMExports } from 'node:module';
-import workerThreads, { parentPort, workerData } from 'node:worker_threads';
+import { parentPort, workerData } from 'node:worker_threads';
 import { STDERR, writeOutputDirectly } from '../handles/threads/output.ts';
 import { adapterIn } from './adapter.ts';
 import { asyncMethods } from './async-methods.ts';
 import { withPlace } from './error-place.ts';
 import { load } from './load.ts';
-import { type Inspected, inspectExports, inspectScenarios } from './shape.ts';
+import { type Inspected, inspectExports } from './shape.ts';
 
 const port = parentPort!;
 port.ref(); // an async method may wait without keeping the thread alive
-const { prepared, shape, posesAsMain } = workerData;
+const { prepared, shape } = workerData;
 if (shape) writeOutputDirectly(STDERR); // a method may log why it throws
-if (posesAsMain) {
-  Object.assign(workerThreads, { isMainThread: true, parentPort: null, workerData: null });
-  syncBuiltinESMExports();
-}
 const inspected = await load(prepared)
   .then(inspect)
   .catch((error): Inspected => ({ complaints: [withPlace(error, `It throws ${error}`)] }));
 port.postMessage({ inspected });
 
 async function inspect(exports: unknown): Promise<Inspected | string[]> {
-  if (posesAsMain) return inspectScenarios(exports) ?? { complaints: ['It exports no scenario.'] };
   return shape ? asyncMethods(adapterIn(exports), shape) : inspectExports(exports);
 }

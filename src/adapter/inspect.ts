@@ -15,7 +15,16 @@ interface Found {
   readonly prepared: Prepared;
 }
 
-export type FoundModule = Found & Exclude<Inspected, Complaints>;
+/** A file to run as `node` does. */
+interface PlainProgram {
+  readonly argv: readonly string[];
+  readonly hasExports: boolean;
+}
+
+export type FoundModule = Found & (Exclude<Inspected, Complaints> | PlainProgram);
+
+/** What a module has exported in the model checker. Only real threads can tell more about an adapter. */
+export type Simulated = Inspected | { readonly isAdapter: true } | Pick<PlainProgram, 'hasExports'>;
 
 export interface FoundAdapter<Kind = AdapterKind> extends Found {
   readonly shape: Shape<Kind>;
@@ -23,14 +32,15 @@ export interface FoundAdapter<Kind = AdapterKind> extends Found {
 
 const EXTENSION = /\.[cm]?[jt]sx?$/;
 const TIMEOUT_MS = 20_000;
+const REAL_WORKER = new URL('./inspect-worker.ts', import.meta.url);
+const SIMULATING_WORKER = new URL('../check/js/exports-worker.ts', import.meta.url);
 
 /** Whether a word on the command line is a file, and not the name of an algorithm. */
 export function isModulePath(word: string): boolean {
   return EXTENSION.test(word) || /[/\\]/.test(word);
 }
 
-/** An adapter or a module with scenarios. @throws ContractError with all that is wrong with it. */
-export async function findModule(given: string): Promise<FoundModule> {
+async function findFile(given: string): Promise<Found> {
   if (!statSync(given, { throwIfNoEntry: false })?.isFile())
     throw new ContractError(`${given}: no such file. Correct the path.`);
   if (!EXTENSION.test(given)) throw refusal(given, ['It is not a JavaScript or TypeScript file.']);
@@ -39,14 +49,35 @@ export async function findModule(given: string): Promise<FoundModule> {
     const errors = buildErrors(error);
     throw errors ? refusal(path, errors) : error;
   });
-  const inspected = await inspectModule(prepared);
-  if ('complaints' in inspected) throw refusal(path, inspected.complaints);
-  return { path, name: basename(path).replace(EXTENSION, ''), prepared, ...inspected };
+  return { path, name: basename(path).replace(EXTENSION, ''), prepared };
+}
+
+/**
+ * A program, a module with scenarios or an adapter. Only an adapter runs outside the model checker.
+ *
+ * @param argv - the arguments of a program.
+ * @throws ContractError with all that is wrong with it.
+ */
+export async function findModule(given: string, argv: readonly string[] = []): Promise<FoundModule> {
+  const found = await findFile(given);
+  const { prepared } = found;
+  const mayExport = /\bexports?\b/.test(prepared.files.get(prepared.url)!.source);
+  const simulated = mayExport ? await inspect<Simulated>({ prepared }, SIMULATING_WORKER) : { hasExports: false };
+  if ('hasExports' in simulated) return { ...found, ...simulated, argv };
+  if (argv.length > 0)
+    throw refusal(found.path, ['Only a program takes arguments, but it exports a scenario or an adapter.']);
+  return accepted(found, 'isAdapter' in simulated ? await inspect<Inspected>({ prepared }) : simulated);
+}
+
+function accepted(found: Found, inspected: Inspected): FoundModule {
+  if ('complaints' in inspected) throw refusal(found.path, inspected.complaints);
+  return { ...found, ...inspected };
 }
 
 /** An adapter that real threads can share. @throws ContractError */
 export async function findAdapter(given: string): Promise<FoundAdapter> {
-  const found = await findModule(given);
+  const file = await findFile(given);
+  const found = accepted(file, await inspect<Inspected>({ prepared: file.prepared }));
   if (!('shape' in found)) throw refusal(found.path, ['It exports scenarios, which only explore runs.']);
   if (found.shape.notShared) throw refusal(found.path, [found.shape.notShared]);
   return found;
@@ -67,26 +98,14 @@ export function refusal(path: string, complaints: readonly string[]): ContractEr
   return new ContractError([...lines, help].join('\n'));
 }
 
-/** A scenario may be its own worker, whose code must not run here. An adapter is opened in workers. */
-async function inspectModule(prepared: Prepared): Promise<Inspected> {
-  const inspected = await inspect<Inspected>({ prepared, posesAsMain: true });
-  return 'scenarios' in inspected ? inspected : inspect<Inspected>({ prepared });
-}
-
 interface Request {
   readonly prepared: Prepared;
   readonly shape?: Shape;
-  readonly posesAsMain?: boolean;
 }
 
-async function inspect<Result>(workerData: Request): Promise<Result | Complaints> {
-  const url = moduleUrl(new URL('./inspect-worker.ts', import.meta.url));
-  const worker = new Worker(url, {
-    workerData,
-    execArgv: ['--no-warnings'],
-    stdout: true,
-    stderr: workerData.posesAsMain,
-  });
+async function inspect<Result>(workerData: Request, url = REAL_WORKER): Promise<Result | Complaints> {
+  const execArgv = ['--no-warnings', '--experimental-import-meta-resolve'];
+  const worker = new Worker(moduleUrl(url), { workerData, execArgv, stdout: true });
   const { promise, resolve } = Promise.withResolvers<Result | Complaints>();
   const complain = (complaint: string): void => resolve({ complaints: [complaint] });
   const timer = setTimeout(complain, TIMEOUT_MS, `A first call in a single thread takes over ${TIMEOUT_MS / 1000} s.`);

@@ -117,4 +117,8 @@ export interface Exploration {
   readonly hasPolled?: boolean;
   /** There, what a pass does not cover, apart from its bound. */
   readonly untried?: readonly string[];
+  /** There, whether timers, random numbers or calls that give up allow runs that the search has not made. */
+  readonly isRestricted?: boolean;
+  /** For a plain program, whether any run has started a thread. */
+  readonly hasStartedThread?: boolean;
 }

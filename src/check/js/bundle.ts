@@ -26,8 +26,8 @@ export interface Bundle {
   readonly identity: string;
   /** Evaluates all modules again, which ends the last instance, and returns the exports. `globals` must have the same keys in each call. */
   evaluate(globals: Readonly<Record<string, unknown>>): unknown;
-  /** Likewise for a thread's main module, by default the entry. It may await. Absent: there is only the bundled code. */
-  run?(globals: Readonly<Record<string, unknown>>, main?: MainModule): Promise<unknown>;
+  /** Likewise for a thread's main module. Without one, the entry is only imported. It may await. Absent: there is only the bundled code. */
+  run?(globals: Readonly<Record<string, unknown>>, main?: MainModule | 'entry'): Promise<unknown>;
   /** The places in the sources and in crosscore's tests that a stack trace passes through, innermost first. */
   placesIn(stack: string): Place[];
 }
@@ -39,7 +39,6 @@ export interface BundleOptions {
   readonly reusesFunctions?: boolean;
 }
 
-const FILE_NAME = 'interleavings-bundle';
 export const LIBRARY = join(PROJECT, 'src') + sep;
 const TESTS = join(PROJECT, 'test') + sep;
 const LOADERS: Readonly<Record<string, Loader>> = { '.ts': 'ts', '.mts': 'ts', '.cts': 'ts', '.tsx': 'tsx' };
@@ -51,13 +50,21 @@ const SOURCES: Plugin = {
       importer.startsWith(LIBRARY) ? { path: FOR_LIBRARY + path, external: true } : undefined,
     );
     builder.onLoad({ filter: /\.(?:[cm]?[jt]s|tsx)$/ }, ({ path }) => {
-      const text = withMarks(readFileSync(path, 'utf8'));
+      const marked = withMarks(readFileSync(path, 'utf8'));
+      const text = path.startsWith(LIBRARY) ? withOwnImports(marked, path) : marked;
       // Without WebAssembly, the library runs its algorithms in JavaScript.
       const isLibrary = path.startsWith(LIBRARY) && text.includes('new WebAssembly.');
       return { loader: LOADERS[extname(path)] ?? 'js', contents: isLibrary ? `${text}\nvar WebAssembly;` : text };
     });
   },
 };
+
+/** The library starts threads from its own files, and imports the user's modules through the thread's loader. */
+function withOwnImports(source: string, path: string): string {
+  return source
+    .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(path).href))
+    .replaceAll('await import(', 'await $import(');
+}
 
 /** Applies `[explored as N]` and `[racy: NAME]` (docs/reference/dialect.md), as the model checker of the algorithms does. */
 export function withMarks(source: string): string {
@@ -112,15 +119,17 @@ export async function bundle(entries: string | readonly string[], options: Bundl
   };
   const code = rewrite(text, source, options.instrument, options.reusesFunctions ?? false);
   let load: ((globals: object) => unknown) | undefined;
+  const identity = createHash('sha256').update(text).digest('hex').slice(0, 12);
+  const script = `bundle-${identity}`;
   return {
-    identity: createHash('sha256').update(text).digest('hex').slice(0, 12),
+    identity,
     evaluate(globals) {
-      load ??= compile(code, Object.keys(globals));
+      load ??= compile(code, Object.keys(globals), script);
       return load(globals);
     },
     placesIn: (stack) =>
       [...stack.matchAll(/([^\s(]+):(\d+):\d+\)?$/gm)].flatMap(([, file, line]): Place[] => {
-        const origin = file === FILE_NAME ? originOf(Number(line)) : undefined;
+        const origin = file === script ? originOf(Number(line)) : undefined;
         if (origin) return [{ ...origin, text: textAt(origin) }];
         const path = file.startsWith('file:') ? fileURLToPath(file) : file;
         return path.startsWith(TESTS)
@@ -136,8 +145,8 @@ export function firstColumn(line: string): number {
 }
 
 /** Returns a function that assigns the globals and runs the steps of rewrite.ts. It adds no line to the code. */
-function compile(code: string, globals: readonly string[]): (globals: object) => unknown {
+function compile(code: string, globals: readonly string[], filename: string): (globals: object) => unknown {
   const before = `'use strict'; let ${globals}, $exports; const $steps = [];`;
   const after = `return (all) => { ({ ${globals} } = all); for (const step of $steps) step(); return $exports; };`;
-  return compileFunction(`${before} {${code}} ${after}`, ['require'], { filename: FILE_NAME })(builtin);
+  return compileFunction(`${before} {${code}} ${after}`, ['require'], { filename })(builtin);
 }

@@ -1,6 +1,7 @@
 /** Names the cells of a replayed run as the user's source does. */
 import type { Origin, Replayed } from './check.ts';
 import type { Kind } from './history.ts';
+import { FILES_BUFFER } from './node/fs-calls.ts';
 import { DATA_BUFFER } from './programs/program.ts';
 
 interface Access {
@@ -20,6 +21,7 @@ export function cellNames(replayed: Replayed): Map<number, string> {
     if (step?.kind === 'receive') names.set(step.cell, 'the length of a message queue');
   for (const { cell } of accesses) {
     const { buffer, byte } = replayed.machine.memory.cells[cell];
+    if (buffer === FILES_BUFFER) names.set(cell, 'the version of the files');
     if (buffer === DATA_BUFFER) names.set(cell, `data[${byte / 4}]`);
   }
   const assign = ({ cell, isPlain }: Access, candidates: readonly string[]): void => {

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import type { FoundModule } from '../../adapter/inspect.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { type Answer, examineAll } from '../examine-all.ts';
-import type { ModuleOptions } from './module-options.ts';
+import { type ModuleOptions, PROGRAM_TIMEOUT_MS, TIMEOUT_MS } from './module-options.ts';
 import { type ModuleProgram, programsOf } from './module-programs.ts';
 import type { ModuleJob } from './module-worker.ts';
 
@@ -34,10 +34,25 @@ export function checkTasks(
 }
 
 /** The arguments of `explore` that repeat a failure. */
-export function replayArguments(path: string, program: string, options: ModuleOptions, schedule: string): string {
+export function replayArguments(
+  path: string,
+  found: FoundModule,
+  program: string,
+  options: ModuleOptions,
+  schedule: string,
+): string {
   const flags = [
     ...(options.races === false ? ['--no-races'] : []),
     ...(options.timeouts === false ? ['--no-timeouts'] : []),
+    ...(options.timersMs === undefined ? [] : ['--timers', options.timersMs]),
+    '--replay',
+    schedule,
   ];
-  return [shellWord(path), '--program', shellWord(program), ...flags, '--replay', schedule].join(' ');
+  if (!('argv' in found)) return [shellWord(path), '--program', shellWord(program), ...flags].join(' ');
+  const argv = found.argv.length > 0 ? ['--', ...found.argv.map((word) => shellWord(word))] : [];
+  return [shellWord(path), ...flags, ...argv].join(' ');
+}
+
+export function defaultTimeoutMs(found: FoundModule): number {
+  return 'argv' in found ? PROGRAM_TIMEOUT_MS : TIMEOUT_MS;
 }

@@ -3,7 +3,7 @@ import { listed } from '../../io/counted.ts';
 import type { Failure } from '../explore/exploration.ts';
 import { OP } from '../explore/thread-code.ts';
 import type { Replayed } from './check.ts';
-import { eventOf, IDLE, LAST_TASK, type Step, type Watched } from './history.ts';
+import { eventOf, HANGS, IDLE, LAST_TASK, type Step, type Watched } from './history.ts';
 import { isDone, type Thread, type Wait } from './machine.ts';
 import { type Evidence, missedNotify } from './missed-notify.ts';
 import type { ModuleProgram } from './module-programs.ts';
@@ -24,6 +24,7 @@ export function counterexample(replayed: Replayed, program: ModuleProgram, sched
   const lastChange = rows.findLastIndex(({ before, after, returned }) => before !== after || returned.length > 0);
   const shown = isRetrying ? rows.slice(0, lastChange + 1 + SHOWN_RETRIES) : rows;
   const spins = trace.lanes.map(({ next }) => (next?.kind === 'spin' ? next : undefined));
+  const awaiting = trace.lanes.filter((thread) => isAwaiting(thread, replayed));
   const lastShown = (index: number): number =>
     shown.findLastIndex(({ thread, place }) => thread === rows[index].thread && place === rows[index].place);
   return {
@@ -33,7 +34,10 @@ export function counterexample(replayed: Replayed, program: ModuleProgram, sched
     ends: trace.lanes.map((thread) => endOf(thread, replayed, trace)),
     preemptions: log.filter(({ isPreemption }) => isPreemption).length,
     schedule,
-    sources: trace.sourceLines([...shown.map(({ step }) => step), ...spins, log.at(-1)?.step]),
+    sources: trace.sourceLines(
+      [...shown.map(({ step }) => step), ...spins, log.at(-1)?.step],
+      awaiting.flatMap((thread) => trace.awaitsOf(thread)),
+    ),
   };
 }
 
@@ -51,7 +55,8 @@ function diagnose(replayed: Replayed, trace: TraceSteps, program: ModuleProgram)
   if (step?.kind === 'fail') {
     const isAfter = log.some((one) => one.step?.kind === 'idle' && one.response === eventOf(LAST_TASK, 0));
     const who = isAfter && thread.id === 0 ? 'after()' : lane >= 0 ? `Thread ${lane}` : 'The main thread';
-    return { kind: 'invariant', sentence: `${who}${at(step, trace)} ${String(step.detail).trim()}`, culprits };
+    const where = step.value === HANGS ? atAwaits(thread, trace) : at(step, trace);
+    return { kind: 'invariant', sentence: `${who}${where} ${String(step.detail).trim()}`, culprits };
   }
   if (machine.memory.racesWith >= 0) return race(replayed, trace, program);
   if (machine.threads.every(isDone))
@@ -62,6 +67,42 @@ function diagnose(replayed: Replayed, trace: TraceSteps, program: ModuleProgram)
 function at(step: Step | undefined, trace: TraceSteps): string {
   const place = trace.placeOf(step);
   return place ? ` at ${placeText(place)}` : '';
+}
+
+function isAwaiting(thread: Thread, { machine }: Replayed): boolean {
+  const { last, next } = thread;
+  return last?.kind === 'fail' ? last.value === HANGS : next?.kind === 'idle' && !machine.canRun(thread);
+}
+
+function atAwaits(thread: Thread, trace: TraceSteps): string {
+  const places = trace.awaitsOf(thread);
+  return places.length > 0 ? ` at ${listed(places.map(placeText))}` : '';
+}
+
+/** For a program whose top-level code has ended. */
+function neverExits({ machine, log, isOutOfTimeouts }: Replayed, trace: TraceSteps): Diagnosis {
+  const [main] = machine.threads;
+  const { detail: referenced } = main.next!;
+  const creations = log.filter(
+    ({ step, response }) => step?.kind === 'create' && (referenced as number) & (1 << response),
+  );
+  const workers = creations.map(({ step, response }) => `thread ${trace.laneOf(response)} (started${at(step, trace)})`);
+  const waits = machine.waitsOf(main).map(({ step }) => step);
+  // A timer that repeats is set again by the checker's own code, which has no place.
+  const firstLike = (timer: Step): Step | undefined =>
+    timer.path().find(({ kind, operand }) => kind === 'timer' && operand === timer.operand);
+  const timers = waits.filter(({ kind }) => kind === 'timer').map((step) => `a timer${at(firstLike(step), trace)}`);
+  const causes = [workers, timers, ['a port with a listener']].find(({ length }) => length > 0)!;
+  const verdict = isOutOfTimeouts
+    ? `has not exited after ${machine.scenario.maxTimeouts!.toLocaleString('en')} timers`
+    : 'never exits';
+  const awaits = atAwaits(main, trace);
+  const advice = awaits ? `Thread 0 still awaits${awaits}.` : 'End or unref() what the program no longer needs.';
+  return {
+    kind: 'invariant',
+    sentence: `The program ${verdict}: it is kept alive by ${listed(causes)}. ${advice}`,
+    culprits: [],
+  };
 }
 
 function race({ log, machine: { memory } }: Replayed, trace: TraceSteps, program: ModuleProgram): Diagnosis {
@@ -87,7 +128,8 @@ function race({ log, machine: { memory } }: Replayed, trace: TraceSteps, program
   return { kind: 'race', sentence, culprits: [rows.indexOf(first), rows.length - 1] };
 }
 
-function stuck({ machine }: Replayed, trace: TraceSteps): Diagnosis {
+function stuck(replayed: Replayed, trace: TraceSteps): Diagnosis {
+  const { machine } = replayed;
   const { rows } = trace;
   const { memory } = machine;
   const waits = machine.threads
@@ -127,13 +169,22 @@ function stuck({ machine }: Replayed, trace: TraceSteps): Diagnosis {
     return { kind: 'needs-timeout', sentence: summary, culprits: [rowOf(disabled[0])] };
   }
   const blocked = machine.threads.filter((one) => !isDone(one) && one.next?.kind !== 'untilNoted');
+  if (blocked.every(({ next }) => next?.kind === 'idle' && next.value === IDLE.MUST_EXIT) && blocked.length > 0)
+    return neverExits(replayed, trace);
   const lanes = blocked.map(({ id }) => trace.laneOf(id)).filter((lane) => lane >= 0);
   const who = lanes.length === 0 ? 'after()' : `${lanes.length === 1 ? 'Thread' : 'Threads'} ${listed(lanes)}`;
   const hasTimers = waits.some(({ step }) => Number.isFinite(step.operand));
   const what = sleeps.length > 0 ? 'a lost wake-up or a deadlock' : 'a deadlock';
-  const sentence = hasTimers
+  const summary = hasTimers
     ? `${who} can only wait for timeouts, and no other thread is left to run: ${what}.`
     : `${who} cannot continue, and no other thread is left to run: ${what}.`;
+  const awaiting = blocked.filter(
+    (one) => lanes.includes(trace.laneOf(one.id)) && isAwaiting(one, replayed) && atAwaits(one, trace),
+  );
+  const sentence = [
+    summary,
+    ...awaiting.map((one) => `Thread ${trace.laneOf(one.id)} awaits${atAwaits(one, trace)}.`),
+  ].join(' ');
   const own = sleeps.filter(({ thread }) => blocked.includes(thread));
   const retry = own.find(({ step }) => Number.isFinite(step.operand));
   if (!retry) return explained('deadlock', sentence, own.length > 0 ? own : sleeps);
@@ -157,7 +208,9 @@ function endOf(thread: Thread, { machine }: Replayed, trace: TraceSteps): string
   if (next?.kind === 'untilNoted') return `waits in the test program for thread ${next.value - 1}`;
   if (next?.kind === 'stall') return 'is delayed for longer than any timeout';
   if (next?.kind === 'idle' && !machine.canRun(thread))
-    return next.value === IDLE.AWAITS ? 'awaits a promise' : `waits for ${listens ? 'a message' : 'an event'}`;
+    return next.value === IDLE.AWAITS || atAwaits(thread, trace)
+      ? `awaits a promise${atAwaits(thread, trace)}`
+      : `waits for ${listens ? 'a message' : 'an event'}`;
   return trace.rows.some((row) => row.thread === trace.laneOf(thread.id))
     ? `is running${at(next, trace)}`
     : 'has not started';

@@ -3,15 +3,22 @@
  * an execution that is no longer needed is abandoned: from then on, each of its operations and loop iterations throws.
  */
 import { inspect } from 'node:util';
+import type { Feature } from './features.ts';
 import { MAX_THREADS, NOTIFIED, type Operation, POLLED, readEvent, type Step } from './history.ts';
+import type { Machine } from './machine.ts';
 import type { Mailboxes } from './mailboxes.ts';
 import { MAX_CELLS, type Memory } from './memory.ts';
 import { Polling } from './polling.ts';
 import { Retries } from './retries.ts';
-import { withoutCheckpoints } from './rewrite.ts';
+import { withoutInstrumentation } from './rewrite.ts';
 
 /** Returns the response to an operation, or undefined to abandon the execution. */
 export type Responder = (operation: Operation, isTerminable: boolean) => number | undefined;
+
+const STUB_IT = 'The checker has no model of it: replace it with a stub.';
+
+/** Stands for an error that the real function can throw. Unless the code handles it, the check is inconclusive. */
+export class Unavailable extends Error {}
 
 const ABANDONED = Symbol('abandoned');
 /** Function entries and loop iterations without an operation in between. */
@@ -34,6 +41,7 @@ export class Execution {
   readonly refs = new Set<unknown>();
   /** A WeakRef of an earlier generation is empty. */
   generation = 0;
+  readonly machine: Machine;
   readonly memory: Memory;
   readonly mailboxes: Mailboxes;
   /** Of `perThread`. */
@@ -61,11 +69,13 @@ export class Execution {
   #buffers = 0;
   #checkpoints = 0;
 
-  constructor(threadId: number, memory: Memory, mailboxes: Mailboxes, respond: Responder) {
+  constructor(threadId: number, machine: Machine, respond: Responder) {
+    const { memory, mailboxes, scenario } = machine;
+    this.machine = machine;
     this.mailboxes = mailboxes;
     this.threadId = threadId;
     this.memory = memory;
-    this.#polling = new Polling(threadId, memory, (operation) => this.#step(operation));
+    this.#polling = new Polling(threadId, memory, scenario.isProcess ?? false, (operation) => this.#step(operation));
     this.#respond = respond;
   }
 
@@ -91,7 +101,8 @@ export class Execution {
   checkpoint(): void {
     if (this.isAbandoned) throw ABANDONED;
     this.#polling.work++;
-    if (++this.#checkpoints > MAX_CHECKPOINTS) this.giveUp('loops without accessing shared memory.');
+    if (++this.#checkpoints > MAX_CHECKPOINTS)
+      this.giveUp('loops without accessing shared memory. If it is a long computation, use a smaller input.');
   }
 
   /** The checkpoint at the start of a loop's body. */
@@ -121,8 +132,18 @@ export class Execution {
     this.#polling.maxSpinUs = us;
   }
 
-  readClockUs(): number {
-    return this.perform({ kind: 'clock' }) + this.#polling.aheadUs;
+  /** @param isPrecise - in a process, no two such readings are equal. */
+  readClockUs(isPrecise = false): number {
+    const value = Number(isPrecise && this.machine.scenario.isProcess === true);
+    return this.perform({ kind: 'clock', value }) + this.#polling.aheadUs;
+  }
+
+  has(feature: Feature): boolean {
+    return this.machine.scenario.features?.has(feature) ?? false;
+  }
+
+  needs(feature: Feature): void {
+    if (!this.isAbandoned && this.machine.scenario.features?.enable(feature)) this.uses(feature);
   }
 
   /** Ends the check as inconclusive. @param reason - a sentence without its subject, which is the thread. */
@@ -132,8 +153,8 @@ export class Execution {
   }
 
   /** Likewise, for something that is not modelled. */
-  uses(what: string): never {
-    return this.giveUp(`uses ${what}.`);
+  uses(what: string, wayOut = STUB_IT): never {
+    return this.giveUp(`uses ${what}. ${wayOut}`);
   }
 
   /** Gives an error to the thread's handlers. Without one, the run fails. */
@@ -170,7 +191,10 @@ export class Execution {
   }
 
   cellAt(buffer: number, byte: number, size: number): number {
-    return this.memory.cellAt(buffer, byte, size) ?? this.uses(`more than ${MAX_CELLS} shared locations`);
+    return (
+      this.memory.cellAt(buffer, byte, size) ??
+      this.uses(`more than ${MAX_CELLS} shared locations`, 'Use fewer or smaller items.')
+    );
   }
 
   newTask(): number {
@@ -203,7 +227,7 @@ export class Execution {
 function errorText(error: unknown): string {
   return typeof error === 'object' && error !== null && !(error instanceof Error)
     ? inspect(error, { depth: 1, customInspect: false })
-    : withoutCheckpoints(String(error));
+    : withoutInstrumentation(String(error));
 }
 
 /** If the error comes from the simulation and not from the code, the reason to give up. */
@@ -211,6 +235,7 @@ function gapBehind(error: unknown): string | undefined {
   if (error === ABANDONED) return 'keeps state in a built-in object, where it outlasts a run.';
   if (!(error instanceof Error)) return undefined;
   const message = String(error.message);
+  if (error instanceof Unavailable) return `uses ${message}. ${STUB_IT}`;
   if (message.includes('Symbol(view)')) return 'uses deep equality on a shared view (compare [...view] instead).';
   if (message.includes('dynamic import callback')) return 'uses import() in eval().';
   const isBuiltIn = error instanceof TypeError || message.includes('Received an instance of'); // or wraps one

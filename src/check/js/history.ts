@@ -23,6 +23,8 @@ export type Kind =
   | Update
   /** Adds `value` to a variable of the test program, without synchronizing. If `operand` is 1, a preemption may precede it. */
   | 'ghost'
+  /** Makes the call `value` of files.ts. `cell` holds the version of the files, and the response is the earlier one. */
+  | 'changeFiles'
   /** Responds with one of POLLED for the `Watched` values in `detail`. */
   | 'poll'
   /** Blocks until one of the `Watched` values in `detail` has changed. */
@@ -62,12 +64,13 @@ export type Kind =
   | 'woken'
   /** Ends the thread's time slice. */
   | 'yield'
-  /** Blocks while the timeouts of other threads expire (timeouts.ts). */
+  /** Blocks while the timeouts of other threads expire (timeouts.ts). If `operand` is 1, responds 1 if all others are blocked for good. */
   | 'stall'
   /** For the thread `value`. */
   | 'untilAsleep'
   | 'untilNoted'
   | 'untilDone'
+  /** If `value` is 1, the reading takes a nanosecond. */
   | 'clock'
   | 'note'
   /** Responds with the id of the last note of the thread `value`. */
@@ -88,8 +91,11 @@ export type Watched = readonly { readonly cell: number; readonly value: number }
 /** The machine responds with the first two. When steps are repeated, it is known whether the loop ends by itself. */
 export const POLLED = { CHANGED: 0, UNCHANGED: 1, FINITE: 2, ENDLESS: 3 } as const;
 
-/** Whether the function of an idle thread has returned, and if so, whether timers keep the thread alive. */
-export const IDLE = { AWAITS: 0, DONE: 1, HAS_TIMERS: 2 } as const;
+/** Whether the function of an idle thread has returned, and if so, whether timers keep the thread alive or it must still exit. */
+export const IDLE = { AWAITS: 0, DONE: 1, HAS_TIMERS: 2, MUST_EXIT: 3 } as const;
+
+/** The `value` of a `fail` for an `await` that nothing can settle. */
+export const HANGS = 1;
 
 export interface Operation {
   readonly kind: Kind;
@@ -99,6 +105,8 @@ export interface Operation {
   readonly operand?: number;
   readonly task?: number;
   readonly detail?: unknown;
+  /** The time for which the thread has polled the clock since its last step. */
+  readonly spunUs?: number;
 }
 
 export const MAX_THREADS = 8;
@@ -130,6 +138,7 @@ export class Step implements Required<Operation> {
   readonly operand: number;
   readonly task: number;
   readonly detail: unknown;
+  readonly spunUs: number;
   /** Whether V8 could terminate the thread before this operation, with another outcome than at the last such place. */
   readonly isTerminable: boolean;
   /** Whether the thread has done more than read since that place. */
@@ -149,6 +158,7 @@ export class Step implements Required<Operation> {
     this.operand = operation.operand ?? 0;
     this.task = operation.task ?? -1;
     this.detail = operation.detail;
+    this.spunUs = operation.spunUs ?? 0;
     this.#hasEffect = !previous || !READS.includes(previous.kind) || (previous.#hasEffect && !previous.isTerminable);
     this.isTerminable = isTerminable && this.#hasEffect;
     this.previous = previous;

@@ -5,8 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { commandLine } from '../../io/command-line.ts';
 import type { Examined } from '../examine.ts';
 import { failureText } from '../explore/failure-text.ts';
-import { checkTasks, moduleTasks, replayArguments } from './check-module.ts';
-import { MIN_PREEMPTIONS, type ModuleOptions, TIMEOUT_MS } from './module-options.ts';
+import { checkTasks, defaultTimeoutMs, moduleTasks, replayArguments } from './check-module.ts';
+import { MIN_PREEMPTIONS, type ModuleOptions } from './module-options.ts';
 
 /** @public */
 export type { Adapter, CreateOptions, OpenOptions } from '../../adapter/adapter.ts';
@@ -18,13 +18,17 @@ export interface CheckOptions {
   readonly program?: string;
   /** All interleavings with up to this many preemptions must pass. Default: 2. */
   readonly preemptions?: number;
-  /** For each program. Default: 30,000. */
+  /** For each program. Default: 30,000, or 20,000 for a plain program. */
   readonly timeoutMs?: number;
   /** `false` allows data races. */
   readonly races?: boolean;
   /** `false`: no timeout or timer expires while a thread is in `Atomics.wait` or `waitAsync`. */
   readonly timeouts?: boolean;
-  /** Of the random interleavings that follow a bounded search. Default: 1. */
+  /** Timers and timeouts of up to this length may expire while a thread can run. Default: 100. */
+  readonly timersMs?: number;
+  /** The arguments of a plain program. */
+  readonly args?: readonly string[];
+  /** Of the random interleavings. Default: 1. */
   readonly seed?: number;
 }
 
@@ -54,7 +58,7 @@ export class CheckError extends Error {
 const COLUMNS = 120;
 
 /**
- * Model-checks a module that exports scenarios, or an adapter of a lock, queue or other synchronization object.
+ * Model-checks a program, a module that exports scenarios, or an adapter of a lock, queue or other synchronization object.
  *
  * @param module - its URL, or its path from the current folder.
  * @throws CheckError unless every program passes.
@@ -64,29 +68,38 @@ export async function check(module: URL | string, options: CheckOptions = {}): P
   const {
     program,
     preemptions = MIN_PREEMPTIONS,
-    timeoutMs = TIMEOUT_MS,
+    timeoutMs,
+    timersMs,
+    args = [],
     seed = 1,
     races,
     timeouts,
     ...rest
   } = options;
   if (Object.keys(rest).length > 0) throw new TypeError(`check() has no option '${Object.keys(rest)[0]}'.`);
-  for (const [name, value] of Object.entries({ preemptions, timeoutMs, seed }))
-    if (!Number.isInteger(value) || value < 0)
+  for (const [name, value] of Object.entries({ preemptions, timeoutMs, timersMs, seed }))
+    if (value !== undefined && (!Number.isInteger(value) || value < 0))
       throw new RangeError(`Expected ${name} to be a whole number, found ${value}.`);
+  if (!Array.isArray(args) || args.some((one) => typeof one !== 'string'))
+    throw new TypeError('Expected args to be an array of strings.');
+  if (timersMs !== undefined && timeouts === false) throw new TypeError('Use either timersMs or timeouts: false.');
   if (typeof module !== 'string' && !(module instanceof URL))
     throw new TypeError('check() takes the URL or path of a module, because it instruments the code that it runs.');
   if (!('registerHooks' in Module))
     throw new Error(`check() needs Node.js 22.15 or newer, found ${process.versions.node}.`);
   // Not a static import, which an older Node.js would reject with a SyntaxError.
   const { findModule, refusal } = await import('../../adapter/inspect.ts');
-  const found = await findModule(String(module).startsWith('file:') ? fileURLToPath(module) : resolve(String(module)));
+  const found = await findModule(
+    String(module).startsWith('file:') ? fileURLToPath(module) : resolve(String(module)),
+    args,
+  );
   const tasks = moduleTasks(found, program);
   if (tasks.length === 0) throw new RangeError(`No program of ${found.path} has '${program}' in its name.`);
   const settings: ModuleOptions = {
     seed,
     preemptions,
-    timeoutMs,
+    timeoutMs: timeoutMs ?? defaultTimeoutMs(found),
+    ...(timersMs !== undefined && { timersMs }),
     ...(races === false && { races }),
     ...(timeouts === false && { timeouts }),
   };
@@ -110,7 +123,7 @@ export async function check(module: URL | string, options: CheckOptions = {}): P
     if ('shape' in found && found.shape.notShared) throw refusal(found.path, [found.shape.notShared]);
     const again = commandLine(
       'explore',
-      replayArguments(found.path, failed.program, settings, failed.failure.schedule),
+      replayArguments(found.path, found, failed.program, settings, failed.failure.schedule),
     );
     const lines = [`${found.name}: ${failed.program}`, ...failureText(failed.failure, COLUMNS), again];
     throw new CheckError('failed', lines.join('\n'));

@@ -1,5 +1,6 @@
 /** The state of a run, and what each operation does to it: the threads, their memory and waits, and virtual time. */
 import { hashRange } from '../explore/hash.ts';
+import { Files } from './files.ts';
 import {
   eventOf,
   IDLE,
@@ -47,6 +48,7 @@ export interface MachineSnapshot {
   readonly mail: MailState;
   readonly nowUs: number;
   readonly waitedUs: number;
+  readonly busyNs: number;
 }
 
 const SLEEPS: readonly (Kind | undefined)[] = ['sleep', 'idle', 'untilDone'];
@@ -57,6 +59,9 @@ const HASHED = new Int32Array(2 ** 16);
 export class Machine {
   readonly memory: Memory;
   readonly mailboxes: Mailboxes;
+  readonly files = new Files();
+  /** What any run has left out. */
+  readonly untried = new Set<string>();
   readonly threads: readonly Thread[];
   failure: string | undefined;
   /** Whether the failure is a limit of the checker, and says nothing about the code. */
@@ -68,14 +73,17 @@ export class Machine {
   nowUs = 0;
   /** The time that has passed while no thread could run. */
   waitedUs = 0;
+  /** The time that threads have spent on reading the clock. It advances the clock, but no timer. */
+  #busyNs = 0;
   /** Like a thread's events, it is replaced and never changed, so that snapshots can share it. */
   #waits: readonly Wait[] = [];
-  readonly #scenario: Scenario;
+  readonly scenario: Scenario;
+  readonly #queues: number[] = [];
 
   /** @param workers - how many threads to reserve for `new Worker`. */
   constructor(scenario: Scenario, workers: number) {
     const names = threadNames(scenario);
-    this.#scenario = scenario;
+    this.scenario = scenario;
     if (names.length > MAX_THREADS) throw new RangeError(`Expected at most ${MAX_THREADS} threads: use fewer.`);
     this.memory = new Memory(names.length + workers);
     this.mailboxes = new Mailboxes(this.memory);
@@ -108,22 +116,24 @@ export class Machine {
       mail: this.mailboxes.state,
       nowUs,
       waitedUs,
+      busyNs: this.#busyNs,
     };
   }
 
-  restore({ memory, threads, waits, mail, nowUs, waitedUs }: MachineSnapshot): void {
+  restore({ memory, threads, waits, mail, nowUs, waitedUs, busyNs }: MachineSnapshot): void {
     this.mailboxes.state = mail;
     this.memory.restore(memory);
     for (const thread of this.threads) Object.assign(thread, threads[thread.id]);
     this.#waits = waits;
     this.nowUs = nowUs;
     this.waitedUs = waitedUs;
+    this.#busyNs = busyNs;
     this.failure = undefined;
     this.isInconclusive = false;
   }
 
   /** 53 bits that identify the state, apart from its vector clocks, together with a number of the caller's. */
-  hash(extra: number): number {
+  hash(extra: number, matters: (thread: Thread, position: number) => boolean): number {
     const words = HASHED;
     let length = 0;
     words[length++] = extra;
@@ -131,11 +141,12 @@ export class Machine {
     words[length++] = this.memory.high;
     words[length++] = this.nowUs;
     words[length++] = this.waitedUs;
+    words[length++] = this.#busyNs;
     for (const thread of this.threads) {
       // Of a thread that has ended, only its notes remain.
       words[length++] = -((thread.next ?? lastNote(thread))?.id ?? 0);
       words[length++] = Number(thread.hasEnded) + 2 * Number(thread.isTerminating) + 4 * (thread.parent?.id ?? -1);
-      for (const event of thread.events) words[length++] = event;
+      for (let at = 0; at < thread.events.length; at++) if (matters(thread, at)) words[length++] = thread.events[at];
     }
     // The order of waits matters only among those on one word.
     for (const { step, deadlineUs } of this.#waits.toSorted((a, b) => this.#wordOf(a.step) - this.#wordOf(b.step))) {
@@ -177,8 +188,18 @@ export class Machine {
     return this.#waits.filter((wait) => wait.thread === thread);
   }
 
+  /** The queue whose message has made an event ready, if any. */
+  queueBehind(thread: Thread, event: number): number | undefined {
+    const { task } = readEvent(event);
+    return this.#waits.find((wait) => wait.thread === thread && wait.step.task === task)?.step.cell;
+  }
+
+  get hasWaiters(): boolean {
+    return this.#waits.some(({ step }) => step.kind === 'wait');
+  }
+
   get isTimeStopped(): boolean {
-    return this.#scenario.waitsStopTime === true && this.#waits.some(({ step }) => step.kind === 'wait');
+    return this.scenario.waitsStopTime === true && this.hasWaiters;
   }
 
   /** The waits whose timeout would let their threads continue. */
@@ -212,6 +233,7 @@ export class Machine {
   /** Performs a thread's next step. */
   perform(thread: Thread): void {
     const step = thread.next!;
+    this.#busyNs += 1000 * step.spunUs;
     thread.response = this.#respond(thread, step);
     thread.last = step;
     thread.next = thread.hasEnded ? undefined : step.after(thread.response);
@@ -219,7 +241,7 @@ export class Machine {
 
   end(thread: Thread, code: number): void {
     this.mailboxes.closeAll(thread);
-    if (thread.isWorker) this.mailboxes.send(thread, this.#queueOf(thread, WORKER_QUEUE.END), signalOf('exit', code));
+    if (thread.isWorker) this.mailboxes.send(thread, this.queueOf(thread, WORKER_QUEUE.END), signalOf('exit', code));
     else post(this.threads[0], thread.id, code);
     // The process ends with its main thread.
     for (const one of thread.id === 0 ? this.threads : [thread]) {
@@ -263,7 +285,7 @@ export class Machine {
         return at < 0 ? 0 : takeEvent(thread, at);
       }
       case 'wait':
-        if (this.#scenario.ordersWakeUps) {
+        if (this.scenario.ordersWakeUps) {
           this.#access(thread, step);
           memory.enterWaiterList(thread.id, step.cell);
         }
@@ -275,7 +297,7 @@ export class Machine {
       case 'poll':
         return this.#hasChanged(step) ? POLLED.CHANGED : POLLED.UNCHANGED;
       case 'begin':
-        if (this.#scenario.ordersPrepare) this.#precedeAll(thread);
+        if (this.scenario.ordersPrepare) this.#precedeAll(thread);
         return 0;
       case 'noteOf': {
         const note = lastNote(this.threads[step.value]);
@@ -299,10 +321,16 @@ export class Machine {
         return event;
       }
       case 'clock':
-        return this.nowUs;
+        this.#busyNs += step.value;
+        return this.nowUs + this.#busyNs / 1000;
+      case 'changeFiles': {
+        const { version } = this.files.outcome(memory.valueIn(step.cell), step.value);
+        return memory.access(thread.id, new Step({ kind: 'exchange', cell: step.cell, value: version }));
+      }
+      case 'stall':
+        return step.operand && Number(this.timers().length === 0 && !this.threads.some((one) => this.canRun(one)));
       case 'start':
       case 'spin':
-      case 'stall':
       case 'yield':
       case 'skip':
       case 'note':
@@ -355,25 +383,27 @@ export class Machine {
   #create(parent: Thread, start: Message): number {
     const worker = this.threads.find((one) => one.isWorker && !one.parent);
     if (!worker) {
-      this.failure = `uses more than ${MAX_THREADS} threads.`;
+      this.failure = `uses more than ${MAX_THREADS} threads. Start fewer workers.`;
       this.isInconclusive = this.lacksWorker = true;
       return 0;
     }
     worker.parent = parent;
-    const port = this.#queueOf(worker, WORKER_QUEUE.CHILD);
+    const port = this.queueOf(worker, WORKER_QUEUE.CHILD);
     this.mailboxes.setOwner([port], worker.id);
     this.mailboxes.send(parent, port, start);
     return worker.id;
   }
 
-  #queueOf(worker: Thread, byte: number): number {
-    return this.memory.cellAt(workerBuffer(worker.id), byte, 4)!;
+  queueOf(worker: Thread, byte: number): number {
+    const key = MAX_THREADS * byte + worker.id;
+    this.#queues[key] ??= this.memory.cellAt(workerBuffer(worker.id), byte, 4)!;
+    return this.#queues[key];
   }
 
   #access(thread: Thread, step: Step): number {
     const { memory } = this;
     const response = memory.access(thread.id, step);
-    if (this.#scenario.allowsRaces) memory.racesWith = -1;
+    if (this.scenario.allowsRaces) memory.racesWith = -1;
     if (memory.racesWith >= 0)
       this.failure = `Data race: ${thread.name} and ${this.threads[memory.racesWith].name} at ${memory.nameOf(step.cell)}.`;
     return response;
@@ -395,7 +425,7 @@ export class Machine {
   #notify(thread: Thread, notify: Step): number {
     const word = this.#wordOf(notify);
     const woken = this.#waits.filter(({ step }) => this.#wordOf(step) === word).slice(0, notify.value);
-    if (this.#scenario.ordersWakeUps)
+    if (this.scenario.ordersWakeUps)
       for (const { id } of [thread, ...woken.map((wait) => wait.thread)]) this.memory.enterWaiterList(id, notify.cell);
     for (const wait of woken) post(wait.thread, wait.step.task, NOTIFIED);
     this.#waits = this.#waits.filter((wait) => !woken.includes(wait));
@@ -415,7 +445,7 @@ function takeEvent(thread: Thread, at: number): number {
 
 /** Whether a run may end with the thread in this state. A worker may be blocked only if it does not keep its parent alive. */
 export function isDone({ id, hasEnded, next, isWorker, parent }: Thread): boolean {
-  if (hasEnded || (next?.kind === 'idle' && next.value !== IDLE.AWAITS)) return true;
+  if (hasEnded || (next?.kind === 'idle' && (next.value === IDLE.DONE || next.value === IDLE.HAS_TIMERS))) return true;
   return isWorker && (parent?.next?.kind !== 'idle' || ((parent.next.detail as number) & (1 << id)) === 0);
 }
 

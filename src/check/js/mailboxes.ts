@@ -6,7 +6,7 @@ import type { Step } from './history.ts';
 import { MAX_BUFFERS, type Memory } from './memory.ts';
 
 export interface Message {
-  readonly event: 'message' | 'close' | 'start' | 'online' | 'error' | 'exit';
+  readonly event: 'message' | 'close' | 'start' | 'online' | 'error' | 'exit' | 'output';
   readonly value: unknown;
   /** The queues of the ports that it transfers. */
   readonly ports: readonly number[];
@@ -36,8 +36,8 @@ interface Sender {
 }
 
 const CLOSED = -1;
-/** A worker's queues, as byte offsets: the two ends of `parentPort`, its `online` event, and `error` and `exit`. */
-export const WORKER_QUEUE = { PARENT: 0, CHILD: 4, ONLINE: 8, END: 12 } as const;
+/** A worker's queues, as byte offsets: the two ends of `parentPort`, its `online` event, `error` and `exit`, and its output. */
+export const WORKER_QUEUE = { PARENT: 0, CHILD: 4, ONLINE: 8, END: 12, OUTPUT: 16 } as const;
 
 /** Below the buffers of the test programs. */
 export function workerBuffer(threadId: number): number {
@@ -52,6 +52,8 @@ export class Mailboxes {
   state: MailState = { envelopes: [], owners: new Map() };
   /** The step that has sent the message which was received last. */
   lastSource: Step | undefined;
+  /** The queues whose `online`, `exit` or `close` event the code could notice in any run. */
+  readonly heard = new Set<number>();
   readonly #memory: Memory;
   /** Equal messages have one id, so that their receiver is executed once for all histories of the sender. */
   readonly #ids = new Map<string, number>();

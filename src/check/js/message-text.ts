@@ -2,6 +2,7 @@
 import { inspect } from 'node:util';
 import type { Mailboxes, Message } from './mailboxes.ts';
 import { clone, PortInTransit } from './node/clone.ts';
+import { withoutInstrumentation } from './rewrite.ts';
 import type { Entry } from './scheduler.ts';
 import { SharedBuffer, viewBehind } from './views.ts';
 
@@ -13,7 +14,7 @@ export function messageText(
   mailboxes: Mailboxes,
   laneOf: (id: number) => number,
 ): string | undefined {
-  const { kind, value, detail } = step!;
+  const { kind, cell, value, detail } = step!;
   switch (kind) {
     case 'create':
       return `starts thread ${laneOf(response)}`;
@@ -28,7 +29,7 @@ export function messageText(
     case 'receive':
     case 'deliver': {
       const message = mailboxes.messageOf(response);
-      if (message) return receivedText(message);
+      if (message) return receivedText(message, mailboxes.heard.has(cell));
       return kind === 'receive' ? 'finds no message' : undefined;
     }
     default:
@@ -37,13 +38,21 @@ export function messageText(
 }
 
 function sentText({ event, value }: Message): string | undefined {
+  if (event === 'output') return `prints ${outputText(value)}`;
   if (event === 'error') return `throws ${valueText((value as unknown[])[0])}`;
   return event === 'message' ? `posts ${valueText(value)}` : undefined;
 }
 
-function receivedText({ event, value }: Message): string {
+function receivedText({ event, value }: Message, isHeard: boolean): string | undefined {
   if (event === 'start') return 'starts';
+  if (event === 'output') return `reads ${outputText(value)}`;
+  if (!isHeard && event !== 'message' && event !== 'error') return undefined;
   return event === 'message' ? `receives ${valueText(value)}` : `gets the ${event} event`;
+}
+
+function outputText(value: unknown): string {
+  const [, bytes] = value as [number, Uint8Array];
+  return valueText(Buffer.from(bytes).toString());
 }
 
 function valueText(value: unknown): string {
@@ -51,7 +60,10 @@ function valueText(value: unknown): string {
     const name = shortName(part);
     return name && { [inspect.custom]: () => name };
   });
-  const text = inspect(shown, { breakLength: Number.POSITIVE_INFINITY, compact: true }).replace(/\s+/g, ' ');
+  const text = withoutInstrumentation(inspect(shown, { breakLength: Number.POSITIVE_INFINITY, compact: true })).replace(
+    /\s+/g,
+    ' ',
+  );
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
 }
 

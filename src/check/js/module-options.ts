@@ -1,6 +1,6 @@
 /** How a user's module is checked. */
 export interface ModuleOptions {
-  /** Of the random interleavings that follow a bounded search. */
+  /** Of the random interleavings. */
   readonly seed: number;
   /** A program passes only if all interleavings with this many preemptions have passed. */
   readonly preemptions?: number;
@@ -10,9 +10,15 @@ export interface ModuleOptions {
   readonly races?: false;
   /** `false`: no timeout expires while a thread is in a wait, which exposes lost wake-ups that timeouts hide. */
   readonly timeouts?: false;
+  /** Timers and timeouts of up to this length may expire while a thread can run. */
+  readonly timersMs?: number;
   /** Replays this schedule instead. */
   readonly schedule?: string;
 }
 
 export const MIN_PREEMPTIONS = 2;
 export const TIMEOUT_MS = 30_000;
+/** For a plain program, so that the command ends within 30 s. */
+export const PROGRAM_TIMEOUT_MS = 20_000;
+/** Longer timeouts are often watchdogs, which a correct program expects never to fire. */
+export const TIMERS_MS = 100;

@@ -38,6 +38,10 @@ const PROGRAMS: Readonly<Record<AdapterKind, (shape: Shape) => Program[]>> = {
 };
 
 export function programsOf(found: FoundModule): ModuleProgram[] {
+  if ('argv' in found)
+    return [
+      { name: 'program', isQuick: true, scenario: { setup() {}, threads: {}, isProcess: true, argv: found.argv } },
+    ];
   if ('scenarios' in found) return found.scenarios.map(ofScenario);
   const { kind, optOuts = [] } = found.shape;
   const programs = PROGRAMS[kind](found.shape).filter(({ optOut }) => !optOut || !optOuts.includes(optOut));
@@ -61,7 +65,7 @@ export function untriedOf({ kind, methods, producers, consumers, optOuts = [] }:
 }
 
 function ofAdapter(program: Program): ModuleProgram {
-  const { threads, verify, opensLate, overlapping } = program;
+  const { threads, verify, opensLate, overlapping, mayBlock = false } = program;
   const names = threads.map((_, thread) => threadName(thread));
   const options = { threads: threads.length, capacity: 2, permits: 1, ...program.options };
   const open = (shared: unknown, { library, name }: Self): unknown => {
@@ -71,6 +75,7 @@ function ofAdapter(program: Program): ModuleProgram {
   };
   const scenario: Scenario = {
     setup: ({ library }) => adapterIn(library).create(options),
+    mayBlock,
     ...(!opensLate && { prepare: open }),
     ...(overlapping !== undefined && { overlapping: names[overlapping] }),
     threads: bodies(threads.length, (thread, data, self) => {

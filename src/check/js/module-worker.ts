@@ -1,21 +1,27 @@
 /** A worker that checks the programs of a user's module. Reports the number of each job that it begins. */
 
 import { parentPort } from 'node:worker_threads';
-import { OPT_OUTS, type OptOut } from '../../adapter/adapter.ts';
+import { GUIDE, OPT_OUTS, type OptOut } from '../../adapter/adapter.ts';
 import type { FoundModule } from '../../adapter/inspect.ts';
+import { counted } from '../../io/counted.ts';
 import type { Answer } from '../examine-all.ts';
 import type { Exploration } from '../explore/exploration.ts';
 import { ScheduleError } from '../explore/schedule.ts';
+import type { Place } from './bundle.ts';
 import { check, type Replayed, type Result, replay } from './check.ts';
 import { counterexample } from './counterexample.ts';
-import { MIN_PREEMPTIONS, type ModuleOptions } from './module-options.ts';
+import type { Features } from './features.ts';
+import { MIN_PREEMPTIONS, type ModuleOptions, TIMERS_MS } from './module-options.ts';
 import { programsOf, untriedOf } from './module-programs.ts';
 import { loaderOf } from './modules/loader.ts';
 import { Sources } from './modules/sources.ts';
+import { OTHER_NUMBERS } from './node/random.ts';
 import { EXPLORED_ROUNDS } from './polling.ts';
+import { GIVES_UP } from './programs/program.ts';
 import type { Scenario } from './scenario.ts';
-import { whyNotReplayed, withoutVersion, withVersion } from './schedule-version.ts';
+import { featuresOf, whyNotReplayed, withoutVersion, withVersion } from './schedule-version.ts';
 import { patchBuiltIns } from './shared-memory.ts';
+import { isOwnCode, placeText } from './trace-steps.ts';
 
 export interface ModuleJob extends ModuleOptions {
   readonly found: FoundModule;
@@ -25,11 +31,11 @@ export interface ModuleJob extends ModuleOptions {
 
 const SEARCH_RUNS = 5000;
 const RANDOM_RUNS = 300;
+const FIRST_RANDOM_RUNS = 300;
 const SHORTENING_RUNS = 2000;
 const TIME_SLICE = 40;
 const MAX_TIMEOUTS = 200;
-/** Longer timeouts are safety nets: they expire only if no thread can run. */
-const EARLY_MS = 100;
+const MAX_PROGRAM_TIMEOUTS = 1000;
 
 const SHARES_NOTHING =
   'its threads share no memory and no channel. Each has its own copy of the module: create what they share in setup().';
@@ -45,12 +51,15 @@ export default async function checkJob({ job, at }: { job: ModuleJob; at: number
   if (!sourcesByPath.has(path)) sourcesByPath.set(path, new Sources(prepared));
   const sources = sourcesByPath.get(path)!;
   let outcome: Outcome | string;
-  do
-    outcome = await explore(job, sources).catch((error) => {
+  const features = featuresOf(job.schedule);
+  let enabled: number;
+  do {
+    enabled = features.names.size;
+    outcome = await explore(job, sources, features, startedAt).catch((error) => {
       if (error instanceof ScheduleError) return whyNotReplayed(job.schedule!, error);
       throw error;
     });
-  while (await sources.bundleMissing());
+  } while ((await sources.bundleMissing()) || features.names.size > enabled);
   if (typeof outcome === 'string') return { refused: outcome, isUsage: true };
   const { name, optOut } = programsOf(job.found)[job.index];
   if (optOut) outcome = withOptOut(outcome, optOut);
@@ -75,15 +84,22 @@ function withOptOut(outcome: Outcome, key: OptOut): Outcome {
 }
 
 /** A string is the reason to refuse the module. */
-async function explore(job: ModuleJob, sources: Sources): Promise<Outcome | string> {
-  const { found, index, seed, preemptions = MIN_PREEMPTIONS, timeoutMs } = job;
+async function explore(
+  job: ModuleJob,
+  sources: Sources,
+  features: Features,
+  startedAt: number,
+): Promise<Outcome | string> {
+  const { found, index, seed, preemptions = MIN_PREEMPTIONS, timeoutMs, timersMs = TIMERS_MS } = job;
+  const enabled = features.names.size;
   const code = loaderOf(sources);
   const program = programsOf(found)[index];
   const scenario: Scenario = {
     ...program.scenario,
     withinMs: Number.POSITIVE_INFINITY,
-    ...(job.timeouts === false ? { earlyMs: 0, waitsStopTime: true } : { earlyMs: EARLY_MS }),
-    maxTimeouts: MAX_TIMEOUTS,
+    ...(job.timeouts === false ? { earlyMs: 0, waitsStopTime: true } : { earlyMs: timersMs }),
+    maxTimeouts: 'argv' in found ? MAX_PROGRAM_TIMEOUTS : MAX_TIMEOUTS,
+    features,
     timeSlice: TIME_SLICE,
     ordersWakeUps: true,
     ordersPrepare: true,
@@ -96,12 +112,17 @@ async function explore(job: ModuleJob, sources: Sources): Promise<Outcome | stri
     const steps = replayed.log.length;
     if (reason) return { verdict: 'budget-spent', steps, reason };
     if (replayed.failure === undefined) return { verdict: 'sampled', steps, executions: 1 };
-    return { verdict: 'failed', steps, failure: counterexample(replayed, program, withVersion(schedule)) };
+    return { verdict: 'failed', steps, failure: counterexample(replayed, program, withVersion(schedule, features)) };
   };
   if (job.schedule) return repeat(withoutVersion(job.schedule));
 
   const budget = { searchRuns: SEARCH_RUNS, randomRuns: RANDOM_RUNS, shorteningRuns: SHORTENING_RUNS, seed };
-  const result = await check(code, scenario, { ...budget, required: { bound: preemptions, timeoutMs } });
+  const spentMs = 'argv' in found ? performance.now() - startedAt : 0;
+  const required = { bound: preemptions, timeoutMs: timeoutMs - spentMs };
+  // The programs of an adapter are small, and get random runs only if their search takes long.
+  const firstRandomRuns = 'shape' in found ? 0 : FIRST_RANDOM_RUNS;
+  const result = await check(code, scenario, { ...budget, firstRandomRuns, required });
+  if (features.names.size > enabled) return { verdict: 'budget-spent' }; // the check starts again
   const { runs: executions, steps, bound, hasNeededTimer, hasPolled } = result;
   if (result.schedule) {
     const repeated = await repeat(result.schedule).catch((error) => {
@@ -115,40 +136,63 @@ async function explore(job: ModuleJob, sources: Sources): Promise<Outcome | stri
   const misspelt = helpers.find(({ remedy }) => remedy);
   if (misspelt && bound >= 0)
     return `The scenario '${program.name}' has ${misspelt.key}(), which never runs: ${misspelt.remedy}.`;
+  if ('argv' in found && found.hasExports && bound >= 0 && !result.hasStartedWorker)
+    return `${found.name} started no thread, and exports no scenario or adapter. Check the program that uses it, or see ${GUIDE}.`;
   const uncalled = helpers.map(({ key }) => `${key}(), unless the scenario's own code calls it`);
-  const covered = { executions, steps, hasNeededTimer, hasPolled, untried: [...uncalled, ...untried(job, result)] };
+  const covered = {
+    executions,
+    steps,
+    hasNeededTimer,
+    hasPolled,
+    untried: [...uncalled, ...untried(job, result)],
+    isRestricted:
+      Number.isFinite(result.longTimeoutUs) || [OTHER_NUMBERS, GIVES_UP].some((one) => result.untried.includes(one)),
+    ...('argv' in found && { hasStartedThread: result.hasStartedWorker }),
+  };
   if (bound >= 0 && !result.isAnyShared && 'scenarios' in found && found.scenarios[index].threads > 1)
     return { verdict: 'budget-spent', reason: SHARES_NOTHING, ...covered };
   if (bound === Number.POSITIVE_INFINITY) return { verdict: 'exhaustive', ...covered };
   if (bound >= preemptions) return { verdict: 'exhaustive-to-bound', bound, seed, ...covered };
   const reached = bound < 0 ? '' : ` Those with at most ${bound} have passed.`;
-  const reason = `has too many interleavings with ${preemptions} preemptions for its time budget of ${timeoutMs / 1000} s.${reached}`;
+  const sampled = result.randomRuns === 0 ? '' : ` No failure in ${counted(result.randomRuns, 'random run')}.`;
+  const limit = result.isOutOfMemory ? 'the available memory' : `its time budget of ${timeoutMs / 1000} s`;
+  const reason = `has too many interleavings with ${preemptions} preemptions for ${limit}.${reached}${sampled}`;
   return { verdict: 'budget-spent', reason, ...covered };
 }
 
-function untried({ found, races, timeouts }: ModuleJob, result: Result): string[] {
+function untried({ found, races, timeouts, timersMs = TIMERS_MS }: ModuleJob, result: Result): string[] {
   const isAdapter = 'shape' in found;
   return [
-    !isAdapter && !result.isAnyShared && 'a second thread',
+    !isAdapter && !result.hasStartedWorker && !result.isAnyShared && 'a second thread',
     ...result.untried,
     result.hasPolled &&
       `preemptions after the first ${EXPLORED_ROUNDS} rounds of a polling loop, and its rounds beyond about 100,000`,
-    result.hasLongTimeout && `timeouts of over ${EARLY_MS} ms that expire while a thread can run`,
+    Number.isFinite(result.longTimeoutUs) &&
+      `timeouts of over ${timersMs} ms that expire while a thread can run (add --timers ${Math.ceil(result.longTimeoutUs / 1000)})`,
     timeouts === false && 'waits that time out',
     races === false && 'the reorderings that data races allow on real CPUs',
     ...(isAdapter ? untriedOf(found.shape) : []),
   ].filter((one) => one !== false);
 }
 
-function whyInconclusive({ machine, log, failure, isOutOfTimeouts }: Replayed): string | undefined {
+function whyInconclusive({ machine, log, failure, isOutOfTimeouts, origins }: Replayed): string | undefined {
   const last = log.at(-1)?.step;
-  if (last?.kind === 'giveUp') return String(last.detail);
+  if (last?.kind === 'giveUp') return `${last.detail}${whereText(origins.get(last)?.places ?? [])}`;
   if (machine.isInconclusive) return failure;
   if (failure === undefined || !isOutOfTimeouts) return undefined;
   // Threads are stuck if they keep checking in vain, or only intervals fire. A series of sleeps may still come to an end.
   const recent = log.slice(-MAX_TIMEOUTS).flatMap(({ step }) => step ?? []);
   const onlySleeps =
     recent.every(({ cell }) => cell < 0) && recent.some(({ kind, detail }) => kind === 'timer' && !detail);
-  const isStuck = failure.startsWith('Needs a timer') && !onlySleeps;
-  return isStuck ? undefined : 'needs more timeouts in one interleaving than the checker lets expire.';
+  const isAtWork = machine.scenario.argv && log.slice(-MAX_TIMEOUTS).some(({ before, after }) => before !== after);
+  const isStuck = failure.startsWith('Needs a timer') && !onlySleeps && !isAtWork;
+  return isStuck
+    ? undefined
+    : 'needs more timeouts in one interleaving than the checker lets expire. If it ends at all, let it end sooner.';
+}
+
+function whereText(places: readonly Place[]): string {
+  if (places.length === 0) return '';
+  const own = places.find(isOwnCode) ?? places[0];
+  return ` See ${placeText(places[0])}${own === places[0] ? '' : `, called from ${placeText(own)}`}.`;
 }

@@ -44,6 +44,9 @@ export class Polling {
   /** By how much the thread's clock is ahead of virtual time. */
   aheadUs = 0;
   maxSpinUs = MAX_SPIN_US;
+  /** The part of `aheadUs` that the next step adds to the clocks of all threads. */
+  #spunUs = 0;
+  readonly #sharesTime: boolean;
   readonly #threadId: number;
   readonly #memory: Memory;
   readonly #perform: (operation: Operation) => number;
@@ -54,7 +57,8 @@ export class Polling {
     | undefined;
 
   /** @param perform - takes a step. */
-  constructor(threadId: number, memory: Memory, perform: (operation: Operation) => number) {
+  constructor(threadId: number, memory: Memory, sharesTime: boolean, perform: (operation: Operation) => number) {
+    this.#sharesTime = sharesTime;
     this.#threadId = threadId;
     this.#memory = memory;
     this.#perform = perform;
@@ -68,11 +72,15 @@ export class Polling {
     if (!repeats) this.#skipped = undefined;
     else if (this.#skipped || this.#beginsToSkip(seen)) return this.#skip(operation, seen);
 
-    const response = this.#perform(operation);
+    const response = this.#perform(this.#spunUs > 0 ? { ...operation, spunUs: this.#spunUs } : operation);
+    this.aheadUs -= this.#spunUs;
+    this.#spunUs = 0;
     if (kind === 'wait' && response === 0 && repeats) return response;
     const onlyReads = kind !== 'wait' && this.#onlyReads(operation, response);
     if (!onlyReads && kind !== 'yield') this.effects++;
-    if (this.#seen.size > 0 && (!onlyReads || (seen && seen.value !== response))) this.#seen.clear();
+    // The nanoseconds that readings of the clock take are no change.
+    const hasChanged = seen !== undefined && Math.abs(seen.value - response) >= 1;
+    if (this.#seen.size > 0 && (!onlyReads || hasChanged)) this.#seen.clear();
     if (onlyReads && !this.#seen.has(cell))
       this.#seen.set(cell, { value: response, rounds: 0, iteration: this.iterations });
     return response;
@@ -125,6 +133,7 @@ export class Polling {
       const passedUs = 1 + Math.floor(skipped.spunUs / 4);
       skipped.spunUs += passedUs;
       this.aheadUs += passedUs;
+      if (this.#sharesTime && watched.length === 0) this.#spunUs += passedUs;
     }
     return kind === 'wait' ? 0 : value;
   }

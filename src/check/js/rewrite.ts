@@ -110,9 +110,20 @@ function isStatelessClass({ init }: VariableDeclarator, resetNames: ReadonlySet<
   );
 }
 
-/** For an error message that quotes instrumented code, as that of `assert` does. */
-export function withoutCheckpoints(text: string): string {
-  return text.replace(/\(\$checkpoint\(\), |\$checkpoint\((?:\(|\);)|\/\*\$\*\/\)/g, '');
+/** Keeps what a loop or an `import()` needs if the code is evaluated again. */
+export function withoutCheckpoints(code: string): string {
+  return code.replace(
+    /\(\$checkpoint\(\), |\$checkpoint\((?:\(|\);)| ?\$module\.(?:called|changed)\(|\/\*\$\*\/\)/g,
+    '',
+  );
+}
+
+/** For a text that quotes instrumented code, as the message of `assert` and the source of a function do. */
+export function withoutInstrumentation(text: string): string {
+  return withoutCheckpoints(text)
+    .replace(/\{\$iteration\(\);|\/\*\$\*\/\}/g, '')
+    .replaceAll('$module.meta', 'import.meta')
+    .replaceAll('$module.', '');
 }
 
 export function checkpointAround(node: AnyNode, parent: AnyNode): Wrapping | undefined {
@@ -123,6 +134,6 @@ export function checkpointAround(node: AnyNode, parent: AnyNode): Wrapping | und
   const isBody = /Function|^For|While/.test(parent.type) && 'body' in parent && parent.body === node;
   if (!isBody) return undefined;
   const isExpression = parent.type === 'ArrowFunctionExpression' && parent.expression;
-  if (!parent.type.includes('Function')) return ['{$iteration();', '}'];
+  if (!parent.type.includes('Function')) return ['{$iteration();', '/*$*/}'];
   return isExpression ? ['($checkpoint(), ', '/*$*/)'] : ['{$checkpoint();', '}'];
 }

@@ -1,4 +1,5 @@
 /** What a test gives to the checker, and what its threads can ask of it. */
+import type { Features } from './features.ts';
 
 export interface Scenario<Library = unknown, Data = unknown> {
   /** Runs on the main thread before the workers start. Each worker gets a structured clone of the result. */
@@ -39,6 +40,11 @@ export interface Scenario<Library = unknown, Data = unknown> {
   readonly keepsAlive?: boolean;
   /** Whether `main` is a whole program: it loads the modules itself, and the process exits when its event loop is empty. */
   readonly isProcess?: boolean;
+  /** For a process whose module is its main module, as in `node app.js`: the arguments. It must exit. */
+  readonly argv?: readonly string[];
+  readonly features?: Features;
+  /** Whether a run may end with blocked threads. */
+  readonly mayBlock?: boolean;
   /** A thread whose calls overlap after its first note. A run in which it blocks is skipped: it may be waiting for itself. */
   readonly overlapping?: string;
   /** Whether a run may end with a pending `waitAsync` on a value that has changed. */

@@ -4,6 +4,7 @@ import { MAX_THREADS, NOTIFIED, type Step } from './history.ts';
 import { isDone, Machine, type MachineSnapshot, type Thread } from './machine.ts';
 import type { Scenario } from './scenario.ts';
 import { type Expired, INTERLEAVED_TIMEOUTS, isStalled, Timeouts } from './timeouts.ts';
+import { MAX_POSITIONS, Unheard } from './unheard.ts';
 
 /**
  * A move is one of these plus a thread's id, and a set of moves is a bit mask. `RUN` continues a thread, an idle one with
@@ -61,6 +62,11 @@ export interface Snapshot {
 }
 
 const MAX_MOVES = 20_000;
+/** Nobody has made a program small for the checker. */
+const MAX_PROGRAM_MOVES = 200_000;
+/** A switch costs an execution from the thread's start, so a program's time slice grows to this share of its run so far. */
+const SLICE_SHARE = 1 / 4;
+const LONG_RUN_MOVES = 1500;
 /** After so many moves, a thread with overlapping calls counts as blocked in a loop that writes. */
 const MAX_OVERLAPPING_MOVES = 1000;
 /** A thread that returns to its event loop probably waits for another one: that counts as so many steps of its time slice. */
@@ -72,8 +78,7 @@ export class Scheduler {
   readonly machine: Machine;
   readonly conflicts: Conflicts;
   readonly timeouts: Timeouts;
-  /** What any run has left out. */
-  readonly untried = new Set<string>();
+  readonly unheard: Unheard;
   /** Whether, in any run, time had to pass for a thread to continue. */
   hasNeededTimer = false;
   /** Whether, in any run, a polling loop was shortened. */
@@ -90,7 +95,8 @@ export class Scheduler {
   /** The scenario's own threads, which come before those for workers. */
   readonly #ownThreads: number;
   readonly #timeSlice: number;
-  readonly #applied = new Uint8Array(MAX_MOVES);
+  readonly #maxMoves: number;
+  readonly #applied: Uint8Array;
   /** Where runs begin: after the first one, at the end of the threads' `prepare`. */
   #start: Snapshot;
   #state: State;
@@ -109,6 +115,9 @@ export class Scheduler {
     this.timeouts = new Timeouts(machine, scenario);
     this.#timeSlice = scenario.timeSlice ?? Number.POSITIVE_INFINITY;
     this.conflicts = new Conflicts(machine.memory, scenario.allowsRaces ?? false);
+    this.unheard = new Unheard(machine);
+    this.#maxMoves = scenario.argv ? MAX_PROGRAM_MOVES : MAX_MOVES;
+    this.#applied = new Uint8Array(this.#maxMoves);
     const current = machine.threads[0];
     this.#state = {
       current,
@@ -130,14 +139,31 @@ export class Scheduler {
     return this.#applied.subarray(0, this.#state.moveCount);
   }
 
+  set moves(moves: Uint8Array) {
+    this.#applied.set(moves);
+  }
+
   /** The current thread, if it has used up its time slice. */
   get yielding(): Thread | undefined {
-    return this.#state.sliceUsed >= this.#timeSlice ? this.#state.current : undefined;
+    const { sliceUsed, moveCount, current } = this.#state;
+    const hasLongSlice = this.#scenario.argv !== undefined && sliceUsed < SLICE_SHARE * moveCount;
+    return sliceUsed >= this.#timeSlice && !hasLongSlice ? current : undefined;
+  }
+
+  /** Whether a program has run for so long that a switch at each wake-up would take too much time. */
+  get isLongRun(): boolean {
+    return this.#scenario.argv !== undefined && this.#state.moveCount > LONG_RUN_MOVES;
   }
 
   /** Whether this run has exceeded a limit on timeouts, so that its timers were late or have not fired. */
   get isOutOfTimeouts(): boolean {
     return this.#state.isCutShort || this.timeouts.isLate(this.#state.expired);
+  }
+
+  /** Makes later runs use what the earlier ones have shown. Returns whether there was anything new. */
+  learn(): boolean {
+    const hasNewConflict = this.conflicts.update();
+    return this.unheard.update() || hasNewConflict;
   }
 
   save(): Snapshot {
@@ -154,9 +180,10 @@ export class Scheduler {
 
   hash(): number {
     const { current, isResumed, overtaking } = this.#state;
-    if (overtaking) return this.machine.hash(-2 - overtaking.id);
-    const matters = this.machine.canRun(current) || current === this.#victim;
-    return this.machine.hash(matters ? 2 * current.id + Number(isResumed) : -1);
+    const isHeard = (thread: Thread, at: number): boolean => (this.unheard.heard(thread) & (1 << at)) !== 0;
+    if (overtaking) return this.machine.hash(-2 - overtaking.id, isHeard);
+    const matters = this.#hasWork(current) || current === this.#victim;
+    return this.machine.hash(matters ? 2 * current.id + Number(isResumed) : -1, isHeard);
   }
 
   /** Runs until a thread's next step is unknown, and returns that thread. Undefined: the run is over. */
@@ -184,8 +211,8 @@ export class Scheduler {
       current === this.#overlapping &&
       (next?.kind === 'sleep' || next?.kind === 'spin' || this.#state.moveCount > MAX_OVERLAPPING_MOVES);
     if (!blocks && next?.kind !== 'skip') return false;
-    if (blocks && next?.lastNote) this.untried.add('overlapping calls that block their thread');
-    else if (!blocks && next!.detail) this.untried.add(String(next!.detail));
+    if (blocks && next?.lastNote) this.machine.untried.add('overlapping calls that block their thread');
+    else if (!blocks && next!.detail) this.machine.untried.add(String(next!.detail));
     return true;
   }
 
@@ -209,12 +236,12 @@ export class Scheduler {
     const { machine } = this;
     const { current, isResumed, overtaking } = this.#state;
     if (overtaking) {
-      this.#free = laterTasks(overtaking) << MOVE.OVERTAKE;
+      this.#free = this.#laterTasks(overtaking) << MOVE.OVERTAKE;
       return this.#free;
     }
     // At the beginning, no thread is the current one.
     const isBeginning = this.#state.moveCount === this.#start.state.moveCount;
-    const canContinue = !isBeginning && machine.canRun(current);
+    const canContinue = !isBeginning && this.#hasWork(current);
     const continues = 1 << (MOVE.RUN + current.id);
     const victim = current.isTerminating ? current : isBeginning || current === this.#victim ? this.#victim : undefined;
     const terminates = victim?.next?.isTerminable ? 1 << (MOVE.TERMINATE + victim.id) : 0;
@@ -226,14 +253,18 @@ export class Scheduler {
     let stops = 0;
     let stalls = 0;
     let others = 0;
+    let deferred = 0;
     for (const thread of machine.threads) {
       const bit = 1 << thread.id;
       const canRun = machine.canRun(thread);
       if (thread.isTerminating && (!canRun || canStopBefore(thread.next!))) stops |= bit;
       if (isStalled(thread)) stalls |= bit;
-      if (canRun) runs |= bit;
-      if (canRun && thread.next!.kind === 'idle' && laterTasks(thread) !== 0) others |= bit << MOVE.OVERTAKE;
+      if (!canRun) continue;
+      if (this.#hasWork(thread)) runs |= bit;
+      else deferred |= bit;
+      if (thread.next!.kind === 'idle' && this.#laterTasks(thread) !== 0) others |= bit << MOVE.OVERTAKE;
     }
+    if ((runs | stops) === 0) runs = deferred;
     if ((runs | stops) === 0) {
       const due = this.timeouts.due(this.#state.expired) << MOVE.EXPIRE;
       // The termination must not be the only move, or it would hide that the victim can sleep forever.
@@ -252,9 +283,19 @@ export class Scheduler {
     return runs | others | terminates | (stops << MOVE.TERMINATE);
   }
 
+  #hasWork(thread: Thread): boolean {
+    return this.machine.canRun(thread) && this.unheard.positions(thread) !== 0;
+  }
+
+  #laterTasks(thread: Thread): number {
+    const later = laterTasks(thread);
+    const positions = later && this.unheard.positions(thread);
+    return later & positions & (positions - 1);
+  }
+
   /** Whether the order of a thread's next step and those of other threads can matter. */
-  #isVisible({ id, next }: Thread): boolean {
-    return this.conflicts.has(id, next!);
+  #isVisible(thread: Thread): boolean {
+    return this.conflicts.has(thread.id, thread.next!) && !this.unheard.hasStep(thread, thread.next!);
   }
 
   /** No move is possible: the run hangs, goes on with the scenario's `last`, or is complete. */
@@ -263,7 +304,7 @@ export class Scheduler {
     const state = this.#state;
     const waiting = machine.threads.filter((thread) => !isDone(thread)).map(({ name }) => name);
     if (state.prepared < this.#ownThreads) this.#giveUp('blocks before its threads have started.');
-    else if (waiting.length > 0) {
+    else if (waiting.length > 0 && !this.#scenario.mayBlock) {
       const dueMs = Math.min(...machine.timers().map(({ deadlineUs }) => deadlineUs)) / 1000;
       machine.failure = Number.isFinite(dueMs)
         ? `Needs a timer: ${waiting.join(', ')} cannot continue before ${Number(dueMs.toFixed(2))} ms.`
@@ -281,15 +322,15 @@ export class Scheduler {
   #noteLeftOver(): void {
     const { machine } = this;
     const { isProcess, last, allowsPendingWaits } = this.#scenario;
-    if (this.timeouts.leftOver().length > 0) this.untried.add('the timers that were still pending at the end');
+    if (this.timeouts.leftOver().length > 0) this.machine.untried.add('the timers that were still pending at the end');
     if (this.#state.expired.leftOver > INTERLEAVED_TIMEOUTS)
-      this.untried.add('other orders of the timers that nothing awaits');
+      this.machine.untried.add('other orders of the timers that nothing awaits');
     if (isProcess && !machine.threads[0].hasEnded)
-      this.untried.add('the exit of the process, which a worker, port or timer prevents');
+      this.machine.untried.add('the exit of the process, which a worker, port or timer prevents');
     if (!isProcess && !last) return; // the test programs await all their calls
     for (const { step } of machine.threads.flatMap((thread) => machine.waitsOf(thread))) {
       if (step.detail !== 'waitAsync' || Number.isFinite(step.operand)) continue;
-      this.untried.add('the code after a waitAsync that was still pending at the end');
+      this.machine.untried.add('the code after a waitAsync that was still pending at the end');
       if (!allowsPendingWaits && machine.memory.valueIn(step.cell) !== step.value)
         this.#giveUp(
           'ends with a pending waitAsync on a value that has changed. Await it to check for a lost wake-up. ' +
@@ -308,9 +349,18 @@ export class Scheduler {
     const state = this.#state;
     const thread = state.overtaking ?? machine.threads[move % MAX_THREADS];
     const kind = move - thread.id;
+    const first = kind === MOVE.RUN ? lowestMove(this.unheard.positions(thread)) : 0;
+    if (first > 0) {
+      // In the schedule, the task overtakes the unheard events before it.
+      this.#apply(MOVE.OVERTAKE + thread.id);
+      this.#apply(MOVE.OVERTAKE + first);
+      return;
+    }
     this.#applied[state.moveCount++] = move;
-    if (state.moveCount === MAX_MOVES)
-      this.#giveUp(`has not ended after ${MAX_MOVES.toLocaleString('en')} steps. It may be a livelock.`);
+    if (state.moveCount >= this.#maxMoves)
+      this.#giveUp(
+        `has not ended after ${this.#maxMoves.toLocaleString('en')} steps. It may be a livelock. If not, use fewer items or calls.`,
+      );
     else if (state.overtaking) {
       state.overtaking = undefined;
       moveToFront(thread, move - MOVE.OVERTAKE);
@@ -338,7 +388,7 @@ export class Scheduler {
       notBeforeUs = this.timeouts.notBeforeUs(pause, state.expired);
       state.expired = { ...state.expired, [pause]: state.expired[pause] + 1 };
       if (pause === 'stalled') state.sliceUsed = 0;
-      this.hasNeededTimer ||= pause === 'needed';
+      this.hasNeededTimer ||= pause === 'needed' && (!this.#scenario.argv || machine.hasWaiters);
     }
     state.immediates = 0;
     machine.expire(thread, notBeforeUs);
@@ -355,7 +405,7 @@ export class Scheduler {
     if (state.prepared === this.#ownThreads) this.conflicts.record(thread.id, step);
     if (thread !== state.current || this.yielding) state.sliceUsed = 0;
     if (step.kind !== 'read' && step.kind !== 'write') state.sliceUsed += step.kind === 'post' ? YIELD_STEPS : 1;
-    if (step.kind === 'yield') state.sliceUsed = MAX_MOVES;
+    if (step.kind === 'yield') state.sliceUsed = this.#maxMoves;
     if (step.kind === 'post') state.immediates++;
     this.steps++;
     this.hasPolled ||= step.kind === 'poll';
@@ -388,7 +438,7 @@ function laterTasks({ events }: Thread): number {
   if (events.length < 2) return 0;
   const firstNotified = events.findIndex((event) => event & NOTIFIED);
   let positions = 0;
-  for (let at = 1; at < Math.min(events.length, 32 - MOVE.OVERTAKE); at++)
+  for (let at = 1; at < Math.min(events.length, MAX_POSITIONS); at++)
     if (at === firstNotified || !(events[at] & NOTIFIED)) positions |= 1 << at;
   return positions;
 }

@@ -2,6 +2,8 @@
 import { StringDecoder } from 'node:string_decoder';
 import { types } from 'node:util';
 import { racyRead, simulatedAtomics } from './atomics.ts';
+import { withoutCheckpoints } from './rewrite.ts';
+import { running } from './running.ts';
 import { BUFFER, compareBuffer, METHOD_MODELS } from './view-methods.ts';
 import { localCopy, MODELS, proxyOf, SharedBuffer, VIEW_TYPES, View, type ViewType, viewBehind } from './views.ts';
 
@@ -73,6 +75,12 @@ export function patchBuiltIns(): void {
   const { encodeInto } = TextEncoder.prototype;
   for (const type of [...VIEW_TYPES, DataView]) Object.assign(type.prototype, { constructor: MODELS.get(type) });
   Object.assign(ArrayBuffer, { isView: TYPE_TESTS.isArrayBufferView });
+  // Packages build the code of a worker from the source of functions. The schedules of scenarios count on its checkpoints.
+  const sourceOf = Function.prototype.toString;
+  Function.prototype.toString = function () {
+    const source = sourceOf.call(VIEW_TYPES.find((type) => MODELS.get(type) === this) ?? this);
+    return running()?.machine.scenario.argv ? withoutCheckpoints(source) : source;
+  };
   const { write } = StringDecoder.prototype;
   StringDecoder.prototype.write = function (input) {
     return write.call(this, localCopy(input));

@@ -66,29 +66,33 @@ const RUNS = (1 << MAX_THREADS) - 1;
 
 /**
  * One random run by PCT, as in src/check/explore/draw.ts: the thread with the highest priority runs, and at `depth - 1`
- * random choices it gets the lowest. About two choices in a run fall on a timer, a later task or the termination.
+ * random choices it gets the lowest. A few choices in a run fall on a timer, a later task or the termination.
  */
-export class Pct implements Strategy {
+class Pct implements Strategy {
   choices = 0;
   readonly #random: Random;
-  readonly #expected: number;
+  readonly #odds: number;
   readonly #changesAt: readonly number[];
   /** Highest priority first. */
   readonly #order: number[];
 
-  /** @param expected - the number of choices in a run. */
-  constructor(threads: number, depth: number, expected: number, random: Random) {
+  /**
+   * @param expected - the number of choices in a run.
+   * @param odds - two in so many choices are not by priority.
+   */
+  constructor(threads: number, depth: number, expected: number, random: Random, odds = expected + 4) {
     this.#random = random;
-    this.#expected = expected;
+    this.#odds = odds;
     this.#order = random.shuffled(Array.from({ length: threads }, (_, id) => id));
     this.#changesAt = Array.from({ length: depth - 1 }, () => random.below(expected));
   }
 
-  choose(moves: number, free: number, { yielding }: Scheduler): number {
+  choose(possible: number, free: number, { yielding, isLongRun }: Scheduler): number {
+    const moves = isLongRun && !this.#changesAt.includes(this.choices) ? free : possible;
     if (yielding) this.#order.push(...this.#order.splice(this.#order.indexOf(yielding.id), 1));
     const isDue = (free & RUNS) === 0;
     const others = isDue ? free : moves & ~RUNS;
-    const isOther = others !== 0 && (isDue || this.#random.below(this.#expected + 4) < 2);
+    const isOther = others !== 0 && (isDue || this.#random.below(this.#odds) < 2);
     const move = isOther ? this.#anyOf(others) : this.#byPriority(moves);
     this.choices++;
     return move;
@@ -105,6 +109,36 @@ export class Pct implements Strategy {
     const all: number[] = [];
     for (let left = moves; left !== 0; left &= left - 1) all.push(lowestMove(left));
     return all[this.#random.below(all.length)];
+  }
+}
+
+const MAX_PCT_DEPTH = 5;
+
+/** A series of runs by PCT, with each depth and each of the odds in turn. */
+export class Sampler {
+  readonly #threads: number;
+  readonly #random: Random;
+  readonly #odds: readonly (number | undefined)[];
+  #runs = 0;
+  #longest = 1;
+  #last: Pct | undefined;
+
+  constructor(threads: number, random: Random, odds: readonly (number | undefined)[] = [undefined]) {
+    this.#threads = threads;
+    this.#random = random;
+    this.#odds = odds;
+  }
+
+  get hasChoices(): boolean {
+    return this.#last?.choices !== 0;
+  }
+
+  next(): Strategy {
+    const run = this.#runs++;
+    const depth = 2 + (run % (MAX_PCT_DEPTH - 1));
+    this.#longest = Math.max(this.#longest, this.#last?.choices ?? 0);
+    this.#last = new Pct(this.#threads, depth, this.#longest, this.#random, this.#odds[run % this.#odds.length]);
+    return this.#last;
   }
 }
 

@@ -5,12 +5,14 @@ import { Execution, type Responder } from './execution.ts';
 import { LAST_TASK } from './history.ts';
 import type { Machine, Thread } from './machine.ts';
 import { WORKER_QUEUE, workerBuffer } from './mailboxes.ts';
+import { connectToParent } from './node/child-process.ts';
 import { clone } from './node/clone.ts';
 import { channel } from './node/diagnostics.ts';
 import { notModelled } from './node/gaps.ts';
 import { createGlobals } from './node/globals.ts';
 import { Lifetime, type Role } from './node/lifetime.ts';
 import { MessagePort, unpack } from './node/ports.ts';
+import { threadProcess } from './node/process.ts';
 import { ownThread, startWorker } from './node/worker.ts';
 import { perThread, running, setRunning } from './running.ts';
 import type { Scenario, Self } from './scenario.ts';
@@ -24,7 +26,7 @@ interface Inheritance {
 /** On the main thread, by the id of each other thread of the scenario: resolves after its exit event. */
 const exits = perThread((): Promise<void>[] => []);
 
-const postToNobody = notModelled('parentPort in one of its threads. Start that code with new Worker');
+const postToNobody = notModelled('parentPort in one of its threads', 'Start that code with new Worker.');
 
 export class ThreadRunner {
   readonly #bundle: Bundle;
@@ -41,14 +43,14 @@ export class ThreadRunner {
 
   /** Executes a thread from its start until `respond` abandons it. */
   execute(thread: Thread, respond: Responder, onMark?: Execution['onMark']): Promise<void> {
-    const execution = new Execution(thread.id, this.#machine.memory, this.#machine.mailboxes, respond);
+    const execution = new Execution(thread.id, this.#machine, respond);
     execution.onMark = onMark;
     setRunning(execution);
     const role = this.#roleOf(thread);
     const lifetime = new Lifetime(execution, role);
     let turn = (): void => {
       turn = () => lifetime.turn();
-      if (role === 'worker' || role === 'process') void lifetime.run(() => this.#runProgram(thread, lifetime));
+      if (lifetime.endsAsInNode) void lifetime.run(() => this.#runProgram(thread, lifetime));
       else this.#runPart(thread, lifetime);
     };
     // Each turn is a real callback, after which Node.js runs the ticks and microtasks and reports unhandled rejections.
@@ -67,15 +69,24 @@ export class ThreadRunner {
   #roleOf({ isWorker, name }: Thread): Role {
     const scenario = this.#scenario;
     if (isWorker) return 'worker';
-    if (scenario.isProcess) return 'process';
+    if (scenario.isProcess) return scenario.argv ? 'program' : 'process';
     if (scenario.keepsAlive) return 'kept';
     return scenario.exits?.includes(name) ? 'exits' : 'stays';
   }
 
   async #runProgram({ isWorker }: Thread, lifetime: Lifetime): Promise<unknown> {
     const run = this.#bundle.run ?? running().uses('new Worker');
-    if (isWorker) return run(createGlobals(), startWorker());
+    if (isWorker) {
+      const main = startWorker();
+      if (ownThread().isChildProcess) connectToParent();
+      return run(createGlobals(), main);
+    }
     running().perform({ kind: 'begin' });
+    const { argv } = this.#scenario;
+    if (argv) {
+      threadProcess().argv.push(...argv);
+      return run(createGlobals(), 'entry');
+    }
     return this.#scenario.threads.main(undefined, this.#self(await run(createGlobals()), lifetime));
   }
 

@@ -20,8 +20,8 @@ const BACKGROUND_TIMEOUTS = 10;
 export const INTERLEAVED_TIMEOUTS = 4;
 
 export class Timeouts {
-  /** Whether, in any run, a timeout was too long to expire while a thread could run. */
-  hasLongTimeout = false;
+  /** The shortest timeout that, in any run, was too long to expire while a thread could run. */
+  longTimeoutUs = Number.POSITIVE_INFINITY;
   readonly #machine: Machine;
   readonly #withinUs: number;
   readonly #earlyUs: number;
@@ -42,7 +42,7 @@ export class Timeouts {
     if (this.#earlyUs > 0 && expired.leftOver < INTERLEAVED_TIMEOUTS)
       for (const { thread, step, deadlineUs } of this.#machine.timers())
         if (step.operand <= this.#earlyUs || deadlineUs <= this.#machine.nowUs) threads |= 1 << thread.id;
-        else this.hasLongTimeout = true;
+        else this.longTimeoutUs = Math.min(this.longTimeoutUs, step.operand);
     return threads;
   }
 

@@ -1,9 +1,10 @@
 /** The steps of a replayed run, in the form in which the model checker of the algorithms prints and draws its own. */
-import { basename } from 'node:path';
+import { basename, resolve, sep } from 'node:path';
 import { inspect } from 'node:util';
+import { PROJECT } from '../../io/paths.mjs';
 import type { TraceStep } from '../explore/exploration.ts';
 import { OP } from '../explore/thread-code.ts';
-import type { Place } from './bundle.ts';
+import { LIBRARY, type Place } from './bundle.ts';
 import { cellNames } from './cell-names.ts';
 import type { Replayed } from './check.ts';
 import { type Kind, MAX_THREADS, POLLED, readEvent, Step } from './history.ts';
@@ -32,6 +33,7 @@ const OPS: Readonly<Partial<Record<Kind, number>>> = {
 
 /** Longer lines are minified code. */
 const MAX_SOURCE_LENGTH = 200;
+const MAX_AWAITS = 3;
 
 export function writes({ op, before, after }: TraceStep): boolean {
   return op === OP.COMPARE_EXCHANGE ? before !== after : op === OP.WRITE || (op >= OP.STORE && op <= OP.EXCHANGE);
@@ -39,6 +41,12 @@ export function writes({ op, before, after }: TraceStep): boolean {
 
 export function placeText({ file, line }: Place): string {
   return `${basename(file)}:${line}`;
+}
+
+/** Whether it is neither in a package nor in crosscore. */
+export function isOwnCode({ file }: Place): boolean {
+  const path = resolve(PROJECT, file);
+  return !path.startsWith(LIBRARY) && !path.split(sep).includes('node_modules');
 }
 
 export class TraceSteps {
@@ -91,9 +99,15 @@ export class TraceSteps {
     return step && this.#replayed.origins.get(step)?.places[0];
   }
 
-  /** Each line of the user's code that one of these steps comes from. */
-  sourceLines(steps: readonly (Step | undefined)[]): string[] {
-    const places = steps.flatMap((step) => this.placeOf(step) ?? []);
+  /** Where a thread is suspended: in the user's own code, or else in any. */
+  awaitsOf({ id }: Thread): Place[] {
+    const all = [...new Map(this.#replayed.awaits[id].map((place) => [placeText(place), place])).values()];
+    return (all.some(isOwnCode) ? all.filter(isOwnCode) : all).slice(0, MAX_AWAITS);
+  }
+
+  /** Each line of the user's code that one of these steps comes from, and the other ones. */
+  sourceLines(steps: readonly (Step | undefined)[], others: readonly Place[]): string[] {
+    const places = [...steps.flatMap((step) => this.placeOf(step) ?? []), ...others];
     const sorted = places.toSorted((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
     return [...new Set(sorted.map((place) => `${placeText(place)}: ${place.text.slice(0, MAX_SOURCE_LENGTH)}`))];
   }
@@ -157,6 +171,8 @@ export class TraceSteps {
     const { kind, cell, operand, detail } = step!;
     switch (kind) {
       case 'ghost':
+      case 'load':
+      case 'changeFiles':
         return detail as string | undefined;
       case 'wait': {
         if (detail !== 'waitAsync') return undefined;

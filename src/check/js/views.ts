@@ -178,7 +178,7 @@ const ELEMENTS: ProxyHandler<Target> = {
     return true;
   },
   has: (target, key) => target[VIEW].has(indexOf(key)) || key in target,
-  ownKeys: () => running().uses('the keys of a shared view, as deep equality does (compare [...view] instead)'),
+  ownKeys: () => running().uses('the keys of a shared view, as deep equality does', 'Compare [...view] instead.'),
 };
 
 /** What the code under test has in place of a typed array, a Buffer or a DataView. */

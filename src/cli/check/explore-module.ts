@@ -5,8 +5,14 @@ import type { Answer } from '../../check/examine-all.ts';
 import type { Exploration } from '../../check/explore/exploration.ts';
 import { failureText } from '../../check/explore/failure-text.ts';
 import { spaceTimeDiagram } from '../../check/explore/space-time.ts';
-import { checkTasks, type ModuleTask, moduleTasks, replayArguments } from '../../check/js/check-module.ts';
-import { MIN_PREEMPTIONS, type ModuleOptions, TIMEOUT_MS } from '../../check/js/module-options.ts';
+import {
+  checkTasks,
+  defaultTimeoutMs,
+  type ModuleTask,
+  moduleTasks,
+  replayArguments,
+} from '../../check/js/check-module.ts';
+import { MIN_PREEMPTIONS, type ModuleOptions } from '../../check/js/module-options.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted } from '../../io/counted.ts';
 import { writeWhole } from '../../io/write.ts';
@@ -22,13 +28,16 @@ interface Checked extends ModuleTask, Examined {}
 /** @param diagram - the file for the diagram of a failure. */
 export async function exploreModule(args: Arguments, seed: number, diagram: string | undefined): Promise<number> {
   const budget = args.text('budget');
-  const timeoutMs = budget === undefined ? TIMEOUT_MS : 1000 * wholeNumber('budget', budget, 1, 86_400);
+  const timeoutMs = budget === undefined ? undefined : 1000 * wholeNumber('budget', budget, 1, 86_400);
+  const timers = args.text('timers');
+  if (timers !== undefined && args.has('no-timeouts')) throw new UsageError('Use either --timers or --no-timeouts.');
   const tasks = await readTasks(args);
   const [{ found }] = tasks;
   const schedule = args.text('replay');
   const options: ModuleOptions = {
     seed,
-    timeoutMs,
+    timeoutMs: timeoutMs ?? defaultTimeoutMs(found),
+    ...(timers !== undefined && { timersMs: wholeNumber('timers', timers, 0, 2 ** 32) }),
     ...(args.has('no-races') && { races: false }),
     ...(args.has('no-timeouts') && { timeouts: false }),
     ...(schedule && { schedule }),
@@ -75,7 +84,9 @@ export async function exploreModule(args: Arguments, seed: number, diagram: stri
     output.line(paint(output, 'bold', `${found.name}: ${program}`));
     for (const line of failureText(failure, output.columns)) output.line(line);
     // Not wrapped, so that it can be copied.
-    output.line(commandLine('explore', replayArguments(pathFor(found.path), program, options, failure.schedule)));
+    output.line(
+      commandLine('explore', replayArguments(pathFor(found.path), found, program, options, failure.schedule)),
+    );
     if (diagram) writeWhole(diagram, spaceTimeDiagram(`${found.name}: ${program}`, failure));
     output.line(diagram ? `Diagram: ${diagram}` : 'Add --html trace.html for a diagram.');
   } else if (diagram) output.line(`No failure: ${diagram} was not written.`);
@@ -91,9 +102,10 @@ export async function exploreModule(args: Arguments, seed: number, diagram: stri
 }
 
 async function readTasks(args: Arguments): Promise<ModuleTask[]> {
-  if (args.words.length > 1 || args.text('also') !== undefined)
+  const [file, ...argv] = args.words;
+  if (!isModulePath(file) || args.text('also') !== undefined)
     throw new UsageError(`Check ${args.words.find(isModulePath)} alone, without other names, files or --also.`);
-  const found = await findModule(fromCaller(args.words[0]));
+  const found = await findModule(fromCaller(file), argv);
   const tasks = moduleTasks(found, args.text('program')).filter(({ program }) => program.isQuick || !args.has('quick'));
   if (tasks.length === 0)
     throw new UsageError(`No program's name contains '${args.text('program')}'. Drop --program to see all names.`);
@@ -107,10 +119,19 @@ function pathFor(path: string): string {
   return relative === path ? path : `./${relative}`;
 }
 
-function verdictText({ verdict, bound = 0, executions, failure, seconds }: Exploration): string {
+function verdictText({
+  verdict,
+  bound = 0,
+  executions,
+  failure,
+  seconds,
+  isRestricted,
+  hasStartedThread,
+}: Exploration): string {
   const took = `${counted(executions, 'run')}${seconds >= 1 ? `, ${seconds.toFixed(1)} s` : ''}`;
   if (failure) return failure.kind === 'invariant' ? 'fails' : failure.kind.replace(/-(?!up)/g, ' ');
-  if (verdict === 'exhaustive') return `all interleavings, ${took}`;
+  if (verdict === 'exhaustive' && hasStartedThread === false) return `started no thread, ${took}`;
+  if (verdict === 'exhaustive') return `${isRestricted ? 'any number of preemptions' : 'all interleavings'}, ${took}`;
   return verdict === 'exhaustive-to-bound' ? `up to ${counted(bound, 'preemption')}, ${took}` : 'inconclusive';
 }
 
@@ -125,7 +146,10 @@ function printSummary(
   output.line();
   for (const reason of new Set(open.map((one) => one.reason))) paragraph(output, `Inconclusive: ${reason}`);
   if (open.some(({ seconds }) => 1000 * seconds >= options.timeoutMs))
-    paragraph(output, `For more time, add --budget ${Math.min(options.timeoutMs / 100, 86_400)}.`);
+    paragraph(
+      output,
+      `For more time, add --budget ${Math.min(options.timeoutMs / 100, 86_400)}. Fewer threads, calls or items make the search shorter.`,
+    );
   const failed = explorations.length - passed.length - open.length;
   const counts = [
     `${passed.length} passed`,
@@ -136,7 +160,7 @@ function printSummary(
   if (passed.length < planned) return;
   const bound = Math.min(...passed.map((one) => one.bound ?? Number.POSITIVE_INFINITY));
   const untried = new Set([
-    'other programs',
+    passed.some((one) => 'hasStartedThread' in one) ? 'other inputs' : 'other programs',
     ...(Number.isFinite(bound) ? [`more than ${bound} preemptions`] : []),
     ...passed.flatMap((one) => one.untried ?? []),
   ]);

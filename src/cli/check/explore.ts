@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { isModulePath } from '../../adapter/inspect.ts';
 import { type Answer, examineAll } from '../../check/examine-all.ts';
 import { spaceTimeDiagram } from '../../check/explore/space-time.ts';
-import { TIMEOUT_MS } from '../../check/js/module-options.ts';
+import { PROGRAM_TIMEOUT_MS, TIMEOUT_MS, TIMERS_MS } from '../../check/js/module-options.ts';
 import { writeWhole } from '../../io/write.ts';
 import { type Arguments, type Flags, seedOf } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
@@ -27,21 +27,25 @@ const FLAGS = {
     type: 'boolean',
     what: 'with a FILE: let no wait time out, to find lost wake-ups that timeouts hide',
   },
+  timers: {
+    type: 'string',
+    what: `with a FILE: let timers of up to this many milliseconds race with the threads (default ${TIMERS_MS})`,
+  },
   budget: {
     type: 'string',
-    what: `with a FILE: time budget of each program in seconds (default ${TIMEOUT_MS / 1000})`,
+    what: `with a FILE: time budget of each program in seconds (default ${PROGRAM_TIMEOUT_MS / 1000}; ${TIMEOUT_MS / 1000} for scenarios and adapters)`,
   },
   seed: { type: 'string', what: 'seed for random interleavings (default: random)' },
   json: { type: 'boolean', what: 'print events as NDJSON on stdout, everything else on stderr' },
 } as const satisfies Flags;
 
 export default {
-  usage: '[SUBJECT… | FILE] [flags]',
+  usage: '[SUBJECT… | FILE] [flags] [-- ARGUMENT…]',
   flags: FLAGS,
-  examples: ['mcs', './my-lock.js', 'mine --also mine.ts'],
+  examples: ['app.js', 'mcs', './my-lock.js', 'mine --also mine.ts'],
   notes: [
     'Without a SUBJECT, all algorithms are checked.',
-    'A FILE is a test scenario, or an adapter for your own lock, queue or other synchronization object, in ordinary JavaScript or TypeScript: see docs/guide/own-code.md.',
+    'A FILE is a program that node runs, with its ARGUMENTs, a test scenario, or an adapter for your own lock, queue or other synchronization object, in ordinary JavaScript or TypeScript: see docs/guide/own-code.md.',
     'A program passes if no interleaving has a data race, a result that is not linearizable, a deadlock or a livelock. ' +
       'See docs/reference/checking.md for what this covers. Checking all algorithms takes about two minutes.',
     'Exit codes: 0 all passed, 2 invalid command line, 4 failure found, 5 a FILE is inconclusive, 130 interrupted.',
@@ -55,7 +59,7 @@ async function run(args: Arguments): Promise<number> {
   const diagram = html && fromCaller(html);
   if (diagram) writableFolder(dirname(diagram), 'html');
   if (args.words.some(isModulePath)) return exploreModule(args, seed, diagram);
-  for (const flag of ['no-timeouts', 'budget'])
+  for (const flag of ['no-timeouts', 'timers', 'budget'])
     if (args.has(flag) || args.text(flag) !== undefined)
       throw new UsageError(`--${flag} applies only to a file of yours, such as ./my-lock.js.`);
   const { tasks, without } = await exploreTasks(args);

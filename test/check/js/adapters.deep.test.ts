@@ -90,6 +90,12 @@ const lockWith = (lock: string): string =>
   adapter('lock', `${lock}, unlock() { Atomics.store(w, 0, 0); Atomics.notify(w, 0); }`);
 const waiting = (retry: string): string =>
   lockWith(`lock() { const end = Date.now() + 60_000; while (Atomics.exchange(w, 0, 1)) { ${retry} } }`);
+const FAIR_SEMAPHORE = adapter(
+  'semaphore',
+  `acquire() { this.acquireMany(1); }, release() { this.releaseMany(1); },
+  acquireMany(n) { const end = Atomics.add(w, 0, n) + n; for (let freed; (freed = Atomics.load(w, 1)) + permits < end; ) Atomics.wait(w, 1, freed); },
+  releaseMany(n) { Atomics.add(w, 1, n); Atomics.notify(w, 1); }`,
+);
 const TIMES_OUT = "if (Atomics.wait(w, 0, 1, 5000) === 'timed-out')";
 const REENTRANT = lockWith(`async lock() {
   for (let owner; (owner = Atomics.compareExchange(w, 0, 0, thread + 1)) && owner !== thread + 1; ) await Atomics.waitAsync(w, 0, owner).value; }`);
@@ -116,6 +122,14 @@ test.each([
   ['overlapping calls', REENTRANT, /Mutual exclusion/],
   ['acquireMany', planted(WEIGHTED, 'held + n > permits', 'held >= permits'), /permits are held/],
   ['releaseMany', planted(WEIGHTED, 'notify(w, 0)', 'notify(w, 0, 1)'), /lost wake-up/],
+  ['the right waiter', planted(WEIGHTED, 'notify(w, 0)', 'notify(w, 0, n)'), /sleeps on while one is free/],
+  [
+    '2 threads × 1',
+    lockWith(
+      'lock() { let isOk = true; while (Atomics.exchange(w, 0, 1)) isOk = Atomics.wait(w, 0, 1) === "ok"; return isOk; }',
+    ),
+    /false to another/,
+  ],
   ['1 reader, 1 writer', planted(RWLOCK, 'readers < 0', 'readers < -1'), /while a writer is in it/],
   ['a writer wakes 2 readers', planted(RWLOCK, 'Infinity', '1'), /lost wake-up/],
   ['notifyOne: 1 waiter', planted(CONDITION, 'wait(w, 1, seen)', 'wait(w, 1, Atomics.load(w, 1))'), /lost wake-up/],
@@ -127,6 +141,12 @@ test.each([
 test.each([
   ['a slow holder', waiting(`${TIMES_OUT} throw new Error('timeout');`), 'gives up'],
   ['a slow holder', waiting(`${TIMES_OUT} return false;`), 'gives up'],
+  ['the right waiter', FAIR_SEMAPHORE, 'starvation'],
+  [
+    '2 threads × 1',
+    lockWith('lock() { let hasWaited = false; while (Atomics.exchange(w, 0, 1)) hasWaited = true; return hasWaited; }'),
+    'starvation',
+  ],
   ['a slow holder', waiting('Atomics.add(w, 1, 1);'), 'tryLock()'],
   ['overlapping calls', planted(waiting('Atomics.wait(w, 0, 1);'), 'lock()', 'async lock()'), 'block their thread'],
 ])('the program "%s" passes correct code, and says what it has not tried (%#)', async (program, source, untried) => {

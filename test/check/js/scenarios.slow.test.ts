@@ -84,18 +84,18 @@ test('each gives the same result and leaves the same bytes as on real memory', a
 });
 
 test('what is not modelled is inconclusive, even if the code catches errors', async () => {
-  const head = `import fs, { openSync } from 'node:fs';
+  const head = `import fs, { watch } from 'node:fs';
 import { createRequire } from 'node:module';
 import { parentPort } from 'node:worker_threads';`;
   const uses = {
     'new WebAssembly.Memory({ initial: 1 })': 'WebAssembly',
     'parentPort.postMessage(1)': 'parentPort',
     "new BroadcastChannel('a')": 'BroadcastChannel',
-    "openSync('a')": 'fs.openSync',
-    "await fs.promises.readFile('a')": 'fs.promises',
+    "watch('a')": 'fs.watch',
+    "await fs.promises.opendir('a')": 'fs.promises',
     "(await import('node:zlib')).gzip('a', () => {})": 'zlib.gzip',
     "performance.mark('a')": 'performance.mark',
-    'process.cpuUsage()': 'process.cpuUsage',
+    'process.chdir(`a`)': 'process.chdir',
     "createRequire(import.meta.url)('./addon.node')": 'a native addon',
     "new ((() => {}).constructor('return Int32Array')())(b)": 'built-in function',
   };
@@ -109,7 +109,7 @@ import { parentPort } from 'node:worker_threads';`;
   );
   const reasons = [...Object.values(uses), 'built-in function'].map((what) => expect.stringContaining(what));
   expect(found).toEqual([...reasons, 'ok']);
-  expect(await verdicts([['']], 'await null;')).toEqual(['uses top-level await.']);
+  expect(await verdicts([['']], 'await null;')).toEqual([expect.stringContaining('uses top-level await.')]);
 });
 
 test('notify synchronizes with the thread that it wakes, and no state outlasts a run', async () => {

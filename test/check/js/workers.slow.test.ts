@@ -7,6 +7,7 @@ import { moduleFile } from './modules.ts';
 import { verdictsOf } from './verdicts.ts';
 
 const HEAD = `import assert, { deepEqual as same } from 'node:assert/strict';
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -63,6 +64,10 @@ const GUARANTEED = [
   'const real = setTimeout; globalThis.setTimeout = () => 7; same(setTimeout(), 7); globalThis.setTimeout = real',
   "const b = Buffer.from(w.buffer); b.latin1Write('abc', 1, 2); Buffer.prototype.utf8Write.call(b, 'd', 3); Buffer.from('e').copy(b, 4); same(b.latin1Slice(1, 5), 'abde')",
   'w[1] = 0x01010101; const b = Buffer.from(w.buffer), own = Buffer.alloc(2); Buffer.prototype.copy.call(b, own, 0, 3); same([...own, ...Buffer.alloc(1).fill(b.subarray(4))], [0, 1, 1])',
+  "const request = new AsyncLocalStorage(); for (const event of ['message', 'exit']) same(await request.run(1, () => new Promise((done) => start('parentPort.postMessage(0)').on(event, () => done(request.getStore())))), 1)",
+  "const worker = start('console.log(`a%d`, 1); process.stderr.write(`b`)', 0, { stdout: true, stderr: true }); same(String([await worker.stdout.toArray(), await worker.stderr.toArray()]), 'a1\\n,b')",
+  "const before = process.hrtime.bigint(); const [at] = await once(start('parentPort.postMessage(process.hrtime.bigint())'), 'message'); assert(before < at && at < process.hrtime.bigint())",
+  "const before = Date.now(); await once(start('for (const end = Date.now() + 20; Date.now() < end; );'), 'exit'); assert(Date.now() - before >= 20)",
   'assert(performance.now() > 0); same(Atomics.store(w, 0, 1.5), 1)',
 ];
 
@@ -80,6 +85,10 @@ const NOT_GUARANTEED = {
     'race',
   "start('Atomics.wait(workerData, 0, 0)', w); Atomics.store(w, 0, 1)": 'lost-wake-up',
   "start('Buffer.from(workerData.buffer).latin1Write(`a`)', w); Buffer.from(w.buffer).copy(Buffer.alloc(1))": 'race',
+  "const worker = start('parentPort.postMessage(0)'); await once(start('parentPort.postMessage(0)'), 'message'); await once(worker, 'exit')":
+    'event loop is empty',
+  "const worker = start('parentPort.postMessage(0); parentPort.postMessage(1)'); await once(worker, 'message'); await once(worker, 'message')":
+    'event loop is empty',
   "start('throw new Error(`unheard`)')": 'unheard',
   "const worker = start(''); worker.unref(); await once(worker, 'exit')": 'event loop is empty',
   "await once(port1, 'message')": 'deadlock',

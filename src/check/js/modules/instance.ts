@@ -1,6 +1,7 @@
 /** A module in one execution of one thread. Its code, as transform.ts has rewritten it, knows it as `$module`. */
 import { notModelled } from '../node/gaps.ts';
 import type { Globals } from '../node/globals.ts';
+import { noteTopLevelCall } from '../node/top-level-calls.ts';
 import type { Compiled } from './sources.ts';
 
 type Exports = Record<string, unknown>;
@@ -96,6 +97,10 @@ export class Instance {
   declare(exports: Exports, bind: () => void): void {
     this.module.exports = exports;
     this.bind = bind;
+  }
+
+  called(result: unknown): void {
+    if (this.#linker.main === this) noteTopLevelCall(result);
   }
 
   initialized(): void {

@@ -26,11 +26,13 @@ export function loaderOf(sources: Sources): Bundle {
     identity: createHash('sha256').update(texts.join('\0')).digest('hex').slice(0, 12),
     evaluate(globals) {
       const entry = new Loader(sources, globals).importNow(url, url);
-      return entry.pending ? running().uses('top-level await') : entry.namespace;
+      return entry.pending
+        ? running().uses('top-level await', 'Use a scenario with main(), or a plain program.')
+        : entry.namespace;
     },
     async run(globals, main) {
       const loader = new Loader(sources, globals);
-      if (main) return loader.runMain(main);
+      if (main) return loader.runMain(main === 'entry' ? { source: url, isEval: false, preloads: [] } : main);
       const entry = loader.importNow(url, url);
       await entry.pending;
       return entry.namespace;
@@ -45,6 +47,8 @@ class Loader implements Linker {
   readonly #sources: Sources;
   readonly #instances = new Map<string, Instance>();
   #library: Record<string, object> | undefined;
+  /** The main module, if it is one of crosscore's. */
+  #mainInLibrary = '';
 
   constructor(sources: Sources, globals: Globals) {
     this.#sources = sources;
@@ -59,9 +63,15 @@ class Loader implements Linker {
     }
     const isFile = !isEval && source.startsWith('file:');
     const url = isFile ? this.#sources.resolve(fileURLToPath(source), IN_CURRENT_FOLDER, 'require') : source;
+    if (isFile && isLibrary(url)) {
+      this.#mainInLibrary = url;
+      this.#library = this.#evaluateLibrary();
+      return;
+    }
     const compiled = isEval ? this.#sources.text(source) : this.#sources.file(url);
     threadProcess().argv[1] = compiled.filename;
     this.main = this.#add(isEval ? IN_CURRENT_FOLDER : url);
+    threadProcess().mainModule = this.main.module;
     if (compiled.isModule) await undefined; // it runs in a microtask, so its promises precede its ticks
     this.main.evaluate(compiled);
     await this.main.pending;
@@ -137,6 +147,8 @@ class Loader implements Linker {
   }
 
   #builtin(url: string): object {
+    if (url === 'node:vm')
+      return Object.assign(builtin(url), { runInThisContext: new Instance(this, IN_CURRENT_FOLDER).eval });
     if (url !== 'node:module') return builtin(url);
     const createRequire = (file: string | URL): object =>
       this.requireFrom(String(file).startsWith('file:') ? String(file) : pathToFileURL(String(file)).href);
@@ -145,7 +157,12 @@ class Loader implements Linker {
 
   #fromLibrary(url: string): object {
     const name = this.#sources.nameInLibrary(url);
-    this.#library ??= this.#sources.library!.evaluate(this.globals) as Record<string, object>;
+    this.#library ??= this.#evaluateLibrary();
     return this.#library[name];
+  }
+
+  #evaluateLibrary(): Record<string, object> {
+    const $import = (specifier: unknown): Promise<object> => this.import(String(specifier), IN_CURRENT_FOLDER);
+    return this.#sources.library(this.#mainInLibrary).evaluate({ ...this.globals, $import }) as Record<string, object>;
   }
 }

@@ -15,6 +15,7 @@ import { type Bundle, bundle, firstColumn, LIBRARY, type Place, withMarks } from
 import { GLOBAL_NAMES, type Globals, globalCopiers } from '../node/globals.ts';
 import { running } from '../running.ts';
 import { resolve, type Syntax } from './resolve.ts';
+import { originalPlaces } from './source-map.ts';
 import { type Transformed, transform } from './transform.ts';
 
 export interface Compiled extends Omit<Transformed, 'code'> {
@@ -34,8 +35,12 @@ export function isLibrary(url: string): boolean {
 
 export class Sources {
   readonly prepared: Prepared;
-  /** The parts of crosscore that the code imports, in one bundle: that is many times faster to evaluate. */
-  library: Bundle | undefined;
+  /**
+   * The parts of crosscore that the code imports, in one bundle: that is many times faster to evaluate. A thread whose main
+   * module is one of crosscore's has a bundle that ends with it. The key is that URL, or '' for all other threads.
+   */
+  readonly #libraries = new Map<string, Bundle>();
+  readonly #mains = new Set(['']);
   #bundled: readonly string[] = [];
   readonly #wanted = new Set<string>();
   readonly #resolved = new Map<string, Map<string, string | Error>>();
@@ -48,6 +53,8 @@ export class Sources {
   }
 
   resolve(specifier: string, parent: string, syntax: Syntax): string {
+    if (running().has('files') && running().machine.files.hasWritten(specifier, parent))
+      running().uses('a module that it has written itself', 'Create that file before the check.');
     if (!this.#resolved.has(parent)) this.#resolved.set(parent, new Map());
     const known = this.#resolved.get(parent)!;
     const key = syntax + specifier;
@@ -67,13 +74,23 @@ export class Sources {
     return this.#bundled.includes(url) ? `m${this.#bundled.indexOf(url)}` : running().uses(url);
   }
 
+  /** Likewise. */
+  library(main: string): Bundle {
+    this.#mains.add(main);
+    return this.#libraries.get(main) ?? running().uses(main);
+  }
+
   /** Returns whether anything was missing. */
   async bundleMissing(): Promise<boolean> {
-    if (this.#wanted.size === this.#bundled.length) return false;
+    if (this.#wanted.size === 0) return false;
+    if (this.#wanted.size > this.#bundled.length) this.#libraries.clear();
     this.#bundled = [...this.#wanted];
-    const paths = this.#bundled.map((url) => fileURLToPath(url));
-    this.library = await bundle(paths, { reusesFunctions: true });
-    return true;
+    const missing = [...this.#mains].filter((main) => !this.#libraries.has(main));
+    for (const main of missing) {
+      const paths = [...this.#bundled, main].filter(Boolean).map((url) => fileURLToPath(url));
+      this.#libraries.set(main, await bundle(paths, { reusesFunctions: true }));
+    }
+    return missing.length > 0;
   }
 
   file(url: string): Compiled {
@@ -90,7 +107,9 @@ export class Sources {
   placesIn(stack: string): Place[] {
     return stack.split('\n').flatMap((frame) => {
       const [, script, line] = /^\s+at (?:.*? \(|async )?(.+):(\d+):\d+\)?$/.exec(frame) ?? [];
-      return this.#places.get(script)?.(Number(line)) ?? this.library?.placesIn(frame) ?? [];
+      return (
+        this.#places.get(script)?.(Number(line)) ?? [...this.#libraries.values()].flatMap((one) => one.placesIn(frame))
+      );
     });
   }
 
@@ -119,9 +138,16 @@ export class Sources {
     const inStacks = transformed.isModule ? pathToFileURL(filename).href : filename;
     const name = isFile ? inStacks : `${filename}${this.#places.size}`;
     const lines = text.split('\n');
+    const originalOf = isFile ? originalPlaces(filename, lines) : undefined;
     this.#places.set(name, (generated) => {
       const line = lineOf(generated);
-      return { file: isFile ? relative(PROJECT, filename) : filename, line, text: lines[line - 1]?.trim() ?? '' };
+      return (
+        originalOf?.(line) ?? {
+          file: isFile ? relative(PROJECT, filename) : filename,
+          line,
+          text: lines[line - 1]?.trim() ?? '',
+        }
+      );
     });
     const used = GLOBAL_NAMES.filter((global) => code.includes(global) || code.includes('eval('));
     const body = `let { ${used} } = $globals; $copiers.push(() => ({ ${used} } = $globals)); return (${code});`;

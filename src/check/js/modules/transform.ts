@@ -148,7 +148,11 @@ class Transformer {
         const target = 'left' in node ? node.left : node.argument;
         const isExported =
           target.type !== 'MemberExpression' && namesIn(target).some((name) => this.#exported.has(name));
-        return isExported ? ` $module.changed(${this.#children(node)})` : this.#children(node);
+        return isExported ? ` $module.changed(${this.#children(node)}/*$*/)` : this.#children(node);
+      }
+      case 'CallExpression': {
+        const isAtTopLevel = this.#functionDepth === 0 && parent.type === 'ExpressionStatement';
+        return isAtTopLevel ? ` $module.called(${this.#children(node)}/*$*/)` : this.#children(node);
       }
       case 'ImportExpression':
         return `$module.${this.#children(node)}`;

@@ -1,5 +1,4 @@
 /** The built-in modules as the code under test sees them. Each member is real, modelled, or a gap (gaps.ts). */
-import fs from 'node:fs';
 import { constants } from 'node:module';
 import os from 'node:os';
 import timerPromises from 'node:timers/promises';
@@ -7,12 +6,16 @@ import { deserialize } from 'node:v8';
 import { perThread, running } from '../running.ts';
 import { SHARED_MEMORY_GLOBALS, TYPE_TESTS } from '../shared-memory.ts';
 import { localCopy } from '../views.ts';
+import { CHILD_PROCESS } from './child-process.ts';
 import { CLOCKS } from './clocks.ts';
+import { threadConsole } from './console.ts';
 import { DIAGNOSTICS } from './diagnostics.ts';
+import { FS } from './fs.ts';
+import { FILE_CALLS } from './fs-calls.ts';
 import { notModelled, picked, withGaps } from './gaps.ts';
 import { MessageChannel, MessagePort } from './ports.ts';
 import { threadProcess } from './process.ts';
-import { getRandomValues, randomBytes, randomUUID } from './random.ts';
+import { getRandomValues, randomBytes, randomFillSync, randomInt, randomUUID } from './random.ts';
 import { TIMER_PROMISES, TIMERS } from './timers.ts';
 import { ownThread, Worker } from './worker.ts';
 
@@ -23,22 +26,18 @@ export const CPUS = 2;
 
 const ignore = (): void => {};
 
-export const CONSOLE = {
-  ...Object.fromEntries(Object.keys(console).map((name) => [name, ignore])),
-  Console: notModelled('console.Console'),
-};
 export const WEB_CRYPTO = { getRandomValues, randomUUID, subtle: notModelled('crypto.subtle') };
 
 /** These neither do I/O nor read a clock, so the code under test gets the real ones. */
 const PURE_MODULES =
   /^(?:assert|async_hooks|constants|events|path|punycode|querystring|stream|string_decoder|url)(?:\/|$)/;
 
-/** Likewise, these members of other modules. Files can be read, because nothing in a check changes them. */
+/** Likewise, these members of other modules. */
 const PURE_MEMBERS: Readonly<Record<string, RegExp>> = {
   buffer: /^(?!Blob|File)/,
   cluster: /^is/,
   crypto: /^(?:createHash|createHmac|hash|getHashes|timingSafeEqual|(?:pbkdf2|scrypt|hkdf)Sync)$/,
-  fs: /^(?:(?:access|exists|l?stat|readdir|readlink|realpath)Sync|Stats|Dirent)$/,
+  fs: /^(?:Stats|Dirent)$/,
   module: /^(?:builtinModules|isBuiltin|findPackageJSON)$/,
   net: /^isIP/,
   os: /^(?!setPriority)/,
@@ -53,13 +52,11 @@ const CPU = { model: 'simulated', speed: 0, times: { user: 0, nice: 0, sys: 0, i
 
 const MODELS: Readonly<Record<string, object>> = {
   buffer: { Buffer: SHARED_MEMORY_GLOBALS.Buffer },
-  console: CONSOLE,
-  crypto: { ...WEB_CRYPTO, randomBytes, webcrypto: WEB_CRYPTO },
+  child_process: CHILD_PROCESS,
+  crypto: { ...WEB_CRYPTO, randomBytes, randomFillSync, randomInt, webcrypto: WEB_CRYPTO },
   diagnostics_channel: DIAGNOSTICS,
-  fs: {
-    readFileSync: (path: string, options: BufferEncoding) =>
-      typeof path === 'number' ? running().uses('a file descriptor') : fs.readFileSync(path, options),
-  },
+  fs: FS,
+  'fs/promises': FS.promises,
   module: {
     syncBuiltinESMExports: ignore,
     enableCompileCache: () => ({ status: constants.compileCacheStatus.DISABLED }),
@@ -86,8 +83,8 @@ const MODELS: Readonly<Record<string, object>> = {
     getEnvironmentData: (key: unknown) => ownThread().environment.get(key),
     setEnvironmentData: (key: unknown, value: unknown) => void ownThread().environment.set(key, value),
   },
-  // The library needs no file to be read, but its pool starts threads from files that are not in its bundle.
-  [`${FOR_LIBRARY}fs`]: { readFileSync: () => '', existsSync: notModelled("crosscore's pool()") },
+  // The library needs no file to be read.
+  [`${FOR_LIBRARY}fs`]: { readFileSync: () => '', existsSync: () => true, writeSync: FILE_CALLS.write },
 };
 
 const completed = new Map<string, object>();
@@ -116,10 +113,14 @@ export function builtin(specifier: string): object {
 
 function instantiate(key: string, name: string): object {
   if (name === 'process') return threadProcess();
-  if (name === 'test') return notModelled('node:test');
+  if (name === 'console') return threadConsole();
+  if (name === 'test')
+    return notModelled('node:test', 'Move the body of the test to a file of its own, and pass that to check().');
   if (PURE_MODULES.test(name)) return process.getBuiltinModule(name)!;
   const module = { ...complete(key, name) };
   if (name !== 'worker_threads') return module;
+  if (ownThread().isChildProcess)
+    return Object.assign(module, { threadId: 0, isMainThread: true, parentPort: null, workerData: null });
   const { threadId } = running();
   const { parentPort, workerData, threadName } = ownThread();
   return Object.assign(module, { threadId, isMainThread: threadId === 0, parentPort, workerData, threadName });

@@ -6,14 +6,23 @@ import { withGaps } from './gaps.ts';
 const EPOCH_MS = Date.UTC(2025, 0);
 const UPTIME_US = 1e6;
 
-export function nowUs(): number {
-  return UPTIME_US + running().readClockUs();
+export function nowUs(isPrecise = false): number {
+  return UPTIME_US + running().readClockUs(isPrecise);
 }
 
 const dateNow = (): number => EPOCH_MS + Math.floor(nowUs() / 1000);
 
+const now = (): number => nowUs(true) / 1000;
+const nowNs = (): number => Math.round(1000 * nowUs(true));
+
+/** Code takes no virtual time, so the event loop is always idle. */
+function eventLoopUtilization(first?: { idle: number }, second?: { idle: number }): object {
+  const idle = first && second ? first.idle - second.idle : now() - (first?.idle ?? 0);
+  return { idle, active: 0, utilization: 0 };
+}
+
 export const CLOCKS = {
-  performance: withGaps('performance', performance, { timeOrigin: EPOCH_MS, now: () => nowUs() / 1000 }),
+  performance: withGaps('performance', performance, { timeOrigin: EPOCH_MS, now, eventLoopUtilization }),
   Date: new Proxy(Date, {
     get: (real, key) => (key === 'now' ? dateNow : Reflect.get(real, key)),
     apply: () => new Date(dateNow()).toString(),
@@ -23,8 +32,8 @@ export const CLOCKS = {
 
 export const hrtime = Object.assign(
   ([seconds, nanoseconds] = [0, 0]): number[] => {
-    const ns = 1000 * nowUs() - 1e9 * seconds - nanoseconds;
+    const ns = nowNs() - 1e9 * seconds - nanoseconds;
     return [Math.floor(ns / 1e9), ns % 1e9];
   },
-  { bigint: () => 1000n * BigInt(nowUs()) },
+  { bigint: () => BigInt(nowNs()) },
 );

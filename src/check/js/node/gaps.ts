@@ -2,8 +2,8 @@
 import { running } from '../running.ts';
 
 /** Stands for a function, class or object. */
-export function notModelled(what: string): object {
-  const use = (): never => running().uses(what);
+export function notModelled(what: string, wayOut?: string): object {
+  const use = (): never => running().uses(what, wayOut);
   // A bound class can be called and constructed, and has no property that the proxy would have to keep.
   const part: object = new Proxy(class {}.bind(null), {
     get(_, key) {

@@ -2,8 +2,9 @@
 import { isBuiltin } from 'node:module';
 import { perThread, running } from '../running.ts';
 import { SHARED_MEMORY_GLOBALS } from '../shared-memory.ts';
-import { builtin, CONSOLE, CPUS, WEB_CRYPTO } from './builtins.ts';
+import { builtin, CPUS, WEB_CRYPTO } from './builtins.ts';
 import { CLOCKS } from './clocks.ts';
+import { threadConsole } from './console.ts';
 import { notModelled } from './gaps.ts';
 import { MessageChannel, MessagePort, type Transfers, unpack } from './ports.ts';
 import { threadProcess } from './process.ts';
@@ -41,7 +42,6 @@ const CONSTANT_GLOBALS = {
   ...TIMERS,
   ...CLOCKS,
   Math: Object.create(Math, { random: { get: () => random, set: () => running().uses('a replaced Math.random') } }),
-  console: CONSOLE,
   WeakRef: ControlledRef,
   FinalizationRegistry: IdleRegistry,
   MessageChannel,
@@ -67,6 +67,7 @@ const CONSTANT_GLOBALS = {
   $iteration: () => running().iteration(),
   // Of each thread.
   process: {},
+  console: {},
   global: {},
   globalThis: {},
 };
@@ -109,7 +110,7 @@ function getBuiltinModule(name: string): object | undefined {
 /** For the running thread. They replace the globals of the same names. */
 export function createGlobals(): Globals {
   const globals = { ...CONSTANT_GLOBALS };
-  globals.console = { ...CONSOLE };
+  globals.console = threadConsole();
   globals.process = Object.assign(threadProcess(), { getBuiltinModule });
   globals.globalThis = globals.global = globalObject(globals);
   return globals;

@@ -1,16 +1,18 @@
 /** How a simulated thread handles uncaught errors, and how it ends. */
 import type { Execution, Uncaught } from '../execution.ts';
-import { IDLE } from '../history.ts';
+import { HANGS, IDLE } from '../history.ts';
+import { lastLoggedError } from './console.ts';
 import { eventLoop } from './event-loop.ts';
 import { threadProcess } from './process.ts';
 import { Timeout } from './timers.ts';
+import { isCallStuck } from './top-level-calls.ts';
 import { reportError } from './worker.ts';
 
 /**
- * A `process` or `worker` ends as in Node.js. A scenario's thread `exits` likewise, `stays` after it has returned, or is
- * also `kept` alive while it awaits.
+ * A `program`, `process` or `worker` ends as in Node.js, but only a program has to. A scenario's thread `exits` likewise,
+ * `stays` after it has returned, or is also `kept` alive while it awaits.
  */
-export type Role = 'process' | 'worker' | 'exits' | 'stays' | 'kept';
+export type Role = 'program' | 'process' | 'worker' | 'exits' | 'stays' | 'kept';
 
 /** The exit code of Node.js for a top-level `await` that never settles. */
 const UNSETTLED = 13;
@@ -26,7 +28,11 @@ export class Lifetime {
     this.#execution = execution;
     this.#role = role;
     execution.onUncaught = (error, origin, promise) => this.#handle(error, origin, promise);
-    if (role === 'process' || role === 'worker') threadProcess().exit = (code?: number) => this.exit(code);
+    if (this.endsAsInNode) threadProcess().exit = (code?: number) => this.exit(code);
+  }
+
+  get endsAsInNode(): boolean {
+    return this.#role === 'program' || this.#role === 'process' || this.#role === 'worker';
   }
 
   /** Runs the thread's function or main module. No handler can hide that a scenario's own function has thrown. */
@@ -35,7 +41,7 @@ export class Lifetime {
     try {
       await body();
     } catch (error) {
-      if (this.#role === 'worker') this.#execution.uncaught(error, 'uncaughtException');
+      if (this.#role === 'worker' || this.#role === 'program') this.#execution.uncaught(error, 'uncaughtException');
       else this.#execution.fail(error);
     }
     this.#pendingBodies--;
@@ -52,22 +58,22 @@ export class Lifetime {
       return;
     }
     // A waitAsync does not keep the event loop alive, but one that has been notified still resolves.
-    const mayBeWoken = (role === 'process' || role === 'worker') && execution.asyncWaits > 0;
+    const mayBeWoken = this.endsAsInNode && execution.asyncWaits > 0;
     const woken = mayBeWoken ? execution.perform({ kind: 'woken', operand: 1 }) : 0;
     if (woken !== 0) execution.runTask(woken);
     else if (!this.#hasEmittedBeforeExit) {
       this.#hasEmittedBeforeExit = true;
       threadProcess().emit('beforeExit', threadProcess().exitCode ?? 0);
-    } else if (!isPending) this.exit();
+    } else if (!isPending && !(role === 'program' && isCallStuck())) this.exit();
     else if (role === 'worker') this.exit(threadProcess().exitCode ?? UNSETTLED);
-    else execution.perform({ kind: 'fail', detail: 'awaits, but its event loop is empty.' });
+    else execution.perform({ kind: 'fail', value: HANGS, detail: 'awaits, but its event loop is empty.' });
   }
 
   exit(code?: number): never {
     this.#emitExit(code);
     const value = Number(threadProcess().exitCode ?? 0);
-    if (this.#role === 'process' && value !== 0)
-      this.#execution.perform({ kind: 'fail', detail: `exits with code ${value}.` });
+    if (this.endsAsInNode && this.#role !== 'worker' && value !== 0)
+      this.#execution.perform({ kind: 'fail', detail: `exits with code ${value}.${lastLoggedError()}` });
     return this.#execution.perform({ kind: 'exit', value }) as never;
   }
 
@@ -82,6 +88,7 @@ export class Lifetime {
   #idleState(): number {
     const { refs, threadId } = this.#execution;
     if (this.#pendingBodies > 0 && this.#role !== 'worker') return IDLE.AWAITS;
+    if (this.#role === 'program') return IDLE.MUST_EXIT;
     // The main thread's references include its workers, which may stay.
     if (this.#role === 'stays' || this.#role === 'exits')
       return refs.size === 0 || threadId === 0 ? IDLE.DONE : IDLE.AWAITS;

@@ -1,4 +1,5 @@
 /** Message channels and transfers for the code under test. Their queues are in mailboxes.ts. */
+import { AsyncResource } from 'node:async_hooks';
 import { types } from 'node:util';
 import { isMarkedAsUntransferable } from 'node:worker_threads';
 import type { Message } from '../mailboxes.ts';
@@ -27,6 +28,8 @@ export function take(queue: number, kind: 'receive' | 'deliver'): Message | unde
 
 export class MessagePort extends PortEvents {
   readonly #queue: number;
+  /** Listeners run in the async context that has created the port. */
+  readonly #context = new AsyncResource('MESSAGEPORT');
   /** False once it is closed or transferred. */
   #isAttached = true;
   #isStarted = false;
@@ -99,6 +102,7 @@ export class MessagePort extends PortEvents {
   }
 
   protected onListening(type: string, isListening: boolean): void {
+    if (type === 'close') running().mailboxes.heard.add(this.#queue);
     if (type === 'close' && this.#isAttached) this.#listen(this.#isStarted);
     else if (type === 'close' && isListening) this.#emitCloseLater();
     if (type !== 'message') return;
@@ -112,7 +116,11 @@ export class MessagePort extends PortEvents {
     if (!this.#isAttached || (this.#stopListening && isStarted === this.#isStarted)) return;
     this.#stopListening?.();
     this.#isStarted = isStarted;
-    this.#stopListening = listen(this.#queue, (message) => this.#deliver(message), !isStarted);
+    this.#stopListening = listen(
+      this.#queue,
+      (message) => this.#context.runInAsyncScope(() => this.#deliver(message)),
+      !isStarted,
+    );
   }
 
   #deliver({ event, value, ports: queues }: Message): void {

@@ -32,15 +32,25 @@ function createEnv(): Variables {
   return env;
 }
 
-/** Discards what it gets. Like a worker's real one, it has only `_writev`, which packages replace. */
+/** By file descriptor, what takes the thread's output. Other output is discarded. */
+export const outputSinks = perThread(() => new Map<number, (bytes: Uint8Array) => void>());
+
+/** Like a worker's real one, it has only `_writev`, which packages replace. */
 function createOutput(fd: number): Writable {
-  return Object.assign(new Writable({ decodeStrings: false, writev: (_chunks, done) => done() }), { fd });
+  const writev: Writable['_writev'] = (chunks, done) => {
+    for (const { chunk, encoding } of chunks) outputSinks().get(fd)?.(Uint8Array.from(Buffer.from(chunk, encoding)));
+    done();
+  };
+  return Object.assign(new Writable({ decodeStrings: false, writev }), { fd });
 }
 
 class Process extends EventEmitter {
+  declare stdout: Writable;
+  declare stderr: Writable;
   argv: string[] = [process.execPath, ''];
   execArgv: string[] = [];
   exitCode: number | undefined = undefined;
+  mainModule: object | undefined = undefined;
   exit = notModelled('process.exit outside main() and workers');
 }
 
@@ -73,6 +83,8 @@ Object.assign(Process.prototype, {
   memoryUsage: Object.assign(() => ({ ...MEMORY_USAGE }), { rss: () => MEMORY_USAGE.rss }),
   uptime: () => nowUs() / 1e6,
   hrtime,
+  cpuUsage: ({ user } = { user: 0 }) => ({ user: Math.floor(nowUs()) - user, system: 0 }),
+  setSourceMapsEnabled(): void {},
   nextTick(callback: (...args: unknown[]) => void, ...args: unknown[]): void {
     requireCallback(callback);
     const thread = running();

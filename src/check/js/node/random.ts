@@ -2,7 +2,12 @@
 import { createRandom } from '../../../stats/random.ts';
 import { perThread, running } from '../running.ts';
 
-const generator = perThread(() => createRandom(running().threadId));
+export const OTHER_NUMBERS = 'other random numbers, since Math.random() and crypto give one fixed sequence';
+
+const generator = perThread(() => {
+  running().machine.untried.add(OTHER_NUMBERS);
+  return createRandom(running().threadId);
+});
 
 export function random(): number {
   return generator().next();
@@ -16,6 +21,17 @@ export function getRandomValues<View extends ArrayBufferView>(view: View): View 
 
 export function randomBytes(size: number, callback?: unknown): Buffer {
   return callback ? running().uses('crypto.randomBytes with a callback') : getRandomValues(Buffer.alloc(size));
+}
+
+export function randomInt(first: number, second?: number, callback?: unknown): number {
+  if (callback || typeof second === 'function') running().uses('crypto.randomInt with a callback');
+  const [min, max] = second === undefined ? [0, first] : [first, second];
+  return min + Math.floor(random() * (max - min));
+}
+
+export function randomFillSync(view: Uint8Array, offset = 0, size = view.length - offset): Uint8Array {
+  getRandomValues(view.subarray(offset, offset + size));
+  return view;
 }
 
 export function randomUUID(): string {

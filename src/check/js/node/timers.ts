@@ -145,6 +145,9 @@ function immediate(value?: unknown, options?: Options): Promise<unknown> {
 export const TIMER_PROMISES = {
   setTimeout: delay,
   setImmediate: immediate,
+  async *setInterval(ms: number, value?: unknown, options?: Options): AsyncGenerator<unknown> {
+    for (;;) yield await delay(ms, value, options);
+  },
   scheduler: { wait: (ms: number, options?: Options) => delay(ms, undefined, options), yield: () => immediate() },
 };
 

@@ -1,4 +1,5 @@
 /** `new Worker` for the code under test: the parent's object, and the worker's side of its events. */
+import { AsyncResource } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 import { isAbsolute } from 'node:path';
 import { Readable } from 'node:stream';
@@ -10,7 +11,7 @@ import { perThread, running } from '../running.ts';
 import { channel } from './diagnostics.ts';
 import { nodeError, notModelled, withGaps } from './gaps.ts';
 import { listen, MessagePort, type Transfers, take, unpack } from './ports.ts';
-import { threadProcess, variables } from './process.ts';
+import { outputSinks, threadProcess, variables } from './process.ts';
 
 /** What a worker runs. */
 export interface MainModule {
@@ -30,6 +31,7 @@ export interface Start {
   readonly argv: string[];
   readonly execArgv: string[];
   readonly threadName: string;
+  readonly isChildProcess: boolean;
 }
 
 /** What `node:worker_threads` tells a thread about itself. */
@@ -37,8 +39,14 @@ export const ownThread = perThread(() => ({
   parentPort: null as object | null,
   workerData: null as unknown,
   threadName: '',
+  isChildProcess: false,
   environment: new Map<unknown, unknown>(),
 }));
+
+interface Options extends WorkerOptions {
+  /** Whether the thread stands for a process from `fork`. */
+  readonly isChildProcess?: boolean;
+}
 
 function queueOf(threadId: number, byte: number): number {
   return running().cellAt(workerBuffer(threadId), byte, 4);
@@ -49,11 +57,14 @@ export class Worker extends EventEmitter {
   readonly #id: number;
   readonly #port: MessagePort;
   readonly #options: WorkerOptions;
+  /** By file descriptor. */
   readonly #outputs: Readable[] = [];
+  /** Listeners run in the async context that has created the worker. */
+  readonly #context = new AsyncResource('WORKER');
   #isOnline = false;
   #hasExited = false;
 
-  constructor(file: string | URL, options: WorkerOptions = {}) {
+  constructor(file: string | URL, options: Options = {}) {
     super();
     const detail = MessagePort.pack('start', startOf(file, options), options.transferList);
     const id = running().perform({ kind: 'create', detail });
@@ -61,25 +72,28 @@ export class Worker extends EventEmitter {
     this.#options = options;
     this.#port = new MessagePort(queueOf(id, WORKER_QUEUE.PARENT));
     running().refs.add(id);
-    listen(queueOf(id, WORKER_QUEUE.END), (message) => this.#onEnd(message));
+    this.#listen(WORKER_QUEUE.END, (message) => this.#onEnd(message));
     const forward = (value: unknown): void => this.#emit('message', value);
     this.on('removeListener', (event) => {
       if (event === 'message' && this.listenerCount(event) === 0) this.#port.off(event, forward);
     });
     this.on('newListener', (event) => {
       if (event === 'message') this.#port.on(event, forward);
-      if (event === 'online') listen(queueOf(id, WORKER_QUEUE.ONLINE), () => this.#comeOnline());
+      if (event === 'exit') this.#hear(WORKER_QUEUE.END);
+      if (event !== 'online') return;
+      this.#hear(WORKER_QUEUE.ONLINE);
+      this.#listen(WORKER_QUEUE.ONLINE, () => this.#comeOnline());
     });
     process.nextTick(() => threadProcess().emit('worker', this));
     channel('worker_threads').publish({ worker: this });
   }
 
   get threadId(): number {
-    return this.#hasExited ? -1 : this.#id;
+    return this.#isGone() ? -1 : this.#id;
   }
 
   get threadName(): string | null {
-    return this.#hasExited ? null : (this.#options.name ?? '');
+    return this.#isGone() ? null : (this.#options.name ?? '');
   }
 
   get resourceLimits(): object {
@@ -91,11 +105,11 @@ export class Worker extends EventEmitter {
   }
 
   get stdout(): Readable {
-    return this.#options.stdout ? running().uses('Worker.stdout') : this.#emptyOutput(0);
+    return this.#output(1);
   }
 
   get stderr(): Readable {
-    return this.#options.stderr ? running().uses('Worker.stderr') : this.#emptyOutput(1);
+    return this.#output(2);
   }
 
   postMessage(value: unknown, transfers?: Transfers): void {
@@ -112,7 +126,7 @@ export class Worker extends EventEmitter {
   }
 
   terminate(): Promise<number | undefined> {
-    if (this.#hasExited) return Promise.resolve(undefined);
+    if (this.#isGone()) return Promise.resolve(undefined);
     this.ref();
     running().perform({ kind: 'terminate', value: this.#id });
     return new Promise((resolve) => this.once('exit', resolve));
@@ -122,9 +136,38 @@ export class Worker extends EventEmitter {
     await this.terminate();
   }
 
-  #emptyOutput(index: number): Readable {
-    this.#outputs[index] ??= new Readable({ read() {} });
-    return this.#outputs[index];
+  #listen(byte: number, callback: (message: Message) => void): void {
+    listen(queueOf(this.#id, byte), (message) => this.#context.runInAsyncScope(callback, this, message));
+  }
+
+  /** From now on, the search tries each order of this queue's events (unheard.ts). */
+  #hear(byte: number): void {
+    running().mailboxes.heard.add(queueOf(this.#id, byte));
+  }
+
+  #isGone(): boolean {
+    this.#hear(WORKER_QUEUE.END);
+    return this.#hasExited;
+  }
+
+  #output(fd: number): Readable {
+    if (this.#outputs.length > 0) return this.#outputs[fd];
+    running().needs('output');
+    for (const one of [1, 2]) this.#outputs[one] = new Readable({ read() {} });
+    if (this.#isGone()) this.#endOutput();
+    else if (running().has('output')) this.#listen(WORKER_QUEUE.OUTPUT, (message) => this.#onOutput(message));
+    return this.#outputs[fd];
+  }
+
+  #onOutput({ value }: Message): void {
+    const [fd, bytes] = value as [number, Uint8Array];
+    this.#outputs[fd].push(Buffer.from(bytes));
+  }
+
+  #endOutput(): void {
+    const next = () => running().has('output') && take(queueOf(this.#id, WORKER_QUEUE.OUTPUT), 'deliver');
+    for (let left = next(); left; left = next()) this.#onOutput(left);
+    for (const output of this.#outputs) output?.push(null);
   }
 
   #comeOnline(): void {
@@ -150,14 +193,15 @@ export class Worker extends EventEmitter {
     for (let left = next(); left; left = next()) this.#port.emit('message', left.message);
     this.unref();
     this.#hasExited = true;
-    for (const output of this.#outputs) output?.push(null);
+    if (this.#outputs.length > 0) this.#endOutput();
+    if (this.listenerCount('exit') > 0) this.#hear(WORKER_QUEUE.END);
     this.emit('exit', value);
     this.removeAllListeners();
   }
 }
 withGaps('Worker', real.Worker.prototype, Worker.prototype);
 
-function startOf(file: string | URL, options: WorkerOptions): Start {
+function startOf(file: string | URL, options: Options): Start {
   const { env, workerData, argv = [], execArgv = threadProcess().execArgv } = options;
   const isEval = Boolean(options.eval);
   if (!isEval && typeof file === 'string' && !isAbsolute(file) && !/^\.\.?[\\/]/.test(file))
@@ -178,6 +222,7 @@ function startOf(file: string | URL, options: WorkerOptions): Start {
     argv: argv.map(String),
     execArgv,
     threadName: options.name ?? '',
+    isChildProcess: options.isChildProcess ?? false,
   };
 }
 
@@ -198,11 +243,22 @@ export function startWorker(): MainModule {
   const thread = running();
   const queue = queueOf(thread.threadId, WORKER_QUEUE.CHILD);
   const start = unpack(take(queue, 'deliver')!.value as Start);
-  const { workerData, environment, threadName } = start;
-  Object.assign(ownThread(), { parentPort: new MessagePort(queue), workerData, environment, threadName });
+  const { workerData, environment, threadName, isChildProcess } = start;
+  Object.assign(ownThread(), {
+    parentPort: new MessagePort(queue),
+    workerData,
+    environment,
+    threadName,
+    isChildProcess,
+  });
   Object.assign(variables(), start.variables);
   threadProcess().argv.push(...start.argv);
   threadProcess().execArgv = start.execArgv;
+  for (const fd of thread.has('output') ? [1, 2] : [])
+    outputSinks().set(fd, (bytes) => {
+      const detail = MessagePort.pack('output', [fd, bytes]);
+      thread.perform({ kind: 'send', cell: queueOf(thread.threadId, WORKER_QUEUE.OUTPUT), detail });
+    });
   thread.perform({ kind: 'send', cell: queueOf(thread.threadId, WORKER_QUEUE.ONLINE), detail: signalOf('online') });
   return start.main;
 }

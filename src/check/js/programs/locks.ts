@@ -3,7 +3,7 @@ import { type Access, attempt, LOCK, permitsOf, READ, WRITE } from '../../../ada
 import type { MethodName, Shape } from '../../../adapter/adapter.ts';
 import { counted } from '../../../io/counted.ts';
 import type { Program } from './program.ts';
-import { sections, slowHolder, trying, twoWaiters, unusualUses } from './sections.ts';
+import { sections, slowHolder, trying, twoWaiters, unusualUses, wrongWaiter } from './sections.ts';
 
 function uniform(access: Access, threads: number, each: number, suffix = ''): Program {
   const name = `${threads} threads × ${counted(each, 'section')}${suffix}`;
@@ -32,6 +32,7 @@ export function semaphorePrograms(shape: Shape): Program[] {
       3,
     ),
     twoWaiters('releaseMany wakes 2 waiters', [both], one),
+    wrongWaiter('release wakes the right waiter', one, both),
   ];
   return [
     sized(only, 2, 1),

@@ -17,6 +17,8 @@ export interface Program {
   readonly opensLate?: boolean;
   /** The thread whose calls overlap. */
   readonly overlapping?: number;
+  /** Whether a run may end with blocked threads. */
+  readonly mayBlock?: boolean;
   /** Gets each thread's result. Returns a sentence if they are wrong. */
   readonly verify?: (results: readonly unknown[]) => string | undefined;
   /** What a data race on the program's own data means. */
@@ -86,6 +88,11 @@ export function overlap<T>(first: () => Promise<T>, second = first): Promise<T[]
 /** Takes longer than the timeouts of the other threads. */
 export function stall(): void {
   running().perform({ kind: 'stall' });
+}
+
+/** Continues when all other threads are blocked without a timeout. If they never are, the run ends. */
+export function untilOthersBlock(): void {
+  if (running().perform({ kind: 'stall', operand: 1 }) === 0) skip();
 }
 
 type Unnamed = Omit<Program, 'name' | 'isQuick'>;

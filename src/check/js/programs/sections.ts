@@ -16,6 +16,7 @@ import {
   skip,
   stall,
   threadName,
+  untilOthersBlock,
   violate,
   withOverlap,
   withSlowThread,
@@ -43,35 +44,63 @@ export function release(object: Methods, access: Access, result: unknown): Promi
   return call(object, access.leave, guard === undefined ? access.args : [...access.args, guard]);
 }
 
-/** The rest of a section, after its first call has returned `result`. */
+/** The rest of a section, after its first call has returned `result`. Returns how many exclusive sections came before it. */
 async function finish(
   object: Methods,
   access: Access,
   self: Self,
   result: unknown,
   inside?: () => unknown,
-): Promise<void> {
-  if (access.mayFail && !result) return;
+): Promise<number | undefined> {
+  if (access.mayFail && !result) return undefined;
   enter(access, self);
   const data = readData(0);
   if (access.weight === access.limit) writeData(0, data + 1);
   if (inside) await inside();
   leave(access);
   await release(object, access, result);
+  return data;
+}
+
+interface Entered {
+  readonly access: Access;
+  readonly result: unknown;
+  readonly isFirst: boolean;
 }
 
 /** A thread that enters in each of these ways in turn. */
 function entering(accesses: readonly Access[], inside?: () => unknown): ProgramThread {
-  async function run(object: Methods, self: Self): Promise<void> {
-    for (const access of accesses) await finish(object, access, self, await acquire(object, access), inside);
+  async function run(object: Methods, self: Self): Promise<Entered[]> {
+    const entered: Entered[] = [];
+    for (const access of accesses) {
+      const result = await acquire(object, access);
+      const earlier = await finish(object, access, self, result, inside);
+      if (!access.mayFail) entered.push({ access, result, isFirst: earlier === 0 && access.weight === access.limit });
+    }
+    return entered;
   }
   return { run };
+}
+
+/** If a method returns `true` to the first thread, its `false` means failure. Other methods return it by accident. */
+function falseResult(results: readonly unknown[]): string | undefined {
+  const all = results.flat() as Entered[];
+  const method = all.find(({ isFirst, result }) => isFirst && result === true)?.access.enter;
+  if (!all.some(({ access, result }) => access.enter === method && result === false)) return undefined;
+  return `${method}() returns true to one caller and false to another, although it must wait until it succeeds. If its result does not mean success, drop it in the adapter.`;
 }
 
 /** @param threads - the sections of each thread. */
 export function sections(name: string, threads: readonly (readonly Access[])[], permits = 1): Program {
   const isQuick = threads.flat().length <= 4;
-  return { name, isQuick, options: { permits }, threads: threads.map((accesses) => entering(accesses)), race };
+  return {
+    name,
+    isQuick,
+    options: { permits },
+    threads: threads.map((accesses) => entering(accesses)),
+    race,
+    verify: falseResult,
+  };
 }
 
 export function trying(attempt: Access, other: Access): Program[] {
@@ -107,6 +136,41 @@ export function twoWaiters(name: string, held: readonly Access[], wanted: Access
     },
   });
   return { name, isQuick: true, options: { permits: 2 }, threads: [{ run: holder }, waiter(2), waiter(1)] };
+}
+
+/**
+ * Finds a release that wakes only a waiter which needs more permits than are free. A fair semaphore may hold a permit back
+ * for that waiter, but not from an older one, and not while a newcomer can take it.
+ */
+export function wrongWaiter(name: string, one: Access, both: Access): Program {
+  async function holder(object: Methods, self: Self): Promise<void> {
+    await acquire(object, one);
+    const second = await acquire(object, one);
+    self.note('holds all');
+    self.untilNoted(threadName(2));
+    untilOthersBlock();
+    await release(object, one, second);
+    // The older waiter may wake in vain, and go back to sleep behind the other one.
+    await release(object, one, await acquire(object, one));
+    untilOthersBlock();
+    if ((await acquire(object, one)) !== false)
+      violate(
+        'Thread 1 has waited longest and needs 1 permit, but sleeps on while one is free: a release has not woken it.',
+      );
+  }
+  const waiter =
+    (after: number, access: Access): ProgramThread['run'] =>
+    async (object, self) => {
+      self.untilNoted(threadName(after));
+      untilOthersBlock();
+      self.note('waits');
+      await acquire(object, access);
+    };
+  // A run is over when any thread has been served or has given up.
+  const threads = [holder, waiter(0, one), waiter(1, both)].map(
+    (run): ProgramThread => ({ run: (object, self) => run(object, self).finally(skip) }),
+  );
+  return { name, isQuick: true, options: { permits: 2 }, threads, mayBlock: true };
 }
 
 export function slowHolder(who: string, held: Access, wanted: Access): Program {

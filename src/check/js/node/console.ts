@@ -1,0 +1,27 @@
+/** The `console` of a simulated thread. It formats nothing unless the thread's parent reads the output. */
+import { Console } from 'node:console';
+import { format } from 'node:util';
+import { withoutInstrumentation } from '../rewrite.ts';
+import { perThread } from '../running.ts';
+import { outputSinks, threadProcess } from './process.ts';
+
+const SILENT = Object.fromEntries(Object.keys(console).map((name) => [name, (): void => {}]));
+
+const logged = perThread(() => ({ error: [] as unknown[] }));
+
+export const threadConsole: () => object = perThread(() => {
+  const error = (...args: unknown[]): void => {
+    logged().error = args;
+  };
+  if (outputSinks().size === 0) return { ...SILENT, Console, error };
+  const { stdout, stderr } = threadProcess();
+  // The timers of a real console read the real clock.
+  const { time, timeLog, timeEnd } = SILENT;
+  return { ...SILENT, ...new Console({ stdout, stderr, ignoreErrors: false }), Console, time, timeLog, timeEnd };
+});
+
+/** A sentence to append to a failure, or ''. Programs often log an error and then exit. */
+export function lastLoggedError(): string {
+  const args = logged().error.map((one) => (one instanceof Error ? String(one) : one));
+  return args.length === 0 ? '' : ` It has logged: ${withoutInstrumentation(format(...args))}`;
+}
