@@ -37,12 +37,14 @@ export interface Budget {
 
 export interface Result {
   readonly runs: number;
-  /** How many of them were random. */
+  /** The random runs that have passed, also before the search has started again. */
   readonly randomRuns: number;
   readonly steps: number;
   /** All runs with at most this many preemptions have passed; Infinity if there are no others. */
   readonly bound: number;
   readonly failure?: string;
+  /** Whether the failure is a limit of the checker. */
+  readonly isInconclusive?: boolean;
   /** For `replay`, if there is a failure. */
   readonly schedule?: string;
   /** Whether any run needed a timer to continue, and whether any had a polling loop. */
@@ -106,10 +108,11 @@ export function check<Library, Data>(
   // Stack traces take time, but packages read them to find their caller.
   return simulating(bundle.run ? Error.stackTraceLimit : 0, async () => {
     // Each thread makes all states larger, so the search starts again when it needs one more.
-    for (let workers = 0; ; workers++) {
+    for (let workers = 0, randomRuns = 0; ; workers++) {
       const checker = new Checker(bundle, scenario as Scenario, workers, deadline);
       const result = await checker.search(budget);
-      if (!checker.lacksWorker || workers === maxWorkers(scenario as Scenario)) return result;
+      randomRuns += result.randomRuns;
+      if (!checker.lacksWorker || workers === maxWorkers(scenario as Scenario)) return { ...result, randomRuns };
     }
   });
 }
@@ -195,7 +198,11 @@ class Checker {
       isOutOfMemory: this.#isOutOfMemory,
       isAnyShared: conflicts.isAnyShared,
       untried: [...this.#machine.untried],
-      ...(failed && { failure: failed.failure, schedule: scheduleText(packed(failed.moves), this.#bundle.identity) }),
+      ...(failed && {
+        failure: failed.failure,
+        isInconclusive: failed.isInconclusive,
+        schedule: scheduleText(packed(failed.moves), this.#bundle.identity),
+      }),
     };
   }
 
@@ -213,8 +220,9 @@ class Checker {
       this.#machine.lacksWorker = false;
       return simpler && !simpler.isInconclusive ? simpler : first;
     }
-    const failed = await this.#searchBounded(budget, first ? undefined : sampler);
+    const failed = await this.#searchBounded(budget, sampler);
     if (failed || this.#bound === Number.POSITIVE_INFINITY) return failed;
+    if (first && this.#bound < (budget.required?.bound ?? -1)) return first;
     return this.#sample(new Sampler(this.#machine.threads.length, createRandom(seed)), randomRuns, this.#deadline);
   }
 
@@ -243,7 +251,7 @@ class Checker {
       if (!sampler || !isLarge || randomRunsLeft === 0 || randomMs > RANDOM_SHARE * (now - startedAt)) continue;
       const moves = this.#scheduler.moves.slice();
       const failed = await this.#runRandomly(sampler);
-      if (failed && !failed.isInconclusive) return failed;
+      if (failed && (!failed.isInconclusive || this.lacksWorker)) return failed;
       this.#scheduler.moves = moves; // the search continues from a prefix of them
       randomRunsLeft--;
       randomMs += performance.now() - now;

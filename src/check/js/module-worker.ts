@@ -129,7 +129,10 @@ async function explore(
       if (!(error instanceof ScheduleError)) throw error;
     });
     const isRepeatable = repeated && repeated.verdict !== 'sampled';
-    const reason = `is not deterministic, as a failure could not be repeated: ${result.failure}`;
+    // The limit on shared locations counts those of all runs.
+    const reason = result.isInconclusive
+      ? result.failure!
+      : `is not deterministic, as a failure could not be repeated: ${result.failure}`;
     return { ...(isRepeatable ? repeated : { verdict: 'budget-spent', reason }), executions, steps };
   }
   const helpers = [...(program.unusedHelpers ?? [])];
