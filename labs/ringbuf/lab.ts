@@ -3,7 +3,7 @@ import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
 import { trendOf } from '../../src/lab/conclude/sweep-takeaways.ts';
 import { compared, fastestOf } from '../../src/lab/conclude/takeaways.ts';
-import { objectsOf } from '../../src/lab/objects.ts';
+import { channelSubject, objectsOf } from '../../src/lab/objects.ts';
 import { ascending, curveEnd } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { Effort, LabSpec, MeasuredFrom, SweepContext } from '../../src/lab/spec.ts';
@@ -49,7 +49,7 @@ export default {
   threads: (cpus, range) => ascending([4, Math.max(4, curveEnd(cpus, range))]),
   maxThreads: 16, // the order check tells no more producers apart
   sizedToMachine: ['producers', 'consumers', 'seesAll'],
-  own: await objectsOf('ring'),
+  own: { subjects: [...(await objectsOf('ring')).subjects, await channelSubject()], scenarios: [] },
   overview,
   sections: [
     singles,

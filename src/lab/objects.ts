@@ -1,7 +1,7 @@
 /** The library's objects, such as `mutex()`, as subjects: bench/objects. Only the labs that ask for them find them. */
 import { join } from 'node:path';
 import type { Kind } from '../contract.ts';
-import { kernelFiles, PROJECT, subjectAt } from '../kernel/registry.ts';
+import { type FoundSubject, kernelFiles, PROJECT, subjectAt } from '../kernel/registry.ts';
 import type { LabSpec } from './spec.ts';
 
 /** For a lab's `own`. An object without options comes before its variants, so it is the first that a predicate finds. */
@@ -9,4 +9,9 @@ export async function objectsOf(...kinds: readonly Kind[]): Promise<NonNullable<
   const all = await Promise.all((await kernelFiles(join(PROJECT, 'bench/objects'))).map(subjectAt));
   const subjects = all.filter(({ spec }) => kinds.includes(spec.kind));
   return { subjects: subjects.sort((a, b) => (a.spec.name < b.spec.name ? -1 : 1)), scenarios: [] };
+}
+
+/** `channel()` as a ring. `objectsOf` leaves it out, as its callers expect rings of integers. */
+export function channelSubject(): Promise<FoundSubject> {
+  return subjectAt(join(PROJECT, 'bench/objects/_channel.ts'));
 }

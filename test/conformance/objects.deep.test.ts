@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { knownName } from '../../src/cli/terminal/arguments.ts';
 import { discover } from '../../src/kernel/registry.ts';
-import { objectsOf } from '../../src/lab/objects.ts';
+import { channelSubject, objectsOf } from '../../src/lab/objects.ts';
 import { isObject } from '../../src/lab/subject-predicates.ts';
 import { trialsOf } from './scenario-trials.ts';
 
@@ -32,7 +32,9 @@ test.for([
   ['counter(fetch-add)', 'add', {}],
 ] as const)('%s works in the scenario %s', async ([name, scenarioName, params]) => {
   const kinds = registry.scenarios.filter(({ spec }) => spec.name === scenarioName).map(({ spec }) => spec.kind);
-  const subject = subjects.find(({ spec }) => spec.name === name && kinds.includes(spec.kind))!;
+  const subject = [...subjects, await channelSubject()].find(
+    ({ spec }) => spec.name === name && kinds.includes(spec.kind),
+  )!;
   const scenario = registry.scenario(subject.spec.kind, scenarioName);
   const defaults = Object.entries(scenario.spec.params).map(([param, { default: value }]) => [param, value]);
   const { operations, violations } = await trialsOf(scenario, subject, 'js', {
