@@ -1,5 +1,5 @@
 /** What channels and pools know about the strings and typed arrays that they copy through shared memory. */
-import { copyBytes } from '../atomics/bulk-copy.ts';
+import { copyBytes, isBulk } from '../atomics/bulk-copy.ts';
 
 /** Other text takes one byte per character. For such text, V8 knows the answer without looking at the characters. */
 export const BEYOND_LATIN_1 = /[^\0-\xff]/;
@@ -20,9 +20,6 @@ export const ARRAY_NAMES: readonly string[] = [
   'BigUint64Array',
 ];
 
-/** V8 keeps a typed array up to this size on its heap, which saves most of the allocation's time. */
-const MAX_HEAP_BYTES = 64;
-
 /** Under jest, Buffer allocates in another realm, where the result's buffer would fail `instanceof ArrayBuffer`. */
 const IS_BUFFERS_REALM = globalThis.Buffer instanceof Function;
 
@@ -32,13 +29,15 @@ const IS_BUFFERS_REALM = globalThis.Buffer instanceof Function;
  * @param type - an index of ARRAY_NAMES.
  */
 export function arrayFrom(type: number, from: Uint8Array, at: number, length: number): NodeJS.TypedArray {
-  // The copy overwrites all of it, and zeroing it first would take as long again.
-  const bytes =
-    length > MAX_HEAP_BYTES && IS_BUFFERS_REALM
-      ? new Uint8Array(Buffer.allocUnsafeSlow(length).buffer)
-      : new Uint8Array(length);
-  if (length > MAX_HEAP_BYTES) copyBytes(bytes, 0, from, at, length);
-  else for (let i = 0; i < length; i++) bytes[i] = from[at + i];
+  const bytes = bytesFrom(from, at, length);
   // By name, because older versions of Node.js lack Float16Array.
   return type === 0 ? bytes : new (Reflect.get(globalThis, ARRAY_NAMES[type]))(bytes.buffer);
+}
+
+function bytesFrom(from: Uint8Array, at: number, length: number): Uint8Array {
+  if (!IS_BUFFERS_REALM || !isBulk(length, from.byteOffset + at)) return new Uint8Array(from.subarray(at, at + length));
+  // The copy overwrites all of it, and zeroing it first would take as long again.
+  const bytes = new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
+  copyBytes(bytes, 0, from, at, length);
+  return bytes;
 }

@@ -23,7 +23,6 @@ import {
   type WHEN_DRAINED,
 } from './pool-messages.ts';
 import type { Settings } from './pool-options.ts';
-import { byteLengthOf } from './pool-records.ts';
 import { StateTimer } from './pool-timer.ts';
 import { type Parcel, Posted } from './pool-values.ts';
 
@@ -71,7 +70,7 @@ export class PoolThread {
   readonly #isDefined: boolean[] = [];
   /** The tasks by ticket, from `#oldest` up to `#next`. Other messages and withdrawn tasks leave a gap. */
   readonly #sent = new Array<Task | undefined>(MAX_UNANSWERED).fill(undefined);
-  /** The sizes of their values in the ring, and the sum. */
+  /** The sizes of their encoded values, and the sum. */
   readonly #sentBytes = new Int32Array(MAX_UNANSWERED);
   #unansweredBytes = 0;
   #oldest: i32 = 0;
@@ -261,7 +260,7 @@ export class PoolThread {
   #post(header: i32, parcel: Parcel, task: Task | undefined): void {
     const at = this.#next & (MAX_UNANSWERED - 1);
     this.#next = (this.#next + 1) | 0; // also if it throws: a VOID message gets its reply
-    this.#sentBytes[at] = parcel instanceof Posted ? 0 : byteLengthOf(parcel);
+    this.#sentBytes[at] = typeof parcel === 'number' || parcel instanceof Posted ? 0 : parcel.byteLength;
     this.#unansweredBytes += this.#sentBytes[at];
     this.#link.send(header, parcel, this.load >= MIN_BATCHED_LOAD);
     this.#sent[at] = task;
