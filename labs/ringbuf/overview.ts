@@ -6,7 +6,6 @@ import {
   type Findings,
   type OverviewSpec,
   objectUsage,
-  outcomeText,
   percent,
   pick,
   RATE,
@@ -78,6 +77,12 @@ function underLoad({ cell, perOpNs }: SummaryRow): string {
   return `${shortDuration(Number(perOpNs))}${cpu === null ? '' : percent(cpu).padStart(6)}`;
 }
 
+/** Against postMessage, which the headline names. */
+function briefly({ kind, figure }: ReturnType<typeof versus>): string {
+  if (kind === 'gain') return `${statedValue(figure)} as fast`;
+  return kind === 'loss' ? 'slower' : 'not clearly faster';
+}
+
 function isPaddingSlower(found: Findings): boolean {
   const [padded, textbook] = ['spsc-padded', 'spsc-lamport'].map((subject) =>
     pick(found, { ...SINGLES, subject, backend: 'js' }),
@@ -99,9 +104,10 @@ function decide(found: Findings): Decision | undefined {
     headline: `Use ring() for streams of single integers: with blocking calls it is ${statedValue(gain)} as fast as postMessage${confidence(gain, found)}`,
     figures: [gain],
     notes: [
-      awaited.figure && `With for await (async), it ${outcomeText(awaited, PORT.name)}.`,
-      batched.figure && `With batches of thousands, it ${outcomeText(batched, PORT.name)}.`,
-      objects.figure && `For small objects, channel() ${outcomeText(objects, PORT.name)}.`,
+      awaited.figure &&
+        batched.figure &&
+        `With for await it is ${briefly(awaited)}, with large batches ${briefly(batched)}.`,
+      objects.figure && `For small objects, channel() is ${briefly(objects)}.`,
       isAlike && `Keep postMessage at ${light.name} or less, where both wait for a wake-up.`,
       'Under load, the consumer of a ring spins and can use a whole CPU.',
       isPaddingSlower(found) && 'Padding alone is slower: each call then needs two cache lines, not one.',

@@ -52,7 +52,7 @@ export function copyBytes(
 }
 
 /** Whether `copyBytes` beats `set` with an existing view. @param distance - between the ranges' byte offsets. */
-export function isBulk(byteLength: number, distance: number): boolean {
+function isBulk(byteLength: number, distance: number): boolean {
   return byteLength >= ((distance & 7) === 0 ? MIN_BULK_BYTES : 4 * MIN_BULK_LENGTH);
 }
 

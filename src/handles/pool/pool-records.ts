@@ -2,7 +2,7 @@
  * Values in the records of a link's ring. All accesses are plain: the ring orders them.
  *
  * A number is its eight bytes. Any other value has a header, its tokens, a word for each key, the characters of its new
- * keys, its text and its binary data.
+ * keys, its text and its binary data, which is aligned for a faster copy.
  *
  * Writer and reader keep the same table of keys, as the reader reads every record, in order. A key's word is its index in
  * that table or, for a new key, the complement of its length.
@@ -13,9 +13,12 @@ import { Decoder, type Encoded, MAX_ENCODED_BYTES } from './pool-encoding.ts';
 /** The words of the header. TEXT_BYTES is negative for UTF-16. */
 const [TOKENS, KEYS, KEY_BYTES, TEXT_BYTES, HEADER_WORDS] = [0, 1, 2, 3, 4];
 
+const ALIGNMENT = 8;
+const aligned = (at: i32): i32 => (at + ALIGNMENT - 1) & -ALIGNMENT;
+
 /** What `byteLengthOf` returns for a number, and at most. */
 export const NUMBER_BYTES = 8;
-export const MAX_VALUE_BYTES = 4 * HEADER_WORDS + MAX_ENCODED_BYTES;
+export const MAX_VALUE_BYTES = 4 * HEADER_WORDS + MAX_ENCODED_BYTES + ALIGNMENT;
 
 /** A full table is emptied. */
 const MAX_KEYS = 256;
@@ -24,7 +27,7 @@ const float = new Float64Array(1);
 const floatWords = new Int32Array(float.buffer);
 
 export function byteLengthOf(value: number | Encoded): i32 {
-  return typeof value === 'number' ? NUMBER_BYTES : 4 * HEADER_WORDS + value.byteLength;
+  return typeof value === 'number' ? NUMBER_BYTES : 4 * HEADER_WORDS + value.byteLength + ALIGNMENT;
 }
 
 const bytesOf = (words: Words): Buffer => Buffer.from(words.buffer, words.byteOffset, words.byteLength);
@@ -53,7 +56,7 @@ export class ValueWriter {
     const contentAt = 4 * (keysAt + keys.length);
     const keyBytes = this.#writeText(this.#writeKeys(keys, keysAt), contentAt, 'utf16le');
     const textBytes = this.#writeText(text, contentAt + keyBytes, isWide ? 'utf16le' : 'latin1');
-    this.#writeText(binary, contentAt + keyBytes + textBytes, 'latin1');
+    this.#writeText(binary, aligned(contentAt + keyBytes + textBytes), 'latin1');
     words[at + TOKENS] = tokens.length;
     words[at + KEYS] = keys.length;
     words[at + KEY_BYTES] = keyBytes;
@@ -103,10 +106,10 @@ export class ValueReader {
     const keysAt = at + HEADER_WORDS + words[at + TOKENS];
     const contentAt = 4 * (keysAt + words[at + KEYS]);
     const textAt = contentAt + words[at + KEY_BYTES];
-    const binaryAt = textAt + Math.abs(words[at + TEXT_BYTES]);
+    const textEnd = textAt + Math.abs(words[at + TEXT_BYTES]);
     this.#readKeys(keysAt, words[at + KEYS], this.#readText(contentAt, textAt, 'utf16le'));
-    const text = this.#readText(textAt, binaryAt, words[at + TEXT_BYTES] < 0 ? 'utf16le' : 'latin1');
-    return new Decoder(words, at + HEADER_WORDS, this.#keys, text, this.#bytes, binaryAt).next();
+    const text = this.#readText(textAt, textEnd, words[at + TEXT_BYTES] < 0 ? 'utf16le' : 'latin1');
+    return new Decoder(words, at + HEADER_WORDS, this.#keys, text, this.#bytes, aligned(textEnd)).next();
   }
 
   #readKeys(at: i32, count: i32, added: string): void {
