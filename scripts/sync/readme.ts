@@ -1,59 +1,83 @@
 /** The generated blocks of README.md and docs/choosing.md. Every measured value in it comes from the gallery. */
-import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
+import { type GalleryRecord, readRepeats } from '../../src/cli/lab/gallery.ts';
 import { UsageError } from '../../src/cli/terminal/failure.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
-import { ratioText, significant } from '../../src/io/quantity.ts';
+import { significant } from '../../src/io/quantity.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import type { LabResult } from '../../src/results/format/schema.ts';
-import { resamplingOf } from '../../src/results/values/resampling.ts';
-import { ratioTo, type SummaryRow, summarize } from '../../src/results/values/summary.ts';
+import { summarize } from '../../src/results/values/summary.ts';
+import { median } from '../../src/stats/median.ts';
 import { hardware } from './record-origin.ts';
 
-const OBJECT = 'ring()';
 /** How the README names the third-party baselines. */
 const PEERS: Readonly<Record<string, string>> = { 'post-message': '`postMessage`', 'ringbuf-js': 'ringbuf.js' };
+
+/** @param form - how it receives items, if not in batches. */
+type Side = readonly [subject: string, section: string, form?: string];
+
+const awaited = (subject: string, section: string): [Side, Side] => [
+  [subject, section, '`for await`'],
+  ['post-message', section, 'a listener'],
+];
+
+const HEADLINES: readonly (readonly [item: string, ours: Side, theirs: Side])[] = [
+  ['small object', ...awaited('channel()', 'objects')],
+  ['1 KiB', ...awaited('channel()', 'bytes')],
+  ['integer', ...awaited('ring()', 'event-loop')],
+  ...['one-at-a-time', 'batching'].flatMap((section) =>
+    Object.keys(PEERS).map((peer) => ['integer', ['ring()', section], [peer, section]] as const),
+  ),
+  ['integer', ['ring()', 'one-at-a-time'], ['post-message', 'batching']],
+];
 
 export function renderLabs(labs: Iterable<Pick<LabSpec, 'name' | 'question'>>): string {
   const rows = Array.from(labs, ({ name, question }) => [`[\`lab:${name}\`](../labs/${name}/README.md)`, question]);
   return markdownTable(['lab', 'question'], rows);
 }
 
-/** `ring()` against what a program could use instead, from the gallery's run of the ring lab. @throws UsageError if that lacks a case. */
+/** The library against what a program could use instead, from the gallery's runs of the ring lab. @throws UsageError if they lack a case. */
 export function renderHeadlines(gallery: readonly GalleryRecord[]): string {
-  const record = gallery.find(({ record }) => record.lab.name === 'ringbuf')?.record;
-  if (record === undefined) throw new UsageError('The gallery has no run of ringbuf: record one.');
-  const single = (subject: string): SummaryRow => fastestIn(record, 'one-at-a-time', subject);
-  const batched = (subject: string): SummaryRow => fastestIn(record, 'batching', subject);
-  const awaited = (subject: string): SummaryRow => fastestIn(record, 'event-loop', subject);
-  const rows = [
-    headlineRow(awaited(OBJECT), awaited('post-message'), record, ['`for await`', 'a listener']),
-    ...Object.keys(PEERS).map((peer) => headlineRow(single(OBJECT), single(peer), record)),
-    ...Object.keys(PEERS).map((peer) => headlineRow(batched(OBJECT), batched(peer), record)),
-    headlineRow(single(OBJECT), batched('post-message'), record),
-  ];
+  const newest = gallery.find(({ record }) => record.lab.name === 'ringbuf');
+  if (newest === undefined) throw new UsageError('The gallery has no run of ringbuf: record one.');
+  const runs = readRepeats(newest).map((record) => summarize(record));
+  const rows = HEADLINES.map(([item, ...sides]) => {
+    const [ours, theirs] = sides.map((side) => fastestOf(runs, side));
+    const ratios = ours.rates.map((rate, run) => rate / theirs.rates[run]);
+    const [speedup, low, high] = [ours.rate / theirs.rate, Math.min(...ratios), Math.max(...ratios)].map((ratio) =>
+      ratio.toLocaleString('en-GB', { minimumSignificantDigits: 2, maximumSignificantDigits: 2 }),
+    );
+    const texts = [ours, theirs].flatMap(({ label, rate }) => [label, significant(rate / 1e6)]);
+    return [item, ...texts, `${speedup}x (${low}–${high})`];
+  });
   return [
-    `Integers from one thread to another, in JavaScript, from \`npm run lab:ringbuf\` on ${hardware(record.machine).join(', ')}. The first row is the form of the example above; in the others, both threads block or poll. Each library has its fastest measured batch size. Parentheses give 95 % confidence intervals; **below 1x, crosscore is slower**.`,
-    markdownTable(['crosscore', 'M items/s', 'compared with', 'M items/s', 'speedup'], rows),
+    `From one thread to another, in JavaScript: medians of ${runs.length} runs of \`npm run lab:ringbuf\` on ${hardware(newest.record.machine).join(', ')}, with the range of the runs' speedups. Without \`for await\`, both threads block or poll. **Below 1x, crosscore is slower.**`,
+    markdownTable(['item', 'crosscore', 'M/s', 'compared with', 'M/s', 'speedup'], rows),
   ].join('\n\n');
 }
 
-function fastestIn(record: LabResult, id: string, subject: string): SummaryRow {
-  const [row] = (summarize(record).find(({ section }) => section.id === id)?.rows ?? [])
-    .filter(({ cell, median }) => cell.subject === subject && median !== null)
-    .sort((a, b) => (b.median ?? 0) - (a.median ?? 0));
-  if (row === undefined)
-    throw new UsageError(
-      `The README shows ${subject} in the section ${id}, which the gallery's run lacks. Record it again.`,
-    );
-  return row;
+interface Measured {
+  readonly label: string;
+  /** Items per second in each run, and their median. */
+  readonly rates: readonly number[];
+  readonly rate: number;
 }
 
-/** @param forms - how each side receives single items. */
-function headlineRow(ours: SummaryRow, theirs: SummaryRow, record: LabResult, forms: readonly string[] = []): string[] {
-  const texts = ({ cell, x, median }: SummaryRow, form: string = 'one at a time'): string[] => [
-    `${PEERS[cell.subject] ?? `\`${cell.subject}\``}, ${x === null ? form : `batches of ${x.toLocaleString('en-GB')}`}`,
-    significant((median ?? 0) / 1e6),
-  ];
-  const ratio = ratioTo(ours.cell, theirs.cell, resamplingOf(record));
-  return [...texts(ours, forms[0]), ...texts(theirs, forms[1]), ratio ? ratioText(ratio) : '–'];
+/** A side with its fastest batch size. */
+function fastestOf(
+  runs: readonly ReturnType<typeof summarize>[],
+  [subject, id, form = 'one at a time']: Side,
+): Measured {
+  const rows = runs
+    .flatMap((sections) => sections.find(({ section }) => section.id === id)?.rows ?? [])
+    .filter((row) => row.cell.subject === subject && row.median !== null);
+  const complete = [...Map.groupBy(rows, ({ x }) => x)].filter(([, { length }]) => length === runs.length);
+  if (complete.length === 0)
+    throw new UsageError(
+      `The README shows ${subject} in the section ${id}, which a run of the gallery lacks. Record it again.`,
+    );
+  const measured = complete.map(([batch, cases]): Measured => {
+    const rates = cases.map((row) => row.median ?? 0);
+    const how = batch === null ? form : `batches of ${batch.toLocaleString('en-GB')}`;
+    return { label: `${PEERS[subject] ?? `\`${subject}\``}, ${how}`, rates, rate: median(rates) };
+  });
+  return measured.sort((a, b) => b.rate - a.rate)[0];
 }

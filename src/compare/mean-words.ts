@@ -1,5 +1,5 @@
 import { shortTimes, times } from '../io/quantity.ts';
-import { MODEL_ERROR } from '../results/caveats/model-error.ts';
+import { MODEL_MARGIN } from '../results/caveats/model-error.ts';
 import type { LabComparison, Mean, Means, Workload, WorkloadMean } from './schema.ts';
 import { MAIN_WORKLOADS, type MainWorkload } from './schema.ts';
 import { overSlowest, WORKLOAD_NAMES } from './workloads.ts';
@@ -66,7 +66,7 @@ const WITHIN_MODEL_ERROR = 'within the simulation’s error';
 export function marginText(speed: Mean['speed'], { sides, noiseFloor }: Context): string {
   if (leadOf(speed) <= 1 + noiseFloor.ratio) return 'about equal';
   const isSimulated = extremes(speed)?.some((side) => sides[side].machine.isSimulated);
-  return isSimulated && leadOf(speed) < MODEL_ERROR.high ? WITHIN_MODEL_ERROR : '';
+  return isSimulated && leadOf(speed) < MODEL_MARGIN.usual ? WITHIN_MODEL_ERROR : '';
 }
 
 /** `2`, `16 vs. 64–88` */

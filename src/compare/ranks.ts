@@ -1,7 +1,7 @@
 /** Sections in which one subject is the fastest on one side, and another one on another side. */
 
 import { ratioRange, times } from '../io/quantity.ts';
-import { MODEL_ERROR } from '../results/caveats/model-error.ts';
+import { MODEL_MARGIN } from '../results/caveats/model-error.ts';
 import { isControl } from '../results/caveats/ranking-rule.ts';
 import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { exclusionIn } from './cases.ts';
@@ -47,7 +47,7 @@ function speedup(one: Candidate, other: Candidate, side: number): FigureWithin |
 function isAhead(one: Candidate, other: Candidate, side: number, floor: number): boolean {
   const ahead = one === other ? null : speedup(one, other, side);
   // A simulation has no interval; its lead must exceed the model's error instead.
-  if (one.occurrences[side].at(0)?.cell.simulated) return (ahead?.estimate ?? 0) > MODEL_ERROR.high;
+  if (one.occurrences[side].at(0)?.cell.simulated) return (ahead?.estimate ?? 0) > MODEL_MARGIN.usual;
   return (ahead?.low ?? 0) > 1 + floor;
 }
 

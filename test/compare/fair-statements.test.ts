@@ -7,7 +7,7 @@ import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
 import { summaryRows } from '../../src/compare/summary.ts';
 import { fastestDetails, remarks } from '../../src/compare/words.ts';
-import { MODEL_ERROR } from '../../src/results/caveats/model-error.ts';
+import { MODEL_MARGIN } from '../../src/results/caveats/model-error.ts';
 import { recordedSide } from '../results/recorded-runs.ts';
 import { withoutLibraries } from './page-text.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';
@@ -85,8 +85,8 @@ test('simulated sides come with the limits of the model, and without confidence 
 });
 
 test.for([
-  [MODEL_ERROR.high - 0.1, 0],
-  [MODEL_ERROR.high + 0.1, 1],
+  [MODEL_MARGIN.usual - 0.1, 0],
+  [MODEL_MARGIN.usual + 0.1, 1],
 ])('simulations whose different winners lead by %fx have %i differing rankings', ([lead, count]) => {
   const sides = ['ticket', 'mcs'].map((label) => {
     const run = runOn({ label, cpus: 4, contended: [4], costNs: (subject) => (subject === label ? 100 : 100 * lead) });

@@ -47,10 +47,10 @@ test('the results have each headline once, with its exceptions', () => {
 test('the README compares ring() with the fastest form of each peer, and has a row that it loses', () => {
   const rows = renderHeadlines(gallery)
     .split('\n')
-    .filter((line) => line.startsWith('| `ring()`'))
-    .map((line) => line.split(' | '));
+    .filter((line) => line.includes('()`, '))
+    .map((line) => line.split(' | ').slice(1));
   expect(rows.map(([, , peer]) => peer.replace(/ [\d,]+$/, ''))).toEqual([
-    '`postMessage`, a listener',
+    ...Array(3).fill('`postMessage`, a listener'),
     '`postMessage`, one at a time',
     'ringbuf.js, one at a time',
     '`postMessage`, batches of',
@@ -59,6 +59,11 @@ test('the README compares ring() with the fastest form of each peer, and has a r
   ]);
   const numbers = rows.map((row) => [1, 3, 4].map((at) => Number.parseFloat(row[at].replaceAll(',', ''))));
   for (const [ours, theirs, speedup] of numbers) expect(speedup / (ours / theirs)).toBeCloseTo(1, 1);
+  for (const row of rows) {
+    const [speedup, low, high] = row[4].match(/[\d.]+/g)!.map(Number);
+    expect(low <= speedup && speedup <= high, row[4]).toBe(true);
+  }
+  expect(renderHeadlines(gallery)).toMatch(/medians of [3-9] runs/);
   expect(numbers.at(-1)?.[2]).toBeLessThan(1);
 });
 

@@ -7,7 +7,7 @@ import { textWidth } from '../../src/io/text-width.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import { MODEL_ERROR } from '../../src/results/caveats/model-error.ts';
+import { MODEL_MARGIN } from '../../src/results/caveats/model-error.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
@@ -79,7 +79,7 @@ test('a failed case is named, although no table of the screen has it', () => {
 test('a simulation recommends nothing within its own error', () => {
   const record = recordedRun('structures');
   const cells = record.cells.map((cell) => {
-    const costNs = cell.subject === 'ring(mpmc-vyukov)' ? 950 * MODEL_ERROR.rings : 1000;
+    const costNs = cell.subject === 'ring(mpmc-vyukov)' ? 950 * MODEL_MARGIN.rings : 1000;
     const trials = cell.trials.map((trial) => ({ ...trial, ops: Math.round(trial.durationNs / costNs) }));
     return { ...cell, trials, simulated: true as const };
   });

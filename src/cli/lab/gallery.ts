@@ -1,6 +1,6 @@
 /**
  * The records in reports/gallery: a folder for each machine, with a file for each lab and one of `npm run bench:native`.
- * Folders in it hold further runs of a lab, to compare: the docs do not show them. `<machine>.simulated` has runs on a
+ * Folders in it hold further runs of a lab, from which the README takes its ranges. `<machine>.simulated` has runs on a
  * simulated machine and its suite, compressed, as records of hundreds of threads are large.
  */
 import { existsSync, readdirSync } from 'node:fs';
@@ -59,6 +59,12 @@ function runPaths(): string[] {
 export async function readGallery(): Promise<GalleryRecord[]> {
   const byLab = Map.groupBy(await Promise.all(labPaths().map(read)), ({ record }) => record.lab.name);
   return [...byLab.keys()].sort().flatMap((lab) => newest(byLab.get(lab) ?? []) ?? []);
+}
+
+/** A record, and the further runs in the folder of its name. */
+export function readRepeats({ path, record }: GalleryRecord): LabResult[] {
+  const further = runPaths().filter((other) => `${dirname(other)}.json` === path);
+  return [record, ...further.sort().map((other) => readResult(readResultFile(join(PROJECT, other))))];
 }
 
 /** The newest record of `npm run bench:native`, if there is any. */

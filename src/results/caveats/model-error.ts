@@ -5,12 +5,15 @@ import { median } from '../../stats/median.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 
 /**
- * Factors between simulated and measured times: the range of geometric means, the largest mean for rings, and the worst case seen.
+ * Factors between simulated and measured times: the range of geometric means and the worst case seen.
  * docs/reference/simulated.md, "Accuracy", has the method.
  */
-export const MODEL_ERROR = { low: 1.3, high: 1.6, rings: 2.9, worst: 8 } as const;
+export const MODEL_ERROR = { low: 1.3, high: 1.4, worst: 10 } as const;
 
-export const MODEL_ERROR_SENTENCE = `Simulated times typically differ from real ones by ${MODEL_ERROR.low}x to ${MODEL_ERROR.high}x; rings have differed by ${MODEL_ERROR.rings}x, and single cases by ${MODEL_ERROR.worst}x.`;
+/** The lead that counts as a win. It exceeds the error, which was measured only with round trips near 100 ns. */
+export const MODEL_MARGIN = { usual: 1.6, rings: 2.9 } as const;
+
+export const MODEL_ERROR_SENTENCE = `Simulated times typically differ from real ones by ${MODEL_ERROR.low}x to ${MODEL_ERROR.high}x; single cases have differed by ${MODEL_ERROR.worst}x.`;
 
 export function isSimulated({ cells }: Pick<LabResult, 'cells'>): boolean {
   return cells.some(({ simulated }) => simulated);

@@ -3,7 +3,7 @@
  * interval is widened for the number of comparisons (Bonferroni's correction).
  */
 
-import { MODEL_ERROR } from '../caveats/model-error.ts';
+import { MODEL_MARGIN } from '../caveats/model-error.ts';
 import { noiseFloor } from '../caveats/noise-floor.ts';
 import { isRankable } from '../caveats/ranking-rule.ts';
 import type { Cell, Figure, LabResult } from '../format/schema.ts';
@@ -17,7 +17,7 @@ export const MAX_TIE_RATIO = 1.25;
 /** A smaller speedup is noise, or within the error of a simulation. */
 export function minGain(record: LabResult, { simulated, kind }: Cell): number {
   if (!simulated) return 1 + noiseFloor(record).ratio;
-  return kind === 'ring' ? MODEL_ERROR.rings : MODEL_ERROR.high;
+  return kind === 'ring' ? MODEL_MARGIN.rings : MODEL_MARGIN.usual;
 }
 
 export interface Contest {
