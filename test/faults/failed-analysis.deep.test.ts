@@ -26,7 +26,7 @@ test.for([
   ['the statistics throw', 'summarize', THROW, 2, []],
   ['the statistics of a series throw', 'summarize', THROW, 2, ['--runs', '2']],
   ['the conclusions throw', 'conclude', THROW, 2, []],
-  ['the page throws', 'renderPage', THROW, 2, []],
+  ['the page throws', 'renderReport', THROW, 2, []],
   ['the process dies in the analysis', 'conclude', 'process.exit(99);', 99, []],
 ] as const)('%s', ([, name, code, exitCode, flags]) => {
   const out = temporaryFolder({});

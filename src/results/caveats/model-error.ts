@@ -8,7 +8,7 @@ import type { Cell, LabResult } from '../format/schema.ts';
  * Factors between simulated and measured times: the range of geometric means and the worst case seen.
  * docs/reference/simulated.md, "Accuracy", has the method.
  */
-export const MODEL_ERROR = { low: 1.3, high: 1.4, worst: 10 } as const;
+const MODEL_ERROR = { low: 1.3, high: 1.4, worst: 10 } as const;
 
 /** The lead that counts as a win. It exceeds the error, which was measured only with round trips near 100 ns. */
 export const MODEL_MARGIN = { usual: 1.6, rings: 2.9 } as const;
