@@ -17,7 +17,7 @@ function planting(name: string, code: string): string {
     registerHooks({ load(url, context, next) {
       const loaded = next(url, context);
       if (!url.endsWith('.ts') || !loaded.source) return loaded;
-      return { ...loaded, source: String(loaded.source).replace(/function ${name}\\([^{]*\\{/, (start) => start + ${JSON.stringify(code)}) };
+      return { ...loaded, source: String(loaded.source).replace(/function ${name}\\([^]*?\\{$/m, (start) => start + ${JSON.stringify(code)}) };
     } });`;
   return `data:text/javascript,${encodeURIComponent(hook)}`;
 }
