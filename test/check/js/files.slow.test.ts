@@ -33,6 +33,8 @@ test('files behave as in Node.js, and the disk stays as it was', async () => {
     same(String((await handle.read(Buffer.alloc(2), 0, 2, 0)).buffer), 'AB');
     await handle.close();
     assert.throws(() => fs.openSync(at('old.txt'), 'wx'), { code: 'EEXIST' });
+    same([fs.readFileSync(at('old.txt'), { flag: 'w+' }).length, text('old.txt')], [0, '']);
+    same([(await fsp.readFile(at('created'), { flag: 'a+' })).length, fs.existsSync(at('created'))], [0, true]);
     fs.unlinkSync(at('old.txt'));
     await assert.rejects(fsp.readFile(at('old.txt')), { code: 'ENOENT' });
     const folder = fs.mkdtempSync(at('t'));

@@ -28,7 +28,8 @@ function call(name: string, ...given: unknown[]): unknown {
   if (isOutput(given[0])) return name === 'fstat' ? thread.uses('fs.fstat on the standard output') : undefined;
   const paths = typeof given[0] === 'number' ? 0 : ON_TWO_PATHS.includes(name) ? 2 : 1;
   const args = given.map((one, at) => (at < paths ? pathOf(one) : withoutSignal(one)));
-  const changes = paths === 0 || !READS.includes(name);
+  const { flag = 'r' }: Options = Object(args[1]); // with 'w+' or 'a+', readFile truncates or creates its file
+  const changes = paths === 0 || !READS.includes(name) || flag !== 'r';
   if (changes || ++reads().count > MAX_UNSHARED_READS) thread.needs('files');
   const { files } = thread.machine;
   const value = files.idOf({ name, args, paths, changes }, fingerprint([name, args]));
