@@ -51,16 +51,12 @@ export function copyBytes(
   else target.set(source);
 }
 
-/** Whether `copyBytes` beats `set` with an existing view. @param distance - between the ranges' byte offsets. */
-function isBulk(byteLength: number, distance: number): boolean {
-  return byteLength >= ((distance & 7) === 0 ? MIN_BULK_BYTES : 4 * MIN_BULK_LENGTH);
-}
-
 /** Copy all of `from` to element `at` of an array of the same type, by the faster method. Plain, as `copyBytes`. */
 export function copyArray<T extends TypedArray<T>>(to: T, at: number, from: T): void {
   const { byteLength } = from;
   const toAt = at * to.BYTES_PER_ELEMENT;
-  if (isBulk(byteLength, to.byteOffset + toAt - from.byteOffset)) copyBytes(to, toAt, from, 0, byteLength);
+  const isAligned = ((to.byteOffset + toAt - from.byteOffset) & 7) === 0;
+  if (byteLength >= (isAligned ? MIN_BULK_BYTES : 4 * MIN_BULK_LENGTH)) copyBytes(to, toAt, from, 0, byteLength);
   else to.set(from, at);
 }
 

@@ -33,7 +33,8 @@ test.for(labsWithQuestions())('%s', async (lab) => {
   const output = {
     line: (text = '') => expect(text).not.toContain('Not understood'),
     event: (_type: string, { verdict }: Record<string, unknown>) => void verdicts.push(verdict),
-    ...{ columns: 80, colour: false },
+    columns: 80,
+    colour: false,
   };
   const input = { next: async () => typed.shift() ?? null, interrupted: false };
   await askAndMark(output, input, await questionsOf(lab), { again: false, folder });

@@ -38,7 +38,9 @@ export function runOf(
   const topology = syntheticTopology(shape);
   const plan = planRun(lab, registry, topology, {
     ...extent,
-    ...{ subjects: null, backends: ['js', 'wasm'], capacitySlots: 1024 },
+    subjects: null,
+    backends: ['js', 'wasm'],
+    capacitySlots: 1024,
     ...(cannotPin ? { pin: 'none', cannotPin } : { pin: 'cores' }),
   });
   const machine = describeMachine(topology, {}, syntheticRead(shape));

@@ -33,6 +33,8 @@ export function arrayTypeOf(name: string): ElementsType {
 /** Short runs of single elements are read in chunks of 64. Fewer are copied by a loop, which needs no view. */
 const CHUNK_BITS = 6;
 const CHUNK_LENGTH = 1 << CHUNK_BITS;
+/** Longer runs are read with one bulk copy. */
+const MAX_CHUNKED_LENGTH = 2 * MIN_BULK_LENGTH;
 /** A view takes about 100 bytes of the heap. */
 const MAX_VIEWS = 2 ** 16;
 
@@ -134,7 +136,7 @@ export class ElementSlots extends ArraySlots implements Slots<unknown, Elements>
   }
 
   readMany(slot: number, batch: Elements, at: number, count: number): void {
-    if (count > 2 * MIN_BULK_LENGTH) {
+    if (count > MAX_CHUNKED_LENGTH) {
       copy(batch, at, this.elements, slot, count);
       return;
     }
@@ -174,7 +176,7 @@ export class BlockSlots extends ArraySlots implements Slots<Elements, Elements> 
 
   readMany(slot: number, batch: Elements, at: number, count: number): void {
     const { itemLength } = this;
-    if (count > 2 && count * itemLength > 2 * MIN_BULK_LENGTH)
+    if (count > 2 && count * itemLength > MAX_CHUNKED_LENGTH)
       copy(batch, at * itemLength, this.elements, slot * itemLength, count * itemLength);
     else for (let i = 0; i < count; i++) copyArray(batch, (at + i) * itemLength, this.chunk(slot + i));
   }
