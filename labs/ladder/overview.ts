@@ -6,7 +6,7 @@ import { pick } from '../../src/lab/conclude/pick.ts';
 const SECTIONS = ['calls', 'plain', 'atomics', 'hop', 'wake-ups'];
 
 export const overview: OverviewSpec = {
-  tables: [{ name: 'Latency (logarithmic bars)', bars: 'log', rows: rungs }],
+  tables: [{ name: 'Latency', bars: 'log', rows: rungs }],
 };
 
 function rungs(found: Findings): Part[] {

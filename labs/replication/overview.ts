@@ -6,7 +6,7 @@ const CONTINENTS = { section: 'links', params: { continents: 3 } };
 export const overview: OverviewSpec = {
   tables: [
     {
-      name: 'One update (logarithmic bars)',
+      name: 'One update',
       bars: 'log',
       rows: [
         { name: 'compare-and-swap', section: 'instruction' },

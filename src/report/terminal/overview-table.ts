@@ -23,11 +23,13 @@ export function renderOverviewTable(overview: OverviewTable, options: TableOptio
       .map((half) => renderOverviewTable(half, options))
       .join('\n');
 
-  const title = printable(overview.title);
   const names = rows.map(({ name }) => GAP + printable(name));
   const nameWidth = maxWidth(names);
   const barWidth = (startWidth: number): number => Math.min(MAX_BAR, room - startWidth - GAP.length);
-  const barsBefore = hasTrailingBars ? [] : barsOf(overview, barWidth(nameWidth));
+  const widestBars = barsOf(overview, barWidth(nameWidth));
+  const scaleNote = overview.bars === 'log' && widestBars.length > 0 ? ' (logarithmic bars)' : '';
+  const title = printable(overview.title) + scaleNote;
+  const barsBefore = hasTrailingBars ? [] : widestBars;
   const starts = names.map((name, at) => (barsBefore[at] ? padWidth(name, nameWidth, 'left') + barsBefore[at] : name));
   const maxCorner = hasTrailingBars ? Math.max(nameWidth, room - GAP.length - MIN_BAR) : room;
   const isInline = textWidth(title) <= Math.min(room, maxCorner, maxWidth(starts) + MAX_TITLE_OVERHANG);
