@@ -75,7 +75,9 @@ describeInBrowser("the course's page", ({ folder, visit }) => {
 
   test('it replaces no file but its own', async () => {
     const cwd = temporaryFolder({ 'index.html': 'mine' });
-    expect(await exercise(cwd, 'page', 'index.html', '0.1')).toMatchObject({ text: /not from crosscore/ });
+    expect(await exercise(cwd, 'page', 'index.html', '0.1')).toMatchObject({
+      text: expect.stringMatching(/not\s+from\s+crosscore/),
+    });
     expect(readFileSync(join(cwd, 'index.html'), 'utf8')).toBe('mine');
     expect(await exercise(cwd, 'page', '0.1')).toMatchObject({ code: 2 });
   });

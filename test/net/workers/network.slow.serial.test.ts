@@ -105,7 +105,10 @@ test('nodes that send each other more than their rings hold do not block', async
 test('a node that throws is named, with the line of its program; the other ends', async () => {
   const network = await chorus(2);
   const failure = await network.request('n1', { type: 'fail' }).catch((error: Error) => error);
-  expect(failure).toMatchObject({ message: 'Node n1 failed: out of cheese', stack: /chorus\.ts:23/ });
+  expect(failure).toMatchObject({
+    message: 'Node n1 failed: out of cheese',
+    stack: expect.stringMatching(/chorus\.ts:20:/),
+  });
   await expect(network.request('n0', { type: 'read' })).rejects.toBe(failure);
   await expect(network.close()).rejects.toBe(failure);
 });
