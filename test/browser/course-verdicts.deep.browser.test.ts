@@ -110,11 +110,14 @@ describeInBrowser("the verdicts of the course's page", ({ folder, visit }) => {
 
   test('a hole that only a stage of the command reaches is no pass', LONG, async () => {
     const { solution } = await exerciseOf('0.2');
-    const text = readFileSync(solution, 'utf8').replace(/\/\/ #hole .*/, "throw new Error('TODO 0.2');");
+    const solved = readFileSync(solution, 'utf8');
+    const text = solved.replace(/\/\/ #hole .*/, "throw new Error('TODO 0.2');");
     await visit(addresses.with, { offline: true }, async (page) => {
       await goTo(page, '0.2');
       expect(await grade(page, text)).toMatch(/line \d+ is still a hole/);
       expect(await page.locator('.progress').textContent()).toMatch(/^0 of/);
+      expect(await grade(page, solved)).toMatch(/^Passed here/);
+      expect(await page.locator('.progress').textContent()).toMatch(/^1 of \d+ passed \(1 with stages left\)$/);
     });
   });
 

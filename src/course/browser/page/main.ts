@@ -28,8 +28,7 @@ let hasUnsavedWork = false;
 function start(course: CourseData): void {
   container.replaceChildren(topBar(course), main);
   const update = (): void => {
-    const passed = course.exercises.filter((exercise) => new Work(exercise).hasPassed);
-    setText(progress, `${passed.length} of ${course.exercises.length} passed`);
+    setText(progress, progressText(course));
     setText(warning, store.isFailing ? NOT_SAVED : '');
   };
   store.addEventListener('change', () => {
@@ -48,6 +47,13 @@ function start(course: CourseData): void {
   });
   update();
   show(course)?.focus();
+}
+
+function progressText({ exercises }: CourseData): string {
+  const passed = exercises.map((exercise) => new Work(exercise)).filter(({ hasPassed }) => hasPassed);
+  const partly = passed.filter(({ hasPassedEveryStage }) => !hasPassedEveryStage);
+  const text = `${passed.length} of ${exercises.length} passed`;
+  return partly.length > 0 ? `${text} (${partly.length} with stages left)` : text;
 }
 
 function topBar(course: CourseData): HTMLElement {

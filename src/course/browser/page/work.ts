@@ -68,6 +68,11 @@ export class Work {
     return this.versions.some(isPass);
   }
 
+  /** Whether it has passed without leaving a stage to the command. */
+  get hasPassedEveryStage(): boolean {
+    return this.versions.some(({ reason }) => reason === 'passed');
+  }
+
   /** Whether it has passed once, but not with the text that would be handed in now. */
   get isChanged(): boolean {
     return this.hasPassed && !this.versions.some((version) => isPass(version) && version.text === this.text);
