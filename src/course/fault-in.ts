@@ -66,7 +66,7 @@ export function outcomeWithoutFrame(path: string, error: Error, lacks: (name: st
   const cause = `${name}: ${message.slice(0, MOST_CHARACTERS)}`;
   return {
     verdict: 'unknown',
-    sentence: `The grader could not handle what ${basename(path)} returned or stored (${cause}). Compare your data with the types in the file that --start copies. If they match, this is a bug in the grader.`,
+    sentence: `The grader could not handle what ${basename(path)} returned or stored (${cause}). Compare your data with the types in the exercise’s stub. If they match, this is a bug in the grader.`,
   };
 }
 

@@ -14,8 +14,8 @@ import { FaultyFile, setOwnModules } from './fault-in.ts';
 import type { FoundExercise } from './find.ts';
 import { foreignIn } from './foreign.ts';
 import { guardLoops } from './guard-loops.ts';
+import { OPEN_HOLE } from './hole-marker.ts';
 import { ownImports } from './own-modules.ts';
-import { OPEN_HOLE } from './stub.ts';
 import { toJavaScript } from './to-javascript.ts';
 
 /** Any kernel may spin, park and lay out its words, even if the solution does not. */
@@ -57,7 +57,7 @@ export async function load(found: FoundExercise, path: string): Promise<Submissi
   if (typeof program === 'function' && /^class\b/.test(String(program)))
     throw new FaultyFile(path, null, `the default export is a class: export an instance, \`new ${program.name}()\`.`);
   if (program === undefined)
-    throw new FaultyFile(path, null, 'it has no `export default { … }`: see the end of the file that --start copies.');
+    throw new FaultyFile(path, null, 'it has no `export default { … }`: see the end of the exercise’s stub.');
   return { path, program: found.exercise.writes === 'subject' ? program : withBoundMethods(program) };
 }
 

@@ -2,7 +2,7 @@
 import type { Failure } from '../check/explore/exploration.ts';
 import type { Failed } from './exercise.ts';
 import { FaultyFile } from './fault-in.ts';
-import { OPEN_HOLE } from './stub.ts';
+import { OPEN_HOLE } from './hole-marker.ts';
 
 export interface EndlessHoles {
   /** The text with an endless loop in place of each open hole. */

@@ -10,9 +10,10 @@ import { PROJECT } from '../io/paths.mjs';
 import { type Climb, climb, type RungResult, replayOf } from './climb.ts';
 import type { Effort } from './exercise.ts';
 import type { FoundExercise } from './find.ts';
+import { TODO } from './hole-marker.ts';
 import { judgeFile } from './judge-file.ts';
 import { load } from './load.ts';
-import { stubOf, TODO } from './stub.ts';
+import { stubOf } from './stub.ts';
 import { fillTable } from './tables.ts';
 
 /** The solution is replayed with each seed up to this one. */

@@ -4,16 +4,12 @@
  */
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { IS_BUILT, PROJECT } from '../io/paths.mjs';
+import { TODO } from './hole-marker.ts';
 
 export interface Solution {
   readonly path: string;
   readonly text: string;
 }
-
-/** Begins the error of a hole that is still open. */
-export const TODO = 'TODO ';
-/** What a stub has instead of a hole. */
-export const OPEN_HOLE = new RegExp(`throw new Error\\('${TODO}.*$`, 'gm');
 
 const HOLE = /^( *)\/\/ #(hole|omit) (.+)\n([\s\S]*?)^ *\/\/ #end\n/gm;
 

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import type { AnySubject, Kind } from '../../contract.ts';
 import type { Exercise } from '../../course/exercise.ts';
 import { findExercises } from '../../course/find.ts';
-import { OPEN_HOLE } from '../../course/stub.ts';
+import { firstOpenHole } from '../../course/hole-marker.ts';
 import { Workspace } from '../../course/workspace.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { WORK_FOLDER } from '../terminal/caller-folder.ts';
@@ -33,7 +33,7 @@ export async function ownSubjects(
     ids.push(id);
     const file = workspace.fileOf(found);
     if (file === null) continue;
-    if (readFileSync(file, 'utf8').search(OPEN_HOLE) >= 0)
+    if (firstOpenHole(readFileSync(file, 'utf8')) !== null)
       throw new UsageError(
         `Expected a finished file for ${id}, found a TODO: continue with ${commandLine('exercise', id)}.`,
       );

@@ -15,7 +15,7 @@ test('finds the finished files of exercises on the kinds of a lab', async () => 
   const file = join(folder, '5.1-six-counters.ts');
   writeFileSync(file, "throw new Error('TODO 5.1: add');\n");
   await expect(ownSubjects(counters, folder)).rejects.toThrow('found a TODO');
-  writeFileSync(file, 'export default {};\n');
+  writeFileSync(file, "// throw new Error('TODO 5.1: add');\nexport default {};\n");
   expect([...(await ownSubjects(counters, folder)).keys()]).toEqual([realpathSync(file)]);
 });
 

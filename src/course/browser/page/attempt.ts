@@ -1,8 +1,9 @@
 /** One run of the grader, in a frame that can be removed at any time. */
+
+import { firstOpenHole } from '../../hole-marker.ts';
 import { addReport, type Judgement } from '../../judgement.ts';
 import type { CourseData, GradeReport, PageExercise } from '../data.ts';
 import type { SandboxRequest } from '../frames/sandbox.ts';
-import { firstHole } from './first-hole.ts';
 import { Frame } from './frame.ts';
 import { unpack } from './unpack.ts';
 
@@ -52,7 +53,7 @@ export class Attempt {
 
   /** The line of a hole that only a stage of the command would reach, and fail at. */
   get unreachedHole(): number | null {
-    return this.isComplete && this.left.size > 0 ? firstHole(this.text) : null;
+    return this.isComplete && this.left.size > 0 ? firstOpenHole(this.text) : null;
   }
 
   get hasPassed(): boolean {

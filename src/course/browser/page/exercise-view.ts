@@ -1,10 +1,10 @@
 /** An exercise: its handout beside the editor, the hints and the result. */
 import { element, enable, setText } from '../../../check/play/page/element.ts';
 import { answerIn, withAnswer } from '../../answers.ts';
+import { firstOpenHole } from '../../hole-marker.ts';
 import type { CourseData, PageExercise, PuzzleAnswers } from '../data.ts';
 import { Attempt } from './attempt.ts';
 import { Editor } from './editor.ts';
-import { firstHole } from './first-hole.ts';
 import { button, type View, withMarkup } from './markup.ts';
 import { failureOf, ResultPanel } from './result-panel.ts';
 import { type SchedulerFrame, schedulerFrame } from './scheduler-frame.ts';
@@ -61,7 +61,7 @@ export class ExerciseView implements View {
       this.#start();
     });
     this.refresh();
-    this.#editor.reveal(firstHole(this.#work.text) ?? 1);
+    this.#editor.reveal(firstOpenHole(this.#work.text) ?? 1);
   }
 
   refresh(): void {
