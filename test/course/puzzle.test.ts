@@ -65,6 +65,28 @@ test('answers are read from the learner’s file and written into it', () => {
 });
 
 test.for([
+  [
+    "a() {\n  // my note\n  throw new Error('TODO 6.1: a'); // why?\n}",
+    "a() {\n  // my note\n  return '01'; // why?\n}",
+  ],
+  ["a() {\n  // return '1';\n  return '0'; /* } */\n}", "a() {\n  // return '1';\n  return '01'; /* } */\n}"],
+  ['"a"(): string { return "file:///play.html#s=0" }', `"a"(): string { return '01' }`],
+  ["'a': () => '0'", "'a': () => '01'"],
+  ['a: () => { return `0`; }', "a: () => { return '01'; }"],
+  ["a: function () { return ''; }", "a: function () { return '01'; }"],
+  ["a() {\n    return '0'.repeat(9);\n}", "a() {\n    return '01';\n    return '0'.repeat(9);\n}"],
+])('an answer replaces nothing but the old one in %j', ([before, after]) => {
+  const file = (member: string): string => `export default {\n  ${member},\n  b() { return '11'; },\n};\n`;
+  expect(withAnswer(file(before), 'a', '01')).toBe(file(after));
+  expect([answerIn(file(after), 'a'), answerIn(file(after), 'b')]).toEqual(['01', '11']);
+});
+
+test('an arrow function that computes its answer is neither read nor changed', () => {
+  const text = "export default { a: () => '0'.repeat(9), b() { return '11'; } };";
+  expect([answerIn(text, 'a'), withAnswer(text, 'a', '01')]).toEqual([null, null]);
+});
+
+test.for([
   ['ring', '0111', 0],
   ['once', '0000111', 0],
   ['seqlock', '0110000', 1],

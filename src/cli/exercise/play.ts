@@ -112,7 +112,7 @@ function keep(path: string, puzzle: FoundPuzzle, answer: string): void {
   const next = withAnswer(readFileSync(path, 'utf8'), puzzle.name, answer);
   if (next === null)
     throw new UsageError(
-      `${toCaller(path)} has no function '${puzzle.name}'. Move the file to another folder to begin again.`,
+      `${toCaller(path)} has no function '${puzzle.name}' that can take the answer '${answer}'. Write it there, or move the file to another folder to begin again.`,
     );
   writeWhole(path, next);
 }
