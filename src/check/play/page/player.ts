@@ -99,13 +99,19 @@ export class Player {
   #update(message?: Message): void {
     const { session } = this.#view;
     this.#view.update();
-    this.#tools.update(session, this.#solved.answerTo(session.game) !== undefined);
-    if (this.#data.exercise) this.#showProgress();
+    this.refreshAnswers();
     const best = this.#best.get(session.game);
     const given = message ?? this.#verdict();
     this.#say(given ?? standing(session, best ?? null));
     showLink(this.#link());
     if (!given && best === undefined && session.faults.length > 0) this.#findBest();
+  }
+
+  /** Shows which puzzles are solved. Call it if the answers have changed elsewhere. */
+  refreshAnswers(): void {
+    const { session } = this.#view;
+    this.#tools.update(session, this.#solved.answerTo(session.game) !== undefined);
+    if (this.#data.exercise) this.#showProgress();
   }
 
   #showProgress(): void {

@@ -28,9 +28,11 @@ let answers: PuzzleAnswers = {};
 
 /** @param all - by `<id>/<name>`. @public */
 export function start(all: Readonly<Record<string, FoundPuzzle>>): void {
+  let player: Player | undefined;
   addEventListener('message', ({ source, data }: MessageEvent<SchedulerRequest>) => {
     if (source !== parent) return;
     if ('answers' in data) answers = data.answers;
+    player?.refreshAnswers();
     if (!('written' in data)) return;
     const puzzles = 'names' in data ? data.names.map((name) => ({ ...all[`${data.id}/${name}`], name })) : [];
     const programs = 'program' in data ? [programFrom(data.program)] : puzzles.map(programOf);
@@ -38,7 +40,7 @@ export function start(all: Readonly<Record<string, FoundPuzzle>>): void {
     const compiled = advance.map((code) => new Function(`return ${code}`)() as ThreadCode['advance']);
     const drafts = programs.map((program) => ({ program, tier: 'quick' }) as const);
     const games = gamesOf(playData, drafts, compiled);
-    new Player({ ...playData, isEmbedded: true }, games, answersInFile(games, puzzles));
+    player = new Player({ ...playData, isEmbedded: true }, games, answersInFile(games, puzzles));
     new ResizeObserver(() => post({ heightPx: document.body.scrollHeight })).observe(document.body);
   });
 }
