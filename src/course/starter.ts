@@ -5,6 +5,7 @@ import { PROJECT } from '../io/paths.mjs';
 import type { FoundExercise } from './find.ts';
 import { type Files, isOfCourse, json, ownExerciseFiles } from './handed-out.ts';
 import { stubOf } from './stub.ts';
+import { withoutAnswers } from './without-answers.ts';
 import { PACKAGE_TSCONFIG } from './workspace.ts';
 
 const WORKFLOW = `name: Grade
@@ -56,11 +57,6 @@ export function starterFiles(exercises: readonly FoundExercise[], dependency: st
     files.set(handoutOf(found), isOfCourse(found) ? withLinks(text, found, exercises) : text);
   }
   return files;
-}
-
-/** Handouts fold their answers away. */
-export function withoutAnswers(text: string): string {
-  return text.replaceAll(/^<details\b[\s\S]*?<\/details>\s*/gm, '').replace(/\s*$/, '\n');
 }
 
 function handoutOf(found: FoundExercise): string {

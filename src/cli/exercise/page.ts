@@ -1,7 +1,7 @@
 /** `npm run exercise -- page FILE.html`: writes the course as one web page. */
 import { exerciseIn } from '../../course/find.ts';
 import { commandLine } from '../../io/command-line.ts';
-import { counted } from '../../io/counted.ts';
+import { counted, listed } from '../../io/counted.ts';
 import { writePage } from '../../io/write-page.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
@@ -40,7 +40,7 @@ async function run(args: Arguments): Promise<number> {
   const { readGallery } = await import('../lab/gallery.ts');
   const records = isWhole ? (await readGallery()).map(({ record }) => record) : null;
   const hasSolutions = !args.has('no-solutions') && showsSolutions();
-  const text = await browserCourse({ exercises, records, hasSolutions });
+  const { text, omitted } = await browserCourse({ exercises, records, hasSolutions });
   const path = fromCaller(typed);
   writePage(path, text, COURSE_MARK);
 
@@ -51,6 +51,10 @@ async function run(args: Arguments): Promise<number> {
     output,
     `Wrote ${toCaller(path)}: ${contents}, ${size}. Open it in a browser, or put it on any web server.`,
   );
+  for (const { id, addresses } of omitted) {
+    const advice = 'A link needs a web address, and an image must be a local file.';
+    paragraph(output, `The page lacks what the handout of ${id} refers to: ${listed(addresses)}. ${advice}`, 'yellow');
+  }
   paragraph(output, `To grade what students download from it: ${commandLine('exercise', 'grade DIR')}`);
   if (!hasSolutions) paragraph(output, PUBLIC_SOLUTIONS);
   await output.flush();

@@ -12,6 +12,7 @@ import { chartLibraries } from '../../../report/page/chart-scripts.ts';
 import type { LabResult } from '../../../results/format/schema.ts';
 import { inSuggestedOrder, isOnCorePath } from '../../core-path.ts';
 import type { FoundExercise } from '../../find.ts';
+import { isOfCourse } from '../../handed-out.ts';
 import { MAX_SECONDS } from '../../judge.ts';
 import { usesOf } from '../../load.ts';
 import { SHEETS } from '../../page.ts';
@@ -42,8 +43,19 @@ export interface Course {
   readonly hasSolutions: boolean;
 }
 
+export interface CoursePage {
+  readonly text: string;
+  /** The links and images in a teacher's own handouts that the page lacks. */
+  readonly omitted: readonly Omission[];
+}
+
+interface Omission {
+  readonly id: string;
+  readonly addresses: readonly string[];
+}
+
 /** @throws ContractError if solutions are off, but a grader needs one. */
-export async function browserCourse(course: Course): Promise<string> {
+export async function browserCourse(course: Course): Promise<CoursePage> {
   const { hasSolutions } = course;
   const exercises = inSuggestedOrder(course.exercises, ({ exercise }) => exercise.id);
   const sources = sourcesFor(exercises, hasSolutions);
@@ -55,7 +67,7 @@ export async function browserCourse(course: Course): Promise<string> {
     pageBundle(schedulerEntry(exercises)),
   ]);
   const [main, sandbox, scheduler] = bundles.slice(1).map(({ script }) => inlineSafe(script));
-  const { documents, ...handouts } = await handoutsOf({ ...course, exercises }, sources);
+  const { documents, omitted, ...handouts } = await handoutsOf({ ...course, exercises }, sources);
   const schedulerSheets = [join(PROJECT, 'src/check/play/page/page.css'), join(BROWSER, 'frames/scheduler.css')];
   const schedulerStyle = [pageStyle(), ...schedulerSheets.map((path) => readFileSync(path, 'utf8'))].join('\n');
   const data: CourseData = {
@@ -68,13 +80,14 @@ export async function browserCourse(course: Course): Promise<string> {
   const body = html`<div id="crosscore-course"><p class="notice">Loading the course. It needs JavaScript and a browser of 2025 or later.</p></div>
 ${packed('course', JSON.stringify(data))}
 ${packed('grader', bundles[0].script)}`;
-  return renderDocument({
+  const text = renderDocument({
     title: 'crosscore course',
     sheets: [...SHEETS, new URL('../page/page.css', import.meta.url)],
     body,
     scripts,
     policy: policyFor([...scripts, sandbox, scheduler]),
   });
+  return { text, omitted };
 }
 
 /**
@@ -103,7 +116,7 @@ start({ ${puzzles.map(({ key }, at) => `${JSON.stringify(key)}: puzzle${at}`)} }
 async function handoutsOf(
   { exercises, records, hasSolutions }: Course,
   sources: Sources,
-): Promise<Pick<CourseData, 'exercises' | 'labs' | 'documents'>> {
+): Promise<Pick<CourseData, 'exercises' | 'labs' | 'documents'> & Pick<CoursePage, 'omitted'>> {
   const recorded = labsWithQuestions().flatMap((lab) => records?.find((record) => record.lab.name === lab) ?? []);
   const questions = await Promise.all(recorded.map(({ lab }) => questionsOf(lab.name)));
   const routes = new Map([
@@ -119,7 +132,10 @@ async function handoutsOf(
   const shown = exercises.map((found) => pageExercise(found, handouts, sources, hasSolutions));
   const options = { hasSolutions, linksSources: false };
   const about = records && { ...handouts.handout(SYLLABUS, readFileSync(SYLLABUS, 'utf8'), options), isListed: true };
-  return { exercises: shown, labs, documents: [...(about ? [about] : []), ...handouts.linkedDocuments()] };
+  const omitted = exercises
+    .filter((found) => !isOfCourse(found) && handouts.omitted.has(found.handout))
+    .map(({ exercise, handout }) => ({ id: exercise.id, addresses: [...(handouts.omitted.get(handout) ?? [])] }));
+  return { exercises: shown, labs, documents: [...(about ? [about] : []), ...handouts.linkedDocuments()], omitted };
 }
 
 function pageExercise(found: FoundExercise, handouts: Handouts, sources: Sources, hasSolutions: boolean): PageExercise {

@@ -1,10 +1,11 @@
 /** Renders Markdown for the page. A link leads to another document of the page, to the web, or is only text. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve, sep } from 'node:path';
-import { Marked, Renderer, type Tokens } from 'marked';
+import { unescape as decodePercents } from 'node:querystring';
+import { Marked, Renderer } from 'marked';
 import { html, safeLink, trusted } from '../../../io/html/html.ts';
 import { PROJECT, pathWithin } from '../../../io/paths.mjs';
-import { withoutAnswers } from '../../starter.ts';
+import { withoutAnswers } from '../../without-answers.ts';
 import type { PageDocument } from '../data.ts';
 
 const IMAGE_TYPES: Readonly<Record<string, string>> = {
@@ -24,7 +25,13 @@ export interface HandoutOptions {
   readonly controls?: string;
 }
 
+const COMMENT = /<!--[\s\S]*?-->/g;
+/** The start of an HTML image, up to its address, and then the rest of the tag. */
+const IMAGE_TAG = /(<img\s(?:[^>]*?\s)?src\s*=\s*)(?:"([^"]*)"|'([^']*)'|([^\s>]+))([^>]*>)/gi;
+
 export class Handouts {
+  /** By the path of a document: the addresses of its links and images that the page lacks. */
+  readonly omitted: Map<string, Set<string>> = new Map();
   /** By path: the route of each document of the page. */
   readonly #routes: Map<string, string>;
   /** The paths of those that are in the page only because a handout links to them. */
@@ -63,6 +70,14 @@ export class Handouts {
     let title: string | undefined;
     let unexplained = controls;
     let tables = 0;
+    const omit = (href: string): void => {
+      this.omitted.set(path, (this.omitted.get(path) ?? new Set<string>()).add(href));
+    };
+    const embed = (href: string): string | null => {
+      const address = imageAddress(href, dirname(path));
+      if (address === null) omit(href);
+      return address;
+    };
     const marked = new Marked().use({
       renderer: {
         heading({ depth, text, tokens }) {
@@ -77,9 +92,19 @@ export class Handouts {
           const target = file === '' ? path : resolve(dirname(path), file);
           onLink(target);
           const route = routes.get(target);
+          if (route === undefined) omit(href);
           return route ? html`<a href="#${route}${anchor && `@${anchor}`}">${content}</a>`.text : content.text;
         },
-        image: (token) => renderImage(resolve(dirname(path), token.href), token),
+        image({ href, text }) {
+          const address = embed(href);
+          return address === null ? html`${text}`.text : html`<img src="${address}" alt="${text}">`.text;
+        },
+        // A comment may be a teacher's note, which students could read in the page's source.
+        html: ({ text }) =>
+          text.replaceAll(COMMENT, '').replaceAll(IMAGE_TAG, (_, start, double, single, bare, rest) => {
+            const address = embed(double ?? single ?? bare);
+            return address === null ? '' : `${start}"${address}"${rest}`;
+          }),
         code({ text }) {
           if (controls === undefined || !hasControls(text)) return renderCode(text);
           const note = unexplained ?? '';
@@ -116,9 +141,11 @@ function hasControls(commands: string): boolean {
   return commands.split('\n').every((line) => command.test(line));
 }
 
-/** The pictures of the manual would double the page's size. */
-function renderImage(path: string, { text }: Tokens.Image): string {
+/** Returns the image as a data URL, or `null`. The pictures of the manual are left out: they would double the page's size. */
+function imageAddress(href: string, folder: string): string | null {
+  if (href.startsWith('data:image/')) return href;
+  const path = resolve(folder, decodePercents(href));
   const type = IMAGE_TYPES[extname(path).toLowerCase()];
-  if (!type || !existsSync(path) || pathWithin(join(PROJECT, 'docs'), path) !== null) return html`${text}`.text;
-  return html`<img src="data:${type};base64,${readFileSync(path, 'base64')}" alt="${text}">`.text;
+  if (!type || !existsSync(path) || pathWithin(join(PROJECT, 'docs'), path) !== null) return null;
+  return `data:${type};base64,${readFileSync(path, 'base64')}`;
 }

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { withoutAnswers } from '../../src/course/without-answers.ts';
+
+test.for([
+  ['plain', '<details><summary>Why</summary>\n\nSECRET\n\n</details>'],
+  ['nested', '<details open>\nSECRET\n<details><summary>More</summary>SECRET</details>\nSECRET\n</details>'],
+  ['indented', '   <details>\n   SECRET\n   </details>'],
+  ['upper-case', '<DETAILS>SECRET</DETAILS >'],
+  ['repeated', '<details>SECRET</details>\n<details>SECRET</details>'],
+  ['quoting', '<details>\n\n```html\n</details>\n```\n\n`</details>` SECRET\n</details>'],
+])('a %s answer is removed', ([, answer]) => {
+  expect(withoutAnswers(`Question?\n\n${answer}\n\nFurther reading\n`)).toBe('Question?\n\nFurther reading\n');
+});
+
+test('an answer that is not closed runs to the end', () => {
+  expect(withoutAnswers('Question?\n<details>\nSECRET\n')).toBe('Question?\n');
+});
+
+test('a tag in code or in a comment is no answer', () => {
+  const handout = 'Write `<details>`:\n\n~~~\n<details>\n~~~\n\n<!-- no <details> here -->\nEnd\n';
+  expect(withoutAnswers(handout)).toBe(handout);
+});
