@@ -109,6 +109,6 @@ function parsed(path: string): KernelSource {
     return toJavaScript(path, textOf(path));
   } catch (error) {
     if (!(error instanceof KernelSyntaxError)) throw error;
-    throw new FaultyFile(path, error.line, `this is not TypeScript: ${error.message}.`);
+    throw new FaultyFile(path, error.line, `this is not TypeScript: ${error.message.replace(/\.$/, '')}.`);
   }
 }

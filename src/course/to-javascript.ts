@@ -21,7 +21,7 @@ function needsCompiler(path: string, text: string): boolean {
     );
   } catch (error) {
     if (!(error instanceof KernelSyntaxError)) throw error;
-    if (/namespace/.test(error.message) || !/strip-only/.test(error.message)) throw error; // Sucrase drops namespaces
+    if (/namespace/.test(error.message) || !/strip-only|strip mode/.test(error.message)) throw error; // Sucrase drops namespaces
     return true;
   }
 }

@@ -87,6 +87,7 @@ describeInBrowser("the verdicts of the course's page", ({ folder, visit }) => {
       tokenRing("assert.ok(false, 'not so');", "import assert from 'node:assert';"),
       tokenRing(PASS_ON, 'namespace N { export const a = 1; }'),
       tokenRing(`Kind.A; ${PASS_ON}`, 'enum Kind { A }'),
+      tokenRing(`<number>token.hops; ${PASS_ON}`),
       tokenRing(PASS_ON, "import { Body } from 'crosscore/net/program';"),
       tokenRing(PASS_ON, "import { type Body } from 'crosscore/net/program';"),
       tokenRing(

@@ -33,6 +33,7 @@ async function sentenceFor(text: string | Buffer, others = {}): Promise<string> 
 
 test.for([
   ['', 'pass'],
+  ['const hops = <number>token.hops;', 'pass'],
   ['const a: = 1;', /^x\.ts:5: this is not TypeScript: /],
   ["throw new Error('oops');", 'x.ts:5: oops'],
   ['throw { code: 3 };', 'x.ts: throws { code: 3 }: throw an Error, which knows its line.'],
