@@ -18,7 +18,7 @@ export class ForeignPage extends WriteFailed {}
 export function writePage(path: string, page: string | Buffer, own = OWN): void {
   if (isForeign(path, own))
     throw new ForeignPage(
-      `Cannot write ${path}: a file that is not from crosscore is there. Move it or choose another folder.`,
+      `Cannot write ${path}: a file or folder that is not from crosscore is there. Move it or choose another path.`,
     );
   writeWhole(path, page);
 }

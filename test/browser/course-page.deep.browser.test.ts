@@ -4,7 +4,9 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
+import { strToU8, zipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { findExercises } from '../../src/course/find.ts';
@@ -94,11 +96,19 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
         'exercises/20.1-double/exercise.ts': declaration('solution.double(2)'),
         'exercises/20.1-double/solution.ts':
           'export default {\n  double(x) {\n    // #hole double it\n    return 2 * x;\n    // #end\n  },\n};\n',
-        'exercises/20.1-double/README.md': '# 20.1 Double\n',
+        'exercises/20.1-double/README.md': `# 20.1 Double
+
+<img width=9 src="a%20b.svg"> ![](a%20b.svg) ![](lost.png) [Slides](slides.pdf) <!-- for teachers only -->
+`,
+        'exercises/20.1-double/a b.svg': '<svg xmlns="http://www.w3.org/2000/svg"/>',
       });
-      await visit(await writeCourse(cwd, 'own.html', 'exercises/20.1-double'), {}, async (page) => {
+      const written = await exercise(cwd, 'page', 'own.html', 'exercises/20.1-double');
+      expect(written.text.replaceAll(/\s+/g, ' ')).toContain('handout of 20.1 refers to: lost.png and slides.pdf.');
+      expect(contentOf(join(cwd, 'own.html'))).not.toContain('forteachersonly');
+      await visit(pathToFileURL(join(cwd, 'own.html')).href, {}, async (page) => {
         expect(await grade(page, 'export default { double: (x) => x + x };')).toMatch(/^Passed/);
         expect(await grade(page, 'export default { double: (x) => x };')).toBe('two: failed. No.');
+        expect(await page.locator('.prose img[src^="data:image/svg"]').count()).toBe(2);
       });
       const { text } = await exercise(cwd, 'page', 'own.html', 'exercises/20.1-double', '--no-solutions');
       expect(text.replaceAll(/\s+/g, ' ')).toContain('cannot be graded without its solution.ts');
@@ -179,7 +189,7 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
       const other = await page.context().newPage();
       await other.goto(page.url());
       await write(other, tokenRing('// größer 😀 in another tab'));
-      await page.getByText('in another tab').waitFor();
+      await page.locator('.cm-content').getByText('in another tab').waitFor();
       await download(page, archive);
       expect(await page.locator('header').textContent()).toContain('You changed 0.1 after the last pass');
 
@@ -272,6 +282,38 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
       await page.reload();
       await scheduler.getByText('2 solved').waitFor();
       expect(await run(page)).toContain('TODO 6.1: counter');
+      await page.getByText('Earlier versions', { exact: true }).click();
+      await press(page, 'Start over');
+      await scheduler.getByText('0 solved').waitFor();
+    });
+  });
+
+  test("the keys of 2.4's handout wake a thread spuriously", LONG, async () => {
+    await visit(address, {}, async (page) => {
+      await goTo(page, '2.4');
+      const programs = page.frameLocator('iframe[title=Scheduler]').getByRole('combobox');
+      await programs.selectOption({ index: 4 });
+      await programs.focus();
+      for (const key of '000s0000') await page.keyboard.press(key);
+      await expect.poll(() => editorText(page), LONG).toContain("return '000s0000';");
+    });
+  });
+
+  test('of several files for an exercise, it loads the one that `grade` takes, or none', LONG, async () => {
+    const archive = join(temporaryFolder(), 'answers.zip');
+    const pack = (...paths: string[]): void =>
+      writeFileSync(archive, zipSync(Object.fromEntries(paths.map((path) => [path, strToU8(`// ${path}`)]))));
+    await visit(address, {}, async (page) => {
+      pack(
+        '0.1.ts',
+        'workspace/0.1-pass-it-on.ts',
+        'workspace/0.1-pass-it-on.old.ts',
+        'workspace/old/0.1-pass-it-on.ts',
+      );
+      expect(await load(page, archive)).toBe('Loaded 0.1.');
+      pack('0.1.ts', '0.1 (2).ts');
+      expect(await load(page, archive)).toContain('0.1 was not loaded: 0.1.ts and 0.1 (2).ts differ.');
+      expect(await editorText(page)).toBe('// workspace/0.1-pass-it-on.ts');
     });
   });
 

@@ -23,6 +23,11 @@ export function isNamedFor(found: Named, name: string): boolean {
   return patternOf(found).test(name);
 }
 
+/** Whether this is the file that the student's own `exercise` command grades. It takes precedence over all others. */
+export function isWorkspaceFile({ name }: Named, path: string): boolean {
+  return `/${path}`.endsWith(`/workspace/${name}.ts`);
+}
+
 /** The rest of a file's name: `ada` of `ada-3.1.ts`, and nothing of `3.1-reliable-link (2).ts`. */
 export function withoutExercise(file: string, exercises: readonly FoundExercise[]): string {
   const stem = file.replace(SOURCE, '');

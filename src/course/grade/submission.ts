@@ -4,7 +4,7 @@ import { listed } from '../../io/counted.ts';
 import { decodeText, UnreadableFile } from '../../io/user-file.ts';
 import type { FoundExercise } from '../find.ts';
 import type { Student, StudentFile } from './class-files.ts';
-import { COPY_NUMBER, isNamedFor, SOURCE } from './file-names.ts';
+import { COPY_NUMBER, isNamedFor, isWorkspaceFile, SOURCE } from './file-names.ts';
 
 export interface Submitted {
   /** Where the main file is, below the folder of the class. */
@@ -74,8 +74,7 @@ function candidatesIn(
   const isOwn = (name: string): boolean => isNamedFor(found, name);
   const isFree = (name: string): boolean => !all.some((one) => isNamedFor(one, name));
   const rules: readonly ((file: StudentFile, name: string) => boolean)[] = [
-    // The one that the student's own `exercise` command grades.
-    ({ path }) => `/${path}`.endsWith(`/workspace/${found.name}.ts`),
+    ({ path }) => isWorkspaceFile(found, path),
     (file, name) => isOwn(name) && isProgram(file),
     (_, name) => name === `${found.name}.ts`,
     (file, name) => isFree(name) && isOwn(file.path) && isProgram(file),

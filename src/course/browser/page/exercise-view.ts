@@ -76,12 +76,8 @@ export class ExerciseView implements View {
     enable(this.#hint, shown.length < hints.length);
     const versions = this.#work.versions.map(({ keptAt, reason, text }) => {
       const name = `${new Date(keptAt).toLocaleString()}, ${REASONS[reason]}`;
-      return element(
-        'li',
-        {},
-        button('Restore', () => this.#replace(text), { 'aria-label': `Restore ${name}` }),
-        ` ${name}`,
-      );
+      const restore = button('Restore', () => this.#replace(text), { 'aria-label': `Restore ${name}` });
+      return element('li', {}, restore, foldedCode(name, text));
     });
     this.#versions.replaceChildren(...versions);
   }
@@ -105,7 +101,6 @@ export class ExerciseView implements View {
       this.#versions,
       button('Start over', () => this.#replace(stub)),
     );
-    const solved = solution === null ? null : element('pre', { tabindex: 0 }, element('code', {}, solution));
     return element(
       'section',
       { class: 'pane bench', 'aria-label': 'Your work' },
@@ -115,12 +110,7 @@ export class ExerciseView implements View {
       element('div', { class: 'toolbar buttons' }, this.#run, this.#hint),
       this.#hints,
       this.#result.root,
-      element(
-        'div',
-        { class: 'more' },
-        versions,
-        solved && element('details', {}, element('summary', {}, 'Solution'), solved),
-      ),
+      element('div', { class: 'more' }, versions, solution === null ? null : foldedCode('Solution', solution)),
     );
   }
 
@@ -151,7 +141,11 @@ export class ExerciseView implements View {
   #writeAnswer(name: string, answer: string): void {
     const text = withAnswer(this.#editor.text, name, answer);
     if (text !== null) this.#editor.text = text;
-    else setText(this.#result.verdict, `Your file has no function '${name}'. Add one that returns '${answer}'.`);
+    else
+      setText(
+        this.#result.verdict,
+        `The answer was not saved. Make the function '${name}' in your file return '${answer}'.`,
+      );
   }
 
   #runOrStop(): void {
@@ -177,4 +171,9 @@ export class ExerciseView implements View {
     this.#result.show(attempt);
     if (attempt.hasEnded) this.refresh();
   }
+}
+
+function foldedCode(summary: string, code: string): HTMLElement {
+  const listing = element('pre', { tabindex: 0 }, element('code', {}, code));
+  return element('details', {}, element('summary', {}, summary), listing);
 }

@@ -33,6 +33,7 @@ function start(course: CourseData): void {
   };
   store.addEventListener('change', () => {
     hasUnsavedWork = store.isFailing;
+    setText(message, '');
     update();
   });
   store.addEventListener('external', () => {

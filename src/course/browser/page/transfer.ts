@@ -1,7 +1,7 @@
 /** The learner's work as a zip file, in the layout of a workspace, which `exercise grade` takes. */
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { counted, listed } from '../../../io/counted.ts';
-import { isNamedFor, SOURCE } from '../../grade/file-names.ts';
+import { isNamedFor, isWorkspaceFile, SOURCE } from '../../grade/file-names.ts';
 import type { PageExercise } from '../data.ts';
 import { store } from './store.ts';
 import { Work } from './work.ts';
@@ -13,6 +13,12 @@ const STATE_KEY = /^(?:version|hints|prediction|revealed)\//;
 /** As for `exercise grade`. */
 const MAX_SOURCE_BYTES = 2 ** 20;
 const MAX_STATE_BYTES = 2 ** 24;
+
+interface Source {
+  readonly exercise: PageExercise;
+  readonly path: string;
+  readonly text: string;
+}
 
 /** Returns what to tell the learner. */
 export function download(exercises: readonly PageExercise[]): string {
@@ -44,21 +50,37 @@ export async function upload(files: readonly File[], exercises: readonly PageExe
     const entries = await entriesOf(file).catch(() => []);
     if (entries.length === 0)
       notes.push(`${file.name} is no download of this page and no TypeScript file, or it is damaged.`);
+    const sources: Source[] = [];
     for (const [path, bytes] of entries) {
       const name = path.slice(path.lastIndexOf('/') + 1);
       const exercise = exercises.find((one) => isNamedFor({ exercise: one, name: one.name }, name));
       if (bytes === null) notes.push(`${name} is too large.`);
       else if (path.endsWith(STATE)) notes.push(mergeState(textOf(bytes)));
       else if (!exercise) notes.push(`${name} was not loaded: its name is not that of an exercise on this page.`);
-      else {
-        loaded.add(exercise.id);
-        if (new Work(exercise).replace(textOf(bytes))) replaced.add(exercise.id);
+      else sources.push({ exercise, path, text: textOf(bytes) });
+    }
+    for (const [exercise, candidates] of Map.groupBy(sources, (source) => source.exercise)) {
+      const preferred = preferredSources(candidates);
+      if (preferred.some(({ text }) => text !== preferred[0].text)) {
+        const paths = listed(preferred.map(({ path }) => path));
+        notes.push(`${exercise.id} was not loaded: ${paths} differ. Load one of them by itself.`);
+        continue;
       }
+      loaded.add(exercise.id);
+      if (new Work(exercise).replace(preferred[0].text)) replaced.add(exercise.id);
     }
   }
   const done = loaded.size > 0 ? `Loaded ${listed([...loaded])}.` : 'No exercise was loaded.';
   const kept = replaced.size > 0 ? `What you had for ${listed([...replaced])} is under Earlier versions.` : '';
   return [done, kept, ...notes].filter(Boolean).join(' ');
+}
+
+/** As for `exercise grade`, the workspace's file takes precedence over backups and copies. */
+function preferredSources(candidates: readonly Source[]): readonly Source[] {
+  const inWorkspace = candidates.filter(({ exercise, path }) =>
+    isWorkspaceFile({ exercise, name: exercise.name }, path),
+  );
+  return inWorkspace.length > 0 ? inWorkspace : candidates;
 }
 
 /** `null` in place of the bytes: the file is too large. */
