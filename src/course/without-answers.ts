@@ -1,9 +1,11 @@
-/** A `details` tag. Code and comments match too, so that a tag inside them is skipped. */
-const CODE_OR_TAG =
-  /^ *(?<fence>```+|~~~+)[\s\S]*?^ *\k<fence>|`[^`\n]*`|<!--[\s\S]*?-->|<(?<slash>\/?)details\b[^>]*>/gim;
+/** A `details` tag. Fenced and inline code match too, so that a tag in code is skipped. */
+const CODE_OR_TAG = /^ *(?<fence>```+|~~~+)[\s\S]*?^ *\k<fence>|`[^`\n]*`|<(?<slash>\/?)details\b[^>]*>/gim;
+const COMMENT = /<!--[\s\S]*?-->/g;
 
 /** Removes a handout's answers, which are its `details` elements. One that is not closed runs to the end. */
-export function withoutAnswers(markdown: string): string {
+export function withoutAnswers(handout: string): string {
+  // An answer that is commented out is still an answer.
+  const markdown = handout.replaceAll(COMMENT, (comment) => (/<details\b/i.test(comment) ? '' : comment));
   const kept: string[] = [];
   let keptFrom = 0;
   let depth = 0;

@@ -6,6 +6,7 @@ test.for([
   ['nested', '<details open>\nSECRET\n<details><summary>More</summary>SECRET</details>\nSECRET\n</details>'],
   ['indented', '   <details>\n   SECRET\n   </details>'],
   ['upper-case', '<DETAILS>SECRET</DETAILS >'],
+  ['commented-out', '<!--\n<details>SECRET</details>\n-->\n<!-- <details> --><details>SECRET</details>'],
   ['repeated', '<details>SECRET</details>\n<details>SECRET</details>'],
   ['quoting', '<details>\n\n```html\n</details>\n```\n\n`</details>` SECRET\n</details>'],
 ])('a %s answer is removed', ([, answer]) => {
@@ -16,7 +17,7 @@ test('an answer that is not closed runs to the end', () => {
   expect(withoutAnswers('Question?\n<details>\nSECRET\n')).toBe('Question?\n');
 });
 
-test('a tag in code or in a comment is no answer', () => {
-  const handout = 'Write `<details>`:\n\n~~~\n<details>\n~~~\n\n<!-- no <details> here -->\nEnd\n';
+test('a tag in code is no answer', () => {
+  const handout = 'Write `<details>`:\n\n~~~\n<details>\n~~~\n\n<!-- a comment -->\nEnd\n';
   expect(withoutAnswers(handout)).toBe(handout);
 });

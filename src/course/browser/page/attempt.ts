@@ -1,5 +1,4 @@
 /** One run of the grader, in a frame that can be removed at any time. */
-
 import { firstOpenHole } from '../../hole-marker.ts';
 import { addReport, type Judgement } from '../../judgement.ts';
 import type { CourseData, GradeReport, PageExercise } from '../data.ts';
