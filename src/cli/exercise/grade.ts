@@ -84,7 +84,7 @@ async function run(args: Arguments): Promise<number> {
   const { students, ignored } = await classFiles(root, all, isSingle);
   if (students.length === 0)
     throw new UsageError(`There is no submission in ${typed}. Each student needs a folder, an archive or a .ts file.`);
-  // An exercise with points counts in the total even if nobody has submitted it.
+  // An exercise with points counts in the total even if no student has submitted it.
   const graded = named.length > 0 ? named : [...points.keys(), ...submitted(students, all).map(({ folder }) => folder)];
   const exercises = all.filter(({ folder }) => graded.includes(folder));
   if (exercises.length === 0) throw nothingNamed(typed, students, all);

@@ -38,7 +38,7 @@ function deadlockText({ steps, ends }: Failure, holders: ReadonlyMap<string | nu
   }
   if (blocked.length === 0) {
     const threads = sleepers.map(({ thread }) => `thread ${thread}`);
-    return `A lost wake-up: nobody is left to signal ${listed(threads)}, although the buffer would let a call continue. A signal is missing, came before the wait, or woke a thread that could not use it.`;
+    return `A lost wake-up: no thread is left to signal ${listed(threads)}, although the buffer would let a call continue. A signal is missing, came before the wait, or woke a thread that could not use it.`;
   }
   for (const { thread, word } of blocked) {
     const holder = holders.get(word);

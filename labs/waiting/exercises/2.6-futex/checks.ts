@@ -119,5 +119,5 @@ export function diagnose({ kind, steps, ends }: Failure): string | undefined {
     return isMutex
       ? 'The only thread sleeps, although no other holds the mutex. Does mutexUnlock leave a state that mutexLock accepts as free?'
       : 'The only thread sleeps, although it has released more permits than it has acquired. Does the semaphore count every release?';
-  return `A lost wake-up: nobody is left to wake ${threads}, although ${isMutex ? 'no thread holds the mutex' : 'a permit has been released and not taken'}.`;
+  return `A lost wake-up: no thread is left to wake ${threads}, although ${isMutex ? 'no thread holds the mutex' : 'a permit has been released and not taken'}.`;
 }
