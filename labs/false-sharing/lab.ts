@@ -7,6 +7,7 @@ import { type SectionFor, sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { LabSpec, SectionSpec, SweepContext } from '../../src/lab/spec.ts';
 import { overview } from './overview.ts';
 import { lacksLineSize, paddingGain, paddingSentence, stepsInLines } from './steps.ts';
+import { traffic } from './traffic.ts';
 
 /** A counter whose cells can be put any distance apart. */
 const hasStride = (counter: CounterSpec) => counter.tunables?.strideBytes !== undefined;
@@ -39,6 +40,7 @@ export default {
   threads: (cpus, range) => ascending([2, curveEnd(cpus, range)]),
   maxThreads: 64, // each count is measured at every stride, and more threads only take longer to start
   overview,
+  traffic,
   sections: [
     stride({
       id: 'plain-stores',

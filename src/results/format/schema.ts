@@ -1,5 +1,5 @@
 /**
- * The result file `lab-result` 1.6: one file per run. This definition gives the types, the validation and the JSON Schema.
+ * The result file `lab-result` 1.7: one file per run. This definition gives the types, the validation and the JSON Schema.
  *
  * Within 1.x keys are only added, and unknown keys survive. Every number in a report is computed from the raw trials here.
  */
@@ -9,9 +9,10 @@ import { advice, figure } from './evidence-schema.ts';
 import { environment, machine } from './machine-schema.ts';
 import { sectionPlan } from './plan-schema.ts';
 import { request } from './request-schema.ts';
+import { traffic } from './traffic-schema.ts';
 
 export const SCHEMA_NAME = 'lab-result';
-export const SCHEMA_VERSION = '1.6';
+export const SCHEMA_VERSION = '1.7';
 
 /** A plot with its question: the cells it compares and the views that show them. */
 const section = z.looseObject({
@@ -166,6 +167,8 @@ const shape = z.looseObject({
   sections: z.array(section),
   subjects: z.array(subject),
   cells: z.array(cell),
+  /** Since 1.7. */
+  traffic: traffic.optional(),
   claims: z.array(claim),
   /** `lacks`: the machine lacks what it takes. */
   notMeasured: z.array(z.looseObject({ what: z.string(), reason: z.string(), lacks: z.literal(true).optional() })),
@@ -246,6 +249,8 @@ export type Claim = Plain<z.infer<typeof claim>>;
 export type Answer = Plain<z.infer<typeof answer>>;
 export type Figure = Plain<z.infer<typeof figure>>;
 export type Advice = Plain<z.infer<typeof advice>>;
+export type Traffic = Plain<z.infer<typeof traffic>>;
+export type TrafficDiagram = Traffic['diagrams'][number];
 export type Warning = Plain<z.infer<typeof warning>>;
 
 /** The JSON Schema (draft 2020-12) of a result file, for readers in other languages. */

@@ -1,0 +1,50 @@
+/** The `traffic` of a result file: cache-line transfers in short simulations of cases that the run has measured. */
+import { z } from 'zod';
+
+/** Per operation, of all threads together. */
+const counts = {
+  transfers: z.number().nonnegative(),
+  atomicWrites: z.number().nonnegative(),
+  /** The simulated time. */
+  ns: z.number().positive(),
+};
+
+const laneIndex = z.number().int().nonnegative();
+
+/** What one core did. Times are nanoseconds from the start of the diagram. */
+const lane = z.looseObject({
+  name: z.string(),
+  completedNs: z.array(z.number()),
+  atomicWritesNs: z.array(z.number()),
+  stalls: z.array(z.looseObject({ fromNs: z.number(), toNs: z.number() })),
+});
+
+/** One transfer. It may begin before the diagram or end after it. */
+const message = z.looseObject({
+  /** The variables on the cache line. */
+  line: z.string(),
+  from: laneIndex,
+  to: laneIndex,
+  sentNs: z.number(),
+  arrivedNs: z.number(),
+  /** The lanes besides `from` that lose their copy. */
+  invalidated: z.array(laneIndex),
+});
+
+/** A typical part of a simulation. It has a thread for each lane, whatever the thread count of `cell`. */
+const diagram = z.looseObject({
+  cell: z.string(),
+  name: z.string(),
+  caption: z.string(),
+  ...counts,
+  durationNs: z.number().positive(),
+  lanes: z.array(lane),
+  messages: z.array(message),
+  /** Transfers per operation with other thread counts. */
+  curve: z.array(z.looseObject({ threads: z.number().int().positive(), transfers: counts.transfers })),
+});
+
+export const traffic = z.looseObject({
+  cases: z.array(z.looseObject({ cell: z.string(), ...counts })),
+  diagrams: z.array(diagram),
+});
