@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { team } from '../../src/handles/index.ts';
+import { copyOf } from '../../src/handles/team/data-copy.ts';
 import type * as loops from './team/plain-data.ts';
 
 const threads = await team<typeof loops>(new URL('./team/plain-data.ts', import.meta.url), { threads: 2 });
@@ -35,26 +36,25 @@ test.each([
   expect(() => threads.for('append', EACH)).toThrow('has written to data.rows.0');
 });
 
-test('a write in a later loop is found at once in a short array, and eventually in a long one', () => {
-  threads.setData({ rows: [[1], [2]] });
-  threads.for('writeAt', EACH, -1);
-  expect(() => threads.for('writeAt', EACH, 1)).toThrow('has written');
-
-  threads.setData({ rows: [[1], new Array(1000).fill(2)] });
-  threads.for('writeAt', EACH, -1);
-  expect(() => {
-    for (let loop = 0; loop < 16; loop++) threads.for('writeAt', EACH, 1);
-  }).toThrow('has written');
+test.each([2, 0.5, 'text'])('every loop that writes to a long array of %s fails, and no other', (element) => {
+  threads.setData({ rows: [[1], new Array(1000).fill(element)] });
+  for (const writer of [0, 1]) {
+    threads.for('writeAt', EACH, -1);
+    expect(() => threads.for('writeAt', EACH, writer)).toThrow('has written');
+  }
+  expect(threads.collect('firstOfRow', EACH, 1)).toEqual([element, element]);
 });
 
-test.each([0, 1])('setData does not hide a write of thread %i that was not yet found', (writer) => {
-  threads.setData({ rows: [[1], new Array(1000).fill(2)] });
-  threads.for('writeAt', EACH, -1);
-  threads.for('writeAt', EACH, writer);
-  threads.setData({ rows: [[3]] });
-  threads.setData({ rows: [[4]] });
-  expect(() => threads.collect('firstOfRow', EACH, 0)).toThrow('data.rows.1 of the data before setData()');
-  expect(threads.collect('firstOfRow', EACH, 0)).toEqual([4, 4]);
+test.each([0, 1])('a write of thread %i is undone if its function then throws', (writer) => {
+  threads.setData({ rows: [[1], [2]] });
+  expect(() => threads.for('writeAndThrow', EACH, writer)).toThrow('after the write');
+  expect(threads.collect('firstOfRow', EACH, 1)).toEqual([2, 2]);
+});
+
+test('shared memory counts once, wherever it is in the data', () => {
+  const [first, second] = [8, 32].map((bytes) => new SharedArrayBuffer(bytes));
+  const data = { views: [1, new Int32Array(first), new Uint8Array(first)], byName: new Map([['a', { second }]]) };
+  expect([copyOf(data).newBytes, copyOf(data).newBytes]).toEqual([40, 0]);
 });
 
 test('data may be nested as deeply as a clone allows', () => {

@@ -65,6 +65,11 @@ test('by default a slow share is stolen from, and a static schedule keeps each s
   expect([new Set(owners).size, new Set(cells).size]).toEqual([1, 3]);
 });
 
+test('with a grain of 1, threads take single indices also after light loops', () => {
+  for (let loop = 0; loop < 100; loop++) threads.for('noteLength', { to: cells.length, grain: 1 });
+  expect(new Set(cells)).toEqual(new Set([1]));
+});
+
 test.each([0, 1])('an error of thread %i arrives with its stack once no range runs, and the team goes on', (thread) => {
   expect(() => threads.for('failAt', { to: 2, schedule: 'static' }, thread)).toThrow(
     expect.objectContaining({

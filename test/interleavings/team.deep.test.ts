@@ -29,7 +29,7 @@ function increment(from: number, to: number, cells: unknown, amount: number): vo
 }
 
 function work(library: Library, memory: parts.TeamMemory, self: number): void {
-  const data = { value: memory.partials, requireUnchanged() {} } as unknown as DataCopy;
+  const data = { value: memory.partials, requireUnchanged() {}, restore() {} } as unknown as DataCopy;
   library.runLoop(memory, self, new library.BoundBodies([increment], data, memory.args, true), () => {});
 }
 

@@ -14,7 +14,10 @@ import { parcelOf } from './pool-values.ts';
 export type { MapIntoOptions, MapOptions, NumericArray, PoolOptions };
 
 export interface RunOptions {
-  /** Rejects the call at once with the signal's reason. If it is waiting, it never starts; if it runs, it is not interrupted. */
+  /**
+   * Rejects the call at once with the signal's reason. If it is waiting, it never starts; if it runs, it is not interrupted.
+   * `AbortSignal.timeout` also counts the time in the queue.
+   */
   readonly signal?: AbortSignal | undefined;
 }
 

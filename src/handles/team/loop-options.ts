@@ -18,7 +18,8 @@ export interface LoopOptions<Data = never> {
   readonly schedule?: 'dynamic' | 'static' | undefined;
   /**
    * Each range but the last is a multiple of this length. A reduction or `collect` calls the function once per `grain`, and at
-   * most 4,096 times. Default: 1; for these, what makes 64 calls, or in a reduction up to 1,024 for many indices.
+   * most 4,096 times. By default, they make 64 calls, or in a reduction up to 1,024 for many indices. Threads take fewer,
+   * longer ranges if the function was fast before. Pass 1 if a few indices may be slow: up to 4,096 are then taken one by one.
    */
   readonly grain?: number | undefined;
   /** Takes the place of the team's data in this loop, and is copied at the call. With it, concurrent requests can share a team. */
@@ -72,6 +73,7 @@ export function loopOf(
     from,
     to: Math.max(from, to),
     grain: keeps === NOTHING ? (grain ?? 1) : blockLength(Math.max(1, to - from), grain, keeps),
+    isFineGrained: grain === 1,
     isStatic: schedule === 'static',
     keeps,
     args,

@@ -31,6 +31,8 @@ export interface Loop {
   readonly from: number;
   readonly to: number;
   readonly grain: number;
+  /** Whether the caller has asked for single indices, so that earlier timings must not merge them. */
+  readonly isFineGrained?: boolean;
   readonly isStatic: boolean;
   readonly keeps: Keeps;
   readonly args: readonly number[];
@@ -104,6 +106,16 @@ const taken = /* @__PURE__ */ new Int32Array(1);
 
 /** Takes units and runs them, until none is left or the loop is stopped. Throws what the body throws. */
 export function runLoop(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: Deliver): void {
+  try {
+    if (runUnits(memory, self, bound, deliver)) bound.data.requireUnchanged();
+  } catch (error) {
+    bound.data.restore(); // the next loop must not see what a failed one has written
+    throw error;
+  }
+}
+
+/** Returns whether this thread has run any. */
+function runUnits(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: Deliver): boolean {
   const { control, fields, partials } = memory; // plain: see above
   const body = bound.get(fields[BODY], fields[ARG_COUNT]);
   const from = fields[FROM];
@@ -130,7 +142,7 @@ export function runLoop(memory: TeamMemory, self: i32, bound: BoundBodies, deliv
       else if (keeps === VALUES) deliverResult(bound.bodies[fields[BODY]], deliver, block, result);
     }
   }
-  if (hasRun) bound.data.requireUnchanged(fields[BODY]);
+  return hasRun;
 }
 
 function deliverResult({ name }: Body, deliver: Deliver, block: number, result: unknown): void {

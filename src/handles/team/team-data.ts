@@ -34,8 +34,6 @@ export class ThreadData {
   /** @param copy - undefined: return to the team's data. */
   update(scope: Scope, copy: DataCopy | undefined): void {
     this.bound = copy ? new BoundBodies(this.#bodies, copy, this.#args, scope === 'team') : this.#ofTeam!;
-    if (scope === 'loop') return;
-    if (this.#ofTeam) this.bound.data.succeed(this.#ofTeam.data);
-    this.#ofTeam = this.bound;
+    if (scope === 'team') this.#ofTeam = this.bound;
   }
 }

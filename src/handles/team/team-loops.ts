@@ -13,6 +13,7 @@ import {
   blocksOf,
   type Deliver,
   type Loop,
+  MAX_PARTIALS,
   notSynchronous,
   runLoop,
   type TeamMemory,
@@ -247,8 +248,14 @@ export class TeamLoops {
     if (this.#ending) throw this.#ending;
     if (loop.keeps === VALUES) this.#values = Array.from({ length: blocksOf(loop) });
     this.#stalls.setState(kind === ASYNC ? FREE : WORKING);
-    writeLoop(this.#memory, loop, this.#size * (loop.isStatic ? 1 : this.#unitsPerThread(loop)));
+    writeLoop(this.#memory, loop, this.#maxUnits(loop));
     this.#caller.fork(loop.isStatic ? kind | STATIC : kind);
+  }
+
+  #maxUnits(loop: Loop): number {
+    if (loop.isStatic) return this.#size;
+    const units = this.#size * this.#unitsPerThread(loop);
+    return loop.isFineGrained ? Math.max(units, MAX_PARTIALS) : units;
   }
 
   /** With n units, the overhead is n × their cost + the loop's time / n. A power of two keeps the ranges of a repeated loop the same. */

@@ -74,7 +74,7 @@ async function load({ module, memory, pin, port, self }: MemberStart): Promise<v
   const member = new Member(memory.control, self, {
     receiveData() {
       const { scope, copy }: DataUpdate = receiveMessageOnPort(port)!.message;
-      data.update(scope, copy && new DataCopy(copy.value, copy.newBytes));
+      data.update(scope, copy && new DataCopy(copy.value, { newBytes: copy.newBytes }));
     },
     work() {
       try {

@@ -16,6 +16,10 @@ export function sign(from: number, to: number, { cells }: Data): void {
   cells.fill(threadId, from, to);
 }
 
+export function noteLength(from: number, to: number, { cells }: Data): void {
+  cells.fill(to - from, from, to);
+}
+
 export function harmonic(from: number, to: number): number {
   let sum = 0;
   for (let i = from; i < to; i++) sum += Math.sin(i) / (i + 1);

@@ -9,6 +9,11 @@ export function writeAt(from: number, _: number, { rows }: Data, writer: number)
   if (from === writer) rows[1][0] = -1;
 }
 
+export function writeAndThrow(from: number, to: number, data: Data, writer: number): void {
+  writeAt(from, to, data, writer);
+  if (from === writer) throw new Error('after the write');
+}
+
 export function append(_: number, __: number, { rows }: Data): void {
   rows[0].push(1);
 }
