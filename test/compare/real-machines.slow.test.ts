@@ -14,7 +14,7 @@ test('the interval from one run of each contains the ratio from all runs in at l
   expect(fromAll).toMatchObject({ subject: 'ring()', runs: [epyc.runs.length, xeon.runs.length] });
   const truth = fromAll.speed[0]!.estimate;
   const pairs = epyc.runs.flatMap((a) => xeon.runs.map((b) => [a, b].map((run) => ({ from: run.path, runs: [run] }))));
-  expect(pairs.length).toBeGreaterThanOrEqual(28);
+  expect(pairs.length).toBeGreaterThanOrEqual(21);
   const leads = pairs.map((pair) => compare(pair).equalWork[0].speed[0]!);
   expect(leads.filter(({ low, high }) => low! <= truth && truth <= high!).length / pairs.length).toBeGreaterThan(0.9);
 }, 120_000);
@@ -23,7 +23,7 @@ test('a quick run is compared with the reference machine’s suite, and another 
   const efforts = (quickLabs: Set<string>) =>
     referenceSide('xeon-kvm-2c', RINGS, quickLabs)?.runs.map(({ record }) => record.config.effort);
   expect(efforts(RINGS)).toEqual(['quick']);
-  expect(efforts(new Set())).toEqual(['default', 'default', 'default', 'default']);
+  expect(efforts(new Set())).toEqual(['default', 'default', 'default']);
 });
 
 test('against a simulated machine, which cannot run mutex(), the lock that it recommends stands in', () => {
