@@ -59,6 +59,11 @@ export function declaredWhenOf({ when = '', declaredWhen }: Advice, { sections }
   return declaredWhen ?? (isOld ? when.replace(/\b\d+ threads\b/, ONE_PER_CPU) : when);
 }
 
+/** Release 0.7.0 measured by method 3, but stored 2. Earlier builds of that version, which wrote format 1.5, did use 2. */
+export function methodNumberOf({ config: { method = 1 }, lab, schemaVersion }: LabResult): number {
+  return method === 2 && lab.version === '0.7.0' && schemaVersion === '1.6' ? 3 : method;
+}
+
 export function statesInverseLaw({ fitsInverseLaw, law }: Section): boolean {
   return fitsInverseLaw ?? /b\s*\/\s*k/.test(law ?? '');
 }

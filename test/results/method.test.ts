@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { setupWarnings } from '../../src/compare/setup-notes.ts';
+import { METHOD } from '../../src/results/format/method.ts';
+import { type LabResult, SCHEMA_VERSION } from '../../src/results/format/schema.ts';
+import { sampleRecord } from './sample.ts';
+
+function runOf(version: string, schemaVersion: string, method: number): LabResult {
+  const record = sampleRecord();
+  return { ...record, schemaVersion, lab: { ...record.lab, version }, config: { ...record.config, method } };
+}
+
+test.each([
+  ['0.6.0', '1.5', true],
+  ['0.7.0', '1.5', true],
+  ['0.7.0', '1.6', false],
+])('a run of %s in format %s has another method than a new one: %s', (version, format, differs) => {
+  const warnings = setupWarnings([[runOf(version, format, 2)], [runOf('0.8.0', SCHEMA_VERSION, METHOD)]], ['a', 'b']);
+  expect(warnings.some((text) => text.startsWith('Measuring method'))).toBe(differs);
+});
