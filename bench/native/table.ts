@@ -1,6 +1,6 @@
 import { percent, significant } from '../../src/io/quantity.ts';
 import { table } from '../../src/io/table.ts';
-import { wrapWidth } from '../../src/io/text-width.ts';
+import { rowLines, textWidth, wrapWidth } from '../../src/io/text-width.ts';
 import { costTexts } from '../../src/report/terminal/native-text.ts';
 import type { Phase, RowResult } from '../../src/results/format/native-result.ts';
 
@@ -32,18 +32,19 @@ function rowText({ title, subjects, peers, notes = [] }: RowResult): string {
   const peerNames = peers.map(({ name, ns }) => `${name} ${significant(ns)}`.replaceAll(' ', '\u00a0')).join(', ');
   return [
     title,
-    ...table(
-      [
-        ['', 'JavaScript', 'speedup', 'WebAssembly', 'speedup'],
-        ...subjects.map(({ name, costs }) => [
-          name,
-          ...costTexts(costs.js, peers[0]),
-          ...costTexts(costs.wasm, peers[0]),
-        ]),
-      ],
-      { columns: COLUMNS, indent: 2 },
-    ),
+    ...subjectLines(subjects, peers[0]),
     ...wrapWidth(`C++: ${peerNames || 'none'}`, COLUMNS - 2).map((text) => `  ${text.replaceAll('\u00a0', ' ')}`),
     ...notes.flatMap((note) => wrapWidth(`Note: ${note}`, COLUMNS - 2)).map((text) => `  ${text}`),
   ].join('\n');
+}
+
+/** Nothing is cut: a name without room beside its figures gets a line of its own. */
+function subjectLines(subjects: RowResult['subjects'], best: RowResult['peers'][number] | undefined): string[] {
+  const names = ['', ...subjects.map(({ name }) => `  ${name}`)];
+  const figures = table([
+    ['', 'ns', 'JavaScript speedup', 'ns', 'WebAssembly speedup'],
+    ...subjects.map(({ costs }) => ['', ...costTexts(costs.js, best), ...costTexts(costs.wasm, best)]),
+  ]);
+  const nameWidth = Math.min(Math.max(...names.map(textWidth)), COLUMNS - textWidth(figures[0]));
+  return names.flatMap((name, at) => rowLines(name, figures[at], nameWidth, COLUMNS));
 }

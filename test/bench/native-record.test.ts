@@ -48,3 +48,13 @@ test('npm run report says that it is no result of a lab', () => {
   expect(stderr).toMatch(/^\S+native\.json: Expected .*, found "native-result"; give a file that a lab wrote\.\n$/);
   expect(status).toBe(2);
 });
+
+test('the table cuts no name and no number at 80 columns', () => {
+  const [phase] = readNativeResult(text).phases;
+  const [row] = phase.rows;
+  const cost = { ...row.subjects[0].costs.js!, ns: 1234, ratio: { estimate: 120, low: 100, high: 140 } };
+  const subjects = [{ ...row.subjects[0], name: 'ring(spsc-fastforward)', costs: { js: cost, wasm: cost } }];
+  const printed = nativeTable([{ ...phase, rows: [{ ...row, subjects }] }]);
+  expect(printed).not.toContain('…');
+  for (const line of printed.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
+});

@@ -26,3 +26,13 @@ test('rows may be short or absent, and control characters are replaced', () => {
   expect(table([['a'], ['\x1b', 'b']])).toEqual(['a', '\ufffd  b']);
   expect(table([])).toEqual([]);
 });
+
+test('text is cut before figures, and no cut leaves a part of a number', () => {
+  const row = ['spsc-fastforward', '0.899x (0.826–1.64)', '12,345'];
+  expect(table([row], { columns: 42 })).toEqual(['spsc-fastfor…  0.899x (0.826–1.64)  12,345']);
+  for (let columns = 7; columns < 42; columns++) {
+    const [line] = table([row], { columns });
+    expect(line.length).toBeLessThanOrEqual(columns);
+    expect(['0.899', '0.826', '1.64', '12,345']).toEqual(expect.arrayContaining(line.match(/[\d.,]+/g) ?? []));
+  }
+});
