@@ -2,6 +2,7 @@ import type { TrafficSpec } from '../../src/lab/spec.ts';
 
 export const traffic: TrafficSpec = {
   sections: ['own-cpu', 'episodes'],
+  maxThreads: 96,
   diagramOperations: 1.5,
   diagramThreads: 6,
   curveThreads: [2, 12, 24],

@@ -3,6 +3,7 @@ import type { TrafficSpec } from '../../src/lab/spec.ts';
 export const traffic: TrafficSpec = {
   sections: ['adding', 'one-word'],
   subjects: ['cas-loop', 'cas-backoff', 'fetch-add', 'locked', 'striped', 'per-thread'],
+  maxThreads: 256,
   diagramOperations: 8,
   diagramThreads: 4,
   diagrams: [

@@ -2,7 +2,7 @@ import type { TrafficSpec } from '../../src/lab/spec.ts';
 
 export const traffic: TrafficSpec = {
   sections: ['plain-stores', 'atomic-adds'],
-  threads: 2,
+  maxThreads: 2,
   diagramOperations: 10,
   diagrams: [
     {

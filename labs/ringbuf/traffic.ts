@@ -3,7 +3,8 @@ import type { TrafficSpec } from '../../src/lab/spec.ts';
 export const traffic: TrafficSpec = {
   sections: ['one-at-a-time'],
   subjects: ['spsc-lamport', 'spsc-padded', 'spsc-cached', 'spsc-adaptive'],
-  diagramOperations: 10,
+  maxThreads: 2,
+  diagramOperations: 7,
   diagrams: [
     { subject: 'spsc-lamport', caption: 'Both indices share one cache line, and each side needs it for every item.' },
     {

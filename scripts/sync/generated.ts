@@ -19,6 +19,7 @@ import { renderMachineComparison } from './machine-comparison.ts';
 import { protocolBlocks } from './protocol-tables.ts';
 import { renderHeadlines } from './readme.ts';
 import { renderResults } from './results-page.ts';
+import { trafficPictures } from './traffic-pictures.ts';
 
 export interface GeneratedFile {
   /** Relative to the project. */
@@ -31,13 +32,15 @@ export interface GeneratedFile {
 
 /** All files that are generated or contain a generated block. @throws UsageError if a block's markers are missing. */
 export async function generateFiles(): Promise<GeneratedFile[]> {
-  const { subjects } = await discover();
+  const registry = await discover();
+  const { subjects } = registry;
   const labs = await findLabs();
   const gallery = await readGallery();
   const native = readNative();
   const titles = new Map([...labs.values()].map(({ name, title }) => [name, title]));
   const machines = renderMachineComparison();
   const manifest = await read('package.json');
+  const pictures = await trafficPictures(gallery, labs, registry);
   return Promise.all([
     whole('docs/catalogue.md', renderCatalogue(subjects)),
     withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated()) }),
@@ -47,6 +50,7 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     withBlocks('docs/reference/cli.md', await cliBlocks(COMMANDS)),
     withBlocks('docs/reference/api.md', apiBlocks(await readDeclarations())),
     ...jsonSchemas().map(([name, text]) => whole(`docs/reference/schemas/${name}`, text)),
+    ...pictures.map(([name, text]) => whole(`docs/images/${name}`, text)),
     whole('package.json', withLabScripts(manifest, [...labs.keys(), FUNCTION_LAB.name].sort())),
     whole('src/handles/compiled.ts', await renderCompiled(subjects)),
   ]);

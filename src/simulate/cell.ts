@@ -13,6 +13,7 @@ import type { SimulatedMachine } from './machine.ts';
 import { type CellProgram, programOf, type Region } from './program.ts';
 import { ringsOf } from './rings.ts';
 import { type IsEnough, Simulation } from './simulation.ts';
+import type { Trace } from './trace.ts';
 
 /**
  * Time slices in a trial whose threads share a CPU: about as many as in a real one. With one slice each, a spin lock's
@@ -28,15 +29,17 @@ export class SimulatedCell implements MeasuredCell {
   readonly #machine: SimulatedMachine;
   readonly #program: CellProgram;
   readonly #random: Random;
+  readonly #trace: Trace | undefined;
   #cpus: readonly number[] = [];
   #simulation!: Simulation;
   #state = new Int32Array(0);
   #trial = 0;
 
-  constructor(setup: CellSetup, machine: SimulatedMachine, seed: number) {
+  constructor(setup: CellSetup, machine: SimulatedMachine, seed: number, trace?: Trace) {
     this.#setup = setup;
     this.#machine = machine;
-    this.#program = programOf(setup);
+    this.#program = programOf(setup, trace?.operation);
+    this.#trace = trace;
     this.#random = createRandom(seed);
     this.#begin(setup.cpus);
   }
@@ -127,6 +130,7 @@ export class SimulatedCell implements MeasuredCell {
       rings: ringsOf(places, profile),
       memory: places.map(({ numa }) => (numa === home ? near : far)),
       random: this.#random,
+      trace: this.#trace,
     });
   }
 

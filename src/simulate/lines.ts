@@ -168,6 +168,13 @@ export class Lines {
     this.#copies[from + (cpu >> 5)] |= 1 << (cpu & 31);
   }
 
+  /** The CPUs that have a copy. */
+  holders(line: number): number[] {
+    const cpus: number[] = [];
+    for (let cpu = 0; cpu < this.#rings.length; cpu++) if (has(this.#copies, line * this.#width, cpu)) cpus.push(cpu);
+    return cpus;
+  }
+
   /** Written by a device or a thread outside the simulation: all copies are gone. */
   drop(line: number): void {
     this.#copies.fill(0, line * this.#width, (line + 1) * this.#width);

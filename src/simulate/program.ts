@@ -1,7 +1,7 @@
 /** What the threads of a cell run on a simulated machine, and where everything is in its state. */
 import type { CellSetup } from '../lab/harness/cell.ts';
 import { CONTROL_WORDS, OWN_WORDS } from '../lab/harness/protocol.ts';
-import { compileRole, type RoleCode } from './role-code.ts';
+import { compileRole, type Operation, type RoleCode } from './role-code.ts';
 
 export interface Region {
   readonly at: number;
@@ -26,6 +26,9 @@ export interface CellProgram {
   readonly stateWords: number;
 }
 
+/** The own word, after those of the protocol, in which a traced thread counts its operations. */
+export const COMPLETED = OWN_WORDS;
+
 /** Regions begin at multiples of a page, as in the arena. */
 const PAGE_WORDS = 1024;
 
@@ -33,18 +36,20 @@ const PAGE_WORDS = 1024;
 const programs = new Map<string, CellProgram>();
 
 /** @throws CompileError if the explorer's compiler does not support the scenario or its subject. */
-export function programOf({
-  scenario,
-  subject,
-  params,
-}: Pick<CellSetup, 'scenario' | 'subject' | 'params'>): CellProgram {
-  const key = JSON.stringify([scenario.path, subject.path, params]);
-  const program = programs.get(key) ?? build({ scenario, subject, params });
+export function programOf(
+  { scenario, subject, params }: Pick<CellSetup, 'scenario' | 'subject' | 'params'>,
+  counted?: Operation,
+): CellProgram {
+  const key = JSON.stringify([scenario.path, subject.path, params, counted]);
+  const program = programs.get(key) ?? build({ scenario, subject, params }, counted);
   programs.set(key, program);
   return program;
 }
 
-function build({ scenario, subject, params }: Pick<CellSetup, 'scenario' | 'subject' | 'params'>): CellProgram {
+function build(
+  { scenario, subject, params }: Pick<CellSetup, 'scenario' | 'subject' | 'params'>,
+  counted?: Operation,
+): CellProgram {
   let end = PAGE_WORDS;
   const place = (length: number): Region => {
     const region = { at: end, length };
@@ -60,11 +65,14 @@ function build({ scenario, subject, params }: Pick<CellSetup, 'scenario' | 'subj
   const selves = spec.selves(params);
   const files = { driver: scenario.path, subject: subject.path };
   const codes = new Map(
-    [...new Set(roles)].map((role) => [role, compileRole(files, role, [...instances, control], OWN_WORDS, spec)]),
+    [...new Set(roles)].map((role) => [
+      role,
+      compileRole(files, role, [...instances, control], COMPLETED + 1, spec, counted),
+    ]),
   );
   const threads = roles.map((role, rank): ThreadProgram => {
     const code = codes.get(role) as RoleCode;
-    return { code, role, self: selves[rank], slots: place(code.slots), own: place(OWN_WORDS) };
+    return { code, role, self: selves[rank], slots: place(code.slots), own: place(COMPLETED + 1) };
   });
   return { control, instances, sharedWords, threads, stateWords: end };
 }

@@ -19,7 +19,7 @@ import {
   once,
   outermostScope,
 } from '../check/explore/compile/lowering.ts';
-import { readWord, stepAlone } from '../check/explore/compile/memory.ts';
+import { readWord, stepAlone, writeWord } from '../check/explore/compile/memory.ts';
 import { layOut } from '../check/explore/compile/slots.ts';
 import { constant, operation, type Tree } from '../check/explore/compile/tree.ts';
 import type { Placed, Site } from '../check/explore/thread-code.ts';
@@ -38,6 +38,13 @@ export const SIM_OP = {
   STEPS_FOR: 23,
 } as const;
 
+/** The function of a subject whose return completes an operation. */
+export interface Operation {
+  readonly call: string;
+  /** Only calls that return true count. */
+  readonly mayFail?: true;
+}
+
 export interface RoleCode {
   /** The number of a thread's slots. All zero: it has not started. */
   readonly slots: number;
@@ -55,6 +62,7 @@ const INTRINSICS = new Set(['work.ts', 'steps-for.ts'].map((file) => join(PROJEC
 /**
  * @param shared - the regions of the role's parameters before `mine`, in order.
  * @param ownWords - the number of a thread's own words.
+ * @param counted - a thread counts these operations in the last of its own words, which takes no simulated time.
  * @throws CompileError if a file is outside the dialect or not supported.
  */
 export function compileRole(
@@ -63,6 +71,7 @@ export function compileRole(
   shared: readonly Placed[],
   ownWords: number,
   { steadyState }: Pick<ScenarioSpec, 'steadyState'> = {},
+  counted?: Operation,
 ): RoleCode {
   const library = new Library(files, undefined, {
     annotation: steadyState ? 'simulated' : null,
@@ -72,7 +81,14 @@ export function compileRole(
   const node = driver.exported.has(role) ? driver.functions.get(role) : undefined;
   if (!node) throw new CompileError(`${driver.source.path}: the function ${role} is not exported.`);
   const entry = newBlock();
-  const lowering: Lowering = { library, at: entry, call: 0, maxDepth: MAX_DEPTH, inline, callIntrinsic: simulated };
+  const lowering: Lowering = {
+    library,
+    at: entry,
+    call: 0,
+    maxDepth: MAX_DEPTH,
+    inline: counted ? inlineAndCount(counted, ownWords - 1) : inline,
+    callIntrinsic: simulated,
+  };
   const outside = outermostScope(driver);
   const self = stepAlone(lowering, outside, node, SIM_OP.SELF);
   const args = signatureOf(driver, node).params.map(({ name, isWords }, index): Bound => {
@@ -87,6 +103,25 @@ export function compileRole(
   const layout = layOut(entry, live, 0);
   const { body, sites } = emit(entry, layout, ownWords, true);
   return { slots: layout.slots, sites, advance: new Function('S', 'b', 'm', body) as RoleCode['advance'] };
+}
+
+function inlineAndCount({ call, mayFail }: Operation, word: number): Lowering['inline'] {
+  return (lowering, scope, called) => {
+    const { node } = called;
+    const value = inline(lowering, scope, called);
+    const imported = scope.file.imports.get(node.id.name);
+    if (imported?.specifier !== '#subject' || imported.name !== call) return value;
+    const result = once(lowering, 'result', value);
+    const counter = {
+      scope: { ...scope, file: called.file },
+      node,
+      memory: { is: 'private' },
+      index: constant(word),
+    } as const;
+    const increment = mayFail ? operation('choose', result, constant(1), constant(0)) : constant(1);
+    writeWord(lowering, counter, operation('+', readWord(lowering, counter), increment));
+    return result;
+  };
 }
 
 const simulated: CallIntrinsic = (lowering, scope, node, name, args) => {

@@ -4,6 +4,7 @@ import type { SimulatedCpu } from './cores.ts';
 import type { Ring } from './lines.ts';
 import type { MachineProfile } from './profile.ts';
 import type { ThreadProgram } from './program.ts';
+import type { Trace } from './trace.ts';
 
 export interface SimulatedThread extends Pick<ThreadProgram, 'code' | 'self' | 'slots' | 'own'> {
   /** Index among the CPUs that the threads use. */
@@ -27,4 +28,6 @@ export interface SimulationSetup {
   /** For each of them, how long a line from memory takes. */
   readonly memory: readonly number[];
   readonly random: Random;
+  /** Records the trial, and ends it without waiting for the threads. */
+  readonly trace?: Trace | undefined;
 }

@@ -17,6 +17,7 @@ import { Ahead } from './ahead.ts';
 import { Cores } from './cores.ts';
 import { LineStalls } from './line-stalls.ts';
 import { JITTER, LEG, Lines } from './lines.ts';
+import { COMPLETED } from './program.ts';
 import { SIM_OP } from './role-code.ts';
 import { RunQueues } from './run-queues.ts';
 import type { SimulationSetup } from './simulation-setup.ts';
@@ -149,6 +150,7 @@ export class Simulation {
     let running = threads.length;
     for (let events = 1; running > 0; events++) {
       if (events % EVENTS_PER_CHECK === 0) {
+        if (this.#setup.trace?.isComplete(events)) break;
         const ns = this.#now - startNs;
         const isTurn = events % EVENTS_PER_TURN === 0;
         if (isTurn) await immediate();
@@ -239,7 +241,7 @@ export class Simulation {
     const line = state[slotsAt + SLOT.AT] >> this.#lineShift;
     const writes = isWrite(op);
     if (!isPlain(op) && this.#drained[thread] > now) {
-      this.#timeline.set(thread, this.#drained[thread]);
+      this.#awaitStores(thread, this.#drained[thread]);
       return false;
     }
     if (this.#lines.access(cpu, line, writes)) {
@@ -254,7 +256,7 @@ export class Simulation {
       return false;
     }
     if (op === OP.WRITE && this.#drained[thread] > now + BUFFERED_NS) {
-      this.#timeline.set(thread, this.#drained[thread] - BUFFERED_NS);
+      this.#awaitStores(thread, this.#drained[thread] - BUFFERED_NS);
       return false;
     }
     const latency = this.#lines.latency(cpu, line, writes) * (1 + JITTER * this.#setup.random.next());
@@ -264,7 +266,8 @@ export class Simulation {
     const leg = left * LEG;
     if (op === OP.WRITE && this.#lines.isFree(line, now + leg)) {
       this.#lines.serve(cpu, line, true, now + leg, leg);
-      this.#lines.take(cpu, line, true);
+      this.#setup.trace?.send(cpu, 2 * LEG * latency);
+      this.#take(cpu, line, true, now + 3 * leg);
       this.#drained[thread] = Math.max(this.#drained[thread], now + 3 * leg);
       this.#effect(thread, now);
       return false;
@@ -274,8 +277,16 @@ export class Simulation {
     this.#share[thread] = latency === 0 ? 0 : (left / latency) * (isNext ? PREFETCHED : 1);
     this.#stage[thread] = STAGE.TRAVELS;
     this.stalls.request(thread, now);
+    this.#setup.trace?.stall(cpu, now);
     this.#timeline.set(thread, now + latency * LEG * this.#share[thread]);
     return false;
+  }
+
+  #awaitStores(thread: number, until: number): void {
+    const { threads, trace } = this.#setup;
+    trace?.stall(threads[thread].cpu, this.#now);
+    trace?.resume(threads[thread].cpu, until);
+    this.#timeline.set(thread, until);
   }
 
   /** Executes the access at no cost if it is the benchmark's own bookkeeping. Returns whether it is. */
@@ -315,7 +326,9 @@ export class Simulation {
   #serve(thread: number): void {
     const { cpu, line, writes } = this.#access(thread);
     // The line may have come nearer since it was requested.
-    const leg = this.#lines.latency(cpu, line, writes) * LEG * this.#share[thread];
+    const latency = this.#lines.latency(cpu, line, writes);
+    const leg = latency * LEG * this.#share[thread];
+    this.#setup.trace?.send(cpu, 2 * LEG * latency);
     const { lostAt, moves } = this.#lines.serve(cpu, line, writes, this.#now, leg);
     this.#moves[thread] = moves ? 1 : 0;
     this.#returns[thread] = this.#now + 2 * leg;
@@ -327,13 +340,19 @@ export class Simulation {
   #takeOver(thread: number): void {
     const { cpu, at, line, writes } = this.#access(thread);
     const moves = this.#moves[thread] === 1;
-    this.#lines.take(cpu, line, moves);
+    this.#take(cpu, line, moves, this.#returns[thread]);
+    this.#setup.trace?.resume(cpu, this.#returns[thread]);
     if (moves) for (const other of this.#ahead.readersOf(line)) this.#timeline.set(other, this.#now + REPLAY_NS);
     this.stalls.receive(thread, line, this.#returns[thread]);
     this.#stage[thread] = STAGE.BEGINS;
     this.#ahead.came(thread, this.#returns[thread]);
     if (!writes) this.#ahead.loads(thread, at, this.#setup.state[at]);
     this.#effect(thread, this.#returns[thread]);
+  }
+
+  #take(cpu: number, line: number, moves: boolean, arrivedNs: number): void {
+    this.#setup.trace?.receive(cpu, line, this.#lines.holders(line), moves, arrivedNs);
+    this.#lines.take(cpu, line, moves);
   }
 
   #access(thread: number) {
@@ -357,6 +376,7 @@ export class Simulation {
     const a = state[slotsAt + SLOT.A];
     const b = state[slotsAt + SLOT.B];
     const value = state[at];
+    this.#setup.trace?.access(cpu, at, op, until - cost);
     if (op === OP.WAIT) {
       if (value !== a || b === 0) {
         this.#goOn(thread, value === a ? TIMED_OUT : CHANGED, until + profile.system.park);
@@ -372,7 +392,10 @@ export class Simulation {
 
   /** The thread goes on at `at`. */
   #goOn(thread: number, result: number, at: number): void {
-    this.#alone(thread, at + this.#advance(thread, result));
+    const { state, threads, trace } = this.#setup;
+    const computedNs = this.#advance(thread, result);
+    const resumesAt = trace?.progress(threads[thread].cpu, state[threads[thread].own.at + COMPLETED], at) ?? at;
+    this.#alone(thread, resumesAt + computedNs);
   }
 
   /** Runs private code up to the next step. Returns how long it computes. */

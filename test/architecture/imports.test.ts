@@ -22,7 +22,15 @@ const LIBRARY = [
   'handles/',
 ];
 const FOUNDATIONS = ['stats/', 'io/', 'machine/', 'machine.ts', 'kernel/', 'adapter/'];
-const RESULTS = ['results/', 'report/charts/', 'report/views/', 'report/page/', 'report/terminal/', 'compare/'];
+const RESULTS = [
+  'results/',
+  'report/charts/',
+  'report/views/',
+  'report/traffic/',
+  'report/page/',
+  'report/terminal/',
+  'compare/',
+];
 const TOOLS = [
   'lab/',
   'lab.ts',

@@ -13,6 +13,7 @@ import { measureInto } from './measure.ts';
 import { printMachine, printResult, printSaved, screenOf } from './print.ts';
 import type { LabRequest } from './request.ts';
 import { saveRun } from './save.ts';
+import { withTraffic } from './traffic.ts';
 
 export async function runLab(lab: LabSpec, request: LabRequest): Promise<number> {
   const planned = planLab(lab, request);
@@ -31,7 +32,8 @@ export async function runLab(lab: LabSpec, request: LabRequest): Promise<number>
     trial: (cell: { id: string }, { block, durationNs, ops }: { block: number; durationNs: number; ops: number }) =>
       output.event('trial', { cell: cell.id, block, durationNs, ops }),
   };
-  const record = await measureInto(request.out, planned, output, { progress, signal: stop.signal });
+  const measured = await measureInto(request.out, planned, output, { progress, signal: stop.signal });
+  const record = await withTraffic(measured, planned, stop.signal);
 
   const saved = await saveRun(request.out, record);
   output.event('result', { record });

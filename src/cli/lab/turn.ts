@@ -13,6 +13,7 @@ import { labFor, requestFor } from './own-module.ts';
 import { FLAGS } from './request.ts';
 import { exitCode } from './run.ts';
 import { type Saved, saveRun } from './save.ts';
+import { withTraffic } from './traffic.ts';
 
 export interface RunOfSeries {
   readonly record: LabResult;
@@ -35,11 +36,13 @@ async function run(args: Arguments): Promise<number> {
   const lab = await labFor(named, args);
   const request = await requestFor(named, lab, args);
   const { progress } = turn;
-  const record = await measureInto(request.out, planLab(lab, request), new Output(false, stop), {
+  const planned = planLab(lab, request);
+  const measured = await measureInto(request.out, planned, new Output(false, stop), {
     progress,
     signal: stop.signal,
     seriesId,
   });
+  const record = await withTraffic(measured, planned, stop.signal);
   const { error, ...saved } = await saveRun(request.out, record);
   await turn.finish({ record, saved: { ...saved, error: error?.message } });
   return exitCode(record, request);

@@ -80,7 +80,7 @@ function presetOf(record: LabResult, topology: Topology): Choice {
   };
 }
 
-function topologyOf({ machine: { topology, cpu, allowed }, request }: LabResult): Topology {
+export function topologyOf({ machine: { topology, cpu, allowed }, request }: LabResult): Topology {
   const places = request?.places ?? topology.places ?? [];
   const allowedNodes = parseList(allowed.mems ?? '');
   return {

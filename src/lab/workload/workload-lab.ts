@@ -34,6 +34,7 @@ export function withWorkload(
   if (values.size === 0) return { ...lab, sections: chosen };
   return {
     ...lab,
+    traffic: undefined, // its captions describe the lab's own parameters
     // A value that the user chose is the same on every machine.
     sizedToMachine: (lab.sizedToMachine ?? []).filter((name) => !values.has(name)),
     sections: chosen.map((section) => withValues(section, registry, values, choice)),

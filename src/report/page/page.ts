@@ -4,6 +4,7 @@ import { html } from '../../io/html/html.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import type { CaptionedChart } from '../charts/picture.ts';
 import { shownSummaries } from '../charts/shown-summaries.ts';
+import { renderTraffic, TRAFFIC_SHEETS } from '../traffic/block.ts';
 import { buildViews } from './build-views.ts';
 import { pageScripts } from './chart-scripts.ts';
 import { type PageSource, renderDetails } from './facts.ts';
@@ -37,6 +38,7 @@ export async function renderReport(
   const first = new FirstMention(namedSubjects(record));
   const opening = renderOpening(record, lead, main, first);
   const parts: Part[] = [
+    { id: 'traffic', title: 'Cache lines as messages', content: renderTraffic(record) },
     ...summaries.map((summary, at) => ({
       id: anchor(summary.section.id),
       title: summary.section.title,
@@ -49,7 +51,7 @@ export async function renderReport(
   ].filter(({ content }) => content !== false);
   const page = renderDocument({
     title: `${titleOf(record)}: ${record.headline}`,
-    sheets: [FRAME_SHEET],
+    sheets: [FRAME_SHEET, ...TRAFFIC_SHEETS],
     body: html`${renderFrame(record.lab.name, opening, parts)}\n${chartData(views.flat())}`,
     scripts: pageScripts(),
   });

@@ -8,6 +8,8 @@ const names = z.array(z.string());
 const choice = z.looseObject({
   effort: z.string(),
   subjects: names.nullable(),
+  /** The subjects of `--mine` and `--also`. */
+  mine: z.array(z.string()).optional(),
   backends: names,
   threads: z.array(z.number().int().min(1).max(1024)).nullable(),
   pin: z.string(),

@@ -36,12 +36,16 @@ const diagram = z.looseObject({
   cell: z.string(),
   name: z.string(),
   caption: z.string(),
+  /** The cache line that the caption is about. */
+  focus: z.string().optional(),
   ...counts,
   durationNs: z.number().positive(),
+  /** How many complete in that time. */
+  operations: z.number().int().nonnegative(),
   lanes: z.array(lane),
   messages: z.array(message),
-  /** Transfers per operation with other thread counts. */
-  curve: z.array(z.looseObject({ threads: z.number().int().positive(), transfers: counts.transfers })),
+  /** The counts with other thread counts. */
+  curve: z.array(z.looseObject({ threads: z.number().int().positive(), ...counts })),
 });
 
 export const traffic = z.looseObject({

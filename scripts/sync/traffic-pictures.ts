@@ -1,0 +1,81 @@
+/** The diagrams of the reports as standalone SVG files, for the handouts and the README. */
+import { readFileSync } from 'node:fs';
+import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
+import { type Html, html, trusted } from '../../src/io/html/html.ts';
+import { declarations, NIGHT, PAPER } from '../../src/io/html/page-colours.ts';
+import type { Registry } from '../../src/kernel/registry.ts';
+import { planAgain } from '../../src/lab/plan/stored-request.ts';
+import type { LabSpec } from '../../src/lab/spec.ts';
+import { CURVE_CHART_PX, drawCurveChart } from '../../src/report/traffic/curve-chart.ts';
+import { DIAGRAM_SHEET, diagramHeightPx, drawDiagram } from '../../src/report/traffic/diagram.ts';
+import {
+  costText,
+  legend,
+  operationName,
+  scaleText,
+  textAlternative,
+  workText,
+} from '../../src/report/traffic/wording.ts';
+import type { TrafficDiagram } from '../../src/results/format/schema.ts';
+import { machineOfRun } from '../../src/simulate/traffic/machine-of-run.ts';
+import { simulateTraffic } from '../../src/simulate/traffic/traffic.ts';
+
+const WIDTH_PX = 840;
+const PADDING_PX = 12;
+const NAMES_PX = 68;
+const CAPTION_PX = 38;
+
+/** Returns file names and contents. The runs are simulated anew, so that the pictures follow the algorithms and captions. */
+export async function trafficPictures(
+  gallery: readonly GalleryRecord[],
+  labs: ReadonlyMap<string, LabSpec>,
+  registry: Registry,
+): Promise<[name: string, text: string][]> {
+  const pictures: [string, string][] = [];
+  for (const { record } of gallery) {
+    const lab = labs.get(record.lab.name);
+    if (lab?.traffic === undefined) continue;
+    const spec = { ...lab.traffic, subjects: lab.traffic.diagrams.map(({ subject }) => subject) };
+    const run = { spec, plan: planAgain(lab, registry, record), record, machine: machineOfRun(record) };
+    const traffic = await simulateTraffic(run, new AbortController().signal, (_subject, error) => {
+      throw error;
+    });
+    if (traffic?.diagrams.length !== spec.diagrams.length)
+      throw new Error(`The gallery's run of ${lab.name} lacks a case that has a diagram. Record it again.`);
+    pictures.push([
+      `traffic-${lab.name}.svg`,
+      drawPicture(traffic.diagrams, operationName(record, traffic.diagrams[0])),
+    ]);
+  }
+  return pictures;
+}
+
+function drawPicture(diagrams: readonly TrafficDiagram[], operation: string): string {
+  const parts: Html[] = [];
+  let heightPx = PADDING_PX;
+  const append = (part: Html, partPx: number): void => {
+    parts.push(html`<g transform="translate(${PADDING_PX} ${heightPx})">${part}</g>\n`);
+    heightPx += partPx + PADDING_PX;
+  };
+  const entries = legend(diagrams, operation).map(
+    ({ symbol, style, meaning }, nth) =>
+      html`<tspan class="${style}" dx="${nth === 0 ? 0 : 16}">${symbol}</tspan> ${meaning}`,
+  );
+  append(html`<text y="12">${scaleText(diagrams[0])}</text><text class="muted" y="30">${entries}</text>`, CAPTION_PX);
+  for (const diagram of diagrams) {
+    const figure = html`<text y="12"><tspan class="strong">${diagram.name}: ${workText(diagram, operation)}</tspan><tspan class="muted" dx="16">${costText(diagram, operation)}</tspan></text>
+<text y="30">${diagram.caption}</text>
+<svg x="${NAMES_PX}" y="${CAPTION_PX}" width="${WIDTH_PX - NAMES_PX - 2 * PADDING_PX}" height="${diagramHeightPx(diagram)}" overflow="visible">${drawDiagram(diagram, diagrams)}</svg>`;
+    append(figure, CAPTION_PX + diagramHeightPx(diagram));
+  }
+  const chart = drawCurveChart(diagrams, operation);
+  if (chart) append(chart, CURVE_CHART_PX.height);
+  const style = `:root { ${declarations(PAPER)} color: var(--ink); background: var(--paper); font-family: system-ui, sans-serif; }
+@media screen and (prefers-color-scheme: dark) { :root { ${declarations(NIGHT)} } }
+${readFileSync(DIAGRAM_SHEET, 'utf8').replaceAll(/\s+/g, ' ')}`;
+  return html`<svg xmlns="http://www.w3.org/2000/svg" class="traffic" width="${WIDTH_PX}" height="${heightPx}" viewBox="0 0 ${WIDTH_PX} ${heightPx}" role="img">
+<title>${diagrams.map((diagram) => textAlternative(diagram, operation)).join(' ')}</title>
+<style>${trusted(style)}</style>
+${parts}</svg>
+`.text;
+}

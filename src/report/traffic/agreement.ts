@@ -1,0 +1,43 @@
+/** Says where the simulation contradicts the measurements. */
+import { listed } from '../../io/counted.ts';
+import { shortDuration } from '../../io/quantity.ts';
+import type { Cell, LabResult } from '../../results/format/schema.ts';
+import { paramText } from '../../results/text/param-text.ts';
+import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { explains, trafficOf } from '../../results/values/traffic.ts';
+
+/** Returns sentences on how far the simulation can be trusted in this run. */
+export function agreementSentences(record: LabResult): string[] {
+  const cells = record.cells.filter(({ id }) => record.traffic?.cases.some(({ cell }) => cell === id));
+  const cases = cells.flatMap((cell) => {
+    const traffic = trafficOf(record, cell.id);
+    return traffic ? { ...traffic, id: cell.id, name: caseName(cell, cells) } : [];
+  });
+  if (cases.length === 0) return ['No measured case was simulated, so this run does not confirm the diagrams.'];
+  const agreeing = cases.filter(({ agrees }) => agrees);
+  const sentences = [
+    `With ${cells[0].threads} threads, ${agreeing.length} of ${cases.length} simulated times are within 2x of those measured in WebAssembly.`,
+  ];
+  const wrong = cases
+    .filter(({ agrees }) => !agrees)
+    .map(
+      ({ name, simulatedNs, measuredNs }) =>
+        `${name} (${shortDuration(simulatedNs)}, measured ${shortDuration(measuredNs)})`,
+    );
+  if (wrong.length > 0) sentences.push(`The simulation does not explain the time of ${listed(wrong)}.`);
+  const reversed = agreeing.flatMap((slow) => {
+    const faster = agreeing.filter(
+      (fast) => slow.measuredNs > MAX_TIE_RATIO * fast.measuredNs && !explains(record, slow.id, fast.id),
+    );
+    return faster.length > 0 ? `why ${slow.name} was slower than ${listed(faster.map(({ name }) => name))}` : [];
+  });
+  if (reversed.length > 0) sentences.push(`The counts do not explain ${reversed.join(', or ')}.`);
+  return sentences;
+}
+
+/** Adds the parameters that tell a case from the others of its subject. */
+function caseName({ subject, params }: Cell, cells: readonly Cell[]): string {
+  const siblings = cells.filter((cell) => cell.subject === subject);
+  const varied = Object.keys(params).filter((name) => siblings.some((cell) => cell.params[name] !== params[name]));
+  return [subject, ...varied.map((name) => paramText(name, params[name]))].join(' at ');
+}

@@ -1,0 +1,43 @@
+/** The part of a report that shows simulated cache-line transfers. */
+import { type Html, html } from '../../io/html/html.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
+import type { LabResult, TrafficDiagram } from '../../results/format/schema.ts';
+import { trafficOf } from '../../results/values/traffic.ts';
+import { agreementSentences } from './agreement.ts';
+import { drawCurveChart } from './curve-chart.ts';
+import { colourClass, DIAGRAM_SHEET, diagramHeightPx, drawDiagram, lineNames } from './diagram.ts';
+import { costText, legend, operationName, scaleText, textAlternative, workText } from './wording.ts';
+
+export const TRAFFIC_SHEETS = [DIAGRAM_SHEET, new URL('block.css', import.meta.url)];
+
+/** Returns `false` for a run without diagrams. */
+export function renderTraffic(record: LabResult): Html | false {
+  const diagrams = record.traffic?.diagrams ?? [];
+  if (diagrams.length === 0) return false;
+  const operation = operationName(record, diagrams[0]);
+  const entries = legend(diagrams, operation).map(
+    ({ symbol, style, meaning }) => html`<span><span class="${style}">${symbol}</span> ${meaning}</span> `,
+  );
+  return html`<div class="traffic">
+<p>${scaleText(diagrams[0])}</p>
+<p class="entries">${entries}</p>
+${diagrams.map((diagram) => renderFigure(record, diagram, diagrams))}
+<div class="closing">${drawCurveChart(diagrams, operation)}${!isSimulated(record) && html`<p>${agreementSentences(record).join(' ')}</p>`}</div>
+</div>`;
+}
+
+function renderFigure(record: LabResult, diagram: TrafficDiagram, all: readonly TrafficDiagram[]): Html {
+  const operation = operationName(record, diagram);
+  const lines = lineNames([diagram]).map(
+    (line) => html`<span><b class="${colourClass(lineNames(all).indexOf(line))}">→</b> ${line}</span> `,
+  );
+  const threads = record.cells.find(({ id }) => id === diagram.cell)?.threads;
+  const doubt =
+    trafficOf(record, diagram.cell)?.agrees === false &&
+    html` <em>The model misses the time with ${threads} threads.</em>`;
+  return html`<figure>
+<figcaption><p class="entries"><b>${diagram.name}: ${workText(diagram, operation)}</b> <span>${costText(diagram, operation)}</span> ${lines}</p>
+<p>${diagram.caption}${doubt}</p></figcaption>
+<svg height="${diagramHeightPx(diagram)}" role="img" aria-label="${textAlternative(diagram, operation)}">${drawDiagram(diagram, all)}</svg>
+</figure>\n`;
+}

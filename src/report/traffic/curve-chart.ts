@@ -1,0 +1,47 @@
+/** A small line chart of transfers per operation by thread count. */
+import { type Html, html } from '../../io/html/html.ts';
+import { shortDuration, twoDigits } from '../../io/quantity.ts';
+import { fitWidth } from '../../io/text-width.ts';
+import type { TrafficDiagram } from '../../results/format/schema.ts';
+
+export const CURVE_CHART_PX = { width: 360, height: 170 };
+const PLOT = { left: 30, right: 175, top: 34, bottom: 148 };
+const LABEL_HEIGHT_PX = 14;
+const MAX_NAME_CHARACTERS = 13;
+
+/** Returns `false` if no diagram has a curve. */
+export function drawCurveChart(diagrams: readonly TrafficDiagram[], operation: string): Html | false {
+  const curves = diagrams
+    .filter(({ curve }) => curve.length > 0)
+    .map(({ name, curve, lanes, transfers, ns }) => {
+      const points = [...curve, { threads: lanes.length, transfers, ns }].sort((a, b) => a.threads - b.threads);
+      return { name, points, end: points[points.length - 1] };
+    })
+    .sort((a, b) => b.end.transfers - a.end.transfers);
+  if (curves.length === 0) return false;
+  const all = curves.flatMap(({ points }) => points);
+  const threadCounts = [...new Set(all.map(({ threads }) => threads))];
+  const top = 10 * Math.ceil(Math.max(1, ...all.map(({ transfers }) => transfers)) / 10);
+  const x = (threads: number): number =>
+    Math.round(PLOT.left + ((PLOT.right - PLOT.left) * threads) / Math.max(...threadCounts));
+  const y = (transfers: number): number => Math.round(PLOT.bottom - ((PLOT.bottom - PLOT.top) * transfers) / top);
+
+  let labelY = 0;
+  const lines = curves.map(({ name, points, end }) => {
+    labelY = Math.max(labelY + LABEL_HEIGHT_PX, y(end.transfers) + 4);
+    const corners = points.map(({ threads, transfers }) => `${x(threads)} ${y(transfers)}`);
+    return html`<path class="curve" d="M${corners.join('L')}"/><path class="completed" d="${corners.map((corner) => `M${corner}v.1`)}"/>
+<text x="${x(end.threads) + 8}" y="${labelY}">${fitWidth(name, MAX_NAME_CHARACTERS)}: ${twoDigits(end.transfers)} in ${shortDuration(end.ns)}</text>`;
+  });
+  const title = `Transfers per ${operation}, simulated`;
+  const values = curves.map(
+    ({ name, points }) =>
+      `${name}: ${points.map(({ threads, transfers }) => `${twoDigits(transfers)} with ${threads} threads`).join(', ')}.`,
+  );
+  return html`<svg class="curves" width="${CURVE_CHART_PX.width}" height="${CURVE_CHART_PX.height}" role="img" aria-label="${title}. ${values.join(' ')}">
+<text class="strong" y="16">${title}</text>
+${[0, top / 2, top].map((tick) => html`<path class="grid" d="M${PLOT.left} ${y(tick)}H${PLOT.right}"/><text class="name" x="${PLOT.left - 5}" y="${y(tick) + 4}">${tick}</text>`)}
+${threadCounts.map((threads) => html`<text class="muted" text-anchor="middle" x="${x(threads)}" y="${PLOT.bottom + 16}">${threads}</text>`)}
+<text class="muted" x="${PLOT.right + 12}" y="${PLOT.bottom + 16}">threads</text>
+${lines}</svg>`;
+}

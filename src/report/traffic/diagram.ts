@@ -1,0 +1,117 @@
+/**
+ * A space-time diagram: a lane for each core, and an arrow for each cache-line transfer. Horizontal positions are
+ * percentages, so that it fits any width without scaling its text.
+ */
+import { type Content, type Html, html } from '../../io/html/html.ts';
+import type { TrafficDiagram } from '../../results/format/schema.ts';
+
+export const DIAGRAM_SHEET = new URL('diagram.css', import.meta.url);
+
+type Message = TrafficDiagram['messages'][number];
+
+/** diagram.css has this many. */
+const COLOURS = 6;
+const MARGIN_PX = 11;
+const LANE_PX = { pair: 48, many: 24, silent: 18 };
+const STALL_PX = 10;
+/** Labels do not overlap from this width on. */
+const LABELLED_WIDTH_PX = 720;
+const CHARACTER_PX = 6.6;
+const LABEL_HEIGHT_PX = 14;
+const LABELS_PER_LINE = 2;
+
+export function colourClass(nth: number): string {
+  return `colour-${nth % COLOURS}`;
+}
+
+/** Returns the names of the cache lines. A line's position among those of all diagrams decides its colour. */
+export function lineNames(diagrams: readonly TrafficDiagram[]): string[] {
+  return [...new Set(diagrams.flatMap(({ messages }) => messages.map(({ line }) => line).sort()))];
+}
+
+export function diagramHeightPx(diagram: TrafficDiagram): number {
+  return laneY(diagram, diagram.lanes.length - 1) + MARGIN_PX;
+}
+
+/** Returns the content of an `svg` element for one of the diagrams. The lanes' names stand to the left of that element. */
+export function drawDiagram(diagram: TrafficDiagram, all: readonly TrafficDiagram[]): Html {
+  const heightPx = diagramHeightPx(diagram);
+  const labelled = labelledMessages(diagram);
+  const arrows = lineNames([diagram]).map((line) => {
+    const nth = lineNames(all).indexOf(line);
+    const head = `arrowhead-${all.indexOf(diagram)}-${nth}`;
+    const messages = diagram.messages.filter((message) => message.line === line);
+    const isFaint = diagram.focus !== undefined && line !== diagram.focus;
+    return html`<g class="transfers ${colourClass(nth)}${isFaint && ' faint'}"><title>${line}</title>
+<marker id="${head}" markerUnits="userSpaceOnUse" orient="auto" overflow="visible"><path d="M0 0l-8 -3v6z"/></marker>
+<g marker-end="url(#${head})">${messages.map((message) => drawArrow(diagram, message))}</g></g>\n`;
+  });
+  const labels = labelled.map((message) => {
+    const { ns, y } = labelPosition(diagram, message);
+    return html`<text class="label ${colourClass(lineNames(all).indexOf(message.line))}" x="${timeX(diagram, ns)}" y="${y + 4}">${message.line}</text>`;
+  });
+  const inTime = (paths: Content): Html =>
+    html`<svg viewBox="0 0 ${diagram.durationNs} ${heightPx}" preserveAspectRatio="none" overflow="visible">${paths}</svg>`;
+  return html`${diagram.lanes.map(({ name }, lane) => html`<text class="name" x="-8" y="${laneY(diagram, lane) + 4}">${name}</text>`)}
+${inTime(diagram.lanes.map((_, lane) => drawLane(diagram, lane)))}
+<svg>${arrows}</svg>
+${inTime(diagram.lanes.map((_, lane) => drawMarks(diagram, lane)))}
+${labels}`;
+}
+
+function laneY({ lanes, messages }: TrafficDiagram, lane: number): number {
+  if (messages.length === 0) return MARGIN_PX + lane * LANE_PX.silent;
+  return MARGIN_PX + lane * (lanes.length === 2 ? LANE_PX.pair : LANE_PX.many);
+}
+
+function timeX({ durationNs }: TrafficDiagram, ns: number): string {
+  return `${((100 * ns) / durationNs).toFixed(1)}%`;
+}
+
+function drawLane(diagram: TrafficDiagram, lane: number): Html {
+  const y = laneY(diagram, lane);
+  const stalls = diagram.lanes[lane].stalls.map(
+    ({ fromNs, toNs }) => `M${fromNs} ${y - STALL_PX / 2}H${toNs}v${STALL_PX}H${fromNs}z`,
+  );
+  return html`<path class="stall" d="${stalls}"/><path class="lane" d="M0 ${y}H${diagram.durationNs}"/>`;
+}
+
+/** A dot is a very short line with round ends, which keeps its shape when the time axis stretches. */
+function drawMarks(diagram: TrafficDiagram, lane: number): Html {
+  const { atomicWritesNs, completedNs } = diagram.lanes[lane];
+  const y = laneY(diagram, lane);
+  const ticks = atomicWritesNs.map((ns) => `M${ns} ${y - 7}v14`);
+  const dots = completedNs.map((ns) => `M${ns} ${y}v.1`);
+  return html`<path class="atomic" d="${ticks}"/><path class="completed" d="${dots}"/>`;
+}
+
+function drawArrow(diagram: TrafficDiagram, { from, to, sentNs, arrivedNs, invalidated }: Message): Html {
+  const x = timeX(diagram, sentNs);
+  const crosses = invalidated.map(
+    (lane) => html`<text class="cross" x="${x}" y="${laneY(diagram, lane) + 5}">×</text>`,
+  );
+  return html`<line x1="${x}" y1="${laneY(diagram, from)}" x2="${timeX(diagram, arrivedNs)}" y2="${laneY(diagram, to)}"/>${crosses}`;
+}
+
+/** A label stands on its arrow, between the first two lanes that the arrow touches. */
+function labelPosition(diagram: TrafficDiagram, { from, to, sentNs, arrivedNs }: Message): { ns: number; y: number } {
+  const share = 0.5 / Math.max(1, Math.abs(to - from));
+  return { ns: sentNs + share * (arrivedNs - sentNs), y: laneY(diagram, from + Math.sign(to - from) / 2) };
+}
+
+/** Returns the first arrows of each cache line that have room for a label. */
+function labelledMessages(diagram: TrafficDiagram): Message[] {
+  const placed: { message: Message; left: number; right: number; y: number }[] = [];
+  for (const message of diagram.messages) {
+    const { ns, y } = labelPosition(diagram, message);
+    const x = (ns / diagram.durationNs) * LABELLED_WIDTH_PX;
+    const halfPx = (CHARACTER_PX * (message.line.length + 1)) / 2;
+    const [left, right] = [x - halfPx, x + halfPx];
+    if (left < 0 || right > LABELLED_WIDTH_PX) continue;
+    if (placed.filter((label) => label.message.line === message.line).length >= LABELS_PER_LINE) continue;
+    if (placed.some((label) => Math.abs(label.y - y) < LABEL_HEIGHT_PX && label.left < right && left < label.right))
+      continue;
+    placed.push({ message, left, right, y });
+  }
+  return placed.map(({ message }) => message);
+}

@@ -1,0 +1,66 @@
+/** A model of the machine that measured a run. Its costs come from the controls, never from the cases that it is to explain. */
+import { topologyOf } from '../../lab/plan/stored-request.ts';
+import { DISTANCES, distance } from '../../machine/distance.ts';
+import type { Topology } from '../../machine/types.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { type SimulatedMachine, simulatedMachine } from '../machine.ts';
+import type { MachineProfile } from '../profile.ts';
+import { transferAt } from '../rings.ts';
+
+type Costs = MachineProfile['costs'];
+
+/** Costs in steps of the control `alu`, as in the calibrated profile of the gallery's Xeon. */
+const ALU_STEPS = { access: 0.48, turn: 1.2, pause: 68, clock: 77 };
+/** The control's atomic add is a call from JavaScript, which WebAssembly does not pay for. */
+const CALL_ALU_STEPS = 7;
+const MIN_ATOMIC_ALU_STEPS = 2;
+/** In each direction, the control's line moves to the writer and then to the reader. */
+const TRANSFERS_PER_ROUND_TRIP = 4;
+
+export function machineOfRun(record: LabResult): SimulatedMachine {
+  const usual = simulatedMachine('core:2');
+  const topology = topologyOf(record);
+  const transfer = transferCosts(record, topology, usual.profile.costs.transfer);
+  const costs = { ...usual.profile.costs, ...instructionCosts(record), transfer };
+  const lineBytes = ([32, 128, 256] as const).find((bytes) => bytes === record.machine.cpu.cacheLineBytes) ?? 64;
+  return { ...usual, topology, profile: { ...usual.profile, lineBytes, costs } };
+}
+
+/** Returns a machine with the same costs and this many equal cores, which share a last-level cache. */
+export function withCores({ profile }: SimulatedMachine, cores: number): SimulatedMachine {
+  return { ...simulatedMachine(`core:${cores}`), profile };
+}
+
+function instructionCosts(record: LabResult): Partial<Costs> {
+  const aluNs = fastestControl(record, 'alu');
+  const addNs = fastestControl(record, 'uncontended-atomic-add');
+  if (aluNs === undefined || addNs === undefined) return {};
+  return {
+    access: ALU_STEPS.access * aluNs,
+    turn: ALU_STEPS.turn * aluNs,
+    pause: ALU_STEPS.pause * aluNs,
+    clock: ALU_STEPS.clock * aluNs,
+    atomic: Math.max(addNs - CALL_ALU_STEPS * aluNs, MIN_ATOMIC_ALU_STEPS * aluNs),
+  };
+}
+
+function fastestControl({ controls }: LabResult, control: string): number | undefined {
+  const taken = controls.filter(({ name }) => name === `${control}, before` || name === `${control}, after`);
+  return taken.length === 0 ? undefined : Math.min(...taken.map(({ value }) => value));
+}
+
+/** The round trip gives the cost of one distance. Shorter ones cost no more, and longer ones no less. */
+function transferCosts({ controls }: LabResult, topology: Topology, usual: Costs['transfer']): Costs['transfer'] {
+  const roundTrip = controls.find(({ cpus }) => cpus?.length === 2);
+  if (roundTrip?.cpus === undefined) return usual;
+  const measuredNs = roundTrip.value / TRANSFERS_PER_ROUND_TRIP;
+  const measuredLevel = DISTANCES.indexOf(distance(topology, roundTrip.cpus[0], roundTrip.cpus[1]) ?? 'other-package');
+  const costs: Costs['transfer'] = {};
+  for (const [level, name] of DISTANCES.entries()) {
+    let ns = transferAt(usual, name).modified;
+    if (level <= measuredLevel) ns = Math.min(ns, measuredNs);
+    if (level >= measuredLevel) ns = Math.max(ns, measuredNs);
+    costs[name] = { modified: ns, clean: ns };
+  }
+  return costs;
+}

@@ -1,0 +1,26 @@
+/** Names a cache line after the variables that make it move. */
+import type { SubjectSpec } from '../../contract.ts';
+import { GUARDED } from '../../lab/harness/protocol.ts';
+import type { CellProgram } from '../program.ts';
+import type { Trace } from '../trace.ts';
+
+/** Constants are left out. So are private variables, unless the line has no others: that is false sharing. */
+export function variableNamer(
+  { words }: Trace,
+  { control, instances: [instance] }: CellProgram,
+  layout: SubjectSpec['layout'],
+  lineWords: number,
+): (line: number) => string {
+  const variables = Object.keys(layout).sort((a, b) => layout[a] - layout[b]);
+  const variableAt = (address: number): string => {
+    if (address < instance.at) return address === control.at + GUARDED ? 'data' : 'harness';
+    return variables.findLast((name) => instance.at + layout[name] <= address)?.toLowerCase() ?? 'unnamed';
+  };
+  return (line) => {
+    const addresses = Array.from({ length: lineWords }, (_, word) => line * lineWords + word);
+    const written = addresses.filter((address) => words.get(address)?.isWritten);
+    const shared = written.filter((address) => words.get(address)?.isShared);
+    const causes = [shared, written].find(({ length }) => length > 0) ?? [addresses[0]];
+    return [...new Set(causes.map(variableAt))].join(' + ');
+  };
+}
