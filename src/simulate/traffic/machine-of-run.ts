@@ -13,7 +13,8 @@ type Costs = MachineProfile['costs'];
 const ALU_STEPS = { access: 0.48, turn: 1.2, pause: 68, clock: 77 };
 /** The control's atomic add is a call from JavaScript, which WebAssembly does not pay for. */
 const CALL_ALU_STEPS = 7;
-const MIN_ATOMIC_ALU_STEPS = 2;
+/** A busy host can double the cost of that call, so the estimate stays between the gallery's EPYC and its Xeon. */
+const ATOMIC_ALU_STEPS = { min: 2, max: 9 };
 /** In each direction, the control's line moves to the writer and then to the reader. */
 const TRANSFERS_PER_ROUND_TRIP = 4;
 
@@ -35,12 +36,13 @@ function instructionCosts(record: LabResult): Partial<Costs> {
   const aluNs = fastestControl(record, 'alu');
   const addNs = fastestControl(record, 'uncontended-atomic-add');
   if (aluNs === undefined || addNs === undefined) return {};
+  const atomicSteps = addNs / aluNs - CALL_ALU_STEPS;
   return {
     access: ALU_STEPS.access * aluNs,
     turn: ALU_STEPS.turn * aluNs,
     pause: ALU_STEPS.pause * aluNs,
     clock: ALU_STEPS.clock * aluNs,
-    atomic: Math.max(addNs - CALL_ALU_STEPS * aluNs, MIN_ATOMIC_ALU_STEPS * aluNs),
+    atomic: Math.min(Math.max(atomicSteps, ATOMIC_ALU_STEPS.min), ATOMIC_ALU_STEPS.max) * aluNs,
   };
 }
 
