@@ -1,9 +1,10 @@
 /** The diagrams of the reports as standalone SVG files, for the handouts and the README. */
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import { type Html, html, trusted } from '../../src/io/html/html.ts';
 import { declarations, NIGHT, PAPER } from '../../src/io/html/page-colours.ts';
-import type { Registry } from '../../src/kernel/registry.ts';
+import { PROJECT, type Registry } from '../../src/kernel/registry.ts';
 import { planAgain } from '../../src/lab/plan/stored-request.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { CURVE_CHART_PX, drawCurveChart } from '../../src/report/traffic/curve-chart.ts';
@@ -17,8 +18,11 @@ import {
   workText,
 } from '../../src/report/traffic/wording.ts';
 import type { TrafficDiagram } from '../../src/results/format/schema.ts';
-import { machineOfRun } from '../../src/simulate/traffic/machine-of-run.ts';
+import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { simulateTraffic } from '../../src/simulate/traffic/traffic.ts';
+
+/** Fixed costs keep the pictures the same when the gallery's runs are recorded again. */
+const PROFILE = join(PROJECT, 'reports/gallery/xeon-kvm-2c/profile.json');
 
 const WIDTH_PX = 840;
 const PADDING_PX = 12;
@@ -35,8 +39,8 @@ export async function trafficPictures(
   for (const { record } of gallery) {
     const lab = labs.get(record.lab.name);
     if (lab?.traffic === undefined) continue;
-    const spec = { ...lab.traffic, subjects: lab.traffic.diagrams.map(({ subject }) => subject) };
-    const run = { spec, plan: planAgain(lab, registry, record), record, machine: machineOfRun(record) };
+    const spec = { ...lab.traffic, subjects: lab.traffic.diagrams.flatMap(({ subject }) => subject) };
+    const run = { spec, plan: planAgain(lab, registry, record), record, machine: simulatedMachine(PROFILE) };
     const traffic = await simulateTraffic(run, new AbortController().signal, (_subject, error) => {
       throw error;
     });

@@ -38,9 +38,9 @@ export const SIM_OP = {
   STEPS_FOR: 23,
 } as const;
 
-/** The function of a subject whose return completes an operation. */
+/** The functions of a subject whose return completes a thread's part of an operation. */
 export interface Operation {
-  readonly call: string;
+  readonly calls: readonly string[];
   /** Only calls that return true count. */
   readonly mayFail?: true;
 }
@@ -105,12 +105,12 @@ export function compileRole(
   return { slots: layout.slots, sites, advance: new Function('S', 'b', 'm', body) as RoleCode['advance'] };
 }
 
-function inlineAndCount({ call, mayFail }: Operation, word: number): Lowering['inline'] {
+function inlineAndCount({ calls, mayFail }: Operation, word: number): Lowering['inline'] {
   return (lowering, scope, called) => {
     const { node } = called;
     const value = inline(lowering, scope, called);
     const imported = scope.file.imports.get(node.id.name);
-    if (imported?.specifier !== '#subject' || imported.name !== call) return value;
+    if (imported?.specifier !== '#subject' || !calls.includes(imported.name)) return value;
     const result = once(lowering, 'result', value);
     const counter = {
       scope: { ...scope, file: called.file },

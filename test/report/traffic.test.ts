@@ -52,13 +52,22 @@ test.each([0.45, 2.1])('a simulated time of %fx the measured one explains nothin
 test('times that agree but are in the wrong order explain nothing', () => {
   const wrong = withErrors({ 'cas-loop': 0.6, locked: 1.9 });
   expect(explains(wrong, caseId('cas-loop'), caseId('locked'))).toBe(false);
-  expect(renderTraffic(wrong)).toHaveProperty('text', expect.stringContaining('why cas-loop was slower than locked'));
+  expect(renderTraffic(wrong)).toHaveProperty(
+    'text',
+    expect.stringContaining('why cas-loop was no faster than locked'),
+  );
 });
 
 test('the counts survive the result file, a series and new conclusions', async () => {
   const stored = readResult(JSON.stringify(record));
   const { traffic } = await reconcluded(mergeRuns([stored, stored]));
   expect(traffic).toEqual(JSON.parse(JSON.stringify(record.traffic)));
+});
+
+test('without cas-loop, as in a quick run, fetch-add is drawn beside the shards', async () => {
+  const cells = measured.cells.filter(({ subject }) => subject !== 'cas-loop');
+  const { traffic } = await withTraffic({ ...measured, cells }, { plan }, signal);
+  expect(traffic?.diagrams.map(({ name }) => name)).toEqual(['fetch-add', 'striped', 'per-thread']);
 });
 
 test('a result without counts has no diagrams', () => {

@@ -56,7 +56,7 @@ test('shards need no transfers, even while many threads start, unless they share
 
 test('a cached ring publishes twice per item, and moves little more than its slots', async () => {
   const traced = await trace('ring', 'spsc-cached', 2);
-  expect(traced.perOperation.atomicWrites).toBeCloseTo(2, 1);
+  expect(traced.perOperation.atomicWrites).toBe(2);
   // A line of 16 slots goes to the consumer, and back in a buffered store.
   expect(traced.perOperation.transfers).toBeGreaterThan(2 / 16);
   expect(traced.perOperation.transfers).toBeLessThan(0.3);

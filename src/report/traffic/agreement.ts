@@ -4,7 +4,7 @@ import { shortDuration } from '../../io/quantity.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
-import { explains, trafficOf } from '../../results/values/traffic.ts';
+import { type CaseTraffic, trafficOf } from '../../results/values/traffic.ts';
 
 /** Returns sentences on how far the simulation can be trusted in this run. */
 export function agreementSentences(record: LabResult): string[] {
@@ -26,13 +26,18 @@ export function agreementSentences(record: LabResult): string[] {
     );
   if (wrong.length > 0) sentences.push(`The simulation does not explain the time of ${listed(wrong)}.`);
   const reversed = agreeing.flatMap((slow) => {
-    const faster = agreeing.filter(
-      (fast) => slow.measuredNs > MAX_TIE_RATIO * fast.measuredNs && !explains(record, slow.id, fast.id),
-    );
-    return faster.length > 0 ? `why ${slow.name} was slower than ${listed(faster.map(({ name }) => name))}` : [];
+    const faster = agreeing.filter((fast) => isReversed(slow, fast));
+    return faster.length > 0 ? `why ${slow.name} was no faster than ${listed(faster.map(({ name }) => name))}` : [];
   });
   if (reversed.length > 0) sentences.push(`The counts do not explain ${reversed.join(', or ')}.`);
   return sentences;
+}
+
+/** Two cases that tie in both the measurement and the simulation have no order to get wrong. */
+function isReversed(slow: CaseTraffic, fast: CaseTraffic): boolean {
+  const measured = slow.measuredNs / fast.measuredNs;
+  const simulated = slow.simulatedNs / fast.simulatedNs;
+  return measured > 1 && simulated <= 1 && measured / simulated > MAX_TIE_RATIO;
 }
 
 /** Adds the parameters that tell a case from the others of its subject. */

@@ -34,7 +34,7 @@ function renderFigure(record: LabResult, diagram: TrafficDiagram, all: readonly 
   const threads = record.cells.find(({ id }) => id === diagram.cell)?.threads;
   const doubt =
     trafficOf(record, diagram.cell)?.agrees === false &&
-    html` <em>The model misses the time with ${threads} threads.</em>`;
+    html` <em>This does not explain its time with ${threads} threads.</em>`;
   return html`<figure>
 <figcaption><p class="entries"><b>${diagram.name}: ${workText(diagram, operation)}</b> <span>${costText(diagram, operation)}</span> ${lines}</p>
 <p>${diagram.caption}${doubt}</p></figcaption>

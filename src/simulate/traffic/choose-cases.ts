@@ -1,6 +1,7 @@
 /** Which of a run's cases are counted, and which are drawn. */
+import type { Params } from '../../contract.ts';
 import type { Plan, PlannedCell } from '../../lab/plan/plan.ts';
-import type { DiagramSpec, TrafficSpec } from '../../lab/spec.ts';
+import type { TrafficSpec } from '../../lab/spec.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { cpusOf } from '../../results/values/usable-cpus.ts';
 import { failureOf } from '../../results/values/value.ts';
@@ -31,8 +32,13 @@ export function chooseCases(
 
   const drawable = spec.diagramThreads === undefined ? counted : [...counted, ...eligible];
   const declared = spec.diagrams.flatMap((diagram) => {
-    const cell = drawable.find((candidate) => matches(candidate, diagram));
-    return cell ? { cell, name: diagram.name ?? diagram.subject, caption: diagram.caption, focus: diagram.focus } : [];
+    const names = [diagram.subject].flat();
+    const cell = names
+      .flatMap((name) => drawable.filter((candidate) => matches(candidate, name, diagram.params)))
+      .at(0);
+    return cell
+      ? { cell, name: diagram.name ?? cell.subject.spec.name, caption: diagram.caption, focus: diagram.focus }
+      : [];
   });
   const ofUser = own.flatMap((name) => {
     const cell = drawable.find(({ subject }) => subject.spec.name === name);
@@ -55,7 +61,7 @@ function commonThreads(cells: readonly PlannedCell[]): number | undefined {
   return groups.at(0)?.[0].threads;
 }
 
-function matches(cell: PlannedCell, { subject, params = {} }: DiagramSpec): boolean {
+function matches(cell: PlannedCell, subject: string, params: Params = {}): boolean {
   return (
     cell.subject.spec.name === subject && Object.entries(params).every(([name, value]) => cell.params[name] === value)
   );

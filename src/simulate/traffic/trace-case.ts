@@ -18,11 +18,11 @@ interface KindOfOperation extends Operation {
 
 const OPERATIONS: Readonly<Partial<Record<Kind, KindOfOperation>>> = {
   // A ring must wrap around several times before it is in its steady state.
-  ring: { call: 'tryPop', mayFail: true, minEvents: 150_000 },
-  lock: { call: 'unlock', minEvents: 30_000 },
+  ring: { calls: ['tryPush', 'tryPop'], mayFail: true, isCollective: true, minEvents: 150_000 },
+  lock: { calls: ['unlock'], minEvents: 30_000 },
   // Without a common start, the first threads of a sharded counter use up the events before the last ones begin.
-  counter: { call: 'add', minEvents: 30_000, startNs: 1e8 },
-  barrier: { call: 'arriveAndWait', isCollective: true, minEvents: 20_000 },
+  counter: { calls: ['add'], minEvents: 30_000, startNs: 1e8 },
+  barrier: { calls: ['arriveAndWait'], isCollective: true, minEvents: 20_000 },
 };
 
 const MAX_EVENTS = 300_000;
@@ -63,22 +63,28 @@ export async function traceCase(setup: CaseSetup, machine: SimulatedMachine): Pr
   const host = setup.cpus.includes(null) ? withCores(machine, threads) : machine;
   await new SimulatedCell({ ...setup, kernel: null }, host, SEED, trace).trial(TRIAL_MS);
 
-  const counting = operation.isCollective ? trace.cpus.slice(0, 1) : trace.cpus;
+  const counting = operation.isCollective ? trace.cpus.slice(-1) : trace.cpus;
   const allNs = counting.flatMap(({ completedNs }) => completedNs.filter((ns) => ns > startNs)).sort((a, b) => a - b);
   const operationsNs = allNs.slice(Math.floor(WARMUP_SHARE * allNs.length), -Math.ceil(TAIL_SHARE * allNs.length));
   if (new Set(operationsNs).size < 2) throw new Error(`With ${threads} threads, too few operations completed.`);
   const nameOf = variableNamer(trace, programOf(setup, operation), layout, machine.profile.lineBytes / 4);
-  return { setup, trace, operationsNs, perOperation: countPerOperation(trace, allNs, operationsNs), nameOf };
+  return {
+    setup,
+    trace,
+    operationsNs,
+    perOperation: countPerOperation(trace, operationsNs, operation.isCollective ? threads : 1),
+    nameOf,
+  };
 }
 
 function countPerOperation(
   { transfers, cpus }: Trace,
-  allNs: readonly number[],
   operationsNs: readonly number[],
+  callsPerOperation: number,
 ): TracedCase['perOperation'] {
   const [fromNs, toNs] = [operationsNs[0], operationsNs[operationsNs.length - 1]];
   const isCounted = (ns: number): boolean => ns > fromNs && ns <= toNs;
-  const operations = allNs.filter(isCounted).length;
+  const operations = cpus.flatMap(({ completedNs }) => completedNs.filter(isCounted)).length / callsPerOperation;
   const mean = (total: number): number => Number((total / operations).toPrecision(3));
   return {
     transfers: mean(transfers.filter(({ arrivedNs }) => isCounted(arrivedNs)).length),
