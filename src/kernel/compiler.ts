@@ -1,5 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { createRequire } from 'node:module';
+import { packageLoaderEnv } from '../io/package-loader.ts';
 import { moduleUrl } from '../io/paths.mjs';
 import { KernelError, type KernelSources } from './sources.ts';
 
@@ -32,7 +33,7 @@ export class Compiler {
     this.#process ??= fork(moduleUrl(new URL('compile-process.ts', import.meta.url)), {
       execArgv: [],
       serialization: 'advanced',
-      env: { PATH: process.env.PATH },
+      env: { PATH: process.env.PATH, ...packageLoaderEnv() },
     });
     const child = this.#process;
     const answer = await new Promise<CompileAnswer>((done, failed) => {

@@ -1,5 +1,6 @@
 /** The main thread's handle of a worker (worker.ts), which executes one part after another. */
 import { Worker } from 'node:worker_threads';
+import { packageLoaderEnv } from '../../io/package-loader.ts';
 import { moduleUrl } from '../../io/paths.mjs';
 import { permissionFlags } from '../../io/permissions.ts';
 import { silentSources } from '../../kernel/exercise-files.ts';
@@ -13,7 +14,7 @@ export class Thread {
     this.#worker = new Worker(moduleUrl(new URL('./worker.ts', import.meta.url)), {
       workerData: { memory, sources: silentSources() },
       execArgv: ['--disable-warning=ExperimentalWarning', ...permissionFlags()],
-      env: {},
+      env: packageLoaderEnv(),
     });
     this.#worker.on('message', (answer: Answer) => this.#answer.resolve(answer));
     this.#worker.on('error', (error: Error) => this.#answer.resolve({ failed: error.message, unpinned: null }));

@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { MessageChannel, type MessagePort, type Transferable } from 'node:worker_threads';
 import type { Piscina } from 'piscina';
+import { packageLoaderEnv } from '../../io/package-loader.ts';
 import { sourcePath } from '../../io/paths.mjs';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import type { PinOutcome } from '../../machine/affinity.ts';
@@ -57,7 +58,7 @@ export class WorkerPool {
       maxThreads: Number.MAX_SAFE_INTEGER,
       idleTimeout: Number.POSITIVE_INFINITY,
       execArgv: [LIBC_FLAG],
-      env,
+      env: { ...env, ...packageLoaderEnv() },
       recordTiming: false,
     }).on('error', (error: Error) => {
       this.error ??= error;
