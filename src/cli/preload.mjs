@@ -6,9 +6,10 @@ import { homedir, tmpdir } from 'node:os';
 export const IS_CHECKOUT = existsSync(new URL('../../tsconfig.json', import.meta.url));
 
 // The package `node` downloads Node.js in its install script, which npm may have been told to skip.
+// With NODE_ENV=production, npm omits that package.
 const install = existsSync(new URL('../../node_modules/node', import.meta.url))
   ? 'npm rebuild node --ignore-scripts=false'
-  : 'npm ci';
+  : 'npm ci --include=dev';
 // A checkout needs type stripping, the package `registerHooks`.
 const [oldest, cure] = IS_CHECKOUT
   ? ['24', `run ${install} to install it in this folder`]

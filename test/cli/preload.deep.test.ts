@@ -60,13 +60,14 @@ test.each(scripts)(`an old Node.js gets one sentence from npm run %s`, (name) =>
 });
 
 test.each([
-  ['an old', ['--import', OLD_NODE]],
-  ['a current', []],
-])('in a clone without an install, %s Node.js is told to run npm ci', (_, flags) => {
+  ['an old', ['--import', OLD_NODE], 'dev'],
+  ['a current', [], 'optional'],
+])('in a clone without an install, %s Node.js is told to run npm ci', (_, flags, omitted) => {
   const clone = temporaryFolder();
   for (const name of ['src', 'package.json', 'tsconfig.json'])
     cpSync(join(PROJECT, name), join(clone, name), { recursive: true });
   const args = [...flags, 'src/cli/crosscore.mjs', 'lab', 'ringbuf'];
   const { status, stderr } = spawnSync(process.execPath, args, { cwd: clone, encoding: 'utf8' });
   expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringMatching(/^[^\n]*run npm ci\b.*\n$/i) });
+  expect(stderr).toContain(`--include=${omitted}`); // a plain npm ci may be what omitted them
 });

@@ -1,6 +1,6 @@
 /** The install script of the package `node`, with an npm that downloads nothing. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { satisfies } from 'semver';
 import { beforeEach, expect, test } from 'vitest';
@@ -67,3 +67,12 @@ test.for(['20.11.1', '20.18.3', '20.19.0', '21.7.3', '22.11.0', '22.12.0', '23.0
     expect(install('#!/bin/sh\n', version)).toMatchObject({ status: works ? 0 : 1, shown });
   },
 );
+
+test('an install with --omit=optional, in which the build fails, says how to get the packages', () => {
+  const checkout = temporaryFolder();
+  for (const name of ['package.json', 'scripts/build', 'src/io'])
+    cpSync(join(PROJECT, name), join(checkout, name), { recursive: true });
+  mkdirSync(join(checkout, 'node_modules/typescript'), { recursive: true });
+  const { status, stderr } = spawnSync(process.execPath, ['scripts/build/prepare.mjs'], { cwd: checkout });
+  expect([status, String(stderr)]).toEqual([1, expect.stringMatching(/^[^\n]* Run npm ci --include=optional\.\n$/)]);
+});

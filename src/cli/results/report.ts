@@ -18,7 +18,7 @@ import { samplesIn } from '../lab/gallery.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
-import { crashText, EXIT, UsageError } from '../terminal/failure.ts';
+import { EXIT, failureText, UsageError } from '../terminal/failure.ts';
 
 export default {
   usage: 'PATH…',
@@ -90,7 +90,7 @@ async function printPage(name: string, write: () => Promise<string>): Promise<bo
     return true;
   } catch (error) {
     if (error instanceof InvalidResult || error instanceof WriteFailed) return complain(name, error.message);
-    process.stderr.write(`${printable(name)}: ${crashText(error)}\n`); // the other files still get their pages
+    process.stderr.write(`${printable(name)}: ${failureText(error)}\n`); // the other files still get their pages
     return false;
   }
 }

@@ -1,4 +1,5 @@
 import { inspect } from 'node:util';
+import { missingPackageText } from '../../io/missing-packages.mjs';
 import { printable } from '../../io/printable.ts';
 import { keepRealTimeToThisThread } from '../../machine/threads/real-time.ts';
 import { survivesHangUp } from './hang-up.ts';
@@ -55,9 +56,7 @@ export async function runCommand(body: () => Promise<number>): Promise<void> {
     process.exitCode = await body();
   } catch (error) {
     process.exitCode = error instanceof Error && error.name === 'Incomparable' ? EXIT.incomparable : EXIT.usage;
-    const known = error instanceof Error && EXPECTED.has(error.name);
-    // The message may quote a file, so escape control characters.
-    process.stderr.write(`${known ? error.message.split('\n').map(printable).join('\n') : crashText(error)}\n`);
+    process.stderr.write(`${failureText(error)}\n`);
   }
 }
 
@@ -71,7 +70,11 @@ function limitRealTime(): void {
     process.stderr.write('Only the main thread keeps its real-time priority: spinning workers would starve it.\n');
 }
 
-/** For an error that no command expects. */
-export function crashText(error: unknown): string {
+/** Returns what the user is told about an error that ends a command. */
+export function failureText(error: unknown): string {
+  const missing = missingPackageText(error);
+  if (missing !== undefined) return missing;
+  // The message may quote a file, so escape control characters.
+  if (error instanceof Error && EXPECTED.has(error.name)) return error.message.split('\n').map(printable).join('\n');
   return `crosscore crashed. This is probably a bug in crosscore: please report it with the command and this error.\n${inspect(error)}`;
 }
