@@ -114,7 +114,7 @@ export const ROWS: readonly NativeRow[] = [
       {
         about: 'ck_spinlock_fas',
         text:
-          'ck_spinlock_fas backs off for up to 2^20 loop iterations (about 450 µs on an AMD EPYC), so one thread ' +
+          'ck_spinlock_fas backs off for up to 2^20 loop iterations, so one thread ' +
           'runs alone for long periods, and it unlocks with a plain store. ttas-backoff backs off for at most ' +
           '2 µs and unlocks with an atomic exchange.',
       },
