@@ -4,24 +4,18 @@
  */
 import { request } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
-import { stepsFor } from '../../src/atomics/steps-for.ts';
 import type { CallSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
 import { ERRORS, ITEMS, LATE_NS, OPS, PARAM, STOP } from '../../src/lab/harness/protocol.ts';
+import { stepsForUnit } from '../dispatch/_unit-steps.ts';
 
 const UNITS: i32 = PARAM;
 const UNIT_NS: i32 = PARAM + 1;
 
-/**
- * stepsFor takes at most 250 µs, so a unit is calibrated in parts. This thread does no work itself: a call for each part brings
- * its probe to the tier of the pool's threads within two warm-up trials.
- */
-const PARTS = 8;
-
 export async function submitJobs(words: Words, control: Words, mine: Words, self: i32): Promise<void> {
   const beganNs = nowNs();
   const units = Array.from({ length: mine[UNITS] }, (_, unit) => unit);
-  const parts = Array.from({ length: PARTS }, () => stepsFor(Math.ceil(mine[UNIT_NS] / PARTS)));
-  words[0] = PARTS * Math.max(...parts); // plain: published by the pool's messages
+  // This thread does no work itself, so the repeated calibration is also what brings its probe to the tier of the pool's threads.
+  words[0] = stepsForUnit(mine[UNIT_NS]); // plain: published by the pool's messages
   await request(words, self, 0); // the pool starts with the first request
   mine[LATE_NS] = nowNs() - beganNs; // plain: own words, as below
   // At least one job: a trial may be shorter. Ends with the job during which STOP was set.

@@ -9,7 +9,6 @@
 
 import { take } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
-import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { DispatchSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
 import { PARAM } from '../../src/lab/harness/protocol.ts';
@@ -30,6 +29,7 @@ import {
   THREADS,
   UNITS,
 } from './_jobs.ts';
+import { stepsForUnit } from './_unit-steps.ts';
 
 const UNIT_NS: i32 = PARAM + 2;
 
@@ -39,10 +39,6 @@ const MEAN_BITS: i32 = 10;
 
 /** The longest of exponentially distributed units, in terms of the mean: one in 20,000 would be longer. */
 const LONGEST: i32 = 10;
-
-/** Longer units are calibrated as this many, as stepsFor takes at most 250 µs. */
-const PARTS_BITS: i32 = 6;
-const MOST_CALIBRATED_NS: i32 = 250000;
 
 export function execute(words: Words, control: Words, mine: Words, self: i32): void {
   const beganNs = nowNs();
@@ -72,10 +68,6 @@ export function execute(words: Words, control: Words, mine: Words, self: i32): v
     const workNs = Math.imul(units, mine[UNIT_NS]); // plain: own words
     endJob(words, control, mine, self, sum, (workNs / 1000) | 0);
   }
-}
-
-function stepsForUnit(ns: i32): i32 {
-  return ns <= MOST_CALIBRATED_NS ? stepsFor(ns) : stepsFor(ns >> PARTS_BITS) << PARTS_BITS;
 }
 
 /** `steps` × the unit's factor / MEAN, in two parts, since the product may exceed 32 bits. */
