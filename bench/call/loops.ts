@@ -4,9 +4,9 @@
  */
 import { request } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
+import { stepsForUnit } from '../../src/atomics/unit-steps.ts';
 import type { CallSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
 import { ERRORS, ITEMS, LATE_NS, OPS, PARAM, STOP } from '../../src/lab/harness/protocol.ts';
-import { stepsForUnit } from '../dispatch/_unit-steps.ts';
 
 const LOOP_NS: i32 = PARAM;
 const PROBE_NS = 100_000;

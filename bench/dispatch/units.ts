@@ -9,6 +9,7 @@
 
 import { take } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
+import { stepsForUnit } from '../../src/atomics/unit-steps.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { DispatchSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
 import { PARAM } from '../../src/lab/harness/protocol.ts';
@@ -29,7 +30,6 @@ import {
   THREADS,
   UNITS,
 } from './_jobs.ts';
-import { stepsForUnit } from './_unit-steps.ts';
 
 const UNIT_NS: i32 = PARAM + 2;
 

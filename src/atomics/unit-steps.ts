@@ -1,6 +1,7 @@
 /** Calibration for scenarios whose operations are microseconds of work, where too few steps would count as a speedup. */
-import { stepsFor } from '../../src/atomics/steps-for.ts';
-import type { i32 } from '../../src/contract.ts';
+
+import type { i32 } from '../contract.ts';
+import { stepsFor } from './steps-for.ts';
 
 /** Longer units are calibrated as 2^PARTS_BITS parts, as stepsFor takes at most 250 µs. */
 const PARTS_BITS: i32 = 6;

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { stepsForUnit } from '../../bench/dispatch/_unit-steps.ts';
+import { stepsForUnit } from '../../src/atomics/unit-steps.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
