@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { EXIT } from '../../src/cli/terminal/failure.ts';
 import { askForHelp, callOf, npmScripts } from './commands.ts';
-import { RELEASES, readTable } from './releases.ts';
+import { readTable, releasesChanging } from './releases.ts';
 
 const scripts = npmScripts();
 
-test.each(RELEASES)('every npm run name of %s exists and accepts all its flags', (release) => {
+test.each(releasesChanging('scripts.json'))('every npm run name of %s exists and accepts all its flags', (release) => {
   const before = readTable<string[]>(release, 'scripts.json');
   expect(before.filter(([name]) => !(name.split(' ')[0] in scripts)).map(([name]) => name)).toEqual([]);
 
@@ -19,6 +19,6 @@ test.each(RELEASES)('every npm run name of %s exists and accepts all its flags',
   expect(refusals).toEqual([expect.stringContaining("found '--absent'")]); // the one that no release had
 });
 
-test.each(RELEASES)('exit codes mean what they meant in %s', (release) => {
+test.each(releasesChanging('exit-codes.json'))('exit codes mean what they meant in %s', (release) => {
   expect(EXIT).toMatchObject(Object.fromEntries(readTable<number>(release, 'exit-codes.json')));
 });

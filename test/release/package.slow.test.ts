@@ -7,13 +7,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { PROJECT } from './checkout.ts';
 import { type Exports, exportsOf, exportsOfFile, installedCommands, installPackage, tsc } from './package.ts';
-import { filesOf, RELEASES, readTable, releasesWith } from './releases.ts';
+import { filesOf, RELEASES, readTable, releasesChanging } from './releases.ts';
 
 const project = join(tmpdir(), `crosscore-${randomUUID()}`);
 beforeAll(() => installPackage(project));
 afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-describe.each(RELEASES)('what %s exports', (release) => {
+describe.each(releasesChanging('exports.json'))('what %s exports', (release) => {
   test('is still exported, and functions take at least as many arguments', async () => {
     const modules = readTable<Exports>(release, 'exports.json');
     expect(modules.length).toBeGreaterThan(0);
@@ -26,7 +26,7 @@ describe.each(RELEASES)('what %s exports', (release) => {
   });
 });
 
-test.each(releasesWith('sources.json'))(
+test.each(releasesChanging('sources.json'))(
   'the source paths that users of %s import keep their exports',
   async (release) => {
     const sources = readTable<Exports>(release, 'sources.json');
@@ -40,7 +40,7 @@ test.each(releasesWith('sources.json'))(
 
 test('an installed package has the commands of each release', () => {
   const commands = installedCommands(project);
-  for (const release of releasesWith('installed.json')) {
+  for (const release of releasesChanging('installed.json')) {
     const [[, before]] = readTable<string[]>(release, 'installed.json');
     expect(commands, release).toEqual(expect.arrayContaining(before));
   }

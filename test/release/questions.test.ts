@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { currentWording } from '../../src/course/predict/reworded.ts';
 import { predictionKeys } from './questions.ts';
-import { readTable, releasesWith } from './releases.ts';
+import { readTable, releasesChanging } from './releases.ts';
 
-test.for(releasesWith('questions.json'))(
+test.for(releasesChanging('questions.json'))(
   'an answer to any question of %s still finds its question',
   async (release) => {
     const now = await predictionKeys();

@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 
 /** Released versions: each has a folder here. */
@@ -14,6 +15,18 @@ export function releasesWith(name: string): string[] {
   const releases = RELEASES.filter((release) => existsSync(pathOf(release, name)));
   if (releases.length === 0) throw new Error(`Expected a release with ${name}, found none.`);
   return releases;
+}
+
+/** As `releasesWith`, without those in which it is byte for byte that of an earlier release. */
+export function releasesChanging(name: string): string[] {
+  const releases = releasesWith(name);
+  const contents = releases.map((release) => contentOf(pathOf(release, name)));
+  return releases.filter((_, at) => !contents.slice(0, at).some((earlier) => isDeepStrictEqual(earlier, contents[at])));
+}
+
+function contentOf(path: string): Buffer | Map<string, unknown> {
+  if (statSync(path).isFile()) return readFileSync(path);
+  return new Map(readdirSync(path).map((name) => [name, contentOf(join(path, name))]));
 }
 
 export function filesOf(release: string, folder: string): string[] {

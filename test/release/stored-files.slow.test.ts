@@ -11,7 +11,7 @@ import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { copyProject, npmRun, PROJECT } from './checkout.ts';
 import { type Grades, gradesOf } from './course-page.ts';
-import { filesOf, pathOf, readRecorded, readTable, releasesWith } from './releases.ts';
+import { filesOf, pathOf, readRecorded, readTable, releasesChanging, releasesWith } from './releases.ts';
 
 const SMALL_RUN = 'lab:counters --quick --subjects fetch-add --threads 1';
 
@@ -90,12 +90,16 @@ test.each(releasesWith('suite.json.gz'))('the suite of %s is rendered and compar
   expect(comparison.labs).toMatchObject([{ lab: labs[0] }]);
 });
 
-test.each(releasesWith('own-exercise'))('an exercise that a teacher wrote for %s passes its selfcheck', (release) => {
-  const folder = join(temporaryFolder(), '20.1-quorum');
-  for (const path of filesOf(release, 'own-exercise')) write(join(folder, basename(path, '.txt')), readRecorded(path));
-  write(join(folder, 'README.md'), '# Commit index\n');
-  expect(npmRun(PROJECT, ['exercise', 'selfcheck', folder])).toContain('20.1');
-});
+test.each(releasesChanging('own-exercise'))(
+  'an exercise that a teacher wrote for %s passes its selfcheck',
+  (release) => {
+    const folder = join(temporaryFolder(), '20.1-quorum');
+    for (const path of filesOf(release, 'own-exercise'))
+      write(join(folder, basename(path, '.txt')), readRecorded(path));
+    write(join(folder, 'README.md'), '# Commit index\n');
+    expect(npmRun(PROJECT, ['exercise', 'selfcheck', folder])).toContain('20.1');
+  },
+);
 
 test.each(releasesWith('course-page'))("a download from the course's page of %s keeps its points", (release) => {
   const before: Grades = JSON.parse(readRecorded(pathOf(release, 'course-page/grades.json')));
@@ -114,7 +118,7 @@ test.each(releasesWith('course-page/written.txt'))('the written answers of %s re
   for (const paragraph of before.split('\n\n')) expect(written).toContain(paragraph);
 });
 
-test.each(releasesWith('protocol.ts.txt'))('a protocol written for %s passes nemesis', (release) => {
+test.each(releasesChanging('protocol.ts.txt'))('a protocol written for %s passes nemesis', (release) => {
   const folder = temporaryFolder({ 'mine.ts': readRecorded(pathOf(release, 'protocol.ts.txt')) });
   const events = parseLines(npmRun(PROJECT, ['nemesis', join(folder, 'mine.ts'), '--seeds', '5', '--json']));
   expect(events.at(-1).verdicts).toEqual(['pass']);
@@ -132,7 +136,7 @@ describe.each(releasesWith('source-programs'))('a program that imports source fi
   });
 });
 
-test.each(releasesWith('mine.ts.txt'))(
+test.each(releasesChanging('mine.ts.txt'))(
   'an algorithm copied from %s passes the model checker with --also',
   (release) => {
     write(join(checkout, 'own/mine.ts'), readRecorded(pathOf(release, 'mine.ts.txt')));
