@@ -1,6 +1,6 @@
 /** What the regression gate says: why it did not pass, and what to do. */
 import { commandLine } from '../io/command-line.ts';
-import { EXCLUDED_SLOWDOWN, FEWEST_RUNS } from '../stats/judge-runs.ts';
+import { EXCLUDED_SLOWDOWN, FEWEST_RUNS, RECOMMENDED_RUNS } from '../stats/judge-runs.ts';
 import type { Gate, GateRemark } from './schema.ts';
 
 type Words = Omit<Gate['findings'][number], 'items'>;
@@ -51,7 +51,7 @@ export const FINDINGS = {
   ),
   runs: undecided(
     `Fewer than ${FEWEST_RUNS} runs on a side`,
-    `Record each side with --runs ${FEWEST_RUNS}, and name its folder.`,
+    `Record each side with --runs ${RECOMMENDED_RUNS}, and name its folder.`,
   ),
   control: undecided(
     'No round trips between CPUs were recorded, so the drift of the machine is unknown',

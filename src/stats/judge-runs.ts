@@ -10,6 +10,9 @@ import type { Verdict } from './verdict.ts';
  */
 export const FEWEST_RUNS = 5;
 
+/** With so many, the ratios within a series get confidence intervals too. */
+export const RECOMMENDED_RUNS = 6;
+
 /** A difference counts if equal sides would show it in less than 1 % of comparisons, … */
 const MOST_CHANCE = 0.01;
 /** … and if at most about 2 % of the differences in the table are false: 1 % in each direction. */

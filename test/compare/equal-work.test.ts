@@ -209,7 +209,7 @@ describe('the confidence interval of the headline', () => {
     expect(leadSentence(comparison)).toMatch(
       /a is 1\.2x as fast as b \(95 % CI 0\.8\d–1\.\d, so either may be faster\)/,
     );
-    expect(caveats(comparison).join(' ')).toMatch(/With one run of a, .*--runs 5/);
+    expect(caveats(comparison).join(' ')).toMatch(/With one run of a, .*--runs 6/);
   });
 
   test('comes from the runs where there are several', () => {

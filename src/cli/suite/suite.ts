@@ -13,7 +13,7 @@ import { SuiteFile } from './suite-file.ts';
 export default {
   usage: '[flags]',
   flags: FLAGS,
-  examples: ['--label laptop', '--runs 5 --out before', '--machine xeon-2s --labs latency,locks'],
+  examples: ['--label laptop', '--runs 6 --out before', '--machine xeon-2s --labs latency,locks'],
   notes: [
     'Measures latency, rings, locks, counters, barriers, speedup and memory with the cases of the quick preset, and the recommended objects with 2, 4, 8 and more threads, in as many blocks as fit the budget. All results go into one file, which compare, collect and report accept.',
   ],
