@@ -36,7 +36,7 @@ test('the page opens with the ladder of rings, and calls postMessage by one name
 
 test.each([
   [100, 'Caching the other side’s index makes the padded ring 2.0x as fast.', true],
-  [25, 'What makes a ring fast: spsc-padded is 2.0x as fast as spsc-cached in WebAssembly.', false],
+  [25, 'Unexpectedly, spsc-padded is 2.0x as fast as spsc-cached in WebAssembly (What makes a ring fast).', false],
 ])('with padding at %d ns against 50, only the expected effect gets its cause', (paddedNs, sentence, hasCause) => {
   const { overview } = runOf(['one-at-a-time'], ({ subject }) => (subject.spec.name === 'spsc-padded' ? paddedNs : 50));
   expect(overview?.findings.map((finding) => [finding.sentence, 'cause' in finding])).toEqual([[sentence, hasCause]]);

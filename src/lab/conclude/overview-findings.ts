@@ -60,7 +60,9 @@ function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weig
     return { sentence, ...(hasCause && { cause: spec.cause }), figure, table, direction };
   }
   const stated = direction === 'loss' ? (inverse ?? figure) : figure;
-  const sentence = finish(`${grids[table].spec.name}: ${statedClause(stated, cellsOf(record), floor)}`);
+  const clause = statedClause(stated, cellsOf(record), floor);
+  const { name } = grids[table].spec;
+  const sentence = finish(direction === 'loss' ? `Unexpectedly, ${clause} (${name})` : `${name}: ${clause}`);
   return { sentence, figure: stated, table, direction };
 }
 
