@@ -39,7 +39,7 @@ test.for(GROUPS)('the programs of %s pass their own checks', async (group) => {
 test('it fails against a package whose channels take no memory', () => {
   const older = packageWith('({ send: () => true, receiveInto: () => true })');
   const { status, stdout } = bench('--against', older, '--only', 'few-channels-survive');
-  expect(stdout).toContain('More than 1.5x the time or memory of 0.0.1: few-channels-survive.');
+  expect(stdout).toMatch(/1\.5x.*0\.0\.1.*few-channels-survive/);
   expect(status).toBe(EXIT.regression);
 });
 

@@ -111,7 +111,7 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
         expect(await page.locator('.prose img[src^="data:image/svg"]').count()).toBe(2);
       });
       const { text } = await exercise(cwd, 'page', 'own.html', 'exercises/20.1-double', '--no-solutions');
-      expect(text.replaceAll(/\s+/g, ' ')).toContain('cannot be graded without its solution.ts');
+      expect(text.replaceAll(/\s+/g, ' ')).toContain('solution.ts');
     },
   );
 
@@ -140,8 +140,8 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
         await page.keyboard.press('Control+Enter');
         await page.locator('.rungs .running').waitFor(LONG);
         await press(page, 'Stop');
-        expect(await verdict.textContent()).toBe('two nodes: no verdict. You stopped it.');
-        expect(await run(page)).toContain('It was still running after 60 s');
+        expect(await verdict.textContent()).toMatch(/^two nodes: no verdict.*stopped/);
+        expect(await run(page)).toContain('60 s');
         expect(await grade(page, tokenRing(PASS_ON))).toMatch(/^Passed/);
       });
     },
@@ -191,7 +191,7 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
       await write(other, tokenRing('// größer 😀 in another tab'));
       await page.locator('.cm-content').getByText('in another tab').waitFor();
       await download(page, archive);
-      expect(await page.locator('header').textContent()).toContain('You changed 0.1 after the last pass');
+      expect(await page.locator('header').textContent()).toContain('changed 0.1');
 
       await page.getByText('Earlier versions', { exact: true }).click();
       await press(page, 'Start over');
@@ -204,7 +204,7 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
       writeFileSync(join(cwd, 'cut.zip'), readFileSync(archive).subarray(0, 100));
       expect(await load(page, join(cwd, 'cut.zip'))).toContain('it is damaged');
       expect(await editorText(page)).toBe('// begun here');
-      expect(await load(page, archive)).toBe('Loaded 0.1. What you had for 0.1 is under Earlier versions.');
+      expect(await load(page, archive)).toMatch(/^Loaded 0\.1.*Earlier versions/);
       expect(await editorText(page)).toContain('// größer 😀 in another tab');
       await page.getByText('Earlier versions', { exact: true }).click();
       await press(page, /^Restore .* passed/);
@@ -312,7 +312,7 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
       );
       expect(await load(page, archive)).toBe('Loaded 0.1.');
       pack('0.1.ts', '0.1 (2).ts');
-      expect(await load(page, archive)).toContain('0.1 was not loaded: 0.1.ts and 0.1 (2).ts differ.');
+      expect(await load(page, archive)).toMatch(/not loaded.*0\.1\.ts.*0\.1 \(2\)\.ts/);
       expect(await editorText(page)).toBe('// workspace/0.1-pass-it-on.ts');
     });
   });

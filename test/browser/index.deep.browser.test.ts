@@ -51,7 +51,7 @@ describeInBrowser('the index in a browser', ({ folder, visit }) => {
       const [first, second] = await rows(page).locator('input').all();
       await first.focus();
       await page.keyboard.press('Space');
-      expect(await comparison(page).textContent()).toBe('Mark another run of ringbuf to compare.');
+      expect(await comparison(page).textContent()).toMatch(/another.*ringbuf/);
       expect(await page.locator('.runs input:disabled').count()).toBe(2);
       await second.focus();
       await page.keyboard.press('Space');

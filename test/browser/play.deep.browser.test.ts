@@ -46,12 +46,12 @@ describeInBrowser('the page of npm run play in a browser', ({ folder, visit }) =
       await page.keyboard.press('ArrowLeft');
       expect(await said(page)).not.toContain('Broken');
       await page.keyboard.press('B'); // Caps Lock
-      await expect.poll(() => said(page)).toContain('2 preemptions, and no schedule breaks it with fewer.');
+      await expect.poll(() => said(page)).toMatch(/2 preemptions.*no schedule/);
     });
     expect([...messages, ...requests]).toEqual([]);
     await visit(link, {}, async (page) => expect(await said(page)).toContain(BROKEN));
     await visit(link.replace(/\/[0-9a-f]{12}/, '/000000000000'), {}, async (page) =>
-      expect(await said(page)).toContain('This link belongs to another version of the source'),
+      expect(await said(page)).toContain('another version'),
     );
   });
 

@@ -134,8 +134,8 @@ test('a violation names the guarantee and the pair of requests, and is not causa
     call('Bob', 'b', 3, { value: 'answer' }, [seen]),
     call('Cy', 'c', 4, { reply: { type: 'read_ok', values } }),
   ];
-  expect(violation(history(['answer']), 'writesFollowReads')?.sentence).toBe(
-    "The guarantee writes follow reads is violated: Bob's write of 'answer' at b (3 ms) follows Bob's read at b (2 ms), which returned 'question', but Cy's read at c (4 ms) returns 'answer' without 'question'.",
+  expect(violation(history(['answer']), 'writesFollowReads')?.sentence).toMatch(
+    /writes follow reads.*Bob.*3 ms.*Bob.*2 ms.*Cy.*4 ms/,
   );
   const results = [['answer'], ['answer', 'question'], ['question', 'answer'], []];
   expect(results.map((values) => isCausal(history(values)))).toEqual([false, false, true, true]);

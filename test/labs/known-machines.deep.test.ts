@@ -91,13 +91,15 @@ test('the advice knows where a lock saturates, and from which count another one 
 });
 
 test('slow cores are no serial part, and rule out equal shares', () => {
-  const { answers, claims } = run('speedup', HYBRID, (subject, { threads }) => {
+  const { answers, claims, overview, cells } = run('speedup', HYBRID, (subject, { threads }) => {
     if (threads <= 4) return 1e5 / threads;
     return 1e5 / (subject === 'static-split' ? 0.35 * threads : 4 + 0.35 * (threads - 4));
   });
-  expect(answers[0].note).toMatch(/4 fast cores give 4\.0x; \d+ slow cores add/);
+  expect(answers[0].note).toMatch(/4 fast.*4\.0x.*\d+ slow/);
   expect(claims.find(({ id }) => id === 'serial-part-is-small')?.verdict).toBe('undecided');
-  expect(answers[0].note).toMatch(/a shared index is [\d.]+x as fast as a static split/);
+  const gains = overview!.findings.filter(({ figure }) => figure.estimate > 1);
+  const pairs = gains.map(({ figure }) => figure.cells.map((id) => cells.find((cell) => cell.id === id)?.subject));
+  expect(pairs).toContainEqual(['shared-index', 'static-split']);
 });
 
 test.each(['locks', 'speedup', 'rwlocks'])(

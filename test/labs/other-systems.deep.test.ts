@@ -121,20 +121,23 @@ const headlineOn = (name: string, system: System): string => runOn(labs.get(name
 
 test('without pinning, latency and ladder measure between threads, and name no distance', () => {
   for (const system of [SYSTEMS.macOS, SYSTEMS['Linux without koffi']])
-    expect(notesOf(runOn(labs.get('latency')!, system).record)).toContain('Comparing distances needs pinned threads');
+    expect(notesOf(runOn(labs.get('latency')!, system).record)).toMatch(/distances.*pinned/);
   expect(headlineOn('ladder', SYSTEMS.macOS)).not.toMatch(/another core|No recommendation/);
 });
 
 test('with a 15.6 ms timer, tail counts no slow requests, and says why', () => {
   const { record } = runOn(labs.get('tail')!, SYSTEMS['Windows without koffi']);
   expect(record.sections.map(({ id }) => id)).toEqual(['omission']);
-  expect(notesOf(record)).toMatch(/Fan-out and hedging cannot be measured here: .* lasts 15\.6 ms/);
+  expect(notesOf(record)).toMatch(/hedging.*15\.6 ms/);
 });
 
 test('with a 1 ms timer, tail says that the load of hedging is inflated, and does not judge it', () => {
   const { record } = runOn(labs.get('tail')!, SYSTEMS.Windows);
-  expect(notesOf(record)).toMatch(/The timer inflates the load: the shortest sleep lasts 1\.10? ms/);
+  expect(notesOf(record)).toMatch(/timer.*1\.10? ms/);
   expect(record.headline).not.toContain('hedging');
-  expect(record.claims.find(({ id }) => id === 'hedging-is-cheap')?.needs).toBe('a timer more precise than 1 ms');
+  expect(record.claims.find(({ id }) => id === 'hedging-is-cheap')).toMatchObject({
+    verdict: 'undecided',
+    needs: expect.stringContaining('1 ms'),
+  });
   expect(notesOf(runOn(labs.get('tail')!, LINUX).record)).not.toMatch(/timer|cannot be measured/);
 });

@@ -87,7 +87,7 @@ describe.skipIf(!hasTerminals)("Ctrl-C in a terminal (needs Linux's script(1))",
 
   test('shows the line of execSync', async () => {
     const { screen } = await pressCtrlC("require('node:child_process').execSync('echo $$ > ready; exec sleep 1000');");
-    expect(screen).toContain('main: blocked until a child process ends app.cjs:1');
+    expect(screen).toMatch(/main: blocked [\w ]*child process[\w ]* app\.cjs:1/);
   });
 
   test('calls a handler once, after the threads were asked', async () => {

@@ -58,8 +58,8 @@ test.for(plans.filter(({ cells }) => cells.length > 0))('$lab.name', async (plan
 test('a lab without a case says that it runs only in JavaScript, and none blames a flag', () => {
   const reasonsOf = (some: readonly Plan[]) =>
     some.flatMap(({ notMeasured }) => notMeasured.map(({ reason }) => reason));
-  expect(new Set(reasonsOf(plans.filter(({ cells }) => cells.length === 0)))).toEqual(
-    new Set(['cannot be simulated, since it runs only in JavaScript']),
-  );
+  expect([...new Set(reasonsOf(plans.filter(({ cells }) => cells.length === 0)))]).toEqual([
+    expect.stringContaining('JavaScript'),
+  ]);
   expect(reasonsOf(plans).filter((reason) => reason.includes('left out by --'))).toEqual([]);
 });

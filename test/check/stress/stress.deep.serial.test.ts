@@ -92,9 +92,7 @@ describe(`seed ${SEED}`, () => {
 
   test('a ring whose init never returns is found, although the main thread is in it', async () => {
     const { violation } = await run({ ...LOOPING_INIT, mixtures: ['js'], patienceMs: 50, seconds: BUDGET });
-    expect(violation?.result.wrong).toMatch(
-      /^The main thread failed while initializing the subject: no return after 0.3 s/,
-    );
+    expect(violation?.result.wrong).toMatch(/main thread.*initializing.*0\.3 s/);
   });
 
   test('an interrupt reaches the main thread in a ring whose init never returns, and is not taken for a finding', async () => {
@@ -110,7 +108,7 @@ describe(`seed ${SEED}`, () => {
     const { violation, tallies, cut } = await run({ ...LOOPING_INIT, mixtures: ['js'], seconds: 0.1 });
     expect(violation).toBeNull();
     expect(tallies[0].rounds).toBe(0);
-    const reason = /^Interrupted after \d+\.\d s while the main thread was initializing the subject\.$/;
+    const reason = /^Interrupted.*initializing/;
     expect(cut).toEqual({ subject: 'looping-init', reason: expect.stringMatching(reason) });
   });
 

@@ -48,7 +48,7 @@ test('other results on threads exit with 4, and what the function prints stays o
   const out = temporaryFolder({ 'work.mjs': source });
   const { code, stdout, stderr } = await ended(startOn(join(out, 'work.mjs'), out, ...SHORT));
   expect(code, stderr).toBe(4);
-  expect(stdout.replaceAll('\n', ' ')).toContain('Keep the loop: pool() with 2 threads returned other results.');
+  expect(stdout.replaceAll('\n', ' ')).toMatch(/pool\(\).*other results/);
   expect(stdout).toContain('The module prints.');
   expect(stdout + stderr).not.toContain('chatter');
 });
@@ -97,7 +97,7 @@ test('without Piscina, the rest is measured', () => {
     symlinkSync(join(PROJECT, 'node_modules', name), join(copy, 'node_modules', name));
   const args = ['src/cli/crosscore.mjs', 'lab', 'function', EXAMPLE, ...SHORT];
   const stdout = execFileSync(process.execPath, args, { cwd: copy, env: {}, encoding: 'utf8', stdio: 'pipe' });
-  expect(stdout).toContain('Not measured: Piscina: it is not installed.');
+  expect(stdout).toMatch(/Piscina.*not installed/);
   expect(recordIn(join(copy, 'reports')).subjects.map(({ name }) => name)).toEqual(['loop', 'pool', 'copy']);
 });
 

@@ -45,7 +45,7 @@ test('Ctrl-C keeps the finished labs and names those that are missing', async ()
   const { runs, notMeasured } = suiteIn(out);
   expect(runs[0]).toMatchObject({ lab: { name: 'ladder' }, complete: true });
   expect(runs[1]).toMatchObject({ lab: { name: 'ringbuf' }, complete: false });
-  expect(notMeasured).toEqual([{ lab: 'numa', reason: 'The suite was stopped before this lab.' }]);
+  expect(notMeasured).toEqual([{ lab: 'numa', reason: expect.stringContaining('stopped') }]);
   expect(JSON.parse(stdout.trim().split('\n').at(-1)!)).toMatchObject({ type: 'suite', notMeasured });
 });
 

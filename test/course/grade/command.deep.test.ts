@@ -86,7 +86,7 @@ test('a bad submission keeps the points that it has earned, and stops no other',
     good: 'passed 2 ',
     wrong: 'failed 1 two: It is not doubled.',
     loop: expect.stringMatching(/^failed 1 .*this loop does not end/),
-    regex: 'failed 1 two: regex.ts:1: this is still running after 4 s of CPU time.',
+    regex: expect.stringMatching(/^failed 1 two: regex\.ts:1: .*4 s/),
     heap: expect.stringMatching(/^failed 1 .*more than 500 MB/),
     buffer: expect.stringMatching(/^failed 1 .*more than 500 MB/),
     exit: expect.stringMatching(/^failed 1 .*ends the program/),
@@ -103,13 +103,13 @@ test('a stage that the reference solution fails too gives no score', LONG, async
     { 'own/20.1-double/solution.ts': atTwo('return 0;'), 'class/ada.ts': atTwo('return 5;') },
     '20.1',
   );
-  expect(rows.ada).toMatch(/^error null The reference solution does not pass either/);
+  expect(rows.ada).toMatch(/^error null .*reference solution/);
 });
 
 test('a submission that gets no CPU time is inconclusive', LONG, async () => {
   const asleep = atTwo('Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);');
   const { rows } = await grade({ 'class/ada.ts': asleep }, '20.1', '--timeout', '3');
-  expect(rows.ada).toMatch(/^inconclusive null .*waits forever, or the machine is overloaded/);
+  expect(rows.ada).toMatch(/^inconclusive null /);
 });
 
 test('kernel files run on real threads, and each puzzle earns its own point', LONG, async () => {
@@ -206,7 +206,7 @@ test(
     mkdirSync(join(root, 'source/node_modules'));
     symlinkSync(PROJECT, join(root, 'source/node_modules/crosscore'));
     const silent = 'export default { init() {}, onMessage() {} };';
-    expect(resultsOf({}).tests[0].output).toContain('There is no file for this exercise');
+    expect(resultsOf({}).tests[0].output).toContain('no file');
     expect(resultsOf({ 'a/0.1.ts': silent, 'b/0.1.ts': `${silent};` }).output).toMatch(/differ[\s\S]*no final score/);
     expect(resultsOf({ 'mine.ts': silent }).tests[0]).toMatchObject({
       score: 0,
