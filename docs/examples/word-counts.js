@@ -11,7 +11,8 @@ function tokenize(source) {
 async function countOnWorker(texts) {
   const worker = new Worker(new URL(import.meta.url));
   for (let i = 0; i < texts; i++) {
-    worker.postMessage(process.argv.includes('--text') ? text : tokenize(text));
+    const input = process.argv.includes('--text') ? text : tokenize(text);
+    worker.postMessage(input);
     await once(worker, 'message');
   }
   await worker.terminate();

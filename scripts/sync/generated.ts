@@ -18,6 +18,7 @@ import { jsonSchemas } from './json-schemas.ts';
 import { renderScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
 import { renderMachineComparison } from './machine-comparison.ts';
+import { renderModelErrors } from './model-errors.ts';
 import { protocolBlocks } from './protocol-tables.ts';
 import { headlineRun, README_HEADLINES, renderHeadlines } from './readme.ts';
 import { renderResults } from './results-page.ts';
@@ -34,15 +35,13 @@ export interface GeneratedFile {
 
 /** All files that are generated or contain a generated block. @throws UsageError if a block's markers are missing. */
 export async function generateFiles(): Promise<GeneratedFile[]> {
-  const registry = await discover();
-  const { subjects } = registry;
+  const { subjects } = await discover();
   const labs = await findLabs();
   const gallery = await readGallery();
   const native = readNative();
   const titles = new Map([...labs.values()].map(({ name, title }) => [name, title]));
-  const machines = renderMachineComparison();
   const manifest = await read('package.json');
-  const pictures = await trafficPictures(gallery, labs, registry);
+  const pictures = trafficPictures(gallery);
   const { record: headline } = headlineRun(gallery);
   const screen = await renderScreen(headline);
   return Promise.all([
@@ -51,9 +50,9 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     withBlocks('README.md', {
       screen,
       headlines: renderHeadlines(gallery, README_HEADLINES),
-      machines: machines.headline,
+      machines: renderMachineComparison(),
     }),
-    withBlocks('docs/guide/comparing.md', { machines: machines.screen }),
+    withBlocks('docs/reference/simulated.md', { errors: renderModelErrors() }),
     withBlocks('docs/reference/replication.md', protocolBlocks(await findProtocols())),
     withBlocks('docs/reference/cli.md', await cliBlocks(COMMANDS)),
     withBlocks('docs/reference/api.md', apiBlocks(await readDeclarations())),

@@ -5,7 +5,7 @@ import { markdownRow } from '../../src/io/markdown-table.ts';
 import { percent, significant } from '../../src/io/quantity.ts';
 import { builtWith, costTexts } from '../../src/report/terminal/native-text.ts';
 import type { NativeResult, Phase, RowResult } from '../../src/results/format/native-result.ts';
-import { hardware, recordOrigin } from './record-origin.ts';
+import { recordLink } from './record-origin.ts';
 
 const MEANING = `crosscore and the C++ libraries run on the same two CPUs. Times are per operation, and speedups are over the fastest C++ library, with a 95 % confidence
 interval from six rounds on.
@@ -13,25 +13,20 @@ interval from six rounds on.
 "The same ring in C++" is a translation of \`spsc-cached\`. With JavaScript's sequentially consistent stores, the difference is the overhead of the backend. With
 release stores, it also includes the cost of that stronger memory order.
 
-The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so each table has the trials of its most common state.`;
+The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so the table has the trials of its most common state.`;
 
-export function renderNative(machines: readonly GalleryRecord<NativeResult>[]): string {
-  const sections = ['## Against C++', MEANING, renderNotes(machines), ...machines.flatMap(renderMachine)];
-  return sections.filter(Boolean).join('\n\n');
-}
-
-/** What differs from the C++ programs, once for all machines, in the words of the newest run. */
-function renderNotes(machines: readonly GalleryRecord<NativeResult>[]): string {
-  const newest = machines.toSorted((a, b) => a.record.startedAt.localeCompare(b.record.startedAt)).at(-1);
-  const rows = newest?.record.phases.flatMap(({ rows }) => rows) ?? [];
-  const items = rows.flatMap(({ title, notes = [] }) => (notes.length > 0 ? `- **${title}:** ${notes.join(' ')}` : []));
-  return [...new Set(items)].join('\n');
-}
-
-function renderMachine(native: GalleryRecord<NativeResult>): string[] {
+export function renderNative(native: GalleryRecord<NativeResult>): string {
   const { record } = native;
   const [longest] = record.phases.toSorted((a, b) => b.share - a.share);
-  return [`### ${hardware(record.machine)[0]}`, recordOrigin(native, builtWith(record)), renderPhase(longest)];
+  const origin = `${recordLink(native)}: ${builtWith(record).join(', ')}.`;
+  return ['## Against C++', MEANING, origin, renderPhase(longest), renderNotes(longest)].filter(Boolean).join('\n\n');
+}
+
+/** What differs from the C++ programs. */
+function renderNotes({ rows }: Phase): string {
+  return rows
+    .flatMap(({ title, notes = [] }) => (notes.length > 0 ? `- **${title}:** ${notes.join(' ')}` : []))
+    .join('\n');
 }
 
 function renderPhase({ roundTripNs, share, rows }: Phase): string {

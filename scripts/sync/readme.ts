@@ -5,7 +5,6 @@ import { markdownTable } from '../../src/io/markdown-table.ts';
 import { shortTimes, twoDigits, withInterval } from '../../src/io/quantity.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { median } from '../../src/stats/median.ts';
-import { hardware } from './record-origin.ts';
 
 /** The lab whose run gives the README its screen, its diagram and its table. */
 export const HEADLINE_LAB = 'ringbuf';
@@ -27,21 +26,21 @@ const CHANNELS: readonly Headline[] = [
   ['small object', ...awaited('channel()', 'objects')],
   ['1 KiB', ...awaited('channel()', 'bytes')],
 ];
+const INTO_EVENT_LOOP: Headline = ['integer', ...awaited('ring()', 'event-loop')];
 const AGAINST_BATCHES: Headline = ['integer', ['ring()', 'one-at-a-time'], ['post-message', 'batching']];
 /** The median run is the one with the median of this speedup. */
 const SINGLE_ITEMS: Headline = ['integer', ['ring()', 'one-at-a-time'], ['post-message', 'one-at-a-time']];
 
 const HEADLINES: readonly Headline[] = [
-  ...CHANNELS,
-  ['integer', ...awaited('ring()', 'event-loop')],
   ...['one-at-a-time', 'batching'].flatMap((section) =>
     Object.keys(PEERS).map((peer) => ['integer', ['ring()', section], [peer, section]] as const),
   ),
+  INTO_EVENT_LOOP,
   AGAINST_BATCHES,
+  ...CHANNELS,
 ];
 
-/** The README's screen has the others. */
-export const README_HEADLINES: readonly Headline[] = [...CHANNELS, SINGLE_ITEMS, AGAINST_BATCHES];
+export const README_HEADLINES: readonly Headline[] = [SINGLE_ITEMS, INTO_EVENT_LOOP, AGAINST_BATCHES];
 
 /** Compares the library with what a program could use instead. @throws UsageError if a run lacks a case, or the shown one is not the median. */
 export function renderHeadlines(gallery: readonly GalleryRecord[], headlines: readonly Headline[] = HEADLINES): string {
@@ -59,7 +58,7 @@ export function renderHeadlines(gallery: readonly GalleryRecord[], headlines: re
     return [headline[0], ...texts, withInterval(shortTimes(speedups[0]), range, { format: twoDigits })];
   });
   return [
-    `From one thread to another, in JavaScript: the median of ${runs.length} runs of \`npm run lab:ringbuf\` on ${hardware(shown.record.machine).join(', ')}, with the range of all runs in brackets. Without \`for await\`, both threads block or poll. **Below 1x, crosscore is slower.**`,
+    `From one thread to another, in JavaScript: the median of ${runs.length} runs of \`npm run lab:ringbuf\`, with their range in brackets. **Below 1x, crosscore is slower.**`,
     markdownTable(['item', 'crosscore', 'M/s', 'compared with', 'M/s', 'speedup'], rows),
   ].join('\n\n');
 }

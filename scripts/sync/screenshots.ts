@@ -4,18 +4,20 @@ import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Browser, chromium } from 'playwright-core';
+import { type Browser, chromium, type Page } from 'playwright-core';
 import { readGallery } from '../../src/cli/lab/gallery.ts';
 import { UsageError } from '../../src/cli/terminal/failure.ts';
 import { LAUNCHER } from '../../src/cli/terminal/launcher.ts';
 import { readNamed } from '../../src/compare/read-sides.ts';
+import { solvedStub } from '../../src/course/stub.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { machineSuites } from './machine-comparison.ts';
 import { headlineRun } from './readme.ts';
 
-const VIEWPORT = { width: 1280, height: 800 };
+const VIEWPORT = { width: 1280, height: 1000 };
+const PAGE_URL = 'https://crosscore.invalid/';
 const MARGIN_PX = 8;
 const CHROMIUM = process.env.CHROMIUM ?? '/usr/bin/chromium';
 
@@ -23,8 +25,10 @@ interface Screenshot {
   readonly name: string;
   /** Returns the page's HTML. */
   readonly page: () => string | Promise<string>;
-  /** The picture encloses the first match of each of these selectors. */
-  readonly parts: readonly string[];
+  /** What the user does first. */
+  readonly prepare?: (page: Page) => Promise<void>;
+  /** The picture encloses the first match of each of these selectors. Absent: the viewport. */
+  readonly parts?: readonly string[];
 }
 
 const SCREENSHOTS: readonly Screenshot[] = [
@@ -33,7 +37,11 @@ const SCREENSHOTS: readonly Screenshot[] = [
     page: async () => reportOf(headlineRun(await readGallery()).path, 'ringbuf'),
     parts: ['h1', '#traffic'],
   },
-  { name: 'comparison', page: () => pageOfCommand('compare', machineSuites()), parts: ['h1', '.opening figure.live'] },
+  {
+    name: 'comparison',
+    page: () => pageOfCommand((out) => ['compare', '--out', out, ...machineSuites()]),
+    parts: ['h1', '.opening figure.live'],
+  },
   {
     name: 'core-to-core',
     page: () => reportOf('reports/gallery/desktop.simulated/suite.json.gz', 'latency'),
@@ -44,7 +52,16 @@ const SCREENSHOTS: readonly Screenshot[] = [
     page: () => reportOf('reports/gallery/xeon-4s.simulated/locks.json.gz', 'locks'),
     parts: ['#s-threads-scaling'],
   },
-  { name: 'timeline', page: () => pageOfCommand('profile', ['docs/examples/word-counts.js']), parts: ['#timeline'] },
+  {
+    name: 'timeline',
+    page: () => pageOfCommand((out) => ['profile', '--out', out, 'docs/examples/word-counts.js']),
+    parts: ['#timeline'],
+  },
+  {
+    name: 'course-page',
+    page: () => pageOfCommand((out) => ['exercise', 'page', join(out, 'course.html')]),
+    prepare: failFirstExercise,
+  },
 ];
 
 /** Returns the paths of the pictures, relative to the project. */
@@ -68,27 +85,45 @@ async function take(browser: Browser, screenshot: Screenshot): Promise<string> {
     bypassCSP: true,
     reducedMotion: 'reduce',
   });
-  await page.setContent(content);
+  // The course's page needs an origin for its storage.
+  await page.route(PAGE_URL, (route) => route.fulfill({ body: content, contentType: 'text/html' }));
+  await page.goto(PAGE_URL);
   await page.addStyleTag({ content: `${fontFace(400)} ${fontFace(600)} :root { --sans: Inter; }` });
   await page.evaluate('document.fonts.ready');
+  await screenshot.prepare?.(page);
+  const path = `docs/images/${screenshot.name}.png`;
+  const area = screenshot.parts && { clip: await boxAround(page, screenshot.parts), fullPage: true };
+  await page.screenshot({ path: join(PROJECT, path), ...area });
+  await page.close();
+  return path;
+}
+
+async function boxAround(
+  page: Page,
+  selectors: readonly string[],
+): Promise<Record<'x' | 'y' | 'width' | 'height', number>> {
   const boxes = [];
-  for (const selector of screenshot.parts) {
+  for (const selector of selectors) {
     const box = await page.locator(selector).first().boundingBox();
-    if (box === null) throw new Error(`The page for ${screenshot.name}.png does not show ${selector}.`);
+    if (box === null) throw new Error(`The page “${await page.title()}” does not show ${selector}.`);
     boxes.push(box);
   }
   const x = Math.min(...boxes.map((box) => box.x)) - MARGIN_PX;
   const y = Math.min(...boxes.map((box) => box.y)) - MARGIN_PX;
   const right = Math.max(...boxes.map((box) => box.x + box.width)) + MARGIN_PX;
   const bottom = Math.max(...boxes.map((box) => box.y + box.height)) + MARGIN_PX;
-  const path = `docs/images/${screenshot.name}.png`;
-  await page.screenshot({
-    path: join(PROJECT, path),
-    clip: { x, y, width: right - x, height: bottom - y },
-    fullPage: true,
-  });
-  await page.close();
-  return path;
+  return { x, y, width: right - x, height: bottom - y };
+}
+
+/** Runs an answer that forgets to count the hop, so that the page shows a counterexample. */
+async function failFirstExercise(page: Page): Promise<void> {
+  const [path] = globSync('labs/*/exercises/0.1-*/solution.ts', { cwd: PROJECT }).map((file) => join(PROJECT, file));
+  const solution = solvedStub({ path, text: readFileSync(path, 'utf8') }, null);
+  await page.goto(`${PAGE_URL}#0.1`);
+  await page.locator('.cm-content').press('ControlOrMeta+a');
+  await page.keyboard.insertText(solution.replace('hops + 1', 'hops'));
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await page.locator('.bench svg').first().waitFor();
 }
 
 async function reportOf(path: string, lab: string): Promise<string> {
@@ -97,11 +132,11 @@ async function reportOf(path: string, lab: string): Promise<string> {
   return renderPage(await reconcluded(run.record), { fileName: path, sha256: '' });
 }
 
-/** Runs a command that writes one page. */
-function pageOfCommand(command: string, words: readonly string[]): string {
+/** Runs a command that writes one page into a folder. */
+function pageOfCommand(wordsFor: (folder: string) => readonly string[]): string {
   const out = mkdtempSync(join(tmpdir(), 'crosscore-'));
   try {
-    execFileSync(process.execPath, [LAUNCHER, command, '--out', out, ...words], { cwd: PROJECT, stdio: 'pipe' });
+    execFileSync(process.execPath, [LAUNCHER, ...wordsFor(out)], { cwd: PROJECT, stdio: 'pipe' });
     const [page] = globSync('*.html', { cwd: out });
     return readFileSync(join(out, page), 'utf8');
   } finally {

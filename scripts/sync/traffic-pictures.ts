@@ -1,47 +1,23 @@
 /** The diagrams of the reports as standalone SVG files, for the handouts and the README. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import { type Html, html, trusted } from '../../src/io/html/html.ts';
 import { declarations, NIGHT, PAPER } from '../../src/io/html/page-colours.ts';
-import { PROJECT, type Registry } from '../../src/kernel/registry.ts';
-import { planAgain } from '../../src/lab/plan/stored-request.ts';
-import type { LabSpec } from '../../src/lab/spec.ts';
 import { CURVE_CHART_PX, drawCurveChart } from '../../src/report/traffic/curve-chart.ts';
 import { DIAGRAM_SHEET, diagramHeightPx, drawDiagram } from '../../src/report/traffic/diagram.ts';
 import { heading, legend, operationName, scaleText, textAlternative } from '../../src/report/traffic/wording.ts';
 import type { LabResult, TrafficDiagram } from '../../src/results/format/schema.ts';
-import { simulatedMachine } from '../../src/simulate/machine.ts';
-import { simulateTraffic } from '../../src/simulate/traffic/traffic.ts';
-
-/** Fixed costs keep the pictures the same when the gallery's runs are recorded again. */
-const PROFILE = join(PROJECT, 'reports/gallery/xeon-kvm-2c/profile.json');
 
 const WIDTH_PX = 840;
 const PADDING_PX = 12;
 const NAMES_PX = 68;
 const CAPTION_PX = 38;
 
-/** Returns file names and contents. The runs are simulated anew, so that the pictures follow the algorithms and captions. */
-export async function trafficPictures(
-  gallery: readonly GalleryRecord[],
-  labs: ReadonlyMap<string, LabSpec>,
-  registry: Registry,
-): Promise<[name: string, text: string][]> {
-  const pictures: [string, string][] = [];
-  for (const { record } of gallery) {
-    const lab = labs.get(record.lab.name);
-    if (lab?.traffic === undefined) continue;
-    const spec = { ...lab.traffic, subjects: lab.traffic.diagrams.flatMap(({ subject }) => subject) };
-    const run = { spec, plan: planAgain(lab, registry, record), record, machine: simulatedMachine(PROFILE) };
-    const traffic = await simulateTraffic(run, new AbortController().signal, (_subject, error) => {
-      throw error;
-    });
-    if (traffic?.diagrams.length !== spec.diagrams.length)
-      throw new Error(`The gallery's run of ${lab.name} lacks a case that has a diagram. Record it again.`);
-    pictures.push([`traffic-${lab.name}.svg`, drawPicture(record, traffic.diagrams)]);
-  }
-  return pictures;
+/** Returns a file name and its content for each run that has diagrams. */
+export function trafficPictures(gallery: readonly GalleryRecord[]): [name: string, text: string][] {
+  return gallery.flatMap(({ record }) =>
+    record.traffic ? [[`traffic-${record.lab.name}.svg`, drawPicture(record, record.traffic.diagrams)]] : [],
+  );
 }
 
 /** Draws the run's own diagrams of the two cases that its headline compares, so their counts are those of its screen. */
@@ -66,6 +42,8 @@ export function subjectsPicture(record: LabResult, subjects: readonly string[]):
 
 function drawPicture(record: LabResult, diagrams: readonly TrafficDiagram[]): string {
   const operation = operationName(record, diagrams[0]);
+  // A cache line has one colour in all pictures of a run.
+  const all = record.traffic?.diagrams ?? diagrams;
   const parts: Html[] = [];
   let heightPx = PADDING_PX;
   const append = (part: Html, partPx: number): void => {
@@ -78,10 +56,10 @@ function drawPicture(record: LabResult, diagrams: readonly TrafficDiagram[]): st
   );
   append(html`<text y="12">${scaleText(diagrams[0])}</text><text class="muted" y="30">${entries}</text>`, CAPTION_PX);
   for (const diagram of diagrams) {
-    const { title, counts } = heading(record, diagram);
-    const figure = html`<text y="12"><tspan class="strong">${title}</tspan><tspan class="muted" dx="16">${counts}</tspan></text>
+    const { counts } = heading(record, diagram);
+    const figure = html`<text y="12"><tspan class="strong">${diagram.name}</tspan><tspan class="muted" dx="16">${counts}</tspan></text>
 <text y="30">${diagram.caption}</text>
-<svg x="${NAMES_PX}" y="${CAPTION_PX}" width="${WIDTH_PX - NAMES_PX - 2 * PADDING_PX}" height="${diagramHeightPx(diagram)}" overflow="visible">${drawDiagram(diagram, diagrams)}</svg>`;
+<svg x="${NAMES_PX}" y="${CAPTION_PX}" width="${WIDTH_PX - NAMES_PX - 2 * PADDING_PX}" height="${diagramHeightPx(diagram)}" overflow="visible">${drawDiagram(diagram, all)}</svg>`;
     append(figure, CAPTION_PX + diagramHeightPx(diagram));
   }
   const chart = drawCurveChart(diagrams, operation);

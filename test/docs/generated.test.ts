@@ -3,14 +3,17 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
-import { HEADLINE_LAB, renderHeadlines } from '../../scripts/sync/readme.ts';
+import { renderNative } from '../../scripts/sync/native-section.ts';
+import { renderHeadlines } from '../../scripts/sync/readme.ts';
 import { renderResults } from '../../scripts/sync/results-page.ts';
-import { readGallery, readSimulated } from '../../src/cli/lab/gallery.ts';
+import { readGallery, readNative, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { sampleNative } from '../bench/native-sample.ts';
 
 const gallery = await readGallery();
 const simulations = await readSimulated();
+const native = readNative();
+const results = renderResults(gallery, new Map(), native, simulations);
 
 const { subjects } = await discover();
 
@@ -45,35 +48,36 @@ test('a bar in a descriptor does not break a table', () => {
   expect(renderCatalogue([odd])).toContain('a \\| b');
 });
 
-test('results come from the newest record of each lab', () => {
+test('results link one run of each lab', () => {
   expect(new Set(gallery.map(({ record }) => record.lab.name)).size).toBe(gallery.length);
-  const results = renderResults(gallery, new Map(), []);
   for (const { record, path } of gallery) for (const text of [path, record.command]) expect(results).toContain(text);
-  expect(results).not.toMatch(/C\+\+|more in the table/);
 });
 
 test('the results have each headline once, with its other findings', () => {
-  const results = renderResults(gallery, new Map(), []);
-  for (const { record } of gallery.filter(({ record }) => record.lab.name !== HEADLINE_LAB))
-    expect(results.split(record.headline)).toHaveLength(2);
+  for (const { record } of gallery) expect(results.split(record.headline)).toHaveLength(2);
   const { headline, overview } = gallery.find(({ record }) => record.lab.name === 'counters')!.record;
-  const others = [...overview!.findings.slice(1), overview!.choice!].map(({ sentence }) => `- ${sentence}\n`);
+  const others = overview!.findings.slice(1).map(({ sentence }) => `- ${sentence}\n`);
   expect(results).toContain(`${headline}.\n\n${others.join('')}`);
 });
 
-test('the results have the table of the README, and no other values for its lab', () => {
-  const results = renderResults(gallery, new Map(), []);
+test('the results have the table of the README, and speak of no row that they lack', () => {
   expect(results).toContain(renderHeadlines(gallery));
-  expect(results.split('postMessage')).toHaveLength(renderHeadlines(gallery).split('postMessage').length);
+  expect(results).not.toMatch(/(?:fastest|closest|Its) row/);
 });
 
-test('a lab that ran on another machine than most names its own', () => {
-  const { machine } = gallery[0].record;
-  const runs = ['Other CPU', 'Main CPU', 'Main CPU'].map((model, index) => {
-    const { path, record } = gallery[index];
-    return { path, record: { ...record, machine: { ...machine, cpu: { ...machine.cpu, model } } } };
-  });
-  expect(renderResults(runs, new Map(), []).match(/(?:Main|Other) CPU\b/g)).toEqual(['Main CPU', 'Other CPU']);
+test('a run of another machine is rejected', () => {
+  const [{ path, record }] = gallery;
+  const machine = { ...record.machine, cpu: { ...record.machine.cpu, model: 'Other CPU' } };
+  expect(() => renderResults([{ path, record: { ...record, machine } }], new Map(), native, [])).toThrow(path);
+});
+
+test('a cache line has one colour, and a ring one count, in both pictures of the ring lab', () => {
+  const [headline, whole] = ['headline', 'traffic-ringbuf'].map((name) =>
+    readFileSync(join(PROJECT, `docs/images/${name}.svg`), 'utf8').match(
+      /colour-\d"><title>[^<]+|[\d.]+ transfers and/g,
+    ),
+  );
+  expect(whole).toEqual(expect.arrayContaining(headline!));
 });
 
 test('the README compares ring() with the fastest form of each peer, and has a row that it loses', () => {
@@ -82,12 +86,13 @@ test('the README compares ring() with the fastest form of each peer, and has a r
     .filter((line) => line.includes('()`, '))
     .map((line) => line.split(' | ').slice(1));
   expect(rows.map(([, , peer]) => peer.replace(/ [\d,]+$/, ''))).toEqual([
-    ...Array(3).fill('`postMessage`, a listener'),
     '`postMessage`, one at a time',
     'ringbuf.js, one at a time',
     '`postMessage`, batches of',
     'ringbuf.js, batches of',
+    '`postMessage`, a listener',
     '`postMessage`, batches of',
+    ...Array(2).fill('`postMessage`, a listener'),
   ]);
   const numbers = rows.map((row) => [1, 3, 4].map((at) => Number.parseFloat(row[at].replaceAll(',', ''))));
   // Each of the three values has two digits.
@@ -97,7 +102,7 @@ test('the README compares ring() with the fastest form of each peer, and has a r
     expect(low <= speedup && speedup <= high, row[4]).toBe(true);
   }
   expect(renderHeadlines(gallery)).toMatch(/median of [3-9] runs/);
-  expect(numbers.at(-1)?.[2]).toBeLessThan(1);
+  expect(numbers[5][2]).toBeLessThan(1);
 });
 
 test('the screen and the table of the README agree, and it stays short', () => {
@@ -123,10 +128,10 @@ test('simulated results have a section of their own, and say so in each table', 
       record.cells.every((cell) => cell.simulated),
       path,
     ).toBe(true);
-  const [before, section] = renderResults(measured, new Map(), [], simulated).split('\n## Simulated machines\n');
+  const [before, section] = results.split('\n## Simulated machines\n');
   // A simulated network is part of a measured run, and is named as such.
   expect(before.slice(before.indexOf('\n## '))).not.toMatch(/simulat(?!ed continents)/i);
-  const lines = section.split('\n');
+  const lines = section.split('\n## ')[0].split('\n');
   const heads = lines.filter((_, at) => lines[at + 1]?.startsWith('| --- |'));
   expect(heads.length).toBeGreaterThan(0);
   for (const head of heads) expect(head).toContain('simulated');
@@ -143,7 +148,7 @@ test('the comparison with C++ has the table of the longest phase', () => {
   const [phase] = record.phases;
   const loud = { ...phase, roundTripNs: 900, share: 0.25 };
   const phases = [loud, { ...phase, share: 0.7 }, { ...phase, roundTripNs: 5000, share: 0.05, rows: [] }];
-  const page = renderResults([], new Map(), [{ path: 'reports/gallery/x/native.json', record: { ...record, phases } }]);
+  const page = renderNative({ path: 'reports/gallery/x/native.json', record: { ...record, phases } });
   expect(page).toContain('[`npm run bench:native -- --seed 1`](../reports/gallery/x/native.json), 1 December 2026: ');
   expect(page).toContain('g++ 12.2.0, Good Library 1.74, Slow Library.');
   expect(page.match(/^While .*$/gm)).toEqual(['While the core-to-core round trip took 163 ns (70 % of the run):']);

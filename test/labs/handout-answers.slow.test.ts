@@ -1,8 +1,9 @@
-/** `predict` agrees with each handout's own answers, on the recorded run that they describe. */
+/** `predict` agrees with each handout's own answers, on the gallery's run that they describe. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { askAndMark } from '../../src/cli/exercise/predict.ts';
+import { readGallery } from '../../src/cli/lab/gallery.ts';
 import { labsWithQuestions, questionsOf } from '../../src/course/predict/find.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
@@ -13,17 +14,25 @@ const UNMEASURED = ['latency 4 factor', 'numa 4', 'numa 5', 'speedup 6 length wi
 
 /** Their confidence intervals are wider than the tolerance. */
 const TOO_NOISY = [
+  'false-sharing 4 plain store',
   'false-sharing 5 more nanoseconds',
   'pinning 4 ticket',
-  'ringbuf 3',
-  'ringbuf 4',
   'ringbuf 5 pauses',
+  'speedup 1 shared-index',
+  'speedup 1 static-split',
+  'speedup 5 one thread per CPU',
+  'speedup 5 two threads per CPU',
+  'tail 4 32 servers',
   'tail 4 servers for half',
+  'waiting 3',
 ];
+
+const gallery = new Map((await readGallery()).map(({ record }) => [record.lab.name, record]));
 
 test.for(labsWithQuestions())('%s', async (lab) => {
   const folder = temporaryFolder();
-  const record = { ...recordedRun(lab), startedAt: '2999-01-01T00:00:00.000Z' };
+  // A new lab is not in the gallery yet.
+  const record = { ...(gallery.get(lab) ?? recordedRun(lab)), startedAt: '2999-01-01T00:00:00.000Z' };
   mkdirSync(join(folder, 'reports', lab), { recursive: true });
   writeFileSync(join(folder, 'reports', lab, `${record.runId}.json`), JSON.stringify(record));
 

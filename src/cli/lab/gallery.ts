@@ -13,11 +13,10 @@ import { readResultFile } from '../../results/format/result-file.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 
 const FOLDER = 'reports/gallery';
-/** The docs show a lab's run from the first of these machines that has one. The Xeon's runs are of newer code. */
-const SHOWN_MACHINES = [`${FOLDER}/xeon-kvm-2c`, `${FOLDER}/epyc-kvm-2c`];
+/** The docs, the lessons and the handouts show its runs. */
+const REFERENCE_MACHINE = `${FOLDER}/xeon-kvm-2c`;
 const EXTENSION = /\.json(\.gz)?$/;
-const NATIVE_FILES = ['native.json', 'native.json.gz'];
-const NO_LAB_FILES = [...NATIVE_FILES, 'suite.json.gz', 'profile.json'];
+const NO_LAB_FILES = ['native.json', 'native.json.gz', 'suite.json.gz', 'profile.json'];
 
 export interface GalleryRecord<T = LabResult> {
   /** Relative to the project, with `/`. */
@@ -27,10 +26,9 @@ export interface GalleryRecord<T = LabResult> {
 
 /** Returns the runs that the docs show, in the order of their labs' names. They are relative to the project, with `/`. */
 export function labPaths(): string[] {
-  const runs = runPaths();
-  const candidates = SHOWN_MACHINES.flatMap((machine) => runs.filter((path) => dirname(path) === machine));
-  const byLab = Map.groupBy(candidates, (path) => basename(withoutExtension(path)));
-  return [...byLab].sort(([a], [b]) => a.localeCompare(b, 'en')).map(([, [first]]) => first);
+  return runPaths()
+    .filter((path) => dirname(path) === REFERENCE_MACHINE)
+    .sort();
 }
 
 function withoutExtension(path: string): string {
@@ -76,10 +74,10 @@ export function readRepeats({ path, record }: GalleryRecord): LabResult[] {
   return [record, ...further.sort().map((other) => readResult(readResultFile(join(PROJECT, other))))];
 }
 
-/** Each machine's record of `npm run bench:native`. */
-export function readNative(): GalleryRecord<NativeResult>[] {
-  const files = paths().filter((path) => NATIVE_FILES.includes(basename(path)));
-  return files.sort().map((path) => ({ path, record: readNativeResult(readResultFile(join(PROJECT, path))) }));
+/** The reference machine's record of `npm run bench:native`. */
+export function readNative(): GalleryRecord<NativeResult> {
+  const path = `${REFERENCE_MACHINE}/native.json.gz`;
+  return { path, record: readNativeResult(readResultFile(join(PROJECT, path))) };
 }
 
 function paths(): string[] {

@@ -2,29 +2,53 @@
 
 import { counted } from '../../io/counted.ts';
 import { isJsonName } from '../../io/json.ts';
-import { percent } from '../../io/quantity.ts';
+import { percent, shortTimes } from '../../io/quantity.ts';
 import { median } from '../../stats/median.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 
-/**
- * Factors between simulated and measured times: the range of geometric means and the worst modelled case seen.
- * docs/reference/simulated.md, "Accuracy", has the method.
- */
-const MODEL_ERROR = { low: 1.3, high: 1.4, worst: 10 } as const;
+/** How far one simulated quantity was from its measurements. */
+export interface ModelError {
+  /** The geometric mean of the factors between them. */
+  readonly factor: number;
+  readonly cases: number;
+  /** Those within 1.5x. */
+  readonly closeCases: number;
+  readonly furthest: { readonly subject: string; readonly simulated: number; readonly measured: number };
+}
 
-/** The lead that counts as a win. It exceeds the error, which was measured only with round trips near 100 ns. */
+/** From `machines --check` on the gallery's reference machine, per operation. docs/reference/simulated.md shows them. */
+export const MODEL_ERRORS = {
+  timeNs: { factor: 1.49, cases: 57, closeCases: 39, furthest: { subject: 'plain', simulated: 58, measured: 1.98 } },
+  handoffs: {
+    factor: 1.69,
+    cases: 17,
+    closeCases: 10,
+    furthest: { subject: 'ttas', simulated: 0.94, measured: 0.081 },
+  },
+  failedAttempts: {
+    factor: 2.82,
+    cases: 14,
+    closeCases: 5,
+    furthest: { subject: 'cas-loop', simulated: 0, measured: 0.39 },
+  },
+} as const satisfies Record<string, ModelError>;
+
+/** The lead that counts as a win. It exceeds the typical error of times. */
 export const MODEL_MARGIN = { usual: 1.6, rings: 2.9 } as const;
 
 export function modelMargin({ kind }: Cell): number {
   return kind === 'ring' ? MODEL_MARGIN.rings : MODEL_MARGIN.usual;
 }
 
-export const MODEL_ERROR_SENTENCE = `Simulated times typically differ from real ones by ${MODEL_ERROR.low}x to ${MODEL_ERROR.high}x; single cases have differed by ${MODEL_ERROR.worst}x.`;
+const { timeNs, handoffs } = MODEL_ERRORS;
 
-/** The same factors for the share of a lock's acquisitions that change hands. */
-const HANDOFF_ERROR = { typical: 1.4, worst: 8 } as const;
+export const MODEL_ERROR_SENTENCE = `Simulated times typically differ from real ones by ${shortTimes(timeNs.factor)}; single cases have differed by ${largestExcess(timeNs)}.`;
 
-export const HANDOFF_ERROR_SENTENCE = `Simulated handoffs typically differ from real ones by ${HANDOFF_ERROR.typical}x; unfair spin locks have had ${HANDOFF_ERROR.worst}x too many.`;
+export const HANDOFF_ERROR_SENTENCE = `Simulated handoffs typically differ from real ones by ${shortTimes(handoffs.factor)}; unfair spin locks have had ${largestExcess(handoffs)} too many.`;
+
+function largestExcess({ furthest }: ModelError): string {
+  return shortTimes(furthest.simulated / furthest.measured);
+}
 
 export function isSimulated({ cells }: Pick<LabResult, 'cells'>): boolean {
   return cells.some(({ simulated }) => simulated);
