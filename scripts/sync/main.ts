@@ -14,7 +14,7 @@ const FLAGS = {
   check: { type: 'boolean', what: 'write nothing, and fail if a file is stale' },
   simulate: {
     type: 'boolean',
-    what: 'first repeat the simulated runs and suites in reports/gallery (about 20 minutes)',
+    what: 'first repeat the simulated runs and suites in reports/gallery (about an hour)',
   },
   picture: { type: 'boolean', what: 'also take the manual’s screenshots anew (needs Chromium and an idle machine)' },
 } as const satisfies Flags;
