@@ -21,7 +21,7 @@ import { EARLIER_HASHES_FILE, type EarlierHashes, earlierKey } from '../src/comp
 import { PROJECT } from '../src/io/paths.mjs';
 import { codeHash } from '../src/lab/measure/code-hash.ts';
 
-/** Releases 0.5.0 to 0.8.0, then other commits that the gallery's runs name. */
+/** Releases 0.5.0 to 0.8.0, then other commits that runs in the gallery have named. */
 const COMMITS = ['bf528608', 'd737559b', '1946eaa5', 'c0af1570', '4b00ffd8', 'e4584724', '04ce26e7', 'c6230c39'];
 
 const SOURCES = ['bench/*/*.ts', 'src/{atomics,locks,ringbuf,registers,structures,delegation,dispatch}/**/*.ts'];
