@@ -19,7 +19,10 @@ describe('unpinned threads that never move', () => {
     expect(real.claims.filter(({ notModelled }) => notModelled)).toEqual([]);
     // Readers of version 1.1 show `verdict` and `needs`.
     expect(claimOf(readResult(JSON.stringify(simulated)), 'threads-move')).toMatchObject({
-      ...{ verdict: 'undecided', needs: 'a real machine', notModelled: 'thread migration', figures: [] },
+      verdict: 'undecided',
+      needs: 'a real machine',
+      notModelled: 'thread migration',
+      figures: [],
       sentence: 'The simulator does not model thread migration.',
     });
     expect(claimOf(simulated, 'parking-survives')?.figures).toHaveLength(1);
