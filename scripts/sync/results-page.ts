@@ -34,13 +34,14 @@ export function renderResults(
 /** The lab's choice is left out, because it refers to the rows of its screen. */
 function renderRecord(one: GalleryRecord, title: string): string {
   const { record } = one;
+  const notice = storedTextNotice([record]);
   const others = record.overview?.findings.slice(1).map(({ sentence }) => `- ${sentence}`) ?? [];
   return [
     `## ${title}`,
     `${record.headline}.`,
     others.join('\n'),
     record.lab.name === HEADLINE_LAB && renderHeadlines([one]),
-    `${[recordLink(one), storedTextNotice([record]) ?? []].flat().join('. ')}.`,
+    notice === null ? `${recordLink(one)}.` : `${recordLink(one)}. ${notice}.`,
   ]
     .filter(Boolean)
     .join('\n\n');

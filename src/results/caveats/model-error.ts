@@ -11,7 +11,7 @@ export interface ModelError {
   /** The geometric mean of the factors between them. */
   readonly factor: number;
   readonly cases: number;
-  /** Those within 1.5x. */
+  /** The number of cases within 1.5x of their measurement. */
   readonly closeCases: number;
   readonly furthest: { readonly subject: string; readonly simulated: number; readonly measured: number };
 }
