@@ -76,6 +76,15 @@ describe('speedup', () => {
     expect(text).not.toContain('nearly linear');
   });
 
+  test('holds each row of its table against the number of CPUs, also one that no sentence states', () => {
+    const notesAt = (speedup: number) =>
+      run({ shape: {}, gains: [], sections: ['histogram'] }, (_, { threads }) =>
+        threads === 1 ? 1000 : 1000 / speedup,
+      ).tables[0].notes;
+    expect(notesAt(2.7)).toEqual([expect.stringMatching(/^histogram: The CPUs allow 2x;/)]);
+    expect(notesAt(2.03)).toEqual([]);
+  });
+
   test.for([{ threads: [8] }, { subjects: ['guided', 'static-split'] }])(
     'compares strategies if narrowed to %o',
     (choice) => {

@@ -23,7 +23,7 @@ export function withCaveats(sentence: string, figures: readonly Figure[], cells:
 }
 
 /** A speedup over one thread exceeds the thread count. Of several, the one with the highest lower bound is explained. */
-function superlinear(comparisons: readonly Comparison[]): string | null {
+export function superlinear(comparisons: readonly Comparison[]): string | null {
   const [worst] = comparisons
     .filter(({ figure, cell }) => figure.quantity === 'speed' && Number(figure.estimate.toPrecision(3)) > cell.threads)
     .filter(({ cell, than }) => cell.threads > 1 && than.threads === 1 && isSameWork(cell, than))
