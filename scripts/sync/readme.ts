@@ -1,13 +1,21 @@
-/** The measured values in README.md, and their table in docs/results.md. All come from the gallery's median run of the ring lab. */
+/** The measured values in README.md, and their table in docs/results.md. All come from the gallery's runs of the ring lab. */
+import { isDeepStrictEqual } from 'node:util';
 import { type GalleryRecord, readRepeats } from '../../src/cli/lab/gallery.ts';
 import { UsageError } from '../../src/cli/terminal/failure.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { shortTimes, twoDigits, withInterval } from '../../src/io/quantity.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { median } from '../../src/stats/median.ts';
 
 /** The lab whose run gives the README its screen, its diagram and its table. */
 export const HEADLINE_LAB = 'ringbuf';
+
+/** The cases that the lab's headline compares. */
+const CACHING_CASES: readonly string[] = [
+  'ringbuf/ring.throughput/spsc-cached/wasm/2/cores',
+  'ringbuf/ring.throughput/spsc-padded/wasm/2/cores',
+];
 
 /** How the README names the third-party baselines. */
 const PEERS: Readonly<Record<string, string>> = { 'post-message': '`postMessage`', 'ringbuf-js': 'ringbuf.js' };
@@ -28,7 +36,7 @@ const CHANNELS: readonly Headline[] = [
 ];
 const INTO_EVENT_LOOP: Headline = ['integer', ...awaited('ring()', 'event-loop')];
 const AGAINST_BATCHES: Headline = ['integer', ['ring()', 'one-at-a-time'], ['post-message', 'batching']];
-/** The median run is the one with the median of this speedup. */
+/** The run that the README shows has the median of this speedup. */
 const SINGLE_ITEMS: Headline = ['integer', ['ring()', 'one-at-a-time'], ['post-message', 'one-at-a-time']];
 
 const HEADLINES: readonly Headline[] = [
@@ -45,7 +53,8 @@ export const README_HEADLINES: readonly Headline[] = [SINGLE_ITEMS, INTO_EVENT_L
 /** Compares the library with what a program could use instead. @throws UsageError if a run lacks a case, or the shown one is not the median. */
 export function renderHeadlines(gallery: readonly GalleryRecord[], headlines: readonly Headline[] = HEADLINES): string {
   const shown = headlineRun(gallery);
-  const runs = readRepeats(shown).map((record) => summarize(record));
+  const records = readRepeats(shown);
+  const runs = records.map((record) => summarize(record));
   const singleItems = compare(runs, SINGLE_ITEMS).speedups;
   if (singleItems[0] !== median(singleItems))
     throw new UsageError(
@@ -53,14 +62,27 @@ export function renderHeadlines(gallery: readonly GalleryRecord[], headlines: re
     );
   const rows = headlines.map((headline) => {
     const { sides, speedups } = compare(runs, headline);
-    const range = { low: Math.min(...speedups), high: Math.max(...speedups) };
-    const texts = sides.flatMap(({ label, rates }) => [label, twoDigits(rates[0] / 1e6)]);
-    return [headline[0], ...texts, withInterval(shortTimes(speedups[0]), range, { format: twoDigits })];
+    const texts = sides.flatMap(({ label, rates }) => [label, twoDigits(median(rates) / 1e6)]);
+    return [headline[0], ...texts, medianWithRange(speedups)];
   });
   return [
-    `From one thread to another, in JavaScript: the median of ${runs.length} runs of \`npm run lab:ringbuf\`, with their range in brackets. **Below 1x, crosscore is slower.**`,
+    `Medians of ${runs.length} runs of \`npm run lab:ringbuf\`, with their range in brackets. Caching the index gives ${medianWithRange(records.map(cachingSpeedup))}.`,
+    'From one thread to another, in JavaScript. **Below 1x, crosscore is slower.**',
     markdownTable(['item', 'crosscore', 'M/s', 'compared with', 'M/s', 'speedup'], rows),
   ].join('\n\n');
+}
+
+function medianWithRange(speedups: readonly number[]): string {
+  const range = { low: Math.min(...speedups), high: Math.max(...speedups) };
+  return withInterval(shortTimes(median(speedups)), range, { format: twoDigits });
+}
+
+/** @throws UsageError if the run does not state that speedup. */
+function cachingSpeedup({ overview, runId }: LabResult): number {
+  const figures = overview?.findings.map(({ figure }) => figure) ?? [];
+  const caching = figures.find((figure) => isDeepStrictEqual(figure?.cells, CACHING_CASES));
+  if (!caching) throw new UsageError(`Run ${runId} of the gallery has no finding on caching. Record it again.`);
+  return caching.estimate;
 }
 
 interface Measured {

@@ -4,10 +4,12 @@ import { expect, test } from 'vitest';
 import { renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
 import { renderNative } from '../../scripts/sync/native-section.ts';
-import { renderHeadlines } from '../../scripts/sync/readme.ts';
+import { headlineRun, README_HEADLINES, renderHeadlines } from '../../scripts/sync/readme.ts';
 import { renderResults } from '../../scripts/sync/results-page.ts';
-import { readGallery, readNative, readSimulated } from '../../src/cli/lab/gallery.ts';
+import { readGallery, readNative, readRepeats, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
+import { summarize } from '../../src/results/values/summary.ts';
+import { median } from '../../src/stats/median.ts';
 import { sampleNative } from '../bench/native-sample.ts';
 
 const gallery = await readGallery();
@@ -101,8 +103,22 @@ test('the README compares ring() with the fastest form of each peer, and has a r
     const [speedup, low, high] = row[4].match(/[\d.]+/g)!.map(Number);
     expect(low <= speedup && speedup <= high, row[4]).toBe(true);
   }
-  expect(renderHeadlines(gallery)).toMatch(/median of [3-9] runs/);
+  expect(renderHeadlines(gallery)).toMatch(/Medians of [3-9] runs/);
   expect(numbers[5][2]).toBeLessThan(1);
+});
+
+test('the README gives the median of the runs, whichever of them its screen shows', () => {
+  const speedups = readRepeats(headlineRun(gallery)).map((run) => {
+    const rateOf = (subject) =>
+      summarize(run)
+        .find(({ section }) => section.id === 'event-loop')
+        .rows.find(({ cell }) => cell.subject === subject).median;
+    return { caching: run.overview.findings[0].figure.estimate, eventLoop: rateOf('ring()') / rateOf('post-message') };
+  });
+  const middle = (key) => median(speedups.map((run) => run[key])).toPrecision(2);
+  const text = renderHeadlines(gallery, README_HEADLINES);
+  expect(text).toContain(`Caching the index gives ${middle('caching')}x (`);
+  expect(text.split('\n').find((line) => line.includes('a listener'))).toContain(`| ${middle('eventLoop')}x (`);
 });
 
 test('the screen and the table of the README agree, and it stays short', () => {
