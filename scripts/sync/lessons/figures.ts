@@ -43,7 +43,7 @@ export const CHARTS: Readonly<Record<string, CostChart>> = {
   },
   '2-costs': {
     lab: 'false-sharing',
-    title: 'Time per atomic add, for two threads with a counter each',
+    title: 'Time per atomic add in JavaScript, with a counter per thread',
     rows: [4, 32, 64, 256].map((bytes) => [
       `${bytes} bytes apart`,
       `counter.add/striped/js/2/cores/strideBytes=${bytes}`,
