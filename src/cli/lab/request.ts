@@ -32,7 +32,7 @@ import { namedMachine } from './named-machine.ts';
 import { capacitiesOf, readWorkload } from './workload.ts';
 
 export const FLAGS = {
-  quick: { type: 'boolean', what: 'the quick preset: about 15 seconds on real hardware' },
+  quick: { type: 'boolean', what: 'the quick preset: 15 to 30 seconds on real hardware' },
   thorough: { type: 'boolean', what: 'the thorough preset: narrower confidence intervals, in many minutes' },
   threads: { type: 'list', what: 'total thread counts in sections that sweep them, such as 1,2,4 or 1-4' },
   subjects: {
