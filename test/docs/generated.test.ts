@@ -109,13 +109,16 @@ test('the README compares ring() with the fastest form of each peer, and has a r
 
 test('the README gives the median of the runs, whichever of them its screen shows', () => {
   const speedups = readRepeats(headlineRun(gallery)).map((run) => {
-    const rateOf = (subject) =>
+    const rateOf = (subject: string) =>
       summarize(run)
-        .find(({ section }) => section.id === 'event-loop')
-        .rows.find(({ cell }) => cell.subject === subject).median;
-    return { caching: run.overview.findings[0].figure.estimate, eventLoop: rateOf('ring()') / rateOf('post-message') };
+        .find(({ section }) => section.id === 'event-loop')!
+        .rows.find(({ cell }) => cell.subject === subject)!.median!;
+    return {
+      caching: run.overview!.findings[0].figure!.estimate,
+      eventLoop: rateOf('ring()') / rateOf('post-message'),
+    };
   });
-  const middle = (key) => median(speedups.map((run) => run[key])).toPrecision(2);
+  const middle = (key: 'caching' | 'eventLoop') => median(speedups.map((run) => run[key])).toPrecision(2);
   const text = renderHeadlines(gallery, README_HEADLINES);
   expect(text).toContain(`Caching the index gives ${middle('caching')}x (`);
   expect(text.split('\n').find((line) => line.includes('a listener'))).toContain(`| ${middle('eventLoop')}x (`);
