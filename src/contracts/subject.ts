@@ -77,6 +77,8 @@ export interface SubjectSpec {
    * what it shows.
    */
   readonly useWhen: string;
+  /** It is for teaching and comparison only, so no run recommends it. */
+  readonly isForTeaching?: true;
   /** Limitations, a phrase each. */
   readonly restrictions: readonly string[];
   readonly sources: readonly Source[];

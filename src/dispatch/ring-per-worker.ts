@@ -158,6 +158,7 @@ export default {
   assigns: 'by-dispatcher',
   takes: 'unit',
   progress: 'blocking',
+  isForTeaching: true,
   useWhen: 'for teaching and comparison only: it shows what a dispatching thread costs without messages',
   restrictions: [
     'thread 0 must take units like the others, and a long unit there delays all',

@@ -55,6 +55,7 @@ export default {
   sharedBy: 'many',
   detects: 'free-unlock',
   progress: 'blocking',
+  isForTeaching: true,
   useWhen: 'for teaching and comparison only: it is the simplest lock',
   restrictions: ['not starvation-free', 'locking twice deadlocks'],
   sources: [

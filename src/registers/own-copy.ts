@@ -51,6 +51,7 @@ export default {
   writersWaitFor: 'nothing',
   progress: 'wait-free',
   control: true,
+  isForTeaching: true,
   useWhen:
     'for teaching and comparison only: it is the lower bound for reads, and shows how they scale with nothing shared',
   restrictions: ['no thread sees the writes of another'],

@@ -42,6 +42,7 @@ export default {
   writersWaitFor: 'nothing',
   progress: 'wait-free',
   control: true,
+  isForTeaching: true,
   useWhen: 'for teaching and comparison only: it shows torn values',
   restrictions: ['a read may mix several writes'],
   sources: [{ who: 'Lamport', year: 1977, what: 'Concurrent reading and writing, CACM 20(11)' }],

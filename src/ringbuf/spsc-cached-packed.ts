@@ -124,6 +124,7 @@ export default {
   batches: 'at-once',
   progress: 'wait-free',
   control: true,
+  isForTeaching: true,
   useWhen: 'for teaching and comparison only: it shows the cost of two indices on one line',
   restrictions: ['false sharing by design'],
   sources: [

@@ -100,6 +100,7 @@ export default {
   refusals: 'exact',
   batches: 'at-once',
   progress: 'wait-free',
+  isForTeaching: true,
   useWhen: 'for teaching and comparison only: it shows that padding alone does not pay off',
   restrictions: [],
   sources: [{ who: 'Lamport', year: 1983, what: 'Specifying concurrent program modules, TOPLAS 5(2)' }],

@@ -75,6 +75,7 @@ export default {
   refusals: 'in-flight',
   progress: 'lock-free',
   control: true,
+  isForTeaching: true,
   useWhen: 'for teaching and comparison only: it separates the effect of backoff from that of elimination',
   restrictions: [
     'the limitations of treiber',

@@ -34,6 +34,7 @@ export default {
   reads: 'quiescent',
   progress: 'wait-free',
   control: true,
+  isForTeaching: true,
   useWhen: 'for teaching and comparison only: it shows lost updates',
   restrictions: ['loses additions as soon as two threads add'],
   sources: [

@@ -50,6 +50,7 @@ export default {
   wakes: 'always',
   progress: 'blocking',
   control: true,
+  isForTeaching: true,
   useWhen: 'for teaching and comparison only: it shows what the waiter count of `park` saves',
   restrictions: [
     'every advance takes a process-wide lock',

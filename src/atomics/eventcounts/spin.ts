@@ -67,6 +67,7 @@ export default {
   wakes: 'never',
   progress: 'blocking',
   control: true,
+  isForTeaching: true,
   useWhen: 'for teaching and comparison only: it shows what the pauses of `pause` cost',
   restrictions: [
     'a waiting thread keeps a CPU busy and slows its SMT sibling',

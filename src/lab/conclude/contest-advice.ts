@@ -53,6 +53,7 @@ function adviceFrom(
     when: situationOf(winner.cell, section),
     ...(code && { code }),
     ...(condition && { note: `Consider ${subjectName(subject.name)} only ${condition}.` }),
+    ...(subject.isForTeaching && { note: `${subjectName(subject.name)} is for teaching and comparison only.` }),
   };
 }
 

@@ -62,19 +62,20 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
   const evidence = gain && isClearGain(record, gain) ? { gain } : { gain: null, closest: (faster ?? rivals[0]).gain };
   const [{ id: section }] = sections;
   const advice = { section, use: [id], ...evidence, ...situation(found, spec.when, object.row), code };
-  if (faster === undefined) return { choice, advice: [advice] };
+  const usable = rivals.find(({ row, gain }) => isClearGain(record, gain) && !found.subject(row).isForTeaching);
+  if (usable === undefined) return { choice, advice: [advice] };
 
-  const { cell } = faster.row;
-  const subject = found.subject(faster.row);
+  const { cell } = usable.row;
+  const subject = found.subject(usable.row);
   const condition = spec.conditionOf(subject);
   const usage = usageOf(subject, cell);
   const alternative = {
-    sentence: `Consider ${faster.name} ${condition ? `only ${condition}` : 'for this workload'}.`,
+    sentence: `Consider ${usable.name} ${condition ? `only ${condition}` : 'for this workload'}.`,
     cell: cell.id,
     ...(usage && { code: usage }),
   };
-  const when = situation(found, `${spec.when} (${condition ? `only ${condition}` : 'fastest'})`, faster.row);
-  const conditional = { section, use: [cell.id], gain: faster.gain, ...when, ...(usage && { code: usage }) };
+  const when = situation(found, `${spec.when} (${condition ? `only ${condition}` : 'fastest'})`, usable.row);
+  const conditional = { section, use: [cell.id], gain: usable.gain, ...when, ...(usage && { code: usage }) };
   return { choice: { ...choice, alternative }, advice: [advice, conditional] };
 }
 

@@ -5,7 +5,7 @@ import type { ScenarioSpec, SubjectSpec } from '../../contract.ts';
 /** What descriptors hold for readers, the planner and the simulator, at any depth of the default export. */
 const DESCRIPTIONS = [
   'isWork',
-  ...(['title', 'family', 'useWhen', 'restrictions', 'sources'] satisfies (keyof SubjectSpec)[]),
+  ...(['title', 'family', 'useWhen', 'isForTeaching', 'restrictions', 'sources'] satisfies (keyof SubjectSpec)[]),
   ...(['question', 'operations', 'sliceable', 'steadyState', 'rareChecks'] satisfies (keyof ScenarioSpec)[]),
   'what',
 ];
