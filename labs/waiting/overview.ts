@@ -9,7 +9,7 @@ import {
 import { CPU_TIME } from './cpu-time.ts';
 
 const rows = [
-  { subject: 'pause', detail: 'mostly spins' },
+  { subject: 'pause', detail: 'spins, naps' },
   { subject: 'spin-then-park' },
   { subject: 'park', detail: 'Atomics.wait' },
 ];
@@ -61,7 +61,7 @@ export const overview: OverviewSpec = {
       of: { subject: 'pause', threads: 'oversubscribed' },
       than: 'park',
       quantity: COST,
-      sentence: (ratio) => `When threads share CPUs, spinning takes ${ratio} as long as parking`,
+      sentence: (ratio) => `When threads share CPUs, spinning with naps takes ${ratio} as long as parking`,
       cause: 'A spinning thread keeps its CPU from one that has work to do.',
     },
   ],

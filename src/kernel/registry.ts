@@ -18,6 +18,8 @@ export interface Found<Spec> {
   readonly spec: Spec;
   /** Of the code that runs, if that is not the file with its imports. */
   readonly hash?: string;
+  /** The file that readers are shown, if `path` only calls it. */
+  readonly source?: string;
 }
 
 export type FoundSubject<S extends AnySubject = AnySubject> = Found<S>;

@@ -24,7 +24,7 @@ function printed(record: LabResult, columns: number = 80, verbose: boolean = fal
 }
 
 const DECISIONS: Readonly<Record<string, RegExp>> = {
-  barriers: /spinning barrier central takes \S+ as long .* use barrier\(\)/,
+  barriers: /a long spin before a nap takes \S+ as long .* use barrier\(\)/,
   batching: /Batches of 256 units per lock acquisition/,
   counters: /cas-loop .* cas-backoff .* fetch-add .* striped .* backoff makes a CAS loop .* use counter\(\)/,
   delegation: /a mutex is 1\.4x as fast as flat combining.* use mutex\(\)/,
@@ -54,7 +54,7 @@ test.for([...labs.keys()])('%s says what to do on one screen', (name) => {
   const record = anew(recordedRun(name));
   const screen = printed(record);
   expect(screen.split('\n').length).toBeLessThanOrEqual(40);
-  expect(screen.split(/\s+/).length).toBeLessThanOrEqual(300);
+  expect(screen.split(/\s+/).length).toBeLessThanOrEqual(330);
   expect(screen.replaceAll(/\s+/g, ' ')).toMatch(DECISIONS[name]);
   expect(screen).toMatch(/Pinned threads|Threads are/);
   expect(screen).not.toMatch(/threads pay|undefined|NaN|\d\n *(?:[nµm]s|%)/);

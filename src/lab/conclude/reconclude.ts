@@ -6,7 +6,7 @@ import { discover, type Registry } from '../../kernel/registry.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Cell, LabResult, Section } from '../../results/format/schema.ts';
 import { findLab } from '../find.ts';
-import { recordSection } from '../measure/record.ts';
+import { recordSection, sourceFile } from '../measure/record.ts';
 import type { Plan, PlannedCell, PlannedSection } from '../plan/plan.ts';
 import { planAgain, scenarioParams, workloadHashes } from '../plan/stored-request.ts';
 import type { LabSpec } from '../spec.ts';
@@ -31,7 +31,7 @@ export function reconcludedBy(lab: LabSpec, registry: Registry, record: LabResul
     return asStored(record); // such as a placement policy that this version lacks
   }
   const changed = changedSections(plan, record);
-  const current = reworded(record, plan, changed);
+  const current = reworded(withSourceFiles(record, plan), plan, changed);
   const sections = current.sections.filter(({ id }) => !changed.has(id));
   if (sections.length === 0) return asStored(record);
   const drawn = concluded(
@@ -78,6 +78,17 @@ function changedSections(plan: Plan, record: LabResult): Set<string> {
 function isSameCase(planned: PlannedCell | undefined, cell: Cell | undefined): boolean {
   if (planned === undefined || cell === undefined) return false;
   return Object.entries(scenarioParams(planned)).every(([name, value]) => cell.params[name] === value);
+}
+
+/** Files before 1.9 name no sources, and a source may have moved since. */
+function withSourceFiles(record: LabResult, plan: Plan): LabResult {
+  const subjectFiles = new Map(plan.cells.map(({ subject }) => [subject.spec.name, { file: sourceFile(subject) }]));
+  const scenarioFiles = new Map(plan.cells.map(({ id, scenario }) => [id, { scenarioFile: sourceFile(scenario) }]));
+  return {
+    ...record,
+    subjects: record.subjects.map((subject) => ({ ...subject, ...subjectFiles.get(subject.name) })),
+    cells: record.cells.map((cell) => ({ ...cell, ...scenarioFiles.get(cell.id) })),
+  };
 }
 
 /** With today's titles, views, baselines and labels in the unchanged sections. */

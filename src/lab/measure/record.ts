@@ -1,10 +1,12 @@
 /** From what was measured to the result file's object (schema `lab-result`). */
 
 import { createHash } from 'node:crypto';
+import { basename, sep } from 'node:path';
 import * as hdr from 'hdr-histogram-js';
-import type { AnySubject } from '../../contract.ts';
+import { PROJECT, pathWithin, sourcePath } from '../../io/paths.mjs';
 import { KINDS } from '../../kernel/kinds.ts';
 import { threadSources } from '../../kernel/loader/sources.ts';
+import type { Found, FoundSubject } from '../../kernel/registry.ts';
 import { isOnNode } from '../../machine/pages.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import type { Cell, LabResult, Section, Subject, Trial } from '../../results/format/schema.ts';
@@ -31,7 +33,7 @@ export function recordCells(
     .map((section) => recordSection(section, ids, isSimulated))
     .filter((section) => section.cells.length > 0);
   const baselines = new Set(sections.map((section) => section.baseline));
-  const subjects = new Map(kept.map((run) => [run.cell.subject.spec.name, run.cell.subject.spec]));
+  const subjects = new Map(kept.map((run) => [run.cell.subject.spec.name, run.cell.subject]));
   return {
     cells: kept.map((run) => recordCell(run, baselines.has(run.cell.id), kernels.get(run.cell.id))),
     sections,
@@ -73,6 +75,7 @@ function recordCell(run: CellRun, baseline: boolean, kernel: WebAssembly.Module 
     id: cell.id,
     kind: spec.kind,
     scenario: spec.name,
+    scenarioFile: sourceFile(cell.scenario),
     subject: cell.subject.spec.name,
     subjectHash: cell.subject.hash ?? hashOf(cell.subject.path),
     subjectCodeHash: cell.subject.hash ?? importsHash(cell.subject.path),
@@ -250,13 +253,15 @@ function latencyOf(samples: readonly Int32Array[], correctedForOmission: boolean
 }
 
 /** Descriptor fields that the kind declares are what tells its subjects apart. */
-function recordSubject(spec: AnySubject): Subject {
+function recordSubject(found: FoundSubject): Subject {
+  const { spec } = found;
   const { fields: chosen, texts = [] } = KINDS[spec.kind];
   const fields = [...Object.keys(chosen), ...texts];
   const values = spec as unknown as Record<string, string | number>;
   return {
     name: spec.name,
     title: spec.title,
+    file: sourceFile(found),
     family: spec.family,
     kind: spec.kind,
     progress: spec.progress,
@@ -268,6 +273,11 @@ function recordSubject(spec: AnySubject): Subject {
       ...(spec.control ? [['control', 'yes']] : []),
     ]),
   };
+}
+
+/** Results are shared, so a file outside crosscore loses its folders. */
+export function sourceFile({ path, source = path }: Found<unknown>): string {
+  return pathWithin(PROJECT, sourcePath(source))?.replaceAll(sep, '/') ?? basename(source);
 }
 
 function known(value: bigint): number | null {

@@ -3,7 +3,7 @@ import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { scopedInterval } from '../../results/text/interval-scope.ts';
 import { algorithmColour } from '../../results/text/series-style.ts';
-import { barShares, shownTables } from '../../results/values/overview-table.ts';
+import { barShares, captionWithNotes, shownTables } from '../../results/values/overview-table.ts';
 import { summarize } from '../../results/values/summary.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
@@ -68,7 +68,7 @@ function interval({ figure }: Finding, record: LabResult): Content {
 }
 
 function renderTable(table: OverviewTable, record: LabResult, first: FirstMention): Html {
-  const { title, heads, rows, notes, barColumn } = table;
+  const { title, heads, rows, barColumn } = table;
   const shares = barShares(table);
   const measured = summarize(record).flatMap((summary) => summary.rows);
   const cases = rows.map(({ cells }) => measured.find(({ cell }) => cells.includes(cell.id)));
@@ -92,5 +92,5 @@ function renderTable(table: OverviewTable, record: LabResult, first: FirstMentio
     return html`<tr><th scope="row"><b>${name}</b> <span>${description}</span></th>${cells}</tr>`;
   });
   const content = html`<table><thead><tr><th scope="col"><b>${title}</b></th>${head}</tr></thead><tbody>${body}</tbody></table>`;
-  return html`<figure class="screen">${scrolling(title, content)}${notes.length > 0 && html`<figcaption>${notes.join(' ')}</figcaption>`}</figure>`;
+  return html`<figure class="screen">${scrolling(title, content)}<figcaption>${captionWithNotes(table)}</figcaption></figure>`;
 }

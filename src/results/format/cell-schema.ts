@@ -66,6 +66,8 @@ export const cell = z.looseObject({
   id: z.string().min(1),
   kind: z.string(),
   scenario: z.string(),
+  /** The scenario's source, named like a subject's `file`. Since 1.9. */
+  scenarioFile: z.string().optional(),
   subject: z.string(),
   /** Of the subject's files as they are, comments included. */
   subjectHash: z.string(),

@@ -18,6 +18,10 @@ const row = z.looseObject({
 
 const table = z.looseObject({
   title: z.string(),
+  /** The backend, the workload and the unit, in one line. Since 1.9. */
+  caption: z.string().optional(),
+  /** The ids of the sections that measured its values and their baselines. Since 1.9. */
+  sections: z.array(z.string()).optional(),
   heads: z.array(z.string()),
   rows: z.array(row),
   /** What the marks mean, and where a curve ends, in whole sentences. */
@@ -47,7 +51,7 @@ const choice = z.looseObject({
   cell: z.string(),
   code: z.string(),
   table: index,
-  /** The fastest of the rows that are clearly faster, with its condition. */
+  /** The fastest of the rows that are clearly faster and not for teaching only, with its condition. */
   alternative: z.looseObject({ sentence: z.string(), cell: z.string(), code: z.string().optional() }).optional(),
 });
 

@@ -1,5 +1,5 @@
 /**
- * The result file `lab-result` 1.8: one file per run. This definition gives the types, the validation and the JSON Schema.
+ * The result file `lab-result` 1.9: one file per run. This definition gives the types, the validation and the JSON Schema.
  *
  * Within 1.x keys are only added, and unknown keys survive. Every number in a report is computed from the raw trials here.
  */
@@ -13,7 +13,7 @@ import { request } from './request-schema.ts';
 import { traffic } from './traffic-schema.ts';
 
 export const SCHEMA_NAME = 'lab-result';
-export const SCHEMA_VERSION = '1.8';
+export const SCHEMA_VERSION = '1.9';
 
 /** A plot with its question: the cells it compares and the views that show them. */
 const section = z.looseObject({
@@ -45,6 +45,8 @@ const section = z.looseObject({
 const subject = z.looseObject({
   name: z.string(),
   title: z.string(),
+  /** Its source, relative to crosscore's root; of a user's file, only the name. Since 1.9. */
+  file: z.string().optional(),
   family: z.string(),
   kind: z.string(),
   progress: z.string(),

@@ -33,6 +33,10 @@ export function paramRange(name: string, from: number, to: number): string {
   return isCount(name) ? `${from} to ${paramText(name, to)}` : `${paramText(name, from)} to ${paramValue(name, to)}`;
 }
 
+export function hasUnit(name: string): boolean {
+  return partsOf(name).unit !== '';
+}
+
 function isCount(name: string): boolean {
   return /^[a-z]+s$/.test(name);
 }

@@ -15,6 +15,20 @@ export function threadOps({ rankedOps, perThread }: Trial): number[] {
   return rankedOps?.slice() ?? perThread.map(({ ops }) => ops);
 }
 
+/**
+ * Returns whether a case's rate adds up the operations of several threads, so that its inverse is less than one operation takes.
+ * A producer and its consumer handle the same items, and a single reader among writers completes all counted operations.
+ */
+export function sumsThreads({ metric, trials }: Cell): boolean {
+  return metric.unit === 'ops/s' && trials.some(isSumOfThreads);
+}
+
+function isSumOfThreads({ perThread, ops }: Trial): boolean {
+  const active = perThread.filter((thread) => thread.ops > 0);
+  const groups = [active, ...Map.groupBy(active, ({ role }) => role).values()];
+  return groups.some((group) => group.length > 1 && group.reduce((sum, thread) => sum + thread.ops, 0) === ops);
+}
+
 /** Jain's index of what the threads got, for each trial with an operation: 1 is fair, 1/n is all for one thread. */
 function jainsOf(cell: Cell): number[] {
   return cell.trials.filter((trial) => trial.ops > 0).map((trial) => jainIndex(threadOps(trial)));

@@ -24,5 +24,5 @@ test('the table of the headline stands before the next section of the page', asy
   const { headline, page } = await reportOf('locks');
   const start = page.indexOf('<h1');
   expect(headline).toMatch(/share CPUs|Oversubscribed/);
-  expect(page.slice(start, page.indexOf('<h2', start))).toContain('Oversubscribed (WebAssembly)');
+  expect(page.slice(start, page.indexOf('<h2', start))).toContain('Oversubscribed');
 });

@@ -12,7 +12,7 @@ import { leadOf } from '../../../report/page/lead.ts';
 import { renderTwin, renderView, type Shown } from '../../../report/page/section.ts';
 import type { LabResult } from '../../../results/format/schema.ts';
 import { cpuCountText } from '../../../results/text/cpu-count.ts';
-import type { OverviewTable } from '../../../results/values/overview-table.ts';
+import { captionWithNotes, type OverviewTable } from '../../../results/values/overview-table.ts';
 import { summarize } from '../../../results/values/summary.ts';
 import type { Asked, LabQuestions } from '../../predict/find.ts';
 import { formOf } from '../../predict/form.ts';
@@ -103,7 +103,8 @@ function namesIn(look: string): string[] {
   return [...look.matchAll(/\*([^*]+)\*/g)].map(([, name]) => name);
 }
 
-function renderTable({ title, heads, rows, notes = [] }: OverviewTable): Html {
+function renderTable(overview: OverviewTable): Html {
+  const { title, heads, rows } = overview;
   const table = renderTwin(title, { head: ['', ...heads], rows: rows.map(({ name, values }) => [name, ...values]) });
-  return html`<h3>${title}</h3>${table}${notes.map((note) => html`<p class="note">${note}</p>`)}`;
+  return html`<h3>${title}</h3>${table}<p class="note">${captionWithNotes(overview)}</p>`;
 }

@@ -1,0 +1,57 @@
+/** The workload that several cases share, in a few words for a caption. */
+import { counted } from '../../io/counted.ts';
+import type { Cell } from '../format/schema.ts';
+import { exactDuration, hasUnit, paramText } from './param-text.ts';
+
+/** `false` leaves out a value that goes without saying. */
+type Phrase = (value: number) => string | false;
+
+/** These give the threads work besides their operations. */
+const WORK: readonly (readonly [name: string, phrase: Phrase])[] = [
+  ['insideNs', (ns) => ns > 0 && `${exactDuration(ns)} inside`],
+  ['outsideNs', (ns) => ns > 0 && `${exactDuration(ns)} outside`],
+  ['thinkNs', (ns) => ns > 0 && `${exactDuration(ns)} between calls`],
+  ['workNs', (ns) => ns > 0 && `${exactDuration(ns)} of work`],
+];
+
+/** These parameters are unclear under their own names. */
+const PHRASES: ReadonlyMap<string, Phrase> = new Map<string, Phrase>([
+  ...WORK,
+  ['readPercent', (percent) => `${percent} % reads`],
+  ['capacitySlots', (slots) => `${slots} slots`],
+  ['pauses', (pauses) => `backoff of ${counted(pauses, 'pause')}`],
+  ['batch', (size) => `batches of ${size}`],
+  ['unitSteps', (steps) => steps > 0 && `${counted(steps, 'multiplication')} per unit`],
+  ['valueWords', (words) => `${Int32Array.BYTES_PER_ELEMENT * words} bytes`],
+  ['keys', (keys) => counted(keys, 'key')],
+  ['chained', (isChained) => `${isChained ? 'dependent' : 'independent'} accesses`],
+  ['gapUs', (us) => `wait of ${exactDuration(1000 * us)}`],
+  ['fastUs', (us) => `${exactDuration(1000 * us)} per reply`],
+  ['slowPercent', (percent) => `${percent} % of replies are slow`],
+]);
+
+/**
+ * Returns a phrase for each parameter that has one value in all cases. A parameter without a unit often selects a variant
+ * by its number, so it is left out unless it has a phrase or the user has set it.
+ *
+ * @param chosen - the names of `--param`.
+ */
+export function workloadPhrases(cells: readonly Cell[], chosen: readonly string[]): string[] {
+  const params: Cell['params'] = Object.assign({}, ...cells.map((cell) => cell.params));
+  const phrases = Object.entries(params).flatMap(([name, value]) => {
+    const isChosen = chosen.includes(name);
+    // A tunable that the user has set applies to some rows only.
+    const affected = isChosen ? cells.filter((cell) => name in cell.params) : cells;
+    if (affected.some((cell) => cell.params[name] !== value)) return [];
+    const phrase = PHRASES.get(name)?.(value);
+    if (phrase) return phrase;
+    return isChosen || (hasUnit(name) && value !== 0) ? paramText(name, value) : [];
+  });
+  return cells.every(isTightLoop) ? ['tight loop', ...phrases] : phrases;
+}
+
+function isTightLoop({ params }: Cell): boolean {
+  const lengths = WORK.flatMap(([name]) => params[name] ?? []);
+  const isPaced = params.itemsPerSecond !== undefined;
+  return lengths.length > 0 && lengths.every((ns) => ns === 0) && !isPaced;
+}
