@@ -1,6 +1,7 @@
 /** A stub is a solution with holes (holes.ts). In place of code that is omitted, it has the marker's text as a comment. */
+import { existsSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { IS_BUILT, PROJECT } from '../io/paths.mjs';
+import { IS_BUILT, PROJECT, pathWithin } from '../io/paths.mjs';
 import { TODO } from './hole-marker.ts';
 import { type Hole, splitAtHoles } from './holes.ts';
 
@@ -38,8 +39,15 @@ function filled({ path, text }: Solution, to: string | null, fill: (hole: Hole) 
 
 /** How a file in the folder `from` imports a source: the package by its name, as its folder changes with each update. */
 function specifierOf(source: string, from: string | null): string {
-  const isByName = IS_BUILT || from === null || isAbsolute(relative(from, source)); // no path leads to another drive
-  const path = relative(isByName ? join(PROJECT, 'src') : from, source).replaceAll(sep, '/');
-  if (isByName) return `crosscore/${path.replace(/\.ts$/, '')}`;
+  const path = IS_BUILT || from === null ? null : relativeImport(from, source);
+  return path ?? `crosscore/${relative(join(PROJECT, 'src'), source).replaceAll(sep, '/').replace(/\.ts$/, '')}`;
+}
+
+/** Returns `null` if the source is on another drive, or if the path has a character that ends or changes a specifier. */
+function relativeImport(from: string, source: string): string | null {
+  // Node.js resolves imports from a file's real path. A linked workspace keeps `../src`, which `ownSource` finds in any checkout.
+  const folder = pathWithin(PROJECT, from) === null && existsSync(from) ? realpathSync(from) : from;
+  const path = relative(folder, source).replaceAll(sep, '/');
+  if (isAbsolute(path) || /['#?%\\]/.test(path)) return null;
   return path.startsWith('.') ? path : `./${path}`;
 }
