@@ -1,6 +1,8 @@
 /** Isolated: after the objects of other tests, two new ones may lie in different memories. */
+import { readFileSync } from 'node:fs';
 import { sep } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
+import { inputHash } from '../../scripts/sync/compiled.ts';
 import type { CounterSpec, LockSpec, RingSpec, Words } from '../../src/contract.ts';
 import { compiled } from '../../src/handles/algorithm.ts';
 import { ALGORITHMS } from '../../src/handles/compiled.ts';
@@ -10,6 +12,13 @@ import spscLamport from '../../src/ringbuf/spsc-lamport.ts';
 import { inWorker } from './in-worker.ts';
 
 const registry = await discover();
+
+// With a stale file, a worker fails or runs another algorithm, and this thread would wait for it forever.
+beforeAll(async () => {
+  const text = readFileSync(new URL('../../src/handles/compiled.ts', import.meta.url), 'utf8');
+  if (!text.includes(await inputHash(registry.subjects)))
+    throw new Error('src/handles/compiled.ts is stale: an algorithm or kernel has changed. Run `npm run sync`.');
+});
 
 test('an algorithm runs in JavaScript in one thread, as an own one does, and as WebAssembly in another', async () => {
   const [rings, locks, counters] = (['ring', 'lock', 'counter'] as const).map((kind) =>
