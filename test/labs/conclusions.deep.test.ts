@@ -2,19 +2,20 @@
 import { describe, expect, test } from 'vitest';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
+import { externalData, NEEDS_DATA } from '../external-data.ts';
 import { expectAgreement, expectPageAgreement } from './agreeing-views.ts';
 import { MACHINES, randomRun } from './invented-screens.ts';
-import { SHARED_RUNS, storedRuns } from './stored-runs.ts';
+import { storedRuns } from './stored-runs.ts';
 
 const SEED = Number(process.env.SEED ?? 1);
 /** Their tables rest on counts or percentiles that invented runs lack. */
 const COUNTING = ['litmus', 'tail'];
 const labs = [...(await findLabs()).keys()].filter((name) => !COUNTING.includes(name));
 
-describe.for(['reports/gallery', 'test/results/recorded', SHARED_RUNS])('%s', (folder) => {
-  const runs = storedRuns(folder);
+describe.for(['reports/gallery', 'test/results/recorded', externalData('recorded')])('%s', (folder) => {
+  const runs = folder === null ? [] : storedRuns(folder);
   test('has runs', ({ skip }) => {
-    skip(folder === SHARED_RUNS && runs.length === 0, `${folder} is absent`);
+    skip(folder === null, NEEDS_DATA);
     expect(runs.length).toBeGreaterThan(0);
   });
 

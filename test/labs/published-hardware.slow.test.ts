@@ -1,6 +1,6 @@
 /** No hypothesis about the hardware is refuted by latencies that others have measured on real machines. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
@@ -9,13 +9,11 @@ import type { LabSpec } from '../../src/lab/spec.ts';
 import { readLatencyCsv } from '../../src/results/format/latency-csv.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { cpusOf } from '../../src/results/values/latency-groups.ts';
+import { externalData, NEEDS_DATA } from '../external-data.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 
 const labs = await findLabs();
-const folder = resolve('../shared/core-to-core');
-const hasMatrices = existsSync(folder);
-if (!hasMatrices)
-  console.warn('Tests on published matrices are skipped: there is no ../shared/core-to-core beside the checkout.');
+const folder = externalData('core-to-core');
 
 const verdictsOf = (lab: LabSpec, record: LabResult) =>
   Object.fromEntries(conclude(lab, record, subjects).claims.map(({ id, verdict }) => [id, verdict]));
@@ -70,13 +68,13 @@ const TOPOLOGIES: Record<string, PlaceOf> = {
   Graviton3: regular('none', 64),
 };
 
-describe.skipIf(!hasMatrices)('the matrices of core-to-core-latency', () => {
+describe.skipIf(folder === null)(`the matrices of core-to-core-latency (${NEEDS_DATA})`, () => {
   const latency = labs.get('latency')!;
   const invented = recordOf(invent(latency, {}, 'quick'), () => ({ ns: 50 }));
 
   function verdictsOn(name: string, placeOf: PlaceOf) {
-    const file = readdirSync(folder).find((one) => one.includes(name))!;
-    const measured = readLatencyCsv(readFileSync(join(folder, file)));
+    const file = readdirSync(folder!).find((one) => one.includes(name))!;
+    const measured = readLatencyCsv(readFileSync(join(folder!, file)));
     const cpus = cpusOf(measured);
     const places = cpus.map((cpu) => ({
       cpu,

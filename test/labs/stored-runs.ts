@@ -6,9 +6,6 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 
 const PROJECT = join(import.meta.dirname, '../..');
 
-/** Further real runs, which are kept outside the repository. */
-export const SHARED_RUNS = '../shared/recorded';
-
 /** The labs' runs in a folder of the project and its subfolders, those of suites included, each with a name. */
 export function storedRuns(folder: string): [name: string, run: LabResult][] {
   const root = resolve(PROJECT, folder);

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
@@ -7,12 +7,11 @@ import { place } from '../../src/machine/placement.ts';
 import { readFrom } from '../../src/machine/read.ts';
 import { type SyntheticExtras, syntheticFiles } from '../../src/machine/topology/synthetic.ts';
 import { readTopology } from '../../src/machine/topology.ts';
+import { externalData, NEEDS_DATA } from '../external-data.ts';
 
-// Recorded machines lie beside the checkout; each example also has a synthetic twin, so that every rule is tested anywhere.
-const root = resolve('../shared/topology-cases');
-const absent = !existsSync(root);
-if (absent)
-  console.warn('Examples on recorded machines are skipped: there is no ../shared/topology-cases beside the checkout.');
+// Each recorded machine also has a synthetic twin, so that every rule is tested anywhere.
+const root = externalData('topology-cases');
+const absent = root === null;
 
 interface Example {
   recorded: string;
@@ -99,14 +98,14 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
 };
 
 const recordedFiles = (name: string) =>
-  JSON.parse(gunzipSync(readFileSync(resolve(root, `${name}.json.gz`))).toString('utf8'));
+  JSON.parse(gunzipSync(readFileSync(resolve(root!, `${name}.json.gz`))).toString('utf8'));
 
 for (const [what, { recorded, twin, expected }] of Object.entries(EXAMPLES)) {
   describe(what, () => {
     test.each(Object.entries(expected))('%s: the synthetic machine', (policy, cpus) => {
       check(syntheticFiles(...twin), 'synthetic', policy, cpus);
     });
-    test.skipIf(absent).each(Object.entries(expected))(`%s: ${recorded}`, (policy, cpus) => {
+    test.skipIf(absent).each(Object.entries(expected))(`%s: ${recorded} (${NEEDS_DATA})`, (policy, cpus) => {
       check(recordedFiles(recorded), 'case', policy, cpus);
     });
   });

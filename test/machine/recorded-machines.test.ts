@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { countUnits } from '../../src/cli/machine/topology-json.ts';
@@ -10,12 +10,11 @@ import type { Read } from '../../src/machine/read.ts';
 import { readTopology } from '../../src/machine/topology.ts';
 import { openSource } from '../../src/machine/topology-source.ts';
 import type { Cpu, Topology } from '../../src/machine/types.ts';
+import { externalData, NEEDS_DATA } from '../external-data.ts';
 
-// Recorded machines lie beside the checkout, with what hwloc and lscpu say about them.
-const root = resolve('../shared/topology-cases');
-const absent = !existsSync(root);
-if (absent)
-  console.warn('Tests on recorded machines are skipped: there is no ../shared/topology-cases beside the checkout.');
+// The recorded machines come with what hwloc and lscpu say about them.
+const root = externalData('topology-cases');
+const absent = root === null;
 
 type Cell = number | number[] | null;
 interface Recorded {
@@ -47,11 +46,11 @@ const LEVELS = ['package', 'die', 'core', 'l2', 'l3'] as const;
 type Level = (typeof LEVELS)[number];
 
 function manifest(folder: string): Recorded[] {
-  return absent ? [] : JSON.parse(readFileSync(resolve(root, folder, 'manifest.json'), 'utf8'));
+  return absent ? [] : JSON.parse(readFileSync(resolve(root!, folder, 'manifest.json'), 'utf8'));
 }
 
 function readerOf(folder: string, name: string): Read {
-  return openSource(resolve(root, folder, `${name}.json.gz`)).read;
+  return openSource(resolve(root!, folder, `${name}.json.gz`)).read;
 }
 
 function topologyOf(folder: string, name: string): Topology {
@@ -74,7 +73,7 @@ function columnOf(record: Recorded, name: string): [number, Cell][] {
   return record.rows.map((row) => [row[0] as number, row[at]]);
 }
 
-describe.skipIf(absent)('recorded machines agree with hwloc', () => {
+describe.skipIf(absent)(`recorded machines agree with hwloc (${NEEDS_DATA})`, () => {
   for (const record of manifest('hwloc')) {
     test(`${record.test}: ${record.about ?? 'a recorded machine'}`, () => {
       const topology = topologyOf('hwloc', record.case);
@@ -109,7 +108,7 @@ describe.skipIf(absent)('recorded machines agree with hwloc', () => {
   }
 });
 
-describe.skipIf(absent)('counts agree with hwloc', () => {
+describe.skipIf(absent)(`counts agree with hwloc (${NEEDS_DATA})`, () => {
   for (const record of manifest('hwloc')) {
     test(`${record.test}`, () => {
       const topology = topologyOf('hwloc', record.case);
@@ -130,22 +129,25 @@ describe.skipIf(absent)('counts agree with hwloc', () => {
   }
 });
 
-test.skipIf(absent)('of the recorded machines only the one with conflicting sets is called contradictory', () => {
-  const names = [...new Set(manifest('hwloc').map((record) => record.case))];
-  const contradictory = names.filter((name) => topologyOf('hwloc', name).trust === 'contradictory');
-  expect(contradictory).toEqual(['40intel64-4n10c+pci-conflicts']);
-});
+test.skipIf(absent)(
+  `of the recorded machines only the one with conflicting sets is called contradictory (${NEEDS_DATA})`,
+  () => {
+    const names = [...new Set(manifest('hwloc').map((record) => record.case))];
+    const contradictory = names.filter((name) => topologyOf('hwloc', name).trust === 'contradictory');
+    expect(contradictory).toEqual(['40intel64-4n10c+pci-conflicts']);
+  },
+);
 
 test.skipIf(absent).each([
   ['fakeheterocpunuma', 'No NUMA node contains CPUs 4-7.'],
   ['8em64t-2s4c-asymcaches', 'The machine reports no L2 cache for CPUs 0,4, but does for other CPUs.'],
-])('%s: what some CPUs lack is a doubt', (name, doubt) => {
+])(`%s: what some CPUs lack is a doubt (${NEEDS_DATA})`, (name, doubt) => {
   const { trust, doubts } = topologyOf('hwloc', name);
   expect(trust).toBe('partial');
   expect(doubts).toContain(doubt);
 });
 
-describe.skipIf(absent)('recorded machines agree with lscpu', () => {
+describe.skipIf(absent)(`recorded machines agree with lscpu (${NEEDS_DATA})`, () => {
   for (const record of manifest('lscpu')) {
     test(record.case, () => {
       const topology = topologyOf('lscpu', record.case);
@@ -181,7 +183,7 @@ describe.skipIf(absent)('recorded machines agree with lscpu', () => {
   });
 });
 
-describe.skipIf(absent)('placement on recorded machines', () => {
+describe.skipIf(absent)(`placement on recorded machines (${NEEDS_DATA})`, () => {
   const cases = [...new Set(manifest('hwloc').map((record) => record.case))].map((name) => ['hwloc', name] as const);
   for (const [folder, name] of [...cases, ...manifest('lscpu').map((record) => ['lscpu', record.case] as const)]) {
     test(`${name}: every policy places on allowed CPUs or refuses with a reason`, () => {
