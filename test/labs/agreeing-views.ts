@@ -18,7 +18,7 @@ const labs = await findLabs();
 
 const NS_PER_UNIT: Record<string, number> = { ns: 1, µs: 1e3, ms: 1e6, s: 1e9 };
 const RATIO = /[\d.,]+x(?= as)/g;
-/** These numbers come from the topology; hardware-answers.test.ts checks them. */
+/** These numbers come from the topology; hardware-answers.slow.test.ts checks them. */
 const CPU_COUNT = /\d+ (?:fast |slow |remote |more )?(?:core|SMT sibling)/g;
 
 /** The least and the most time that a printed value of two digits can stand for, in a unit that its table shares. */

@@ -48,7 +48,7 @@ export function compileProgram(
 }
 
 /** Compiles one thread of a program. @throws CompileError, see above. */
-function compileThread(
+export function compileThread(
   program: Program,
   thread: number,
   placed: Readonly<Record<string, Placed>>,
