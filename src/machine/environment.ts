@@ -1,4 +1,5 @@
 import { median } from '../stats/median.ts';
+import { LOW_POWER_FILE } from './environment/power-macos.ts';
 import { saltedId } from './environment/salted-id.ts';
 import { measureTimer } from './environment/timer.ts';
 import { liveRead, type Read, readCount } from './read.ts';
@@ -49,11 +50,13 @@ export function describeEnvironment(
   env: Readonly<Record<string, string | undefined>> = process.env,
 ): Environment {
   const bootId = read('/proc/sys/kernel/random/boot_id')?.trim();
+  const lowPowerMode = readLowPowerMode(read);
   return {
     bootId: bootId ? saltedId('boot', bootId) : undefined,
     governor: readGovernor(read),
     turbo: readTurbo(read),
     power: readPower(read),
+    ...(lowPowerMode !== null && { lowPowerMode }),
     ...(readCount(read, LAYOUT_FILES.rosetta) === 1 && { rosetta: true }),
     aslr: readCount(read, '/proc/sys/kernel/randomize_va_space') ?? null,
     before,
@@ -116,6 +119,12 @@ export function readPower(read: Read): 'ac' | 'battery' | null {
   const batteries = ['BAT0', 'BAT1', 'BATT'].map((name) => read(`${supply}/${name}/status`)?.trim());
   if (mains.includes(0) || batteries.includes('Discharging')) return 'battery';
   return batteries.some(Boolean) ? 'ac' : null;
+}
+
+/** Returns whether a Mac is in Low Power Mode, or `null` if the machine has no such setting. */
+export function readLowPowerMode(read: Read): boolean | null {
+  const mode = readCount(read, LOW_POWER_FILE);
+  return mode === undefined ? null : mode === 1;
 }
 
 function readTemperatures(read: Read): number[] {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { askPmset, MAINS_FILE, mainsFileText } from './environment/power-macos.ts';
+import { askPmset, LOW_POWER_FILE, lowPowerFileText, MAINS_FILE, mainsFileText } from './environment/power-macos.ts';
+import { askAcLineStatus } from './environment/power-windows.ts';
 import { withKoffi } from './koffi.ts';
 import { LAYOUT_FILES } from './topology/layout.ts';
 import { askSysctl, macosFiles } from './topology/system-macos.ts';
@@ -16,8 +17,10 @@ let standIn: Read | undefined;
 
 /** Reads this machine. */
 export const liveRead: Read = (path) => {
-  // The power source can change while a process runs.
-  if (process.platform === 'darwin' && path === MAINS_FILE) return mainsFileText(askPmset());
+  // The power source and mode can change while a process runs.
+  if (process.platform === 'darwin' && path === MAINS_FILE) return mainsFileText(askPmset('ps'));
+  if (process.platform === 'darwin' && path === LOW_POWER_FILE) return lowPowerFileText(askPmset());
+  if (process.platform === 'win32' && path === MAINS_FILE) return askAcLineStatus();
   if ((process.platform === 'win32' || process.platform === 'darwin') && /^\/(?:sys|proc)\//.test(path)) {
     standIn ??= readFrom(systemFiles());
     return standIn(path);

@@ -187,6 +187,8 @@ export interface Environment {
   readonly governor: string | null;
   readonly turbo: boolean | null;
   readonly power: 'ac' | 'battery' | null;
+  /** Present on a Mac that has this setting. */
+  readonly lowPowerMode?: boolean;
   /** Present if Rosetta translates an x86-64 Node.js on Apple silicon. */
   readonly rosetta?: boolean;
   /** Address space layout randomization: 0 off, 1 partial, 2 full. */

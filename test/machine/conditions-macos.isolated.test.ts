@@ -4,11 +4,11 @@ import { liveRead, type Read } from '../../src/machine/read.ts';
 import type { Environment } from '../../src/machine/types.ts';
 import { HYBRID, macOf } from './mac.ts';
 
-const mac = vi.hoisted(() => ({ pmset: null as string | null, sysctl: '' }));
+const mac = vi.hoisted(() => ({ pmset: null as string | null, settings: '', sysctl: '' }));
 
 vi.mock('node:child_process', () => ({
   spawnSync(program: string, keys: string[]) {
-    if (program === '/usr/bin/pmset') return { stdout: mac.pmset };
+    if (program === '/usr/bin/pmset') return { stdout: keys.includes('ps') ? mac.pmset : mac.settings };
     const lines = mac.sysctl.split('\n').filter((line) => keys.some((key) => line.startsWith(key)));
     return { stdout: lines.join('\n') };
   },
@@ -40,4 +40,15 @@ test('a run records Rosetta only if its process is translated', () => {
   expect(environment().rosetta).toBe(true);
   for (const line of ['sysctl.proc_translated: 0', ''])
     expect(environment(macOf(HYBRID + line).read)).not.toHaveProperty('rosetta');
+});
+
+test.each([
+  ['lowpowermode         1', true],
+  ['lowpowermode         0', false],
+  ['powermode            1', true],
+  ['powermode            2', false],
+  ['highpowermode        1', undefined],
+])('with the setting %s, Low Power Mode is %s', (line, expected) => {
+  mac.settings = `Currently in use:\n standby              1\n ${line}\n womp                 1\n`;
+  expect(environment().lowPowerMode).toBe(expected);
 });

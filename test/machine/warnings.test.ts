@@ -24,6 +24,7 @@ test.each<[string, Partial<MachineInfo>, Partial<Environment>]>([
   ['machine/governor warn', {}, { governor: 'powersave' }],
   ['machine/virtual warn', { os: { ...machine.os, virt: 'kvm' } }, {}],
   ['machine/turbo info', {}, { turbo: true }],
+  ['machine/low-power-mode warn', {}, { lowPowerMode: true }],
   ['machine/battery warn', {}, { power: 'battery' }],
   ['noise/load warn', {}, { otherLoadPct: 11 }],
   ['noise/steal warn', {}, { after: { ...quiet, stealPct: 1.1 } }],

@@ -1,10 +1,17 @@
-import { batteryWarning, fullSpeedWarning, governorWarning, turboWarning } from '../environment/warnings.ts';
-import { readGovernor, readPower, readTurbo } from '../environment.ts';
+import {
+  batteryWarning,
+  fullSpeedWarning,
+  governorWarning,
+  lowPowerWarning,
+  turboWarning,
+} from '../environment/warnings.ts';
+import { readGovernor, readLowPowerMode, readPower, readTurbo } from '../environment.ts';
 import { type Check, findings } from './finding.ts';
 
 const CPUS = '/sys/devices/system/cpu';
 const NO_TURBO = `${CPUS}/intel_pstate/no_turbo`;
 const BOOST = `${CPUS}/cpufreq/boost`;
+const POWER_INTERFACES: Readonly<Record<string, string>> = { darwin: 'pmset -g ps', win32: 'GetSystemPowerStatus' };
 
 /** The frequency governor. */
 export const governor: Check = (seen) => {
@@ -34,7 +41,7 @@ export const turbo: Check = (seen) => {
 /** For Windows and macOS: do they grant what the labs ask for? */
 export const powerSaving: Check = (seen) => {
   const make = findings('machine/power-saving', 'power saving');
-  const warning = fullSpeedWarning(seen.speedFailure);
+  const warning = lowPowerWarning(readLowPowerMode(seen.read)) ?? fullSpeedWarning(seen.speedFailure);
   if (warning) return make.disturbs(warning.message, [], warning.cure);
   return make.fine(
     seen.platform === 'win32'
@@ -48,7 +55,7 @@ export const powerSupply: Check = (seen) => {
   const make = findings('machine/battery', 'power supply');
   const power = readPower(seen.read);
   if (power === null && seen.platform !== 'linux') return make.hidden(seen);
-  const source = seen.platform === 'darwin' ? 'pmset -g ps' : '/sys/class/power_supply';
+  const source = POWER_INTERFACES[seen.platform] ?? '/sys/class/power_supply';
   const evidence = [{ source, value: power ?? 'no battery' }];
   const warning = batteryWarning(power);
   return warning

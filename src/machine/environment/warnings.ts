@@ -7,13 +7,14 @@ const STEAL_PCT = 1;
 
 /** Warnings about the machine and its condition, in a fixed order. */
 export function machineWarnings(machine: MachineInfo, environment: Environment): MachineWarning[] {
-  const { governor, turbo, power, otherLoadPct = null, after } = environment;
+  const { governor, turbo, power, lowPowerMode = null, otherLoadPct = null, after } = environment;
   const { cpus, cgroupCpuMax } = machine.allowed;
   return [
     governorWarning(governor),
     virtualWarning(machine.os.virt, machine.topology.trust),
     turboWarning(turbo),
     batteryWarning(power),
+    lowPowerWarning(lowPowerMode),
     loadWarning(otherLoadPct),
     stealWarning(after.stealPct),
     quotaWarning(cgroupCpuMax, cpus),
@@ -90,6 +91,17 @@ export function batteryWarning(power: Environment['power']): MachineWarning | nu
     message: 'The machine is on battery power, which limits its clocks.',
     evidence: { power },
     cure: 'Plug it in.',
+  };
+}
+
+export function lowPowerWarning(lowPowerMode: boolean | null): MachineWarning | null {
+  if (!lowPowerMode) return null;
+  return {
+    code: 'machine/low-power-mode',
+    severity: 'warn',
+    message: 'The machine is in Low Power Mode, which limits its clocks.',
+    evidence: { lowPowerMode },
+    cure: 'sudo pmset -a lowpowermode 0',
   };
 }
 

@@ -114,6 +114,8 @@ export const environment = z.looseObject({
   governor: text,
   turbo: flag,
   power: text,
+  /** Present on a Mac that has this setting. Since 1.9. */
+  lowPowerMode: z.boolean().optional(),
   /** Present if Rosetta translated an x86-64 Node.js on Apple silicon. Since 1.8. */
   rosetta: z.boolean().optional(),
   aslr: number,
