@@ -1,5 +1,13 @@
 /** The rows with which a comparison opens: the basic costs, a case of each lab, and independent work on all CPUs. */
-import { BASIC_COST_IDS, BASIC_COSTS, type BasicCostId, basicCell } from '../results/values/basic-costs.ts';
+import { hasBuiltInCosts } from '../results/caveats/model-error.ts';
+import {
+  BASIC_COST_IDS,
+  BASIC_COSTS,
+  type BasicCostId,
+  basicCell,
+  basicCostsOf,
+  similarCost,
+} from '../results/values/basic-costs.ts';
 import { casesOf, type Occurrence } from './cases.ts';
 import { speedsOf } from './equal-work.ts';
 import { type LabCase, labCases, mainCases } from './lab-cases.ts';
@@ -12,12 +20,14 @@ import { rankedTime } from './samples.ts';
 import type { KeyRow, LabOverview, Speeds } from './schema.ts';
 import { differingParams } from './setup-notes.ts';
 import { sharedSweeps, sweptWorkloadOf } from './thread-sweeps.ts';
+import { workOf } from './workloads.ts';
 
-/** Returns a row for each basic cost that two or more sides measured. */
+/** Returns a row for each basic cost that two or more sides measured, unless it would repeat an earlier row. */
 export function basicRows(sides: readonly Side[]): KeyRow[] {
   return BASIC_COST_IDS.flatMap((cost) => {
     const occurrences = sides.map((side) => runsOfCost(cost, side));
     if (occurrences.filter(({ length }) => length > 0).length < 2) return [];
+    if (!occurrences.flat().some(({ cell, record }) => basicCostsOf(cell, record)[0] === cost)) return [];
     const { lab, subject } = BASIC_COSTS[cost];
     return rowOf({ kind: 'basic', cost, subject }, { lab, occurrences });
   });
@@ -88,9 +98,21 @@ function rowOf(
 ): KeyRow[] {
   const runs = sampled.occurrences.flat();
   const differs = differenceIn(runs);
-  return speedsOf({ ...described, lab: sampled.lab, backend: runs[0].cell.backend, ...(differs && { differs }) }, [
-    sampled,
-  ]);
+  const row = {
+    ...described,
+    lab: sampled.lab,
+    backend: runs[0].cell.backend,
+    ...(differs && { differs }),
+    ...(runs.some(restsOnModelConstant) && { restsOnModelConstant: true }),
+  };
+  return speedsOf(row, [sampled]);
+}
+
+/** Built-in simulated machines differ only in their CPUs' number and in the costs of cache-line transfers and memory. */
+function restsOnModelConstant({ cell, record }: Occurrence): boolean {
+  if (!hasBuiltInCosts(record)) return false;
+  const { threads, isIndependent } = workOf({ cell, record });
+  return similarCost(cell, record)?.isModelConstant ?? (threads === 1 || isIndependent);
 }
 
 function differenceIn(runs: readonly Occurrence[]): KeyRow['differs'] {

@@ -11,6 +11,12 @@ import type { LabComparison } from './schema.ts';
 /** `null`: not recorded. */
 type Fact = (record: LabResult) => string | number | null | undefined;
 
+export const UNMITIGATED_FACT = 'Unmitigated vulnerabilities';
+
+/** How Linux begins the state of a vulnerability. With `mitigations=off`, most are unmitigated. */
+const MITIGATED = /^(?:KVM: )?Mitigation/;
+const UNMITIGATED = /^(?:KVM: |Processor )?vulnerable/i;
+
 const FACTS: Readonly<Record<string, Fact>> = {
   Processor: ({ machine }) => machine.cpu.model ?? machine.cpu.vendor,
   'CPU family, model': ({ machine: { cpu } }) => (cpu.modelId === null ? null : `${cpu.family ?? '?'}, ${cpu.modelId}`),
@@ -35,10 +41,12 @@ const HOST_FACTS: Readonly<Record<string, Fact>> = {
   Hypervisor: ({ machine }) => machine.os.virt ?? 'none',
   System: ({ machine }) => machine.os.distro ?? machine.os.platform,
   Kernel: ({ machine }) => machine.os.release,
-  Mitigations: ({ machine }) => mitigations(machine.cpu.vulnerabilities),
+  Mitigations: ({ machine }) => vulnerabilitiesIn(machine, MITIGATED),
+  [UNMITIGATED_FACT]: ({ machine }) => vulnerabilitiesIn(machine, UNMITIGATED),
   Governor: ({ environment }) => environment.governor,
-  Turbo: ({ environment }) => (environment.turbo === null ? null : environment.turbo ? 'on' : 'off'),
+  Turbo: ({ environment }) => onOrOff(environment.turbo),
   Power: ({ environment }) => environment.power,
+  'Low Power Mode': ({ environment }) => onOrOff(environment.lowPowerMode),
   'Clock source': ({ environment }) => environment.timer.clockSource,
   'Node.js': ({ machine }) => machine.runtime.node,
 };
@@ -100,9 +108,16 @@ function withUnit(value: number | null | undefined, unit: string): string | null
   return value === null || value === undefined || Number.isNaN(value) ? null : `${significant(value)} ${unit}`;
 }
 
-/** The weaknesses for which the kernel does something; the texts are too long for a table. */
-function mitigations(found: Readonly<Record<string, string>> | undefined): string | null {
-  return found === undefined ? null : Object.keys(found).sort().join(', ') || 'none';
+function onOrOff(isOn: boolean | null | undefined): string | null {
+  if (isOn === null || isOn === undefined) return null;
+  return isOn ? 'on' : 'off';
+}
+
+/** Returns only their names, since the kernel's texts are too long for a table. */
+function vulnerabilitiesIn({ cpu }: LabResult['machine'], state: RegExp): string | null {
+  if (cpu.vulnerabilities === undefined) return null;
+  const names = Object.entries(cpu.vulnerabilities).flatMap(([name, text]) => (state.test(text) ? name : []));
+  return names.sort().join(', ') || 'none';
 }
 
 function roundTrip({ runs }: Side): string | null {

@@ -1,11 +1,12 @@
 /** Which machine is faster, and at what. */
 import { listed } from '../io/counted.ts';
-import { IN_PROSE, shortTimes, twoDigits, withInterval } from '../io/quantity.ts';
+import { shortTimes, twoDigits, withInterval } from '../io/quantity.ts';
 import { BASIC_COSTS } from '../results/values/basic-costs.ts';
 import {
   differInThreads,
   doubtOf,
   extremesIn,
+  intervalLabel,
   isModelConstant,
   printedSpeeds,
   speedClause,
@@ -26,14 +27,19 @@ interface Lead extends FigureWithin {
 
 const MAX_NAMED_COSTS = 2;
 
+const ONLY_CONSTANTS =
+  'These runs do not show which machine is faster, since the comparable times rest on constants of the simulation.';
+
 /** Rows with different code or parameters count only if there are no others. Empty without a row that counts. */
 export function verdictSentences(comparison: Compared): string[] {
   const { keyRows } = comparison;
-  const fair = keyRows.filter(({ differs }) => differs === undefined);
-  const leads = (fair.length > 0 ? fair : keyRows).map((row) => leadIn(row, comparison));
-  const costs = leads.filter(
-    (lead) => lead.row.kind === 'basic' && !isModelConstant(lead.row, [lead.fast, lead.slow], comparison),
+  const all = keyRows.map((row) => leadIn(row, comparison));
+  const fair = all.filter(({ row }) => row.differs === undefined);
+  const leads = (fair.length > 0 ? fair : all).filter(
+    ({ row, fast, slow }) => !isModelConstant(row, [fast, slow], comparison),
   );
+  if (leads.length === 0 && all.length > 0) return [ONLY_CONSTANTS];
+  const costs = leads.filter(({ row }) => row.kind === 'basic');
   const labs = leads.filter(({ row }) => row.kind === 'lab');
   const allCpus = leads.filter(({ row }) => row.kind === 'all-cpus');
   if (costs.length > 0) return costSentences(largestFirst(costs), allCpus, labs, comparison);
@@ -101,11 +107,11 @@ function costSentences(
   ];
 }
 
-/** Whether these include basic costs, and the table's other ones all have smaller ratios. */
+/** Whether these include basic costs, and the table's other ones have smaller ratios than all of these. */
 function areLargestCosts(named: readonly Lead[], comparison: Compared): boolean {
   const costs = named.filter(({ row }) => row.kind === 'basic');
   const others = comparison.keyRows.filter((row) => row.kind === 'basic' && !costs.some((lead) => lead.row === row));
-  const limit = Math.min(...costs.map(({ estimate }) => estimate)) / (1 + comparison.noiseFloor.ratio);
+  const limit = Math.min(...named.map(({ estimate }) => estimate)) / (1 + comparison.noiseFloor.ratio);
   return costs.length > 0 && others.length > 0 && others.every((row) => leadIn(row, comparison).estimate < limit);
 }
 
@@ -113,10 +119,13 @@ function areLargestCosts(named: readonly Lead[], comparison: Compared): boolean 
 function clauseOf([first, ...others]: readonly Lead[], comparison: Compared): string {
   const [fast, slow] = [first.fast, first.slow].map((side) => comparison.sides[side].title);
   const opening = `${fast} is ${shortTimes(first.estimate)} as fast as ${slow} at ${activityOf(first, comparison)}`;
-  const further = others.map((lead) =>
-    withInterval(`${shortTimes(lead.estimate)} at ${activityOf(lead, comparison)}`, lead, { format: twoDigits }),
-  );
-  return listed([withInterval(opening, first, IN_PROSE), ...further]);
+  const label = intervalLabel(first.row, first.fast);
+  const further = others.map((lead) => {
+    const ownLabel = intervalLabel(lead.row, lead.fast);
+    const notation = { format: twoDigits, ...(ownLabel !== label && { label: ownLabel }) };
+    return withInterval(`${shortTimes(lead.estimate)} at ${activityOf(lead, comparison)}`, lead, notation);
+  });
+  return listed([withInterval(opening, first, { format: twoDigits, label }), ...further]);
 }
 
 function activityOf(lead: Lead, comparison: Compared): string {

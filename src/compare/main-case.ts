@@ -1,7 +1,7 @@
 /** Which case stands for a lab when machines are compared. `compare` and `collect` use the same rule. */
 import { isControl } from '../results/caveats/ranking-rule.ts';
 import type { Cell } from '../results/format/schema.ts';
-import { BASIC_COSTS, basicCostOf, isComputing } from '../results/values/basic-costs.ts';
+import { BASIC_COSTS, basicCostsOf, isComputing } from '../results/values/basic-costs.ts';
 import { threadsOf } from '../results/values/case-roles.ts';
 import type { Occurrence } from './cases.ts';
 
@@ -34,7 +34,7 @@ export function suitabilityOf({ cell, record }: Occurrence, advised: readonly Ce
   return {
     threads,
     isControl: isControl(cell, record),
-    isBasicCost: basicCostOf(cell, record) !== undefined,
+    isBasicCost: basicCostsOf(cell, record).length > 0,
     isComputing: isComputing(cell, record),
     isUncontended: threads === 1 && record.cells.some((other) => hasSameAlgorithm(other) && threadsOf(other) > 1),
     adviceRank: advisedAlike.length > 0 ? advised.indexOf(advisedAlike[0]) : Number.POSITIVE_INFINITY,

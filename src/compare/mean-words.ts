@@ -1,6 +1,6 @@
-import { formatInterval, IN_PROSE, shortTimes, times, withInterval } from '../io/quantity.ts';
+import { CI, formatInterval, IN_PROSE, shortTimes, times, withInterval } from '../io/quantity.ts';
 import { MODEL_MARGIN } from '../results/caveats/model-error.ts';
-import { BASIC_COSTS } from '../results/values/basic-costs.ts';
+import { MIN_RUNS_FOR_VARIANCE } from './run-variation.ts';
 import type { KeyRow, LabComparison, Mean, Means, Speeds, WorkloadMean } from './schema.ts';
 import { overSlowest, usesAllCpus, WORKLOAD_NAMES } from './workloads.ts';
 
@@ -49,18 +49,19 @@ function speedTexts(speed: Mean['speed'], context: Context): string[] {
       side === 0 || own === null ? [] : `${names[side]} is ${times(own)} as fast as ${names[0]}`,
     );
   const exact = overSlowest(speed).map((estimate) => (estimate === null ? null : { estimate, low: null, high: null }));
-  return extremes(speed) === null ? [] : [speedClause({ speed: exact }, context)];
+  return extremes(speed) === null ? [] : [speedClause({ speed: exact, runs: [] }, context)];
 }
 
 /** `epyc is 1.3x as fast as laptop (95 % CI 0.90–1.9, so either may be faster)`: the fastest side against the slowest. */
-export function speedClause(row: Pick<Speeds, 'speed' | 'time'>, context: Context): string {
+export function speedClause(row: Pick<Speeds, 'speed' | 'time' | 'runs'>, context: Context): string {
   const [fast, slow] = extremesIn(row);
   const lead = printedSpeeds(row)[fast] ?? { estimate: 1, low: null, high: null };
   const factor = lead.estimate <= 1 + context.noiseFloor.ratio ? 'about' : shortTimes(lead.estimate);
   const clause = `${context.sides[fast].title} is ${factor} as fast as ${context.sides[slow].title}`;
   const doubt = doubtOf(row, fast, context);
-  if (doubt === null) return withInterval(clause, lead, IN_PROSE);
-  return lead.low === null ? `${clause}, ${doubt}` : `${clause} (${formatInterval(lead, IN_PROSE)}, so ${doubt})`;
+  const notation = { ...IN_PROSE, label: intervalLabel(row, fast) };
+  if (doubt === null) return withInterval(clause, lead, notation);
+  return lead.low === null ? `${clause}, ${doubt}` : `${clause} (${formatInterval(lead, notation)}, so ${doubt})`;
 }
 
 /** Returns the speeds for readers. Where a row shows times, a speed is the quotient of these times as they are printed. */
@@ -76,16 +77,17 @@ export function extremesIn({ speed }: Pick<Speeds, 'speed'>): SidePair {
   return extremes(speed.map((own) => own?.estimate ?? null)) ?? [0, 0];
 }
 
-type DoubtedRow = Pick<Speeds, 'speed'> & Partial<Pick<KeyRow, 'kind' | 'cost'>>;
+type DoubtedRow = Pick<Speeds, 'speed'> & Partial<Pick<KeyRow, 'kind' | 'restsOnModelConstant'>>;
 
-/** Whether one of two sides has this basic cost only as the value that all built-in simulated machines share. */
+/** Whether the ratio of two sides rests on a value that all built-in simulated machines share. */
 export function isModelConstant(
-  { kind, cost }: DoubtedRow,
+  { kind, restsOnModelConstant = false }: DoubtedRow,
   pair: SidePair,
   { sides }: Pick<Context, 'sides'>,
 ): boolean {
-  const isConstant = kind === 'basic' && cost !== undefined && BASIC_COSTS[cost].isModelConstant;
-  return isConstant && pair.some((side) => sides[side].machine.hasBuiltInCosts);
+  const builtIn = pair.filter((side) => sides[side].machine.hasBuiltInCosts).length;
+  // Between two such machines the constant cancels, which leaves the effect of their CPUs, but nothing of a basic cost.
+  return restsOnModelConstant && (kind === 'basic' ? builtIn > 0 : builtIn === 1);
 }
 
 /** Returns why a side's lead over the slowest one may not be real, or `null` if it is real or there is none. */
@@ -94,7 +96,7 @@ export function doubtOf(row: DoubtedRow, side: number, { sides, noiseFloor }: Co
   if (lead === null || (lead.high ?? lead.estimate) <= 1 + noiseFloor.ratio) return null;
   if (lead.low !== null) return lead.low <= 1 ? 'either may be faster' : null;
   const pair: SidePair = [side, extremesIn(row)[1]];
-  if (isModelConstant(row, pair, { sides })) return 'a constant of the simulation';
+  if (isModelConstant(row, pair, { sides })) return 'rests on a constant of the simulation';
   const isSimulated = pair.some((at) => sides[at].machine.isSimulated);
   return isSimulated && lead.estimate < MODEL_MARGIN.usual ? 'within the simulation’s error' : null;
 }
@@ -113,4 +115,16 @@ export function differInThreads({ threads }: Pick<WorkloadMean, 'threads'>): boo
 
 export function hasInterval({ speed }: Pick<Speeds, 'speed'>): boolean {
   return speed.some((own) => own?.low != null);
+}
+
+/** Returns what the interval of a side's lead over the slowest side is called. */
+export function intervalLabel(row: Pick<Speeds, 'speed' | 'runs'>, side: number): string {
+  const [, slowest] = extremesIn(row);
+  return Math.min(row.runs[side], row.runs[slowest]) < MIN_RUNS_FOR_VARIANCE ? `assumed ${CI}` : CI;
+}
+
+/** Returns what the intervals of a table or a chart are called, or `undefined` if it has none. */
+export function intervalLegend(rows: readonly KeyRow[]): string | undefined {
+  const labels = rows.flatMap((row) => row.speed.flatMap((own, side) => (own?.low ? intervalLabel(row, side) : [])));
+  return new Set(labels).size > 1 ? `${CI}, assumed with fewer than ${MIN_RUNS_FOR_VARIANCE} runs` : labels.at(0);
 }

@@ -26,7 +26,7 @@ const NEGLIGIBLE_DRIFT_FLOORS = 1.5;
 /** With fewer runs of a side in the common phase, all blocks are compared. */
 const MIN_RUNS_IN_PHASE = 3;
 /** What processes that run the same code may differ by, where too few of them were measured to show it. */
-const MAX_PROCESS_SPREAD = 2;
+export const MAX_PROCESS_SPREAD = 2;
 /** What a virtual machine may change by between phases: the drift that is assumed where no control was recorded. */
 const MAX_DRIFT = 5;
 /**

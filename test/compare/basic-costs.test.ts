@@ -1,15 +1,16 @@
 /** Machines are compared first by their basic costs, in the suite's summary, `compare` and `collect` alike. */
 import { describe, expect, test } from 'vitest';
 import { printComparisonScreen } from '../../src/cli/results/compare-print.ts';
+import { findOutliers } from '../../src/compare/collect/outliers.ts';
 import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { renderSummary } from '../../src/compare/collect/summary-page.ts';
-import { markedName } from '../../src/compare/collect/words.ts';
+import { markedName, outlierText } from '../../src/compare/collect/words.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { summaryRows } from '../../src/compare/summary.ts';
 import { caveats } from '../../src/compare/words.ts';
 import { html } from '../../src/io/html/html.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
-import { BASIC_COST_IDS, basicCell, basicCostsIn } from '../../src/results/values/basic-costs.ts';
+import { basicCell, basicCostsIn } from '../../src/results/values/basic-costs.ts';
 import { recordedRun, recordedSide } from '../results/recorded-runs.ts';
 import { collectionOf } from './class.ts';
 import { runOn, sideOf } from './series.ts';
@@ -30,7 +31,14 @@ function machine(label: string, slowdowns: Record<string, number> = {}, edit = (
       return edit({ ...cell, trials, subjectCodeHash: 'old', scenarioCodeHash: 'old' });
     });
     const topology = { ...run.machine.topology, source: 'sysfs' as const };
-    return { ...run, runId: label + run.lab.name, machine: { ...run.machine, id: label, label, topology }, cells };
+    const environment = { ...run.environment, otherLoadPct: 0, after: { ...run.environment.after, stealPct: 0 } };
+    return {
+      ...run,
+      environment,
+      runId: label + run.lab.name,
+      machine: { ...run.machine, id: label, label, topology },
+      cells,
+    };
   });
 }
 
@@ -52,7 +60,7 @@ const slowAtomics = machine('b', { 'compare-exchange': 4 });
 
 test('all three commands have the same five times', () => {
   const times = basicCostsIn(slowAtomics).map(({ ns }) => expect.closeTo(ns, 1));
-  expect(times).toHaveLength(BASIC_COST_IDS.length);
+  expect(times).toHaveLength(5);
   const rows = compare(usual, slowAtomics).keyRows.filter(({ kind }) => kind === 'basic');
   expect(rows.map(({ time }) => time?.ns[1])).toEqual(times);
   const summary = summaryOf(collectionOf([...usual, ...slowAtomics]));
@@ -70,7 +78,7 @@ test('the load from memory is a local one, in any order of the cases', () => {
 describe('the verdict', () => {
   test('names the cost that differs most, and does not take an unclear one for equal', () => {
     expect(compare(usual, slowAtomics).headline).toMatch(
-      /^a is 4\.0x as fast as b at atomic operations \(95 % CI [^)]+\); neither is clearly faster at computing on all CPUs\. The other basic costs differ less\.$/,
+      /^a is 4\.0x as fast as b at atomic operations \(assumed 95 % CI [^)]+\); neither is clearly faster at computing on all CPUs\. The other basic costs differ less\.$/,
     );
   });
 
@@ -85,6 +93,14 @@ describe('the verdict', () => {
     expect(compare(usual, machine('c', slowdowns)).headline).not.toContain('differ less');
   });
 
+  test('does not say so either if an unclear cost differs more than a named one', () => {
+    const { headline } = compare(
+      usual,
+      machine('c', { 'compare-exchange': 4, 'cas-one-line': 2, 'shared-index': 1.4 }),
+    );
+    expect(headline).toMatch(/and 1\.4x at computing on all CPUs \([^)]+\)\.$/);
+  });
+
   test('has no winner if no difference is clear', () => {
     expect(compare(usual, machine('c', { park: 1.3 })).headline).toMatch(
       /^No basic cost clearly differs: at wake-ups, a is 1\.3x .* either may be faster/,
@@ -95,6 +111,12 @@ describe('the verdict', () => {
     const { headline, keyRows } = compare(SUITE, slowAtomics);
     expect(keyRows.find(({ cost }) => cost === 'atomic')?.speed[0]?.estimate).toBeCloseTo(4);
     expect(headline).not.toContain('atomic');
+  });
+
+  test.each([[LABS], [['speedup']]])('does not rest on a simulation’s computing on several CPUs, in %j', (labs) => {
+    const sides = [SUITE, machine('c', { sequential: 9, 'shared-index': 9 })];
+    const { headline } = compare(...sides.map((runs) => runs.filter(({ lab }) => labs.includes(lab.name))));
+    expect(headline).not.toMatch(/\dx/);
   });
 
   test.each([
@@ -157,4 +179,100 @@ test('battery power, Rosetta and SMT are named', () => {
     'desktop',
     'laptop (battery, Rosetta)',
   ]);
+});
+
+function under(conditions: Partial<LabResult['environment']>, runs: readonly LabResult[]): LabResult[] {
+  return runs.map((run) => ({ ...run, environment: { ...run.environment, ...conditions } }));
+}
+
+test('turbo, Low Power Mode and mitigations=off are named, but not the mitigations that a CPU needs', () => {
+  const affected = (label: string, vulnerabilities: Record<string, string>): LabResult[] => {
+    const run = runOn({ label, cpus: 2, contended: [2] });
+    return [{ ...run, machine: { ...run.machine, cpu: { ...run.machine.cpu, vulnerabilities } } }];
+  };
+  const l1tf = 'Mitigation: PTE Inversion; VMX: vulnerable';
+  const safe = under({ turbo: true }, affected('a', { l1tf, meltdown: 'Mitigation: PTI' }));
+  const unsafe = under({ turbo: false, lowPowerMode: true }, affected('b', { l1tf, meltdown: 'Vulnerable' }));
+  const text = caveats(compare(safe, unsafe)).join(' ');
+  expect(text).toContain('Unmitigated vulnerabilities: none against meltdown. Turbo: on against off.');
+  expect(text).toContain('b ran in Low Power Mode');
+  expect(caveats(compare(safe, affected('c', {}))).join(' ')).not.toMatch(/mitigat/i);
+});
+
+test('the screen says why four runs do not decide a 2x slowdown', () => {
+  const runsAt = (ns: number): LabResult[] =>
+    [0, 1, 2, 3].map((run) => runOn({ label: 'a', cpus: 2, contended: [2], costNs: () => ns + run }));
+  expect(screenOf(compare(runsAt(100), runsAt(200)))).toMatch(/\d inconclusive: a verdict needs 5 runs on each side/);
+});
+
+describe('one suite of each machine', () => {
+  const slower = machine('c', { sequential: 1.2, 'shared-index': 1.2, 'compare-exchange': 1.2, 'cas-one-line': 2 });
+  const clearRows = (runs: readonly LabResult[]): string[] =>
+    compare(usual, runs).keyRows.flatMap(({ kind, lab, speed }) => ((speed[0]?.low ?? 0) > 1 ? `${kind} ${lab}` : []));
+
+  test('decides 1.2x in computing, but neither 1.2x in atomic operations nor 2x in handoffs', () => {
+    expect(clearRows(slower)).toEqual(['basic speedup', 'lab speedup', 'all-cpus speedup']);
+    expect(screenOf(compare(usual, slower))).toContain('In brackets: assumed 95 % CI.');
+  });
+
+  test.each([{ otherLoadPct: 15 }, { otherLoadPct: null }, { power: 'battery' }, { lowPowerMode: true }])(
+    'decides none of them with %j',
+    (conditions) => {
+      expect(clearRows(under(conditions, slower))).toEqual([]);
+    },
+  );
+});
+
+describe('the farthest handoff', () => {
+  const server = recordedRun('xeon-2s.suite', 'latency');
+
+  test('crosses the sockets, in any order of the cases', () => {
+    for (const cells of [server.cells, server.cells.toReversed()])
+      expect(basicCell('far-handoff', { ...server, cells })?.label).toContain('other package');
+  });
+
+  test.each([
+    ['with SMT', recordedRun('laptop.suite', 'latency')],
+    ['without SMT', recordedRun('latency')],
+  ])('is the near one on a machine %s whose cores are equally far apart', (_, small) => {
+    const { keyRows } = compare([small], [server]);
+    const [near, far] = ['handoff', 'far-handoff'].map((id) => keyRows.find(({ cost }) => cost === id)!.time!.ns);
+    expect(far[0]).toBe(near[0]);
+    expect(far[1]).toBeGreaterThan(2 * near[1]!);
+    const column = summaryOf(collectionOf([small, server])).groups[0].columns.find(
+      ({ cost }) => cost === 'far-handoff',
+    );
+    expect(column?.times.size).toBe(2);
+  });
+
+  test('is unknown if the largest distance was not measured', () => {
+    const sections = server.sections.filter(({ id }) => id !== 'distance');
+    expect(basicCell('far-handoff', { ...server, sections })).toBeUndefined();
+  });
+});
+
+describe('the outliers of a collection', () => {
+  const throughout = (factor: number): Record<string, number> => ({
+    'compare-exchange': factor,
+    'cas-one-line': factor,
+    park: factor,
+  });
+  function outliersAmong(slowdowns: readonly Record<string, number>[]): string[] {
+    const runs = slowdowns.flatMap((own, at) => machine(`m${at}`, own)).filter(({ lab }) => lab.name === 'latency');
+    return findOutliers(summaryOf(collectionOf(runs))).map(
+      (outlier) => `${outlier.machine.name}: ${outlierText(outlier)}`,
+    );
+  }
+
+  test('include a machine that is slower throughout, even if the others are widely spread', () => {
+    expect(outliersAmong([0.6, 0.7, 1, 1.4, 2.5].map(throughout))).toEqual([
+      expect.stringContaining('m4: slower throughout, with 2.5x the median time'),
+    ]);
+  });
+
+  test('include a single basic cost, but not its usual variation, or another case', () => {
+    expect(outliersAmong([{}, {}, { 'store-two-lines': 50 }, { 'cas-one-line': 2 }, { park: 4 }])).toEqual([
+      expect.stringContaining('m4: 4.0x the median time in “two wake-ups”.'),
+    ]);
+  });
 });

@@ -133,22 +133,24 @@ test('a lab that counts outcomes has a section, and a run with nothing to compar
   expect(text).toMatch(/Nothing to compare \(1\) \S+alone\.json/);
 });
 
-test('an outlier is found by its ratios, with what sets its record apart; a machine that is only faster is none', async () => {
+test('without basic costs, an outlier is found by the main case, with what sets its record apart; only unusual speedups get a ring', async () => {
   const warning = { code: 'machine/battery', severity: 'warn', evidence: {}, cure: null } as const;
   const onBattery = [{ ...warning, message: 'The machine is on battery power, which limits its clocks.' }];
   const files = Array.from({ length: 12 }, (_, i) => [`${i}.json`, bytes(runOf(`lab-${i}`))] as const);
-  const fast = runOf('fast');
-  const cells = fast.cells.map((cell) => ({
-    ...cell,
-    trials: cell.trials.map((trial) => ({ ...trial, ops: trial.ops * 5 })),
-  }));
+  const withSpeed = (run: LabResult, factor: number): LabResult => ({
+    ...run,
+    cells: run.cells.map((cell) => ({
+      ...cell,
+      trials: cell.trials.map((trial) => ({ ...trial, ops: Math.round(trial.ops * factor) })),
+    })),
+  });
   const collected = await collectFiles({
     ...Object.fromEntries(files),
-    'fast.json': bytes({ ...fast, cells }),
-    'slow.json': bytes(sped(runOf('slow', { warnings: onBattery }), 0.3)),
+    'fast.json': bytes(withSpeed(runOf('fast'), 5)),
+    'slow.json': bytes(sped(withSpeed(runOf('slow', { warnings: onBattery }), 0.4), 0.3)),
   });
-  expect(collected.outliers.map(({ machine }) => machine.name)).toEqual(['slow']);
-  expect(outlierText(collected.outliers[0])).toContain('Likely reason: the machine is on battery power.');
+  expect(collected.outliers.map(({ machine }) => machine.name)).toEqual(['fast', 'slow']);
+  expect(outlierText(collected.outliers[1])).toContain('Likely reason: the machine is on battery power.');
   const page = renderCollection(collected);
   expect(page).toContain('14 machines');
   expect(page.match(/<circle class="kind-0 out"/g)).toHaveLength(2);

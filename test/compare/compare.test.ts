@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareSides } from '../../src/compare/compare.ts';
 import { labComparison } from '../../src/compare/schema.ts';
-import { hasFailed, remarks } from '../../src/compare/words.ts';
+import { caveats, hasFailed, remarks } from '../../src/compare/words.ts';
 import type { Claim } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { series, sideOf } from './series.ts';
@@ -72,7 +72,7 @@ test('sides that share a phase in all runs but one are not said to have run in d
   );
   const comparison = compareSides([old, { ...steady, runs: steady.runs.with(4, slow.runs[4]) }], OPTIONS);
   expect(comparison.tables[0].rows[0].against[0]).toMatchObject({ obstacle: 'phase', moreRuns: 1 });
-  expect(remarks(comparison).join(' ')).toContain('fewer than 5 runs of a side share a phase');
+  expect(caveats(comparison).join(' ')).toContain('fewer than 5 runs of a side share a phase');
 });
 
 test('a simulated machine has no phases, so its runs need no controls for a verdict', () => {
@@ -214,7 +214,7 @@ test.each([
   const [row] = table.rows;
   const open = { ...row.against[0], verdict: 'inconclusive', obstacle: null } as const;
   const rows = needed.map((moreRuns) => ({ ...row, against: [{ ...open, moreRuns }] }));
-  expect(remarks({ ...comparison, tables: [{ ...table, rows }] })).toContain(sentence);
+  expect(caveats({ ...comparison, tables: [{ ...table, rows }] })).toContain(sentence);
 });
 
 test('a side that has nothing in common with the first one is named, with the reason', () => {

@@ -61,7 +61,7 @@ describe('machines of different sizes', () => {
       'Contending, at best 2.0x 1.0x 2 threads',
     ]);
     expect(leadSentence(compare(sides))).toMatch(
-      / and 8 threads, small is 2\.0x as fast as large \(95 % CI .* 48 vs\. 8 threads, large is 3\.0x as fast as small/,
+      / and 8 threads, small is 2\.0x as fast as large \(assumed 95 % CI .* 48 vs\. 8 threads, large is 3\.0x as fast as small/,
     );
   });
 
@@ -148,7 +148,7 @@ describe('the recommended algorithm', () => {
   test('leads the comparison of a lab, and is the same on both sides in every row', () => {
     const comparison = compare([sideOf([copyOf(rings, 'a')]), sideOf([copyOf(rings, 'b', slowAdvised)])]);
     expect(leadSentence(comparison)).toContain(
-      `With ${advised.subject} and 2 threads, a is 3.0x as fast as b (95 % CI`,
+      `With ${advised.subject} and 2 threads, a is 3.0x as fast as b (assumed 95 % CI`,
     );
     expect(
       summaryRows(comparison)
@@ -204,10 +204,10 @@ describe('the confidence interval of the headline', () => {
     sideOf(times.map((ns) => runOn({ label, cpus: 2, contended: [2], costNs: () => ns })));
   const leadOf = (sides: readonly Side[]) => compare(sides).equalWork[0].speed[0]!;
 
-  test('allows for the variation between runs where a side has one, and says how to narrow it', () => {
+  test('allows for the variation between runs where a side has one, and says how to measure it', () => {
     const comparison = compare([runsOf('a', [100]), runsOf('b', [118, 120, 122])]);
     expect(leadSentence(comparison)).toMatch(
-      /a is 1\.2x as fast as b \(95 % CI 0\.8\d–1\.\d, so either may be faster\)/,
+      /a is 1\.2x as fast as b \(assumed 95 % CI 0\.8\d–1\.\d, so either may be faster\)/,
     );
     expect(caveats(comparison).join(' ')).toMatch(/With one run of a, .*--runs 6/);
   });
@@ -216,6 +216,7 @@ describe('the confidence interval of the headline', () => {
     const sides = [runsOf('a', [99, 100, 101]), runsOf('b', [118, 120, 122])];
     expect(leadOf(sides)).toMatchObject({ low: expect.closeTo(1.16, 1), high: expect.closeTo(1.24, 1) });
     expect(caveats(compare(sides))).toEqual([]);
+    expect(leadSentence(compare(sides))).toContain('(95 % CI');
   });
 
   test('is narrowed by a second run that differs as much as is assumed, and widened by one that differs far more', () => {

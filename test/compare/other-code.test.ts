@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { speedAndVerdict } from '../../src/compare/case-text.ts';
 import { changeOf, trendOf } from '../../src/compare/ci/trend.ts';
-import { trendSentence } from '../../src/compare/ci/trend-page.ts';
+import { trendTable } from '../../src/compare/ci/trend-summary.ts';
 import { findOutliers } from '../../src/compare/collect/outliers.ts';
 import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { tablesOf } from '../../src/compare/collect/table.ts';
@@ -109,10 +109,12 @@ describe('a changed benchmark loop on one machine', () => {
 
   test('is no step in a trend, which still shows a later slowdown', () => {
     const steps = [withLoop('a', 'old', 1, 1), withLoop('b', 'new', 0.5, 1), withLoop('c', 'new', 0.75, 1)];
-    const { labs, changes } = trendOf([{ from: '', runs: steps.flatMap(({ runs }) => runs) }]);
+    const trend = trendOf([{ from: '', runs: steps.flatMap(({ runs }) => runs) }]);
+    const { labs, changes } = trend;
     expect(changes).toEqual([[], ['another benchmark loop'], []]);
     expect(changeOf(labs[0].points)?.ratio).toBeCloseTo(1.5, 1);
-    expect(trendSentence({ ...labs[0], points: labs[0].points.slice(0, 2) })).not.toContain('as long');
+    const firstTwo = { ...labs[0], points: labs[0].points.slice(0, 2) };
+    expect(trendTable({ ...trend, labs: [firstTwo] }).rows[0]).toContain('no comparable case');
   });
 });
 
@@ -141,10 +143,12 @@ describe('collect', () => {
   test('blames an outlier on its code only if the other machines with that code are outliers too', () => {
     const usual = [...'abcdefghi'].map((label) => run(label));
     const reasonsWith = (second: LabResult) =>
-      findOutliers(tablesOf(collectionOf([...usual, run('edited', ['mcs']), second]))).map(({ reasons }) => reasons);
+      findOutliers(summaryOf(collectionOf([...usual, run('edited', ['mcs', 'ticket']), second]))).map(
+        ({ reasons }) => reasons,
+      );
     const unharmed = run('second');
-    const cells = unharmed.cells.map((cell) => (cell.subject === 'mcs' ? { ...cell, subjectCodeHash: 'new' } : cell));
+    const cells = unharmed.cells.map((cell) => ({ ...cell, subjectCodeHash: 'new' }));
     expect(reasonsWith({ ...unharmed, cells })).toEqual([[]]);
-    expect(reasonsWith(run('second', ['mcs']))).toEqual(Array(2).fill(['other code than on most machines']));
+    expect(reasonsWith(run('second', ['mcs', 'ticket']))).toEqual(Array(2).fill(['other code than on most machines']));
   });
 });

@@ -23,7 +23,7 @@ test('texts from the files appear as text', () => {
 
 test('the headline rests on equal thread counts, and names them', () => {
   const { headline, labs, notes } = compare(smallAndLarge());
-  expect(headline).toMatch(/^With 1 thread on each machine, server is 1\.4x as fast as laptop \(95 % CI/);
+  expect(headline).toMatch(/^With 1 thread on each machine, server is 1\.4x as fast as laptop \(assumed 95 % CI/);
   expect(notes).toEqual(['“contended” and “sweep”: 4 threads, pinned against 88 threads, pinned.']);
   // One thread: 1 and 2; one per CPU: 1/32 and 1/2, counted once although two sections have them.
   expect(labs).toMatchObject([{ cases: 4, speed: [1, expect.closeTo((1 / 32) ** (1 / 4))] }]);

@@ -75,11 +75,12 @@ export async function collect(
   const tables = tablesOf(collection);
   // After Ctrl-C, a person's usable file may be among those that were not read.
   const missing = signal.aborted ? [] : missingOf(outcomes);
+  const summary = summaryOf(collection);
   return {
     collection,
-    summary: summaryOf(collection),
+    summary,
     tables,
-    outliers: findOutliers(tables),
+    outliers: findOutliers(summary),
     missing,
     problems,
     others,

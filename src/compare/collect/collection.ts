@@ -14,6 +14,7 @@ import { reorderedOf, type SeenOutcome } from '../../results/values/outcomes.ts'
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
 import { machineNames } from '../machines.ts';
+import { POWER_LIMITS } from '../power-limits.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
 import { chosenName, type Origin } from './origin.ts';
 import { identityAmong, type Source, sourceOf } from './same-machine.ts';
@@ -140,7 +141,7 @@ export class Collection {
     machine.files.add(file);
     machine.traits.set(record.lab.name, traitsOf(record));
     machine.isBusy ||= isBusy(record);
-    if (record.environment.power === 'battery') machine.conditions.add('battery');
+    for (const { name, appliesTo } of POWER_LIMITS) if (appliesTo(record)) machine.conditions.add(name);
     if (record.environment.rosetta) machine.conditions.add('Rosetta');
     for (const row of sections.flatMap(({ rows }) => rows)) machine.timings.add(row, record);
     const method = methodOf(record);

@@ -1,7 +1,8 @@
 /** The columns of a collection's summary: the rows of `compare`'s opening table. */
 import { counted } from '../../io/counted.ts';
-import { BASIC_COST_IDS, BASIC_COSTS } from '../../results/values/basic-costs.ts';
+import { BASIC_COST_IDS, BASIC_COSTS, type BasicCostId } from '../../results/values/basic-costs.ts';
 import { type MainCandidate, mostParallel, mostSuitable } from '../main-case.ts';
+import type { KeyRow } from '../schema.ts';
 import { unequalWorkIn, type Work, withoutCalibrated } from '../workloads.ts';
 import type { Machine } from './collection.ts';
 import { type Timing, timeNs } from './timings.ts';
@@ -9,6 +10,9 @@ import { withUnusualCode } from './unusual-code.ts';
 
 export interface Column {
   readonly name: string;
+  readonly kind: KeyRow['kind'];
+  readonly cost?: BasicCostId;
+  readonly lab: string;
   /** Nanoseconds per operation. */
   readonly times: ByMachine<number>;
   /** The machines that ran other code than most. */
@@ -24,10 +28,11 @@ interface Candidate extends MainCandidate {
 }
 
 export function basicColumns(timings: ByMachine<readonly Timing[]>): Column[] {
-  const byCost = grouped(timings, ({ basicCost }) => (basicCost === undefined ? [] : [basicCost]));
+  const byCost = grouped(timings, ({ basicCosts }) => basicCosts);
   return BASIC_COST_IDS.flatMap((cost) => {
     const measured = byCost.get(cost);
-    return measured === undefined ? [] : columnOf(BASIC_COSTS[cost].name, measured);
+    if (!measured?.values().some(({ basicCosts }) => basicCosts[0] === cost)) return [];
+    return { ...columnOf('basic', BASIC_COSTS[cost].name, measured), cost };
   });
 }
 
@@ -40,7 +45,7 @@ export function labColumns(timings: ByMachine<readonly Timing[]>): Column[] {
     if (main === undefined || main.isBasicCost) return [];
     const { subject, backend } = main.first.cell;
     const label = main.first.placementLabel ?? `${subject}, ${backend}, ${counted(main.threads, 'thread')}`;
-    return columnOf(`${lab}: ${label}`, main.timings);
+    return columnOf('lab', `${lab}: ${label}`, main.timings);
   });
 }
 
@@ -54,7 +59,7 @@ export function allCpusColumns(timings: ByMachine<readonly Timing[]>): Column[] 
   const work = main.isComputing ? BASIC_COSTS.computing.name : `${main.first.lab}: ${main.first.cell.subject}`;
   const maxThreads = Math.max(...worksOf(main).map(({ threads }) => threads));
   const fillsMachines = worksOf(main).every(({ fillsMachine }) => fillsMachine);
-  return [columnOf(`${work}, ${fillsMachines ? 'all CPUs' : `up to ${maxThreads} threads`}`, main.timings)];
+  return [columnOf('all-cpus', `${work}, ${fillsMachines ? 'all CPUs' : `up to ${maxThreads} threads`}`, main.timings)];
 }
 
 /** Of a machine's timings with the same key, the one with the most threads counts. */
@@ -88,9 +93,12 @@ function worksOf({ timings }: Candidate): Work[] {
   return [...timings.values()].map(({ work }) => work);
 }
 
-function columnOf(name: string, timings: ByMachine<Timing>): Column {
+function columnOf(kind: Column['kind'], name: string, timings: ByMachine<Timing>): Column {
+  const [{ lab }] = timings.values();
   return {
     name,
+    kind,
+    lab,
     times: new Map([...timings].map(([machine, timing]) => [machine, timeNs(timing)])),
     withOtherCode: withUnusualCode(timings, ({ codes }) => codes),
   };

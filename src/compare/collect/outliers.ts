@@ -1,110 +1,96 @@
-/** Machines whose figures are far from the others', and what their records have that the others' have not. */
-
-import { ASSUMED_FLOOR } from '../../results/caveats/noise-floor.ts';
-import type { Ratio } from '../../results/values/compare-cells.ts';
-import { quantile } from '../../stats/quantile.ts';
+/** Machines whose basic costs are far from the others', and what their records have that the others' have not. */
+import { median } from '../../stats/median.ts';
 import type { Machine } from './collection.ts';
-import type { Line, Table } from './table.ts';
+import type { Column } from './columns.ts';
+import { type Deviation, deviationsIn } from './deviations.ts';
+import type { Summary } from './summary.ts';
 
-/** With fewer, one odd figure widens the fences so far that it is inside. */
-const FEWEST_PEERS = 5;
+/** A machine differs throughout if it has so many times, and each differs by this factor in the same direction. */
+const THROUGHOUT = { minTimes: 3, minFactor: 1.2 } as const;
+/** A machine that differs throughout by this factor is an outlier, however much the others are spread. */
+const NOTABLE_FACTOR = 2;
 /** A trait explains little if more of the others have it. */
 const RARE = 0.1;
 const MOST_REASONS = 3;
 
-/** A machine far from the others in one line. */
-interface Out {
-  readonly machine: Machine;
-  readonly figure: number;
-  /** Of logarithms, from the median. */
-  readonly distance: number;
-}
-
 export interface Outlier {
   readonly machine: Machine;
-  readonly lab: string;
-  /** Where it is out, the farthest first. */
-  readonly lines: readonly (Out & { readonly table: Table; readonly line: Line })[];
+  readonly differsThroughout: boolean;
+  /** All of them if it differs throughout, or else the extreme ones. The largest comes first. */
+  readonly deviations: readonly Deviation[];
+  /** The median of their ratios. */
+  readonly ratio: number;
   /** Rare traits, the rarest first: likely reasons, not proven ones. */
   readonly reasons: readonly string[];
 }
 
-/** By machine and lab, those that are out in most lines first. */
-export function findOutliers(tables: readonly Table[]): Outlier[] {
-  const found = tables.flatMap((table) =>
-    table.lines.flatMap((line) => outliersOf(line, table).map((out) => ({ table, line, ...out }))),
-  );
-  const groups = Map.groupBy(found, ({ table }) => table.lab);
-  return [...groups]
-    .flatMap(([lab, inLab]) =>
-      [...Map.groupBy(inLab, ({ machine }) => machine)].map(([machine, lines]) => ({
-        machine,
-        lab,
-        lines: lines.sort((a, b) => b.distance - a.distance),
-        reasons: [
-          ...reasonsOf(machine, lab, inLab, tables),
-          ...(isDueToCode(lines, tables) ? ['other code than on most machines'] : []),
-        ],
-      })),
-    )
-    .sort((a, b) => b.lines.length - a.lines.length);
+type Unexplained = Omit<Outlier, 'reasons'>;
+
+/** Machines that differ throughout come first, and then the larger differences. */
+export function findOutliers({ groups }: Summary): Outlier[] {
+  // The work of all CPUs and the farthest handoff would only single out the large machines.
+  const columns = groups
+    .flatMap((group) => group.columns)
+    .filter(({ kind, cost }) => kind !== 'all-cpus' && cost !== 'far-handoff');
+  const byMachine = Map.groupBy(columns.flatMap(deviationsIn), ({ machine }) => machine);
+  const outliers = [...byMachine].flatMap(([machine, deviations]) => outlierOf(machine, deviations) ?? []);
+  const unusual = new Set(outliers.map(({ machine }) => machine));
+  return outliers
+    .map((outlier) => ({
+      ...outlier,
+      reasons: [...rareTraits(outlier, unusual), ...codeReason(outlier, unusual, columns)],
+    }))
+    .sort((a, b) => Number(b.differsThroughout) - Number(a.differsThroughout) || factorOf(b) - factorOf(a));
+}
+
+/** A machine without basic costs is judged by each lab's main case. */
+function outlierOf(machine: Machine, all: readonly Deviation[]): Unexplained | undefined {
+  const basic = all.filter(({ column }) => column.kind === 'basic');
+  const judged = (basic.length > 0 ? basic : all).toSorted((a, b) => factorOf(b) - factorOf(a));
+  const extreme = judged.filter(({ isExtreme }) => isExtreme);
+  const differsThroughout = haveOneDirection(judged);
+  const deviations = differsThroughout ? judged : extreme;
+  if (deviations.length === 0) return undefined;
+  const outlier = { machine, differsThroughout, deviations, ratio: median(deviations.map(({ ratio }) => ratio)) };
+  return extreme.length > 0 || factorOf(outlier) >= NOTABLE_FACTOR ? outlier : undefined;
+}
+
+function haveOneDirection(deviations: readonly Deviation[]): boolean {
+  const { minTimes, minFactor } = THROUGHOUT;
+  const ratios = deviations.map(({ ratio }) => ratio);
+  return ratios.length >= minTimes && (Math.min(...ratios) >= minFactor || Math.max(...ratios) <= 1 / minFactor);
+}
+
+function factorOf({ ratio }: Pick<Deviation, 'ratio'>): number {
+  return Math.max(ratio, 1 / ratio);
 }
 
 /**
- * Outside Tukey's outer fences, as the inner ones catch many by chance where a class has thousands of figures; in
- * logarithms, by more than the noise floor, and with the whole interval of its own. Machines of a kind are compared with
- * each other where there are enough of them; absolute figures only then.
+ * Other code is a reason if the machine deviates only where it ran such code, and no usual machine ran any there. It also
+ * takes a control: a second such machine, or a column in which this one ran the usual code.
  */
-export function outliersOf({ figures }: Pick<Line, 'figures'>, { baseline }: Pick<Table, 'baseline'>): Out[] {
-  const kinds = Map.groupBy(figures, ([{ kind }]) => kind);
-  const fences = new Map([...kinds].map(([kind, alike]) => [kind, fencesOf(alike)]));
-  const overall = baseline === null ? null : fencesOf([...figures]);
-  return [...figures].flatMap(([machine, { estimate, low, high }]) => {
-    const fence = fences.get(machine.kind) ?? overall;
-    if (fence === null) return [];
-    const isOut = Math.log(high ?? estimate) < fence.lower || Math.log(low ?? estimate) > fence.upper;
-    return isOut ? [{ machine, figure: estimate, distance: Math.abs(Math.log(estimate) - fence.middle) }] : [];
-  });
-}
-
-function fencesOf(figures: readonly (readonly [Machine, Ratio])[]) {
-  if (figures.length < FEWEST_PEERS) return null;
-  const logs = figures.map(([, { estimate }]) => Math.log(estimate));
-  const [lower, middle, upper] = [0.25, 0.5, 0.75].map((p) => quantile(logs, p));
-  const margin = Math.max(3 * (upper - lower), Math.log1p(ASSUMED_FLOOR));
-  return { lower: lower - margin, middle, upper: upper + margin };
-}
-
-/**
- * The evidence for other code as the reason: the machine is out only where its code differs, and so is every machine with
- * other code. It also takes a control: a second such machine, or a line in which this one ran the usual code.
- *
- * @param outs - those of one machine in one lab.
- */
-function isDueToCode(outs: Outlier['lines'], tables: readonly Table[]): boolean {
-  const [{ machine, table: first }] = outs;
-  const followsCode = outs.every(({ line, table }) => {
-    const outliers = outliersOf(line, table).map((out) => out.machine);
-    return line.withOtherCode.includes(machine) && line.withOtherCode.every((other) => outliers.includes(other));
-  });
-  const ownLines = tables
-    .flatMap(({ lab, lines }) => (lab === first.lab ? lines : []))
-    .filter(({ figures }) => figures.has(machine));
-  const hasUsualLine = ownLines.some(({ withOtherCode }) => !withOtherCode.includes(machine));
-  return followsCode && (hasUsualLine || outs.every(({ line }) => line.withOtherCode.length > 1));
-}
-
-function reasonsOf(
-  machine: Machine,
-  lab: string,
-  outside: readonly { readonly machine: Machine }[],
-  tables: readonly Table[],
+function codeReason(
+  { machine, deviations }: Unexplained,
+  unusual: ReadonlySet<Machine>,
+  columns: readonly Column[],
 ): string[] {
-  const out = new Set(outside.map(({ machine }) => machine));
-  const all = tables.filter((table) => table.lab === lab).flatMap(({ lines }) => lines);
-  const others = [...new Set(all.flatMap(({ figures }) => [...figures.keys()]))].filter((one) => !out.has(one));
-  const shareOf = (key: string) => others.filter(({ traits }) => traits.get(lab)?.has(key)).length / others.length;
-  return [...(machine.traits.get(lab) ?? [])]
+  const followsCode = deviations.every(
+    ({ column: { withOtherCode } }) =>
+      withOtherCode.includes(machine) && withOtherCode.every((other) => unusual.has(other)),
+  );
+  const hasSecondMachine = deviations.every(({ column }) => column.withOtherCode.length > 1);
+  const hasUsualColumn = columns.some(
+    ({ times, withOtherCode }) => times.has(machine) && !withOtherCode.includes(machine),
+  );
+  return followsCode && (hasSecondMachine || hasUsualColumn) ? ['other code than on most machines'] : [];
+}
+
+function rareTraits({ machine, deviations }: Unexplained, unusual: ReadonlySet<Machine>): string[] {
+  const [{ column, peers }] = deviations;
+  const others = peers.filter((peer) => !unusual.has(peer));
+  const shareOf = (key: string): number =>
+    others.filter(({ traits }) => traits.get(column.lab)?.has(key)).length / others.length;
+  return [...(machine.traits.get(column.lab) ?? [])]
     .map(([key, text]) => ({ text, share: shareOf(key) }))
     .filter(({ share }) => share <= RARE)
     .sort((a, b) => a.share - b.share)

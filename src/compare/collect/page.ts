@@ -13,9 +13,10 @@ import type { Collected } from './collect.ts';
 import { shownTables } from './collect.ts';
 import type { Kind, Machine } from './collection.ts';
 import { KIND_COLOURS, nameList, renderAxis, renderDots, scaleOf } from './dots.ts';
+import { outsideFences } from './fences.ts';
 import type { Missing } from './missing.ts';
 import { renderObservations } from './observations.ts';
-import { type Outlier, outliersOf } from './outliers.ts';
+import type { Outlier } from './outliers.ts';
 import { renderSummary } from './summary-page.ts';
 import type { Line, Table } from './table.ts';
 import { winnerText } from './winner.ts';
@@ -42,20 +43,20 @@ export function renderCollection(collected: Collected): string {
   const labs = [...new Set([...tables, ...observed].map(({ lab }) => lab))].sort();
   const sections: readonly (readonly [id: string, title: string, content: Html | false])[] = [
     ['missing', 'Nothing usable', renderMissing(collected.missing)],
+    ['outliers', 'Outliers', renderOutliers(outliers)],
     ['machines', 'Machines', kinds.length > 0 && renderKinds(kinds, colours)],
     ...labs.map((lab, at) => {
       const those = tables.filter((table) => table.lab === lab).map((table) => renderTable(table, colours));
       const seen = observed.filter((one) => one.lab === lab).map(renderObservations);
       return [`lab-${at}`, lab, html`${those}${seen}`] as const;
     }),
-    ['outliers', 'Outliers', renderOutliers(outliers)],
     ['files', 'Files', renderFiles(collected)],
   ];
   const parts = sections.flatMap(([id, title, content]) => (content === false ? [] : [{ id, title, content }]));
   const opening = html`<h1>${headline(collection)}</h1>
 ${renderSummary(summary, colours)}
 ${summaryNotes(summary, collection).map((text) => html`<p class="note">${text}</p>`)}
-<p class="meta">Below, a dot is a machine. Speedups compare algorithms on one machine; absolute values also depend on its Node.js version, pinning and virtualization.</p>`;
+<p class="meta">Below, a dot is a machine, and a ring marks one far outside the others. Speedups compare algorithms on one machine; absolute values also depend on its Node.js version, pinning and virtualization.</p>`;
   return renderDocument({
     title: `crosscore: ${headline(collection)}`,
     sheets: [FRAME_SHEET, new URL('page.css', import.meta.url)],
@@ -82,13 +83,13 @@ function renderKinds(kinds: readonly Kind[], colours: ReadonlyMap<Kind, number>)
 
 function renderOutliers(outliers: readonly Outlier[]): Html | false {
   if (outliers.length === 0) return false;
-  return html`<p>Machines far outside the others, marked with a ring in the charts. A reason is a rare trait of the machine or the run; it is not proven.</p>
+  return html`<p>A reason is a rare trait of the machine or the run; it is not proven.</p>
 ${list(outliers.map((one) => html`<b>${one.machine.name}</b>: ${outlierText(one)}`))}`;
 }
 
 function renderTable(table: Table, colours: ReadonlyMap<Kind, number>): Html {
   const { section, left, absolute } = table;
-  const outOf = (line: Line) => outliersOf(line, table).map(({ machine }) => machine);
+  const outOf = (line: Line) => outsideFences(line, table);
   const inUnits = absolute && renderLines(absolute, `${section.title}, absolute`, colours, () => []);
   return html`<h3>${section.title}</h3>
 <p class="question">${section.question}</p>

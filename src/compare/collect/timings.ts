@@ -1,7 +1,7 @@
 /** The times of a machine that may be ranked or averaged. */
 import { isControl, isRankable, rankedName } from '../../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
-import { type BasicCostId, basicCostOf } from '../../results/values/basic-costs.ts';
+import { type BasicCostId, basicCostsOf } from '../../results/values/basic-costs.ts';
 import { acrossRuns } from '../../results/values/case-value.ts';
 import { nsPerOp } from '../../results/values/value.ts';
 import { type Case, isOversubscribed, keyOf } from '../cases.ts';
@@ -18,7 +18,7 @@ export interface Timing {
   readonly cell: Cell;
   readonly work: Work;
   readonly isControl: boolean;
-  readonly basicCost: BasicCostId | undefined;
+  readonly basicCosts: readonly BasicCostId[];
   readonly suitability: Suitability;
   /** What its algorithm is called where it is the fastest. */
   readonly rankedName: string;
@@ -49,7 +49,7 @@ export class Timings {
       cell: withoutSamples(cell),
       work: workOf({ cell, record }),
       isControl: isControl(cell, record),
-      basicCost: basicCostOf(cell, record),
+      basicCosts: basicCostsOf(cell, record),
       suitability: suitabilityOf({ cell, record }, recommendedCells(record)),
       rankedName: rankedName(cell, record),
       placementLabel: placementLabel(cell, lab),

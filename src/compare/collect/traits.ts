@@ -13,6 +13,7 @@ export function traitsOf(record: LabResult): Traits {
     ['pinned', String(isPinned), isPinned ? 'pinned threads' : 'threads not pinned'],
     ['effort', config.effort, `${config.effort} run`],
     ['rosetta', record.environment.rosetta ? 'yes' : null, 'Node.js under Rosetta'],
+    ['turbo', record.environment.turbo === false ? 'off' : null, 'turbo off'],
     ['system', os.platform, `system: ${os.platform}`],
     ['virtual', os.virt ?? 'none', os.virt === null ? 'no virtual machine' : `virtual machine (${os.virt})`],
     ['processor', cpu.model, cpu.model ?? ''],

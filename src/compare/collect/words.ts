@@ -1,6 +1,6 @@
 /** Sentences about a collection, for page and terminal. */
 import { counted, listed } from '../../io/counted.ts';
-import { duration, scaleFor, significant, times } from '../../io/quantity.ts';
+import { duration, scaleFor, shortTimes, significant, times } from '../../io/quantity.ts';
 import { MODEL_ERROR_SENTENCE } from '../../results/caveats/model-error.ts';
 import { METHOD_FACT, METHOD_NOTICE } from '../../results/format/method.ts';
 import { exactDuration } from '../../results/text/param-text.ts';
@@ -110,13 +110,26 @@ export function summaryNotes({ machines, groups }: Summary, { methods, excluded 
 }
 
 /** Where a machine is far from the others, and what may explain it. */
-export function outlierText({ lab, lines, reasons }: Outlier): string {
-  const [{ table, line, figure }] = lines;
-  const { text } = figureText(table);
-  const baseline = table.baseline === null ? '' : ` as fast as ${table.baseline.cell.subject}`;
-  const where = `${lab}, ${table.section.title}: ${lineName(line)} ${text(figure)}${baseline}, median ${text(line.median)}`;
-  const more = lines.length > 1 ? `, and ${counted(lines.length - 1, 'more figure')}` : '';
+export function outlierText(outlier: Outlier): string {
+  const { reasons } = outlier;
   const why =
     reasons.length > 0 ? `Likely reason: ${reasons.join('; ')}.` : 'Nothing in the record explains it: repeat the run.';
-  return `${where}${more}. ${why}`;
+  return `${deviationText(outlier)}. ${why}`;
+}
+
+/** `slower throughout, with 2.5x the median time (2.3x to 2.9x in 5 basic costs)` */
+function deviationText({ deviations, differsThroughout, ratio }: Outlier): string {
+  const [{ column, peers }] = deviations;
+  const reference =
+    peers.length < column.times.size ? `the median time of ${peers.length} similar machines` : 'the median time';
+  if (!differsThroughout) {
+    const clauses = deviations.map(
+      (own, at) => `${shortTimes(own.ratio)}${at === 0 ? ` ${reference}` : ''} in “${own.column.name}”`,
+    );
+    return listed(clauses);
+  }
+  const ratios = deviations.map((own) => own.ratio);
+  const range = new Set([Math.min(...ratios), Math.max(...ratios)].map(shortTimes));
+  const basis = counted(ratios.length, column.kind === 'basic' ? 'basic cost' : 'lab');
+  return `${ratio > 1 ? 'slower' : 'faster'} throughout, with ${shortTimes(ratio)} ${reference} (${[...range].join(' to ')} in ${basis})`;
 }

@@ -1,12 +1,14 @@
-/** The five costs that describe a machine, whatever the algorithm. Files of every release have them in the same sections. */
+/** The costs that describe a machine, whatever the algorithm. Files of every release have them in the same sections. */
+
 import { isMisplaced, requestedNode } from '../caveats/placement-doubts.ts';
 import { isRankable } from '../caveats/ranking-rule.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
+import { DISTANCES, distanceOf } from '../text/cpu-distance.ts';
 import { threadsOf } from './case-roles.ts';
 import { summarize } from './summary.ts';
 import { cpusOf } from './usable-cpus.ts';
 
-export const BASIC_COST_IDS = ['computing', 'atomic', 'handoff', 'wake-up', 'memory'] as const;
+export const BASIC_COST_IDS = ['computing', 'atomic', 'handoff', 'far-handoff', 'wake-up', 'memory'] as const;
 export type BasicCostId = (typeof BASIC_COST_IDS)[number];
 
 export interface BasicCost {
@@ -21,6 +23,11 @@ export interface BasicCost {
   readonly subject: string;
   /** All built-in simulated machines have the same value. */
   readonly isModelConstant: boolean;
+  /**
+   * The standard deviation of the time's logarithm between undisturbed runs on equal hardware. Its source is in
+   * docs/reference/comparisons.md, "Assumed confidence intervals".
+   */
+  readonly runVariation: number;
 }
 
 export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
@@ -32,6 +39,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'picture',
     subject: 'sequential',
     isModelConstant: true,
+    runVariation: 0.05,
   },
   atomic: {
     name: 'atomic operation',
@@ -41,6 +49,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'own',
     subject: 'compare-exchange',
     isModelConstant: true,
+    runVariation: 0.15,
   },
   handoff: {
     name: 'cache-line handoff',
@@ -50,6 +59,17 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'methods',
     subject: 'cas-one-line',
     isModelConstant: false,
+    runVariation: 0.4,
+  },
+  'far-handoff': {
+    name: 'farthest handoff',
+    activity: 'handoffs between the farthest cores',
+    method: 'half a round trip between the farthest cores',
+    lab: 'latency',
+    section: 'distance',
+    subject: 'cas-one-line',
+    isModelConstant: false,
+    runVariation: 0.4,
   },
   'wake-up': {
     name: 'two wake-ups',
@@ -59,6 +79,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'asleep',
     subject: 'park',
     isModelConstant: true,
+    runVariation: 0.15,
   },
   memory: {
     name: 'memory load',
@@ -68,29 +89,49 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'latency',
     subject: 'pointer-chase',
     isModelConstant: false,
+    runVariation: 0.2,
   },
 };
 
 export const BASIC_COSTS_TITLE = 'Basic costs';
 
-/** Returns the case of a run that measures this cost. In JavaScript it would also measure V8's function calls. */
+/** Returns the case of a run that measures this cost. If all cores are equally far apart, both handoffs have the same one. */
 export function basicCell(id: BasicCostId, record: LabResult): Cell | undefined {
+  const candidates = candidatesFor(id, record);
+  if (id !== 'far-handoff') return candidates.at(0);
+  return [...candidatesFor('handoff', record), ...candidates].find((cell) => spansLargestDistance(cell, record));
+}
+
+/** A case in JavaScript would also measure V8's function calls. */
+function candidatesFor(id: BasicCostId, record: LabResult): Cell[] {
   const { lab, section, subject } = BASIC_COSTS[id];
-  if (record.lab.name !== lab) return undefined;
+  if (record.lab.name !== lab) return [];
   const cellIds = record.sections.find((one) => one.id === section)?.cells ?? [];
   return record.cells
     .filter((cell) => cellIds.includes(cell.id) && cell.subject === subject && cell.backend === 'wasm')
-    .find((cell) => threadsOf(cell) <= cpusOf(cell, record) && hasLocalMemory(cell, record));
+    .filter((cell) => threadsOf(cell) <= cpusOf(cell, record) && hasLocalMemory(cell, record));
 }
 
-export function basicCostOf(cell: Cell, record: LabResult): BasicCostId | undefined {
-  return BASIC_COST_IDS.find((id) => basicCell(id, record) === cell);
+/** Returns the costs that a case measures. Only the first needs a row, unless another machine tells them apart. */
+export function basicCostsOf(cell: Cell, record: LabResult): BasicCostId[] {
+  return BASIC_COST_IDS.filter((id) => basicCell(id, record) === cell);
+}
+
+/** Returns the cost whose kind of work a case does, with any algorithm, on any CPUs, and with a CPU for each thread. */
+export function similarCost(cell: Cell, record: LabResult): BasicCost | undefined {
+  if (threadsOf(cell) > cpusOf(cell, record)) return undefined;
+  const similar = BASIC_COST_IDS.find((id) => doesWorkOf(id, cell, record));
+  return similar && BASIC_COSTS[similar];
 }
 
 /** Whether this case computes the same rows as the basic cost does, with any number of threads. */
 export function isComputing(cell: Cell, record: LabResult): boolean {
-  const sequential = basicCell('computing', record);
-  return cell.scenario === sequential?.scenario && cell.backend === sequential.backend;
+  return doesWorkOf('computing', cell, record);
+}
+
+function doesWorkOf(id: BasicCostId, { kind, scenario, backend }: Cell, record: LabResult): boolean {
+  const basic = basicCell(id, record);
+  return kind === basic?.kind && scenario === basic.scenario && backend === basic.backend;
 }
 
 /** Returns the costs that the runs of one suite measured, in nanoseconds. */
@@ -98,7 +139,7 @@ export function basicCostsIn(runs: readonly LabResult[]): (BasicCost & { readonl
   return BASIC_COST_IDS.flatMap((id) =>
     runs.flatMap((record) => {
       const cell = basicCell(id, record);
-      if (cell === undefined || !isRankable(cell, record)) return [];
+      if (cell === undefined || !isRankable(cell, record) || basicCostsOf(cell, record)[0] !== id) return [];
       const rows = summarize(record).flatMap((section) => section.rows);
       const ns = rows.find((row) => row.cell.id === cell.id)?.perOpNs;
       return ns ? { ...BASIC_COSTS[id], ns } : [];
@@ -111,4 +152,14 @@ function hasLocalMemory(cell: Cell, { machine }: LabResult): boolean {
   if (node === null || machine.topology.numa.length < 2) return true;
   const place = machine.topology.places?.find(({ cpu }) => cpu === cell.placement.cpus[0]);
   return node === place?.numa && !isMisplaced(cell);
+}
+
+/** Whether no CPU of the machine is farther from the case's first CPU than its second one is. */
+function spansLargestDistance({ placement }: Cell, { machine }: LabResult): boolean {
+  const { places = [] } = machine.topology;
+  const [first, second] = placement.cpus.map((id) => places.find(({ cpu }) => cpu === id));
+  const distance = placement.pinned ? distanceOf(first, second) : null;
+  if (distance === null) return false;
+  const larger = new Set<string | null>(DISTANCES.slice(DISTANCES.indexOf(distance) + 1));
+  return !places.some((place) => larger.has(distanceOf(first, place)));
 }
