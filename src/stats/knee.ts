@@ -1,3 +1,5 @@
+import { mean } from './mean.ts';
+
 /** The point where a cost drops in a step. */
 export interface Knee {
   /** The first x of the low plateau. */
@@ -42,8 +44,4 @@ export function knee(points: readonly Point[]): Knee | null {
   }
   const drop = Math.exp(best.fall);
   return drop < SMALLEST_DROP ? null : { x: ascending[best.at].x, drop };
-}
-
-function mean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }

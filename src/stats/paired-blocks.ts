@@ -5,7 +5,9 @@
  * Intervals are those of Yuen's method for dependent samples (Wilcox, Introduction to Robust Estimation and Hypothesis
  * Testing), which is the paired t-interval if nothing is trimmed. The block is the independent unit, and whatever slows a whole block cancels in a ratio.
  */
+
 import type { Interval } from './interval.ts';
+import { mean } from './mean.ts';
 import { median } from './median.ts';
 import type { MedianResampler as Resampler } from './median-resampler.ts';
 import { studentQuantile } from './student-t.ts';
@@ -152,10 +154,6 @@ function logMedians(blocks: Blocks): number[] {
   if (blocks.some((values) => values.length === 0))
     throw new RangeError('expected a value in every block, found an empty one; leave out that block');
   return blocks.map((values) => Math.log(median(values)));
-}
-
-function mean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
 const criticalValues = new Map<string, number>();

@@ -1,7 +1,7 @@
 /** Every way in which a candidate can differ from its baseline, and what the regression gate makes of it. */
 import { expect, test } from 'vitest';
 import { trendOf } from '../../src/compare/ci/trend.ts';
-import { trendSentence } from '../../src/compare/ci/trend-page.ts';
+import { trendNotes } from '../../src/compare/ci/trend-summary.ts';
 import { compareSides, gateOf } from '../../src/compare/compare.ts';
 import { FINDINGS, type FindingKind } from '../../src/compare/gate-words.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
@@ -225,7 +225,7 @@ test('comparisons, trends and the gate name a change of the measuring method, an
   const textsOf = (sides: Side[]) => {
     const trend = trendOf([joined(...sides.map((side) => withRecords(side, () => ({ seriesId: side.from }))))]);
     const notices = caveats(compareSides(sides, { reference: null, isSameMachine: false }));
-    return [notices, trend.changes, trendSentence(trend.labs[0]), gate(sides).findings[0].items].map(String);
+    return [notices, trend.changes, trendNotes(trend), gate(sides).findings[0].items].map(String);
   };
   const slower = after({ factor: () => 2 });
   for (const text of textsOf([before(), byMethod2(slower)])) expect(text).toMatch(/measuring method/i);

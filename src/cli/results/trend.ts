@@ -1,8 +1,10 @@
 /** `npm run trend -- DIR`: charts of the times of a folder's runs, in the order in which they were measured. */
 import { join } from 'node:path';
 import { trendOf } from '../../compare/ci/trend.ts';
-import { changeSentences, renderTrend, trendSentence } from '../../compare/ci/trend-page.ts';
+import { renderTrend } from '../../compare/ci/trend-page.ts';
+import { trendNotes, trendTable } from '../../compare/ci/trend-summary.ts';
 import { Incomparable } from '../../compare/compare.ts';
+import { table } from '../../io/table.ts';
 import { writePage } from '../../io/write-page.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { fromCaller, REPORTS, toCaller } from '../terminal/caller-folder.ts';
@@ -31,8 +33,11 @@ async function run(args: Arguments): Promise<number> {
   const page = join(writableFolder(fromCaller(args.text('out') ?? REPORTS)), 'trend.html');
   writePage(page, renderTrend(trend));
   const output = new Output(false, new AbortController());
-  for (const lab of trend.labs) paragraph(output, trendSentence(lab));
-  for (const text of changeSentences(trend)) paragraph(output, text);
+  const { title, head, rows } = trendTable(trend);
+  paragraph(output, title, 'bold');
+  for (const line of table([head, ...rows], { columns: output.columns, indent: 2, wrapLast: true })) output.line(line);
+  output.line();
+  for (const text of trendNotes(trend)) paragraph(output, text);
   output.line(`Page: ${toCaller(page)}`);
   await output.flush();
   return EXIT.done;

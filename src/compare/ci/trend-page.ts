@@ -2,41 +2,39 @@
 import { counted } from '../../io/counted.ts';
 import { renderDocument } from '../../io/html/document.ts';
 import { type Html, html } from '../../io/html/html.ts';
-import { day, moment } from '../../io/moment.ts';
+import { moment } from '../../io/moment.ts';
 import { duration, times } from '../../io/quantity.ts';
 import { costAxis, logAxis } from '../../report/charts/axis.ts';
 import { pageScripts } from '../../report/page/chart-scripts.ts';
 import { FRAME_SHEET, type Part, renderFrame } from '../../report/page/frame.ts';
 import { chartData, drawView, folded, renderFigure, renderTwin, type Shown } from '../../report/page/section.ts';
-import { differInMethod, METHOD_NOTICE } from '../../results/format/method.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
 import { rowLabels, sweepValue } from '../../results/text/row-label.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import { keyOf } from '../cases.ts';
-import { differInCode } from '../other-code.ts';
-import { changedScenarios, changeOf, changesBetween, type LabTrend, type Trend, type TrendPoint } from './trend.ts';
+import { changedScenarios, changeOf, type LabTrend, type Trend, type TrendPoint } from './trend.ts';
 import { type TrendLine, trendChart } from './trend-chart.ts';
-import { changePoint, type Transition, transitionsOf } from './trend-steps.ts';
+import { type Transition, transitionsOf } from './trend-steps.ts';
+import { trendNotes, trendTable } from './trend-summary.ts';
 
 /** Lines in one chart: as many as there are colours. */
 const MAX_LINES = 7;
 /** The overview reaches at least this factor above and below 1, so that noise does not fill it. */
 const MIN_SPAN = 1.5;
-const MAX_CHANGES = 3;
-/** A smaller change is not worth locating. */
-const MIN_LOCATED_RATIO = 1.05;
 
 export function renderTrend(trend: Trend): string {
   const { steps, labs } = trend;
   const overview = overviewOf(trend);
+  const summary = trendTable(trend);
   const charts = labs.map((lab, at) => caseCharts(lab, trend, `lab-${at}`));
   const opening = html`<h1>Trend over ${counted(steps.length, 'measurement')}</h1>
 <p class="meta">${[...new Set(steps.map(({ machine }) => machine.cpu.model ?? 'unknown CPU'))].join(' · ')}</p>
-${labs.map((lab) => html`<p${labs.length === 1 && html` class="lead"`}>${trendSentence(lab)}</p>`)}
-${changeSentences(trend).map((text) => html`<p class="notice">${text}</p>`)}
 ${renderFigure(overview)}
 ${trend.changes.flat().length > 0 && html`<p class="note">A vertical line marks each change of the conditions.</p>`}
-<p class="note">Identical code also differs between runs, so a trend gives no verdicts. The error bars below are 95 % confidence intervals, within the run for a single run and between runs for a series.</p>`;
+<p class="caption"><b>${summary.title}</b></p>
+${renderTwin(summary.title, summary)}
+${trendNotes(trend).map((text) => html`<p class="notice">${text}</p>`)}
+<p class="note">Means are geometric. Identical code also differs between runs, so a trend gives no verdicts. The error bars below are 95 % confidence intervals, within the run for a single run and between runs for a series.</p>`;
   const parts: Part[] = [
     ...labs.map((lab, at) => ({ id: `lab-${at}`, title: lab.name, content: charts[at].map(renderChart) })),
     { id: 'measurements', title: 'Measurements', content: renderSteps(trend) },
@@ -49,54 +47,6 @@ ${trend.changes.flat().length > 0 && html`<p class="note">A vertical line marks 
   });
 }
 
-/** `locks takes 1.08x as long as on 23 December 2026 (geometric mean of 15 cases).` */
-export function trendSentence({ name, points }: LabTrend): string {
-  const [first, last] = [points[0], points[points.length - 1]];
-  if (first === last) return `${name} was measured once.`;
-  const change = changeOf(points);
-  const changed = changedScenarios(points).length;
-  const failed = [...last.times.values()].filter(({ failure }) => failure !== null).length;
-  const failures = failed === 0 ? '' : ` ${counted(failed, 'case')} failed in the latest measurement.`;
-  if (change === null && changed > 0)
-    return `${name} has no case that was measured twice with the same benchmark loop.${failures}`;
-  if (change === null) return `${name} has no timed case in both its first and its latest measurement.${failures}`;
-
-  const transitions = transitionsOf(points);
-  const isNotable = Math.max(change.ratio, 1 / change.ratio) >= MIN_LOCATED_RATIO;
-  const isLocated = isNotable && points.length > 2 && transitions.length > 0;
-  const main = isLocated ? changePoint(transitions, change.ratio) : undefined;
-  const place = isLocated ? ` ${placeSentences(transitions, main)}` : '';
-  const ends = main ? [main.before, main.after] : [first, last];
-  const method = differInMethod(ends.flatMap(({ records }) => records))
-    ? ` The measuring method has changed since then. ${METHOD_NOTICE}`
-    : '';
-  const loops = changed > 0 ? ` This leaves out the change of the benchmark loop in ${counted(changed, 'case')}.` : '';
-  const since = day(first.records[0].startedAt);
-  return `${name} takes ${times(change.ratio)} as long as in its first measurement on ${since} (geometric mean of ${counted(change.cases, 'case')}).${loops}${place}${method}${failures}`;
-}
-
-function placeSentences(transitions: readonly Transition[], main: Transition | undefined): string {
-  if (main === undefined) return `No single step makes up most of that (${ratioRange(transitions)}).`;
-  const { before, after, ratio } = main;
-  const place = `measurements ${before.step + 1} and ${after.step + 1} (${day(after.records[0].startedAt)})`;
-  const sentence = `A step of ${times(ratio)} lies between ${place}, ${circumstances(main)}.`;
-  const others = transitions.filter((transition) => transition !== main);
-  if (others.length === 0) return sentence;
-  if (others.length === 1) return `${sentence} The other step is ${ratioRange(others)}.`;
-  const together = others.reduce((product, other) => product * other.ratio, 1);
-  return `${sentence} The other steps are ${ratioRange(others)}, and together ${times(together)}.`;
-}
-
-function circumstances({ before, after }: Transition): string {
-  const edited = [...after.times].filter(([key, time]) => differInCode([before.times.get(key) ?? time, time]));
-  const changed: string[] = [];
-  if (changesBetween(before, after).length > 0) changed.push('the conditions');
-  if (edited.length > 0) changed.push(`the code of ${counted(edited.length, 'case')}`);
-  return changed.length > 0
-    ? `where ${changed.join(' and ')} changed`
-    : 'with no recorded change of code or conditions';
-}
-
 function ratioRange(transitions: readonly Transition[]): string {
   const ratios = transitions.map(({ ratio }) => ratio);
   const [low, high] = [times(Math.min(...ratios)), times(Math.max(...ratios))];
@@ -107,23 +57,6 @@ function ratioRange(transitions: readonly Transition[]): string {
 function transitionsByStep(labs: readonly LabTrend[]): Map<number, Transition[]> {
   const all = labs.flatMap(({ points }) => transitionsOf(points));
   return Map.groupBy(all, ({ after }) => after.step);
-}
-
-/** Returns the latest changes of the conditions, each with the change of the time at that step. */
-export function changeSentences({ steps, changes, labs }: Trend): string[] {
-  const byStep = transitionsByStep(labs);
-  const all = changes.flatMap((own, at) => {
-    if (own.length === 0) return [];
-    const sentence = `The conditions changed with measurement ${at + 1} on ${day(steps[at].startedAt)}: ${own.join('; ')}.`;
-    const transitions = byStep.get(at);
-    if (transitions === undefined) return sentence;
-    const measured = transitions.length === 1 ? transitions[0].after.records[0].lab.name : 'the labs';
-    return `${sentence} There, ${measured} took ${ratioRange(transitions)} as long as in the measurement before.`;
-  });
-  const earlier = all.length - MAX_CHANGES;
-  return earlier > 0
-    ? [...all.slice(earlier), `The page’s table of measurements has ${counted(earlier, 'earlier change')}.`]
-    : all;
 }
 
 function overviewOf(trend: Trend): Shown {

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { renderMarkdown } from '../../../src/compare/ci/markdown.ts';
 import { trendOf } from '../../../src/compare/ci/trend.ts';
-import { changeSentences, renderTrend, trendSentence } from '../../../src/compare/ci/trend-page.ts';
+import { renderTrend } from '../../../src/compare/ci/trend-page.ts';
+import { trendNotes, trendTable } from '../../../src/compare/ci/trend-summary.ts';
 import { compareSides } from '../../../src/compare/compare.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
 import { summarize } from '../../../src/results/values/summary.ts';
@@ -67,16 +68,14 @@ test('a trend has a point for each series or suite, in the order of time', () =>
   const locks = { ...d, runId: 'locks', seriesId: 'locks', lab: { ...d.lab, name: 'locks' } };
   const runs = [a, { ...b, seriesId: a.seriesId }, c, d, locks];
   const files = ['a', 'b', 'c', 'suite', 'suite'];
-  const { steps, labs } = trendOf([
+  const { steps, labs, changes } = trendOf([
     { from: '', runs: runs.map((record, at) => ({ path: files[at], sha256: '', record })) },
   ]);
   expect(steps).toEqual([a, c, d]);
   expect(labs.map(({ points }) => points.map(({ step }) => step))).toEqual([[0, 1, 2], [2]]);
-  expect(labs.map(trendSentence)).toEqual([
-    expect.stringMatching(
-      /^ringbuf takes (1\.9[5-9]|2\.0[0-5])x as long as in its first measurement on 1 December 2026/,
-    ),
-    'locks was measured once.',
+  expect(trendTable({ steps, labs, changes }).rows).toEqual([
+    expect.arrayContaining(['ringbuf', expect.stringMatching(/^(1\.9[5-9]|2\.0[0-5])x$/)]),
+    ['locks', '–', '–', 'measured once'],
   ]);
 });
 
@@ -102,9 +101,7 @@ test('a trend marks each change of the version, the system and the hardware, but
     `Node.js ${runtime.node} → 99.0.0`,
   ];
   expect(trend.changes).toEqual([[], [], changes]);
-  expect(changeSentences(trend)).toEqual([
-    expect.stringContaining(`The conditions changed with measurement 3 on 3 December 2026: ${changes.join('; ')}.`),
-  ]);
+  expect(trendNotes(trend)).toContain(`New in measurement 3: ${changes.join('; ')}.`);
   expect(renderTrend(trend)).toContain('"change-2"');
 });
 
@@ -114,7 +111,7 @@ test('a trend names cases that now fail, and puts no text of a file into the pag
     ...series({ name: 'b', runs: 2 }).runs.slice(1),
   ];
   const own = runs.map((run, at) => ({ ...run, record: { ...run.record, seriesId: `${at}` } }));
-  expect(trendSentence(trendOf([{ from: '', runs: own }]).labs[0])).toMatch(/\d cases? failed in the latest/);
+  expect(trendNotes(trendOf([{ from: '', runs: own }]))[0]).toMatch(/\d cases? of ringbuf failed in the latest/);
   expect(renderTrend(trendOf(hostileSides()))).not.toMatch(/<img src=x|<script>alert/);
 });
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Trend, trendOf } from '../../../src/compare/ci/trend.ts';
-import { changeSentences, renderTrend, trendSentence } from '../../../src/compare/ci/trend-page.ts';
+import { renderTrend } from '../../../src/compare/ci/trend-page.ts';
+import { trendNotes, trendTable } from '../../../src/compare/ci/trend-summary.ts';
 import { runOn, sideOf } from '../series.ts';
 
 /** The version and the algorithms' code are new from the measurement with the given number on. */
@@ -22,18 +23,22 @@ function trendWith(costsNs: readonly number[], { newVersion = Infinity, newCode 
 
 test('a step between two runs of one version is not put down to a later version', () => {
   const trend = trendWith([100, 150, 150, 150], { newVersion: 4 });
-  const place = 'A step of 1.50x lies between measurements 1 and 2 (2 December 2026), with no recorded change';
-  expect(trendSentence(trend.labs[0])).toContain(place);
-  expect(changeSentences(trend)).toEqual([expect.stringMatching(/1\.0\.0 → 2\.0\.0\. .* 1\.00x as long/)]);
-  expect(renderTrend(trend)).toContain(place);
+  const step = '1.50x at measurement 2: no recorded change';
+  expect(trendTable(trend).rows).toEqual([[trend.labs[0].name, '2', '1.50x', step]]);
+  expect(trendNotes(trend)).toEqual(['New in measurement 4: crosscore 1.0.0 → 2.0.0.']);
+  const page = renderTrend(trend);
+  expect(page.indexOf(step)).toBeGreaterThan(page.search(/<figure|$/));
 });
 
 test.each([
-  ['with a version', [100, 100, 50, 50], { newVersion: 3 }, /0\.50+x .* 2 and 3 .*, where the conditions changed/],
-  ['with the code', [100, 100, 150], { newCode: 3 }, /1\.50x .* 2 and 3 .*, where the code of 2 cases changed/],
-  ['after a larger outlier', [100, 300, 100, 100, 150, 150], {}, /1\.50x .* 4 and 5 .* 0\.33+x to 3\.00x/],
-  ['gradually', [100, 110, 121, 133], {}, /No single step/],
-  ['not at all', [100, 101, 101], {}, /cases\)\.$/],
+  ['with a version', [100, 100, 50, 50], { newVersion: 3 }, '0.500x at measurement 3: new conditions'],
+  ['with the code', [100, 100, 150], { newCode: 3 }, '1.50x at measurement 3: new code'],
+  ['after a larger outlier', [100, 300, 100, 100, 150, 150], {}, '1.50x at measurement 5: no recorded change'],
+  ['slightly, on a steady machine', [100, 101, 99, 100, 100, 112], {}, '1.12x at measurement 6: no recorded change'],
+  ['within its noise', [100, 109, 96, 104, 100, 118], {}, 'none'],
+  ['only for one outlier', [100, 156, 104, 101, 106], {}, 'none'],
+  ['gradually', [100, 110, 121, 133], {}, 'none'],
+  ['not at all', [100, 101, 101], {}, 'none'],
 ])('a trend says that the time changed %s', (_, costsNs, changes, expected) => {
-  expect(trendSentence(trendWith(costsNs, changes).labs[0])).toMatch(expected);
+  expect(trendTable(trendWith(costsNs, changes)).rows[0].at(-1)).toBe(expected);
 });
