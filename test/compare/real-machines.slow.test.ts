@@ -48,8 +48,9 @@ test.each(referenceNames().filter((name) => name !== 'xeon-kvm-2c'))(
   (name) => {
     const sides = ['xeon-kvm-2c', name].map((machine) => referenceSide(machine, new Set(SUITE))!);
     const { keyRows } = compare(sides);
+    const hasOneDistance = ['epyc-kvm-2c', 'laptop.simulated'].includes(name);
     expect(keyRows.filter(({ kind }) => kind === 'basic').map(({ cost }) => cost)).toEqual(
-      BASIC_COST_IDS.filter((id) => id !== 'far-handoff'),
+      BASIC_COST_IDS.filter((id) => id !== 'far-handoff' || !hasOneDistance),
     );
     const labs = keyRows.filter(({ kind, time }) => kind === 'lab' && time).map(({ lab }) => lab);
     expect(new Set(labs)).toEqual(new Set(sides[1].runs.map(({ record }) => record.lab.name)));
