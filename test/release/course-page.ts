@@ -14,15 +14,21 @@ export interface Grades {
   readonly grades: readonly { readonly exercise: string; readonly score: number; readonly status: string }[];
 }
 
-/** Returns the `grades.json` and the text in `written/` for a download in which one exercise does not pass. */
-export function gradesOf(checkout: string, download: string): { marks: Grades; written: string } {
+/** Grades a download in which one exercise does not pass, and writes the files into `out`. */
+export function gradeDownload(checkout: string, download: string, out: string): void {
+  npmRun(checkout, ['exercise', 'grade', download, '--single', '--quick', '--out', out], { exitCode: 4 });
+}
+
+/** Returns the `grades.json`, the text in `written/` and the `marking.csv` for such a download. */
+export function gradesOf(checkout: string, download: string): { marks: Grades; written: string; sheet: string } {
   const out = mkdtempSync(join(tmpdir(), 'crosscore-'));
   try {
-    npmRun(checkout, ['exercise', 'grade', download, '--single', '--quick', '--out', out], { exitCode: 4 });
+    gradeDownload(checkout, download, out);
     const read = (name: string): string => readFileSync(join(out, name), 'utf8');
     const texts = globSync('written/*.txt', { cwd: out }).map(read);
     // That line has the download's path.
-    return { marks: JSON.parse(read('grades.json')), written: texts.join('').replace(/^From: .*\n/m, '') };
+    const written = texts.join('').replace(/^From: .*\n/m, '');
+    return { marks: JSON.parse(read('grades.json')), written, sheet: read('marking.csv') };
   } finally {
     rmSync(out, { recursive: true, force: true });
   }

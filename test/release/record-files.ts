@@ -88,9 +88,10 @@ export async function recordCoursePage(checkout: string, release: string): Promi
   } finally {
     await browser.close();
   }
-  const { marks, written } = gradesOf(checkout, join(folder, 'crosscore-answers.zip'));
+  const { marks, written, sheet } = gradesOf(checkout, join(folder, 'crosscore-answers.zip'));
   write('grades.json', marks);
   writeFileSync(join(folder, 'written.txt'), written);
+  writeFileSync(join(folder, 'marking.csv'), sheet);
 }
 
 /** Solves exercise 0.1, gets a part of 4.2 right and takes a hint for it, and answers its questions and a lab's. */

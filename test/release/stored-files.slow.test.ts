@@ -1,6 +1,6 @@
 /** The files that a release stored for its user, used through the commands of a checkout that was updated since. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
@@ -10,7 +10,7 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { copyProject, npmRun, PROJECT } from './checkout.ts';
-import { type Grades, gradesOf } from './course-page.ts';
+import { type Grades, gradeDownload, gradesOf } from './course-page.ts';
 import { filesOf, pathOf, readRecorded, readTable, releasesChanging, releasesWith } from './releases.ts';
 
 const SMALL_RUN = 'lab:counters --quick --subjects fetch-add --threads 1';
@@ -116,6 +116,20 @@ test.each(releasesWith('course-page/written.txt'))('the written answers of %s re
   const { written } = gradesOf(PROJECT, pathOf(release, 'course-page/crosscore-answers.zip'));
   // A paragraph is the name, or a question with its answer.
   for (const paragraph of before.split('\n\n')) expect(written).toContain(paragraph);
+});
+
+test.each(releasesWith('course-page/marking.csv'))('grading again keeps the marks in a sheet of %s', (release) => {
+  const sheet = readRecorded(pathOf(release, 'course-page/marking.csv'));
+  const marked = sheet.replace(/,(\r?\n)$/, ',1.75$1');
+  expect(marked).not.toBe(sheet);
+  const out = temporaryFolder({ 'marking.csv': marked });
+  gradeDownload(PROJECT, pathOf(release, 'course-page/crosscore-answers.zip'), out);
+  const sheets = globSync('marking*.csv', { cwd: out }).map((name) => readFileSync(join(out, name), 'utf8'));
+  expect(sheets.join('')).toContain(',1.75');
+
+  // Spreadsheets find columns by their position.
+  const [columns] = sheet.split(/\r?\n/);
+  expect(readFileSync(join(out, 'marking.csv'), 'utf8').slice(0, columns.length)).toBe(columns);
 });
 
 test.each(releasesChanging('protocol.ts.txt'))('a protocol written for %s passes nemesis', (release) => {
