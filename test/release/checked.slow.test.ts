@@ -5,28 +5,28 @@ import { describe, expect, test } from 'vitest';
 import { check } from '../../src/check/js/index.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { npmRun, PROJECT } from './checkout.ts';
-import { pathOf, readRecorded, releasesWith } from './releases.ts';
+import { filesOf, readRecorded, releasesWith } from './releases.ts';
 
-const FOLDERS = [
-  ['0.4.0', join(import.meta.dirname, 'checked-0.4.0')],
-  ...releasesWith('checked').map((release) => [release, pathOf(release, 'checked')]),
+const FIRST_FOLDER = join(import.meta.dirname, 'checked-0.4.0');
+const CHECKED = [
+  { release: '0.4.0', paths: readdirSync(FIRST_FOLDER).map((name) => join(FIRST_FOLDER, name)) },
+  ...releasesWith('checked').map((release) => ({ release, paths: filesOf(release, 'checked') })),
 ];
 
-function restored(folder: string): string {
-  const files = readdirSync(folder).map((name) => [basename(name, '.txt'), readRecorded(join(folder, name))]);
-  return temporaryFolder(Object.fromEntries(files));
+function restored(paths: readonly string[]): string {
+  return temporaryFolder(Object.fromEntries(paths.map((path) => [basename(path, '.txt'), readRecorded(path)])));
 }
 
-describe.each(FOLDERS)('what has passed in %s', (_, folder) => {
-  const modules = readdirSync(folder).filter((name) => /^[^_].*s\.txt$/.test(name));
+describe.each(CHECKED)('what has passed in $release', ({ paths }) => {
+  const modules = paths.map((path) => basename(path)).filter((name) => /^[^_].*s\.txt$/.test(name));
   test.each(modules.map((name) => basename(name, '.txt')))('still passes: %s', async (name) => {
-    expect(await check(join(restored(folder), name), { timeoutMs: 600_000 })).not.toEqual([]);
+    expect(await check(join(restored(paths), name), { timeoutMs: 600_000 })).not.toEqual([]);
   });
 });
 
 describe('a --replay line', () => {
   function replay(schedule: string): string {
-    const file = join(restored(pathOf('0.5.0', 'checked')), '_lost-update.mjs');
+    const file = join(restored(filesOf('0.5.0', 'checked')), '_lost-update.mjs');
     return npmRun(PROJECT, ['explore', file, '--program', 'default', '--replay', schedule], { exitCode: 4 });
   }
 

@@ -1,5 +1,15 @@
+import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { pathOf, RELEASES, readRecorded, releasesChanging, releasesWith } from './releases.ts';
+import {
+  duplicateFiles,
+  filesOf,
+  pathOf,
+  RELEASES,
+  readRecorded,
+  releasesChanging,
+  releasesWith,
+  unchangedFiles,
+} from './releases.ts';
 
 test('each version of a file is tested exactly once', () => {
   const textOf = (release: string) => readRecorded(pathOf(release, 'mine.ts.txt'));
@@ -10,4 +20,15 @@ test('each version of a file is tested exactly once', () => {
 test('a folder is skipped only if all its files are the same', () => {
   expect(releasesChanging('own-exercise')).not.toContain('0.8.0');
   expect(releasesChanging('programs')).toEqual(RELEASES);
+});
+
+test.each(RELEASES)('%s stores no file again, and finds its unchanged ones', (release) => {
+  expect(duplicateFiles(release), 'Run `npx node test/release/deduplicate.ts`.').toEqual({});
+  expect(Object.keys(unchangedFiles(release)).filter((name) => !existsSync(pathOf(release, name)))).toEqual([]);
+});
+
+test('a folder lists its own files and those that an earlier release stores', () => {
+  const files = filesOf('0.6.0', 'checked');
+  expect(files).toContain(pathOf('0.5.0', 'checked/_futex.mjs.txt'));
+  expect(files).toHaveLength(10);
 });
