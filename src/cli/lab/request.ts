@@ -95,9 +95,6 @@ export interface LabRequest extends RunRequest {
 /** Their processes stay in memory, with 200 MB each. */
 export const MOST_RUNS = 20;
 
-/** Flags that ask for cases which a lab's one screen may not show. */
-const OWN_CASES = ['subjects', 'threads', 'also'];
-
 const BACKENDS: readonly Backend[] = ['js', 'wasm'];
 
 /** @throws UsageError, or an error of the registry, in one sentence. */
@@ -109,7 +106,7 @@ export async function readRequest(lab: LabSpec, args: Arguments): Promise<LabReq
 export function readOutput(folder: string, args: Arguments): Omit<LabRequest, keyof RunRequest> {
   return {
     out: writableFolder(join(fromCaller(args.text('out') ?? REPORTS), folder)),
-    verbose: args.has('verbose') || args.has('mine') || OWN_CASES.some((flag) => args.text(flag) !== undefined),
+    verbose: args.has('verbose'),
     json: args.has('json'),
     open: args.has('open'),
     strict: args.has('strict'),

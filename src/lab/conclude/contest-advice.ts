@@ -50,7 +50,10 @@ function adviceFrom(
     section: section.id,
     use: [winner.cell.id],
     ...(keepsBaseline ? { gain: null, closest: gain } : { gain }),
-    when: situationOf(winner.cell, section),
+    when: situationOf(
+      rows.map(({ cell }) => cell),
+      section,
+    ),
     ...(code && { code }),
     ...(condition && { note: `Consider ${subjectName(subject.name)} only ${condition}.` }),
     ...(subject.isForTeaching && { note: `${subjectName(subject.name)} is for teaching and comparison only.` }),
@@ -64,8 +67,9 @@ function survivesCorrection(found: Findings, section: Section, [challenger, base
   return gain !== null && directionBeyond(gain, minGain(found.record, baseline.cell)) === 'gain';
 }
 
-function situationOf(cell: Cell, { x, y, title }: Section): string {
+/** A row that ignores a swept parameter has its smallest value throughout. */
+function situationOf(cells: readonly Cell[], { x, y, title }: Section): string {
   const axes = [x, y].filter((axis) => typeof axis === 'string');
-  const values = axes.map((axis) => paramText(axis, sweepValue(cell, axis) ?? 0));
+  const values = axes.map((axis) => paramText(axis, Math.max(...cells.map((cell) => sweepValue(cell, axis) ?? 0))));
   return values.length > 0 ? `with ${values.join(', ')}` : `for “${title}”`;
 }

@@ -1,6 +1,6 @@
 /** The stored `headline`, `highlight`, `answers` and `advice`. They restate a run's conclusions, and decide nothing. */
 
-import type { Advice, Overview } from '../../results/format/schema.ts';
+import type { Advice, Figure, Overview } from '../../results/format/schema.ts';
 import { recommendedId } from '../../results/text/advice-text.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import type { LabSpec } from '../spec.ts';
@@ -20,6 +20,8 @@ interface Statements {
   readonly overview: Overview;
   readonly chosen: Chosen | undefined;
   readonly takeaways: readonly Takeaway[];
+  /** What the advice rests on, if not on the headline's figures. */
+  readonly contests: readonly Figure[] | undefined;
 }
 
 type HeadlineFields = Pick<Conclusion, 'headline' | 'highlight' | 'answers' | 'advice'>;
@@ -37,7 +39,8 @@ export function headlineFields(found: Findings, lab: LabSpec, statements: Statem
     section,
     figures.flatMap(({ cells }) => cells),
   );
-  const advice = statements.chosen?.advice ?? contestAdvice(found, highlight.section, figures, lab.overview?.choice);
+  const { chosen, contests = figures } = statements;
+  const advice = chosen?.advice ?? contestAdvice(found, highlight.section, contests, lab.overview?.choice);
   const winners = advice.filter((entry) => recommendedId(entry) === entry.use[0]);
   // A sweep has advice for several points, and so no one piece of code.
   const code = answer.code ?? (advice.length === 1 ? winners.at(0)?.code : undefined);

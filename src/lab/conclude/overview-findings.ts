@@ -42,6 +42,23 @@ export function statedFindings(weighed: readonly Weighed[]): Finding[] {
   return stated.map(({ direction: _, ...finding }) => finding);
 }
 
+/** Returns those that the screen states for a user's experiment. Its findings get the lab's cause for the same two cases. */
+export function leadingWith(
+  main: readonly Finding[],
+  weighed: readonly Weighed[],
+  further: readonly Finding[],
+): Finding[] {
+  const decided = statedFindings(weighed.filter(({ direction }) => direction !== 'unclear'));
+  const byCases = Map.groupBy(
+    [...main, ...decided, ...further],
+    ({ table, figure }) => `${table} ${figure.cells.toSorted()}`,
+  );
+  return [...byCases.values()].slice(0, MAX_FINDINGS).map((alike) => {
+    const cause = alike.find((finding) => finding.cause)?.cause;
+    return { ...alike[0], ...(cause && { cause }) };
+  });
+}
+
 function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weighed | undefined {
   const pair = spec.lacks?.(found) === undefined ? pairOf(found, grids, spec) : undefined;
   if (pair === undefined) return undefined;

@@ -1,5 +1,7 @@
 /** The cells of one section on one stage: which subject, backend, parameters and CPUs, and why others are missing. */
+
 import type { AnySubject, Backend, Params } from '../../contract.ts';
+import { omittedFields } from '../../kernel/descriptor-defaults.ts';
 import type { FoundScenario, FoundSubject, Registry } from '../../kernel/registry.ts';
 import type { MemoryTarget } from '../../machine/memory/memory-policy.ts';
 import { isSelection } from '../../machine/placement/pin.ts';
@@ -165,6 +167,10 @@ function entriesOf({ registry, spec, choice, stage }: Task): Entry[] {
     if (!choice.mine?.includes(subject.name)) return measures(choice, spec.subjects(subject), choice.subjects !== null);
     return all.some((other) => isVariant(subject, other.spec) && spec.subjects(other.spec) !== false);
   };
+  // Named algorithms are compared in a backend that all of them have.
+  const needsJavaScript = all.some(
+    ({ spec: { name, backends } }) => choice.subjects?.includes(name) && backends?.includes('wasm') === false,
+  );
   return all.filter(isChosen).map((subject) => {
     const own = subject.spec.backends ?? ['js', 'wasm'];
     const isOnly = choice.backends.length < 2 || own.length < 2;
@@ -172,17 +178,21 @@ function entriesOf({ registry, spec, choice, stage }: Task): Entry[] {
       subject,
       sweep: spec.sweep?.(stage.context, subject.spec) ?? [{}],
       backends: choice.backends.filter(
-        (one) => own.includes(one) && measures(choice, spec.backends?.[one] ?? true, isOnly),
+        (one) =>
+          own.includes(one) &&
+          measures(choice, spec.backends?.[one] ?? true, isOnly || (one === 'js' && needsJavaScript)),
       ),
     };
   });
 }
 
-/** A user's algorithm that describes itself like one that a section names is measured beside it. */
+/** A user's algorithm that describes itself like one that a section names is measured beside it. An omitted field matches any value. */
 function isVariant(subject: AnySubject, original: AnySubject): boolean {
+  const omitted = omittedFields(subject);
   const traits = ({ name, title, useWhen, ...rest }: AnySubject): string =>
     Object.entries(rest)
       .filter(([, value]) => typeof value === 'string' || typeof value === 'number')
+      .filter(([field]) => !omitted.includes(field))
       .sort()
       .join();
   return traits(subject) === traits(original);

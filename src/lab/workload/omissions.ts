@@ -1,8 +1,11 @@
 /** What the command line names and the plan lacks, each with its reason. */
+
 import type { AnySubject, Params } from '../../contract.ts';
+import { listed } from '../../io/counted.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import { threadsOf } from '../../results/values/case-roles.ts';
 import { type Choice, DEFAULT_CAPACITY, namedSubjects } from '../plan/choice.ts';
+import { askedRows, experimentOf, workloadKey } from '../plan/experiment.ts';
 import type { NotMeasured, Plan, PlannedCell } from '../plan/plan.ts';
 import { ONLY_JAVASCRIPT } from '../plan/plan-section.ts';
 import { siteName } from '../plan/spots.ts';
@@ -28,7 +31,13 @@ export function omissionsOf(request: PlannedRequest): NotMeasured[] {
   const subjects = omittedSubjects(request);
   const sections = workload ? plan.lab.sections.flatMap((spec) => omittedIn(spec, request, workload.values)) : [];
   if (plan.cells.length === 0) return subjects.length > 0 ? subjects : sections;
-  return [...subjects, ...sections, ...omittedThreads(request), ...ignoredValues(request)];
+  return [
+    ...subjects,
+    ...sections,
+    ...omittedThreads(request),
+    ...ignoredValues(request),
+    ...omittedComparisons(request),
+  ];
 }
 
 function omittedSubjects(request: PlannedRequest): NotMeasured[] {
@@ -37,6 +46,25 @@ function omittedSubjects(request: PlannedRequest): NotMeasured[] {
   return registry.subjects
     .filter(({ spec }) => namedSubjects(choice).includes(spec.name) && !measured.has(spec.name))
     .map(({ spec }) => ({ what: spec.name, reason: whyOmitted(spec, request) }));
+}
+
+/** Names the user's rows that cannot be compared with each other. */
+function omittedComparisons({ choice, plan }: PlannedRequest): NotMeasured[] {
+  const workloads = new Map<string, Set<string>>();
+  for (const { spec, cells } of plan.sections)
+    for (const cell of cells) {
+      const { subject, scenario, backend } = cell;
+      const own = workloads.get(subject.spec.name) ?? new Set();
+      own.add(`${backend} ${spec.id}`).add(`${backend} ${workloadKey(subject.spec, scenario.spec.name, cell)}`);
+      workloads.set(subject.spec.name, own);
+    }
+  const asked = askedRows(experimentOf(plan.lab, choice));
+  const rows = [...workloads].filter(([name]) => asked.includes(name));
+  return rows.flatMap(([name, own], at) => {
+    const apart = rows.slice(at + 1).flatMap(([other, theirs]) => (own.isDisjointFrom(theirs) ? other : []));
+    if (apart.length === 0) return [];
+    return { what: `the comparison of ${name} with ${listed(apart)}`, reason: 'they share no section in this run' };
+  });
 }
 
 function whyOmitted(subject: AnySubject, request: PlannedRequest): string {

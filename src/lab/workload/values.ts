@@ -1,4 +1,5 @@
 import type { Params } from '../../contract.ts';
+import { paramText } from '../../results/text/param-text.ts';
 
 /** Values by parameter, ascending. At most two parameters have several. */
 export type Values = ReadonlyMap<string, readonly number[]>;
@@ -18,4 +19,10 @@ export function sweptNames(values: Values): string[] {
 /** A case that lacks a parameter, such as another algorithm's tunable, is at each of its values. */
 export function isAt(point: Params): (one: { readonly params: Params }) => boolean {
   return ({ params }) => Object.entries(point).every(([name, value]) => (params[name] ?? value) === value);
+}
+
+export function pointText(point: Params): string {
+  return Object.entries(point)
+    .map(([name, value]) => paramText(name, value))
+    .join(', ');
 }

@@ -6,15 +6,12 @@ import { paramText, paramWords } from '../../results/text/param-text.ts';
 import { declaresOldFields } from '../compat/conclude.ts';
 import { withOldFields } from '../compat/workload-advice.ts';
 import type { Candidates } from '../conclude/advise.ts';
-import type { TakeawaySpec } from '../conclude/claims.ts';
-import { crossoverOf, trendOf, winnersOf } from '../conclude/sweep-takeaways.ts';
-import { fastestOf } from '../conclude/takeaways.ts';
+import { winnersOf } from '../conclude/sweep-takeaways.ts';
 import { type Choice, namedSubjects } from '../plan/choice.ts';
 import type { LabSpec, SectionSpec } from '../spec.ts';
 import { chosenSection } from './chosen-section.ts';
 import { parametersOf, subjectsOf } from './parameters.ts';
-import { pointsOf, sweptNames, type Values } from './values.ts';
-import { workloadOverview } from './workload-overview.ts';
+import { pointsOf, pointText, sweptNames, type Values } from './values.ts';
 import { curveLabel, scenarioOf, sweepOf } from './workload-sweep.ts';
 
 export interface Workload {
@@ -41,11 +38,9 @@ export function withWorkload(
     sizedToMachine: (lab.sizedToMachine ?? []).filter((name) => !values.has(name)),
   };
   const sections = chosen.map((section) => withValues(section, registry, values, choice));
+  if (!declaresOldFields(lab)) return { ...derived, sections };
   const candidates = chosen.map((section) => candidatesOf(section, namedSubjects(choice)));
-  if (declaresOldFields(lab))
-    return { ...derived, sections: sections.map((section, at) => withOldFields(section, values, candidates[at])) };
-  const overview = lab.overview && workloadOverview(lab.overview, sections[0], values, candidates[0]);
-  return { ...derived, ...(overview && { overview }), sections };
+  return { ...derived, sections: sections.map((section, at) => withOldFields(section, values, candidates[at])) };
 }
 
 function withValues(section: SectionSpec, registry: Registry, values: Values, choice: Choice): SectionSpec {
@@ -63,7 +58,10 @@ function withValues(section: SectionSpec, registry: Registry, values: Values, ch
   const custom = { section, registry, values, choice };
   const named = namedSubjects(choice);
   const [x, y] = sweptNames(values);
+  const scenario = registry.scenario(section.kind, section.scenario).spec;
   const parameters = parametersOf(section, registry);
+  const id = `${section.id}-custom`;
+  const tunables = [...values.keys()].filter((name) => !(name in scenario.params) && name !== 'threads');
   const tuned = [...values.keys()].flatMap((name) => parameters.get(name)?.subjects ?? []);
   const candidates = candidatesOf(section, named);
   const isBaseline = (subject: AnySubject): boolean => [candidates.over].flat().some((fits) => fits(subject));
@@ -82,7 +80,7 @@ function withValues(section: SectionSpec, registry: Registry, values: Values, ch
     ...(crowds && section.x !== 'threads' && { crowds }),
     ...(x !== undefined && { x }),
     ...(y !== undefined && { y }),
-    id: `${section.id}-custom`,
+    id,
     title: ['Your workload', fixed.join(', ')].filter(Boolean).join(': '),
     question: section.workload?.takeaways ? section.question : questionOf(x, y),
     subjects: (subject) =>
@@ -94,7 +92,9 @@ function withValues(section: SectionSpec, registry: Registry, values: Values, ch
     // Across a sweep, a ratio to one case would compare different workloads.
     ...(x === undefined && baseline && { baseline }),
     views: section.workload?.views ?? viewsOf(section, x, y),
-    takeaways: takeawaysOf(section, values, candidates),
+    // The lab's own takeaways speak of its own workload. The view of a map draws the figures of its takeaway.
+    takeaways: section.workload?.takeaways ?? (y === undefined ? [] : [winnersOf({ ...candidates, section: id })]),
+    custom: { when: `with ${pointText(pointsOf(values)[0])}`, tunables, candidates },
   };
 }
 
@@ -119,13 +119,4 @@ function candidatesOf({ workload, advice = [], baseline }: SectionSpec, named: r
       isUsual && !named.includes(subject.name) ? isUsual(subject) : subject.control === undefined,
     sameWorkload: true,
   };
-}
-
-/** The lab's own takeaways speak of its own workload, so they are replaced. */
-function takeawaysOf(section: SectionSpec, values: Values, candidates: Candidates): readonly TakeawaySpec[] {
-  if (section.workload?.takeaways) return section.workload.takeaways;
-  const [x, y] = sweptNames(values);
-  const rows = { ...candidates, section: `${section.id}-custom` };
-  if (x === undefined) return [fastestOf(rows)];
-  return y === undefined ? [crossoverOf(rows), trendOf(rows)] : [winnersOf(rows)];
 }

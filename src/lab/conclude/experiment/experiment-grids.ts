@@ -1,0 +1,48 @@
+/** Chooses the tables that compare a user's rows: the lab's own where they do, and otherwise those of its sections. */
+import { askedRows } from '../../plan/experiment.ts';
+import type { Experiment } from '../../spec.ts';
+import type { Findings } from '../findings.ts';
+import { entriesOf, type Grid } from '../overview-tables.ts';
+import { comparisonsIn, type Pair, subjectsOf } from './row-findings.ts';
+
+const MAX_TABLES = 3;
+
+/** A table, its main comparison, and the user's rows in that. */
+interface Candidate {
+  readonly grid: Grid;
+  readonly pairs: readonly Pair[];
+  readonly compared: ReadonlySet<string>;
+}
+
+/** Returns the table with the most of the user's rows first, or nothing if no table compares any of them. */
+export function gridsComparing(
+  found: Findings,
+  experiment: Experiment,
+  ofLab: readonly Grid[],
+  ofSections: readonly Grid[],
+): Grid[] {
+  const asked = new Set(askedRows(experiment));
+  const candidateOf = (grid: Grid): Candidate => {
+    const [pairs = []] = comparisonsIn(found, [grid], grid, experiment);
+    return { grid, pairs, compared: asked.intersection(new Set(pairs.flatMap(subjectsOf))) };
+  };
+  const hasAdded = ({ compared }: Candidate): number => Number(experiment.added.some((name) => compared.has(name)));
+  const byRelevance = (a: Candidate, b: Candidate): number =>
+    hasAdded(b) - hasAdded(a) || b.compared.size - a.compared.size;
+
+  const chosen = ofLab.filter(({ rows }) => rows.length > 1).map(candidateOf);
+  for (const candidate of ofSections.map(candidateOf).sort(byRelevance)) {
+    if (candidate.pairs.length === 0) continue;
+    const hasNewRow = [...candidate.compared].some((name) => !chosen.some(({ compared }) => compared.has(name)));
+    const isBest = chosen.every((other) => byRelevance(candidate, other) < 0);
+    const fillsScreen = chosen.length < MAX_TABLES && !chosen.some(({ grid }) => shows(grid, candidate.pairs[0]));
+    if (hasNewRow || isBest || fillsScreen) chosen.push(candidate);
+  }
+  if (chosen.every(({ pairs }) => pairs.length === 0)) return [];
+  return chosen.sort(byRelevance).map(({ grid }) => grid);
+}
+
+function shows(grid: Grid, { figure }: Pair): boolean {
+  const ids = entriesOf(grid).map(({ row }) => row.cell.id);
+  return figure.cells.every((id) => ids.includes(id));
+}

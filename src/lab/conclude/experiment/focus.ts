@@ -1,0 +1,81 @@
+/** A run concludes about what the user has named, added or swept. */
+
+import type { Figure } from '../../../results/format/schema.ts';
+import { askedRows } from '../../plan/experiment.ts';
+import type { Experiment, LabSpec } from '../../spec.ts';
+import { fastestRowFinding } from '../fastest-row.ts';
+import type { Findings } from '../findings.ts';
+import { canAdvise } from '../interrupted.ts';
+import type { ChoiceSpec } from '../overview.ts';
+import { type Grid, gridsOf } from '../overview-tables.ts';
+import { gridsComparing } from './experiment-grids.ts';
+import { among, speedsIn } from './rankings.ts';
+import { type RowFindings, rowFindings } from './row-findings.ts';
+import { furtherTables, type MeasuredSection, measuredSections, sectionTables } from './section-tables.ts';
+import { effectFindings } from './sweep-effect.ts';
+import { type ShownSection, sweepContests, sweepFindings } from './sweep-findings.ts';
+import { workloadChoice } from './workload-choice.ts';
+
+/** The tables of a run, and what they say about the user's experiment. A default run has no such findings. */
+export interface Focus extends RowFindings {
+  readonly grids: readonly Grid[];
+  readonly choice: ChoiceSpec | undefined;
+  /** For a sweep, the figures of its advice. */
+  readonly contests?: readonly Figure[];
+}
+
+export function focusOf(found: Findings, lab: LabSpec, experiment: Experiment): Focus {
+  const asked = askedRows(experiment);
+  const { tables = [], choice } = lab.overview ?? {};
+  const usual = { grids: gridsOf(found, tables), choice, main: [], further: [] };
+  const isCustom = lab.sections.some(({ custom }) => custom);
+  if (asked.length === 0 && !isCustom) return usual;
+
+  const sections = measuredSections(found, lab)
+    .filter((measured) => isAboutSpeed(found, measured))
+    .map((measured) => ({ ...measured, grids: gridsOf(found, sectionTables(found, lab, measured, asked)) }))
+    .filter(({ grids }) => grids.length > 0);
+  if (sections.length === 0) return usual;
+
+  const focus = isCustom ? onWorkload(found, sections, experiment, choice) : onRows(found, sections, experiment, usual);
+  return canAdvise(found.record, []) ? focus : { ...focus, main: [], further: [] };
+}
+
+/** Other sections count outcomes, or have their own sentence about fairness or latency under load. */
+function isAboutSpeed({ record }: Findings, { section, spec }: MeasuredSection): boolean {
+  const countsOutcomes = record.cells.some(({ id, outcomes }) => outcomes && section.cells.includes(id));
+  return !countsOutcomes && spec.workload?.takeaways === undefined;
+}
+
+function onRows(found: Findings, sections: readonly ShownSection[], experiment: Experiment, usual: Focus): Focus {
+  const ofSections = sections.flatMap(({ grids }) => grids);
+  const grids = gridsComparing(found, experiment, usual.grids, ofSections);
+  if (grids.length > 0) return { ...usual, grids, ...rowFindings(found, grids, experiment) };
+  // An added row without a rival is compared with itself along its curve.
+  const effects = usual.grids.flatMap((grid) => {
+    const own = among(speedsIn(found, usual.grids, grid), experiment.added);
+    return grid.spec.sweeps ? effectFindings(found, own, grid.spec.sweeps, null) : [];
+  });
+  return { ...usual, main: effects };
+}
+
+function onWorkload(
+  found: Findings,
+  sections: readonly ShownSection[],
+  experiment: Experiment,
+  declared: ChoiceSpec | undefined,
+): Focus {
+  const [first] = sections;
+  const speeds = sections.flatMap(({ grids }) => grids);
+  const extras = speeds.length === 1 ? gridsOf(found, furtherTables(first.spec, speeds[0].spec)) : [];
+  const grids = [...speeds, ...extras];
+  if (first.section.x !== null) {
+    const swept = sections.filter(({ section }) => section.x !== null);
+    const [main, ...others] = swept.map((section) => sweepFindings(found, grids, section, experiment));
+    return { grids, choice: undefined, main, further: others.flat(), contests: sweepContests(found, grids, first) };
+  }
+  const { custom } = first.spec;
+  const choice = declared && custom && workloadChoice(found, speeds[0], declared, custom);
+  const { main, further } = rowFindings(found, speeds, experiment);
+  return { grids, choice, main: main.length > 0 ? main : fastestRowFinding(found, speeds), further };
+}

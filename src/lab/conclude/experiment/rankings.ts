@@ -1,0 +1,63 @@
+/** Which values of a table may be compared with each other. */
+import { sameWorkIn } from '../../../results/caveats/ranking-rule.ts';
+import type { Figure } from '../../../results/format/schema.ts';
+import { isClearGain, MAX_TIE_RATIO, speedupOf } from '../../../results/values/contest.ts';
+import { workloadKey } from '../../plan/experiment.ts';
+import type { Findings } from '../findings.ts';
+import { type Placed, select } from '../overview-select.ts';
+import { barColumnOf, type Grid } from '../overview-tables.ts';
+import { COST } from '../quantities.ts';
+import { isFaulty } from './failures.ts';
+
+/** Values of one column that did the same work, one for each algorithm, fastest first. */
+export type Ranking = readonly Placed[];
+
+/** Returns the speeds that a table shows. An algorithm that has failed anywhere competes nowhere. */
+export function speedsIn(found: Findings, grids: readonly Grid[], { spec }: Grid): Placed[] {
+  const faulty = new Set(found.record.cells.filter(isFaulty).map(({ subject }) => subject));
+  const entries = select(found, grids, spec, {}, spec.quantity?.isPartialRate ? spec.quantity : COST);
+  return entries.filter(({ row }) => !faulty.has(row.cell.subject));
+}
+
+/** Returns the rankings of a table, beginning with those of the column that has the bars. */
+export function rankingsIn(found: Findings, grids: readonly Grid[], grid: Grid): Ranking[] {
+  const columns = Map.groupBy(speedsIn(found, grids, grid), ({ column }) => column);
+  const order = new Set([barColumnOf(found, grid), ...columns.keys()]);
+  return [...order].flatMap((column) => rankingsOf(found, columns.get(column) ?? []));
+}
+
+function rankingsOf(found: Findings, column: readonly Placed[]): Ranking[] {
+  const isSameWork = sameWorkIn(column.map(({ row }) => row.cell));
+  const keyOf = ({ row }: Placed): string => workloadKey(found.subject(row), row.cell.scenario, row.cell);
+  const areComparable = (a: Placed, b: Placed): boolean => {
+    const [one, other] = [a.row.cell, b.row.cell];
+    if (one.subject === other.subject || !isSameWork(one, other)) return false;
+    const shareSection = found.record.sections.some(({ cells }) => cells.includes(one.id) && cells.includes(other.id));
+    return shareSection || keyOf(a) === keyOf(b);
+  };
+  const rankings: Placed[][] = [];
+  for (const entry of column) {
+    const ranking = rankings.find((members) => members.every((member) => areComparable(entry, member)));
+    if (ranking) ranking.push(entry);
+    else rankings.push([entry]);
+  }
+  return rankings.filter(({ length }) => length > 1);
+}
+
+/** Returns the quotient of two speeds of a table. */
+export function speedup(found: Findings, entry: Placed, than: Placed): Figure | undefined {
+  const { quantity } = entry.part;
+  if (quantity?.isPartialRate) return found.figure(entry.row, than.row, {}, quantity).at(0);
+  return speedupOf(found.record, entry.row, than.row);
+}
+
+export function among(entries: readonly Placed[], subjects: readonly string[]): Placed[] {
+  return entries.filter(({ row }) => subjects.includes(row.cell.subject));
+}
+
+/** Returns whether `entry` is close to the fastest value, and not clearly slower. */
+export function ties(found: Findings, fastest: Placed, entry: Placed): boolean {
+  if (entry === fastest) return true;
+  const lead = speedup(found, fastest, entry);
+  return lead !== undefined && lead.estimate <= MAX_TIE_RATIO && !isClearGain(found.record, lead);
+}

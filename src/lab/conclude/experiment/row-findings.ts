@@ -1,0 +1,148 @@
+/** The findings that compare the rows which the user has named or added. */
+
+import { counted } from '../../../io/counted.ts';
+import { withCaveats } from '../../../results/caveats/figure-caveats.ts';
+import { isControl, withholdsItems } from '../../../results/caveats/ranking-rule.ts';
+import type { Figure, Finding } from '../../../results/format/schema.ts';
+import { statedValue } from '../../../results/text/figure-text.ts';
+import { paramText } from '../../../results/text/param-text.ts';
+import { sweepValue } from '../../../results/text/row-label.ts';
+import { subjectName } from '../../../results/text/subject-name.ts';
+import { cellsOf } from '../../../results/text/words.ts';
+import { threadsOf } from '../../../results/values/case-roles.ts';
+import { isClearGain } from '../../../results/values/contest.ts';
+import { cpusOf } from '../../../results/values/usable-cpus.ts';
+import { askedRows } from '../../plan/experiment.ts';
+import type { Experiment } from '../../spec.ts';
+import { isObject } from '../../subject-predicates.ts';
+import type { Findings } from '../findings.ts';
+import type { Placed } from '../overview-select.ts';
+import type { Grid } from '../overview-tables.ts';
+import { among, type Ranking, rankingsIn, speedup } from './rankings.ts';
+
+/** Two values of a ranking. The figure is the speedup of the faster one. */
+export interface Pair {
+  readonly faster: Placed;
+  readonly slower: Placed;
+  readonly figure: Figure;
+  readonly isClear: boolean;
+}
+
+export interface RowFindings {
+  /** They compare each of the user's rows once, and say where the first verdict changes. */
+  readonly main: readonly Finding[];
+  /** One for each further table. */
+  readonly further: readonly Finding[];
+}
+
+export function rowFindings(found: Findings, grids: readonly Grid[], experiment: Experiment): RowFindings {
+  const byTable = grids.map((grid) => comparisonsIn(found, grids, grid, experiment));
+  const [leading = [], ...others] = byTable.flatMap((comparisons) => comparisons.slice(0, 1));
+  const main = [...leading];
+  const asked = new Set(askedRows(experiment));
+  const all = byTable.flat(2);
+  for (const pair of all) {
+    const unmentioned = asked.difference(new Set(main.flatMap(subjectsOf)));
+    if (subjectsOf(pair).some((subject) => unmentioned.has(subject))) main.push(pair);
+  }
+  const reversal = all.find((pair) => overturns(pair, main[0]));
+  if (reversal) main.splice(1, 0, reversal);
+
+  const findingOf = (pair: Pair): Finding => pairFinding(found, grids, pair, experiment);
+  return { main: main.map(findingOf), further: others.map(([first]) => findingOf(first)) };
+}
+
+/** Returns the pairs of each ranking in a table, beginning with the ranking that has the most of the user's rows. */
+export function comparisonsIn(found: Findings, grids: readonly Grid[], grid: Grid, experiment: Experiment): Pair[][] {
+  const askedCount = (ranking: Ranking): number => among(ranking, askedRows(experiment)).length;
+  return rankingsIn(found, grids, grid)
+    .sort((a, b) => askedCount(b) - askedCount(a))
+    .map((ranking) => pairsOf(found, ranking, experiment))
+    .filter(({ length }) => length > 0);
+}
+
+export function subjectsOf({ faster, slower }: Pair): string[] {
+  return [faster.row.cell.subject, slower.row.cell.subject];
+}
+
+/** Compares the fastest added row, or else the fastest named one, with the user's other rows, or else with built-in ones. */
+function pairsOf(found: Findings, ranking: Ranking, experiment: Experiment): Pair[] {
+  const [added, named] = [among(ranking, experiment.added), among(ranking, experiment.named)];
+  const leader = added.at(0) ?? named.at(0);
+  if (leader === undefined) return [];
+  const builtIn = ranking.filter((entry) => !added.includes(entry));
+  const pairWith = (rival: Placed): Pair[] => {
+    const [faster, slower] = ranking.filter((entry) => entry === leader || entry === rival);
+    const figure = rival === leader ? undefined : speedup(found, faster, slower);
+    return figure ? [{ faster, slower, figure, isClear: isClearGain(found.record, figure) }] : [];
+  };
+  const clearFirst = (rivals: readonly Placed[]): Pair[] =>
+    rivals.flatMap(pairWith).sort((a, b) => Number(b.isClear) - Number(a.isClear));
+  const references = named.length > 0 ? clearFirst(named) : builtInRivals(found, leader, builtIn).flatMap(pairWith);
+  return [...clearFirst(added), ...references];
+}
+
+/** Returns the rows among which the user wants to know the winner: their own, or a single one and its rival, or else all. */
+export function contenders(found: Findings, ranking: Ranking, experiment: Experiment): Ranking {
+  const asked = among(ranking, askedRows(experiment));
+  if (asked.length > 1) return asked;
+  const pair = pairsOf(found, ranking, experiment).at(0);
+  return pair ? [pair.faster, pair.slower] : ranking;
+}
+
+/** Returns the fastest algorithm that could replace the user's, and the fastest of the library's objects. */
+function builtInRivals(found: Findings, own: Placed, builtIn: readonly Placed[]): Placed[] {
+  const { record } = found;
+  const isAlike = ({ row: { cell } }: Placed): boolean =>
+    [isControl, withholdsItems].every((has) => !has(cell, record) || has(own.row.cell, record));
+  const { algorithms = [], objects = [] } = Object.groupBy(builtIn.filter(isAlike), ({ row }) =>
+    isObject(found.subject(row)) ? 'objects' : 'algorithms',
+  );
+  return [...algorithms.slice(0, 1), ...objects.slice(0, 1)];
+}
+
+/** Returns whether `pair` has the rows of `first`, and a clear winner that `first` does not name. */
+function overturns(pair: Pair, first: Pair): boolean {
+  const [own, other] = [subjectsOf(pair), subjectsOf(first)];
+  if (!pair.isClear || !own.every((subject) => other.includes(subject))) return false;
+  return !first.isClear || own[0] !== other[0];
+}
+
+function pairFinding(found: Findings, grids: readonly Grid[], pair: Pair, { added }: Experiment): Finding {
+  const { faster, slower, isClear } = pair;
+  const startsWithSlower = among([slower], added).length > among([faster], added).length;
+  const [first, second] = startsWithSlower ? [slower, faster] : [faster, slower];
+  const ratio = statedValue(pair.figure);
+  const verdict = startsWithSlower ? `takes ${ratio} as long as` : `is ${ratio} as fast as`;
+  const predicate = isClear ? verdict : 'is not clearly faster or slower than';
+  // Without a stated ratio, the interval must be that of the first row over the second.
+  const figure = isClear ? pair.figure : (speedup(found, first, second) ?? pair.figure);
+  const backend = found.subject(second.row).peer?.runsWasm ? ', which runs WebAssembly' : '';
+  const clause = `${rowName(first)} ${predicate} ${rowName(second)}${backend}`;
+  const sentence = `With ${settingOf(found, grids[first.table], pair)}, ${clause}${placeOf(grids, first)}.`;
+  return { sentence: withCaveats(sentence, [figure], cellsOf(found.record)), figure, table: first.table };
+}
+
+/** A lab may call a row by what it does, but the user knows it by its algorithm. */
+export function rowName({ name, row }: Placed): string {
+  const subject = subjectName(row.cell.subject);
+  return name.includes(subject) ? name : `${subject} (${name})`;
+}
+
+function settingOf({ record }: Findings, { spec }: Grid, { faster, slower }: Pair): string {
+  // A sequential baseline has one thread.
+  const [cell] = [faster.row.cell, slower.row.cell].sort((a, b) => threadsOf(b) - threadsOf(a));
+  const axis = spec.sweeps ?? spec.countedBy ?? 'threads';
+  const value = paramText(axis, sweepValue(cell, axis) ?? 0);
+  const cpus = cpusOf(cell, record);
+  return cell.threads > cpus ? `${value} on ${counted(cpus, 'CPU')}` : value;
+}
+
+/** Names the table and the column of a value, as far as the screen has several. */
+function placeOf(grids: readonly Grid[], { table, column, row }: Placed): string {
+  const { spec, columns } = grids[table];
+  const isCurve = spec.byThreads || spec.sweeps !== undefined;
+  const name = (row.cell.simulated && spec.simulatedName) || spec.name;
+  const parts = [grids.length > 1 && name, !isCurve && columns[column].name].filter(Boolean);
+  return parts.length > 0 ? ` (${parts.join(', ')})` : '';
+}
