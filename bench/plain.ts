@@ -22,6 +22,8 @@ import { pairedRatioText, SEED_FLAG, typicalOf } from './interleave.ts';
 
 interface LabRun {
   readonly lab: string;
+  /** A file of scenarios, which takes the place of the lab's name on the command line. */
+  readonly file?: string;
   readonly section: string;
   /** Two, or the lab would not slice its trials. */
   readonly subjects: readonly string[];
@@ -61,6 +63,7 @@ const RUNS: readonly LabRun[] = [
   withPrograms('barriers', 'own-cpu', ['barrier()', 'central'], ['barrier']),
   withBareLoops('barriers', 'own-cpu', 'barrier', ['dissemination', 'central'], 'wasm'),
   withBareLoops('structures', 'stack', 'stack', ['stack-futex', 'treiber-backoff'], 'wasm'),
+  withScenarios(['padded', 'shared', 'hash', 'awaited']),
 ];
 const NAMES = [...new Set(RUNS.map(({ lab }) => lab))];
 const ROUNDS = 10;
@@ -92,6 +95,16 @@ function withBareLoops(
   return { lab, section, subjects: found.map(({ spec }) => spec.name), backend, programs };
 }
 
+function withScenarios(subjects: readonly string[]): LabRun {
+  const programs = subjects.map((name) => ({
+    name: `scenario ${name}`,
+    file: 'scenario-loop',
+    env: { SCENARIO: name },
+  }));
+  const file = join(import.meta.dirname, 'plain/_scenarios.ts');
+  return { lab: 'own-scenarios', file, section: 'calls', subjects, backend: 'js', programs };
+}
+
 async function run(args: Arguments): Promise<number> {
   if (args.words.length > 0) throw new UsageError(`Expected only flags, found '${args.words[0]}': use --only.`);
   if (process.platform === 'win32') throw new UsageError('bench:plain needs SIGSTOP, which Windows lacks.');
@@ -119,7 +132,7 @@ async function run(args: Arguments): Promise<number> {
  * its speed within seconds.
  */
 async function alternate(
-  { lab, section, subjects, backend, programs }: LabRun,
+  { lab, file = lab, section, subjects, backend, programs }: LabRun,
   cpus: readonly string[],
   seed: number,
 ): Promise<Times> {
@@ -129,8 +142,12 @@ async function alternate(
   for (const program of programs) running.push(stack.use(await startProgram(program, cpus)));
 
   const cases = `--section ${section} --subjects ${subjects} --backend ${backend} --threads 2 --pin ${cpus.length > 0 ? 'cores' : 'none'}`;
-  const command = `lab-turn ${lab} ${cases} --budget 5 --seed ${seed} --series ${createRunId()}`;
-  const labRun = new RunProcess<RunOfSeries>(LAUNCHER, [...command.split(' '), '--out', out.path], () => {});
+  const flags = `${cases} --budget 5 --seed ${seed} --series ${createRunId()}`;
+  const labRun = new RunProcess<RunOfSeries>(
+    LAUNCHER,
+    ['lab-turn', file, ...flags.split(' '), '--out', out.path],
+    () => {},
+  );
   stack.defer(() => labRun.tell('stop'));
   const samples = programs.map((): number[] => []);
   for (let hasBlock = await labRun.paused; hasBlock; ) {

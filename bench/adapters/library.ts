@@ -8,7 +8,9 @@ import {
   mutex,
   open,
   type Ring,
+  type RwLock,
   ring,
+  rwlock,
   type Semaphore,
   semaphore,
 } from '../../src/handles/index.ts';
@@ -38,6 +40,20 @@ export const asyncMutex: Adapter<Mutex> = {
   open(shared) {
     const lock = open(shared);
     return { lock: () => lock.lockAsync(), unlock: release };
+  },
+};
+
+export const asyncRwLock: Adapter<RwLock> = {
+  kind: 'rwlock',
+  create: () => rwlock(),
+  open(shared) {
+    const lock = open(shared);
+    return {
+      readLock: () => lock.readGuardAsync(),
+      readUnlock: release,
+      writeLock: () => lock.writeGuardAsync(),
+      writeUnlock: release,
+    };
   },
 };
 

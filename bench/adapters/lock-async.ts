@@ -1,4 +1,5 @@
 /** bench/lock/contended.ts for an adapter whose methods return promises. */
+import { setImmediate as immediate } from 'node:timers/promises';
 import { guardOf } from '../../src/adapter/adapter.ts';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsFor } from '../../src/atomics/steps-for.ts';
@@ -33,6 +34,7 @@ export async function contend(words: Words, control: Words, mine: Words, self: i
   if (before < 0 && isGathered(control, mine, beganNs)) before = times;
   mine[OPS] = before < 0 ? 0 : times - before; // plain: own words, published by the worker's add to FINISHED
   mine[ITEMS] = times;
+  await immediate(); // the last release may need the event loop, which this thread is about to block
   finish(control, mine, self);
 }
 

@@ -1,5 +1,5 @@
 /**
- * The object of an adapter (docs/guide/own-code.md) as a subject of the scenarios for locks, barriers and rings. Each
+ * The object of an adapter (docs/guide/own-code.md) as a subject of the scenarios of its kind. Each
  * function is one call of a method, as in bench/objects. src/lab/adapter has the descriptor.
  */
 import { guardOf, type Methods, wasFull } from '../../src/adapter/adapter.ts';
@@ -26,6 +26,34 @@ export function lock(words: Words, self: i32): i32 {
 export function unlock(words: Words, self: i32): boolean {
   objects.last.unlock(guardOf(guard));
   return true;
+}
+
+export function readLock(words: Words, self: i32): i32 {
+  guard = objects.last.readLock();
+  return 0;
+}
+
+export function readUnlock(words: Words, self: i32): void {
+  objects.last.readUnlock(guardOf(guard));
+}
+
+export function writeLock(words: Words, self: i32): i32 {
+  guard = objects.last.writeLock();
+  return 0;
+}
+
+export function writeUnlock(words: Words, self: i32): void {
+  objects.last.writeUnlock(guardOf(guard));
+}
+
+export function add(words: Words, self: i32, amount: i32): i32 {
+  objects.last.add(amount);
+  return 0;
+}
+
+/** The count may be a BigInt. */
+export function read(words: Words): i32 {
+  return Number(objects.last.read()) | 0;
 }
 
 export function arriveAndWait(words: Words, self: i32): void {

@@ -40,6 +40,9 @@ export interface Methods {
   wait(guard?: unknown): unknown;
   notifyOne(): unknown;
   notifyAll(): unknown;
+  /** Of a counter, which starts at 0. */
+  add(amount: number): unknown;
+  read(): unknown;
   /** Waits while the queue is full, or returns `false` or 0. */
   push(item: number): unknown;
   tryPush(item: number): unknown;
@@ -72,12 +75,13 @@ export const KIND_METHODS = {
     optional: ['tryReadLock', 'tryWriteLock'],
   },
   condition: { required: [['lock'], ['unlock'], ['wait'], ['notifyOne', 'notifyAll']], optional: [] },
+  counter: { required: [['add'], ['read']], optional: [] },
 } as const satisfies Record<string, { required: readonly MethodName[][]; optional: readonly MethodName[] }>;
 
 export type AdapterKind = keyof typeof KIND_METHODS;
 
 /** The kinds that a lab can benchmark. */
-export type MeasuredKind = Exclude<AdapterKind, 'rwlock' | 'condition'>;
+export type MeasuredKind = Exclude<AdapterKind, 'condition'>;
 
 /** Uses that a correct object need not support. An adapter sets a key to `false` to skip its programs. */
 export const OPT_OUTS = {
@@ -101,6 +105,8 @@ export interface Adapter<Shared = unknown> extends Readonly<Partial<Record<OptOu
   /** Of a queue. Default: 1. */
   readonly producers?: 1 | 'many';
   readonly consumers?: 1 | 'many';
+  /** `false`: the object keeps its state outside any SharedArrayBuffer, as `navigator.locks` does. */
+  readonly sharedMemory?: boolean;
   /** Runs once. Each thread gets a structured clone of the result. */
   create(options: CreateOptions): Shared;
   /** Runs in each thread. */

@@ -17,6 +17,10 @@ export async function asyncMethods(adapter: Adapter, { kind, methods }: Shape): 
     await call(object, 'wait');
     await call(object, 'unlock', guardOf(await call(object, 'lock')));
     await call(object, 'release', guardOf(await call(object, 'acquire')));
+    await call(object, 'readUnlock', guardOf(await call(object, 'readLock')));
+    await call(object, 'writeUnlock', guardOf(await call(object, 'writeLock')));
+    await call(object, 'add', 1);
+    await call(object, 'read');
     return found;
   }
   const producer = adapter.open(shared, { ...options, thread: 0, role: 'producer' });

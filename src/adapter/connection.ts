@@ -4,11 +4,14 @@ import { STDERR, writeOutputDirectly } from '../handles/threads/output.ts';
 import { type Adapter, type AdapterKind, adapterIn, type Methods, type OpenOptions } from './adapter.ts';
 import { load } from './load.ts';
 import type { Prepared } from './prepare.ts';
+import { type Scenario, scenariosIn } from './scenario.ts';
 
 export interface AdapterSource {
   readonly prepared: Prepared;
   /** The export that is the adapter. Absent: the module itself is. */
   readonly exportName?: string;
+  /** The export is a scenario, whose `setup` takes the place of `create`. */
+  readonly isScenario?: true;
 }
 
 export interface Connection extends AdapterSource {
@@ -21,6 +24,12 @@ export async function loadAdapter({ prepared, exportName }: AdapterSource): Prom
   writeOutputDirectly(STDERR); // stdout is for results
   const exports = (await load(prepared)) as Record<string, Adapter>;
   return exportName === undefined ? adapterIn(exports) : exports[exportName];
+}
+
+/** Call it in a worker. */
+export async function loadScenario({ prepared, exportName = 'default' }: AdapterSource): Promise<Scenario> {
+  writeOutputDirectly(STDERR); // stdout is for results
+  return scenariosIn(await load(prepared)).get(exportName) as Scenario;
 }
 
 export async function openConnection(connection: Connection): Promise<{ kind: AdapterKind; opened: Methods }> {

@@ -1,12 +1,14 @@
 /** The thread of creator.ts. */
+
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
-import type { CreateOptions } from './adapter.ts';
-import { type AdapterSource, loadAdapter } from './connection.ts';
+import type { Adapter, CreateOptions } from './adapter.ts';
+import { type AdapterSource, loadAdapter, loadScenario } from './connection.ts';
 import type { Created } from './creator.ts';
 import { withPlace } from './error-place.ts';
+import type { Scenario } from './scenario.ts';
 
 const { source, port, replies } = workerData as { source: AdapterSource; port: MessagePort; replies: Int32Array };
-const adapter = await loadAdapter(source);
+const adapter = source.isScenario ? asAdapter(await loadScenario(source)) : await loadAdapter(source);
 port.on('message', (options: CreateOptions) => {
   try {
     port.postMessage({ shared: adapter.create(options) } satisfies Created);
@@ -17,3 +19,8 @@ port.on('message', (options: CreateOptions) => {
   Atomics.notify(replies, 0); // pairs with its wait
 });
 parentPort!.postMessage('loaded');
+
+/** `explore` passes no argument, so a parameter with a default value keeps it here too. */
+function asAdapter(scenario: Scenario): Pick<Adapter, 'create'> {
+  return { create: ({ threads }) => (scenario.setup.length > 0 ? scenario.setup({ threads }) : scenario.setup()) };
+}

@@ -27,6 +27,7 @@ export async function startCreator(source: AdapterSource): Promise<Adapter['crea
   worker.on('error', (error) => {
     failure = withPlace(error);
   });
+  const method = source.isScenario ? 'setup()' : 'create()';
   return (options) => {
     port1.postMessage(options);
     const ranMs = runningTime(2 * POLL_MS);
@@ -34,8 +35,8 @@ export async function startCreator(source: AdapterSource): Promise<Adapter['crea
       const seen = Atomics.load(replies, 0); // [acquire] before the port is read; pairs with the worker's add
       const created: Created | undefined = receiveMessageOnPort(port1)?.message;
       if (created && 'shared' in created) return created.shared;
-      if (created) throw new Error(`create() failed: ${created.failure}`);
-      if (ranMs() > TIMEOUT_MS) failure = `create() takes over ${TIMEOUT_MS / 1000} s.`;
+      if (created) throw new Error(`${method} failed: ${created.failure}`);
+      if (ranMs() > TIMEOUT_MS) failure = `${method} takes over ${TIMEOUT_MS / 1000} s.`;
       Atomics.wait(replies, 0, seen, POLL_MS); // pairs with the worker's notify
     }
     throw new Error(`The module has failed: ${failure}`);

@@ -7,8 +7,8 @@ interface ScenarioOptions {
 
 /** An export of a module. All functions must be deterministic; those of `threads` and `after` may be async. */
 export interface Scenario<Shared = unknown> extends ScenarioOptions {
-  /** Runs once in each interleaving. Each thread gets a structured clone of the result. */
-  setup(): Shared;
+  /** Runs once in each interleaving, or each visit of a lab, which passes the thread count. Each thread gets a structured clone of the result. */
+  setup(options?: { readonly threads: number }): Shared;
   readonly threads: readonly ((shared: Shared, thread: number) => unknown)[];
   /** Runs when all threads have returned, with what they returned. It fails by throwing. */
   after?(shared: Shared, results: unknown[]): unknown;

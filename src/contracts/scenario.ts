@@ -96,6 +96,8 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
    * `figures` accepts outcomes that were added up. Absent: trials are not interrupted.
    */
   readonly sliceable?: true;
+  /** For operations of unknown length: trials are sliced only if every thread finishes so many in some warm-up trial. */
+  readonly minSliceOps?: number;
   /**
    * The roles repeat a short operation, count from `isGathered` on, and poll STOP after each operation when constants
    * have the values of their `[simulated as N]` comments. A simulation then measures only the steady state.

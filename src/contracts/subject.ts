@@ -122,8 +122,6 @@ export interface Peer {
   readonly isolation?: 'subject' | 'visit';
   /** What makes a comparison with our subjects unequal; the docs print it after the peer's name. */
   readonly differs?: string;
-  /** It is called from JavaScript, but its algorithm runs as WebAssembly. */
-  readonly runsWasm?: true;
   /** For an object: the import and the statement that create it as `connect` does. */
   code?(params: Readonly<Record<string, number>>): string;
   /**

@@ -15,6 +15,11 @@ export function isObject({ peer }: AnySubject): boolean {
   return peer?.wraps === 'object';
 }
 
+/** A user's object or scenario in ordinary JavaScript. */
+export function isAdapter({ peer }: AnySubject): boolean {
+  return peer?.wraps === 'adapter';
+}
+
 /** A lock to be used, by several threads. */
 export function isSharedLock(lock: LockSpec): boolean {
   return lock.sharedBy === 'many' && lock.control === undefined;

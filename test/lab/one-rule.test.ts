@@ -1,4 +1,5 @@
 /** The same rule concludes under every flag. */
+
 import { expect, test } from 'vitest';
 import { screenOf } from '../../src/cli/lab/print.ts';
 import { FLAGS, readRunRequest } from '../../src/cli/lab/request.ts';
@@ -10,25 +11,14 @@ import { planLab } from '../../src/lab/measure/measure.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { recommendedId } from '../../src/results/text/advice-text.ts';
 import { recordOf, registry, subjects } from '../labs/invented-runs.ts';
+import { narrowedRun } from '../labs/narrowed-runs.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 
 const labs = await findLabs();
 
 /** A lab's recorded trials of some algorithms, as if `--subjects` had named them. */
 function narrowed(name: string, names: string[]): LabResult {
-  const record = recordedRun(name);
-  const cells = record.cells.filter(({ subject }) => names.includes(subject));
-  const isKept = (id: string | null) => cells.some((cell) => cell.id === id);
-  const sections = record.sections
-    .map((section) => ({
-      ...section,
-      cells: section.cells.filter(isKept),
-      baseline: isKept(section.baseline) ? section.baseline : null,
-    }))
-    .filter((section) => section.cells.length > 0);
-  const choice = { effort: 'default', backends: ['js', 'wasm'], threads: null, pin: 'cores', capacitySlots: 1024 };
-  const request = { choice: { ...choice, subjects: names }, workloadHashes: {} };
-  return concluded(labs.get(name)!, { ...record, cells, sections, request }, subjects);
+  return concluded(labs.get(name)!, narrowedRun(recordedRun(name), names), subjects);
 }
 
 /** An invented run in which all algorithms but one take 200 ns. */
@@ -56,28 +46,22 @@ test('no built-in lab takes the path for older labs', () => {
 });
 
 test.for(['barriers', 'locks', 'counters', 'ringbuf', 'delegation', 'waiting'])(
-  'naming all algorithms of %s changes no finding and no advice',
+  'naming all algorithms of %s keeps its choice',
   (name) => {
-    const { overview, headline, advice, answers, cells } = concluded(labs.get(name)!, recordedRun(name), subjects);
-    expect(overview?.choice).toBeDefined();
-    expect(
-      narrowed(
-        name,
-        cells.map(({ subject }) => subject),
-      ),
-    ).toMatchObject({
-      overview: { findings: overview?.findings, choice: overview?.choice },
-      headline,
-      advice,
-      answers,
-    });
+    const { overview, advice, cells } = concluded(labs.get(name)!, recordedRun(name), subjects);
+    const named = narrowed(
+      name,
+      cells.map(({ subject }) => subject),
+    );
+    expect(named.overview?.choice?.sentence).toBe(overview!.choice!.sentence);
+    expect(named.advice).toEqual(advice);
   },
 );
 
 test('without a declared finding, the fastest row is compared with the baseline', () => {
   const record = narrowed('structures', ['chase-lev', 'deque-futex']);
   expect(record.overview?.findings).toHaveLength(1);
-  expect(record.headline).toMatch(/with 2 threads, chase-lev is \S+ as fast as deque-futex$/);
+  expect(record.headline).toMatch(/^With 2 threads, chase-lev is \S+ as fast as deque-futex/);
   expect(recommended(record)).toEqual(['chase-lev']);
   expect(record.answers[0].note).toBe('Consider chase-lev only if no thread but its owner pushes.');
 });
@@ -88,7 +72,9 @@ test('rows that did different work are not compared', () => {
 
 test('a named algorithm that the overview lacks is printed all the same', () => {
   const record = narrowed('delegation', ['inside-futex', 'inside-mcs']);
-  expect(screenOf(labs.get('delegation')!, record, { verbose: false, registry }).isWhole).toBe(true);
+  const { isWhole, tables } = screenOf(labs.get('delegation')!, record, { verbose: false, registry });
+  expect(isWhole).toBe(false);
+  expect(tables[0].rows.map(({ name }) => name).sort()).toEqual(['inside-futex', 'inside-mcs']);
 });
 
 test('a section without a takeaway gets the finding about its own cases', () => {

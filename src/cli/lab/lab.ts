@@ -3,13 +3,12 @@
 import { commandLine } from '../../io/command-line.ts';
 import { table } from '../../io/table.ts';
 import { discover } from '../../kernel/registry.ts';
-import { findLab, findLabs, labNames } from '../../lab/find.ts';
+import { findLabs } from '../../lab/find.ts';
 import { FUNCTION_LAB } from '../../lab/function/lab.ts';
 import type { LabSpec } from '../../lab/spec.ts';
-import { type Arguments, knownName, pathList } from '../terminal/arguments.ts';
+import { type Arguments, pathList } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
-import { EXIT, UsageError } from '../terminal/failure.ts';
-import { rejectModule } from '../terminal/file-hint.ts';
+import { EXIT } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
 import functionCommand from './function.ts';
 import { compareNodeVersions } from './node-versions.ts';
@@ -20,7 +19,7 @@ import { runSeries } from './series.ts';
 import { printParameters } from './workload.ts';
 
 export default {
-  usage: '[LAB [FILE]] [flags]',
+  usage: '[LAB] [FILE…] [flags]',
   flags: {
     ...FLAGS,
     node: {
@@ -35,12 +34,13 @@ export default {
     'locks --subjects tas,mcs --threads 1-4',
     'locks --param insideNs=50,500,5us --param outsideNs=1us',
     'locks --machine xeon-2s',
-    'locks ./my-lock.js --quick',
+    'locks ./old-lock.js ./new-lock.js --quick',
+    './increments.js --quick',
     'function ./work.js',
   ],
   notes: [
-    'Without a LAB, all labs are listed with their questions. The lab function measures a function of yours, and has its own --help.',
-    'With a FILE, the labs locks, ringbuf and barriers compare your own lock, semaphore, queue or barrier with that of the library: see docs/guide/own-code.md.',
+    'Without arguments, all labs are listed with their questions. The lab function measures a function of yours, and has its own --help.',
+    'With files alone, it times their { setup, threads } exports. After locks, rwlocks, counters, barriers or ringbuf, the files are adapters of your own objects. See docs/guide/experiments.md.',
     'Labs that measure all pairs of CPUs cover more pairs with a larger --budget. The command that a report prints to repeat the run omits --also.',
     'See docs/reference/method.md for presets and series, docs/guide/workloads.md for parameters, and docs/guide/machines.md for placement and simulation.',
   ],
@@ -53,17 +53,13 @@ async function run(args: Arguments): Promise<number> {
     list(await findLabs(({ message }) => process.stderr.write(`${message}\n\n`)));
     return EXIT.done;
   }
-  rejectModule('a lab', name);
-  const known = knownName('lab', name, [...labNames(), FUNCTION_LAB.name]);
-  if (known === FUNCTION_LAB.name)
-    throw new UsageError(`This lab's flags follow its name: ${commandLine('lab:function', './work.js --quick')}`);
-  const named = await findLab(known);
-  const lab = await labFor(named, args);
+  const called = await labFor(args);
+  const { lab } = called;
   if (args.has('list')) {
     printParameters(new Output(false, new AbortController()), lab, await discover(pathList(args.text('also'))));
     return EXIT.done;
   }
-  const request = await requestFor(named, lab, args);
+  const request = await requestFor(called, args);
   if (args.text('node') !== undefined) return compareNodeVersions(lab, request, args);
   return request.runs > 1 ? runSeries(lab, request, args.argv) : runLab(lab, request);
 }

@@ -1,52 +1,53 @@
-/** `npm run lab:locks -- ./mine.js`: a lab for a user's own module. */
-import { GUIDE, type MeasuredKind } from '../../adapter/adapter.ts';
+/** The lab of a command line: a built-in one, or one that is made from the user's files. */
 import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
+import { findLab, labNames } from '../../lab/find.ts';
+import { FUNCTION_LAB } from '../../lab/function/lab.ts';
+import { askedRows } from '../../lab/plan/experiment.ts';
+import { ownSubjectsOf } from '../../lab/plan/own-registry.ts';
 import type { LabSpec } from '../../lab/spec.ts';
-import type { Arguments } from '../terminal/arguments.ts';
-import { fromCaller } from '../terminal/caller-folder.ts';
+import { isObject } from '../../lab/subject-predicates.ts';
+import { type Arguments, knownName } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/failure.ts';
+import { isModuleName } from '../terminal/file-hint.ts';
 import { commandText } from './command-text.ts';
 import { FLAGS, type LabRequest, readRequest } from './request.ts';
 
-const LABS: Readonly<Record<MeasuredKind, string>> = {
-  lock: 'locks',
-  semaphore: 'locks',
-  barrier: 'barriers',
-  queue: 'ringbuf',
-};
-
-/** The lab itself, or the one for the file that follows its name. @throws UsageError, ContractError */
-export async function labFor(lab: LabSpec, args: Arguments): Promise<LabSpec> {
-  const [, file, ...rest] = args.words;
-  if (file === undefined) return lab;
-  // Only a user's file needs these modules and their packages.
-  const { findAdapter, isModulePath } = await import('../../adapter/inspect.ts');
-  const { adapterLab } = await import('../../lab/adapter/adapter-lab.ts');
-  const extra = isModulePath(file) ? rest[0] : file;
-  if (extra !== undefined)
-    throw new UsageError(`Expected flags after the lab, found '${extra}': see ${commandLine('lab', '--help')}.`);
-  const flag = ['subjects', 'also', 'machine', 'mine'].find((one) => args.has(one) || args.text(one) !== undefined);
-  if (flag !== undefined || args.text('backend') === 'wasm')
-    throw new UsageError(
-      `A file of yours is compared with the library's object, in JavaScript and on this machine. Leave --${flag ?? 'backend'} out, or see ${GUIDE}.`,
-    );
-  const found = await findAdapter(fromCaller(file));
-  const { kind } = found.shape;
-  if (!isMeasured(kind))
-    throw new UsageError(`No lab measures an adapter of the kind '${kind}'. Check it with explore or stress.`);
-  if (LABS[kind] !== lab.name)
-    throw new UsageError(`${file} is a ${kind}: run ${commandLine(`lab:${LABS[kind]}`, shellWord(file))}.`);
-  return adapterLab(lab, { ...found, shape: { ...found.shape, kind } });
+export interface CalledLab {
+  readonly lab: LabSpec;
+  /** The `npm run` name that runs it. */
+  readonly script: string;
+  /** The user's files, as typed. */
+  readonly files: readonly string[];
 }
 
-function isMeasured(kind: string): kind is MeasuredKind {
-  return kind in LABS;
+/** @throws UsageError, ContractError */
+export async function labFor(args: Arguments): Promise<CalledLab> {
+  const [first, ...files] = args.words;
+  // Only a user's file needs this module and its packages.
+  const fileLabs = (): Promise<typeof import('./file-labs.ts')> => import('./file-labs.ts');
+  if (isModuleName(first))
+    return { lab: await (await fileLabs()).labOfScenarios(args), script: 'lab', files: args.words };
+
+  const name = knownName('lab', first, [...labNames(), FUNCTION_LAB.name]);
+  if (name === FUNCTION_LAB.name)
+    throw new UsageError(`This lab's flags follow its name: ${commandLine('lab:function', './work.js --quick')}`);
+  const named = await findLab(name);
+  const lab = files.length === 0 ? named : await (await fileLabs()).labOfAdapters(named, files, args);
+  return { lab, script: `lab:${named.name}`, files };
 }
 
-/** @param named - the lab that the command line names. @param lab - what `labFor` has made of it. */
-export async function requestFor(named: LabSpec, lab: LabSpec, args: Arguments): Promise<LabRequest> {
+export async function requestFor({ lab, script, files }: CalledLab, args: Arguments): Promise<LabRequest> {
   const request = await readRequest(lab, args);
-  const words = args.words.slice(1).map(shellWord);
-  return { ...request, command: commandText(`lab:${named.name}`, FLAGS, args, request.seed, words) };
+  const command = commandText(
+    script,
+    FLAGS,
+    args,
+    request.seed,
+    files.map((file) => shellWord(file)),
+  );
+  if (lab.experiment === undefined) return { ...request, command };
+  const asked = askedRows(lab.experiment);
+  const unasked = ownSubjectsOf(lab).filter((subject) => !asked.includes(subject.name) && !isObject(subject));
+  return { ...request, command, mayBeInconclusive: unasked.map(({ name }) => name) };
 }

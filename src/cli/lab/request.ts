@@ -37,7 +37,7 @@ export const FLAGS = {
   threads: { type: 'list', what: 'total thread counts in sections that sweep them, such as 1,2,4 or 1-4' },
   subjects: {
     type: 'list',
-    what: 'measure only these algorithms, such as spsc-cached,ringbuf-js; the first replaces a missing baseline, except with --also',
+    what: 'compare only these algorithms or exports, such as spsc-cached,ringbuf-js; with adapters, add them as rows',
   },
   backend: { type: 'list', what: 'js, wasm, or js,wasm (default)' },
   budget: { type: 'string', what: 'time budget in seconds (default 90, or 15 with --quick)' },
@@ -90,6 +90,8 @@ export interface LabRequest extends RunRequest {
   readonly strict: boolean;
   /** Subjects whose failure does not affect the exit code. */
   readonly mayFail?: readonly string[];
+  /** Subjects that `--strict` ignores, because the user has not asked for them. */
+  readonly mayBeInconclusive?: readonly string[];
 }
 
 /** Their processes stay in memory, with 200 MB each. */
@@ -138,7 +140,8 @@ export async function readRunRequest(lab: LabSpec, args: Arguments): Promise<Run
   const names = withOwn(lab, registry)
     .subjects.filter((one) => kinds.has(one.spec.kind))
     .map((one) => one.spec.name);
-  const named = args.text('subjects');
+  // A lab that is made from the user's files has chosen its rows already.
+  const named = lab.experiment ? undefined : args.text('subjects');
   const subjects = named === undefined ? null : nameList('subjects', named, names);
   const seed = seedOf(args);
   const machine = args.text('machine');

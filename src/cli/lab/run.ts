@@ -43,11 +43,17 @@ export async function runLab(lab: LabSpec, request: LabRequest): Promise<number>
 }
 
 /** 4 beats all others. */
-export function exitCode(record: LabResult, request: Pick<LabRequest, 'strict' | 'mayFail'>): number {
+export function exitCode(
+  record: LabResult,
+  request: Pick<LabRequest, 'strict' | 'mayFail' | 'mayBeInconclusive'>,
+): number {
   const cells = record.cells.filter(({ subject }) => !request.mayFail?.includes(subject));
   if (cells.some((cell) => !cell.checks.invariantsHeld || cell.error !== undefined)) return EXIT.incorrect;
   if (hasFailedAnalysis(record)) return EXIT.usage;
   if (!record.complete) return EXIT.interrupted;
-  const inconclusive = summarize(record).some(({ rows }) => rows.some((row) => row.verdict === 'inconclusive'));
+  const rows = summarize(record).flatMap((section) => section.rows);
+  const inconclusive = rows.some(
+    ({ cell, verdict }) => verdict === 'inconclusive' && !request.mayBeInconclusive?.includes(cell.subject),
+  );
   return request.strict && inconclusive ? EXIT.inconclusive : EXIT.done;
 }

@@ -1,10 +1,9 @@
 /** One run of a series, in a process of its own. */
 
-import { findLab, labNames } from '../../lab/find.ts';
 import { planLab } from '../../lab/measure/measure.ts';
 import { Turn } from '../../lab/measure/turns.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { type Arguments, knownName } from '../terminal/arguments.ts';
+import type { Arguments } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { UsageError } from '../terminal/failure.ts';
 import { Output } from '../terminal/output.ts';
@@ -32,11 +31,10 @@ async function run(args: Arguments): Promise<number> {
   if (seriesId === undefined) throw new UsageError('--series is missing. Use lab --runs.');
   const stop = new AbortController();
   const turn = new Turn<RunOfSeries>(stop);
-  const named = await findLab(knownName('lab', args.words[0], labNames()));
-  const lab = await labFor(named, args);
-  const request = await requestFor(named, lab, args);
+  const called = await labFor(args);
+  const request = await requestFor(called, args);
   const { progress } = turn;
-  const planned = planLab(lab, request);
+  const planned = planLab(called.lab, request);
   const measured = await measureInto(request.out, planned, new Output(false, stop), {
     progress,
     signal: stop.signal,

@@ -1,4 +1,4 @@
-/** A user's object, and the library's object that it is compared with, as subjects of a lab. */
+/** A user's objects and scenarios, and the library's objects that they are compared with, as subjects of a lab. */
 
 import { createHash } from 'node:crypto';
 import { basename, join } from 'node:path';
@@ -6,37 +6,60 @@ import { pathToFileURL } from 'node:url';
 import type { MeasuredKind, Shape } from '../../adapter/adapter.ts';
 import type { AdapterSource, Connection } from '../../adapter/connection.ts';
 import { startCreator } from '../../adapter/creator.ts';
-import type { FoundAdapter } from '../../adapter/inspect.ts';
+import type { FoundAdapter, FoundScenarios } from '../../adapter/inspect.ts';
+import type { Prepared } from '../../adapter/prepare.ts';
+import type { ScenarioShape } from '../../adapter/shape.ts';
 import { LINE_WORDS } from '../../atomics/layout.ts';
-import type { AnySubject, Peer } from '../../contract.ts';
+import type { AnySubject, Kind, Peer } from '../../contract.ts';
 import { moduleUrl, PROJECT } from '../../io/paths.mjs';
 import { KINDS } from '../../kernel/kinds.ts';
-import { type FoundSubject, subjectAt } from '../../kernel/registry.ts';
+import { type FoundScenario, type FoundSubject, subjectAt } from '../../kernel/registry.ts';
 import { objectsOf } from '../objects.ts';
+import type { EmptyFunction } from './empty-function.ts';
 
-export const ADAPTERS = join(PROJECT, 'bench/adapters');
+const ADAPTERS = join(PROJECT, 'bench/adapters');
 
 /** For each kind of adapter: the kind of its scenarios, and its counterparts in bench/adapters/library.ts. */
 export const COUNTERPARTS = {
   lock: { kind: 'lock', name: 'mutex()', async: 'asyncMutex', blocking: undefined },
   semaphore: { kind: 'lock', name: 'semaphore()', async: 'asyncSemaphore', blocking: 'blockingSemaphore' },
   barrier: { kind: 'barrier', name: 'barrier()', async: 'asyncBarrier', blocking: undefined },
+  rwlock: { kind: 'rwlock', name: 'rwlock()', async: 'asyncRwLock', blocking: undefined },
+  counter: { kind: 'counter', name: 'counter()', async: undefined, blocking: undefined },
   queue: { kind: 'ring', name: 'ring()', async: 'asyncRing', blocking: undefined },
 } as const satisfies Record<MeasuredKind, object>;
 
 /** The names of the counterparts when their async methods are measured. */
-const ASYNC_NAMES: Readonly<Record<MeasuredKind, string>> = {
+const ASYNC_NAMES: Readonly<Partial<Record<MeasuredKind, string>>> = {
+  rwlock: 'rwlock().readGuardAsync()+writeGuardAsync()',
   lock: 'mutex().lockAsync()',
   semaphore: 'semaphore().acquireAsync()',
   barrier: 'barrier().waitAsync()',
   queue: 'ring().pushAsync()+popAsync()',
 };
 
+export interface ScenarioRow {
+  readonly name: string;
+  readonly file: FoundScenarios;
+  readonly shape: ScenarioShape;
+}
+
+type About = Pick<AnySubject, 'kind' | 'name' | 'title' | 'family' | 'control'>;
+
 export async function userSubject({ name, path, prepared, shape }: FoundAdapter<MeasuredKind>): Promise<FoundSubject> {
-  const sources = [...prepared.files.values()].map(({ source }) => source).sort();
-  const hash = `sha256:${createHash('sha256').update(sources.join('\0')).digest('hex')}`;
-  const about = { name, title: `Your ${shape.kind} in ${basename(path)}`, family: 'own' };
-  return { ...(await subjectOf({ prepared }, shape, about, 'adapter')), hash };
+  const about = { ...promisesOf(shape), name, title: `Your ${shape.kind} in ${basename(path)}`, family: 'own' };
+  return { ...(await subjectOf({ prepared }, about, 'adapter')), hash: hashOf(prepared) };
+}
+
+export async function scenarioSubject({ name, file: { path, prepared }, shape }: ScenarioRow): Promise<FoundSubject> {
+  const about: About = { kind: 'call', name, title: `Your scenario in ${basename(path)}`, family: 'own' };
+  const subject = await subjectOf({ prepared, exportName: shape.name, isScenario: true }, about, 'adapter');
+  return { ...subject, hash: hashOf(prepared) };
+}
+
+export function emptySubject({ name, exportName }: EmptyFunction): Promise<FoundSubject> {
+  const about: About = { kind: 'call', name, title: 'A function that does nothing', family: 'control', control: true };
+  return subjectOf({ prepared: builtIn('empty-functions.ts'), exportName, isScenario: true }, about, 'function');
 }
 
 /** The library's objects of the same kind, the default one first. Each is called in the same way as the user's. */
@@ -44,20 +67,43 @@ export async function baselinesOf(shape: Shape<MeasuredKind>, isAsync: boolean):
   const { kind, name, ...exports } = COUNTERPARTS[shape.kind];
   const exportName = isAsync ? exports.async : exports.blocking;
   if (exportName === undefined) return (await objectsOf(kind)).subjects;
-  const prepared = { url: moduleUrl(pathToFileURL(join(ADAPTERS, 'library.ts'))).href, files: new Map() };
-  const called = isAsync ? ASYNC_NAMES[shape.kind] : name;
-  const about = { name: called, title: `The library’s ${called}`, family: 'object' };
-  return [await subjectOf({ prepared, exportName }, { ...shape, producers: 1, consumers: 1 }, about, 'object')];
+  const called = (isAsync && ASYNC_NAMES[shape.kind]) || name;
+  const promises = promisesOf({ ...shape, producers: 1, consumers: 1 });
+  const about = { ...promises, name: called, title: `The library’s ${called}`, family: 'object' };
+  return [await subjectOf({ prepared: builtIn('library.ts'), exportName }, about, 'object')];
 }
 
-async function subjectOf(
-  source: AdapterSource,
-  { kind: adapterKind, producers, consumers }: Shape<MeasuredKind>,
-  about: Pick<AnySubject, 'name' | 'title' | 'family'>,
-  wraps: Peer['wraps'],
-): Promise<FoundSubject> {
+/** @param file - in bench/adapters. */
+export async function scenarioAt(file: string): Promise<FoundScenario> {
+  const path = join(ADAPTERS, file);
+  return { path, spec: (await import(pathToFileURL(path).href)).default };
+}
+
+function builtIn(file: string): Prepared {
+  return { url: moduleUrl(pathToFileURL(join(ADAPTERS, file))).href, files: new Map() };
+}
+
+function hashOf({ files }: Prepared): string {
+  const sources = [...files.values()].map(({ source }) => source).sort();
+  return `sha256:${createHash('sha256').update(sources.join('\0')).digest('hex')}`;
+}
+
+/** What the scenarios ask for, and every adapter promises. */
+function promisesOf({ kind: adapterKind, producers, consumers }: Shape<MeasuredKind>): { readonly kind: Kind } {
   const { kind } = COUNTERPARTS[adapterKind];
-  const { path, spec: inThread } = await subjectAt(join(ADAPTERS, 'subject.ts'));
+  return {
+    kind,
+    ...(kind === 'ring' && { producers, consumers, delivery: 'once', overflow: 'reject' }),
+    ...(kind === 'lock' && { sharedBy: 'many' }),
+    ...(kind === 'counter' && { updates: 'exact' }),
+  };
+}
+
+async function subjectOf(source: AdapterSource, about: About, wraps: Peer['wraps']): Promise<FoundSubject> {
+  const { kind } = about;
+  const { path, spec: inThread } = await subjectAt(
+    join(ADAPTERS, source.isScenario ? 'thread-function.ts' : 'subject.ts'),
+  );
   const create = await startCreator(source);
   const connect: Peer['connect'] = ({ capacitySlots = 1024 }, ends) => {
     const common = { threads: ends.length, capacity: capacitySlots, permits: 1 };
@@ -70,11 +116,7 @@ async function subjectOf(
     ...(await import(pathToFileURL(path).href)),
     ...inThread,
     ...Object.fromEntries(Object.keys(KINDS[kind].fields).map((field) => [field, 'unknown'])),
-    // What the scenarios ask for, and every adapter promises.
-    ...(kind === 'ring' && { producers, consumers, delivery: 'once', overflow: 'reject' }),
-    ...(kind === 'lock' && { sharedBy: 'many' }),
     ...about,
-    kind,
     progress: 'unknown',
     useWhen: '',
     restrictions: [],

@@ -7,7 +7,7 @@ import { counted } from '../../io/counted.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { KINDS } from '../../kernel/kinds.ts';
 import type { Cell } from '../../results/format/schema.ts';
-import { isObject } from '../subject-predicates.ts';
+import { isAdapter, isObject } from '../subject-predicates.ts';
 
 type Case = Pick<Cell, 'params' | 'threads'>;
 
@@ -21,6 +21,7 @@ export function isDefault(subject: AnySubject): boolean {
 
 /** Imports, then one statement. `null`: the package does not export it, as with a third-party baseline or a user's own file. */
 export function usageOf(subject: AnySubject, measured: Case): string | null {
+  if (isAdapter(subject)) return null;
   return subject.peer?.code?.(measured.params) ?? moduleUsage(subject, measured);
 }
 

@@ -149,8 +149,10 @@ async function measureGroup(visits: readonly Visit[], group: Group, context: Run
   for (const visit of visits) if (!signal.aborted) await visit.start();
   // In rounds, so that V8 compiles the code of one case in the background while the others warm up.
   while (!signal.aborted && visits.some(({ isWarm }) => !isWarm)) for (const visit of visits) await visit.warmUp();
+  // A slice lasts at least one operation, so long operations would multiply the length of a trial.
+  const isSliced = group.isSliced && !visits.some(({ run }) => isMeasurable(run) && run.hasShortOps === false);
   for (let nth = 0; nth < settings.trialsPerVisit && !signal.aborted; nth++) {
-    const trials = await (group.isSliced ? slicedTrials : longTrials)(visits, context);
+    const trials = await (isSliced ? slicedTrials : longTrials)(visits, context);
     for (const [{ run }, trial] of trials) {
       run.trials.push(trial);
       progress.trial(run.cell, trial);

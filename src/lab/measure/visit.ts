@@ -27,6 +27,8 @@ export interface CellRun {
   measuredMs: number;
   /** How long its code was slow in the pilot; absent before that. */
   coldMs?: number;
+  /** A warm-up trial has reached the scenario's `minSliceOps`. */
+  hasShortOps?: boolean;
   /** The pilot ended at a steady speed. */
   steady: boolean;
   /** Of the last trial of each visit, if the machine can tell, with the operations of those trials. */
@@ -127,6 +129,7 @@ export class Visit {
     if (early) this.#open?.setParams?.(params);
     if (trial === null) return;
     run.warmupTrials++;
+    run.hasShortOps ||= trial.threads.every(({ ops }) => ops >= (scenario.spec.minSliceOps ?? 0));
     const ms = Math.max(this.#plan.trialMs, this.#context.now() - startMs);
     warmup.add(ms, costOf(trial, scenario.spec.value === 'median-sample'));
     if (!warmup.isOver) return;

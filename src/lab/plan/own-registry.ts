@@ -10,7 +10,9 @@ export function ownSubjectsOf({ own }: Pick<LabSpec, 'own'>): AnySubject[] {
 /** The lab's own subjects come first, so that a section prefers them as its baseline. */
 export function withOwn({ own }: Pick<LabSpec, 'own'>, found: Registry): Registry {
   if (own === undefined) return found;
-  const subjects = [...own.subjects, ...found.subjects];
+  // A user's file may have the name of a built-in algorithm.
+  const isHidden = ({ name }: AnySubject): boolean => own.subjects.some(({ spec }) => spec.name === name);
+  const subjects = [...own.subjects, ...found.subjects.filter(({ spec }) => !isHidden(spec))];
   return {
     subjects,
     scenarios: [...found.scenarios, ...own.scenarios],

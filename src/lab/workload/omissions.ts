@@ -4,7 +4,7 @@ import type { AnySubject, Params } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import { threadsOf } from '../../results/values/case-roles.ts';
-import { type Choice, DEFAULT_CAPACITY, namedSubjects } from '../plan/choice.ts';
+import { type Choice, DEFAULT_CAPACITY } from '../plan/choice.ts';
 import { askedRows, experimentOf, workloadKey } from '../plan/experiment.ts';
 import type { NotMeasured, Plan, PlannedCell } from '../plan/plan.ts';
 import { ONLY_JAVASCRIPT } from '../plan/plan-section.ts';
@@ -42,9 +42,10 @@ export function omissionsOf(request: PlannedRequest): NotMeasured[] {
 
 function omittedSubjects(request: PlannedRequest): NotMeasured[] {
   const { registry, choice, plan } = request;
+  const asked = askedRows(experimentOf(plan.lab, choice));
   const measured = new Set(plan.cells.map(({ subject }) => subject.spec.name));
   return registry.subjects
-    .filter(({ spec }) => namedSubjects(choice).includes(spec.name) && !measured.has(spec.name))
+    .filter(({ spec }) => asked.includes(spec.name) && !measured.has(spec.name))
     .map(({ spec }) => ({ what: spec.name, reason: whyOmitted(spec, request) }));
 }
 

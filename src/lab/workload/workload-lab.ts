@@ -8,6 +8,7 @@ import { withOldFields } from '../compat/workload-advice.ts';
 import type { Candidates } from '../conclude/advise.ts';
 import { winnersOf } from '../conclude/sweep-takeaways.ts';
 import { type Choice, namedSubjects } from '../plan/choice.ts';
+import { askedRows, experimentOf } from '../plan/experiment.ts';
 import type { LabSpec, SectionSpec } from '../spec.ts';
 import { chosenSection } from './chosen-section.ts';
 import { parametersOf, subjectsOf } from './parameters.ts';
@@ -37,13 +38,19 @@ export function withWorkload(
     // A value that the user chose is the same on every machine.
     sizedToMachine: (lab.sizedToMachine ?? []).filter((name) => !values.has(name)),
   };
-  const sections = chosen.map((section) => withValues(section, registry, values, choice));
+  const sections = chosen.map((section) => withValues(lab, section, registry, values, choice));
   if (!declaresOldFields(lab)) return { ...derived, sections };
   const candidates = chosen.map((section) => candidatesOf(section, namedSubjects(choice)));
   return { ...derived, sections: sections.map((section, at) => withOldFields(section, values, candidates[at])) };
 }
 
-function withValues(section: SectionSpec, registry: Registry, values: Values, choice: Choice): SectionSpec {
+function withValues(
+  lab: LabSpec,
+  section: SectionSpec,
+  registry: Registry,
+  values: Values,
+  choice: Choice,
+): SectionSpec {
   const {
     x: _x,
     y: _y,
@@ -56,7 +63,7 @@ function withValues(section: SectionSpec, registry: Registry, values: Values, ch
     ...kept
   } = section;
   const custom = { section, registry, values, choice };
-  const named = namedSubjects(choice);
+  const named = askedRows(experimentOf(lab, choice));
   const [x, y] = sweptNames(values);
   const scenario = registry.scenario(section.kind, section.scenario).spec;
   const parameters = parametersOf(section, registry);

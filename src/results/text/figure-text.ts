@@ -72,6 +72,8 @@ export function statedValue(figure: Figure): string {
   const { estimate, unit } = figure;
   if (unit === 'x') return shortTimes(estimate);
   if (unit === 'ns') return shortDuration(estimate);
+  // A user's function may take milliseconds.
+  if (unit === 'M/s' && estimate < 0.01) return `${twoDigits(1e6 * estimate)}/s`;
   return unit.endsWith('/s') ? `${twoDigits(estimate)} ${unit}` : figureValue(figure);
 }
 

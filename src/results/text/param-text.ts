@@ -46,6 +46,11 @@ export function paramValue(name: string, value: number): string {
   return partsOf(name).text(value);
 }
 
+/** `gapUs` → `gap`, `threads` → `threads` */
+export function paramName(name: string): string {
+  return partsOf(name).words;
+}
+
 /** `gapUs` → `gap`, `threads` → `number of threads` */
 export function paramWords(name: string): string {
   return isCount(name) ? `number of ${name}` : partsOf(name).words;

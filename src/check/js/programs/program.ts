@@ -68,6 +68,11 @@ export function writeData(index: number, value: number): void {
   running().perform({ kind: 'write', cell: running().cellAt(DATA_BUFFER, 4 * index, 4), value });
 }
 
+/** Increments the program's data atomically, which orders the threads as a join would. Returns the old value. */
+export function incrementData(index: number): number {
+  return running().perform({ kind: 'add', cell: running().cellAt(DATA_BUFFER, 4 * index, 4), value: 1 });
+}
+
 /**
  * Adds to the program's counter, which orders nothing, and returns its old value.
  *

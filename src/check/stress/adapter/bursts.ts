@@ -17,7 +17,19 @@ import {
 import { pause } from '../../../atomics/pause.ts';
 import type { Random } from '../../../stats/random.ts';
 import { MOST_THREADS } from '../protocol.ts';
-import { episodeAt, INSIDE, MAX_ITEMS, NAP, operationsAt, poppedAt, SECTIONS, TOKENS, WRITES } from './control.ts';
+import {
+  ADDED,
+  episodeAt,
+  FINISHED_BURSTS,
+  INSIDE,
+  MAX_ITEMS,
+  NAP,
+  operationsAt,
+  poppedAt,
+  SECTIONS,
+  TOKENS,
+  WRITES,
+} from './control.ts';
 
 export interface Player {
   readonly object: Methods;
@@ -138,6 +150,23 @@ async function episodes(player: Player, size: number): Promise<void> {
   }
 }
 
+/** The thread that finishes a burst last reads the counter, while all others wait for the next burst. */
+async function additions(player: Player, size: number, burst: number): Promise<void> {
+  const { object, control, options } = player;
+  for (let i = 0; i < size; i++) {
+    const added = object.add(1);
+    if (types.isPromise(added)) await added;
+    delay(player);
+  }
+  countOperations(player, size);
+  Atomics.add(control, ADDED, size); // [relaxed] published by the add to FINISHED_BURSTS
+  // [acq-rel] pairs with the same add in the other threads
+  if (Atomics.add(control, FINISHED_BURSTS, 1) + 1 < burst * options.threads) return;
+  const total = Number(await object.read());
+  const expected = Atomics.load(control, ADDED); // [relaxed] pairs with the adds above
+  if (total !== expected) throw new Violated(`After ${expected} additions of 1, read() returns ${total}.`);
+}
+
 function itemOf(burst: number, producer: number, nth: number): number {
   return 1 + producer + MOST_THREADS * (nth + MAX_ITEMS * (burst % TAGS));
 }
@@ -207,5 +236,6 @@ export const BURSTS: Readonly<Record<AdapterKind, Burst>> = {
   rwlock: sections(() => [...withAttempt(READ, 'tryReadLock'), ...withAttempt(WRITE, 'tryWriteLock')]),
   condition: tokens,
   barrier: episodes,
+  counter: additions,
   queue: (player, size, burst) => (player.options.role === 'producer' ? produce : consume)(player, size, burst),
 };

@@ -19,8 +19,12 @@ export const SECTIONS = 6 * LINE_WORDS;
 export const WRITES = 7 * LINE_WORDS;
 /** What the waiters of a condition variable wait for. */
 export const TOKENS = 8 * LINE_WORDS;
+/** What a counter should hold. */
+export const ADDED = 9 * LINE_WORDS;
+/** The bursts of additions that have ended, summed over the threads. */
+export const FINISHED_BURSTS = ADDED + 1;
 
-const THREAD_LINES = 9 * LINE_WORDS;
+const THREAD_LINES = 10 * LINE_WORDS;
 
 /** How many operations a thread has completed. */
 export function operationsAt(thread: number): number {

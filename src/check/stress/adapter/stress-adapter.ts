@@ -87,6 +87,7 @@ function draw({ kind, ...ends }: Shape, choices: Choices, seed: number): Drawn {
     rwlock: [],
     condition: [],
     barrier: [],
+    counter: [],
   }[kind];
   const placement = choices.oneCpu ? 'one CPU' : oneOf(random, ['pinned', 'pinned', 'pinned', 'one CPU'] as const);
   const [least, longest] = choices.roundMs;

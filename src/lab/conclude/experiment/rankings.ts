@@ -32,6 +32,8 @@ function rankingsOf(found: Findings, column: readonly Placed[]): Ranking[] {
   const areComparable = (a: Placed, b: Placed): boolean => {
     const [one, other] = [a.row.cell, b.row.cell];
     if (one.subject === other.subject || !isSameWork(one, other)) return false;
+    // Ratios to different baselines do not say which case is faster.
+    if (a.than?.cell !== b.than?.cell) return false;
     const shareSection = found.record.sections.some(({ cells }) => cells.includes(one.id) && cells.includes(other.id));
     return shareSection || keyOf(a) === keyOf(b);
   };

@@ -14,7 +14,7 @@ import { isClearGain } from '../../../results/values/contest.ts';
 import { cpusOf } from '../../../results/values/usable-cpus.ts';
 import { askedRows } from '../../plan/experiment.ts';
 import type { Experiment } from '../../spec.ts';
-import { isObject } from '../../subject-predicates.ts';
+import { isAdapter, isObject } from '../../subject-predicates.ts';
 import type { Findings } from '../findings.ts';
 import type { Placed } from '../overview-select.ts';
 import type { Grid } from '../overview-tables.ts';
@@ -117,7 +117,8 @@ function pairFinding(found: Findings, grids: readonly Grid[], pair: Pair, { adde
   const predicate = isClear ? verdict : 'is not clearly faster or slower than';
   // Without a stated ratio, the interval must be that of the first row over the second.
   const figure = isClear ? pair.figure : (speedup(found, first, second) ?? pair.figure);
-  const backend = found.subject(second.row).peer?.runsWasm ? ', which runs WebAssembly' : '';
+  const isUnequal = isAdapter(found.subject(first.row)) && isObject(found.subject(second.row));
+  const backend = isUnequal ? ', which runs WebAssembly' : '';
   const clause = `${rowName(first)} ${predicate} ${rowName(second)}${backend}`;
   const sentence = `With ${settingOf(found, grids[first.table], pair)}, ${clause}${placeOf(grids, first)}.`;
   return { sentence: withCaveats(sentence, [figure], cellsOf(found.record)), figure, table: first.table };

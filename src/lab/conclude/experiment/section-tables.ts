@@ -1,19 +1,17 @@
 /** A section as tables of the screen, for rows and parameter values that the lab's own tables lack. */
 
-import { counted, listed } from '../../../io/counted.ts';
+import { listed } from '../../../io/counted.ts';
 import { isControl } from '../../../results/caveats/ranking-rule.ts';
 import type { Section } from '../../../results/format/schema.ts';
-import { paramText, paramValue } from '../../../results/text/param-text.ts';
-import { sweepValue } from '../../../results/text/row-label.ts';
+import { paramText } from '../../../results/text/param-text.ts';
 import type { SummaryRow } from '../../../results/values/summary.ts';
-import { cpusOf } from '../../../results/values/usable-cpus.ts';
 import { workloadKey } from '../../plan/experiment.ts';
-import { ascending } from '../../plan/thread-counts.ts';
 import type { LabSpec, SectionSpec } from '../../spec.ts';
 import type { Findings } from '../findings.ts';
 import type { Part, TableSpec } from '../overview.ts';
-import { BACKENDS, type Filter, pickAll } from '../pick.ts';
+import { BACKENDS, pickAll } from '../pick.ts';
 import { RATE } from '../quantities.ts';
+import { filterAt, sweptColumns, valuesOf } from '../swept-columns.ts';
 import { nameIn } from '../takeaways.ts';
 
 /** A section as the run has recorded it, with its declaration. */
@@ -53,7 +51,7 @@ export function sectionTables(
     ...(count && { count }),
     ...(detailOf && { detailOf }),
     rows: rowsOf(found, measured, cases),
-    columns: x === null ? [{}] : valuesOf(cases, x).map((value) => columnAt(found, cases, x, value)),
+    columns: x === null ? [{}] : sweptColumns(found, cases, x),
     ...(x !== null && { sweeps: x }),
   };
   if (y === null) return [{ ...table, name: section.title }];
@@ -120,21 +118,4 @@ function rowsOf(found: Findings, { section, spec }: MeasuredSection, cases: read
       ...(ignored.length > 0 && { detail: `ignores ${listed(ignored)}` }),
     };
   });
-}
-
-function valuesOf(cases: readonly SummaryRow[], axis: string): number[] {
-  return ascending(cases.flatMap(({ cell }) => sweepValue(cell, axis) ?? []));
-}
-
-function filterAt(cases: readonly SummaryRow[], axis: string, value: number): Filter {
-  const isParam = axis !== 'threads' || cases.every(({ cell }) => axis in cell.params);
-  return isParam ? { params: { [axis]: value } } : { threads: value };
-}
-
-function columnAt({ record }: Findings, cases: readonly SummaryRow[], axis: string, value: number): Part {
-  const [{ cell }] = cases.filter((row) => sweepValue(row.cell, axis) === value);
-  const cpus = cpusOf(cell, record);
-  const sharesCpus = axis === 'threads' && value > cpus;
-  const name = sharesCpus ? `${value} on ${counted(cpus, 'CPU')}` : paramValue(axis, value);
-  return { ...filterAt(cases, axis, value), name };
 }

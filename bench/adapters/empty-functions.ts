@@ -1,0 +1,6 @@
+/** Controls: what the loop of repeat.ts costs by itself. */
+import type { Scenario } from '../../src/adapter/scenario.ts';
+
+export const empty: Scenario = { setup: () => null, threads: [() => {}] };
+
+export const emptyAsync: Scenario = { setup: () => null, threads: [async () => {}] };

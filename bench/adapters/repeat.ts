@@ -1,0 +1,158 @@
+/**
+ * Each thread calls its function of a user's scenario until the trial ends. A call may wait for another thread's next call,
+ * as a blocking pop does, so no thread leaves while another is inside its function.
+ */
+import { setImmediate as immediate } from 'node:timers/promises';
+import { relax, STAY_CLOSE } from '../../src/atomics/backoff.ts';
+import { nowNs } from '../../src/atomics/clock.ts';
+import { LINE_WORDS } from '../../src/atomics/layout.ts';
+import type { i32, ScenarioSpec, Words } from '../../src/contract.ts';
+import { begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
+import { EXIT, GUARDED, NAP, OPS, PARAM, PRODUCING, STAGE, STOP, TRIAL } from '../../src/lab/harness/protocol.ts';
+import { calls } from './thread-function.ts';
+
+const THREADS = PARAM;
+/** The threads that have stopped calling, summed over the visit's trials. */
+const IDLE = GUARDED;
+
+/** Short enough for V8 to optimize a batch as a whole function during the warm-up. */
+const BATCH_CALLS = 1024;
+/** After a trial, a thread keeps calling for at most so long, in case its calls starve the others. */
+const MAX_OVERTIME_MS = 250;
+/** A thread with longer calls does not keep calling, because that would double the length of the run. */
+const MAX_OVERTIME_CALL_MS = 20;
+/** About the time that a sleeping thread needs to wake up. */
+const MIN_PAUSE_MS = 0.05;
+
+/** Results are stored, so that V8 cannot remove the code that computes them. A typed array boxes no number. */
+const sink = { numbers: new Float64Array(1), value: undefined as unknown };
+/** Whether the function has ever returned a promise. */
+let isAsync = false;
+/** The mean length of a call in the last trial. */
+let callMs = 0;
+
+function consume(result: unknown): void {
+  if (typeof result === 'number') sink.numbers[0] = result;
+  else sink.value = result;
+}
+
+/**
+ * Calls the function at least once and at most `limit` times, until a control word has the value `end`. Returns how often.
+ *
+ * The word is read plainly, because an atomic load would add a third to a call of 20 ns. That is safe: a stale value only
+ * prolongs the batch, and the caller decides by an atomic load.
+ */
+function callSync(control: Words, word: i32, end: i32, limit: i32): number | Promise<number> {
+  const { run, shared, thread } = calls.last;
+  let count = 0;
+  do {
+    const result = run(shared, thread);
+    count++;
+    if (result instanceof Promise) return turnAsync(result, count);
+    consume(result);
+  } while (count < limit && control[word] !== end);
+  return count;
+}
+
+async function turnAsync(result: Promise<unknown>, count: number): Promise<number> {
+  isAsync = true;
+  consume(await result);
+  return count;
+}
+
+async function callAsync(control: Words, word: i32, end: i32, limit: i32): Promise<number> {
+  const { run, shared, thread } = calls.last;
+  let count = 0;
+  do {
+    const result = run(shared, thread);
+    count++;
+    consume(result instanceof Promise ? await result : result);
+  } while (count < limit && control[word] !== end); // plain: see callSync
+  return count;
+}
+
+function callUntil(control: Words, word: i32, end: i32, limit: i32): number | Promise<number> {
+  return isAsync ? callAsync(control, word, end, limit) : callSync(control, word, end, limit);
+}
+
+export async function repeat(words: Words, control: Words, mine: Words, self: i32): Promise<void> {
+  const beganNs = nowNs();
+  begin(control, mine[THREADS]); // plain: own words
+  // A long call that began before the last thread had started would count in full, so all threads wait for that one.
+  for (let paused = 0; !isGathered(control, mine, beganNs); ) paused = relax(mine, NAP, paused, STAY_CLOSE);
+  const startMs = performance.now();
+  let count = 0;
+  do {
+    const batch = callUntil(control, STOP, 1, BATCH_CALLS);
+    count += typeof batch === 'number' ? batch : await batch;
+  } while (Atomics.load(control, STOP) === 0); // [acquire] pairs with the main thread's store
+  callMs = (performance.now() - startMs) / count;
+  mine[OPS] = count; // plain: own words, published by the worker's add to FINISHED
+  leave(control);
+}
+
+/** The harness calls it after this thread's timed part. */
+export async function afterTrial(control: Words, mine: Words): Promise<void> {
+  if (callMs <= MAX_OVERTIME_CALL_MS) mine[OPS] += await callInOvertime(control); // plain: as in `repeat`
+  await releaseOthers(control, mine);
+}
+
+/** A trial lasts until its last thread stops. Returns the calls that this thread has finished by then. */
+async function callInOvertime(control: Words): Promise<number> {
+  const deadlineMs = performance.now() + MAX_OVERTIME_MS;
+  const limit = Math.min(BATCH_CALLS, Math.ceil(MAX_OVERTIME_CALL_MS / callMs));
+  let count = 0;
+  // [acquire] pairs with the sub in `leave`
+  while (Atomics.load(control, PRODUCING) !== 0 && performance.now() < deadlineMs)
+    count += await callUntil(control, PRODUCING, 0, limit);
+  return Math.max(0, count - 1); // the last call has ended too late
+}
+
+/** Returns when no thread is inside its function. Until then it makes single calls, with pauses in which all can be idle. */
+async function releaseOthers(control: Words, mine: Words): Promise<void> {
+  const trial = Atomics.load(control, TRIAL); // [relaxed] pairs with the main thread's store
+  const threads = mine[THREADS]; // plain: own words
+  const allIdle = trial * threads;
+  // [acquire] pairs with the other threads' adds to IDLE, and with the main thread's store of EXIT after a failure
+  const isOver = (): boolean => Atomics.load(control, IDLE) === allIdle || Atomics.load(control, TRIAL) === EXIT;
+  for (let round = 1; ; round++) {
+    Atomics.store(mine, STAGE, 2 * trial); // [relaxed] pairs with the main thread's load, which names the threads that hang
+    Atomics.add(control, IDLE, 1); // [release] pairs with the load in isOver
+    // The pauses grow, since threads with short pauses might never be idle at the same time.
+    const resumeMs = performance.now() + (1 + round) * Math.max(callMs, MIN_PAUSE_MS);
+    for (let paused = 0; !isOver() && performance.now() < resumeMs; paused = relax(mine, NAP, paused, STAY_CLOSE))
+      if (isAsync) await immediate(); // the last call may have left work in the event loop
+    if (isOver() || !rejoin(control, allIdle)) return;
+    Atomics.store(mine, STAGE, 2 * trial - 1); // [relaxed] as above
+    await callUntil(control, STOP, 1, 1);
+  }
+}
+
+/** Fails once all threads are idle, because some may have left. */
+function rejoin(control: Words, allIdle: i32): boolean {
+  for (;;) {
+    const idle = Atomics.load(control, IDLE); // [relaxed] the compare-and-swap below confirms it
+    if (idle === allIdle) return false;
+    if (Atomics.compareExchange(control, IDLE, idle, idle - 1) === idle) return true; // [acq-rel] pairs with the adds to IDLE
+  }
+}
+
+export default {
+  name: 'repeat',
+  kind: 'call',
+  title: 'Each thread repeats a function',
+  question: 'How many calls per second do all threads make together?',
+  metric: { name: 'throughput', unit: 'ops/s', better: 'higher' },
+  operations: 'calls',
+  value: 'operations-over-time',
+  sliceable: true,
+  minSliceOps: 20,
+  instances: 1,
+  params: { threads: { default: 2, what: 'threads that call a function', word: THREADS } },
+  roles: ({ threads }) => Array<string>(threads).fill('repeat'),
+  selves: ({ threads }) => [...Array(threads).keys()],
+  refuses: () => null,
+  sizeWords: () => LINE_WORDS,
+  init(): void {},
+  violations: () => [],
+} satisfies ScenarioSpec;

@@ -1,0 +1,100 @@
+/** `lab ./mine.js` and `lab locks ./mine.js`: checks the user's files and flags, and makes a lab of them. */
+import type { MeasuredKind, Shape } from '../../adapter/adapter.ts';
+import { type FoundAdapter, type FoundScenarios, findRunnable, isModulePath } from '../../adapter/inspect.ts';
+import { commandLine } from '../../io/command-line.ts';
+import { shellWord } from '../../io/shell-word.ts';
+import { discover } from '../../kernel/registry.ts';
+import { adapterLab } from '../../lab/adapter/adapter-lab.ts';
+import { scenarioRows, withDistinctNames } from '../../lab/adapter/row-names.ts';
+import { scenarioLab } from '../../lab/adapter/scenario-lab.ts';
+import { COUNTERPARTS } from '../../lab/adapter/subjects.ts';
+import { withOwn } from '../../lab/plan/own-registry.ts';
+import type { LabSpec } from '../../lab/spec.ts';
+import { type Arguments, nameList } from '../terminal/arguments.ts';
+import { fromCaller } from '../terminal/caller-folder.ts';
+import { UsageError } from '../terminal/failure.ts';
+
+const GUIDE = 'docs/guide/experiments.md';
+
+const LABS: Readonly<Record<MeasuredKind, string>> = {
+  lock: 'locks',
+  semaphore: 'locks',
+  rwlock: 'rwlocks',
+  barrier: 'barriers',
+  counter: 'counters',
+  queue: 'ringbuf',
+};
+
+/** @throws UsageError, ContractError */
+export async function labOfAdapters(lab: LabSpec, words: readonly string[], args: Arguments): Promise<LabSpec> {
+  const adapters = (await findFiles(words, args)).map((file, at) => {
+    if ('shape' in file && isMeasured(file.shape) && LABS[file.shape.kind] === lab.name)
+      return { ...file, shape: file.shape };
+    throw wrongLab(words[at], file);
+  });
+  const { kind } = COUNTERPARTS[adapters[0].shape.kind];
+  const builtIn = withOwn(lab, await discover()).subjects.filter(({ spec }) => spec.kind === kind);
+  const known = [...adapters.map(({ name }) => name), ...builtIn.map(({ spec }) => spec.name)];
+  return adapterLab(lab, adapters, builtIn, namedSubjects(args, known));
+}
+
+/** @throws UsageError, ContractError */
+export async function labOfScenarios(args: Arguments): Promise<LabSpec> {
+  if (args.text('param') !== undefined)
+    throw new UsageError(
+      'A scenario has no parameters. Export one for each value, and choose the thread counts with --threads.',
+    );
+  const files = (await findFiles(args.words, args)).map((file, at) => {
+    const word = args.words[at];
+    if ('shape' in file) throw wrongLab(word, file);
+    const scenarios = file.scenarios.filter(({ threads }) => threads > 0);
+    if (scenarios.length > 0) return { ...file, scenarios };
+    throw new UsageError(
+      `${word} has only scenarios with main(). A lab times those with setup() and threads: see ${GUIDE}.`,
+    );
+  });
+  const rows = scenarioRows(files);
+  const named = namedSubjects(
+    args,
+    rows.map(({ name }) => name),
+  );
+  return scenarioLab(rows.filter(({ name }) => named?.includes(name) ?? true));
+}
+
+async function findFiles(words: readonly string[], args: Arguments): Promise<(FoundAdapter | FoundScenarios)[]> {
+  const extra = words.find((word) => !isModulePath(word));
+  if (extra !== undefined)
+    throw new UsageError(`Expected flags after the lab, found '${extra}': see ${commandLine('lab', '--help')}.`);
+  const flag = ['also', 'machine', 'mine'].find((name) => args.has(name) || args.text(name) !== undefined);
+  if (flag !== undefined || args.text('backend') === 'wasm')
+    throw new UsageError(
+      `Your files are measured in JavaScript and on this machine. Leave --${flag ?? 'backend'} out, or see ${GUIDE}.`,
+    );
+
+  const files = await Promise.all(words.map((word) => findRunnable(fromCaller(word), notRunnable(word))));
+  const repeated = files.findIndex(({ path }, at) => files.slice(0, at).some((earlier) => earlier.path === path));
+  if (repeated >= 0) throw new UsageError(`${words[repeated]} is named twice. To compare a file with itself, copy it.`);
+  return withDistinctNames(files);
+}
+
+function notRunnable(word: string): string {
+  return `It exports neither a scenario ({ setup, threads }) nor an adapter ({ kind, create, open }). To measure a function that it exports, run ${commandLine('lab:function', shellWord(word))}.`;
+}
+
+function namedSubjects(args: Arguments, known: readonly string[]): string[] | null {
+  const text = args.text('subjects');
+  return text === undefined ? null : nameList('subjects', text, known);
+}
+
+function isMeasured(shape: Shape): shape is Shape<MeasuredKind> {
+  return shape.kind in LABS;
+}
+
+function wrongLab(word: string, file: FoundAdapter | FoundScenarios): UsageError {
+  if (!('shape' in file))
+    return new UsageError(`${word} exports scenarios: run ${commandLine('lab', shellWord(word))}.`);
+  const { shape } = file;
+  if (!isMeasured(shape))
+    return new UsageError(`No lab measures an adapter of the kind '${shape.kind}'. Check it with explore or stress.`);
+  return new UsageError(`${word} is a ${shape.kind}: run ${commandLine(`lab:${LABS[shape.kind]}`, shellWord(word))}.`);
+}

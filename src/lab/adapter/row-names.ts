@@ -1,0 +1,32 @@
+/** What the tables call a user's files and their exports. */
+import { basename, dirname, sep } from 'node:path';
+import type { FoundScenarios } from '../../adapter/inspect.ts';
+import type { ScenarioRow } from './subjects.ts';
+
+interface File {
+  readonly path: string;
+  readonly name: string;
+}
+
+/** Files of the same name are told apart by the folders in which their paths differ, and else by their extensions. */
+export function withDistinctNames<Found extends File>(files: readonly Found[]): Found[] {
+  const foldersOf = ({ path }: File): string[] => dirname(path).split(sep);
+  return files.map((file) => {
+    const namesakes = files.filter((other) => other !== file && other.name === file.name);
+    const folders = foldersOf(file).filter((folder, at) => namesakes.some((other) => foldersOf(other)[at] !== folder));
+    const sharesFolder = namesakes.some(({ path }) => dirname(path) === dirname(file.path));
+    // A slash would separate the parts of a case's id.
+    return { ...file, name: [...folders, sharesFolder ? basename(file.path) : file.name].join('-') };
+  });
+}
+
+/** A row has the name of its export. A default export has that of its file, which also tells equal names apart. */
+export function scenarioRows(files: readonly FoundScenarios[]): ScenarioRow[] {
+  const rows = files.flatMap((file) =>
+    file.scenarios.map((shape) => ({ file, shape, name: shape.name === 'default' ? file.name : shape.name })),
+  );
+  return rows.map((row) => {
+    const isAmbiguous = rows.some((other) => other !== row && other.name === row.name);
+    return isAmbiguous ? { ...row, name: `${row.file.name}.${row.shape.name}` } : row;
+  });
+}

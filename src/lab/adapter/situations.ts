@@ -1,0 +1,136 @@
+/** The sections in which each kind of adapter is measured, and the built-in rows that stand beside it. */
+import { type MeasuredKind, type MethodName, queueMethods } from '../../adapter/adapter.ts';
+import type { AnySubject } from '../../contract.ts';
+import { type Count, HANDOFFS, SLEEPS } from '../conclude/counts.ts';
+import { atThreads, mostOversubscribed, mostPerCpu } from '../plan/thread-counts.ts';
+import type { SectionSpec, SweepContext } from '../spec.ts';
+
+/** How a row is called. */
+export interface Calls {
+  readonly spec: AnySubject;
+  readonly methods: readonly MethodName[];
+  /** Those that return a promise. */
+  readonly asyncMethods: readonly MethodName[];
+}
+
+/** A section without its subjects. */
+export interface Situation extends Pick<SectionSpec, 'id' | 'title' | 'crowds' | 'sweep'> {
+  /** What explains the times. */
+  readonly count?: Count;
+  /** Returns nothing for a row that lacks the methods. */
+  scenarioFor(calls: Calls): string | undefined;
+  /** Whether a user's object asks for this section. Absent: if it has a scenario. */
+  isWantedBy?(calls: Calls): boolean;
+}
+
+export function isAsync(calls: Calls): boolean {
+  const { spec, asyncMethods } = calls;
+  return spec.kind === 'ring'
+    ? queueMethods(calls).some((name) => asyncMethods.includes(name))
+    : asyncMethods.length > 0;
+}
+
+function either(blocking: string, async: string): Situation['scenarioFor'] {
+  return (calls) => (isAsync(calls) ? async : blocking);
+}
+
+const ONE_PER_CPU = { title: 'One thread per CPU', sweep: (context: SweepContext) => atThreads(mostPerCpu(context)) };
+const UNCONTENDED = { id: 'uncontended', title: 'Uncontended', sweep: () => atThreads(1) };
+const OVERSUBSCRIBED = {
+  id: 'oversubscribed',
+  title: 'Oversubscribed',
+  crowds: true,
+  sweep: (context: SweepContext) => atThreads(mostOversubscribed(context)),
+} as const;
+
+const CONTENDED = { scenarioFor: either('contended', 'contended-async'), count: HANDOFFS };
+const LOCK: readonly Situation[] = [
+  { ...ONE_PER_CPU, ...CONTENDED, id: 'contended' },
+  { ...UNCONTENDED, scenarioFor: either('uncontended', 'contended-async') },
+  { ...OVERSUBSCRIBED, ...CONTENDED },
+];
+
+const SHARING = { scenarioFor: either('sharing', 'sharing-async') };
+const RWLOCK: readonly Situation[] = [
+  { ...ONE_PER_CPU, ...SHARING, id: 'contended' },
+  { ...UNCONTENDED, ...SHARING },
+  { ...OVERSUBSCRIBED, ...SHARING },
+];
+
+const EPISODES = { scenarioFor: either('episodes', 'episodes-async'), count: SLEEPS };
+const BARRIER: readonly Situation[] = [
+  { ...ONE_PER_CPU, ...EPISODES, id: 'episodes' },
+  { ...OVERSUBSCRIBED, ...EPISODES },
+];
+
+const COUNTER: readonly Situation[] = [
+  { ...ONE_PER_CPU, id: 'adding', title: 'Additions', scenarioFor: () => 'add' },
+  { ...UNCONTENDED, scenarioFor: () => 'add' },
+  { ...ONE_PER_CPU, id: 'read-heavy', title: 'Mostly reads', scenarioFor: () => 'mixed' },
+];
+
+function hasSync(calls: Calls, ...names: readonly MethodName[]): boolean {
+  return !isAsync(calls) && names.every((name) => calls.methods.includes(name) && !calls.asyncMethods.includes(name));
+}
+
+function blocks(calls: Calls): boolean {
+  return hasSync(calls, 'push') || hasSync(calls, 'pop');
+}
+
+/** A ring without blocking calls is polled. */
+function singleItems(calls: Calls): string {
+  return blocks(calls) ? 'blocking' : 'throughput';
+}
+
+const QUEUE: readonly Situation[] = [
+  {
+    id: 'async',
+    title: 'Async calls',
+    isWantedBy: isAsync,
+    scenarioFor: (calls) => (isAsync(calls) ? 'blocking-async' : singleItems(calls)),
+  },
+  {
+    id: 'blocking',
+    title: 'Blocking calls',
+    isWantedBy: blocks,
+    scenarioFor: (calls) => (isAsync(calls) ? undefined : singleItems(calls)),
+  },
+  {
+    id: 'single',
+    title: 'One item at a time',
+    scenarioFor: (calls) => (hasSync(calls, 'tryPush', 'tryPop') ? 'throughput' : undefined),
+  },
+  {
+    id: 'batches',
+    title: 'Batches',
+    scenarioFor: (calls) => (hasSync(calls, 'pushMany', 'popMany') ? 'batches' : undefined),
+  },
+  {
+    id: 'producers',
+    title: 'Several producers',
+    sweep: (context) => [{ producers: Math.max(2, Math.min(4, (mostPerCpu(context) ?? 2) - 1)) }],
+    scenarioFor(calls) {
+      if (isAsync(calls) || calls.spec.kind !== 'ring' || calls.spec.producers !== 'many') return undefined;
+      return blocks(calls) ? 'blocking' : 'many';
+    },
+  },
+];
+
+export const SITUATIONS: Readonly<Record<MeasuredKind, readonly Situation[]>> = {
+  lock: LOCK,
+  semaphore: LOCK,
+  rwlock: RWLOCK,
+  barrier: BARRIER,
+  counter: COUNTER,
+  queue: QUEUE,
+};
+
+/** The algorithms that the first section has without `--subjects`, with what sets each apart. */
+export const STRATEGIES: Readonly<Record<MeasuredKind, Readonly<Record<string, string>>>> = {
+  lock: { tas: 'any order, spins', futex: 'backs off, may sleep' },
+  semaphore: {},
+  rwlock: { 'rw-ticket': 'FIFO order', 'rw-distributed': 'a flag per reader' },
+  barrier: { central: 'spins', parking: 'spins, then waits' },
+  counter: { 'cas-loop': 'CAS on one word', 'fetch-add': 'add to one word', striped: 'shards' },
+  queue: { 'spsc-lamport': 'textbook', 'spsc-cached': 'padded, cached indices' },
+};

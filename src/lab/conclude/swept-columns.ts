@@ -1,0 +1,38 @@
+/** A table's column for each value of a swept parameter. */
+import { counted } from '../../io/counted.ts';
+import { paramText, paramValue } from '../../results/text/param-text.ts';
+import { sweepValue } from '../../results/text/row-label.ts';
+import type { SummaryRow } from '../../results/values/summary.ts';
+import { cpusOf } from '../../results/values/usable-cpus.ts';
+import { ascending } from '../plan/thread-counts.ts';
+import type { Findings } from './findings.ts';
+import type { Part } from './overview.ts';
+import type { Filter } from './pick.ts';
+
+export function sweptColumns(found: Findings, cases: readonly SummaryRow[], axis: string): Part[] {
+  const values = valuesOf(cases, axis);
+  return values.map((value) => columnAt(found, cases, axis, value, values.length > 1 ? paramValue : paramText));
+}
+
+export function valuesOf(cases: readonly SummaryRow[], axis: string): number[] {
+  return ascending(cases.flatMap(({ cell }) => sweepValue(cell, axis) ?? []));
+}
+
+export function filterAt(cases: readonly SummaryRow[], axis: string, value: number): Filter {
+  const isParam = axis !== 'threads' || cases.every(({ cell }) => axis in cell.params);
+  return isParam ? { params: { [axis]: value } } : { threads: value };
+}
+
+function columnAt(
+  { record }: Findings,
+  cases: readonly SummaryRow[],
+  axis: string,
+  value: number,
+  textOf: typeof paramText,
+): Part {
+  const [{ cell }] = cases.filter((row) => sweepValue(row.cell, axis) === value);
+  const cpus = cpusOf(cell, record);
+  const sharesCpus = axis === 'threads' && value > cpus;
+  const name = textOf(axis, value) + (sharesCpus ? ` on ${counted(cpus, 'CPU')}` : '');
+  return { ...filterAt(cases, axis, value), name };
+}

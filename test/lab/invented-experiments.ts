@@ -1,0 +1,53 @@
+import { expect } from 'vitest';
+import { labFor } from '../../src/cli/lab/own-module.ts';
+import { FLAGS, readRunRequest } from '../../src/cli/lab/request.ts';
+import { readArguments } from '../../src/cli/terminal/arguments.ts';
+import { concluded } from '../../src/lab/conclude/concluded.ts';
+import { planLab } from '../../src/lab/measure/measure.ts';
+import type { PlannedCell } from '../../src/lab/plan/plan.ts';
+import { storedRequest } from '../../src/lab/plan/stored-request.ts';
+import { describeMachine } from '../../src/machine/fingerprint.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { type Doing, recordOf } from '../labs/invented-runs.ts';
+import { syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';
+
+const MACHINE = { levels: 'core:4 pu:1' };
+
+export async function plannedFor(words: string[]) {
+  const args = readArguments([...words, '--quick', '--pin', 'cores'], FLAGS);
+  const { lab } = await labFor(args);
+  const request = await readRunRequest(lab, args);
+  const topology = syntheticTopology(MACHINE);
+  const describe = () => describeMachine(topology, {}, syntheticRead(MACHINE));
+  const host = { ...request.host, topology, describe, cannotPin: false };
+  return planLab(lab, { ...request, host, choice: { ...request.choice, cpuQuota: null, maxWorkers: 64 } });
+}
+
+export async function experiment(words: string[], doing: (name: string, cell: PlannedCell) => number | Doing) {
+  const planned = await plannedFor(words);
+  const { lab, plan, request } = planned;
+  const trials = recordOf(planned, (cell) => {
+    const done = doing(cell.subject.spec.name, cell);
+    return typeof done === 'number' ? { ns: done } : done;
+  });
+  const stored = {
+    request: storedRequest(request, request.host.topology, plan),
+    warnings: [...(lab.warnings?.(trials.cells) ?? [])],
+  };
+  const record = concluded(
+    lab,
+    { ...trials, ...stored },
+    request.registry.subjects.map(({ spec }) => spec),
+  );
+  expect(record.warnings.filter(({ code }) => code === 'analysis/failed')).toEqual([]);
+  return record;
+}
+
+export function sentences({ overview }: LabResult) {
+  return overview?.findings.map(({ sentence }) => sentence) ?? [];
+}
+
+/** The algorithms whose cases the headline's figure compares. */
+export function comparedIn({ answers, cells }: LabResult) {
+  return answers[0]?.figures?.[0].cells.map((id) => cells.find((cell) => cell.id === id)?.subject).sort();
+}

@@ -1,0 +1,89 @@
+/** A user's scenarios and adapters on real threads. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { check } from '../../src/check/js/index.ts';
+import { labFor } from '../../src/cli/lab/own-module.ts';
+import { FLAGS, readRunRequest } from '../../src/cli/lab/request.ts';
+import { readArguments } from '../../src/cli/terminal/arguments.ts';
+import { planLab } from '../../src/lab/measure/measure.ts';
+import { runPlan } from '../../src/lab/measure/run.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+
+function save(text: string) {
+  const path = join(temporaryFolder(), 'mine.ts');
+  writeFileSync(path, text);
+  return path;
+}
+
+/** Measures one block, and returns the cases by row. */
+async function measure(...words: string[]) {
+  const args = readArguments([...words, '--quick'], FLAGS);
+  const { lab } = await labFor(args);
+  const { plan, settings } = planLab(lab, await readRunRequest(lab, args));
+  const brief = { ...settings, blocks: 1, mostWarmupTrials: 6 };
+  const runs = await runPlan(plan, new Map(), brief, 1, { visit() {}, trial() {} }, new AbortController().signal);
+  return Object.fromEntries(runs.map((run) => [run.cell.subject.spec.name, run]));
+}
+
+test('functions that wait for each other all end, and one that throws ends only its row', async () => {
+  const file = save(`import { barrier, ring } from 'crosscore';
+    const setup = () => ({ queues: [ring({ capacity: 2, consumers: 2 })] });
+    export const blocking = { setup, threads: [({ queues }) => queues[0].push(1), ({ queues }) => queues[0].pop()] };
+    export const awaiting = { setup, threads: [({ queues }) => queues[0].pushAsync(1), ({ queues }) => queues[0].popAsync()] };
+    export const steps = { setup: ({ threads }: { threads: number }) => barrier(threads), threads: [(step) => step.wait()] };
+    export const broken = { setup: () => 0, threads: [() => 1, () => 2, () => { throw new Error('bad state'); }] };`);
+  const { broken, ...others } = await measure(file, '--threads', '3', '--section', 'calls');
+  expect(broken.error).toMatch(/Thread 2 .*bad state \(mine\.ts:6\)/);
+  expect(Object.values(others).map(({ error, trials }) => [error, trials.length])).toEqual(Array(3).fill([null, 1]));
+});
+
+test('long calls are not sliced, and each is counted once', async () => {
+  const file = save(`const setup = () => new Int32Array(new SharedArrayBuffer(4));
+    export const slow = { setup, threads: [(word) => Atomics.wait(word, 0, 0, 10)] }, other = slow;`);
+  const [{ slices, ops, durationNs }] = (await measure(file, '--threads', '1', '--section', 'calls')).slow.trials;
+  expect(slices).toBeUndefined();
+  expect(ops).toBeGreaterThan(0);
+  expect(ops).toBeLessThanOrEqual(durationNs / 9e6);
+});
+
+const counter = (add: string) =>
+  save(`export default { kind: 'counter', create: () => new Int32Array(new SharedArrayBuffer(4)),
+    open: (word) => ({ add: (amount) => ${add}, read: () => Atomics.load(word, 0) }) };`);
+
+test.for([
+  ['Atomics.add(word, 0, amount)', true],
+  ['Atomics.add(word, 0, 2)', false],
+] as const)('the lab verifies a counter with %s', async ([add, isRight]) => {
+  const { mine } = await measure('counters', counter(add), '--section', 'uncontended');
+  expect([mine.error, mine.violations.size === 0]).toEqual([null, isRight]);
+});
+
+test('the model checker finds a lost addition', async () => {
+  await check(counter('Atomics.add(word, 0, amount)'));
+  await expect(check(counter('Atomics.store(word, 0, Atomics.load(word, 0) + amount)'))).rejects.toThrow(
+    /read\(\) returns 1/,
+  );
+});
+
+test.for([
+  [
+    'rwlocks',
+    'rwlock',
+    'readLock: () => lock.readGuard(), writeLock: () => lock.writeGuard(), readUnlock: now, writeUnlock: now',
+  ],
+  [
+    'rwlocks',
+    'rwlock',
+    'readLock: () => lock.readGuardAsync(), writeLock: () => lock.writeGuardAsync(), readUnlock: now, writeUnlock: now',
+  ],
+  ['locks', 'lock', 'lock: () => lock.writeGuardAsync(), unlock: (guard) => void setImmediate(now, guard)'],
+])('%s measures a %s with %s', async ([lab, kind, methods]) => {
+  const file = save(`import { open, rwlock } from 'crosscore';
+    const now = (guard) => guard.release();
+    export default { kind: '${kind}', create: () => rwlock(), open(shared) { const lock = open(shared); return { ${methods} }; } };`);
+  const runs = await measure(lab, file, '--param', 'threads=2', '--subjects', 'mine');
+  expect(Object.values(runs).map(({ error, violations, trials }) => [error, violations.size, trials.length])).toEqual(
+    Array(2).fill([null, 0, 1]),
+  );
+});

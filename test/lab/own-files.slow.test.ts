@@ -1,0 +1,118 @@
+/** Labs that are made from a user's files, with invented times. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { PROJECT } from '../../src/io/paths.mjs';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { experiment, plannedFor, sentences } from './invented-experiments.ts';
+
+function save(files: Record<string, string>) {
+  const folder = temporaryFolder();
+  return Object.entries(files).map(([name, text]) => {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+    return join(folder, name);
+  });
+}
+
+const adapter = (kind: string, methods: string, more = '') =>
+  `export default { kind: '${kind}', create: () => new SharedArrayBuffer(4), open: () => ({ ${methods} }), ${more} };`;
+const LOCK = adapter('lock', 'lock() {}, unlock() {}');
+
+async function firstSection(words: string[]) {
+  const { plan } = await plannedFor(words);
+  return plan.sections[0].cells.map(
+    ({ subject, scenario, backend }) => `${subject.spec.name} ${scenario.spec.name} ${backend}`,
+  );
+}
+
+describe('adapters', () => {
+  test('two are compared with each other, with the fastest strategy, and with the object', async () => {
+    const times: Record<string, number> = { 'old-lock': 400, 'new-lock': 200, tas: 300, futex: 600, 'mutex()': 100 };
+    const record = await experiment(
+      ['locks', ...save({ 'old/lock.js': LOCK, 'new/lock.js': LOCK })],
+      (name) => times[name],
+    );
+    expect(sentences(record)).toEqual([
+      'With 4 threads, new-lock is 2.0x as fast as old-lock (One thread per CPU).',
+      'With 4 threads, new-lock is 1.5x as fast as tas (One thread per CPU).',
+      'With 4 threads, new-lock takes 2.0x as long as mutex(), which runs WebAssembly (One thread per CPU).',
+    ]);
+  });
+
+  test('--subjects replaces the strategies, and a file hides the algorithm of its name', async () => {
+    const rows = await firstSection(['locks', ...save({ 'tas.js': LOCK }), '--subjects', 'mcs']);
+    expect(rows).toEqual(['tas contended js', 'mutex() contended js', 'mcs contended js']);
+  });
+
+  test('a queue that blocks stands beside one that is polled', async () => {
+    const files = save({
+      'a.js': adapter('queue', 'push() {}, pop() {}'),
+      'b.js': adapter('queue', 'tryPush() {}, tryPop() {}'),
+    });
+    expect((await firstSection(['ringbuf', ...files])).slice(0, 3)).toEqual([
+      'a blocking js',
+      'b throughput js',
+      'ring() blocking js',
+    ]);
+  });
+
+  test('a lock without shared memory must say so', async () => {
+    const lock = (more: string) =>
+      save({ 'web.js': adapter('lock', 'async lock() {}, unlock() {}', `create: () => 'name', ${more}`) });
+    await expect(plannedFor(['locks', ...lock('')])).rejects.toThrow('sharedMemory: false');
+    expect(await firstSection(['locks', ...lock('sharedMemory: false')])).toContain('web contended-async js');
+  });
+});
+
+test('a descriptor without its optional fields keeps its sections', async () => {
+  const original = readFileSync(join(PROJECT, 'src/ringbuf/spsc-cached.ts'), 'utf8');
+  const copy = (name: string) => original.replace("name: 'spsc-cached'", `name: '${name}'`);
+  const files = save({
+    'full.ts': copy('full'),
+    'brief.ts': copy('brief').replace(/^ {2}(family|progress): .*/gm, ''),
+  });
+  const { plan } = await plannedFor(['ringbuf', '--also', files.join(), '--subjects', 'full,brief']);
+  const sectionsOf = (name: string) =>
+    plan.sections
+      .filter(({ cells }) => cells.some(({ subject }) => subject.spec.name === name))
+      .map(({ spec }) => spec.id);
+  expect(sectionsOf('full').length).toBeGreaterThan(1);
+  expect(sectionsOf('brief')).toEqual(sectionsOf('full'));
+});
+
+describe('scenarios', () => {
+  const READERS = `const setup = () => 0, write = () => 1, read = () => 2;
+    export const a = { setup, threads: [write, read] }, b = { setup, threads: [write, read] };`;
+
+  test('each function has its own rate, and the last one leads', async () => {
+    const record = await experiment([...save({ 'readers.js': READERS }), '--threads', '3'], (name) => {
+      if (name === 'a') return { ns: 100, shares: [0.2, 0.4, 0.4] };
+      return name === 'b' ? { ns: 100, shares: [0.6, 0.2, 0.2] } : 1;
+    });
+    expect(sentences(record).slice(0, 2)).toEqual([
+      'With 3 threads, a is 2.0x as fast as b (Calls of read).',
+      'With 3 threads, b is 3.0x as fast as a (Calls of write).',
+    ]);
+    expect(record.overview?.tables[0].rows.map(({ values }) => values[0]).sort()).toEqual(['4.0 M/s', '8.0 M/s']);
+    expect(record.warnings).toEqual([]);
+  });
+
+  test('a single row is compared with itself on one thread, and is doubted if it costs nothing', async () => {
+    const file = save({ 'idle.js': 'export default { setup: () => 0, threads: [() => 1] };' });
+    const { headline, warnings } = await experiment(file, (_, { threads }) => 100 / threads);
+    expect(headline).toBe('idle is 4.0x as fast with 4 threads as with 1 thread');
+    expect(warnings).toMatchObject([{ code: 'scenario/empty-function', evidence: { subject: 'idle' } }]);
+  });
+
+  test.for([
+    [READERS, ['--subjects', 'c'], /'c'/],
+    [READERS, ['--threads', '1'], /a thread for each of its 2 functions/],
+    [READERS, ['--machine', 'laptop'], /Leave --machine out/],
+    [LOCK, [], /is a lock: run /],
+    ['export const work = () => 1;', [], /neither a scenario .* nor an adapter/],
+    ['export default { async main() {} };', [], /only scenarios with main/],
+  ] as const)('wrong input %# is rejected before the run', async ([text, flags, message]) => {
+    await expect(plannedFor([...save({ 'mine.js': text }), ...flags])).rejects.toThrow(message);
+  });
+});
