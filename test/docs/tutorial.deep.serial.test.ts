@@ -1,6 +1,6 @@
 /** Follows docs/tutorial.md as a reader would: saves its file, applies its diff and runs its commands, in the page's order. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -10,11 +10,12 @@ const PAGE = readFileSync(join(PROJECT, 'docs/tutorial.md'), 'utf8');
 const { scripts } = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8'));
 const folder = mkdtempSync(join(tmpdir(), 'crosscore-'));
 const file = join(folder, 'mine.ts');
+cpSync(join(PROJECT, 'docs/examples'), join(folder, 'docs/examples'), { recursive: true });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Flags that keep reports out of the checkout, and that shorten the labs. */
 function addedFlags(line: string): string[] {
-  if (line.startsWith('npm run stress')) return ['--out', folder];
+  if (/^npm run (stress|lab) /.test(line)) return ['--out', folder];
   if (!line.startsWith('npm run lab')) return [];
   return ['--out', folder, '--backend', 'wasm', ...(line.includes('--subjects') ? [] : ['--subjects', 'spsc-cached'])];
 }
@@ -41,15 +42,16 @@ function applyDiff(diff: string): void {
 }
 
 test('the tutorial finds its bug with the trace that it shows, and then measures the corrected ring', () => {
-  let printed = '';
+  const printed: string[] = [];
   const languages = new Set<string>();
   for (const [, language, text] of PAGE.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)) {
     languages.add(language);
     if (language === 'ts') writeFileSync(file, text);
     else if (language === 'diff') applyDiff(text);
-    else if (language === 'sh') printed = run(text.trim());
-    else expect(printed).toContain(text);
+    else if (language === 'sh') printed.push(run(text.trim()));
+    else expect(printed.at(-1)).toContain(text);
   }
   expect([...languages]).toEqual(['sh', 'ts', 'text', 'diff']);
-  expect(printed).toMatch(/One item at a time[\s\S]*^ +mine +[\d.,]+ [nµm]s/m);
+  expect(printed.at(-2)).toMatch(/^ +mine +yours .*\/s/m);
+  expect(printed.at(-1)).toMatch(/^ +padded .*\/s/m);
 }, 600_000);

@@ -11,7 +11,7 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { type Doing, recordOf } from '../labs/invented-runs.ts';
 import { syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';
 
-const MACHINE = { levels: 'core:4 pu:1' };
+const MACHINE = { coresPerL3: 4 };
 
 export async function plannedFor(words: string[]) {
   const args = readArguments([...words, '--quick', '--pin', 'cores'], FLAGS);

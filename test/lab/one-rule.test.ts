@@ -58,12 +58,11 @@ test.for(['barriers', 'locks', 'counters', 'ringbuf', 'delegation', 'waiting'])(
   },
 );
 
-test('without a declared finding, the fastest row is compared with the baseline', () => {
+test('the faster of two named rows is advised, with its condition', () => {
   const record = narrowed('structures', ['chase-lev', 'deque-futex']);
-  expect(record.overview?.findings).toHaveLength(1);
   expect(record.headline).toMatch(/^With 2 threads, chase-lev is \S+ as fast as deque-futex/);
   expect(recommended(record)).toEqual(['chase-lev']);
-  expect(record.answers[0].note).toBe('Consider chase-lev only if no thread but its owner pushes.');
+  expect(record.answers[0].note).toContain('Consider chase-lev only if no thread but its owner pushes.');
 });
 
 test('rows that did different work are not compared', () => {

@@ -1,5 +1,3 @@
-/** A user's scenarios and adapters on real threads. */
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { check } from '../../src/check/js/index.ts';
@@ -11,9 +9,7 @@ import { runPlan } from '../../src/lab/measure/run.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 function save(text: string) {
-  const path = join(temporaryFolder(), 'mine.ts');
-  writeFileSync(path, text);
-  return path;
+  return join(temporaryFolder({ 'mine.ts': text }), 'mine.ts');
 }
 
 /** Measures one block, and returns the cases by row. */

@@ -1,18 +1,14 @@
 /** Labs that are made from a user's files, with invented times. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PROJECT } from '../../src/io/paths.mjs';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { experiment, plannedFor, sentences } from './invented-experiments.ts';
 
 function save(files: Record<string, string>) {
-  const folder = temporaryFolder();
-  return Object.entries(files).map(([name, text]) => {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-    return join(folder, name);
-  });
+  const folder = temporaryFolder(files);
+  return Object.keys(files).map((name) => join(folder, name));
 }
 
 const adapter = (kind: string, methods: string, more = '') =>

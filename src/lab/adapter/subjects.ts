@@ -48,13 +48,13 @@ type About = Pick<AnySubject, 'kind' | 'name' | 'title' | 'family' | 'control'>;
 
 export async function userSubject({ name, path, prepared, shape }: FoundAdapter<MeasuredKind>): Promise<FoundSubject> {
   const about = { ...promisesOf(shape), name, title: `Your ${shape.kind} in ${basename(path)}`, family: 'own' };
-  return { ...(await subjectOf({ prepared }, about, 'adapter')), hash: hashOf(prepared) };
+  return { ...(await subjectOf({ prepared }, about, 'adapter')), source: path, hash: hashOf(prepared) };
 }
 
 export async function scenarioSubject({ name, file: { path, prepared }, shape }: ScenarioRow): Promise<FoundSubject> {
   const about: About = { kind: 'call', name, title: `Your scenario in ${basename(path)}`, family: 'own' };
   const subject = await subjectOf({ prepared, exportName: shape.name, isScenario: true }, about, 'adapter');
-  return { ...subject, hash: hashOf(prepared) };
+  return { ...subject, source: path, hash: hashOf(prepared) };
 }
 
 export function emptySubject({ name, exportName }: EmptyFunction): Promise<FoundSubject> {

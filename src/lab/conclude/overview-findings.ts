@@ -12,7 +12,7 @@ import { canAdvise } from './interrupted.ts';
 import type { FindingSpec, Named, QuestionSpec } from './overview.ts';
 import { type Placed, select } from './overview-select.ts';
 import type { Grid } from './overview-tables.ts';
-import { type Quantity, unpaired } from './quantities.ts';
+import { COST, type Quantity, SPEED, unpaired } from './quantities.ts';
 
 const MAX_FINDINGS = 3;
 
@@ -49,14 +49,16 @@ export function leadingWith(
   further: readonly Finding[],
 ): Finding[] {
   const decided = statedFindings(weighed.filter(({ direction }) => direction !== 'unclear'));
-  const byCases = Map.groupBy(
-    [...main, ...decided, ...further],
-    ({ table, figure }) => `${table} ${figure.cells.toSorted()}`,
-  );
+  const byCases = Map.groupBy([...main, ...decided, ...further], comparisonKey);
   return [...byCases.values()].slice(0, MAX_FINDINGS).map((alike) => {
     const cause = alike.find((finding) => finding.cause)?.cause;
     return { ...alike[0], ...(cause && { cause }) };
   });
+}
+
+/** A ratio of costs is a ratio of speeds in the other order. */
+function comparisonKey({ figure: { cells, quantity } }: Finding): string {
+  return `${cells.toSorted()} ${quantity === COST.id ? SPEED.id : quantity}`;
 }
 
 function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weighed | undefined {

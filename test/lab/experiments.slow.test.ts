@@ -71,10 +71,13 @@ describe('an added row', async () => {
 
 describe('a sweep', () => {
   test('of a tunable gives its effect and the winners, and one value to a row that lacks it', async () => {
-    const record = await experiment(words('barriers --param spins=0,20,200,2000'), (name, { params }) => {
-      if (name !== 'parking') return 400 + params.spins / 10;
-      return params.spins < 200 ? 5200 : 200;
-    });
+    const record = await experiment(
+      words('barriers --subjects parking,barrier() --param spins=0,20,200,2000'),
+      (name, { params }) => {
+        if (name !== 'parking') return 400 + params.spins / 10;
+        return params.spins < 200 ? 5200 : 200;
+      },
+    );
     expect(sentences(record)).toEqual([
       expect.stringMatching(
         /^parking is 26x as fast with 200 spins as with 2?0 spins; larger values gain nothing clear/,
