@@ -2,8 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, rmSync } from 'node:fs';
-import { requestFor } from '../../src/cli/lab/own-module.ts';
-import { FLAGS } from '../../src/cli/lab/request.ts';
+import { FLAGS, readRequest } from '../../src/cli/lab/request.ts';
 import { saveTrials } from '../../src/cli/lab/save.ts';
 import { readArguments } from '../../src/cli/terminal/arguments.ts';
 import { team } from '../../src/handles/index.ts';
@@ -111,7 +110,7 @@ function checkLab(): void {
 /** Measures in this process and without a report: under emulation, loading and drawing take longer than the trials. */
 async function measure(name: string, flags: string): Promise<LabResult['cells']> {
   const lab = await findLab(name);
-  const request = await requestFor(lab, lab, readArguments(`${name} --quick ${flags} --out ${OUT}`.split(' '), FLAGS));
+  const request = await readRequest(lab, readArguments(`${name} --quick ${flags} --out ${OUT}`.split(' '), FLAGS));
   const { cells } = await measureLab(planLab(lab, request), {
     compiling: { step() {}, end() {} },
     progress: { visit() {}, trial() {} },

@@ -119,8 +119,9 @@ function pairFinding(found: Findings, grids: readonly Grid[], pair: Pair, { adde
   const figure = isClear ? pair.figure : (speedup(found, first, second) ?? pair.figure);
   const isUnequal = isAdapter(found.subject(first.row)) && isObject(found.subject(second.row));
   const backend = isUnequal ? ', which runs WebAssembly' : '';
-  const clause = `${rowName(first)} ${predicate} ${rowName(second)}${backend}`;
-  const sentence = `With ${settingOf(found, grids[first.table], pair)}, ${clause}${placeOf(grids, first)}.`;
+  const [name, other] = [first, second].map(({ row }) => subjectName(row.cell.subject));
+  const clause = `${name} ${predicate} ${other}${backend}`;
+  const sentence = `With ${settingOf(found, grids[first.table], pair)}, ${clause}${placeOf(grids, [first, second])}.`;
   return { sentence: withCaveats(sentence, [figure], cellsOf(found.record)), figure, table: first.table };
 }
 
@@ -139,11 +140,15 @@ function settingOf({ record }: Findings, { spec }: Grid, { faster, slower }: Pai
   return cell.threads > cpus ? `${value} on ${counted(cpus, 'CPU')}` : value;
 }
 
-/** Names the table and the column of a value, as far as the screen has several. */
-function placeOf(grids: readonly Grid[], { table, column, row }: Placed): string {
-  const { spec, columns } = grids[table];
+/** Names the table, the column and the row of a comparison, as far as the screen has several for its algorithms. */
+function placeOf(grids: readonly Grid[], entries: readonly Placed[]): string {
+  const [{ table, column, row }] = entries;
+  const { spec, columns, rows } = grids[table];
   const isCurve = spec.byThreads || spec.sweeps !== undefined;
-  const name = (row.cell.simulated && spec.simulatedName) || spec.name;
-  const parts = [grids.length > 1 && name, !isCurve && columns[column].name].filter(Boolean);
-  return parts.length > 0 ? ` (${parts.join(', ')})` : '';
+  const title = (row.cell.simulated && spec.simulatedName) || spec.name;
+  const rowCount = ({ row: { cell } }: Placed): number =>
+    rows.filter((line) => line.entries.some((entry) => entry?.row.cell.subject === cell.subject)).length;
+  const variant = entries.find((entry) => rowCount(entry) > 1);
+  const parts = [grids.length > 1 && title, !isCurve && columns[column].name, variant && `row “${variant.name}”`];
+  return parts.some(Boolean) ? ` (${parts.filter(Boolean).join(', ')})` : '';
 }
