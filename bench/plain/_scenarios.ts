@@ -1,11 +1,14 @@
 /** Functions of about 20 ns or more, which `lab` and scenario-loop.ts both time. */
-import type { Scenario } from '../../src/adapter/scenario.ts';
+
+interface Scenario {
+  setup(): Int32Array;
+  readonly threads: readonly ((words: Int32Array, thread: number) => unknown)[];
+}
 
 const setup = (): Int32Array => new Int32Array(new SharedArrayBuffer(1024));
 
-/** No thread reads these counts, so the atomic operations have no partner. */
 function addTwice(words: Int32Array, at: number): number {
-  return Atomics.add(words, at, 1) ^ Atomics.sub(words, at, 1);
+  return Atomics.add(words, at, 1) ^ Atomics.sub(words, at, 1); // [relaxed] no partner: the count is never used
 }
 
 function mix(words: Int32Array, thread: number): number {
@@ -15,7 +18,7 @@ function mix(words: Int32Array, thread: number): number {
   return state;
 }
 
-export const padded: Scenario<Int32Array> = { setup, threads: [(words, thread) => addTwice(words, 64 * thread)] };
-export const shared: Scenario<Int32Array> = { setup, threads: [(words) => addTwice(words, 0)] };
-export const hash: Scenario<Int32Array> = { setup, threads: [mix] };
-export const awaited: Scenario<Int32Array> = { setup, threads: [async (words, thread) => mix(words, thread)] };
+export const padded: Scenario = { setup, threads: [(words, thread) => addTwice(words, 64 * thread)] };
+export const shared: Scenario = { setup, threads: [(words) => addTwice(words, 0)] };
+export const hash: Scenario = { setup, threads: [mix] };
+export const awaited: Scenario = { setup, threads: [async (words, thread) => mix(words, thread)] };

@@ -134,7 +134,7 @@ const LAYERS: Readonly<Record<string, Layer>> = {
     imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject'],
     outside: false,
   },
-  'bench/adapters/': { imports: ['bench/', 'src/'], outside: false },
+  'bench/adapters/': { imports: ['bench/', 'src/'], outside: true },
   'bench/micro': { imports: ['src/', '#subject'], outside: true },
   'bench/handles': { imports: ['bench/interleave.ts', 'bench/micro/', 'src/'], outside: true },
   'bench/interleave.ts': { imports: ['src/'], outside: false },
