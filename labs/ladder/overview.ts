@@ -10,7 +10,7 @@ import {
 } from '../../src/lab.ts';
 
 const SECTIONS = ['calls', 'plain', 'atomics', 'hop', 'wake-ups'];
-const LATENCY: TableSpec = { name: 'Latency', bars: 'log', rows: byLatency };
+const LATENCY: TableSpec = { name: 'Latency', sections: SECTIONS, bars: 'log', rows: byLatency };
 const common = { table: LATENCY, quantity: COST };
 const callTo = (where: CallSpec['callee']): Part => ({
   section: 'calls',

@@ -27,7 +27,11 @@ const common = { table: BY_STATE, quantity: COST, lacks: lacksSecondCore };
 export const overview: OverviewSpec = {
   tables: [
     BY_STATE,
-    { name: 'By distance', rows: eachCase({ section: 'distances', subject: 'add', params: inState('modified') }) },
+    {
+      name: 'By distance',
+      section: 'distances',
+      rows: eachCase({ section: 'distances', subject: 'add', params: inState('modified') }),
+    },
   ],
   findings: [
     {

@@ -32,6 +32,7 @@ const STREAMS: TableSpec = {
 };
 const LOCKS: TableSpec = {
   name: 'Locks',
+  sections: ['handover', 'contended'],
   bars: 'none',
   rows: lockRows,
   columns: [

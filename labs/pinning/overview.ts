@@ -26,6 +26,7 @@ const LOCKS: readonly Part[] = [
 
 const PINNING: TableSpec = {
   name: 'Time per operation',
+  sections: ['round-trip', 'ring', 'lock', 'own-work', 'independent'],
   notModelled: 'thread migration',
   bars: 'none',
   rows: (found) => [ROUND_TRIP, RING, ...LOCKS, ADDITION, PICTURE].map((row) => withThreads(found, row)),

@@ -6,12 +6,14 @@ const LATENCIES = [{ name: 'p99', quantity: TAIL }, { name: 'median' }];
 
 const HEDGING: TableSpec = {
   name: 'Hedging: a copy goes to a backup',
+  section: 'hedging',
   rows: eachCase({ section: 'hedging' }),
   columns: [...LATENCIES, { name: 'extra load', quantity: EXTRA_LOAD }],
   note: (found) => lackedPreciseTimer(found) && `${inflatedLoad(found)}.`,
 };
 const STALL: TableSpec = {
   name: 'A server stalls for 10 ms',
+  section: 'omission',
   rows: eachCase({ section: 'omission' }),
   columns: LATENCIES,
   bars: 'none',

@@ -61,7 +61,7 @@ export const FLAGS = {
     type: 'list',
     what: 'set or sweep a parameter of the workload, such as insideNs=50,500,5us or messageBytes=64..4KiB; repeat it for further ones',
   },
-  section: { type: 'list', what: 'measure only these sections, whatever the preset' },
+  section: { type: 'list', what: 'measure only these sections or tables, by id or title, whatever the preset' },
   capacity: {
     type: 'string',
     what: 'capacity of ring buffers in items, a power of two (default 1024); a list or a range such as 16..65536 sweeps it',

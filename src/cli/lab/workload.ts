@@ -16,11 +16,12 @@ import {
 } from '../../lab/workload/parameters.ts';
 import { sweptNames, type Values } from '../../lab/workload/values.ts';
 import type { Workload } from '../../lab/workload/workload-lab.ts';
-import { type Arguments, knownName, nameList } from '../terminal/arguments.ts';
+import { type Arguments, knownName } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/failure.ts';
 import type { Output } from '../terminal/output.ts';
 import { paragraph } from '../terminal/output-text.ts';
 import { splitParams, valuesOf } from './param-values.ts';
+import { sectionList } from './section-names.ts';
 
 /** `--capacity` with several values sweeps this parameter. */
 const CAPACITY = 'capacitySlots';
@@ -53,8 +54,7 @@ export function readWorkload(
 ): Workload | undefined {
   const registry = withOwn(lab, found);
   const named = args.text('section');
-  const ids = lab.sections.map(({ id }) => id);
-  const asked = named === undefined ? undefined : nameList('section', named, ids);
+  const asked = named === undefined ? undefined : sectionList(lab, named);
   const texts = paramTexts(lab, registry, args);
   if (texts.size === 0) return asked && { sections: asked, values: new Map() };
   const sections = sectionsWith(texts, lab, registry, asked, subjects);

@@ -5,7 +5,7 @@ import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { Findings } from '../conclude/findings.ts';
 import type { TableSpec } from '../conclude/overview.ts';
 import { overviewTables } from '../conclude/overview-tables.ts';
-import type { Filter } from '../conclude/pick.ts';
+import { declaredSections } from '../conclude/table-sections.ts';
 import type { Plan, PlannedCell } from '../plan/plan.ts';
 import { type CellRun, isMeasurable } from './visit.ts';
 
@@ -59,10 +59,7 @@ export class ProvisionalTable {
 
 /** Returns the cases of the sections that a table names, or all if it names none. */
 function cellsOf(plan: Plan, spec: TableSpec): Set<PlannedCell> {
-  const { rows = [], columns = [] } = spec;
-  const parts = [spec, ...columns, ...(typeof rows === 'function' ? [] : rows)];
-  const filters = parts.flatMap((part): Filter[] => [part, part.than ?? {}]);
-  const named = filters.flatMap(({ section, sections }) => section ?? sections ?? []);
+  const named = declaredSections(spec);
   if (named.length === 0) return new Set(plan.cells);
   const ids = new Set([...named, ...named.map(crowdedId)]);
   return new Set(plan.sections.filter((section) => ids.has(section.spec.id)).flatMap(({ cells }) => cells));

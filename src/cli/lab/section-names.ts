@@ -1,0 +1,52 @@
+/** `--section` takes a section's id, or the title of a section or of a table, as a reader sees it. */
+import { declaredSections } from '../../lab/conclude/table-sections.ts';
+import type { LabSpec } from '../../lab/spec.ts';
+import { ON_TWO_CPUS } from '../../results/format/crowded-section.ts';
+import { unknown } from '../terminal/arguments.ts';
+import { UsageError } from '../terminal/failure.ts';
+
+/** Returns the ids of the sections in a list. @throws UsageError */
+export function sectionList(lab: LabSpec, text: string): string[] {
+  const names = namesOf(lab);
+  const parts = text.split(',');
+  const ids: string[] = [];
+  while (parts.length > 0) {
+    // A title may have commas, so the longest name wins.
+    const matches = parts.map((_, at) => names.get(normalize(parts.slice(0, at + 1).join())));
+    const last = matches.findLastIndex((match) => match !== undefined);
+    if (last < 0) throw unknownSection(lab, parts[0].trim());
+    ids.push(...(matches[last] ?? []));
+    parts.splice(0, last + 1);
+  }
+  return [...new Set(ids)];
+}
+
+/** Of equal names, the later entry wins: an id before a table's title, and that before a section's. */
+function namesOf({ sections, overview }: LabSpec): Map<string, readonly string[]> {
+  const names = new Map<string, readonly string[]>();
+  for (const { id, title } of sections)
+    for (const name of [title, title + ON_TWO_CPUS]) names.set(normalize(name), [id]);
+  for (const table of overview?.tables ?? []) {
+    const { name, simulatedName = name, countedBy = 'threads' } = table;
+    const ids = declaredSections(table).filter((id) => sections.some((section) => section.id === id));
+    if (ids.length === 0) continue;
+    for (const title of [name, simulatedName])
+      for (const shown of [title, `${title}, by ${countedBy}`]) names.set(normalize(shown), ids);
+  }
+  for (const { id } of sections) names.set(normalize(id), [id]);
+  return names;
+}
+
+/** Case, punctuation and the spelling of µ do not matter. */
+function normalize(name: string): string {
+  const words = name
+    .toLowerCase()
+    .replaceAll(/[µμ]/g, 'u')
+    .match(/[\p{L}\p{N}]+/gu);
+  return words?.join('-') ?? '';
+}
+
+function unknownSection({ sections }: LabSpec, typed: string): UsageError {
+  const ids = sections.map(({ id }) => id);
+  return new UsageError(unknown(`name for --section, found '${typed}'`, typed, ids));
+}
