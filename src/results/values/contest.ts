@@ -81,13 +81,16 @@ export function contestOf(
   const gain = speedupOf(record, challenger, baseline) as Figure;
   const winner = { challenger, baseline, open: null }[outcomeOfGain({ ...gain, ...gains.get(challenger) })];
   const named = winner === baseline ? [baseline] : [challenger, baseline];
+  // A noisy row is no tie if a faster row has been ruled out.
+  const beaten = [baseline, ...others].filter((row) => !tied.includes(row) && isRankable(row.cell, record));
+  const ties = tied.filter((row) => beaten.every(({ perOpNs }) => Number(perOpNs) >= Number(row.perOpNs)));
   return {
     baseline,
     challenger,
     gain,
     winner,
-    ties: tied.filter((row) => !named.includes(row)),
-    inconclusive: close.filter((row) => !tied.includes(row) && !named.includes(row)),
+    ties: ties.filter((row) => !named.includes(row)),
+    inconclusive: close.filter((row) => !ties.includes(row) && !named.includes(row)),
   };
 }
 

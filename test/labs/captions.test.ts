@@ -1,0 +1,58 @@
+/** What a table says about its measurements, and what a run suggests beside it. */
+import { expect, test } from 'vitest';
+import { concluded } from '../../src/lab/conclude/concluded.ts';
+import { findLab } from '../../src/lab/find.ts';
+import type { OverviewTable } from '../../src/results/format/schema.ts';
+import { workloadPhrases } from '../../src/results/text/workload-text.ts';
+import { contestOf } from '../../src/results/values/contest.ts';
+import { summarize } from '../../src/results/values/summary.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
+import { subjects } from './invented-runs.ts';
+import { inventedScreen } from './invented-screens.ts';
+
+const CHOOSING = { shape: {}, sections: ['choosing'] };
+
+async function tablesOf(lab: string): Promise<readonly OverviewTable[]> {
+  return concluded(await findLab(lab), recordedRun(lab), subjects).overview!.tables;
+}
+
+test.for([
+  ['ringbuf', 0, 'WebAssembly; 1024 slots, backoff of 32 pauses; items/s.'],
+  ['false-sharing', 0, 'WebAssembly and JavaScript; tight loop; time ÷ all threads’ additions.'],
+  ['rwlocks', 1, 'JavaScript; 1 µs inside, 1 µs outside; time ÷ all threads’ acquisitions.'],
+  ['barriers', 0, 'JavaScript; tight loop; time per episode.'],
+] as const)('table %#, of %s, has its backend, workload and unit', async ([lab, at, caption]) => {
+  expect((await tablesOf(lab))[at].caption).toBe(caption);
+});
+
+test('a caption has what the user has set, even for some rows only, and nothing that is swept', () => {
+  const [cell] = recordedRun('barriers').cells;
+  const cells = [{ workNs: 0, spins: 0 }, { workNs: 300 }].map((params) => ({ ...cell, params }) as typeof cell);
+  expect(workloadPhrases(cells, ['workNs', 'spins'])).toEqual(['0 spins']);
+  expect(workloadPhrases(cells, [])).toEqual([]);
+});
+
+test('only a table in which spinning threads share CPUs says that they nap', async () => {
+  const tables = (await tablesOf('barriers')).filter(({ notes }) => notes.some((note) => note.includes('nap')));
+  expect(tables.map(({ title }) => title)).toEqual(['How to wait']);
+});
+
+test('the alternative is the fastest lock that is not for teaching only', () => {
+  const { text } = inventedScreen('locks', CHOOSING, (name) => ({ tas: 700, ticket: 1000 })[name] ?? 2100);
+  expect(text).toContain('3.0x as long as the fastest row, tas. Consider ticket only');
+});
+
+test('an algorithm is marked for teaching exactly if its description says so', () => {
+  const marked = subjects.filter(({ isForTeaching }) => isForTeaching);
+  const described = subjects.filter(({ useWhen }) => useWhen.startsWith('for teaching'));
+  expect(marked.filter(({ control }) => !control)).toEqual(described.filter(({ control }) => !control));
+});
+
+test('a noisy row is no tie if a faster one is clearly slower than the winner', () => {
+  const noisy = { ns: 1200, noise: (block: number) => (block % 2 === 0 ? 0.7 : 1 / 0.7) };
+  const timings = { futex: 1000, mcs: 1010, ticket: 1150, ttas: noisy };
+  const { record } = inventedScreen('locks', CHOOSING, (name) => timings[name as keyof typeof timings] ?? 3000);
+  const rows = summarize(record)[0].rows.toSorted((a, b) => Number(a.perOpNs) - Number(b.perOpNs));
+  const { ties, inconclusive } = contestOf(record, rows.at(-1)!, rows.slice(0, -1))!;
+  expect([ties, inconclusive].map((own) => own.map(({ label }) => label))).toEqual([['mcs'], ['ttas']]);
+});
