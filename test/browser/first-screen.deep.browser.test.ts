@@ -12,10 +12,10 @@ import { describeInBrowser } from './pages.ts';
 const gallery = [...(await readGallery()), ...(await readSimulated())];
 const SCREEN = { width: 1280, height: 800 };
 
-/** Runs in the page. Folded text counts; the phrases in tables and the evidence of each hypothesis do not. */
+/** Runs in the page. Folded text counts; the phrases in tables, their captions and the evidence of each hypothesis do not. */
 function repeatedSentences(): string[] {
   const texts = [
-    ...document.querySelectorAll('main :is(p, li, dd, h3, figcaption:not(:has(p))):not(.hypothesis > summary + p)'),
+    ...document.querySelectorAll('main :is(p, li, dd, h3, figcaption:not(:has(p))):not(.hypothesis, .screen > *)'),
   ].map((one) => one.textContent);
   const sentences = texts.flatMap((text) => text.trim().split(/(?<=[.?]) /)).filter((text) => /[.?]$/.test(text));
   return sentences.filter((sentence, at) => sentences.indexOf(sentence) !== at);

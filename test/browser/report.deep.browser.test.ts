@@ -36,7 +36,7 @@ describeInBrowser('the report in a browser', ({ folder, visit }) => {
       const { messages, requests } = await visit(report, { colorScheme }, async (page) => {
         await unfold(page);
         const shares = await inked(page);
-        expect(shares).toHaveLength(6);
+        expect(shares).toHaveLength(5);
         for (const share of shares) expect(share).toBeGreaterThan(0.01);
       });
       expect(messages).toEqual([]);
@@ -104,9 +104,9 @@ describeInBrowser('the report in a browser', ({ folder, visit }) => {
     });
     await visit(report, {}, async (page) => {
       await unfold(page);
-      expect([await visible(page, 'figure img'), await visible(page, 'canvas')]).toEqual([0, 6]);
+      expect([await visible(page, 'figure img'), await visible(page, 'canvas')]).toEqual([0, 5]);
       await page.emulateMedia({ media: 'print' });
-      expect([await visible(page, 'figure img'), await visible(page, 'canvas')]).toEqual([6, 0]);
+      expect([await visible(page, 'figure img'), await visible(page, 'canvas')]).toEqual([5, 0]);
     });
   });
 

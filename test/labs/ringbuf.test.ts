@@ -23,14 +23,14 @@ const singles = runOf(['one-at-a-time', 'batching'], ({ subject, backend, params
 
 const sentencesOf = ({ takeaways = [] }: LabResult) => takeaways.map(({ answer }) => answer).join('\n');
 
-test('the page opens with the ladder of rings, and calls postMessage by one name', async () => {
+test('the page has the headline’s table, then the ladder of rings, and calls postMessage by one name', async () => {
   const page = await renderPage(singles, { fileName: 'run.json', sha256: '' });
   const tables = page.match(/<figure class="screen">.*?<\/figure>/gs) ?? [];
-  const [ladder, programs] = tables.map((table) => [...table.matchAll(/"row"><b>(.*?)<\/b>/g)].map(([, name]) => name));
+  const [programs, ladder] = tables.map((table) => [...table.matchAll(/"row"><b>(.*?)<\/b>/g)].map(([, name]) => name));
   expect(ladder).toEqual(['spsc-lamport', 'spsc-padded', 'spsc-cached-packed', 'spsc-cached', 'spsc-adaptive']);
   expect(programs).toEqual(['ring()', 'ring(spsc-adaptive)', 'ringbuf.js', 'postMessage']);
-  expect(tables[0]).toContain('every call reads both indices');
-  expect(page.slice(page.indexOf('<main'), page.indexOf('id="method"'))).not.toContain('post-message');
+  expect(tables[1]).toContain('padding only');
+  expect(page.slice(page.indexOf('<main'), page.indexOf('id="method"'))).not.toMatch(/post-message(?!\.ts)/);
   expect(singles.headline).toContain('25x as fast as postMessage');
 });
 

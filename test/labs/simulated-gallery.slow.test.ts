@@ -12,7 +12,7 @@ import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
 import { buildViews } from '../../src/report/page/build-views.ts';
 import { leadOf } from '../../src/report/page/lead.ts';
-import { inverseThroughputNote, renderMethod } from '../../src/report/page/method.ts';
+import { renderMethod } from '../../src/report/page/method.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { findDoubts } from '../../src/results/caveats/doubts.ts';
 import { MODEL_ERROR_SENTENCE, simulationNotice } from '../../src/results/caveats/model-error.ts';
@@ -20,6 +20,7 @@ import { TOO_LONG_TO_SIMULATE } from '../../src/results/caveats/not-measured.ts'
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { timeText } from '../../src/results/text/caption.ts';
 import { placementSentence, smtCaveat } from '../../src/results/text/placement-span.ts';
 import { takeawaysOf } from '../../src/results/text/words.ts';
 import { summarize } from '../../src/results/values/summary.ts';
@@ -122,13 +123,13 @@ test('the read/write ratio reports starvation, and only where a thread starves',
 test('a time per operation of many threads is not presented as a latency', () => {
   const record = runOf('xeon-4s', 'rwlocks');
   expect(renderMethod(record).text).toContain('divided by the operations of all threads together');
-  expect(inverseThroughputNote(record.cells)).toContain('not a latency');
-  expect(inverseThroughputNote(record.cells.filter(({ threads }) => threads === 1))).toBe('');
+  expect(timeText(record.cells)).toContain('÷ all threads’');
+  expect(timeText(record.cells.filter(({ threads }) => threads === 1))).toMatch(/^time per/);
   const singleReader = runOf('xeon-4s', 'counters').cells.filter(({ metric }) => metric.ops === 'reads');
   expect(singleReader).not.toEqual([]);
-  expect(inverseThroughputNote(singleReader)).toBe('');
-  expect(inverseThroughputNote(runOf('xeon-4s', 'barriers').cells)).toBe('');
-  expect(inverseThroughputNote(runOf('xeon-2s', 'suite', 'latency').cells)).toBe('');
+  expect(timeText(singleReader)).toMatch(/^time per/);
+  expect(timeText(runOf('xeon-4s', 'barriers').cells)).toMatch(/^time per/);
+  expect(timeText(runOf('xeon-2s', 'suite', 'latency').cells)).toMatch(/^time per/);
 });
 
 test('sections say what makes their comparison unequal or void', () => {

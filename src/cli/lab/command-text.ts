@@ -1,8 +1,11 @@
+import { isAbsolute } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
+import { publicPath } from '../../results/format/stored-command.ts';
 import type { Arguments, Flags } from '../terminal/arguments.ts';
+import { toCaller } from '../terminal/caller-folder.ts';
 
-/** They change nothing that is measured, or name a path of this machine. */
+/** They change nothing that is measured, or are added in another form. */
 const LEFT_OUT = ['seed', 'runs', 'out', 'json', 'open', 'verbose', 'also'];
 
 /** The command that repeats a run: `name` and `words` with the flags as given, but for where the results went, and with the seed. */
@@ -13,7 +16,17 @@ export function commandText(
   seed: number,
   words: readonly string[] = [],
 ): string {
-  return commandLine(name, [...words, ...givenFlags(flags, args, LEFT_OUT), `--seed ${seed}`].join(' '));
+  return commandLine(
+    name,
+    [...words, ...givenFlags(flags, args, LEFT_OUT), ...alsoFlag(args), `--seed ${seed}`].join(' '),
+  );
+}
+
+/** Results are shared, so an absolute path becomes relative to the user's folder, or loses its folders. */
+function alsoFlag(args: Arguments): string[] {
+  const paths = args.text('also')?.split(',') ?? [];
+  const shown = paths.map((path) => (isAbsolute(path.trim()) ? publicPath(toCaller(path.trim())) : path));
+  return shown.length === 0 ? [] : [`--also ${shellWord(shown.join(','))}`];
 }
 
 /** The flags that were given, for a shell. */

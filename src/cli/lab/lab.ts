@@ -41,7 +41,7 @@ export default {
   notes: [
     'Without arguments, all labs are listed with their questions. The lab function measures a function of yours, and has its own --help.',
     'With files alone, it times their { setup, threads } exports. After locks, rwlocks, counters, barriers or ringbuf, the files are adapters of your own objects. See docs/guide/experiments.md.',
-    'Labs that measure all pairs of CPUs cover more pairs with a larger --budget. The command that a report prints to repeat the run omits --also.',
+    'Labs that measure all pairs of CPUs cover more pairs with a larger --budget.',
     'See docs/reference/method.md for presets and series, docs/guide/workloads.md for parameters, and docs/guide/machines.md for placement and simulation.',
   ],
   run,

@@ -1,5 +1,6 @@
 /** The section that a suite adds to a lab, so that machines of different sizes can be compared on equal work. */
 import type { Params } from '../../contract.ts';
+import { DOUBLING_SECTION } from '../../results/format/suite-result.ts';
 import type { LabSpec, SectionSpec } from '../spec.ts';
 import type { Choice } from './choice.ts';
 
@@ -10,7 +11,7 @@ export function doublingSections(lab: LabSpec, { doubling }: Choice): SectionSpe
   const { kind, scenario, scenarioFor, isIndependent } = source;
   return [
     {
-      id: 'doubling',
+      id: DOUBLING_SECTION,
       title: 'Doubling the threads',
       setup: 'The same workload runs with 2, 4, 8 and more threads.',
       question: 'How does the speed change with 2, 4, 8 and more threads?',

@@ -28,6 +28,10 @@ export interface ViewResult {
   readonly chart: ChartSpec | null;
   /** The chart in words. `null` where the section's own table says it all. */
   readonly table: TextTwin | null;
+  /** Stands below the table in place of a sentence that would repeat it. */
+  readonly tableNote?: string;
+  /** The view has only the cases' times or rates, which a lab's page lists anyway. */
+  readonly repeatsMeasurements?: boolean;
 }
 
 export interface View {

@@ -3,6 +3,7 @@ import type { LabResult } from '../../results/format/schema.ts';
 import { countsOutcomes } from '../../results/values/outcomes.ts';
 import { hasEnoughForCurve } from '../../results/values/series.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
+import { markCount } from '../charts/marks.ts';
 import { muteSeries } from '../charts/mute-series.ts';
 import { shadeRows } from '../charts/shade-rows.ts';
 import type { ChartSpec } from '../charts/view.ts';
@@ -24,7 +25,9 @@ export async function buildViews(record: LabResult, summary: SectionSummary, lea
       const { name, title, isCurve, isDiagnostic = false, isSupporting = false } = view;
       const built = muteSeries(shadeRows(view.build(record, section, summary), summary, marked), summary, record);
       const dots = (): ChartSpec | null => (view.companions ? null : cases.build(record, section, summary).chart);
-      const result = isCurve && !hasCurve ? { ...built, chart: dots() } : built;
+      const chart = isCurve && !hasCurve ? dots() : built.chart;
+      // A single bar or point compares nothing.
+      const result = { ...built, chart: chart !== null && markCount(chart) === 1 ? null : chart };
       return { id: `${anchor(section.id)}-${name}`, title, isDiagnostic, isSupporting, result, image: null };
     })
     .filter(({ result }) => result.chart !== null || result.table !== null);

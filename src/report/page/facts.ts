@@ -1,12 +1,12 @@
-/** The end of the page, folded: machine, algorithms, method, and how to repeat the run. */
+/** The end of the page, folded: machine, method, and how to repeat the run. */
 import { counted } from '../../io/counted.ts';
-import { type Content, type Html, html, safeLink } from '../../io/html/html.ts';
+import { type Content, type Html, html } from '../../io/html/html.ts';
 import { moment } from '../../io/moment.ts';
 import { significant } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
-import type { LabResult, Subject } from '../../results/format/schema.ts';
+import type { LabResult } from '../../results/format/schema.ts';
 import { renderMethod } from './method.ts';
-import { facts, folded, scrolling } from './section.ts';
+import { facts, folded } from './section.ts';
 import { renderTopologyDrawing } from './topology-drawing.ts';
 
 export interface PageSource {
@@ -17,13 +17,11 @@ export interface PageSource {
 }
 
 export function renderDetails(record: LabResult, source: PageSource): Html {
-  const { command, subjects } = record;
-  return html`<pre><code>${command}</code></pre>
+  return html`<pre><code>${record.command}</code></pre>
+<p class="note">In crosscore’s folder, <code>docs/catalogue.md</code> has each algorithm’s properties, limitations and authors, and <code>docs/reference/method.md</code> the statistics.</p>
 <div class="folds">
 ${folded('Machine', renderMachine(record))}
-${subjects.length > 0 && folded('Algorithms: properties, limitations and sources', renderSubjects(subjects))}
-${folded('Method', renderMethod(record))}
-${folded('Result file', renderOrigin(record, source))}
+${folded('Method and result file', [renderMethod(record), renderOrigin(record, source)])}
 </div>`;
 }
 
@@ -81,47 +79,7 @@ function l3Text({ l3Groups, places }: LabResult['machine']['topology']): string 
   return `L3 shared by CPUs ${l3Groups.join('; ')}`;
 }
 
-/** For columns whose name alone would claim too much. */
-const COLUMN_TITLES: ReadonlyMap<string, string> = new Map([
-  ['fairness', 'fairness (order of admission)'],
-  ['writersWaitFor', 'writersWaitFor (besides writers)'],
-]);
-
-function renderSubjects(subjects: readonly Subject[]): Html {
-  const names = [...new Set(subjects.flatMap((subject) => Object.keys(subject.facts)))];
-  const head = ['name', 'title', 'family', 'progress', ...names];
-  const rows = subjects.map(
-    (subject) => html`<tr>
-<th scope="row">${subject.name}</th><td>${subject.title}</td><td>${subject.family}</td><td class="word">${subject.progress}</td>
-${names.map((name) => html`<td${typeof factOf(subject, name) === 'number' ? html` class="number"` : ''}>${factText(factOf(subject, name))}</td>`)}
-</tr>${originLine(subject, head.length)}`,
-  );
-  const heads = head.map((name) => {
-    const numeric = subjects.some((subject) => typeof factOf(subject, name) === 'number');
-    return html`<th scope="col"${numeric ? html` class="number"` : ''}>${COLUMN_TITLES.get(name) ?? name}</th>`;
-  });
-  const table = scrolling('Algorithms', html`<table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`);
-  return html`${table}<p class="small">The types in src/contracts define the columns. For a control, they hold only within its limitations.</p>`;
-}
-
-/** Limits and sources of a subject, below its row. */
-function originLine({ restrictions, sources }: Subject, width: number): Content {
-  if (restrictions.length === 0 && sources.length === 0) return null;
-  const source = ({ who, year, what, url }: Subject['sources'][number]) => {
-    const link = safeLink(url);
-    return html`<span>${who} ${year}, ${link === null ? what : html`<a href="${link}" rel="noreferrer">${what}</a>`}</span>`;
-  };
-  const limits = restrictions.length > 0 && html`<span>Limitations: ${restrictions.join('; ')}.</span>`;
-  return html`<tr class="below"><td colspan="${width}"><div>${limits}${sources.map(source)}</div></td></tr>`;
-}
-
-/** Its own: a file may name a fact `constructor`, and other subjects have none of that name. */
-function factOf({ facts }: Subject, name: string): string | number | undefined {
-  return Object.hasOwn(facts, name) ? facts[name] : undefined;
-}
-
-export function factText(fact: string | number | undefined): string {
-  if (fact === undefined) return '–';
+export function factText(fact: string | number): string {
   return typeof fact === 'number' ? figure(fact) : fact;
 }
 

@@ -103,25 +103,25 @@ function figureTable(figures: readonly Figure[], record: LabResult, cells: Cells
 
 const TONES = { held: 'good', 'did not hold': 'bad', undecided: 'quiet' } as const;
 
-/** A line each, which unfolds to the evidence; only refuted ones are in view. That stays whole, even where two hypotheses share a caveat. */
+/** Only refuted ones are in view. The evidence stays whole, even where two hypotheses share a caveat. */
 export function renderHypotheses(record: LabResult, first: FirstMention): Content {
   const cells = cellsOf(record);
   const tested = record.claims.filter(hasFinding);
   if (tested.length === 0) return false;
-  const list = (claims: readonly Claim[]): Html =>
-    html`<div class="folds">${claims.map((claim) => hypothesis(claim, record, cells, first))}</div>`;
+  const list = (claims: readonly Claim[]): Html[] => claims.map((claim) => hypothesis(claim, record, cells, first));
   const refuted = tested.filter(({ verdict }) => verdict === 'did not hold');
   const others = tested.filter((claim) => !refuted.includes(claim));
   const counts = [...Map.groupBy(others, verdictWord)].map(([word, { length }]) => `${length} ${word}`);
   return [refuted.length > 0 && list(refuted), others.length > 0 && folded(counts.join(', '), list(others))];
 }
 
+/** The sentence gives the worst result, which is all that a confirmed hypothesis needs. */
 function hypothesis(claim: Claim, record: LabResult, cells: Cells, first: FirstMention): Html {
   const { title, law, verdict, evidence, figures } = claim;
   const values = Object.entries(evidence).map(([name, value]) => [name, factText(value)] as const);
-  return html`<details class="hypothesis"><summary><span class="${TONES[verdict]}">${verdictWord(claim)}</span> <span>${title}</span></summary>
-<p>${claimSentence(claim, cells)}</p>
+  const statement = html`<p class="hypothesis"><span class="${TONES[verdict]}">${verdictWord(claim)}</span> <b>${title}.</b> ${claimSentence(claim, cells)}</p>`;
+  if (verdict === 'held') return statement;
+  return html`${statement}
 ${law !== null && html`<p class="why">${first.unsaid(`Rationale: ${law}.`)}</p>`}
-${figures === undefined ? values.length > 0 && facts(values) : figures.length > 1 && renderTwin(title, figureTable(figures, record, cells))}
-</details>`;
+${figures === undefined ? values.length > 0 && facts(values) : figures.length > 1 && renderTwin(title, figureTable(figures, record, cells))}`;
 }

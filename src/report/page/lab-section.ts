@@ -6,22 +6,20 @@ import { takeawaysOf } from '../../results/text/words.ts';
 import { directionOf } from '../../results/values/contest.ts';
 import { countsOutcomes } from '../../results/values/outcomes.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
+import { hasBars, markCount, showsShape } from '../charts/marks.ts';
 import { type FirstMention, sentencesOf } from './first-mention.ts';
 import type { Part } from './frame.ts';
 import { isDecided } from './lead.ts';
 import { measurementsTable } from './measurements.ts';
-import { inverseThroughputNote } from './method.ts';
 import type { MainChart } from './opening.ts';
 import { outcomesTable } from './outcomes.ts';
 import { anchor, folded, renderChartOrTable, renderFigure, renderTwin, type Shown, scrolling } from './section.ts';
+import { renderSources } from './sources.ts';
 
-/** A page with no more sections shows them all in full. */
+/** A page with no more sections has room for small charts. */
 const FEW_SECTIONS = 3;
 /** A chart with no more bars or points adds nothing to its sentence. */
 const FEW_MARKS = 4;
-
-/** `brief`: its chart is folded, because it is small or a table above has the same bars. `folded`: it has no finding. */
-type Prominence = 'full' | 'brief' | 'folded';
 
 /**
  * A part for each section with a chart worth its space, then one that merges the others.
@@ -37,12 +35,9 @@ export function sectionParts(
   first: FirstMention,
 ): Part[] {
   const sections = summaries.map((summary, at) => ({ summary, views: views[at] }));
-  const isShort = summaries.length <= FEW_SECTIONS;
-  const {
-    full = [],
-    brief = [],
-    folded: hidden = [],
-  } = Object.groupBy(sections, ({ summary, views: own }) => (isShort ? 'full' : prominenceOf(record, summary, own)));
+  const { full = [], brief = [] } = Object.groupBy(sections, ({ summary, views: own }) =>
+    isBrief(record, summary, own, summaries.length > FEW_SECTIONS) ? 'brief' : 'full',
+  );
   const render = ({ summary, views: own }: (typeof sections)[number], hasChart: boolean): Part => ({
     id: anchor(summary.section.id),
     title: summary.section.title,
@@ -52,27 +47,33 @@ export function sectionParts(
   const briefs = brief
     .map((section) => render(section, false))
     .map(({ id, title, content }) => html`<div id="${id}" class="brief"><h3>${title}</h3>${content}</div>`);
-  const folds = hidden
-    .map((section) => render(section, true))
-    .map(({ id, title, content }) => html`<details id="${id}"><summary>${title}</summary>${content}</details>`);
-  const rest = html`${briefs}${folds.length > 0 && html`<h3>Without a clear difference</h3><div class="folds">${folds}</div>`}`;
-  return [...parts, { id: 'shorter', title: 'Shorter results', content: parts.length < sections.length && rest }];
+  return [...parts, { id: 'shorter', title: 'Shorter results', content: briefs.length > 0 && briefs }];
 }
 
-function prominenceOf(record: LabResult, { section, rows }: SectionSummary, views: readonly Shown[]): Prominence {
-  if (rows.some(({ failure }) => failure !== null)) return 'full';
+/** A section has no open chart if a table above has its bars. On a long page, neither has a small or undecided one. */
+function isBrief(
+  record: LabResult,
+  { section, rows }: SectionSummary,
+  views: readonly Shown[],
+  isLongPage: boolean,
+): boolean {
+  if (rows.some(({ failure }) => failure !== null)) return false;
+  const chart = openView(views)?.result.chart ?? null;
+  const tabled = record.overview?.tables.flatMap((table) => table.rows.flatMap(({ cells }) => cells)) ?? [];
+  const repeatsTable = (ids: readonly string[]): boolean =>
+    chart !== null && !showsShape(chart) && isDecided(record) && ids.every((id) => tabled.includes(id));
+  if (repeatsTable(section.cells)) return true;
+  if (!isLongPage) return false;
+
   const figures = record.takeaways?.find((takeaway) => takeaway.section === section.id)?.figures ?? [];
   const ratios = figures.filter(({ unit, cells }) => unit === 'x' && cells.length > 1);
   // A run that is too short for intervals has ruled nothing out.
   const isUndecided = (ratio: Figure): boolean => ratio.low !== null && directionOf(record, ratio) === 'unclear';
-  if (ratios.length > 0 && ratios.every(isUndecided)) return 'folded';
-  const hasOneX = section.x !== null && new Set(rows.map(({ x }) => x)).size === 1;
-  const chart = openView(views)?.result.chart;
-  const marks = (chart?.data.datasets ?? []).flatMap(({ data }) => data as readonly unknown[]).length;
-  const isSmall = rows.length <= FEW_MARKS && marks > 0 && marks <= FEW_MARKS && rows.every(({ cell }) => !cell.pairs);
-  const tabled = record.overview?.tables.flatMap((table) => table.rows.flatMap(({ cells }) => cells)) ?? [];
-  const repeatsBars = chart?.type === 'barWithErrorBars' && figures[0]?.cells.every((id) => tabled.includes(id));
-  return hasOneX || isSmall || (repeatsBars && isDecided(record)) ? 'brief' : 'full';
+  if (ratios.length > 0 && ratios.every(isUndecided)) return true;
+  if (section.x !== null && new Set(rows.map(({ x }) => x)).size === 1) return true;
+  if (chart === null) return false;
+  const isSmall = Math.max(rows.length, markCount(chart)) <= FEW_MARKS && rows.every(({ cell }) => !cell.pairs);
+  return isSmall || (hasBars(chart) && figures.length > 0 && repeatsTable(figures[0].cells));
 }
 
 function openView(views: readonly Shown[]): Shown | undefined {
@@ -101,46 +102,43 @@ function renderSection(
   const setup = first.unsaid(section.setup ?? section.question);
   const takeaway = first.unsaid(opening);
   const cause = first.unsaid(record.takeaways?.find((candidate) => candidate.section === section.id)?.cause ?? '');
-  const notes = renderNotes(record, summary, [more.join(' '), (above ?? open)?.result.sentence ?? ''], first);
+  const cells = rows.map(({ cell }) => cell);
   const table = measurementsTable(summary, record, first);
-  const fold = (view: Shown): Content => {
-    const { chart, table, sentence } = view.result;
-    const twin = table !== null && renderTwin(`${title}, ${view.title}`, table);
-    if (view === open || view === above) return chart !== null && twin && folded(`${view.title}, as a table`, twin);
-    return folded(view.title, [renderFigure(view), note(first.unsaid(sentence)), twin]);
-  };
+  const details = [
+    !isTableOpen && table,
+    note(first.unsaid([...more, ...remarksOn(record, summary)].join(' '))),
+    views.map((view) => renderFoldedView(title, view, view === open || view === above, first)),
+    countsOutcomes(summary) &&
+      html`<h3>All outcomes</h3>${scrolling(`${title}, outcomes`, outcomesTable(record, summary))}`,
+    renderSources(record, cells, [section.id], first),
+  ];
   return html`<p>${setup}</p>
 ${isAbove && html`<div class="note"><a href="#content">↑ Chart in the summary</a></div>`}
 ${open !== undefined && renderChartOrTable(title, open)}
 ${isTableOpen && table}
 ${takeaway !== '' && html`<p><b>${takeaway}</b> ${cause}</p>`}
-<div class="folds inline">
-${folded('Notes', notes)}
-${views.map(fold)}
-${countsOutcomes(summary) && folded('All outcomes', scrolling(`${title}, outcomes`, outcomesTable(record, summary)))}
-${!isTableOpen && folded('All measurements', table)}
-</div>`;
+<div class="folds inline">${folded('Measurements and source code', details)}</div>`;
 }
 
-function renderNotes(
-  record: LabResult,
-  { section, rows }: SectionSummary,
-  remarks: readonly string[],
-  first: FirstMention,
-): Content {
+/** Renders what a view adds to the section's table of measurements. @param isOpen - the page shows it outside the fold. */
+function renderFoldedView(section: string, view: Shown, isOpen: boolean, first: FirstMention): Content {
+  const { chart, table, sentence, tableNote = sentence, repeatsMeasurements } = view.result;
+  const hasFigure = !isOpen && chart !== null && showsShape(chart);
+  const hasTable = table !== null && !repeatsMeasurements && !(isOpen && chart === null);
+  if (!hasFigure && !hasTable) return isOpen && !repeatsMeasurements && note(first.unsaid(sentence));
+  return html`<h3>${view.title}</h3>
+${hasFigure && renderFigure(view)}
+${hasTable && renderTwin(`${section}, ${view.title}`, table)}
+${note(first.unsaid(tableNote))}`;
+}
+
+function remarksOn(record: LabResult, { section, rows }: SectionSummary): string[] {
   const cells = rows.map(({ cell }) => cell);
   const placement = placementSentence(cells, record);
-  const texts = [
-    ...remarks,
-    inverseThroughputNote(cells),
-    placement && `${placement} ${smtCaveat(cells, record)}`,
-    section.law === null ? '' : `Model: ${section.law}.`,
-  ];
   return [
-    note(first.unsaid(section.question)),
-    texts.map((text) => note(first.unsaid(text))),
-    first.key(cells.map(({ subject }) => subject)),
-  ];
+    ...(placement ? [placement, smtCaveat(cells, record)] : []),
+    ...(section.law === null ? [] : [`Model: ${section.law}.`]),
+  ].filter(Boolean);
 }
 
 function note(text: string): Content {

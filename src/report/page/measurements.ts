@@ -15,12 +15,14 @@ import {
 } from '../../io/quantity.ts';
 import { caseWarnings } from '../../results/caveats/relevant-warnings.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { captionText, timeText } from '../../results/text/caption.ts';
 import { intervalScope } from '../../results/text/interval-scope.ts';
 import { paramTitle, paramWords } from '../../results/text/param-text.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import type { Ratio } from '../../results/values/compare-cells.ts';
 import type { SectionSummary, SummaryRow, VerdictWord } from '../../results/values/summary.ts';
+import { sumsThreads } from '../../results/values/thread-shares.ts';
 import type { FirstMention } from './first-mention.ts';
 import { scrolling } from './section.ts';
 import { sparkSvg } from './spark-svg.ts';
@@ -33,15 +35,17 @@ interface Column {
 
 export function measurementsTable(summary: SectionSummary, record: LabResult, first: FirstMention): Html {
   const { section, rows } = summary;
-  const columns = columnsOf(summary);
+  const columns = columnsOf(summary, record);
   const line = (row: SummaryRow) => html`
-<tr><th scope="row">${row.label}</th>${columns.map(({ style, text }) => html`<td class="${style}">${text(row)}</td>`)}</tr>${doubtLine(row, record, 1 + columns.length)}`;
+<tr><th scope="row">${row.label}</th>${columns.map(({ style, text }) => html`<td class="${style}">${text(row)}</td>`)}</tr>${failureLine(row, 1 + columns.length)}`;
   const table = scrolling(
     `${section.title}, all measurements`,
     html`<table><thead><tr><th scope="col">algorithm</th>${columns.map(({ head, style }) => html`<th scope="col" class="${style}">${head}</th>`)}</tr></thead><tbody>${rows.map(line)}</tbody></table>`,
   );
   const note = first.unsaid(speedupNote(summary));
-  return html`${table}${note !== '' && html`<p class="note">${note}</p>`}`;
+  const cells = rows.map(({ cell }) => cell);
+  const caption = captionText(record, section.title, cells, cells.some(sumsThreads) ? timeText(cells) : '');
+  return html`${table}<div class="note">${caption} ${note}</div>`;
 }
 
 /** What a speedup includes besides the algorithm, and why a verdict may be weaker than its interval. */
@@ -69,11 +73,11 @@ function speedupNote(summary: SectionSummary): string {
     .join(' ');
 }
 
-function columnsOf(summary: SectionSummary): Column[] {
+function columnsOf(summary: SectionSummary, record: LabResult): Column[] {
   const { section, rows, baseline } = summary;
   if (rows.length === 0) return [];
   const { unit, divisor } = sectionScale(summary);
-  const { metric, simulated } = rows[0].cell;
+  const { metric, simulated, backend } = rows[0].cell;
   const isWide = reachesFar(summary);
   const perOperation = `per ${singular(metric.ops)}`;
   const compared = rows.length > 1 ? baseline : null;
@@ -86,7 +90,7 @@ function columnsOf(summary: SectionSummary): Column[] {
   const timeHead = `${hasMedians(summary) ? 'median ' : ''}${isWide ? '' : `${unit} `}${perOperation}`;
   const valueHead = metric.unit === 'ns' ? timeHead : unit;
   return [
-    !simulated && word('backend', ({ cell }) => backendName(cell)),
+    rows.some(({ cell }) => cell.backend !== backend) && word('backend', ({ cell }) => backendName(cell)),
     section.x !== null && number(paramTitle(section.x), ({ x }) => x),
     number(valueHead, ({ median }) =>
       median === null ? null : isWide ? duration(median) : significant(median / divisor),
@@ -100,6 +104,7 @@ function columnsOf(summary: SectionSummary): Column[] {
     compared !== null && number(speedupHead(compared, summary), ({ ratio, verdict }) => ratioCell(ratio, verdict)),
     (compared !== null || rows.some(({ failure }) => failure !== null)) && word('verdict', verdictText),
     !simulated && word('trials', ({ values }) => sparkSvg(values)),
+    rows.some((row) => caseWarnings(record, row).length > 0) && word('warnings', (row) => warningCodes(row, record)),
   ].filter((column) => column !== false);
 }
 
@@ -122,12 +127,15 @@ function reachesFar({ rows }: SectionSummary): boolean {
 }
 
 /** Below the row that it is about, across the table. */
-function doubtLine(row: SummaryRow, record: LabResult, width: number): Content {
-  const { failure } = row;
-  const doubts = caseWarnings(record, row);
-  if (failure === null && doubts.length === 0) return null;
-  const texts = doubts.map(({ code, text }) => html`<span><code>${code}</code> ${text}</span>`);
-  return html`<tr class="below"><td colspan="${width}"><div>${failure}${texts}</div></td></tr>`;
+function failureLine({ failure }: SummaryRow, width: number): Content {
+  return failure !== null && html`<tr class="below"><td colspan="${width}"><div>${failure}</div></td></tr>`;
+}
+
+/** The page's warnings explain the codes, and a tooltip has the evidence. */
+function warningCodes(row: SummaryRow, record: LabResult): Content {
+  return caseWarnings(record, row).map(
+    ({ code, text }) => html`<abbr class="small" title="${code}: ${text}">${code.split('/').at(-1)}</abbr> `,
+  );
 }
 
 function ratioCell(ratio: Ratio | null, verdict: VerdictWord | null): string {

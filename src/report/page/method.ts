@@ -1,13 +1,10 @@
 /** The Method section of a page: how the run was measured or simulated. */
 import { counted } from '../../io/counted.ts';
 import { type Html, html } from '../../io/html/html.ts';
-import { duration, percent, scaleFor, significant, singular } from '../../io/quantity.ts';
-import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
+import { duration, percent, scaleFor, significant } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import { noiseFloor } from '../../results/caveats/noise-floor.ts';
-import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
-import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
-import { threadOps } from '../../results/values/thread-shares.ts';
+import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { medianTrialNs } from '../../results/values/value.ts';
 import { quantile } from '../../stats/quantile.ts';
 import { facts } from './section.ts';
@@ -46,8 +43,6 @@ function renderMeasurement(record: LabResult): Html {
   const measured = cells.filter(({ trials }) => trials.length > 0);
   const simulated = cells.filter(({ simulatedNetwork }) => simulatedNetwork).length;
   const floor = noiseFloor(record);
-  const isSliced = cells.some(({ trials }) => trials.some(({ slices }) => slices !== undefined));
-  const hasOutcomes = cells.some(({ outcomes }) => outcomes !== undefined);
   const isVerified = !record.warnings.some(({ code }) => code === 'function/not-deterministic');
   const verified = cells.filter((cell) => cell.placement.verified).length;
   const load = before.load1 === null || after.load1 === null ? null : `${before.load1} before, ${after.load1} after`;
@@ -55,15 +50,12 @@ function renderMeasurement(record: LabResult): Html {
   const controlText = controls.map(({ name, value, unit }) => `${name}: ${controlFigure(value, unit)}`).join('; ');
   return html`
 <ul class="plain">
-<li>The cases were measured in ${threadsText(record)}${simulated > 0 && `, except ${simulated} that ran in virtual time on a simulated network`}. The order was ${config.order.replaceAll('-', ' ')}: the cases take turns, so that drift affects all of them alike.</li>
+<li>The cases ran on worker threads, in ${config.order.replaceAll('-', ' ')}${simulated > 0 && `, except ${simulated} that ran in virtual time on a simulated network`}.</li>
 <li>${warmupText(measured)}</li>
 <li>${verified} of ${counted(cells.length, 'case')} ran on CPUs that were confirmed after pinning.</li>
 ${isVerified && html`<li>${VERIFICATION}</li>`}
-${isSliced && html`<li>Where possible, the compared cases ran in short alternating slices, and a trial combines the time, operations and samples of its slices.</li>`}
-<li>A value is the trimmed geometric mean over blocks, and a speedup is the quotient of two values. ${trialValueText(measured)}</li>
-<li>Their confidence intervals (95 % CI) are Yuen’s. With fewer than 10 blocks they are Student’s, of all blocks, so an outlier widens them on its side. They take the block as the independent unit, and need at least ${FEWEST_BLOCKS} blocks. Fitted parameters and medians of other quantities, such as a share in each trial, have bootstrap intervals; shares and percentiles of the samples of all trials together have Wilson’s, which ignore differences between blocks. ${hasOutcomes && 'An outcome that never occurred in n runs has the one-sided 95 % bound 3/n. '}Some derived quantities combine the ends of their parts’ intervals, which is conservative. The upper end for a ratio of percentiles also allows for a clock read in each sample. One process measured everything, so another run may differ by more than they show.</li>
-<li>The interval of a speedup is paired by block. A case is faster or slower if the whole confidence interval is outside the noise floor, the same if it is inside, and otherwise inconclusive. A note such as (+12 trials) estimates how many more would decide it.</li>
-<li>A case ties with the fastest if it is not slower by this rule, after correcting for the number of comparisons, and its value is within ${percent(MAX_TIE_RATIO - 1)}. That does not show that the two are the same.</li>
+<li>A value is the trimmed geometric mean over blocks. ${trialValueText(measured)}</li>
+<li>A case is faster or slower if its whole confidence interval is outside the noise floor. A note such as (+12 trials) estimates how many more would decide it. Another run may differ by more than the intervals show.</li>
 <li>The noise floor is ${percent(floor.ratio)} (${floor.from}).</li>
 </ul>
 ${facts([
@@ -87,19 +79,6 @@ ${facts([
 ])}`;
 }
 
-/** For a section in which many threads complete operations: its times can be far below what one operation takes. */
-export function inverseThroughputNote(cells: readonly Cell[]): string {
-  const shared = cells.find(({ metric, trials }) => metric.unit === 'ops/s' && trials.some(isSumOfManyThreads));
-  if (shared === undefined) return '';
-  return `The time per ${singular(shared.metric.ops)} is the inverse of the throughput of all threads together, not a latency.`;
-}
-
-/** Not so if one thread completes all counted operations, as a single reader among writers does. */
-function isSumOfManyThreads(trial: Trial): boolean {
-  const active = threadOps(trial).filter((ops) => ops > 0);
-  return active.length > 2 && active.every((ops) => ops < trial.ops);
-}
-
 function trialValueText(cells: readonly Cell[]): string {
   const medians = cells.filter(({ trials }) => trials.some(({ value }) => value !== undefined)).length;
   const quotient =
@@ -107,12 +86,6 @@ function trialValueText(cells: readonly Cell[]): string {
   if (medians === 0) return `A trial’s time per operation is ${quotient}.`;
   const others = medians < cells.length ? ` In the others it is ${quotient}.` : '';
   return `In ${medians} of ${counted(cells.length, 'case')} with trials, a trial’s time per operation is the median of its samples, which ignores rare slow ones. A sample times one operation or averages several.${others}`;
-}
-
-function threadsText({ config }: LabResult): string {
-  if (config.method !== undefined)
-    return 'worker threads, with new memory and newly compiled code for each visit. Where a visit lasted several blocks, the intervals of values and speedups allow for differences between visits';
-  return config.params.keepsThreads ? 'threads that lasted for the whole run' : 'worker threads of their own';
 }
 
 function warmupText(cells: readonly Cell[]): string {

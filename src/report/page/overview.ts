@@ -3,11 +3,12 @@ import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { scopedInterval } from '../../results/text/interval-scope.ts';
 import { algorithmColour } from '../../results/text/series-style.ts';
-import { barShares, captionWithNotes, shownTables } from '../../results/values/overview-table.ts';
+import { barShares, captionWithNotes, shownTable } from '../../results/values/overview-table.ts';
 import { summarize } from '../../results/values/summary.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
 import { scrolling } from './section.ts';
+import { renderTableSources } from './sources.ts';
 
 export const OVERVIEW_SHEET = new URL('overview.css', import.meta.url);
 
@@ -24,34 +25,33 @@ export function renderOverviewTable(record: LabResult, at: number, first: FirstM
     (finding) =>
       html`<p><b>${first.unsaid(finding.sentence)}</b> ${first.unsaid(finding.cause ?? '')} ${interval(finding, record)}</p>`,
   );
-  return html`${renderTable(shownTables(record)[at], record, first)}${paragraphs}`;
+  // The page has the tables in another order than the screen, so each note goes to its first table here.
+  const table = shownTable(record, at);
+  const notes = table.notes.map((note) => first.unsaid(note));
+  return html`${renderTable({ ...table, notes }, record, first)}${paragraphs}${renderTableSources(record, table, first)}`;
 }
 
-/** Returns the indexes of the tables under the headline: the screen's first, and the one that the headline rests on. */
+/** Returns the indexes of the tables under the headline: the one that it rests on, then the screen's first. */
 export function openingTables({ overview }: LabResult): number[] {
-  return [...new Set([0, overview?.findings.at(0)?.table ?? 0])];
+  return [...new Set([overview?.findings.at(0)?.table ?? 0, 0])];
 }
 
-/** The choice with its table, then the remaining tables. */
-export function overviewParts(record: LabResult, first: FirstMention): Part[] {
-  const { tables = [], choice } = record.overview ?? {};
-  const remaining = [...tables.keys()].filter((at) => !openingTables(record).includes(at));
-  const others = remaining.filter((at) => at !== choice?.table);
-  return [
-    {
-      id: 'choice',
-      title: 'What to use',
-      content: choice !== undefined && [
-        remaining.includes(choice.table) && renderOverviewTable(record, choice.table, first),
-        renderChoice(record, first),
-      ],
-    },
-    {
-      id: 'conditions',
-      title: 'Under other conditions',
-      content: others.length > 0 && others.map((at) => renderOverviewTable(record, at, first)),
-    },
+/** The choice, after its table unless the page has opened with that. */
+export function choicePart(record: LabResult, first: FirstMention): Part {
+  const at = record.overview?.choice?.table;
+  const content = at !== undefined && [
+    !openingTables(record).includes(at) && renderOverviewTable(record, at, first),
+    renderChoice(record, first),
   ];
+  return { id: 'choice', title: 'What to use', content };
+}
+
+/** The tables that neither the opening nor the choice shows. */
+export function conditionsPart(record: LabResult, first: FirstMention): Part {
+  const { tables = [], choice } = record.overview ?? {};
+  const others = [...tables.keys()].filter((at) => !openingTables(record).includes(at) && at !== choice?.table);
+  const content = others.length > 0 && others.map((at) => renderOverviewTable(record, at, first));
+  return { id: 'conditions', title: 'Under other conditions', content };
 }
 
 export function renderChoice({ overview }: LabResult, first: FirstMention): Content {
@@ -74,6 +74,7 @@ function renderTable(table: OverviewTable, record: LabResult, first: FirstMentio
   const cases = rows.map(({ cells }) => measured.find(({ cell }) => cells.includes(cell.id)));
   // Rows that share an algorithm differ in something else, which their names say.
   const isByAlgorithm = new Set(cases.map((row) => row?.cell.subject)).size === rows.length;
+  const isDescribed = isByAlgorithm && rows.every(({ detail }) => detail === undefined);
   // A bar follows the value that it shows, so that the value cannot be taken for the end of an interval.
   const withBar = (cells: readonly Html[], bar: Html): readonly Html[] =>
     shares.length > 0 ? cells.toSpliced(barColumn + 1, 0, bar) : cells;
@@ -83,7 +84,7 @@ function renderTable(table: OverviewTable, record: LabResult, first: FirstMentio
     html`<th scope="col" class="bar">${scale}</th>`,
   );
   const body = rows.map(({ name, detail, values }, at) => {
-    const description = (isByAlgorithm && first.description(cases[at]?.cell.subject ?? '')) || detail;
+    const description = detail ?? (isDescribed && first.description(cases[at]?.cell.subject ?? ''));
     const colour = algorithmColour(cases[at]?.style ?? 0);
     const cells = withBar(
       values.map((value) => html`<td class="number">${value}</td>`),

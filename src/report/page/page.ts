@@ -16,8 +16,9 @@ import { FRAME_SHEET, type Part, renderFrame } from './frame.ts';
 import { sectionParts } from './lab-section.ts';
 import { leadOf, opensWithTables, titleOf } from './lead.ts';
 import { mainChartOf, openingChart, renderOpening } from './opening.ts';
-import { OVERVIEW_SHEET, overviewParts, renderOverviewTable } from './overview.ts';
+import { choicePart, conditionsPart, OVERVIEW_SHEET, openingTables, renderOverviewTable } from './overview.ts';
 import { chartData, drawView } from './section.ts';
+import { shareable } from './shareable.ts';
 import { renderWarnings } from './warnings.ts';
 
 export type { PageSource };
@@ -29,9 +30,10 @@ export async function renderPage(record: LabResult, source: PageSource): Promise
 
 /** The page, and the first chart on it, if it has any. */
 export async function renderReport(
-  record: LabResult,
+  stored: LabResult,
   source: PageSource,
 ): Promise<{ page: string; chart: CaptionedChart | null }> {
+  const record = shareable(stored);
   const summaries = shownSummaries(record);
   const lead = leadOf(record);
   const built = await Promise.all(summaries.map((summary) => buildViews(record, summary, lead)));
@@ -41,9 +43,13 @@ export async function renderReport(
   const above = openingChart(record, lead, main);
   const opening = renderOpening(record, lead, above, first);
   const hasTables = opensWithTables(record, lead);
+  const isChoiceFirst = openingTables(record).some((at) => at === record.overview?.choice?.table);
   const parts: Part[] = [
+    // The choice follows its table, which may be one of the opening's.
+    ...(isChoiceFirst ? [choicePart(record, first)] : []),
     { id: 'traffic', title: 'Cache lines as messages', content: renderMessages(record, hasTables, first) },
-    ...(hasTables ? overviewParts(record, first) : []),
+    ...(hasTables && !isChoiceFirst ? [choicePart(record, first)] : []),
+    ...(hasTables ? [conditionsPart(record, first)] : []),
     ...sectionParts(record, summaries, views, above, first),
     { id: 'findings', title: 'More findings', content: renderFindings(record, lead, first) },
     { id: 'claims', title: 'Hypotheses', content: renderHypotheses(record, first) },

@@ -189,9 +189,10 @@ export function rankingChart(ranking: Ranking, record: LabResult): CaptionedChar
 }
 
 /** A longer bar is faster on the whole page, so a time is drawn as its speed in percent of the fastest row's. */
-function lengthsOf(row: SummaryRow, [fastest]: readonly SummaryRow[]): Lengths {
+function lengthsOf(row: SummaryRow, rows: readonly SummaryRow[]): Lengths {
   if (row.cell.metric.unit !== 'ns') return row;
-  const speed = (ns: number | null): number | null => ns && (100 * (fastest.median ?? 0)) / ns;
+  const shortestNs = Math.min(...rows.flatMap(({ median }) => median || []));
+  const speed = (ns: number | null): number | null => ns && (100 * shortestNs) / ns;
   return { median: speed(row.median), low: speed(row.high), high: speed(row.low) };
 }
 

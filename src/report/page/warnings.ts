@@ -12,6 +12,8 @@ import type { SectionSummary } from '../../results/values/summary.ts';
 import type { FirstMention } from './first-mention.ts';
 import { facts, folded } from './section.ts';
 
+type Diagnostic = readonly [code: string, text: string];
+
 /** They name no result that they affect. Where steal time matters, `disturbanceNotice` says so. */
 const DIAGNOSTICS: ReadonlySet<string> = new Set(['machine/virtual', 'noise/steal']);
 
@@ -32,7 +34,8 @@ function relevant(record: LabResult): readonly Warning[] {
 export function renderWarnings(record: LabResult, summaries: readonly SectionSummary[], first: FirstMention): Content {
   const shown = shownWarnings(record);
   const items = [...shown.map(warningText), coreKindsSentence(record)].filter((text) => text !== null);
-  const folds = [notMeasured(record, first), diagnostics(summaries), evidence(relevant(record), shown)];
+  const lines = [...diagnostics(summaries), ...evidence(relevant(record), shown)];
+  const folds = [notMeasured(record, first), lines.length > 0 && folded('Diagnostics', facts(lines))];
   if (items.length === 0 && folds.every((fold) => fold === false)) return false;
   return html`${items.length > 0 && html`<ul class="plain">${items.map((text) => html`<li>${text}</li>`)}</ul>`}<div class="folds">${folds}</div>`;
 }
@@ -51,20 +54,18 @@ function notMeasured({ notMeasured: left, claims }: LabResult, first: FirstMenti
 }
 
 /** Also those that can alter no conclusion, which the sections' tables leave out. */
-function diagnostics(summaries: readonly SectionSummary[]): Content {
+function diagnostics(summaries: readonly SectionSummary[]): Diagnostic[] {
   const doubts = new Map(summaries.flatMap(({ rows }) => rows.map(({ cell, doubts }) => [cell.id, doubts] as const)));
   const byCode = [...Map.groupBy([...doubts.values()].flat(), ({ code }) => code)].sort(([a], [b]) => (a < b ? -1 : 1));
-  const lines = byCode.map(([code, { length }]) => [code, `${meaning(code)} (${counted(length, 'case')})`] as const);
-  return lines.length > 0 && folded('Diagnostics of single cases', facts(lines));
+  return byCode.map(([code, { length }]) => [code, `${meaning(code)} (${counted(length, 'case')})`] as const);
 }
 
-function evidence(warnings: readonly Warning[], shown: readonly Warning[]): Content {
+function evidence(warnings: readonly Warning[], shown: readonly Warning[]): Diagnostic[] {
   const text = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
-  const lines = warnings.flatMap((warning) => {
+  return warnings.flatMap((warning) => {
     const values = Object.entries(warning.evidence).map(([name, value]) => `${name} ${text(value)}`);
     const words = shown.includes(warning) ? [] : [warningText(warning)];
     const line = [...words, values.join(', ')].join(' ').trim();
     return line === '' ? [] : [[warning.code, line] as const];
   });
-  return lines.length > 0 && folded('Evidence and minor warnings', facts(lines));
 }

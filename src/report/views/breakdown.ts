@@ -55,6 +55,7 @@ export default {
       sentence: `${sentenceOfPeers(summary, entries)} ${MEANS}${asleep}`,
       chart: chart(entries, sharedTraits(summary)),
       table: table(entries),
+      tableNote: MEANS + asleep,
     };
   },
 } satisfies View;

@@ -64,8 +64,11 @@ export default {
     const most = Math.max(...contests.map(({ shares }) => shares.length));
     const notes = sharedTraits(summary);
     const chart = most > MOST_PARTS ? ranges(contests, notes) : stacks(contests, most, notes);
+    const caveats = `${samplingCaveat(contests, summary)}${omitted}${shortTermCaveat(shown, summary)}`;
+    const slices = contests.some(({ isSliced }) => isSliced) ? 'The shares are those within a slice of a trial.' : '';
     return {
-      sentence: `${sentence(contests, summary, short.length > 0)}${omitted}${shortTermCaveat(shown, summary)}`,
+      sentence: sentence(contests, summary, short.length > 0) + caveats,
+      tableNote: (slices + caveats).trim(),
       chart,
       table: table(contests),
     };
@@ -131,12 +134,17 @@ function sentence(contests: readonly Contest[], summary: SectionSummary, isParti
   const timed = contests.flatMap(({ name, longestWaitNs: ns }) => (ns === null ? [] : [{ name, ns }]));
   if (timed.length === 0) return fairness;
   const longest = greatest(timed, ({ ns }) => ns);
-  const sampled = rows.some(({ cell }) => cell.kind === 'rwlock') ? 'reads' : 'acquisitions';
   const sparse = contests.filter(hasFewSamples).map(({ name }) => name);
   const omitted =
     sparse.length === 0 ? '' : ` The waits of ${listed(sparse, MAX_NAMED_CASES)} are left out: too few samples.`;
   const among = sparse.length === 0 ? '' : ' among the cases with enough samples';
-  return `${fairness} The longest sampled wait${among} is ${duration(longest.ns)}, with ${longest.name}.${omitted} Only some ${sampled} are timed, so longer waits can be missed. A wait includes any time for which a thread was descheduled.`;
+  return `${fairness} The longest sampled wait${among} is ${duration(longest.ns)}, with ${longest.name}.${omitted}`;
+}
+
+function samplingCaveat(contests: readonly Contest[], { rows }: SectionSummary): string {
+  if (contests.every(({ longestWaitNs }) => longestWaitNs === null)) return '';
+  const sampled = rows.some(({ cell }) => cell.kind === 'rwlock') ? 'reads' : 'acquisitions';
+  return ` Only some ${sampled} are timed, so longer waits can be missed. A wait includes any time for which a thread was descheduled.`;
 }
 
 function shortTermCaveat(rows: readonly SummaryRow[], summary: SectionSummary): string {

@@ -19,7 +19,12 @@ export default {
     const scored = summary.rows.filter((row) => row.median !== null).sort(bestFirst);
     if (scored.length === 0) return noChart('no case has a result');
     const controls = new Set(subjects.flatMap(({ name, facts }) => (facts.control === undefined ? [] : name)));
-    return { sentence: caption(summary, scored), chart: chart(summary, scored, controls), table: null };
+    return {
+      sentence: caption(summary, scored),
+      chart: chart(summary, scored, controls),
+      table: null,
+      repeatsMeasurements: true,
+    };
   },
 } satisfies View;
 

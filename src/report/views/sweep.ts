@@ -29,6 +29,7 @@ export default {
       sentence: `Time per ${singular(series[0].rows[0].cell.metric.ops)} for each ${paramWords(section.x ?? '')}; lower is better.`,
       chart: sweptChart(series, summary, { curves, notes }),
       table: sweptTable(series, summary, fits.size === 0 ? { head: [], cells: () => [] } : fitColumns(fits)),
+      repeatsMeasurements: fits.size === 0,
     };
   },
 } satisfies View;

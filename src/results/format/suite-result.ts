@@ -41,3 +41,6 @@ export type SuiteResult = Plain<z.infer<typeof header>> & { readonly runs: reado
 export function suiteJsonSchema(): Record<string, unknown> {
   return { title: `${SUITE_SCHEMA_NAME} ${SUITE_SCHEMA_VERSION}`, ...z.toJSONSchema(suiteResult) };
 }
+
+/** The id of the section that a suite adds to some labs. No lab's command measures it. */
+export const DOUBLING_SECTION = 'doubling';

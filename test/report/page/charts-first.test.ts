@@ -20,20 +20,20 @@ test('a section says what the threads do, shows its chart, gives its finding wit
   const at = summaries.findIndex(({ section }) => section.id === 'contended');
   const [part] = sectionParts(record, [summaries[at]], [views[at]], null, new FirstMention([]));
   const [shown, folded] = html`${part.content}`.text.split('<div class="folds');
-  const { setup, question } = summaries[at].section;
+  const { setup, law } = summaries[at].section;
   const { answer, cause } = record.takeaways!.find(({ section }) => section === 'contended')!;
   const [before, after] = shown.split(/<figure.*<\/figure>/s).map((text) => text.replaceAll(/<.*?>/g, '').trim());
   expect([before, after]).toEqual([setup, `${answer} ${cause}`]);
   expect(sentencesOf(after)).toHaveLength(2);
-  expect(folded).toContain(question);
+  expect(folded).toContain(law);
 });
 
-test('a section without a finding is folded, and one whose bars a table has shown has no open chart', () => {
+test('a section has no open chart if it has no finding, or if a table has shown its bars', () => {
   const parts = sectionParts(record, summaries, views, null, new FirstMention([]));
   const shorter = html`${parts.at(-1)?.content}`.text;
   const undecided = record.takeaways!.filter(({ answer }) => /not clearly faster/.test(answer));
   expect(undecided.length).toBeGreaterThan(0);
-  for (const { section } of undecided) expect(shorter).toContain(`<details id="s-${section}">`);
+  for (const { section } of undecided) expect(shorter).toContain(`<div id="s-${section}" class="brief">`);
   expect(shorter).toContain('<div id="s-crowded" class="brief">');
 });
 
@@ -77,4 +77,27 @@ test('a reference is cut off before it shrinks the other bars, and keeps its fig
   };
   expect(drawn(true)).toMatchObject([{ x: 10 }, { x: 15, figure: '» 900' }]);
   expect(drawn(false)).toMatchObject([{ x: 10 }, { x: 900 }]);
+});
+
+test('a section has one fold, which lists every case and repeats no table as bars', () => {
+  for (const [at, summary] of summaries.entries()) {
+    const parts = sectionParts(record, [summary], [views[at]], null, new FirstMention([]));
+    const [, fold, ...others] = html`${parts.map(({ content }) => content)}`.text.split('<details');
+    expect(others).toEqual([]);
+    expect(fold).not.toMatch(/<figure id="[\w-]+-(?:strategies|fairness|breakdown)"/);
+    for (const { label } of summary.rows) expect(fold).toContain(`<th scope="row">${label}</th>`);
+  }
+});
+
+test('a single case gets no chart, whether its bar is whole or stacked', async () => {
+  const summary = summaries.find(({ section }) => section.id === 'contended')!;
+  const built = await buildViews(record, { ...summary, rows: summary.rows.slice(0, 1) }, leadOf(record));
+  expect(built.map(({ title }) => title)).toContain('Fairness');
+  expect(built.flatMap(({ result }) => result.chart ?? [])).toEqual([]);
+});
+
+test('no bar exceeds 100 % of the fastest, even if that is a control', () => {
+  const [{ result }] = views[summaries.findIndex(({ section }) => section.id === 'uncontended')];
+  const lengths = result.chart!.data.datasets.flatMap(({ data }) => (data as { x: number }[]).map(({ x }) => x));
+  expect(Math.max(...lengths)).toBeLessThanOrEqual(100);
 });

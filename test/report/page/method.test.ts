@@ -54,8 +54,3 @@ test('the method tells medians of samples from elapsed time over operations', ()
     /In 1 of 2 .* median of its samples.* others it is the elapsed time/,
   );
 });
-
-test('a seqlock’s writers are not said to wait for nothing at all', () => {
-  const subjects = [{ ...record.subjects[0], facts: { writersWaitFor: 'nothing' } }];
-  expect(methodOf({ subjects })).toContain('writersWaitFor (besides writers)');
-});

@@ -1,4 +1,5 @@
 /** The summary of a suite as one HTML file: every lab's answer, then the evidence of each. */
+
 import { counted } from '../../../io/counted.ts';
 import { renderDocument } from '../../../io/html/document.ts';
 import { type Content, type Html, html } from '../../../io/html/html.ts';
@@ -7,6 +8,7 @@ import { duration } from '../../../io/quantity.ts';
 import { isSimulated } from '../../../results/caveats/model-error.ts';
 import { storedTextNotice } from '../../../results/caveats/stored-text.ts';
 import type { LabResult } from '../../../results/format/schema.ts';
+import { publicCommand } from '../../../results/format/stored-command.ts';
 import type { SuiteResult } from '../../../results/format/suite-result.ts';
 import { BASIC_COSTS_TITLE, basicCostsIn } from '../../../results/values/basic-costs.ts';
 import { shownSummaries } from '../../charts/shown-summaries.ts';
@@ -19,6 +21,7 @@ import { isDecided, leadOf } from '../lead.ts';
 import { type MainChart, mainChartOf, renderEvidence } from '../opening.ts';
 import { OVERVIEW_SHEET, renderChoice, renderHeadlineCause, renderOverviewTable } from '../overview.ts';
 import { chartData, drawView, facts, folded } from '../section.ts';
+import { shareable } from '../shareable.ts';
 import { warningText } from '../warnings.ts';
 import { suiteNotices, suiteWarnings } from './notices.ts';
 
@@ -40,7 +43,7 @@ export async function renderSummary(
   const labs = runs.map((record, at) => ({
     id: `lab-${at}`,
     title: labTitle(record),
-    content: html`${renderLab(record, charts[at])}
+    content: html`${renderLab(shareable(record), charts[at])}
 <p><a href="${encodeURIComponent(reportOf(record))}">Full report of the ${record.lab.name} lab</a></p>`,
   }));
   const parts: Part[] = [
@@ -67,8 +70,8 @@ export async function renderSummary(
 function renderLab(record: LabResult, chart: MainChart | null): Content {
   const first = new FirstMention(namedSubjects(record));
   if (!isDecided(record)) return renderEvidence(record, leadOf(record), chart, first);
-  const { tables = [], findings = [], choice } = record.overview ?? {};
-  const cited = [...tables.keys()].filter((at) => [...findings, choice].some((statement) => statement?.table === at));
+  const { findings = [], choice } = record.overview ?? {};
+  const cited = [...new Set([...findings, choice].flatMap((statement) => statement?.table ?? []))];
   return [
     findings.length > 0 && html`<p><b>${findings[0].sentence}</b></p>`,
     renderHeadlineCause(record, first),
@@ -123,6 +126,6 @@ function renderOrigin({ runs, command, suiteId }: SuiteResult, { fileName, sha25
     ['Suite', html`<code class="hash">${suiteId}</code>, measured in ${Math.round(seconds)} s`],
   ]);
   return html`${renderMachine(runs[0])}
-<pre tabindex="0"><code>${command}</code></pre>
+<pre tabindex="0"><code>${publicCommand(command)}</code></pre>
 <div class="folds">${folded('Result file', file)}</div>`;
 }

@@ -1,0 +1,33 @@
+/** The caption of a table: the backend, the workload and the unit of its cases, in one line. */
+import { singular } from '../../io/quantity.ts';
+import type { Cell, LabResult } from '../format/schema.ts';
+import { sumsThreads } from '../values/thread-shares.ts';
+import { BACKEND_NAMES } from './series-style.ts';
+import { workloadPhrases } from './workload-text.ts';
+
+/** @param title - what it says of the workload is not repeated. @param unit - empty if the columns name it. */
+export function captionText(record: LabResult, title: string, cells: readonly Cell[], unit: string): string {
+  const chosen = Object.keys(record.request?.workload?.values ?? {});
+  const workload = workloadPhrases(cells, chosen).filter((phrase) => !title.includes(phrase));
+  const parts = [backendText(record, cells), workload.join(', '), unit];
+  return `${parts.filter(Boolean).join('; ')}.`;
+}
+
+function backendText(record: LabResult, cells: readonly Cell[]): string {
+  const backends = new Set(cells.map(({ backend, simulated }) => (simulated ? 'Simulated' : BACKEND_NAMES[backend])));
+  const isPinned = ({ placement }: Cell): boolean => placement.pinned;
+  const isUnpinned = !cells.some(isPinned) && record.cells.some(isPinned);
+  return `${[...backends].join(' and ')}${isUnpinned ? ', unpinned' : ''}`;
+}
+
+/** The inverse of several threads' throughput is less than one operation takes, so it is no time per operation. */
+export function timeText(cells: readonly Cell[]): string {
+  const operations = operationsText(cells);
+  if (cells.some(sumsThreads)) return `time ÷ all threads’ ${operations}`;
+  return `time per ${singular(operations)}`;
+}
+
+export function operationsText(cells: readonly Cell[]): string {
+  const [name = 'operations', ...others] = new Set(cells.map(({ metric }) => metric.ops));
+  return others.length === 0 ? name : 'operations';
+}
