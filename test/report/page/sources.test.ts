@@ -1,11 +1,13 @@
 /** From a table on a page to its files and commands. */
 import { describe, expect, test } from 'vitest';
 import { commandText } from '../../../src/cli/lab/command-text.ts';
+import { screenOf } from '../../../src/cli/lab/print.ts';
 import { FLAGS } from '../../../src/cli/lab/request.ts';
 import { sectionList } from '../../../src/cli/lab/section-names.ts';
 import { readArguments } from '../../../src/cli/terminal/arguments.ts';
 import { fromCaller } from '../../../src/cli/terminal/caller-folder.ts';
 import { commandLine } from '../../../src/io/command-line.ts';
+import { discover } from '../../../src/kernel/registry.ts';
 import { reconcluded } from '../../../src/lab/conclude/reconclude.ts';
 import { findLab } from '../../../src/lab/find.ts';
 import { FirstMention } from '../../../src/report/page/first-mention.ts';
@@ -84,6 +86,13 @@ describe('--section', () => {
     ['handoff-latency, handover', ['handover']],
   ] as const)('takes %s', async ([text, ids]) => {
     expect(sectionList(await findLab('locks'), text)).toEqual(ids);
+  });
+
+  test('prints a table that no finding cites', async () => {
+    const overview = { tables: record.overview!.tables.slice(-1), findings: [] };
+    const run = { ...record, overview, request: { ...request, workload: { sections: ['choosing'], values: {} } } };
+    const { tables } = screenOf(await findLab('locks'), run, { verbose: false, registry: await discover() });
+    expect(tables.at(-1)?.title).toBe(overview.tables[0].title);
   });
 
   test('suggests the nearest name', async () => {
