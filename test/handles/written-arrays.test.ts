@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Body, BoundBodies } from '../../src/handles/team/bound-bodies.ts';
 import { copyOf } from '../../src/handles/team/data-copy.ts';
 
@@ -86,4 +86,14 @@ test.each([
   '(() => {}).bind()',
 ])('needs a check: %s', (source) => {
   expect(needsCheck(bodyOf(source))).toBe(true);
+});
+
+test("a function's source is read once, and each new data decides whether it needs a check", () => {
+  const body = bodyOf('(from, to, { out }) => { out[from] = 1; }');
+  const plainData = copyOf({ out: Array(10_000).fill(0) });
+  const readSource = vi.spyOn(Function.prototype, 'toString');
+  onTestFinished(() => readSource.mockRestore());
+  expect(needsCheck(body)).toBe(false);
+  expect(new BoundBodies([body], plainData, new Float64Array(), false).needsCheck(0)).toBe(true);
+  expect(readSource.mock.contexts.filter((context) => context === body)).toHaveLength(1);
 });

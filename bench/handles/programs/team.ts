@@ -1,4 +1,4 @@
-/** Loops of a team of two threads, which only read their data. */
+/** Loops of a team of two threads, which only read their plain data. */
 import assert from 'node:assert/strict';
 import { team } from 'crosscore';
 import { type Programs, timeWarm } from './_timing.ts';
@@ -22,6 +22,34 @@ export function addFields(from: number, to: number, { items }: { items: { x: num
   let sum = 0;
   for (let at = from; at < to; at++) sum += items[at].x + items[at].y;
   return sum;
+}
+
+/** Multiplies 3 × 3 matrices by one other. Its many writes make its source slow to analyse. */
+export function multiply(
+  from: number,
+  to: number,
+  { a, b, out }: { a: number[]; b: number[]; out: Float64Array },
+): void {
+  for (let at = 9 * from; at < 9 * to; at += 9) {
+    out[at] = a[at] * b[0] + a[at + 1] * b[3] + a[at + 2] * b[6];
+    out[at + 1] = a[at] * b[1] + a[at + 1] * b[4] + a[at + 2] * b[7];
+    out[at + 2] = a[at] * b[2] + a[at + 1] * b[5] + a[at + 2] * b[8];
+    out[at + 3] = a[at + 3] * b[0] + a[at + 4] * b[3] + a[at + 5] * b[6];
+    out[at + 4] = a[at + 3] * b[1] + a[at + 4] * b[4] + a[at + 5] * b[7];
+    out[at + 5] = a[at + 3] * b[2] + a[at + 4] * b[5] + a[at + 5] * b[8];
+    out[at + 6] = a[at + 6] * b[0] + a[at + 7] * b[3] + a[at + 8] * b[6];
+    out[at + 7] = a[at + 6] * b[1] + a[at + 7] * b[4] + a[at + 8] * b[7];
+    out[at + 8] = a[at + 6] * b[2] + a[at + 7] * b[5] + a[at + 8] * b[8];
+  }
+}
+
+async function timeLoopWithOwnData(): Promise<number> {
+  const matrices = 1000;
+  const threads = await team(import.meta.url, { threads: 2 });
+  const data = { a: copies(9 * matrices, half), b: copies(9, half), out: sharedHalves(9 * matrices) };
+  const timeNs = await timeWarm(1, () => threads.for('multiply', { to: matrices, data }));
+  assert(data.out.every((value) => value === 0.75));
+  return timeNs;
 }
 
 /** Times a loop over the first `count` items, each of which adds `each` to the sum. */
@@ -51,4 +79,5 @@ export const programs: Programs = {
   'pass-over-objects': () => timeLoop('addFields', copies(40_000, particle), 2),
   /** As one level of a breadth-first search. */
   'few-adjacency-lists': () => timeLoop('addLists', copies(40_000, neighbours), 10, 100),
+  'loop-with-own-data': timeLoopWithOwnData,
 };

@@ -38,8 +38,12 @@ export class BoundBodies {
   }
 }
 
+/** Analysing a source can take longer than a loop, so the result outlasts the data. */
+const writtenByBody = new WeakMap<Body, readonly string[] | undefined>();
+
 function mayWritePlainArrays(body: Body, data: object): boolean {
-  const written = writtenArrays(Function.prototype.toString.call(body));
+  if (!writtenByBody.has(body)) writtenByBody.set(body, writtenArrays(Function.prototype.toString.call(body)));
+  const written = writtenByBody.get(body);
   return written === undefined || written.some((name) => !ArrayBuffer.isView(Reflect.get(data, name)));
 }
 
