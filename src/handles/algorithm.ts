@@ -78,7 +78,9 @@ function instantiate(kernel: string, shared: SharedMemory): object | undefined {
   try {
     const module = modules.get(kernel) ?? new WebAssembly.Module(Buffer.from(kernel, 'base64'));
     modules.set(kernel, module);
-    return new WebAssembly.Instance(module, { env: { memory, nowNs } }).exports;
+    const { exports } = new WebAssembly.Instance(module, { env: { memory, nowNs } });
+    // Each instance's `exports` has a hidden class of its own, which makes the calls megamorphic. The copies share one.
+    return Object.fromEntries(Object.entries(exports));
   } catch {
     return undefined; // a program may forbid itself to compile anything
   }

@@ -1,12 +1,13 @@
 /** Isolated: after the objects of other tests, two new ones may lie in different memories. */
 import { readFileSync } from 'node:fs';
 import { sep } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { inputHash } from '../../scripts/sync/compiled.ts';
 import type { CounterSpec, LockSpec, RingSpec, Words } from '../../src/contract.ts';
 import { compiled } from '../../src/handles/algorithm.ts';
-import { ALGORITHMS } from '../../src/handles/compiled.ts';
-import { barrier, counter, mutex, ring, rwlock, semaphore } from '../../src/handles/index.ts';
+import { ALGORITHMS, CHANNEL_KERNEL } from '../../src/handles/compiled.ts';
+import { barrier, channel, counter, mutex, ring, rwlock, semaphore } from '../../src/handles/index.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import spscLamport from '../../src/ringbuf/spsc-lamport.ts';
 import { inWorker } from './in-worker.ts';
@@ -162,4 +163,12 @@ test('handles that arrive in several messages use one memory, and so the same fu
     );
   });
   expect(isSame).toBe(true);
+});
+
+test('the functions of a kernel have one hidden class in all memories', () => {
+  setFlagsFromString('--allow-natives-syntax');
+  const haveSameClass = new Function('a', 'b', 'return %HaveSameMap(a, b)');
+  const [first, second] = [channel(), channel()].map(({ memory }) => compiled(CHANNEL_KERNEL, memory));
+  expect(first).not.toBe(second);
+  expect(haveSameClass(first, second)).toBe(true);
 });
