@@ -13,12 +13,13 @@ import { CONSUMERS, PRODUCERS, type QueueOptions, withCloseRule } from '../queue
 import { describe, type Fields, parseFields, type RecordOf } from '../queues/fields.ts';
 import type { Source } from '../queues/selection.ts';
 import { createData } from '../shared.ts';
+import { isThenable } from '../thenable.ts';
 import { nowMs } from '../threads/host.ts';
 import { Backoff } from '../waiting/backoff.ts';
 import { type AwaitOptions, progressOf, requireTimeout, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
 import { MAX_BYPASSES } from '../waiting/ticket.ts';
 import type { Attempt } from '../waiting/wait.ts';
-import { type Cancel, Waiters } from '../waiting/waiters.ts';
+import { type Cancel, ignoreResult, Waiters } from '../waiting/waiters.ts';
 import { TICK_MS } from '../waiting/watchdog.ts';
 import { algorithmFor, ChannelBase } from './channel-base.ts';
 import { type ChannelParts, channelLayout, controlCallsOf, recordCallsOf, sharedWordsOf } from './channel-layout.ts';
@@ -217,14 +218,18 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
   }
 
   /** The async form of `send`. Do not modify a typed array until it settles. */
-  async sendAsync(message: T, options?: AwaitOptions): Promise<void> {
-    const encoded = this.#encode(message);
-    await this.#sends.wait(() => this.#sender.put(encoded) || undefined, { signal: signalOf(options) });
+  sendAsync(message: T, options?: AwaitOptions): Promise<void> {
+    try {
+      return this.#sends.run(this.#putOne, ignoreResult, options, this.#encode(message));
+    } catch (error) {
+      return Promise.reject(error);
+    }
   }
 
   /** The async form of `receive`. */
   async receiveAsync(options?: AwaitOptions): Promise<T | undefined> {
-    const message = await this.#receives.wait(this.#orEnd(this.#takeOne), { signal: signalOf(options) });
+    const taken = this.#receives.attemptOrWait(this.#orEnd(this.#takeOne), { signal: signalOf(options) });
+    const message = isThenable(taken) ? await taken : taken;
     return message === END ? undefined : message;
   }
 
@@ -239,13 +244,15 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
 
   /** The async form of `receiveMany`. */
   async receiveManyAsync(max: number = DEFAULT_BATCH_SIZE, options?: AwaitOptions): Promise<T[]> {
-    const messages = await this.#receives.wait(this.#orEnd(this.#takeMany(max)), { signal: signalOf(options) });
+    const taken = this.#receives.attemptOrWait(this.#orEnd(this.#takeMany(max)), { signal: signalOf(options) });
+    const messages = isThenable(taken) ? await taken : taken;
     return messages === END ? [] : messages;
   }
 
   /** The async form of `receiveInto`. */
   async receiveIntoAsync(into: NodeJS.TypedArray, options?: AwaitOptions): Promise<number | undefined> {
-    const length = await this.#receives.wait(this.#orEnd(this.#takeInto(into)), { signal: signalOf(options) });
+    const taken = this.#receives.attemptOrWait(this.#orEnd(this.#takeInto(into)), { signal: signalOf(options) });
+    const length = isThenable(taken) ? await taken : taken;
     return length === END ? undefined : length;
   }
 
@@ -340,11 +347,12 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
         throw Object.assign(error as Error, { pushed: sent });
       }
     };
-    await this.#sends.wait(putNext, cancel, () => {
+    const done = this.#sends.attemptOrWait(putNext, cancel, undefined, () => {
       sent += messageCount(records[next++]);
       onProgress?.(sent);
       return next < records.length;
     });
+    if (isThenable(done)) await done;
   }
 
   /** Sends what fits before it returns. Undefined: that was all. */
@@ -374,6 +382,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     };
   }
 
+  readonly #putOne = (encoded: Encoded): true | undefined => this.#sender.put(encoded) || undefined;
   readonly #takeOne = (): Taken<T> => this.#receiver.takeOne() as Taken<T>;
 
   #takeMany(max: number): () => Taken<T[]> {

@@ -8,8 +8,9 @@ import { READY, ROOM } from '../control.ts';
 import { drain, END, type End } from '../queues/drain.ts';
 import { Endpoints, PRODUCERS } from '../queues/endpoints.ts';
 import type { Source } from '../queues/selection.ts';
+import { isThenable } from '../thenable.ts';
 import { type AwaitOptions, progressOf, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
-import { Waiters } from '../waiting/waiters.ts';
+import { ignoreResult, Waiters } from '../waiting/waiters.ts';
 import type { RingData } from './ring-calls.ts';
 
 export interface PushManyOptions extends AwaitOptions {
@@ -82,13 +83,14 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
   }
 
   /** The async form of `push`. */
-  async pushAsync(item: Item, options?: AwaitOptions): Promise<void> {
-    await this.#pushes.wait(() => this.pushOne(item) || undefined, { signal: signalOf(options) });
+  pushAsync(item: Item, options?: AwaitOptions): Promise<void> {
+    return this.#pushes.run(this.#pushOne, ignoreResult, options, item);
   }
 
   /** The async form of `pop`. */
   async popAsync(options?: AwaitOptions): Promise<Item | undefined> {
-    const item = await this.#pops.wait(this.#popOrEnd, { signal: signalOf(options) });
+    const taken = this.#pops.attemptOrWait(this.#popOrEnd, { signal: signalOf(options) });
+    const item = isThenable(taken) ? await taken : taken;
     return item === END ? undefined : item;
   }
 
@@ -97,18 +99,20 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
     const cancel = { signal: signalOf(options, 'onProgress') };
     const onProgress = progressOf(options);
     const batch = { items, total: this.countOf(items), pushed: 0 };
-    await this.#pushes.wait(() => {
+    const pushed = this.#pushes.attemptOrWait(() => {
       const before = batch.pushed;
       const isDone = this.#pushRest(batch);
       if (batch.pushed > before) onProgress(batch.pushed, batch.total);
       return isDone;
     }, cancel);
+    if (isThenable(pushed)) await pushed;
   }
 
   /** The async form of `popMany`. */
   async popManyAsync(into: Batch, options?: AwaitOptions): Promise<number> {
     this.requireRoom(into);
-    const popped = await this.#pops.wait(() => this.#popManyOrEnd(into), { signal: signalOf(options) });
+    const taken = this.#pops.attemptOrWait(() => this.#popManyOrEnd(into), { signal: signalOf(options) });
+    const popped = isThenable(taken) ? await taken : taken;
     return popped === END ? 0 : popped;
   }
 
@@ -207,6 +211,7 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
     return typeof popped === 'number' ? popped : 0;
   }
 
+  readonly #pushOne = (item: Item): true | undefined => this.pushOne(item) || undefined;
   readonly #popOrEnd = (): Item | End | undefined => this.takeOrEnd(this.#popOne);
   readonly #popOne = (): Item | undefined => this.popOne();
 

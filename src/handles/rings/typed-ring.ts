@@ -9,6 +9,7 @@ import { END, type End } from '../queues/drain.ts';
 import { CONSUMERS, endpointLayout, PRODUCERS, type QueueOptions, withCloseRule } from '../queues/endpoints.ts';
 import { type Fields, parseFields, type ScalarType } from '../queues/fields.ts';
 import { createData } from '../shared.ts';
+import { isThenable } from '../thenable.ts';
 import type { Exit } from '../threads/threads.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from '../waiting/limits.ts';
 import type { Attempt } from '../waiting/wait.ts';
@@ -196,7 +197,8 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
 
   /** The async form of `peek`. This thread's later async calls that pop or peek wait until the slot is released. */
   async peekAsync(options?: AwaitOptions): Promise<Slot<Item, Batch> | undefined> {
-    const slot = await this.#awaitSlot(CONSUMERS, this.#peekOrEnd, options);
+    const peeked = this.#awaitSlot(CONSUMERS, this.#peekOrEnd, options);
+    const slot = isThenable(peeked) ? await peeked : peeked;
     return slot === END ? undefined : (slot as Slot<Item, Batch>);
   }
 
@@ -332,14 +334,14 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
   }
 
   /** A thread has one slot at each end, so its next async call must wait until the caller is done with this one. */
-  #awaitSlot<S>(role: number, trySlot: Attempt<S>, options: AwaitOptions | undefined): Promise<S> {
+  #awaitSlot<S>(role: number, trySlot: Attempt<S>, options: AwaitOptions | undefined): S | Promise<S> {
     const waiters = this.waitersOf(role);
     const attempt = (): S | undefined => {
       const slot = trySlot();
       if (slot !== undefined && slot !== END) waiters.pause();
       return slot;
     };
-    return waiters.wait(attempt, { signal: signalOf(options) });
+    return waiters.attemptOrWait(attempt, { signal: signalOf(options) });
   }
 
   #blockToReserve(timeoutMs?: number): Slot<Item, Batch> | undefined {

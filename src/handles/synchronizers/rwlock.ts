@@ -7,6 +7,7 @@ import { type Calls, compiled } from '../algorithm.ts';
 import { RWLOCK_KERNEL } from '../compiled.ts';
 import { BROKEN, isReserved, READY } from '../control.ts';
 import { createData, HOLDERS, MEMBERS, memoryWith, Shared, type SharedData } from '../shared.ts';
+import { isThenable } from '../thenable.ts';
 import { holdingThreads, holdsOf } from '../threads/seats.ts';
 import type { Exit } from '../threads/threads.ts';
 import { signal } from '../waiting/event.ts';
@@ -122,7 +123,7 @@ export class RwLock extends Shared {
 
   /** The async form of `write`, whose section may await. Awaiting it inside a section of the same lock deadlocks. */
   async writeAsync<T>(section: () => T | PromiseLike<T>, options?: AwaitOptions): Promise<T> {
-    await this.#writes.wait(this.#tryWrite, { signal: signalOf(options) });
+    await this.#writes.attemptOrWait(this.#tryWrite, { signal: signalOf(options) });
     return duringAsync(section, this.#endWrite);
   }
 
@@ -146,7 +147,8 @@ export class RwLock extends Shared {
 
   /** The async form of `writeGuard`. */
   async writeGuardAsync(options?: AwaitOptions): Promise<Guard> {
-    await this.#writes.wait(this.#tryWrite, { signal: signalOf(options) });
+    const locked = this.#writes.attemptOrWait(this.#tryWrite, { signal: signalOf(options) });
+    if (isThenable(locked)) await locked;
     return new Guard(this.#endWrite);
   }
 
@@ -196,7 +198,8 @@ export class RwLock extends Shared {
     const abort = signalOf(options);
     const outer = outerReads.getStore()?.find(({ lock, isOver }) => lock === this && !isOver);
     if (outer && this.#tryRead()) return outer.depth + 1;
-    await this.#reads.wait(this.#tryRead, { signal: abort });
+    const locked = this.#reads.attemptOrWait(this.#tryRead, { signal: abort });
+    if (isThenable(locked)) await locked;
     return 0;
   }
 

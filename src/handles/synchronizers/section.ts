@@ -58,9 +58,9 @@ export function tooLate(call: string, timeoutMs: number | undefined): Error {
 
 /** Holds a lock or a permit until it is released, at the latest at the end of its `using` block. */
 export class Guard {
-  #release: (() => void) | undefined;
+  #release: ((guard: Guard) => void) | undefined;
 
-  constructor(release: () => void) {
+  constructor(release: (guard: Guard) => void) {
     this.#release = release;
   }
 
@@ -68,7 +68,7 @@ export class Guard {
   release(): void {
     const release = this.#release;
     this.#release = undefined;
-    release?.();
+    release?.(this);
   }
 
   /** Calls `release()`, for `using`. */

@@ -35,7 +35,8 @@ function rejectTimeout(timeoutMs: unknown): never {
 }
 
 /** The signal of a call that may wait. Throws its reason if it is aborted already. */
-export function signalOf(options: AwaitOptions = {}, ...otherOptions: readonly string[]): AbortSignal | undefined {
+export function signalOf(options?: AwaitOptions, ...otherOptions: readonly string[]): AbortSignal | undefined {
+  if (options === undefined) return undefined;
   const stray = strayOption(options, ['signal', ...otherOptions]);
   const signal = options?.signal || undefined; // null, as `fetch` allows, or the false of `isLimited && signal`
   const isWrong = signal && typeof signal.throwIfAborted !== 'function';
