@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { buildSync } from 'esbuild';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { team } from '../../src/handles/index.ts';
 import { copyOf, DataCopy } from '../../src/handles/team/data-copy.ts';
@@ -33,11 +34,38 @@ test.each([
   ['exports.move = (from, to, data) => { data.total += to; };', { total: 0 }, 1],
   ['/* A licence. */\n"use strict"; exports.move = () => {};', particles, 0],
   ["exports.move = function () { 'use strict'; };", particles, 0],
+  ["(() => { 'use strict'; })(); module.exports = { move() {} };", particles, 1],
+  ["(() => { 'use strict'; const f = () => 1; module.exports = { get move() { return f; } }; })();", particles, 0],
   ['exports.move = (from, to, data) => data.n <= to || data.n === 1;', { n: 1, cache: new Map(), table: [1] }, 0],
 ])('%j with %j gets %i warnings about strict mode', (source, data, count) => {
   const { move } = createRequire(import.meta.url)(commonJsFile(source));
   new SloppyModeWarning(new Map([['move', move]])).check(copyOf(data));
   expect(warnings).toHaveLength(count);
+});
+
+test.each([
+  [{}, 1],
+  [{ minify: true }, 1],
+  [{ banner: { js: "'use strict';" } }, 0],
+])('an arrow function that esbuild bundles with %j gets %i warnings', (options, count) => {
+  const dependency = commonJsFile("'use strict'; exports.speed = 2;");
+  const contents = `import { speed } from ${JSON.stringify(dependency)};
+    export const move = (from, to, { particles }) => { particles[from].x += speed; };`;
+  const resolveDir = temporaryFolder();
+  const outfile = join(resolveDir, 'bundle.cjs');
+  // This project's tsconfig.json would make the bundle strict.
+  buildSync({ stdin: { contents, resolveDir }, outfile, tsconfigRaw: {}, bundle: true, platform: 'node', ...options });
+  const { move } = createRequire(import.meta.url)(outfile);
+  new SloppyModeWarning(new Map([['move', move]])).check(copyOf(particles));
+  expect(warnings).toHaveLength(count);
+});
+
+test("another module's getter of the same name is not called, and causes no warning", () => {
+  const other = createRequire(import.meta.url)(
+    commonJsFile('module.exports = { reads: 0, get move() { return this.reads++; } };'),
+  );
+  new SloppyModeWarning(new Map([['move', () => 'strict']])).check(copyOf(particles));
+  expect([other.reads, warnings]).toEqual([0, []]);
 });
 
 test.each([

@@ -37,7 +37,7 @@ export class SloppyModeWarning {
     if (name === undefined || frozenPath === undefined) return;
     warnOnce(
       'CROSSCORE_NOT_STRICT',
-      `${name}() is not in strict mode, so a write to a team's read-only objects, such as ${frozenPath}, would be ignored without an error. Add 'use strict' at the top of its module.`,
+      `${name}() is not in strict mode, so a write to a team's read-only objects, such as ${frozenPath}, would be ignored without an error. Add 'use strict' at the top of its module, or of the bundle.`,
     );
   }
 }
