@@ -128,6 +128,19 @@ test('a call from onProgress queues behind the rest of the batch', async () => {
   expect([...popped, numbers.tryPop()]).toEqual([1, 2, 3, 4]);
 });
 
+test("a call from a record's getter queues behind that record", async () => {
+  const points = ring({ type: { x: 'i32' } });
+  let nested: Promise<void> | undefined;
+  await points.pushAsync({
+    get x() {
+      nested ??= points.pushAsync({ x: 2 });
+      return 1;
+    },
+  });
+  await nested;
+  expect([points.tryPop(), points.tryPop()]).toEqual([{ x: 1 }, { x: 2 }]);
+});
+
 test('an abort from onProgress ends a batch that would fit', async () => {
   const chunks = channel({ capacity: 4096 });
   const controller = new AbortController();

@@ -19,7 +19,7 @@ import { Backoff } from '../waiting/backoff.ts';
 import { type AwaitOptions, progressOf, requireTimeout, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
 import { MAX_BYPASSES } from '../waiting/ticket.ts';
 import type { Attempt } from '../waiting/wait.ts';
-import { type Cancel, ignoreResult, Waiters } from '../waiting/waiters.ts';
+import { type Cancel, Waiters } from '../waiting/waiters.ts';
 import { TICK_MS } from '../waiting/watchdog.ts';
 import { algorithmFor, ChannelBase } from './channel-base.ts';
 import { type ChannelParts, channelLayout, controlCallsOf, recordCallsOf, sharedWordsOf } from './channel-layout.ts';
@@ -220,7 +220,10 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
   /** The async form of `send`. Do not modify a typed array until it settles. */
   sendAsync(message: T, options?: AwaitOptions): Promise<void> {
     try {
-      return this.#sends.run(this.#putOne, ignoreResult, options, this.#encode(message));
+      const encoded = this.#encode(message);
+      const signal = signalOf(options);
+      if (this.#sends.mayAttemptNow() && this.#putFairly(encoded)) return Promise.resolve();
+      return this.#waitToPut(encoded, signal);
     } catch (error) {
       return Promise.reject(error);
     }
@@ -328,7 +331,15 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
   }
 
   #put(encoded: Encoded, timeoutMs: number | undefined, call: string): boolean {
-    return (!isReserved(this.control) && this.#sender.put(encoded)) || this.#blockToPut(encoded, timeoutMs, call);
+    return this.#putFairly(encoded) || this.#blockToPut(encoded, timeoutMs, call);
+  }
+
+  #putFairly(encoded: Encoded): boolean {
+    return !isReserved(this.control) && this.#sender.put(encoded);
+  }
+
+  async #waitToPut(encoded: Encoded, signal: AbortSignal | undefined): Promise<void> {
+    await this.#sends.wait(() => this.#sender.put(encoded) || undefined, { signal });
   }
 
   #blockToPut(encoded: Encoded, timeoutMs: number | undefined, call: string): boolean {
@@ -347,7 +358,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
         throw Object.assign(error as Error, { pushed: sent });
       }
     };
-    const done = this.#sends.attemptOrWait(putNext, cancel, undefined, () => {
+    const done = this.#sends.attemptOrWait(putNext, cancel, () => {
       sent += messageCount(records[next++]);
       onProgress?.(sent);
       return next < records.length;
@@ -359,13 +370,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
   #putSoon(records: readonly Encoded[], cancel: Cancel): Promise<void> | undefined {
     let sent = 0;
     try {
-      while (
-        sent < records.length &&
-        this.#sends.isIdle &&
-        !isReserved(this.control) &&
-        this.#sender.put(records[sent])
-      )
-        sent++;
+      while (sent < records.length && this.#sends.isIdle && this.#putFairly(records[sent])) sent++;
     } catch (error) {
       return Promise.reject(error);
     }
@@ -382,7 +387,6 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     };
   }
 
-  readonly #putOne = (encoded: Encoded): true | undefined => this.#sender.put(encoded) || undefined;
   readonly #takeOne = (): Taken<T> => this.#receiver.takeOne() as Taken<T>;
 
   #takeMany(max: number): () => Taken<T[]> {

@@ -10,7 +10,7 @@ import { Endpoints, PRODUCERS } from '../queues/endpoints.ts';
 import type { Source } from '../queues/selection.ts';
 import { isThenable } from '../thenable.ts';
 import { type AwaitOptions, progressOf, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
-import { ignoreResult, Waiters } from '../waiting/waiters.ts';
+import { Waiters } from '../waiting/waiters.ts';
 import type { RingData } from './ring-calls.ts';
 
 export interface PushManyOptions extends AwaitOptions {
@@ -84,7 +84,14 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
 
   /** The async form of `push`. */
   pushAsync(item: Item, options?: AwaitOptions): Promise<void> {
-    return this.#pushes.run(this.#pushOne, ignoreResult, options, item);
+    try {
+      const signal = signalOf(options);
+      const mayCallBack = typeof item === 'object'; // A record can have getters.
+      if (!mayCallBack && this.#pushes.mayAttemptNow() && this.pushOne(item)) return Promise.resolve();
+      return this.#pushInTurn(item, signal);
+    } catch (error) {
+      return Promise.reject(error);
+    }
   }
 
   /** The async form of `pop`. */
@@ -211,7 +218,11 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
     return typeof popped === 'number' ? popped : 0;
   }
 
-  readonly #pushOne = (item: Item): true | undefined => this.pushOne(item) || undefined;
+  async #pushInTurn(item: Item, signal: AbortSignal | undefined): Promise<void> {
+    const pushed = this.#pushes.attemptOrWait(() => this.pushOne(item) || undefined, { signal });
+    if (isThenable(pushed)) await pushed;
+  }
+
   readonly #popOrEnd = (): Item | End | undefined => this.takeOrEnd(this.#popOne);
   readonly #popOne = (): Item | undefined => this.popOne();
 
