@@ -44,5 +44,9 @@ test('no thread begins before all are at the start line, and each trial counts f
     TIMEOUT_MS,
   );
   onTestFinished(async () => void (await cell.close()));
-  for (let trial = 0; trial < 3; trial++) expect((await cell.trial(1)).map(({ ops }) => ops)).toEqual([3, 3, 3]);
+  for (let trial = 0; trial < 3; trial++) {
+    const threads = await cell.trial(1);
+    expect(threads.map(({ ops }) => ops)).toEqual([3, 3, 3]);
+    expect(threads.map(({ items }) => items).sort()).toEqual([0, 1, 2]);
+  }
 });
