@@ -36,7 +36,7 @@ test.for([
   }
 });
 
-test('no thread begins before all are at the start line, and each trial counts from 0', async () => {
+function openThreeThreads(): OpenCell {
   const [subject] = registry.ofKind('lock');
   const scenario = { path: join(import.meta.dirname, 'fixtures/arrivals.ts'), spec: arrivals };
   const cell = new OpenCell(
@@ -44,6 +44,19 @@ test('no thread begins before all are at the start line, and each trial counts f
     TIMEOUT_MS,
   );
   onTestFinished(async () => void (await cell.close()));
+  return cell;
+}
+
+test('threads are told the speed of the previous trial, which sets their sampling interval', async () => {
+  const cell = openThreeThreads();
+  const previous = await cell.trial(1);
+  const longestNs = Math.max(1, ...previous.map(({ times }) => Number(times.endNs - times.startNs)));
+  const [{ sum: opsPerMs }] = await cell.trial(1);
+  expect(opsPerMs).toBe(Math.round((1e6 * measured(previous, 0, 0).ops) / longestNs));
+});
+
+test('no thread begins before all are at the start line, and each trial counts from 0', async () => {
+  const cell = openThreeThreads();
   for (let trial = 0; trial < 3; trial++) {
     const threads = await cell.trial(1);
     expect(threads.map(({ ops }) => ops)).toEqual([3, 3, 3]);

@@ -8,7 +8,7 @@ import type { ThreadTrial } from '../../../src/lab/harness/cell.ts';
 import { allocateCell } from '../../../src/lab/harness/cell-memory.ts';
 import { begin, leave } from '../../../src/lab/harness/gather.ts';
 import { outcomeOf } from '../../../src/lab/harness/outcome.ts';
-import { GATHERED, LOOK_MASK, STOP, TRIAL } from '../../../src/lab/harness/protocol.ts';
+import { FINISHED, GATHERED, LOOK_MASK, STOP, TRIAL } from '../../../src/lab/harness/protocol.ts';
 import { TIMES, type Times } from '../../../src/lab/harness/task.ts';
 
 // The thread has its CPU for half of the time.
@@ -115,4 +115,10 @@ describe.for([
   test('counts no operation if the other thread never starts', async () => {
     expect((await firstThread(subject, scenario, false)).ops).toBe(0);
   });
+});
+
+test('the last thread to finish wakes the main thread', async () => {
+  const notify = vi.spyOn(Atomics, 'notify');
+  await firstThread('fetch-add', 'add', true);
+  expect(notify.mock.lastCall?.[1]).toBe(FINISHED);
 });
