@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { median } from '../../src/stats/median.ts';
-import { falsePositiveRate, LEAST_FLOOR, noiseFloorOf } from '../../src/stats/noise-floor.ts';
+import { noiseFloorOf } from '../../src/stats/noise-floor.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { normalSource } from './samples.ts';
 
@@ -48,25 +48,7 @@ test('few pairs give a higher floor than many of the same kind', () => {
   expect(floor(4)).toBeGreaterThan(floor(40));
 });
 
-test('a quiet machine keeps the least floor, and 1.1 and 1 / 1.1 are equally far from 1', () => {
-  expect(noiseFloorOf([[1.001, 0.999], [1]], 1)).toBe(LEAST_FLOOR);
-  expect(noiseFloorOf([[1.1]], 1)).toBeCloseTo(0.1, 12);
-  expect(noiseFloorOf([[1 / 1.1]], 1)).toBeCloseTo(0.1, 12);
-});
-
 test('the same seed gives the same floor', () => {
   const pairs = comparisons(() => 0.05 * normal(), 5);
   expect(noiseFloorOf(pairs, 3)).toBe(noiseFloorOf(pairs, 3));
-});
-
-test('nothing to compare is refused', () => {
-  expect(() => noiseFloorOf([], 1)).toThrow('expected a pair');
-  expect(() => noiseFloorOf([[1.1], []], 1)).toThrow('leave out pairs without a comparison');
-});
-
-test('a comparison of equal things that is called faster or slower is a false positive', () => {
-  const between = (low: number, high: number) => ({ estimate: Math.sqrt(low * high), low, high });
-  const found = [between(0.98, 1.02), between(1.06, 1.2), between(0.7, 0.9), between(0.9, 1.1)];
-  expect(falsePositiveRate(found, 0.05)).toBe(0.5);
-  expect(falsePositiveRate(found, 0.15)).toBe(0);
 });

@@ -45,9 +45,9 @@ test('more runs: none where the verdict is there', () => {
   expect(moreRunsNeeded(between(0.99, 1.01), 0.05, 5)).toBe(0);
 });
 
-test('more runs: an arm twice too long needs four times the runs', () => {
-  // As logarithms: floor 0.1, estimate 0.2, arm 0.2 where 0.1 would do.
-  const ratio = { estimate: Math.exp(0.2), low: 1, high: Math.exp(0.4) };
+test.for([0.2, -0.2])('more runs: an arm twice too long needs four times the runs, at %f', (log) => {
+  // As logarithms: floor 0.1, estimate ±0.2, arm 0.2 where 0.1 would do.
+  const ratio = { estimate: Math.exp(log), low: Math.exp(log - 0.2), high: Math.exp(log + 0.2) };
   const more = moreRunsNeeded(ratio, Math.exp(0.1) - 1, 10);
   expect(more).toBeGreaterThanOrEqual(30);
   expect(more).toBeLessThanOrEqual(31);
