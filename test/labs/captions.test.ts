@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLab } from '../../src/lab/find.ts';
+import { renderTable } from '../../src/report/terminal/table.ts';
 import type { OverviewTable } from '../../src/results/format/schema.ts';
 import { workloadPhrases } from '../../src/results/text/workload-text.ts';
 import { contestOf } from '../../src/results/values/contest.ts';
@@ -55,4 +56,9 @@ test('a noisy row is no tie if a faster one is clearly slower than the winner', 
   const rows = summarize(record)[0].rows.toSorted((a, b) => Number(a.perOpNs) - Number(b.perOpNs));
   const { ties, inconclusive } = contestOf(record, rows.at(-1)!, rows.slice(0, -1))!;
   expect([ties, inconclusive].map((own) => own.map(({ label }) => label))).toEqual([['mcs'], ['ttas']]);
+});
+
+test('the terminal’s table of a section says that its time is divided among the threads', () => {
+  const [summary] = summarize(recordedRun('false-sharing'));
+  expect(renderTable(summary, { columns: 200, colour: false })).toContain('time ÷ all threads’ additions');
 });

@@ -6,11 +6,12 @@ import { takeawaysOf } from '../../results/text/words.ts';
 import { directionOf } from '../../results/values/contest.ts';
 import { countsOutcomes } from '../../results/values/outcomes.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
+import { sumsThreads } from '../../results/values/thread-shares.ts';
 import { hasBars, markCount, showsShape } from '../charts/marks.ts';
 import { type FirstMention, sentencesOf } from './first-mention.ts';
 import type { Part } from './frame.ts';
 import { isDecided } from './lead.ts';
-import { measurementsTable } from './measurements.ts';
+import { measurementsTable, sectionCaption } from './measurements.ts';
 import type { MainChart } from './opening.ts';
 import { outcomesTable } from './outcomes.ts';
 import { anchor, folded, renderChartOrTable, renderFigure, renderTwin, type Shown, scrolling } from './section.ts';
@@ -103,6 +104,9 @@ function renderSection(
   const takeaway = first.unsaid(opening);
   const cause = first.unsaid(record.takeaways?.find((candidate) => candidate.section === section.id)?.cause ?? '');
   const cells = rows.map(({ cell }) => cell);
+  // Bars show a throughput as a rate, and other charts may show its inverse.
+  const chart = open?.result.chart;
+  const hasDividedTimes = chart != null && !hasBars(chart) && cells.some(sumsThreads);
   const table = measurementsTable(summary, record, first);
   const details = [
     !isTableOpen && table,
@@ -115,6 +119,7 @@ function renderSection(
   return html`<p>${setup}</p>
 ${isAbove && html`<div class="note"><a href="#content">↑ Chart in the summary</a></div>`}
 ${open !== undefined && renderChartOrTable(title, open)}
+${hasDividedTimes && html`<div class="note">${sectionCaption(record, summary)}</div>`}
 ${isTableOpen && table}
 ${takeaway !== '' && html`<p><b>${takeaway}</b> ${cause}</p>`}
 <div class="folds inline">${folded('Measurements and source code', details)}</div>`;
@@ -135,7 +140,10 @@ ${note(first.unsaid(tableNote))}`;
 function remarksOn(record: LabResult, { section, rows }: SectionSummary): string[] {
   const cells = rows.map(({ cell }) => cell);
   const placement = placementSentence(cells, record);
+  // The setup replaces the question, but not the conditions that follow it.
+  const [, ...conditions] = sentencesOf(section.question);
   return [
+    ...conditions,
     ...(placement ? [placement, smtCaveat(cells, record)] : []),
     ...(section.law === null ? [] : [`Model: ${section.law}.`]),
   ].filter(Boolean);

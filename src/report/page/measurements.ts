@@ -40,12 +40,16 @@ export function measurementsTable(summary: SectionSummary, record: LabResult, fi
 <tr><th scope="row">${row.label}</th>${columns.map(({ style, text }) => html`<td class="${style}">${text(row)}</td>`)}</tr>${failureLine(row, 1 + columns.length)}`;
   const table = scrolling(
     `${section.title}, all measurements`,
-    html`<table><thead><tr><th scope="col">algorithm</th>${columns.map(({ head, style }) => html`<th scope="col" class="${style}">${head}</th>`)}</tr></thead><tbody>${rows.map(line)}</tbody></table>`,
+    html`<table class="cases"><thead><tr><th scope="col">algorithm</th>${columns.map(({ head, style }) => html`<th scope="col" class="${style}">${head}</th>`)}</tr></thead><tbody>${rows.map(line)}</tbody></table>`,
   );
   const note = first.unsaid(speedupNote(summary));
+  return html`${table}<div class="note">${sectionCaption(record, summary)} ${note}</div>`;
+}
+
+/** Columns and axes name their units, but do not say that a time is divided among all threads' operations. */
+export function sectionCaption(record: LabResult, { section, rows }: SectionSummary): string {
   const cells = rows.map(({ cell }) => cell);
-  const caption = captionText(record, section.title, cells, cells.some(sumsThreads) ? timeText(cells) : '');
-  return html`${table}<div class="note">${caption} ${note}</div>`;
+  return captionText(record, section.title, cells, cells.some(sumsThreads) ? timeText(cells) : '');
 }
 
 /** What a speedup includes besides the algorithm, and why a verdict may be weaker than its interval. */

@@ -2,10 +2,12 @@
  * A section as a table for a terminal: a line for each subject, the two backends beside each other; in a sweep, a line for each subject and
  * backend and a column for each value. Costs carry their unit, so that no legend is needed.
  */
+
 import { styleText } from 'node:util';
-import { duration, scaleFor, significant, singular, times } from '../../io/quantity.ts';
+import { duration, scaleFor, significant, times } from '../../io/quantity.ts';
 import { padWidth, printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
 import type { Section } from '../../results/format/schema.ts';
+import { timeText } from '../../results/text/caption.ts';
 import { paramText, paramValue } from '../../results/text/param-text.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import { isOpenLoop } from '../../results/values/load.ts';
@@ -177,13 +179,12 @@ function split(grid: Grid, parts: readonly Part[], columns: number): Grid[] {
 
 /** `time per item; x = speedup over ringbuf-js in JavaScript; ? = inconclusive` */
 function noteOf({ baseline, rows }: SectionSummary, parts: readonly Part[]): string {
-  const operation = singular(rows[0]?.cell.metric.ops);
+  const time = timeText(rows.map(({ cell }) => cell));
   const backends = [...new Set(rows.map(({ cell }) => backendName(cell)))];
   if (baseline === null || !parts.includes(ratioText))
-    return `time per ${operation}${backends.length === 1 ? `, in ${backends[0]}` : ''}`;
-  const note = `time per ${operation}`;
+    return `${time}${backends.length === 1 ? `, in ${backends[0]}` : ''}`;
   const open = rows.some(({ ratio, verdict }) => ratio !== null && verdict === 'inconclusive')
     ? '; ? = inconclusive'
     : '';
-  return `${note}; x = speedup over ${baseline.label} in ${backendName(baseline.cell)}${open}`;
+  return `${time}; x = speedup over ${baseline.label} in ${backendName(baseline.cell)}${open}`;
 }

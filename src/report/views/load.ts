@@ -63,7 +63,7 @@ function caption(hasSaturated: boolean, floorNs: number | null): string {
     floorNs === null
       ? ''
       : ` The dashed line is the p99 of threads that only read the clock, ${duration(floorNs)}. A p99 with a hollow point, or a * in the table, is ${BY_MACHINE}, and ranks no queue.`;
-  const saturated = ` A case whose median trial delivers less than ${percent(MIN_DELIVERED_SHARE)} of its load is saturated and has no point: its latency grows for as long as the load lasts, so its time under “All measurements” depends on the length of a trial.`;
+  const saturated = ` A case whose median trial delivers less than ${percent(MIN_DELIVERED_SHARE)} of its load is saturated and has no point: its latency grows for as long as the load lasts, so its time in the table of measurements depends on the length of a trial.`;
   return `Latency runs from the time when an item was due until the consumer is done with it, and includes up to 2 clock reads. The chart has the p99 of the median trial, since a few stalls can decide that of all trials.${floor} CPU use is the consumer’s.${hasSaturated ? saturated : ''}`;
 }
 

@@ -20,6 +20,7 @@ export default {
       sentence: 'Each segment is one thread’s share of the CPU time. A job lasts as long as its busiest thread works.',
       chart: chart(bars),
       table: table(bars),
+      tableNote: 'These are shares of the CPU time. A job lasts as long as its busiest thread works.',
     };
   },
 } satisfies View;

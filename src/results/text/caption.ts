@@ -8,7 +8,7 @@ import { workloadPhrases } from './workload-text.ts';
 /** @param title - what it says of the workload is not repeated. @param unit - empty if the columns name it. */
 export function captionText(record: LabResult, title: string, cells: readonly Cell[], unit: string): string {
   const chosen = Object.keys(record.request?.workload?.values ?? {});
-  const workload = workloadPhrases(cells, chosen).filter((phrase) => !title.includes(phrase));
+  const workload = workloadPhrases(cells, chosen, title);
   const parts = [backendText(record, cells), workload.join(', '), unit];
   return `${parts.filter(Boolean).join('; ')}.`;
 }
