@@ -43,11 +43,13 @@ function specifierOf(source: string, from: string | null): string {
   return path ?? `crosscore/${relative(join(PROJECT, 'src'), source).replaceAll(sep, '/').replace(/\.ts$/, '')}`;
 }
 
-/** Returns `null` if the source is on another drive, or if the path has a character that ends or changes a specifier. */
+/** Returns `null` if no relative path is safe: behind a link, across drives, or with a character that changes a specifier. */
 function relativeImport(from: string, source: string): string | null {
-  // Node.js resolves imports from a file's real path. A linked workspace keeps `../src`, which `ownSource` finds in any checkout.
-  const folder = pathWithin(PROJECT, from) === null && existsSync(from) ? realpathSync(from) : from;
-  const path = relative(folder, source).replaceAll(sep, '/');
+  // Behind a link, `..` leads Node.js and the kernel compilers to different folders.
+  const isLinked = existsSync(from) && realpathSync(from) !== resolve(from);
+  // A linked workspace keeps `../src`, which `ownSource` finds in any checkout.
+  if (isLinked && pathWithin(PROJECT, from) === null) return null;
+  const path = relative(from, source).replaceAll(sep, '/');
   if (isAbsolute(path) || /['#?%\\]/.test(path)) return null;
   return path.startsWith('.') ? path : `./${path}`;
 }

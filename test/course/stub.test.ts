@@ -7,11 +7,12 @@ import { temporaryFolder } from '../temporary-folder.ts';
 
 const text = "import { a } from './a.ts';\n// #hole call it\na();\n// #end\n";
 
-test('a stub behind a symbolic link imports from its real folder', ({ skip }) => {
+test('a stub behind a symbolic link imports the package by name', ({ skip }) => {
   const root = realpathSync(temporaryFolder({ 'private/var/stub.ts': '' }));
   linkOrSkip(skip, join(root, 'private/var'), join(root, 'var'));
-  const stub = solvedStub({ path: join(root, 'my code/solution.ts'), text }, join(root, 'var'));
-  expect(stub).toContain("import { a } from '../../my code/a.ts';");
+  const solution = { path: join(root, 'my code/solution.ts'), text };
+  expect(solvedStub(solution, join(root, 'var'))).toContain(" from 'crosscore/");
+  expect(solvedStub(solution, join(root, 'private/var'))).toContain(" from '../../my code/a.ts'");
 });
 
 test.for(["o'brien", 'C#', '100%'])('a stub imports the package by name if the path leads through %s', (name) => {
