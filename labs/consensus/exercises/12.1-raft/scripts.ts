@@ -124,6 +124,14 @@ export const FOLLOWER: readonly Script[] = [
   },
 
   (cluster, random) => manyLeaders(cluster, random, false),
+
+  function sameCommandInLaterTerm(cluster) {
+    // A client has retried at the next leader, so only their terms tell the two first entries apart.
+    const second = [entry(2, 1), entry(2, 2)];
+    cluster.append('n2', 1, [entry(1, 1)], 0);
+    cluster.append('n3', 2, second, 0, 1);
+    cluster.append('n3', 2, second, 1, 2);
+  },
 ];
 
 /** Leaders whose logs branch off each other send random parts of them, and some messages arrive terms later. */
@@ -504,5 +512,13 @@ export const DEDUPLICATION: readonly Script[] = [
       cluster.expectValue(7, `${ONCE} ${why}`);
       cluster.restart();
     }
+  },
+
+  function repeatedValues(cluster) {
+    const why = 'A write with a new msg_id is a new request, even if its value was written before.';
+    cluster.elect();
+    for (const [index, value] of [1, 1, 2, 1].entries())
+      cluster.expectReply('client1', { type: 'write', key: 0, value, msg_id: index + 1 }, { type: 'write_ok' }, why);
+    cluster.expectValue(1, why);
   },
 ];

@@ -37,8 +37,14 @@ const MAX_UPDATES = 16;
 
 /** Most runs have at most this many updates, so that a failure is short. */
 const FEW_UPDATES = 5;
+/** Some runs end with these writes, one at a time, so that a value does not identify its update. */
+const REPEATED_VALUES = [1, 1, 2, 1];
 const WAIT_MS = 5000;
 const READ = { type: 'read', key: 0 };
+
+function write(value: number): Update {
+  return { operation: { type: 'write', value }, result: { type: 'write_ok' }, value };
+}
 
 /** Each update that succeeds raises the value, so a read shows how many have been applied. */
 function updateOf(before: number | undefined, random: Random): Update {
@@ -48,7 +54,7 @@ function updateOf(before: number | undefined, random: Random): Update {
   if (before === undefined || random.below(2) === 0) return add;
   const failure = { type: 'error', code: ERROR.preconditionFailed };
   return [
-    { operation: { type: 'write', value }, result: { type: 'write_ok' }, value },
+    write(value),
     { operation: { type: 'cas', from: before, to: value }, result: { type: 'cas_ok' }, value },
     { operation: { type: 'cas', from: 0, to: value }, result: failure, value: before },
   ][random.below(3)];
@@ -85,7 +91,8 @@ export function runUpdates(shapeOf: ShapeOf, program: Program, trial: Generated,
     request: network.request(node, body) as Asked['request'],
   });
   const logsNow = () => replicas.map((replica) => ask(replica, { type: 'log' }).request.reply?.log as unknown[]);
-  const count = seed % 8 === 0 ? MAX_UPDATES : 1 + random.below(FEW_UPDATES);
+  const overlapping = seed % 8 === 0 ? MAX_UPDATES : 1 + random.below(FEW_UPDATES);
+  const count = overlapping + (seed % 8 === 7 ? REPEATED_VALUES.length : 0);
   const updates: (Update & Asked)[] = [];
   const nameOf = (index: number): string => `Update ${index + 1}, sent at ${ms(updates[index].request.atMs)},`;
   let committed = 0;
@@ -139,9 +146,14 @@ export function runUpdates(shapeOf: ShapeOf, program: Program, trial: Generated,
 
   function sendUpdates(): string | undefined {
     while (updates.length < count) {
-      const update = updateOf(updates.at(-1)?.value, random);
+      const update =
+        updates.length < overlapping
+          ? updateOf(updates.at(-1)?.value, random)
+          : write(REPEATED_VALUES[updates.length - overlapping]);
       updates.push({ ...update, ...ask(replicas[0], { ...update.operation, key: 0, session: updates.length }) });
-      const sentence = runUntil(network.nowMs + (updates.length < count ? 1 + random.below(MAX_INTERVAL_MS) : WAIT_MS));
+      const sentence = runUntil(
+        network.nowMs + (updates.length < overlapping ? 1 + random.below(MAX_INTERVAL_MS) : WAIT_MS),
+      );
       if (sentence) return sentence;
     }
     if (committed < count) return `${nameOf(committed)} got no reply.`;

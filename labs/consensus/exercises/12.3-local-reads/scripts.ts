@@ -53,6 +53,12 @@ export class World {
     }
   }
 
+  /** Commits a write of the value that a later position will write again. No read may end at this entry. */
+  writeValueOf(position: number): void {
+    const request = { type: 'write', key: 0, value: 10 * position, msg_id: this.#log.length + 1 } as const;
+    this.#log.push({ client: 'client99', replica: 'n2', request });
+  }
+
   /** Commits an earlier entry again, as happens if a client retries. It takes a position but has no effect. */
   repeat(position: number): void {
     this.#log.push(this.#log[position - 1]);
@@ -184,6 +190,17 @@ export const WRITES: readonly Script[] = [
     world
       .read({ after: 5 })
       .isAnswered('it has got all 5 entries. An entry that repeats an earlier one has a position too');
+  },
+
+  function repeatedValues(world) {
+    // The log's values are 20, 20, 50, 40 and 50.
+    world.writeValueOf(2);
+    world.commit(0);
+    world.ownWrite(1, 0);
+    world.writeValueOf(5);
+    world.write(2);
+    world.commit(2);
+    world.read({ after: 5 }).isAnswered('it has got all 5 entries. A value may be written more than once');
   },
 ];
 

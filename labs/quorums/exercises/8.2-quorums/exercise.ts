@@ -12,6 +12,7 @@ import {
 import * as situations from './situations.ts';
 import {
   barelyIntersecting,
+  inSequence,
   majorities,
   missChance,
   quorumsOf,
@@ -52,7 +53,11 @@ export default defineExercise<Store>({
     scripted('no faults', 'Each request takes one round trip, and a read returns the last write.', situations.healthy),
     scripted('equal timestamps', 'All replicas let the same write win.', situations.simultaneous),
     scripted('overlapping writes', 'The write that starts later wins.', situations.overlapping),
-    scripted('intersection', 'A read sees a write exactly if their quorums intersect.', situations.intersection),
+    scripted(
+      'intersection',
+      'A read sees a write exactly if their quorums intersect.',
+      inSequence(situations.intersection, situations.repeatedValue),
+    ),
     scripted('partition', 'A side of a partition replies exactly if it has a quorum.', situations.partition),
     caseStage({
       ...{ name: 'stale reads', sizes: [3, 5], seeds: 1 },
@@ -69,7 +74,7 @@ export default defineExercise<Store>({
     scripted(
       'new-old inversion',
       'After a read, no later read returns an older value.',
-      situations.inversion,
+      inSequence(situations.inversion, situations.repeatedValueInversion),
       MAJORITIES,
     ),
     scripted(

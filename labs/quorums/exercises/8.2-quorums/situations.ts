@@ -24,6 +24,7 @@ type Answer = number | null | undefined;
 
 export const DELAY_MS = 10;
 const WAIT_MS = 1000;
+const COMPARE_VERSIONS = 'Different writes can have the same value, so compare their versions.';
 
 /** Seeds 1 to N² stand for all pairs. */
 export function quorumsOf({ size, seed }: { size: number; seed: number }): Quorums {
@@ -108,6 +109,12 @@ const twoValues = (random: Random): number[] => random.shuffled([0, 1, 2, 3, 4, 
 
 export type Situation = (client: Client, trial: NetworkTrial & Quorums, network: Network) => void;
 
+export function inSequence(...situations: Situation[]): Situation {
+  return (client, trial, network) => {
+    for (const situation of situations) situation(client, trial, network);
+  };
+}
+
 export const healthy: Situation = (client, { nodes, random }) => {
   const written = new Map<number, number>();
   for (let nth = 0; nth < 10; nth++) {
@@ -166,6 +173,22 @@ export const intersection: Situation = (client, { nodes, random, readQuorum, wri
     );
 };
 
+/** Writes a, b and a again to key 1. Only their versions tell the first a from the second. */
+export const repeatedValue: Situation = (client, { nodes, random, readQuorum, writeQuorum }) => {
+  const [a, b] = twoValues(random);
+  const second = random.shuffled(nodes).slice(0, writeQuorum);
+  const third = random.shuffled(nodes).slice(0, writeQuorum);
+  const readers = random.shuffled(nodes).slice(0, readQuorum);
+  client.ask(random.shuffled(nodes), 1, a);
+  client.ask(second, 1, b);
+  client.ask(third, 1, a);
+  const found = client.ask(readers, 1);
+  if (readers.some((node) => third.includes(node)) && found !== a)
+    client.complain(
+      `All replicas got a write of ${a}, then ${listed(second)} one of ${b}, and then ${listed(third)} one of ${a} again. A read from ${listed(readers)} returned ${textOf(found)}. ${COMPARE_VERSIONS}`,
+    );
+};
+
 /** `ask` checks that exactly the sides with a quorum reply. */
 export const partition: Situation = (client, { nodes, random }) => {
   const [order, cut] = [random.shuffled(nodes), 1 + random.below(nodes.length - 1)];
@@ -209,6 +232,23 @@ export const inversion: Situation = (client, { nodes, random, seed, readQuorum }
   if (found[0] === latest && found[1] === old)
     client.complain(
       `New-old inversion: an unfinished write of ${latest} had reached only ${writer}. A read from ${listed(first)} returned ${latest}, but a later read from ${listed(second)} returned the older ${old}.`,
+    );
+};
+
+/** As `inversion`, on key 1. The first read hears only the value a: its new version at the writer, and an old one elsewhere. */
+export const repeatedValueInversion: Situation = (client, { nodes, random, readQuorum, writeQuorum }) => {
+  const [a, b] = twoValues(random);
+  const [writer, ...others] = random.shuffled(nodes);
+  const holders = [writer, ...others.slice(0, writeQuorum - 1)];
+  const first = random.shuffled([writer, ...others.toReversed().slice(0, readQuorum - 1)]);
+  const second = others.slice(0, readQuorum);
+  client.ask(random.shuffled(nodes), 1, a);
+  client.ask(holders, 1, b);
+  client.ask([writer], 1, a);
+  const found = [client.ask(first, 1), client.ask(second, 1)];
+  if (found[0] === a && found[1] === b)
+    client.complain(
+      `New-old inversion: after writes of ${a} and ${b}, an unfinished write of ${a} had reached only ${writer}. A read from ${listed(first)} returned ${a}, but a later read from ${listed(second)} returned the older ${b}. ${COMPARE_VERSIONS}`,
     );
 };
 
