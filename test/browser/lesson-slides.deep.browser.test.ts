@@ -24,7 +24,7 @@ describeInBrowser('a projected lesson', ({ folder, visit }) => {
       for (const heading of headings) {
         await slide.getByRole('heading', { name: heading, exact: true }).waitFor();
         expect(await page.getByRole('heading').allTextContents()).toEqual([heading]);
-        expect(await slide.locator('p:visible:not(:has(img))').count(), heading).toBeLessThanOrEqual(1);
+        expect(await slide.locator('p:visible:not(:has(img), .definition p)').count(), heading).toBeLessThanOrEqual(1);
         await expectLegible(slide, heading);
         for (const image of await slide.locator('img').all()) await expectLegibleFigure(image, scratch, heading);
         for (const frame of await slide.locator('iframe').all()) {
@@ -37,7 +37,20 @@ describeInBrowser('a projected lesson', ({ folder, visit }) => {
       }
       await page.keyboard.press('Escape');
       expect(await page.getByRole('heading').count()).toBe(headings.length);
-      expect(await page.locator('.takeaway:visible').count()).toBe(0);
+      expect(await page.locator(':is(.takeaway, .definition):visible').count()).toBe(0);
+    });
+  });
+
+  test('Space turns one slide, also after a click on a button, and each slide prints on a page', LONG, async () => {
+    await visit(`${address}#lesson/2`, PROJECTOR, async (page) => {
+      await page.getByRole('button', { name: 'Project' }).click();
+      await page.getByRole('button', { name: 'Next section' }).click();
+      for (const key of ['Space', 'Space', 'Space', 'Shift+Space']) await page.keyboard.press(key);
+      expect(await page.locator('.current .definition p:visible').textContent()).toMatch(/^Lost update: /);
+      const pdf = await page.pdf({ preferCSSPageSize: true });
+      expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(
+        await page.locator('.lesson section').count(),
+      );
     });
   });
 

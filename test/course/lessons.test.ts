@@ -42,3 +42,25 @@ test.for(lessons)('lesson $number has figures, and a short sentence for each sli
   for (const [, heading, next] of markdown.matchAll(/^#+ (?!Summary|Step through it)(.+)\n\n(.*)/gm))
     expect(next, heading).toMatch(/^<!-- slide: (?:\S+ ){1,25}-->$/);
 });
+
+/** These words are in italics for emphasis. */
+const EMPHASIZED = ['before', 'obliges', 'through'];
+
+test('each term in italics is on its slide, or on an earlier one', () => {
+  let projected = '';
+  const missing: string[] = [];
+  for (const { number, path } of lessons) {
+    const [markdown] = readFileSync(path, 'utf8')
+      .toLowerCase()
+      .replaceAll(/^```[\s\S]*?^```/gm, '')
+      .split('## summary');
+    for (const section of markdown.split(/^(?=#)/m)) {
+      projected += section.match(/^(?:#|\||<!-- (?:slide|term):).*/gm)?.join('\n');
+      for (const [, term] of section.matchAll(/(?<!\*)\*(\w[^*\n]*)\*(?!\*)/g)) {
+        const stem = term.replace(/(?:s|ly)$/, '');
+        if (!projected.includes(stem) && !EMPHASIZED.includes(term)) missing.push(`${number}: ${term}`);
+      }
+    }
+  }
+  expect(missing).toEqual([]);
+});

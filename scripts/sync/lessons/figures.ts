@@ -71,7 +71,7 @@ export const CHARTS: Readonly<Record<string, CostChart>> = {
   },
   '4-costs': {
     lab: 'waiting',
-    title: 'Wake-up latency on two CPUs',
+    title: 'Wake-up latency on two CPUs, with reading the clock',
     rows: [
       ['1 waiter, spinning', 'eventcount.wake-up/pause/js/2/cores'],
       ['1 waiter, sleeping', 'eventcount.wake-up/park/js/2/cores'],
@@ -87,7 +87,7 @@ export const CHARTS: Readonly<Record<string, CostChart>> = {
     lab: 'structures',
     title: 'Time per operation, for two threads together',
     rows: [
-      ['stack, lock-free', 'stack.pairs/treiber/js/2/cores'],
+      ['stack, lock-free, no backoff', 'stack.pairs/treiber/js/2/cores'],
       ['stack, with a mutex', 'stack.pairs/stack-futex/js/2/cores'],
       ['hash map, reads without a lock', 'map.mix/open-addressing/js/2/cores/readPercent=90'],
       ['hash map, with a mutex', 'map.mix/map-futex/js/2/cores/readPercent=90'],
@@ -142,7 +142,7 @@ export const CHARTS: Readonly<Record<string, CostChart>> = {
   },
   '7-pinning': {
     lab: 'pinning',
-    title: 'Round trip between two threads that spin',
+    title: 'Round trip between two threads that spin, then sleep',
     rows: [
       ['not pinned', 'ring.ping-pong/spsc-cached/js/2/none'],
       ['pinned to two cores', 'ring.ping-pong/spsc-cached/js/2/cores'],

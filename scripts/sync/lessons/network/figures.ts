@@ -9,8 +9,10 @@ import type { Body } from '../../../../src/net/program.ts';
 import type { Run } from '../../../../src/net/trace.ts';
 import { drawBoxes } from '../boxes.ts';
 import type { CostChart } from '../costs.ts';
+import { drawMessages } from '../messages.ts';
 import { drawIntervals, type Interval } from './intervals.ts';
 import { drawLogs } from './logs.ts';
+import { RAFT_DIAGRAMS } from './raft-figures.ts';
 import { replacedLeader } from './raft-run.ts';
 import { drawRun } from './run-diagram.ts';
 import * as runs from './runs.ts';
@@ -31,9 +33,9 @@ export const NETWORK_CHARTS: Readonly<Record<string, CostChart>> = {
   },
   '11-costs': {
     lab: 'replication',
-    title: 'Time per operation',
+    title: 'Time per operation in JavaScript',
     rows: [
-      ['compare-and-swap, one thread', 'counter.add/cas-loop/js/1/cores/threads=1'],
+      ['load and CAS, one thread', 'counter.add/cas-loop/js/1/cores/threads=1'],
       ['request to an owner thread', 'delegation.asking-server/ffwd/js/2/cores/operation=2'],
       ['Multi-Paxos, simulated LAN', 'call.simulated-latency/multi-paxos/js/1/none'],
     ],
@@ -60,6 +62,18 @@ export function networkDiagrams(): Record<string, string> {
       ['An overloaded one misses its heartbeats, and is removed', [['down'], ['removed'], ['240 %']]],
     ]),
     '9-skew': drawRun(runs.skewedEdit(title.edit), titleLabel, 'has Draft'),
+    '9-lock': drawMessages(
+      ['A', 'B'],
+      [
+        [0, 1, 'request, time 3'],
+        [1, 0, 'ack'],
+        [1, 0, 'request, time 6'],
+        { lane: 0, note: 'has the lock, and defers its ack' },
+        { lane: 0, note: 'releases' },
+        [0, 1, 'ack'],
+        { lane: 1, note: 'enters' },
+      ],
+    ),
     '9-gossip': drawRun(runs.relayedEdit(), titleLabel),
     '9-vectors': drawBoxes([
       ['The laptop has seen', [['2 edits of the laptop'], ['1 of the phone'], ['0 of the tablet']]],
@@ -80,6 +94,7 @@ export function networkDiagrams(): Record<string, string> {
     '11-split-vote': drawRun(withoutDistantLosses(runs.splitVote()), electionLabel),
     '11-paxos': drawRun(withoutDistantLosses(runs.adoptedValue()), paxosLabel),
     '11-promise': drawRun(withoutDistantLosses(runs.preemptedBallot()), paxosLabel),
+    ...RAFT_DIAGRAMS,
     '11-logs': drawLogs(replacedLeader()),
   };
 }

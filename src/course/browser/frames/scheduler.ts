@@ -12,7 +12,7 @@ import type { Playable } from '../../counterexample/playable.ts';
 import { type LessonProgram, withVariants } from '../../lesson-program.ts';
 import { type FoundPuzzle, programOf } from '../../puzzle.ts';
 import type { PuzzleAnswers } from '../data.ts';
-import { isSlideKey } from '../slide-keys.ts';
+import { slideKey } from '../slide-keys.ts';
 
 interface Puzzles {
   readonly id: string;
@@ -64,10 +64,11 @@ export function start(
 
 /** After a click in this frame, the page around it receives no key events. */
 function forwardSlideKey(event: KeyboardEvent): void {
-  if (!document.documentElement.classList.contains('projected') || !isSlideKey(event)) return;
+  const key = slideKey(event);
+  if (!document.documentElement.classList.contains('projected') || key === null) return;
   event.preventDefault();
   event.stopPropagation();
-  post({ slideKey: event.key });
+  post({ slideKey: key });
 }
 
 /** As in the terminal game, the learner's file keeps the best answer to each puzzle. */

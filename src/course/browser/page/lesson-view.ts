@@ -1,7 +1,7 @@
 /** A lesson, to read or to project section by section. lesson.css does the layout. */
 import { element, setText } from '../../../check/play/page/element.ts';
 import type { CourseData, PageLesson } from '../data.ts';
-import { isSlideKey, SLIDE_STEPS } from '../slide-keys.ts';
+import { SLIDE_STEPS, slideKey } from '../slide-keys.ts';
 import { button, type View, withMarkup } from './markup.ts';
 import { schedulerFrame } from './scheduler-frame.ts';
 
@@ -29,7 +29,11 @@ export function lessonView(course: CourseData, { route, title, html, programs }:
     else show(current + SLIDE_STEPS[key]);
   };
   const onKey = (event: KeyboardEvent): void => {
-    if (isProjected() && isSlideKey(event)) onSlideKey(event.key);
+    const key = slideKey(event);
+    if (!isProjected() || key === null) return;
+    // Space would also press the button that has the focus.
+    event.preventDefault();
+    onSlideKey(key);
   };
   const scheduler =
     programs &&
@@ -40,6 +44,7 @@ export function lessonView(course: CourseData, { route, title, html, programs }:
     button('←', () => show(current - 1), { 'aria-label': 'Previous section' }),
     position,
     button('→', () => show(current + 1), { 'aria-label': 'Next section' }),
+    button('Print', () => print()),
     button('Close', () => project(false)),
   ];
   const root: HTMLElement = element(

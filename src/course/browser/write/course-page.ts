@@ -35,6 +35,7 @@ const SYLLABUS = join(PROJECT, 'labs/README.md');
 const SCHEDULER = /<!-- scheduler -->.*?<!-- \/scheduler -->/s;
 /** The sentence that replaces a section's paragraphs when the lesson is projected. */
 const SLIDE = /^<!-- slide: (.+) -->$/gm;
+const TERM = /^<!-- term: (.+?): (.+) -->$/gm;
 const CONTROLS = `<p class="controls">On this page, your file is in the editor. <strong>Run</strong> grades it and
 shows the report below it. <strong>Hint</strong> does what <code>--hint</code> does. Other commands and flags, and lines such as <code>Replay</code>,
 need crosscore on Node.js. <strong>Download answers</strong> gives you the folder <code>workspace</code> for them.</p>`;
@@ -165,7 +166,8 @@ function routeOf({ number }: Lesson): string {
 async function pageLesson(lesson: Lesson, handouts: Handouts): Promise<PageLesson> {
   const markdown = readFileSync(lesson.path, 'utf8')
     .replace(SCHEDULER, '<div class="scheduler"></div>')
-    .replaceAll(SLIDE, '<div class="takeaway">\n\n$1\n\n</div>\n');
+    .replaceAll(SLIDE, '<div class="takeaway">\n\n$1\n\n</div>\n')
+    .replaceAll(TERM, '<div class="definition">\n\n**$1:** $2\n\n</div>\n');
   const document = handouts.handout(lesson.path, markdown, { hasSolutions: true, linksSources: false });
   if (lesson.programPath === null) return { ...document, programs: null };
   return { ...document, programs: compiled(await lessonPrograms(lesson), `lesson ${lesson.number}`, 'Program') };

@@ -63,7 +63,7 @@ describe('lost messages', () => {
 
   test.for([50, 300, 3000])('the table has the cost of a timeout of %i ms', (timeoutMs) => {
     const faults: Fault[] = [{ kind: 'drop', chance: 0.1, ...ALWAYS }];
-    const payments = upTo(500).map((seed) =>
+    const payments = upTo(10_000).map((seed) =>
       runs.onePayment(onChargeOnce, { seed, faults, latency: uniform(50, 150) }, timeoutMs),
     );
     const flightsTo = (node: string) => payments.map(({ trace }) => trace.flights.filter(({ to }) => to === node));
