@@ -10,6 +10,7 @@ const FARTHEST = 256;
 const THREADS = 2;
 /** Of JavaScript in terms of WebAssembly. */
 const MORE = { JavaScript: { above: 1 }, WebAssembly: { below: 1 } };
+const ABOUT_EQUAL = { above: 0.8, below: 1.25 };
 
 /** The program that learners run first adds atomically, in JavaScript. */
 const overFarthest = (strideBytes: number): Measured => ({
@@ -33,7 +34,13 @@ export default {
   ],
   5: [
     { part: 'larger factor', asks: 'choice', of: fallInJavaScript, among: MORE, notModelled: 'JavaScript' },
-    { part: 'more nanoseconds', asks: 'choice', of: addedInJavaScript, among: MORE, notModelled: 'JavaScript' },
+    {
+      part: 'more nanoseconds',
+      asks: 'choice',
+      of: addedInJavaScript,
+      among: { ...MORE, neither: ABOUT_EQUAL },
+      notModelled: 'JavaScript',
+    },
   ],
 } satisfies Predictions;
 

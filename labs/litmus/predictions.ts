@@ -25,7 +25,7 @@ const howOften = (shape: string): Prediction => ({
   among: {
     never: { below: 1e-7 },
     'once in a million': { above: 1e-7, below: 1e-4 },
-    'once in a thousand': { above: 1e-4, below: 0.01 },
+    'once in a thousand, up to 1 %': { above: 1e-4, below: 0.01 },
     'more than one of a hundred': { above: 0.01 },
   },
 });
