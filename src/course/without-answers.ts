@@ -3,27 +3,34 @@ import { marked } from 'marked';
 const TAG = /<(\/?)details\b[^>]*>/gi;
 const COMMENT = /<!--[\s\S]*?-->/g;
 
-/** Removes a handout's answers, which are its `details` elements. One that is not closed runs to the end. */
 export function withoutAnswers(handout: string): string {
+  const parts = splitAnswers(handout).kept.map((part) => part.replace(/^\s*\n/, '').trimEnd());
+  return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
+}
+
+/**
+ * A handout's answers are its `details` elements. One that is not closed runs to the end.
+ * The content of each follows the kept text that has the same index.
+ */
+export function splitAnswers(handout: string): { kept: string[]; answers: string[] } {
   // An answer that is commented out is still an answer.
   const markdown = handout.replaceAll(COMMENT, (comment) => (/<details\b/i.test(comment) ? '' : comment));
   const kept: string[] = [];
-  let keptFrom = 0;
+  const answers: string[] = [];
+  let partFrom = 0;
   let depth = 0;
   const inCode = tagsInCode(markdown);
   for (const { 0: tag, 1: slash, index } of markdown.matchAll(TAG)) {
-    if (inCode.has(index)) continue;
-    if (slash === '') {
-      if (depth === 0) kept.push(markdown.slice(keptFrom, index));
-      depth++;
-    } else if (depth > 0) {
-      depth--;
-      keptFrom = index + tag.length;
-    }
+    const opens = slash === '';
+    if (inCode.has(index) || (!opens && depth === 0)) continue;
+    depth += opens ? 1 : -1;
+    const isNested = depth > (opens ? 1 : 0);
+    if (isNested) continue;
+    (opens ? kept : answers).push(markdown.slice(partFrom, index));
+    partFrom = index + tag.length;
   }
-  if (depth === 0) kept.push(markdown.slice(keptFrom));
-  const parts = kept.map((part) => part.replace(/^\s*\n/, '').trimEnd());
-  return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
+  (depth === 0 ? kept : answers).push(markdown.slice(partFrom));
+  return { kept, answers };
 }
 
 /** Returns the offsets of the tags in fenced and inline code. An indented tag counts as an answer, to be safe. */

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { beforeAll, expect, test } from 'vitest';
+import { readMarkingCsv } from '../../src/course/grade/marking-table.ts';
 import { download, exercise, goTo, grade, LONG, PASS_ON, tokenRing, writeCourse } from './course-page.ts';
 import { describeInBrowser, violationsOf } from './pages.ts';
 
@@ -53,10 +54,13 @@ describeInBrowser("a week's page", ({ folder, visit }) => {
     });
     const sheet = (): string => readFileSync(join(folder(), 'sheet/marking.csv'), 'utf8');
     expect((await exercise(folder(), 'grade', 'no-code', '--out', 'sheet')).code).toBe(0);
-    expect(sheet()).toMatch(/,Predict 1,.*,A new answer,\n.*,An old question\?,bo,,answered,An old answer,/);
+    expect(sheet()).toMatch(/,Predict 1,.*,A new answer,.*\n.*,An old question\?,bo,,answered,An old answer,/);
     const { text } = await exercise(folder(), 'grade', 'no-code', 'lab:ladder', '--out', 'sheet');
     expect(text).toContain('There are also answers for 2.4.');
-    expect(sheet()).toMatch(/^.*\n(Lab ladder,.*,bo,,blank,,\n)+$/);
+    const rows = readMarkingCsv(Buffer.from(sheet()))?.map(
+      ({ handout, student, status }) => `${handout}, ${student}, ${status}`,
+    );
+    expect(new Set(rows)).toEqual(new Set(['Lab ladder, bo, blank']));
   });
 
   test('written answers reach the teacher, can be cleared, and come back from unzipped files', LONG, async () => {

@@ -1,14 +1,17 @@
 /** The part of `exercise grade` that gathers written answers for the teacher to mark. */
 import type { FoundExercise } from '../../course/find.ts';
 import type { Student } from '../../course/grade/class-files.ts';
-import { writeMarkingSheet, writeWrittenAnswers } from '../../course/grade/grade-files.ts';
+import { type WrittenSheet, writeMarkingSheet, writeWrittenAnswers } from '../../course/grade/grade-files.ts';
 import { exerciseHandout, type Handout, labHandout } from '../../course/grade/handout-questions.ts';
+import { hasInvalidMark, markTotals } from '../../course/grade/marking-totals.ts';
 import { typedName, unreadableFiles, writtenAnswers } from '../../course/grade/student-answers.ts';
 import { labsWithQuestions } from '../../course/predict/find.ts';
-import { listed } from '../../io/counted.ts';
+import { counted, listed } from '../../io/counted.ts';
 import { printable } from '../../io/printable.ts';
+import { shellWord } from '../../io/shell-word.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import { paragraph, type TextOutput } from '../terminal/output-text.ts';
+import { showsSolutions } from './starter-repository.ts';
 
 export async function namedHandouts(exercises: readonly FoundExercise[], labs: readonly string[]): Promise<Handout[]> {
   return [...exercises.map(exerciseHandout), ...(await Promise.all([...new Set(labs)].map(labHandout)))];
@@ -37,9 +40,9 @@ export function gatherWritten(
   students: readonly Student[],
   handouts: readonly Handout[],
 ): void {
-  const { page, backup } = writeMarkingSheet(folder, students, handouts);
-  output.line(`Marking sheet: ${toCaller(page)}`);
-  if (backup !== null) output.line(`Earlier sheet, with any marks: ${toCaller(backup)}`);
+  // In a template repository, students run this command too.
+  const shown = showsSolutions() ? handouts : handouts.map(withoutModelAnswers);
+  printSheet(output, folder, writeMarkingSheet(folder, students, shown));
   for (const [name, namesakes] of Map.groupBy(students, typedName)) {
     if (name === '' || namesakes.length < 2) continue;
     const submissions = listed(namesakes.map((student) => printable(student.name)));
@@ -60,6 +63,43 @@ export function gatherWritten(
       output,
       `Written answers may be missing because of damage to ${listed(damaged)}. Ask for them again.`,
       'yellow',
+    );
+}
+
+function withoutModelAnswers(handout: Handout): Handout {
+  return { ...handout, questions: handout.questions.map((question) => ({ ...question, modelAnswer: '' })) };
+}
+
+function printSheet(output: TextOutput, folder: string, sheet: WrittenSheet): void {
+  const { rows, unmatched } = sheet;
+  const warn = (text: string): void => paragraph(output, printable(text), 'yellow');
+  output.line(`Marking sheet: ${toCaller(sheet.pagePath)}`);
+  if (sheet.backupPath !== null) output.line(`Earlier sheet, with any marks: ${toCaller(sheet.backupPath)}`);
+  if (sheet.isEarlierUnreadable)
+    warn(
+      'No marks were kept, because the earlier sheet is not valid CSV or lacks its column headings. Repair it, save it as marking.csv, and grade again.',
+    );
+  const kept = rows.filter(({ mark }) => mark !== '').length;
+  if (kept > 0) output.line(`Kept ${counted(kept, 'mark')}. Totals: ${toCaller(sheet.totalsPath)}`);
+  const unmarked = markTotals(rows).reduce((sum, total) => sum + total.unmarked, 0);
+  if (unmarked > 0)
+    paragraph(
+      output,
+      `Mark ${counted(unmarked, 'answer')} in marking.csv. To keep the marks and add them up, grade again with --out ${shellWord(toCaller(folder))}`,
+    );
+  const changed = new Set(rows.filter(({ review }) => review !== '').map(({ student }) => student));
+  if (changed.size > 0)
+    warn(`Answers of ${listed([...changed])} have changed. They are flagged in the column "review".`);
+  const invalid = rows.filter(hasInvalidMark);
+  if (invalid.length > 0) {
+    const [{ mark, student, handout, number }] = invalid;
+    warn(
+      `The totals leave out ${counted(invalid.length, 'non-numeric mark')}, such as "${mark}" for ${student} in ${handout}, ${number}.`,
+    );
+  }
+  if (unmatched.length > 0)
+    warn(
+      `The totals leave out ${counted(unmatched.length, 'earlier row')} at the end of marking.csv, whose student or question is not in this run.`,
     );
 }
 

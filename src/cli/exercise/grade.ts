@@ -34,7 +34,10 @@ export const PER_PART_FLAG = {
 } as const;
 
 const FLAGS = {
-  out: { type: 'string', what: 'folder for the grades (default: a new one in reports/grades/)' },
+  out: {
+    type: 'string',
+    what: 'folder for the grades; marks in its marking.csv are kept (default: a new one in reports/grades/)',
+  },
   single: { type: 'boolean', what: "DIR is one student's submission" },
   gradescope: { type: 'boolean', what: 'as --single, and write results.json even if there is no score' },
   exercises: EXERCISES_FLAG,

@@ -6,13 +6,16 @@ import { csvLine } from '../../results/format/csv.ts';
 import type { Effort } from '../exercise.ts';
 import { json } from '../handed-out.ts';
 import type { Limits } from '../judge.ts';
+import { carryMarks, type MarkedSheet } from './carry-marks.ts';
 import type { Student } from './class-files.ts';
 import type { Copies } from './copies.ts';
 import { type Grade, totalOf } from './grade.ts';
 import { gradescopeResults } from './gradescope.ts';
 import type { Handout } from './handout-questions.ts';
 import { markingPage } from './marking-page.ts';
-import { markingCsv, markingSheet } from './marking-sheet.ts';
+import { markingSheet } from './marking-sheet.ts';
+import { markingCsv, readMarkingCsv } from './marking-table.ts';
+import { markTotals, totalsCsv } from './marking-totals.ts';
 import { writtenText } from './written-text.ts';
 
 /** `name` is the one that the student typed into the page, or empty. */
@@ -62,22 +65,34 @@ export function writeWrittenAnswers(
   return taken.size > 0 ? join(folder, 'written') : null;
 }
 
-/** Writes the sheet as a page and as a table. Returns the paths of the page, and of a backup if one was made. @throws WriteFailed */
+export interface WrittenSheet extends MarkedSheet {
+  readonly pagePath: string;
+  readonly totalsPath: string;
+  readonly backupPath: string | null;
+  /** There was an earlier table, but its marks could not be read. */
+  readonly isEarlierUnreadable: boolean;
+}
+
+/** Writes the sheet as a page and as a table, with the marks of the table that is there, and their totals. @throws WriteFailed */
 export function writeMarkingSheet(
   folder: string,
   students: readonly Student[],
   handouts: readonly Handout[],
-): { page: string; backup: string | null } {
-  const sheet = markingSheet(students, handouts);
-  const page = join(folder, 'marking.html');
-  writeWhole(page, markingPage(sheet));
-  return { page, backup: replaceWithBackup(join(folder, 'marking'), markingCsv(sheet)) };
+): WrittenSheet {
+  const stem = join(folder, 'marking');
+  const earlier = existsSync(`${stem}.csv`) ? readFileSync(`${stem}.csv`) : null;
+  const earlierRows = earlier === null ? [] : readMarkingCsv(earlier);
+  const sheet = carryMarks(markingSheet(students, handouts), earlierRows ?? []);
+  const backupPath = replaceWithBackup(stem, earlier, markingCsv([...sheet.rows, ...sheet.unmatched]));
+  const pagePath = `${stem}.html`;
+  const totalsPath = `${stem}-totals.csv`;
+  writeWhole(pagePath, markingPage(sheet));
+  writeWhole(totalsPath, totalsCsv(markTotals(sheet.rows)));
+  return { ...sheet, pagePath, totalsPath, backupPath, isEarlierUnreadable: earlierRows === null };
 }
 
-/** The teacher may have typed marks into the earlier table, so it is kept unless it equals the new one. */
-function replaceWithBackup(stem: string, csv: string): string | null {
-  const path = `${stem}.csv`;
-  const earlier = existsSync(path) ? readFileSync(path) : null;
+/** The teacher may have edited the earlier table, so it is kept unless it equals the new one. */
+function replaceWithBackup(stem: string, earlier: Buffer | null, csv: string): string | null {
   let backup: string | null = null;
   if (earlier !== null && earlier.toString() !== csv) {
     let number = 1;
@@ -85,7 +100,7 @@ function replaceWithBackup(stem: string, csv: string): string | null {
     backup = `${stem}-earlier-${number}.csv`;
     writeWhole(backup, earlier);
   }
-  writeWhole(path, csv);
+  writeWhole(`${stem}.csv`, csv);
   return backup;
 }
 

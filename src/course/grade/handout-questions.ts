@@ -4,7 +4,7 @@ import { marked, type Token, type Tokens } from 'marked';
 import type { FoundExercise } from '../find.ts';
 import { questionsOf } from '../predict/find.ts';
 import { currentWording } from '../predict/reworded.ts';
-import { withoutAnswers } from '../without-answers.ts';
+import { splitAnswers, withoutAnswers } from '../without-answers.ts';
 import {
   type HandoutQuestion,
   isSameQuestion,
@@ -17,6 +17,16 @@ import {
 export interface NumberedQuestion extends HandoutQuestion {
   /** The label with the question's number, which that of a lab's prediction lacks. */
   readonly heading: string;
+  /** This is empty if the handout has none. */
+  readonly modelAnswer: string;
+}
+
+/** A question or an answer. Its number is empty if it is not in a numbered list. */
+interface Item {
+  /** The index of its section in the handout. */
+  readonly section: number;
+  readonly number: string;
+  readonly text: string;
 }
 
 export interface Handout {
@@ -36,36 +46,36 @@ const ENTITIES: Readonly<Record<string, string>> = {
 
 /** Finds the same questions in the Markdown as `addAnswerFields` does in the page. */
 export function exerciseHandout({ exercise: { id: route, title }, handout }: FoundExercise): Handout {
-  const questions: NumberedQuestion[] = [];
-  const add = (section: string, number: string, blocks: Token[]): void => {
-    const label = nextLabel(section, number, questions);
-    questions.push({ route, label, heading: label, question: plainText(blocks) });
-  };
   const markdown = readFileSync(handout, 'utf8');
-  for (const [heading, ...blocks] of splitSections(withoutAnswers(markdown))) {
-    const section = QUESTION_SECTION.exec(plainText([heading]))?.[1];
-    if (!section) continue;
-    const lists = blocks.filter((block): block is Tokens.List => block.type === 'list' && block.ordered);
-    for (const { items, start } of lists)
-      for (const [index, item] of items.entries()) add(section, String(Number(start) + index), item.tokens);
-    if (lists.length === 0) add(section, '', blocks);
+  const asked = splitSections(withoutAnswers(markdown)).flatMap(([heading, ...blocks], section) => {
+    const kind = QUESTION_SECTION.exec(plainText([heading]))?.[1];
+    return kind ? listItems(blocks, section).map((item) => ({ ...item, kind })) : [];
+  });
+  const answers = modelAnswers(markdown);
+  const questions: NumberedQuestion[] = [];
+  for (const item of asked) {
+    const label = nextLabel(item.kind, item.number, questions);
+    const texts = answers.filter((answer) => isAnswerTo(answer, item, asked)).map(({ text }) => text);
+    questions.push({ route, label, heading: label, question: item.text, modelAnswer: texts.join('\n') });
   }
   return { route, title: `${route} ${title}`, questions };
 }
 
 export async function labHandout(lab: string): Promise<Handout> {
   const route = `lab/${lab}`;
-  const { rounds } = await questionsOf(lab);
+  const { rounds, handout } = await questionsOf(lab);
+  const answers = modelAnswers(readFileSync(handout, 'utf8'));
+  const answerTo = (number: number): string => answers.find((answer) => answer.number === String(number))?.text ?? '';
   const questions = rounds.flatMap(({ asked }) => {
     const predictions = asked.map(({ question, prediction: { part = '' } }) => ({
       ...labPrediction(route, question.text, part),
       heading: `Predict ${question.number}${part && ` (${part})`}`,
+      modelAnswer: answerTo(question.number),
     }));
-    const explanation = labExplanation(
-      route,
-      asked.map(({ question }) => question.number),
-    );
-    return [...predictions, { ...explanation, heading: explanation.label }];
+    const numbers = [...new Set(asked.map(({ question }) => question.number))];
+    const explanation = labExplanation(route, numbers);
+    const modelAnswer = numbers.map((number) => `${number}. ${answerTo(number)}`).join('\n');
+    return [...predictions, { ...explanation, heading: explanation.label, modelAnswer }];
   });
   return { route, title: `Lab ${lab}`, questions };
 }
@@ -75,6 +85,30 @@ export function questionIndex({ questions }: Handout, answered: HandoutQuestion)
   const reworded = { ...answered, question: currentWording(answered.question) };
   const index = questions.findIndex((asked) => isSameQuestion(reworded, asked));
   return index < 0 ? questions.length : index;
+}
+
+function modelAnswers(markdown: string): Item[] {
+  const { kept, answers } = splitAnswers(markdown);
+  return answers.flatMap((answer, index) => {
+    const section = splitSections(kept.slice(0, index + 1).join('\n\n')).length - 1;
+    return listItems(marked.lexer(answer.replace(/<summary\b.*?<\/summary>/is, '')), section);
+  });
+}
+
+/** Numbers may start anew, so an answer is for the last question with its number. Whatever has no number stands for its whole section. */
+function isAnswerTo(answer: Item, question: Item, asked: readonly Item[]): boolean {
+  if (answer.number === '' || question.number === '') return answer.section === question.section;
+  const last = asked.findLast(({ section, number }) => section <= answer.section && number === answer.number);
+  return last === question;
+}
+
+/** Returns the items of the numbered lists, or else the whole text as one item. */
+function listItems(blocks: Token[], section: number): Item[] {
+  const lists = blocks.filter((block): block is Tokens.List => block.type === 'list' && block.ordered);
+  if (lists.length === 0) return [{ section, number: '', text: plainText(blocks) }];
+  return lists.flatMap(({ items, start }) =>
+    items.map(({ tokens }, index) => ({ section, number: String(Number(start) + index), text: plainText(tokens) })),
+  );
 }
 
 /** Each section begins with its heading of level 2. */

@@ -1,5 +1,4 @@
 /** An assignment's written answers, by question, with a row for every student. */
-import { csvLine } from '../../results/format/csv.ts';
 import { byLabel, type WrittenAnswer } from '../written-answers.ts';
 import type { Student } from './class-files.ts';
 import { type Handout, questionIndex } from './handout-questions.ts';
@@ -13,15 +12,18 @@ export interface SheetRow {
   readonly answer: string;
 }
 
-export interface SheetQuestion {
+export interface SheetQuestion<Row = SheetRow> {
   readonly heading: string;
+  /** All versions of a question share this part of the heading. */
+  readonly label: string;
   readonly question: string;
-  readonly rows: readonly SheetRow[];
+  readonly modelAnswer: string;
+  readonly rows: readonly Row[];
 }
 
-export interface SheetSection {
+export interface SheetSection<Row = SheetRow> {
   readonly title: string;
-  readonly questions: readonly SheetQuestion[];
+  readonly questions: readonly SheetQuestion<Row>[];
 }
 
 interface StudentAnswer extends WrittenAnswer {
@@ -38,10 +40,10 @@ export function markingSheet(students: readonly Student[], handouts: readonly Ha
 function sheetSection(handout: Handout, students: readonly Student[], answers: readonly StudentAnswer[]): SheetSection {
   const byIndex = Map.groupBy(answers, (answer) => questionIndex(handout, answer));
   const others = byIndex.get(handout.questions.length) ?? [];
-  const questions = handout.questions.flatMap(({ heading, question }, index) => {
+  const questions = handout.questions.flatMap(({ heading, question, modelAnswer }, index) => {
     const replaced = others.filter(({ label }) => label === heading);
     const rows = students.map((student) => sheetRow(student, byIndex.get(index) ?? [], replaced));
-    return [{ heading, question, rows }, ...otherVersions(replaced)];
+    return [{ heading, label: heading, question, modelAnswer, rows }, ...otherVersions(replaced)];
   });
   const removed = others.filter(({ label }) => !handout.questions.some(({ heading }) => heading === label));
   return { title: handout.title, questions: [...questions, ...otherVersions(removed)] };
@@ -52,7 +54,9 @@ function otherVersions(answers: readonly StudentAnswer[]): SheetQuestion[] {
   const byQuestion = Map.groupBy(answers.toSorted(byLabel), ({ label, question }) => `${label}/${question}`);
   return [...byQuestion.values()].map((group) => ({
     heading: `${printableText(group[0].label)} (other version)`,
+    label: printableText(group[0].label),
     question: printableText(group[0].question),
+    modelAnswer: '',
     rows: [...new Set(group.map(({ student }) => student))].map((student) => sheetRow(student, group, [])),
   }));
 }
@@ -65,14 +69,4 @@ function sheetRow(student: Student, answers: readonly StudentAnswer[], replaced:
   if (texts.size > 0) return { ...row, status: 'answered' };
   if (replaced.some(isOwn)) return { ...row, status: 'other version' };
   return { ...row, status: unreadableFiles(student).length > 0 ? 'unreadable' : 'blank' };
-}
-
-/** The column `mark` is left to the teacher. Excel needs the byte-order mark to read UTF-8. */
-export function markingCsv(sheet: readonly SheetSection[]): string {
-  const lines = [['handout', 'number', 'question', 'student', 'name', 'status', 'answer', 'mark']];
-  for (const { title, questions } of sheet)
-    for (const { heading, question, rows } of questions)
-      for (const { student, name, status, answer } of rows)
-        lines.push([title, heading, question, student, name, status, answer, '']);
-  return `\ufeff${lines.map(csvLine).join('')}`;
 }

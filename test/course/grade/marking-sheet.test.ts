@@ -3,10 +3,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gatherWritten } from '../../../src/cli/exercise/grade-written.ts';
 import type { FoundExercise } from '../../../src/course/find.ts';
+import { carryMarks, type MarkedSheet } from '../../../src/course/grade/carry-marks.ts';
 import { classFiles } from '../../../src/course/grade/class-files.ts';
 import { exerciseHandout, type Handout, labHandout } from '../../../src/course/grade/handout-questions.ts';
 import { markingPage } from '../../../src/course/grade/marking-page.ts';
-import { markingCsv, markingSheet, type SheetSection } from '../../../src/course/grade/marking-sheet.ts';
+import { markingSheet } from '../../../src/course/grade/marking-sheet.ts';
+import { markingCsv } from '../../../src/course/grade/marking-table.ts';
 import { answerKey, labPrediction, questionKey, writtenIn } from '../../../src/course/written-answers.ts';
 import { predictionKeys } from '../../release/questions.ts';
 import { folderWith, type Tree } from './tree.ts';
@@ -27,8 +29,8 @@ const MARKDOWN = `# Mine
 </details>
 `;
 
-function ownHandout(): Handout {
-  const handout = join(folderWith({ 'README.md': MARKDOWN }), 'README.md');
+function ownHandout(markdown = MARKDOWN): Handout {
+  const handout = join(folderWith({ 'README.md': markdown }), 'README.md');
   return exerciseHandout({ exercise: { id: '20.1', title: 'Mine' }, handout } as FoundExercise);
 }
 
@@ -36,8 +38,9 @@ function answered(place: string, question: string, answer: string): Record<strin
   return { [`question/${place}`]: question, [`written/${place}`]: answer };
 }
 
-async function sheetFor(tree: Tree, handout: Handout = ownHandout()): Promise<SheetSection[]> {
-  return markingSheet((await classFiles(folderWith(tree), [], false)).students, [handout]);
+async function sheetFor(tree: Tree, handout: Handout = ownHandout()): Promise<MarkedSheet> {
+  const { students } = await classFiles(folderWith(tree), [], false);
+  return carryMarks(markingSheet(students, [handout]), []);
 }
 
 test('the sheet has only the assignment, every student, and each answer under the question that it answered', async () => {
@@ -53,7 +56,8 @@ test('the sheet has only the assignment, every student, and each answer under th
     'b/page (1).json': `\ufeff${JSON.stringify(answered('20.1/Explain 2', 'How?', 'so'))}`,
     'c.zip': 'cut off',
   });
-  expect(markingCsv(sheet).replaceAll('20.1 Mine,', '').split('\n').slice(1, -1)).toEqual([
+  const lines = markingCsv(sheet.rows).split('\n').slice(1, -1);
+  expect(lines.map((line) => line.split(',').slice(1, 8).join())).toEqual([
     'Predict 1,Is a < b always true?,a,Ada,answered,no,',
     'Predict 1,Is a < b always true?,b,,blank,,',
     'Predict 1,Is a < b always true?,c,,unreadable,,',
@@ -71,7 +75,7 @@ test("a student's text is neither markup nor a formula, and keeps its tabs", asy
   const sheet = await sheetFor({ 'a/workspace/page.json': JSON.stringify(state) });
   expect(markingPage(sheet)).not.toContain('<b>');
   expect(markingPage(sheet)).toContain('=1\t&lt;b&gt;\nx');
-  expect(markingCsv(sheet)).toContain(`"'=1\t<b>\nx"`);
+  expect(markingCsv(sheet.rows)).toContain(`"'=1\t<b>\nx"`);
 });
 
 test("a lab's predictions from the page and from a workspace are numbered as in the handout", async () => {
@@ -82,7 +86,7 @@ test("a lab's predictions from the page and from a workspace are numbered as in 
     'a/workspace/page.json': JSON.stringify({ 'prediction/lab/false-sharing/And at 32 bytes?/': '4' }),
     'b/workspace/predictions.ndjson': `${line('32')}\n${line('64')}\n{"lab": "fal`,
   };
-  const [{ questions }] = await sheetFor(tree, await labHandout('false-sharing'));
+  const [{ questions }] = (await sheetFor(tree, await labHandout('false-sharing'))).sections;
   expect(questions[1].rows.map(({ status }) => status)).toEqual(['blank', 'unreadable']);
   expect(questions.slice(0, 4).map(({ heading, rows }) => [heading, ...rows.map(({ answer }) => answer)])).toEqual([
     ['Predict 1', '', '64'],
@@ -113,7 +117,7 @@ test("the key of every lab's prediction gives back its question and part, althou
   }
 });
 
-test('grading again keeps typed marks, and names a resubmission', async () => {
+test('grading again backs up a sheet that it cannot read, and names a resubmission', async () => {
   const state = JSON.stringify({ name: 'Ada' });
   const tree = { 'a/workspace/page.json': state, 'late/workspace/page.json': state };
   const { students } = await classFiles(folderWith(tree), [], false);
@@ -122,5 +126,17 @@ test('grading again keeps typed marks, and names a resubmission', async () => {
   gatherWritten({ columns: 200, colour: false, line: (text = '') => lines.push(text) }, out, students, [ownHandout()]);
   const backups = [1, 2].map((number) => readFileSync(join(out, `marking-earlier-${number}.csv`), 'utf8'));
   expect(backups).toEqual(['last week', 'my marks']);
+  expect(lines.join(' ')).toContain('No marks were kept');
   expect(lines.join(' ')).toContain('a and late have the same name, Ada.');
+});
+
+test('each question has its model answer, also where the numbers start anew', async () => {
+  const modelAnswers = ({ questions }: Handout): string[] => questions.map(({ modelAnswer }) => modelAnswer);
+  expect(modelAnswers(ownHandout())).toEqual(['No.', '']);
+  const more =
+    '## Explain again\n1. How?\n\n<details>\n\n1. *So*.\n\n</details>\n\n## Explain more\nAnd?\n\n<details>Thus.';
+  expect(modelAnswers(ownHandout(`${MARKDOWN}\n${more}`))).toEqual(['No.', '', 'So.', 'Thus.']);
+  const sheet = await sheetFor({ 'a/workspace/page.json': '{}' }, await labHandout('false-sharing'));
+  expect(markingPage(sheet)).toContain('Model answer:</strong> 64 bytes.');
+  expect(sheet.rows[3].model_answer).toMatch(/^1\. 64 bytes.*\n2\. .*\n3\. .*$/);
 });

@@ -1,0 +1,129 @@
+/** Carries the teacher's marks from the earlier marking.csv to the rows of a new sheet. */
+import { createHash } from 'node:crypto';
+import { currentWording } from '../predict/reworded.ts';
+import type { SheetQuestion, SheetRow, SheetSection } from './marking-sheet.ts';
+import { markValue, type TableRow } from './marking-table.ts';
+
+export type MarkedRow = SheetRow & TableRow;
+
+export interface MarkedSheet {
+  readonly sections: readonly SheetSection<MarkedRow>[];
+  readonly rows: readonly MarkedRow[];
+  /** These earlier rows have a mark or a note, but their student or question is not in this run. A later run may have it. */
+  readonly unmatched: readonly TableRow[];
+}
+
+const NOT_COUNTED = 'not counted: not in this run';
+
+export function carryMarks(sheet: readonly SheetSection[], earlier: readonly TableRow[]): MarkedSheet {
+  const unused = new Set(earlier);
+  const byId = Map.groupBy(earlier, placeId);
+  const byStudent = Map.groupBy(earlier, (row) => textKey(row, row.student));
+  const byName = Map.groupBy(earlier, (row) => textKey(row, row.name));
+
+  function withEarlier(row: MarkedRow, candidates: readonly TableRow[] = []): MarkedRow {
+    const free = candidates.filter((candidate) => unused.has(candidate));
+    const match = free.find(hasTeacherInput) ?? free.at(0);
+    if (match === undefined) return row;
+    unused.delete(match);
+    return withMark(row, match);
+  }
+
+  function markedRows(title: string, question: SheetQuestion): MarkedRow[] {
+    const rows = question.rows.map((answer) => {
+      const row = unmarkedRow(title, question, answer);
+      // An answer that is now under another version of its question was under the bare label.
+      const byText = [question.heading, question.label].flatMap(
+        (number) => byStudent.get(textKey({ ...row, number }, row.student)) ?? [],
+      );
+      return withEarlier(row, byId.get(placeId(row)) ?? byText);
+    });
+    // A resubmission under another file name inherits the marks of the one that it has replaced.
+    const namesakes = Map.groupBy(rows, ({ name }) => name);
+    return rows.map((row) => {
+      if (hasTeacherInput(row) || row.name === '' || namesakes.get(row.name)?.length !== 1) return row;
+      return withEarlier(row, byName.get(textKey(row, row.name)));
+    });
+  }
+
+  const sections = sheet.map(({ title, questions }) => ({
+    title,
+    questions: questions.map((question) => ({ ...question, rows: markedRows(title, question) })),
+  }));
+  // A row without a student or an id is the teacher's own, such as a sum.
+  const unmatched = [...unused].filter((row) => hasTeacherInput(row) && (row.student !== '' || row.id !== ''));
+  return {
+    sections,
+    rows: sections.flatMap(({ questions }) => questions.flatMap(({ rows }) => rows)),
+    unmatched: unmatched.map((row) => ({ ...row, status: NOT_COUNTED })),
+  };
+}
+
+/** A spreadsheet may turn the answer 1/2 into a date, but leaves the id alone: a hash of the row's place, and one of its answer. */
+function unmarkedRow(
+  handout: string,
+  { heading, label, question, modelAnswer }: SheetQuestion,
+  row: SheetRow,
+): MarkedRow {
+  const id = `r${digest(handout, label, question, row.student)}-${answerDigest(row.answer)}`;
+  return {
+    ...row,
+    handout,
+    number: heading,
+    question,
+    mark: '',
+    review: '',
+    model_answer: modelAnswer,
+    id,
+    notes: new Map(),
+  };
+}
+
+function placeId({ id }: TableRow): string {
+  return id.split('-')[0];
+}
+
+/** The flag on a changed answer stays until it has a new mark. */
+function withMark(row: MarkedRow, earlier: TableRow): MarkedRow {
+  const { mark, review, notes } = earlier;
+  if (hasSameAnswer(row, earlier)) return { ...row, mark, review: mark === '' ? review : '', notes };
+  if (mark !== '') return { ...row, review: `changed (earlier mark: ${mark})`, notes };
+  return { ...row, review: review || (earlier.answer === '' ? '' : 'changed'), notes };
+}
+
+function hasSameAnswer({ answer }: TableRow, earlier: TableRow): boolean {
+  if (earlier.id !== '') return earlier.id.endsWith(`-${answerDigest(answer)}`);
+  return normalizedCell(earlier.answer) === normalizedCell(answer);
+}
+
+function hasTeacherInput({ mark, review, notes }: TableRow): boolean {
+  return mark !== '' || review !== '' || notes.size > 0;
+}
+
+/** An encoding such as Windows-1252 loses some symbols, so only the ASCII words of a question count. */
+function textKey({ handout, number, question }: TableRow, person: string): string {
+  const words = currentWording(question).replaceAll(/\W/g, '');
+  return JSON.stringify([handout, number, words, person].map(normalizedCell));
+}
+
+/** Ignores what saving commonly changes: white space, the apostrophe before a formula, and the form of numbers and truth values. */
+function normalizedCell(cell: string): string {
+  const text = cell
+    .normalize()
+    .replaceAll(/'(?=\s*[=+\-@])/g, '')
+    .replaceAll(/\s+/g, ' ')
+    .trim();
+  if (/^(?:true|false)$/i.test(text)) return text.toLowerCase();
+  const [, number, percent] = /^(.*?) ?(%?)$/.exec(text) as RegExpExecArray;
+  // The comma of 1,000 may separate thousands or decimals.
+  const value = /,\d{3}$/.test(number) ? null : markValue(number);
+  return value === null ? text : `${value}${percent}`;
+}
+
+function answerDigest(answer: string): string {
+  return digest(answer.normalize().replaceAll(/\s+/g, ' ').trim());
+}
+
+function digest(...texts: string[]): string {
+  return createHash('sha256').update(JSON.stringify(texts)).digest('hex').slice(0, 12);
+}
