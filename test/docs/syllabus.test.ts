@@ -1,6 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { CHARTS } from '../../scripts/sync/lessons/figures.ts';
+import { NETWORK_CHARTS } from '../../scripts/sync/lessons/network/figures.ts';
 import { CORE_PATH, SEQUELS, TWINS } from '../../src/course/core-path.ts';
 import { anchor } from '../../src/io/markdown-table.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
@@ -50,19 +52,46 @@ test('the syllabus agrees with the list on the core path and on the hours', () =
   expect(syllabus).toContain(`All ${exercises.length} exercises take about ${hours(exercises)} hours`);
 });
 
-test('the syllabus lists the core path in order, and a term follows it', () => {
-  const idsOfRows = (heading: string, row = /^\| \d/) =>
-    sectionOf(heading)
-      .split('\n')
-      .filter((line) => row.test(line))
-      .map((line) => [...line.matchAll(/\[(\d+\.\d+)\]/g)].map(([, id]) => id));
-  expect(idsOfRows('The core path', /^\d+\. /)).toEqual(CORE_PATH.map((id) => [id]));
+test('the syllabus lists the core path in order', () => {
+  const listed = [...sectionOf('The core path').matchAll(/^\d+\. .*\[(\d+\.\d+)\]/gm)].map(([, id]) => id);
+  expect(listed).toEqual(CORE_PATH);
   expect(syllabus).toContain(`these ${CORE_PATH.length} exercises`);
-  expect(
-    idsOfRows('A term')
-      .flat()
-      .filter((id) => CORE_PATH.includes(id)),
-  ).toEqual(CORE_PATH);
+});
+
+describe('a term', () => {
+  const weeks = Array.from(sectionOf('A term').match(/^\| \d.*/gm) ?? [], (row) => {
+    const [, lesson, inClass, homework, extra, predicted, twin] = row.split('|');
+    return { lesson, work: inClass + homework + extra, predicted, twin };
+  });
+  const lessonWeek = (number: string) => weeks.findIndex(({ lesson }) => lesson.includes(`lessons/${number}-`));
+  const workWeek = (id: string) => weeks.findIndex(({ work }) => work.includes(`[${id}]`));
+
+  test('takes the lessons in order', () => {
+    const numbers = [...sectionOf('A term').matchAll(/lessons\/(\d+)-/g)].map(([, number]) => Number(number));
+    expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
+  });
+
+  test('has no exercise before the lessons that its handout opens with', () => {
+    for (const { id, folder } of exercises) {
+      const [opening] = readFileSync(join(labs, folder, 'README.md'), 'utf8').split('\n## ');
+      for (const [, number] of opening.matchAll(/lessons\/(\d+)-/g))
+        expect(workWeek(id), id).toBeGreaterThanOrEqual(lessonWeek(number));
+    }
+  });
+
+  test('collects the predictions of a lab before a lesson shows its chart', () => {
+    for (const [figure, { lab }] of Object.entries({ ...CHARTS, ...NETWORK_CHARTS })) {
+      const soFar = weeks.slice(0, lessonWeek(figure.split('-')[0]) + 1);
+      expect(soFar.map(({ predicted }) => predicted).join(), figure).toContain(`[${lab}]`);
+    }
+  });
+
+  test('recalls the twin of an exercise from an earlier week', () => {
+    for (const [first, second] of TWINS) {
+      expect(workWeek(second), second).toBeGreaterThanOrEqual(workWeek(first));
+      if (workWeek(second) > workWeek(first)) expect(weeks[workWeek(second)].twin).toContain(`[${first}]`);
+    }
+  });
 });
 
 test.each(
@@ -104,8 +133,8 @@ test('the two-hour plan meets false sharing', () => {
   expect(sectionOf('Two hours')).toContain('predict false-sharing');
 });
 
-test('the class plans require only the core path, and a term has all of it and logical clocks', () => {
-  expect(idsIn('A term', 2, 3)).toEqual([...idsOf(core), '4.2'].sort());
+test('the class plans require only the core path, and a term has all of it, logical clocks and Raft', () => {
+  expect(idsIn('A term', 2, 3)).toEqual([...idsOf(core), '4.2', '4.3', '12.1'].sort());
   expect(idsOf(core)).toEqual(
     expect.arrayContaining([...idsIn('Two hours', 2), ...idsIn('One day', 2), ...idsIn('Five weeks on threads', 2, 3)]),
   );
