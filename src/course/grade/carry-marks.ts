@@ -14,6 +14,7 @@ export interface MarkedSheet {
 }
 
 const NOT_COUNTED = 'not counted: not in this run';
+const SPREADSHEET_DIGITS = 15;
 
 export function carryMarks(sheet: readonly SheetSection[], earlier: readonly TableRow[]): MarkedSheet {
   const unused = new Set(earlier);
@@ -114,10 +115,11 @@ function normalizedCell(cell: string): string {
     .replaceAll(/\s+/g, ' ')
     .trim();
   if (/^(?:true|false)$/i.test(text)) return text.toLowerCase();
-  const [, number, percent] = /^(.*?) ?(%?)$/.exec(text) as RegExpExecArray;
-  // The comma of 1,000 may separate thousands or decimals.
-  const value = /,\d{3}$/.test(number) ? null : markValue(number);
-  return value === null ? text : `${value}${percent}`;
+  const digits = text.replace(/ ?%$/, '');
+  const hasThousands = /^[1-9]\d{0,2}(?:,\d{3})+$/.test(digits);
+  const value = markValue(hasThousands ? digits.replaceAll(',', '') : digits);
+  if (value === null) return text;
+  return (text.endsWith('%') ? value / 100 : value).toPrecision(SPREADSHEET_DIGITS);
 }
 
 function answerDigest(answer: string): string {

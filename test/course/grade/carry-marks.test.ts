@@ -48,6 +48,7 @@ test.for<[string, string | Buffer]>([
   ],
   ['with semicolons and decimal commas', MARKED.replaceAll(',', ';').replace('0.50', '0,5')],
   ['without leading zeros and apostrophes', MARKED.replaceAll(/00|'/g, '')],
+  ['with a percentage', MARKED.replace('0.50', '50.0%')],
   ['in Windows-1252', Buffer.from(MARKED.replaceAll('–', '\x96').replaceAll('\n', '\r\n'), 'latin1')],
   ['in UTF-16 with tabs', Buffer.from(`\ufeff${MARKED.replaceAll(',', '\t')}`, 'utf16le')],
 ])('marks survive a late submission if the sheet was saved %s', async ([, saved]) => {
