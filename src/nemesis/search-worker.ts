@@ -34,7 +34,12 @@ function passes(protocol: Protocol, scenario: Scenario): boolean {
 }
 
 function tracked(protocol: Protocol): Protocol {
-  return { ...protocol, program: (...args) => withTrackedCalls(protocol.program(...args)) };
+  return {
+    ...protocol,
+    program: (...args) => withTrackedCalls(protocol.program(...args)),
+    // A protocol checks its rules only for its own program, which it would not recognize in the wrapper.
+    invariant: (setting) => protocol.invariant?.(setting, protocol.program) ?? (() => undefined),
+  };
 }
 
 function printedBeforeError(protocol: Protocol, seed: number): string[] {

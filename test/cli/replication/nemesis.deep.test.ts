@@ -49,6 +49,11 @@ test('protocols pass, by name and from a file with the example of the guide', as
   expect(eventsOf(stdout).at(-1)).toEqual({ type: 'result', verdicts: ['pass', 'pass'], interrupted: false });
 });
 
+test("a violation of one of the protocol's own rules is shrunk too", async () => {
+  const { code, stderr } = await ended(started('raft', '--bug', 'commits-old-term', '--json'));
+  expect([code, stderr]).toEqual([4, expect.stringMatching(/The invariant[\s\S]*Shrunk to \d replicas/)]);
+});
+
 test('a seeded bug is shrunk and drawn, and the printed command repeats it', async () => {
   const first = await ended(started('raft', '--bug', 'leader-reads-locally', '--json'));
   expect(first.code, first.stderr).toBe(4);
