@@ -109,15 +109,18 @@ async function measureCell(
       backend,
       subject,
       scenario,
+      params,
       placement: { oversubscribed: threads.length > cpus.length, cpus: threads },
     });
     const warmup = new Warmup(plan, coldMs.get(planned));
     await cell.trial(plan.trialMs); // also waits for the threads
     while (!warmup.isOver) {
+      cell.setParams(warmup.earlyParams ?? params);
       const startMs = performance.now();
       const cost = costOf(measured(await cell.trial(plan.trialMs), 0, 0));
       warmup.add(performance.now() - startMs, cost);
     }
+    cell.setParams(params);
     if (!coldMs.has(planned)) coldMs.set(planned, warmup.coldMs);
     const trial = measured(await cell.trial(trialMs), 0, 0);
     const [violation] = scenario.spec.violations(trial.threads, params, subject.spec);

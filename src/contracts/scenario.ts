@@ -111,7 +111,10 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
   readonly endsItself?: true;
   /** Scales the shortest warm-up, where V8 goes on compiling after the speed looks steady, or the roles warm themselves up. */
   readonly warmupFactor?: number;
-  /** Values for the first warm-up trials, if the case's own make too few calls for V8 to optimize. Each needs a `word`. */
+  /**
+   * Values for the first warm-up trials, if the case's own make too few calls for V8 to optimize. Each needs a `word`.
+   * Absent: in JavaScript, the parameters with `isWork` are shortened.
+   */
   warmupParams?(params: Params): Params;
   /** Operations per sample; absent: 1. The value and the percentiles refer to one operation. */
   perSample?(params: Params): number;

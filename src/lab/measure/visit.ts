@@ -1,4 +1,5 @@
 /** One benchmark case in one block: it opens a visit, with its own memory and compiled code, or resumes a parked one. */
+import type { Params } from '../../contract.ts';
 import { isOnNode } from '../../machine/pages.ts';
 import type { CellSetup, LineWaits, MeasuredCell, ThreadTrial } from '../harness/cell.ts';
 import { CannotMeasure, WorkersLost } from '../harness/errors.ts';
@@ -122,10 +123,10 @@ export class Visit {
     const warmup = this.#warmup;
     if (warmup === null) return;
     const { scenario, params } = run.cell;
-    const early = warmup.isEarly && scenario.spec.warmupParams?.(params);
-    if (early) this.#open?.setParams?.({ ...params, ...early });
+    const early = warmup.earlyParams;
+    if (early) this.#open?.setParams?.(early);
     const startMs = this.#context.now();
-    const trial = await this.measure(this.#plan.trialMs);
+    const trial = await this.measure(this.#plan.trialMs, early ?? params);
     if (early) this.#open?.setParams?.(params);
     if (trial === null) return;
     run.warmupTrials++;
@@ -139,9 +140,9 @@ export class Visit {
     run.steady = !warmup.isSpeedingUp;
   }
 
-  /** Runs the workers for so long; `null`: the case has failed. */
-  measure(durationMs: number): Promise<MeasuredTrial | null> {
-    return this.#guarded(async () => this.#open && this.#checked(await this.#open.trial(durationMs)));
+  /** Runs the workers for so long; `null`: the case has failed. @param params - what the workers have, if not the case's own. */
+  measure(durationMs: number, params?: Params): Promise<MeasuredTrial | null> {
+    return this.#guarded(async () => this.#open && this.#checked(await this.#open.trial(durationMs), params));
   }
 
   /** An uninterrupted trial, or one pass of the case's tour. */
@@ -176,9 +177,9 @@ export class Visit {
     }
   }
 
-  #checked(threads: readonly ThreadTrial[]): MeasuredTrial {
+  #checked(threads: readonly ThreadTrial[], params: Params = this.run.cell.params): MeasuredTrial {
     const { run } = this;
-    const { scenario, params, subject } = run.cell;
+    const { scenario, subject } = run.cell;
     const trial = measured(threads, this.#block, this.#pos);
     run.measuredMs += trial.durationNs / 1e6;
     const violations = scenario.spec.violations(threads, params, subject.spec);

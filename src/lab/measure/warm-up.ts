@@ -3,6 +3,7 @@
  * speed. Later visits take their length from the pilot, and not from their own trials, two of which may agree while V8 is
  * still compiling.
  */
+import type { Params } from '../../contract.ts';
 import { median } from '../../stats/median.ts';
 import { quantile } from '../../stats/quantile.ts';
 import type { WarmupPlan } from '../plan/warm-up-plan.ts';
@@ -27,6 +28,7 @@ export class Warmup {
   readonly #plan: WarmupPlan;
   readonly #coldMs: number | undefined;
   readonly #steps: Step[] = [];
+  #trials = 0;
   #ms = 0;
 
   /** @param coldMs - what the pilot has found; absent: this is the pilot. */
@@ -37,19 +39,23 @@ export class Warmup {
 
   /** @param cost - from `costOf`. */
   add(ms: number, cost: number): void {
-    this.#steps.push({ atMs: this.#ms, cost });
+    // The speed of a trial with other parameters says nothing about the case's own.
+    if (this.earlyParams === null) this.#steps.push({ atMs: this.#ms, cost });
+    this.#trials++;
     this.#ms += ms;
   }
 
-  /** In the first half of the minimum of trials. */
-  get isEarly(): boolean {
-    return 2 * this.#steps.length < this.#plan.minTrials;
+  /** The parameters of the next trial, or `null` for the case's own. Slow trials switch to these after half of the time. */
+  get earlyParams(): Params | null {
+    const { early, minMs } = this.#plan;
+    if (early === null || this.#trials >= early.trials) return null;
+    return 2 * this.#ms < MAX_STRETCH * minMs ? early.params : null;
   }
 
   get isOver(): boolean {
     const { minTrials, minMs, pilotMs, maxMs } = this.#plan;
     if (this.#ms >= maxMs) return true;
-    if (this.#steps.length < minTrials && this.#ms < MAX_STRETCH * minMs) return false;
+    if (this.#trials < minTrials && this.#ms < MAX_STRETCH * minMs) return false;
     if (this.#coldMs !== undefined) return this.#ms >= MARGIN * this.#coldMs;
     return this.#ms >= pilotMs && !this.isSpeedingUp;
   }
@@ -62,6 +68,7 @@ export class Warmup {
 
   /** How long the code was slower than in the last third of the trials. */
   get coldMs(): number {
+    if (this.#steps.length === 0) return this.#ms;
     const last = this.#steps.slice(-Math.ceil(this.#steps.length / 3)).map(({ cost }) => cost);
     const limit = TOLERANCE * quantile(last, 0.75); // not the median, so that noise does not count as cold code
     const steady = this.#steps.find(({ cost }, at) => cost <= limit && this.#cost(at, at + WINDOW_TRIALS) <= limit);

@@ -1,4 +1,4 @@
-import type { Backend, ScenarioSpec } from '../../contract.ts';
+import type { Backend, Params, ScenarioSpec } from '../../contract.ts';
 import type { FoundSubject } from '../../kernel/registry.ts';
 import { needsFreshWorkers } from '../harness/isolation.ts';
 import type { Driver } from '../measure/driver.ts';
@@ -57,6 +57,7 @@ export type Timed = readonly {
   readonly threads: number;
   readonly backend: Backend;
   readonly subject?: FoundSubject;
+  readonly params?: Params;
   readonly placement?: { readonly oversubscribed: boolean; readonly cpus: readonly (number | null)[] };
   readonly hasExtraBlocks?: true;
   readonly isHeadline?: boolean;
@@ -65,7 +66,7 @@ export type Timed = readonly {
   readonly megabytes?: number;
   readonly scenario?: {
     readonly path: string;
-    readonly spec?: Pick<ScenarioSpec, 'warmupFactor'>;
+    readonly spec?: Pick<ScenarioSpec, 'params' | 'refuses' | 'warmupFactor' | 'warmupParams'>;
     readonly driver?: Pick<Driver, 'expectedMs'>;
   };
 }[];

@@ -1,5 +1,5 @@
-/** The bounds of a case's warm-up. */
-import type { Backend } from '../../contract.ts';
+/** The bounds and parameters of a case's warm-up. */
+import type { Backend, Params } from '../../contract.ts';
 import { type Settings, sleptMs, type Timed } from './settings.ts';
 
 /**
@@ -16,6 +16,10 @@ const WASM_PILOT_SHARE = 0.25;
 /** Each thread compiles its own code, so the warm-up grows with the threads per CPU, up to this factor. */
 const MAX_CROWDING = 4;
 
+/** Work is cut to this length, in its parameter's unit. Without any work, a role would take other branches. */
+const SHORT_WORK = 20;
+const SHORT_WORK_TRIALS = 10;
+
 export interface WarmupPlan {
   readonly trialMs: number;
   readonly minTrials: number;
@@ -23,22 +27,49 @@ export interface WarmupPlan {
   readonly minMs: number;
   readonly pilotMs: number;
   readonly maxMs: number;
+  /** So many of the first trials have other parameters than the case. */
+  readonly early: { readonly trials: number; readonly params: Params } | null;
 }
 
-export function warmupPlan(
-  settings: Settings,
-  { backend, subject, scenario, placement }: Omit<Timed[number], 'threads'>,
-): WarmupPlan {
+type BenchmarkCase = Omit<Timed[number], 'threads'>;
+
+export function warmupPlan(settings: Settings, cell: BenchmarkCase): WarmupPlan {
+  const { backend, subject, scenario, placement, params } = cell;
   const factor = scenario?.spec?.warmupFactor ?? 1;
   const fewest = Math.ceil(factor * FEWEST_WARMUP_TRIALS[backend] * (subject?.spec.peer ? PEER_WARMUP_FACTOR : 1));
   const { warmupTrialMs, mostWarmupTrials, pilotMs = 0, fewestWarmupTrials = fewest } = settings;
   const crowding = placement?.oversubscribed ? placement.cpus.length / new Set(placement.cpus).size : 1;
   const trialMs = warmupTrialMs * Math.min(MAX_CROWDING, crowding);
+
+  const declared = params && scenario?.spec?.warmupParams?.(params);
+  const shortened = declared ? null : withShortWork(cell);
+  const earlyParams = declared ? { ...params, ...declared } : shortened;
+  const half = Math.ceil(fewestWarmupTrials / 2);
+  const earlyTrials = shortened ? Math.min(half, SHORT_WORK_TRIALS) : half;
+  // A library needs all its usual trials too, because its many functions for waiting get hot only with the real work.
+  const minTrials = fewestWarmupTrials + (shortened && subject?.spec.peer ? earlyTrials : 0);
   return {
     trialMs,
-    minTrials: fewestWarmupTrials,
-    minMs: fewestWarmupTrials * sleptMs(settings, trialMs),
+    minTrials,
+    minMs: minTrials * sleptMs(settings, trialMs),
     pilotMs: pilotMs * Math.min(1, factor) * (backend === 'wasm' ? WASM_PILOT_SHARE : 1),
     maxMs: warmupTrialMs * mostWarmupTrials,
+    early: earlyParams && { trials: earlyTrials, params: earlyParams },
   };
+}
+
+/**
+ * Returns the case's parameters with short work, or `null` if there is none to shorten. With microseconds of work per
+ * operation, a warm-up would make too few calls for V8 to optimize JavaScript.
+ */
+function withShortWork({ backend, subject, scenario, params }: BenchmarkCase): Params | null {
+  if (backend !== 'js' || !subject || !scenario?.spec || !params) return null;
+  const lengths: Record<string, number> = {};
+  for (const [name, { isWork, word, min = 0 }] of Object.entries(scenario.spec.params)) {
+    const length = Math.max(min, SHORT_WORK);
+    if (isWork && word !== undefined && params[name] > length) lengths[name] = length;
+  }
+  if (Object.keys(lengths).length === 0) return null;
+  const shortened = { ...params, ...lengths };
+  return scenario.spec.refuses(subject.spec, shortened) === null ? shortened : null;
 }
