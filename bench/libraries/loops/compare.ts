@@ -6,7 +6,8 @@ import { shortDuration } from '../../../src/io/quantity.ts';
 import { median } from '../../../src/stats/median.ts';
 import { createRandom, type Random } from '../../../src/stats/random.ts';
 import { interleave, pairedRatioText, typicalOf } from '../../interleave.ts';
-import { type Language, MAX_LENGTH, type Program, startJavaScript, startOpenMp, type Trial } from './programs.ts';
+import { startOpenMp } from './openmp.ts';
+import { type Language, MAX_LENGTH, type Program, startJavaScript, type Trial } from './programs.ts';
 import type { Kernel } from './task.ts';
 
 interface Condition {
@@ -40,8 +41,8 @@ const BUSY = 'for (const parent = process.ppid; process.ppid === parent; ) for (
 /** A table in Markdown. */
 export async function compareLoops(condition: Condition, rounds: number, seed: number): Promise<string> {
   await using stack = new AsyncDisposableStack();
-  const openMp = startOpenMp(stack);
-  const languages = [await startJavaScript(stack), ...(openMp ? [openMp] : [])];
+  const openMp = startOpenMp(stack, condition.busyProcesses > 0);
+  const languages = [await startJavaScript(stack), ...openMp];
   const heads = ['loop', 'plain', ...languages.flatMap(({ parallel }) => Object.keys(parallel))];
   const rows = [heads, heads.map(() => '---')];
   const random = createRandom(seed);
@@ -62,7 +63,7 @@ export async function compareLoops(condition: Condition, rounds: number, seed: n
   ];
   return [
     ...lines,
-    ...(openMp ? [] : ['', 'OpenMP is left out: set CXX to a C++ compiler that accepts -fopenmp.']),
+    ...(openMp.length > 0 ? [] : ['', 'OpenMP is left out: set CXX to a C++ compiler that accepts -fopenmp.']),
   ].join('\n');
 }
 

@@ -1,4 +1,5 @@
 // The loops of kernels.ts. For each line "KERNEL LENGTH IS_PARALLEL TRIAL_MS PAUSE_MS", prints the milliseconds per loop.
+// Without an argument, prints the name of its OpenMP runtime.
 #include <algorithm>
 #include <chrono>
 #include <iostream>
@@ -6,6 +7,9 @@
 #include <string>
 #include <thread>
 #include <vector>
+
+/** Only LLVM's runtime defines this function. With GCC's, its address is null. */
+extern "C" [[gnu::weak]] int kmp_get_blocktime();
 
 static std::vector<double> a, b, out;
 static volatile double sink;
@@ -50,7 +54,11 @@ static void parallel(const std::string &kernel, int length) {
   sink = sum;
 }
 
-int main(int, char **argv) {
+int main(int argc, char **argv) {
+  if (argc < 2) {
+    std::cout << (kmp_get_blocktime ? "libomp" : "libgomp") << std::endl;
+    return 0;
+  }
   for (int i = 0, size = std::stoi(argv[1]); i < size; i++) {
     a.push_back((i % 7 + 0.5) / 4);
     b.push_back((i % 5 + 0.5) / 4);

@@ -1,10 +1,5 @@
 /** The ways to run a loop. Each keeps its threads for all kernels and lengths. */
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline';
+import { availableParallelism } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Piscina } from 'piscina';
 import { pool, team } from '../../../src/handles/index.ts';
@@ -35,8 +30,6 @@ export const MAX_LENGTH = 2 ** 23;
 const bodies = { ...kernels };
 const TASK = new URL('./task.ts', import.meta.url);
 const PARTS_PER_THREAD: Readonly<Record<Kernel, number>> = { stencil: 1, mandelbrot: 4, dot: 1 };
-/** OpenMP's threads spin for some milliseconds after a loop, which must not slow the next program. */
-const SETTLE_MS = 20;
 
 export async function startJavaScript(stack: AsyncDisposableStack): Promise<Language> {
   const [a, b, out] = [7, 5, 1].map((period) => {
@@ -94,23 +87,4 @@ function timed(data: kernels.Arrays, loop: (kernel: Kernel, length: number) => u
     if (!isCorrect) throw new WrongResult(`A parallel ${kernel} of ${length} elements differs from the plain loop.`);
     return ms / loops;
   };
-}
-
-/** Undefined without a C++ compiler that has OpenMP. */
-export function startOpenMp(stack: AsyncDisposableStack): Language | undefined {
-  const folder = stack.adopt(mkdtempSync(join(tmpdir(), 'crosscore-')), (path) => rmSync(path, { recursive: true }));
-  const executable = join(folder, 'openmp');
-  const flags = ['-O2', '-fopenmp', join(import.meta.dirname, 'openmp.cpp'), '-o', executable];
-  if (spawnSync(process.env.CXX ?? 'c++', flags).status !== 0) return undefined;
-  const child = stack.use(spawn(executable, [String(MAX_LENGTH + 2)], { stdio: ['pipe', 'pipe', 'inherit'] }));
-  const lines = createInterface(child.stdout);
-  const program =
-    (isParallel: boolean): Program =>
-    async ({ kernel, length, trialMs, pauseMs }) => {
-      child.stdin.write(`${kernel} ${length} ${Number(isParallel)} ${trialMs} ${pauseMs}\n`);
-      const [line] = await once(lines, 'line');
-      if (isParallel) await sleep(SETTLE_MS);
-      return Number(line);
-    };
-  return { plain: program(false), parallel: { OpenMP: program(true) } };
 }
