@@ -43,13 +43,14 @@ export class Runner implements Disposable {
 if (import.meta.main) {
   const [name, file] = process.argv.slice(2);
   const task = ALL_TASKS.find((one) => one.name === name)!;
+  const { runMs = RUN_MS } = task.forms.find(({ programs }) => file in programs)!;
   let steps: number | undefined;
   process.on('disconnect', () => process.exit());
   process.on('message', async () => {
     const reply = (message: Reply): unknown => process.send!(message);
     try {
       const { default: program } = await import(fileOf(task, file).href);
-      steps ??= await calibrate(task, program, RUN_MS);
+      steps ??= await calibrate(task, program, runMs);
       reply({ perSecond: (await trial(task, program, steps)) * (task.itemsPerResult ?? 1) });
     } catch (error) {
       if (!(error instanceof WrongResult)) throw error;

@@ -7,7 +7,8 @@ import primesBelow from './list/primes-below.ts';
 import squareRoot from './list/square-root.ts';
 import { BATCH as MESSAGE_BATCH, type Messages, PAYLOADS } from './messages/payloads.ts';
 import { type Numbers, waves } from './numbers/wave.ts';
-import { BATCH } from './stream/batches.ts';
+import { BATCH, countsUp } from './stream/batches.ts';
+import { BURST, type Bursts } from './to-worker/bursts.ts';
 
 export interface Task<Result = unknown> {
   /** For `--only`. */
@@ -22,6 +23,8 @@ export interface Task<Result = unknown> {
   /** The first argument of a program that is to deliver `count` results. */
   input(count: number): unknown;
   isCorrect(result: Result, index: number): boolean;
+  /** Checks what a program passes to `take.batch`. */
+  isCorrectBatch?(results: Int32Array, length: number, firstIndex: number): boolean;
   /** The first program of the first form is the simplest use of crosscore. */
   readonly forms: readonly Form[];
 }
@@ -31,7 +34,12 @@ export interface Form {
   readonly title: string;
   /** Labels by file name. The first uses crosscore, and the others are compared with it. */
   readonly programs: Readonly<Record<string, string>>;
+  /** The length of a run, if the usual one is too short to warm up. */
+  readonly runMs?: number;
 }
+
+/** Each run has a new worker, and with one call per batch, V8 needs a quarter of a second to optimize its code. */
+const BATCHED_RUN_MS = 1200;
 
 const integers: Task<number> = {
   name: 'integers',
@@ -40,6 +48,7 @@ const integers: Task<number> = {
   step: BATCH,
   input: (count) => count,
   isCorrect: (number, index) => number === index,
+  isCorrectBatch: countsUp,
   forms: [
     {
       title: 'one at a time',
@@ -51,8 +60,9 @@ const integers: Task<number> = {
     },
     {
       title: 'batches of 1,024',
+      runMs: BATCHED_RUN_MS,
       programs: {
-        'crosscore-batches': '`ring()`, `pushMany`',
+        'crosscore-batches': '`ring()`, `pushMany`, `popManyAsync`',
         'ringbuf-js-batches': 'ringbuf.js, polling',
         'post-message-batches': '`postMessage`',
         'comlink-batches': 'comlink',
@@ -60,6 +70,7 @@ const integers: Task<number> = {
     },
     {
       title: 'batches of 256',
+      runMs: BATCHED_RUN_MS,
       programs: {
         'crosscore-short-batches': '`ring({ type })`, `pushMany`, `peek`',
         'post-message-batches': '`postMessage`, still 1,024',
@@ -119,6 +130,20 @@ const strings = messages('strings', 'A stream of 100-byte strings', SINGLY, {
     'post-message-text': '`postMessage`, lines of one string',
   },
 });
+
+function toWorker(payload: Bursts['payload'], title: string, ours: Form['programs']): Task<number> {
+  const programs = { ...ours, 'post-message': '`postMessage`', 'post-message-polling': '`postMessage`, polling' };
+  return {
+    name: `${payload}-to-worker`,
+    title,
+    folder: 'to-worker',
+    step: 1,
+    itemsPerResult: BURST,
+    input: (count): Bursts => ({ payload, count }),
+    isCorrect: (correct) => correct === BURST,
+    forms: [{ title: 'one at a time', programs }],
+  };
+}
 
 function blocks(name: string, title: string, length: number, inFlight: number): Task<Float32Array> {
   const programs = {
@@ -270,6 +295,12 @@ export const TASKS: readonly Task[] = [
   strings,
   blocks('large-blocks', 'A stream of 64 KiB blocks', 2 ** 14, 16),
   buffers,
+  toWorker('integers', 'Integers from the main thread to a worker', {
+    'crosscore-ring': '`ring()`, `await pushAsync`',
+  }),
+  toWorker('strings', '100-byte strings from the main thread to a worker', {
+    'crosscore-channel': '`channel()`, `await sendAsync`',
+  }),
   requests,
   calls,
   numbers,

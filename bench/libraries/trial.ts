@@ -2,7 +2,13 @@
 import type { Task } from './tasks.ts';
 
 /** Starts its threads, passes each result to `take` in order, and ends its threads. */
-export type Program = (input: unknown, take: (result: unknown) => void) => Promise<void>;
+export type Program = (input: unknown, take: Take) => Promise<void>;
+
+export interface Take {
+  (result: unknown): void;
+  /** Takes the first `length` results at once. A call for each would cost more than passing them between threads. */
+  batch(results: Int32Array, length: number): void;
+}
 
 /** Results that arrive before the clock starts, as a share of all. */
 const WARMUP_SHARE = 0.25;
@@ -30,8 +36,10 @@ export async function trial(task: Task, program: Program, steps: number): Promis
   // Whole steps, so that the clock starts and stops at the end of a batch.
   const warmup = Math.ceil(steps * WARMUP_SHARE) * task.step;
   const checker = new Checker(task, warmup, count);
-  await program(task.input(count), (result) => checker.take(result));
-  if (checker.firstWrong >= 0) throw new WrongResult(`result ${checker.firstWrong} is wrong`);
+  const take: Take = (result) => checker.take(result);
+  take.batch = (results, length) => checker.takeBatch(results, length);
+  await program(task.input(count), take);
+  if (checker.firstWrong !== null) throw new WrongResult(`${checker.firstWrong} is wrong`);
   if (checker.taken !== count) throw new WrongResult(`expected ${count} results, found ${checker.taken}`);
   return (1000 * (count - warmup)) / (checker.endMs - checker.startMs);
 }
@@ -50,23 +58,37 @@ export async function calibrate(task: Task, program: Program, runMs: number): Pr
 
 class Checker {
   taken = 0;
-  firstWrong = -1;
+  firstWrong: string | null = null;
   startMs = 0;
   endMs = 0;
   readonly #isCorrect: Task['isCorrect'];
+  readonly #isCorrectBatch: Task['isCorrectBatch'];
   readonly #warmup: number;
   readonly #count: number;
 
-  constructor({ isCorrect }: Task, warmup: number, count: number) {
+  constructor({ isCorrect, isCorrectBatch }: Task, warmup: number, count: number) {
     this.#isCorrect = isCorrect;
+    this.#isCorrectBatch = isCorrectBatch;
     this.#warmup = warmup;
     this.#count = count;
   }
 
   /** Does not throw: programs call it from event listeners. */
   take(result: unknown): void {
-    if (!this.#isCorrect(result, this.taken) && this.firstWrong < 0) this.firstWrong = this.taken;
-    if (++this.taken === this.#warmup) this.startMs = performance.now();
-    else if (this.taken === this.#count) this.endMs = performance.now();
+    if (!this.#isCorrect(result, this.taken)) this.firstWrong ??= `result ${this.taken}`;
+    this.#advance(1);
+  }
+
+  takeBatch(results: Int32Array, length: number): void {
+    if (length === 0) return;
+    if (!this.#isCorrectBatch?.(results, length, this.taken)) this.firstWrong ??= `the batch from result ${this.taken}`;
+    this.#advance(length);
+  }
+
+  #advance(results: number): void {
+    const wasWarmingUp = this.taken < this.#warmup;
+    this.taken += results;
+    if (wasWarmingUp && this.taken >= this.#warmup) this.startMs = performance.now();
+    if (this.taken === this.#count) this.endMs = performance.now();
   }
 }

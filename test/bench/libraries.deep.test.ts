@@ -66,6 +66,7 @@ test.each([
   ['audio', new Float32Array(128).fill(0.5)],
   ['numbers', new Float64Array(1e6)],
   ['requests', 1],
+  ['integers-to-worker', 32_767],
   ['slow-items', []],
   ['fast-items', Array.from({ length: 100_000 }, (_, i) => (i === 99_999 ? 0 : Math.sqrt(i + 0.5)))],
 ])('a wrong result of %s is rejected', (name, result) => {

@@ -1,4 +1,4 @@
-/** The loops that write and read batches of integers, the same for every library. */
+/** The loops that write and check batches of integers, the same for every library. */
 export const BATCH = 1024;
 
 /** Slots of a ring that carries batches: room for many, as in the unbounded queue of a message port. */
@@ -15,6 +15,9 @@ function fill(batch: Int32Array, first: number): Int32Array {
   return batch;
 }
 
-export function takeEach(batch: Int32Array, length: number, take: (number: number) => void): void {
-  for (let i = 0; i < length; i++) take(batch[i]);
+/** Whether the first `length` integers of the batch count up from `first`. */
+export function countsUp(batch: Int32Array, length: number, first: number): boolean {
+  let differences = 0;
+  for (let i = 0; i < length; i++) differences |= batch[i] ^ (first + i);
+  return differences === 0;
 }

@@ -1,11 +1,12 @@
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import { expose, proxy, wrap } from 'comlink';
 import nodeEndpoint from 'comlink/dist/esm/node-adapter.mjs';
-import { BATCH, batchesOf, CAPACITY, takeEach } from './batches.ts';
+import type { Take } from '../trial.ts';
+import { BATCH, batchesOf, CAPACITY } from './batches.ts';
 
-export default async function stream(count: number, take: (number: number) => void): Promise<void> {
+export default async function stream(count: number, take: Take): Promise<void> {
   const worker = new Worker(new URL(import.meta.url));
-  const onBatch = proxy((batch: Int32Array) => takeEach(batch, batch.length, take));
+  const onBatch = proxy((batch: Int32Array) => take.batch(batch, batch.length));
   await wrap<typeof produce>(nodeEndpoint(worker))(count, onBatch);
   await worker.terminate();
 }

@@ -1,11 +1,11 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { open, ring } from '../../../src/handles/index.ts';
-import { takeEach } from './batches.ts';
+import type { Take } from '../trial.ts';
 
-export default async function stream(count: number, take: (number: number) => void): Promise<void> {
+export default async function stream(count: number, take: Take): Promise<void> {
   const numbers = ring();
   new Worker(new URL(import.meta.url), { workerData: { numbers, count } });
-  for await (const batch of numbers.batches()) takeEach(batch, batch.length, take);
+  for await (const batch of numbers.batches()) take.batch(batch, batch.length);
 }
 
 if (!isMainThread) {

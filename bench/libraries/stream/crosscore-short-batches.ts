@@ -1,12 +1,13 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { open, ring } from '../../../src/handles/index.ts';
-import { batchesOf, CAPACITY, takeEach } from './batches.ts';
+import type { Take } from '../trial.ts';
+import { batchesOf, CAPACITY } from './batches.ts';
 
-export default async function stream(count: number, take: (number: number) => void): Promise<void> {
+export default async function stream(count: number, take: Take): Promise<void> {
   const numbers = ring({ type: Int32Array, capacity: CAPACITY });
   new Worker(new URL(import.meta.url), { workerData: { numbers, count } });
   for (let run = numbers.peek(); run; run = numbers.peek()) {
-    takeEach(run, run.length, take);
+    take.batch(run, run.length);
     numbers.release();
   }
 }

@@ -1,10 +1,11 @@
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { batchesOf, takeEach } from './batches.ts';
+import type { Take } from '../trial.ts';
+import { batchesOf } from './batches.ts';
 
-export default async function stream(count: number, take: (number: number) => void): Promise<void> {
+export default async function stream(count: number, take: Take): Promise<void> {
   const worker = new Worker(new URL(import.meta.url), { workerData: count });
-  worker.on('message', (batch: Int32Array) => takeEach(batch, batch.length, take));
+  worker.on('message', (batch: Int32Array) => take.batch(batch, batch.length));
   await once(worker, 'exit');
 }
 

@@ -1,16 +1,17 @@
 import { setImmediate } from 'node:timers/promises';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { RingBuffer } from 'ringbuf.js';
-import { batchesOf, CAPACITY, takeEach } from './batches.ts';
+import type { Take } from '../trial.ts';
+import { batchesOf, CAPACITY } from './batches.ts';
 
-export default async function stream(count: number, take: (number: number) => void): Promise<void> {
+export default async function stream(count: number, take: Take): Promise<void> {
   const storage = RingBuffer.getStorageForCapacity(CAPACITY - 1, Int32Array); // it adds a slot: batches stay aligned
   const numbers = new RingBuffer(storage, Int32Array);
   new Worker(new URL(import.meta.url), { workerData: { storage, count } });
   const popped = new Int32Array(CAPACITY);
   for (let received = 0; received < count; ) {
     const length = numbers.pop(popped);
-    takeEach(popped, length, take);
+    take.batch(popped, length);
     received += length;
     if (length === 0) await setImmediate();
   }

@@ -1,16 +1,16 @@
 import { setImmediate } from 'node:timers/promises';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { RingBuffer } from 'ringbuf.js';
-import { takeEach } from './batches.ts';
+import type { Take } from '../trial.ts';
 
-export default async function stream(count: number, take: (number: number) => void): Promise<void> {
+export default async function stream(count: number, take: Take): Promise<void> {
   const storage = RingBuffer.getStorageForCapacity(1024, Int32Array);
   const numbers = new RingBuffer(storage, Int32Array);
   new Worker(new URL(import.meta.url), { workerData: { storage, count } });
   const popped = new Int32Array(1024);
   for (let received = 0; received < count; ) {
     const length = numbers.pop(popped);
-    takeEach(popped, length, take);
+    take.batch(popped, length);
     received += length;
     if (length === 0) await setImmediate();
   }

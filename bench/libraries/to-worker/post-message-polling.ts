@@ -1,0 +1,24 @@
+import { once } from 'node:events';
+import { isMainThread, parentPort, receiveMessageOnPort, Worker, workerData } from 'node:worker_threads';
+import { backOff } from '../back-off.ts';
+import { BURST, type Bursts, createReceiver, ITEMS } from './bursts.ts';
+
+export default async function send({ payload, count }: Bursts, take: (correct: number) => void): Promise<void> {
+  const { make } = ITEMS[payload];
+  const worker = new Worker(new URL(import.meta.url), { workerData: payload });
+  for (let burst = 0; burst < count; burst++) {
+    const report = once(worker, 'message');
+    for (let i = 0; i < BURST; i++) worker.postMessage(make(i));
+    take((await report)[0]);
+  }
+  await worker.terminate();
+}
+
+if (!isMainThread) {
+  const receive = createReceiver(workerData);
+  for (;;) {
+    const received = receiveMessageOnPort(parentPort!);
+    if (received) receive(received.message);
+    else backOff();
+  }
+}
