@@ -15,6 +15,10 @@
 #define HAS_TBB_MUTEX
 #include <oneapi/tbb/mutex.h>
 #endif
+#if __has_include(<nsync_mu.h>)
+#define HAS_NSYNC
+#include <nsync_mu.h>
+#endif
 #if __has_include(<spinlock/fas.h>)
 #define HAS_CK
 #include <spinlock/fas.h>
@@ -62,6 +66,15 @@ struct Pthread {
 /** Spins before it parks, as our mutexes do; the default pthread mutex parks at once. */
 struct AdaptivePthread : Pthread {
   AdaptivePthread() : Pthread{PTHREAD_ADAPTIVE_MUTEX_INITIALIZER_NP} {}
+};
+#endif
+
+#ifdef HAS_NSYNC
+struct Nsync {
+  nsync::nsync_mu mutex;
+  Nsync() { nsync::nsync_mu_init(&mutex); }
+  void lock() { nsync::nsync_mu_lock(&mutex); }
+  void unlock() { nsync::nsync_mu_unlock(&mutex); }
 };
 #endif
 
@@ -147,6 +160,9 @@ std::vector<Peer> locks() {
 #endif
 #ifdef HAS_TBB_MUTEX
       {"mutex/tbb mutex", contended<tbb::mutex>},
+#endif
+#ifdef HAS_NSYNC
+      {"mutex/nsync_mu", contended<Nsync>},
 #endif
 #ifdef HAS_TBB
       {"spin-lock/tbb spin_mutex", contended<tbb::spin_mutex>},

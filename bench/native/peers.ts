@@ -3,7 +3,7 @@ import { execFile, spawnSync } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { cpus } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, isAbsolute, join } from 'node:path';
 import { promisify } from 'node:util';
 import { UsageError } from '../../src/cli/terminal/failure.ts';
 import type { Params } from '../../src/contract.ts';
@@ -25,6 +25,8 @@ interface Library {
   /** A header, and its macro for the version. */
   readonly version?: readonly [header: string, macro: string];
   readonly link?: string;
+  /** A file that the linker must find too, if the header does not prove that the library is installed. */
+  readonly binary?: string;
 }
 
 const LIBRARIES: readonly Library[] = [
@@ -34,7 +36,13 @@ const LIBRARIES: readonly Library[] = [
     debian: 'libboost-dev',
     version: ['boost/version.hpp', 'BOOST_LIB_VERSION'],
   },
-  { name: 'Concurrency Kit', header: 'ck_ring.h', debian: 'libck-dev', version: ['ck_md.h', 'CK_VERSION'] },
+  {
+    name: 'Concurrency Kit',
+    header: 'ck_ring.h',
+    debian: 'libck-dev',
+    version: ['ck_md.h', 'CK_VERSION'],
+    link: '-lck',
+  },
   {
     name: 'moodycamel::ConcurrentQueue',
     header: 'concurrentqueue/concurrentqueue.h',
@@ -52,7 +60,11 @@ const LIBRARIES: readonly Library[] = [
     version: ['tbb/version.h', 'TBB_VERSION_STRING'],
     link: '-ltbb',
   },
+  { name: 'xenium', header: 'xenium/vyukov_bounded_queue.hpp', debian: 'libxenium-dev' },
+  { name: 'nsync', header: 'nsync_mu.h', debian: 'libnsync-dev', link: '-lnsync_cpp' },
   { name: 'OpenMP', header: 'omp.h', debian: 'libomp-dev', link: '-fopenmp' },
+  // It replaces GCC's runtime, libgomp, whose barrier is slower.
+  { name: 'libomp', header: 'omp.h', debian: 'libomp-dev', binary: 'libomp5.so', link: '-lomp5' },
 ];
 
 export interface Peers {
@@ -95,7 +107,7 @@ export function buildPeers(onCompile: () => void = () => {}): Peers {
     names: spawnSync(program, { encoding: 'utf8' }).stdout.trim().split('\n'),
     compiler: { name: basename(compiler[0]), version, options: OPTIONS },
     libraries: [...found].map(([{ name }, number]) => ({ name, version: number || null })),
-    missing: LIBRARIES.filter((library) => !found.has(library)).map(({ debian }) => debian),
+    missing: debianPackages(LIBRARIES.filter((library) => !found.has(library))),
     async measure(name, settings, onCpus) {
       const values = Object.entries(settings).map(([setting, value]) => `${setting}=${value}`);
       const running = run(program, [name, `cpus=${onCpus.join()}`, ...values], MOST_TIME);
@@ -127,7 +139,9 @@ export function findCompiler(): Compiler {
   for (const compiler of wanted ? [wanted.split(/\s+/)] : [['g++'], ['clang++']]) {
     const text = compile(compiler, ['-E', '-P', '-x', 'c++', '-'], `${questions.join('')}@compiler __VERSION__\n`);
     if (text === null) continue;
-    const libraries = [...text.matchAll(/^@library (\d+) (.*)$/gm)];
+    const libraries = [...text.matchAll(/^@library (\d+) (.*)$/gm)].filter(([, i]) =>
+      hasBinary(compiler, LIBRARIES[Number(i)]),
+    );
     return {
       compiler,
       version: /^@compiler "\D*([\d.]+)/m.exec(text)?.[1] ?? '',
@@ -136,10 +150,19 @@ export function findCompiler(): Compiler {
       ),
     };
   }
-  const packages = ['g++', ...LIBRARIES.map(({ debian }) => debian)].join(' ');
+  const packages = ['g++', ...debianPackages(LIBRARIES)].join(' ');
   throw new UsageError(
     `There is no C++ compiler (${wanted || 'g++ or clang++'}). Install one and the peers' libraries, on Debian with apt install ${packages}.`,
   );
+}
+
+/** The compiler prints the path of a file that it finds, and otherwise only repeats its name. */
+function hasBinary(compiler: readonly string[], { binary }: Library): boolean {
+  return binary === undefined || isAbsolute(compile(compiler, [`-print-file-name=${binary}`]) ?? '');
+}
+
+function debianPackages(libraries: readonly Library[]): string[] {
+  return [...new Set(libraries.map(({ debian }) => debian))];
 }
 
 /** Returns the compiler's output, or null if there is no such compiler. @throws UsageError with its first complaint. */

@@ -23,6 +23,10 @@
 #define HAS_TBB
 #include <tbb/concurrent_queue.h>
 #endif
+#if __has_include(<xenium/vyukov_bounded_queue.hpp>)
+#define HAS_XENIUM
+#include <xenium/vyukov_bounded_queue.hpp>
+#endif
 #if __has_include(<ck_ring.h>)
 #define HAS_CK
 #define false 0 // a C header that returns `false` for a null pointer
@@ -97,6 +101,42 @@ public:
   }
 };
 
+/** Collects single items in a private buffer at each end, so that the ring publishes as seldom as spsc-batched. */
+template <class Ring> class Buffered {
+  static constexpr int BUFFER_ITEMS = 128;
+  struct alignas(LINE_BYTES) Buffer {
+    int begin = 0, end = 0;
+    int items[BUFFER_ITEMS];
+  };
+  Ring ring;
+  Buffer outgoing, incoming;
+
+public:
+  bool push(int value) {
+    if (outgoing.end == BUFFER_ITEMS && !flush()) return false;
+    outgoing.items[outgoing.end++] = value;
+    return true;
+  }
+
+  /** Returns whether the ring has taken all buffered items. */
+  bool flush() {
+    outgoing.begin += ring.pushMany(outgoing.items + outgoing.begin, outgoing.end - outgoing.begin);
+    if (outgoing.begin < outgoing.end) return false;
+    outgoing.begin = outgoing.end = 0;
+    return true;
+  }
+
+  bool pop(int &value) {
+    if (incoming.begin == incoming.end) {
+      incoming.begin = 0;
+      incoming.end = ring.popMany(incoming.items, BUFFER_ITEMS);
+      if (incoming.end == 0) return false;
+    }
+    value = incoming.items[incoming.begin++];
+    return true;
+  }
+};
+
 #ifdef HAS_BOOST
 struct BoostSpsc {
   boost::lockfree::spsc_queue<int, boost::lockfree::capacity<CAPACITY_SLOTS>> queue;
@@ -139,6 +179,15 @@ struct TbbBoundedQueue {
   TbbBoundedQueue() { queue.set_capacity(CAPACITY_SLOTS); }
   bool push(int value) { return queue.try_push(value); }
   bool pop(int &value) { return queue.try_pop(value); }
+};
+#endif
+
+#ifdef HAS_XENIUM
+/** The weak calls are Vyukov's algorithm, as in mpmc-vyukov. */
+struct XeniumVyukov {
+  xenium::vyukov_bounded_queue<int> queue{CAPACITY_SLOTS};
+  bool push(int value) { return queue.try_push_weak(value); }
+  bool pop(int &value) { return queue.try_pop_weak(value); }
 };
 #endif
 
@@ -219,6 +268,8 @@ template <class Ring> static double single() {
             stop = isStopped();
           }
         }
+        if constexpr (requires { ring->flush(); })
+          while (!ring->flush()) backoff.wait();
         return next;
       },
       [&] {
@@ -235,6 +286,7 @@ template <class Ring> static double single() {
       });
 }
 
+/** The loops that make and check items take much of the time, so they are unrolled. */
 template <class Ring> static double batches() {
   const auto ring = std::make_unique<Ring>();
   return pass(
@@ -243,6 +295,7 @@ template <class Ring> static double batches() {
         int items[BATCH];
         int next = 0, pushed = 0; // the first item of the batch, and how many of it have been pushed
         const auto make = [&] {
+#pragma GCC unroll 8
           for (int i = 0; i < BATCH; i++) items[i] = next + i;
         };
         make();
@@ -269,6 +322,7 @@ template <class Ring> static double batches() {
         drain([&] {
           const int n = ring->popMany(items, BATCH);
           int differences = 0;
+#pragma GCC unroll 8
           for (int i = 0; i < n; i++) differences |= items[i] ^ (expected + i);
           errors += differences != 0;
           expected += n;
@@ -285,8 +339,10 @@ std::vector<Peer> rings() {
   return {
       {"spsc-release/spsc-cached in C++", single<Release>},
       {"spsc-seq-cst/spsc-cached in C++", single<SeqCst>},
+      {"batches/spsc-cached in C++", batches<Release>},
 #ifdef HAS_BOOST
       {"spsc/boost spsc_queue", single<BoostSpsc>},
+      {"spsc/buffered boost spsc_queue", single<Buffered<BoostSpsc>>},
       {"batches/boost spsc_queue", batches<BoostSpsc>},
       {"mpmc/boost queue", single<BoostQueue>},
 #endif
@@ -299,6 +355,9 @@ std::vector<Peer> rings() {
 #endif
 #ifdef HAS_TBB
       {"mpmc/tbb concurrent_bounded_queue", single<TbbBoundedQueue>},
+#endif
+#ifdef HAS_XENIUM
+      {"mpmc/xenium vyukov_bounded_queue", single<XeniumVyukov>},
 #endif
 #ifdef HAS_CK
       {"spsc/ck_ring", single<CkSpsc>},

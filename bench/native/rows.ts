@@ -66,7 +66,11 @@ export const ROWS: readonly NativeRow[] = [
     notes: [
       {
         about: 'spsc-adaptive',
-        text: 'spsc-adaptive and spsc-batched publish several items at once; the C++ rings publish each one.',
+        text: 'spsc-adaptive and spsc-batched publish several items at once.',
+      },
+      {
+        about: 'buffered boost spsc_queue',
+        text: 'The buffered spsc_queue publishes 128 items at once, from a private buffer; the other C++ rings publish each one.',
       },
     ],
   },
@@ -98,7 +102,16 @@ export const ROWS: readonly NativeRow[] = [
     pauses: [0, 1, 2],
     quick: true,
   },
-  { ...mutex('two threads, empty section', {}), quick: true },
+  {
+    ...mutex('two threads, empty section', {}),
+    quick: true,
+    notes: [
+      {
+        about: 'adaptive',
+        text: 'A waiter of adaptive polls only about once per microsecond, so the holder reacquires the lock many times in a row.',
+      },
+    ],
+  },
   mutex('100 ns inside', { insideNs: 100 }),
   mutex('1,000 ns inside', { insideNs: 1000 }),
   mutex('20,000 ns inside', { insideNs: 20_000 }),
@@ -141,7 +154,13 @@ export const ROWS: readonly NativeRow[] = [
     title: 'Barrier, two threads',
     kind: 'barrier',
     scenario: 'episodes',
-    subjects: ['barrier()', 'parking'],
+    subjects: ['barrier()', 'parking', 'dissemination'],
     peers: 'barrier',
+    notes: [
+      {
+        about: 'ck_barrier_dissemination',
+        text: 'The barriers of Concurrency Kit (ck) only spin, so each thread needs a CPU of its own.',
+      },
+    ],
   },
 ];

@@ -5,7 +5,7 @@ import { markdownRow } from '../../src/io/markdown-table.ts';
 import { percent, significant } from '../../src/io/quantity.ts';
 import { builtWith, costTexts } from '../../src/report/terminal/native-text.ts';
 import type { NativeResult, Phase, RowResult } from '../../src/results/format/native-result.ts';
-import { recordLink } from './record-origin.ts';
+import { platformOf, recordLink } from './record-origin.ts';
 
 const MEANING = `crosscore and the C++ libraries run on the same two CPUs. Times are per operation, and speedups are over the fastest C++ library, with a 95 % confidence
 interval from six rounds on.
@@ -18,7 +18,7 @@ The core-to-core round trip [varies on virtual machines](reference/method.md#noi
 export function renderNative(native: GalleryRecord<NativeResult>): string {
   const { record } = native;
   const [longest] = record.phases.toSorted((a, b) => b.share - a.share);
-  const origin = `${recordLink(native)}: ${builtWith(record).join(', ')}.`;
+  const origin = `${recordLink(native)}: ${builtWith(record).join(', ')}. Measured on ${platformOf(record.machine)}.`;
   return ['## Against C++', MEANING, origin, renderPhase(longest), renderNotes(longest)].filter(Boolean).join('\n\n');
 }
 

@@ -9,20 +9,23 @@ import { HEADLINE_LAB, renderHeadlines } from './readme.ts';
 import { platformOf, recordLink } from './record-origin.ts';
 import { renderSimulated } from './simulated-section.ts';
 
-/** @param titles - of the labs, by name. @throws UsageError unless all measured runs are from one machine. */
+/** @param titles - of the labs, by name. @throws UsageError unless all measured labs are from one machine. */
 export function renderResults(
   gallery: readonly GalleryRecord[],
   titles: ReadonlyMap<string, string>,
   native: GalleryRecord<NativeResult>,
   simulated: readonly GalleryRecord[],
 ): string {
-  const platform = platformOf(native.record.machine);
+  const platform = platformOf(gallery[0].record.machine);
   const other = gallery.find(({ record }) => platformOf(record.machine) !== platform);
-  if (other) throw new UsageError(`${other.path} is not from the reference machine (${platform}). Record it there.`);
+  if (other)
+    throw new UsageError(
+      `${other.path} and ${gallery[0].path} are from different machines. Record both on the reference machine.`,
+    );
 
   const isHeadline = ({ record }: GalleryRecord): number => Number(record.lab.name === HEADLINE_LAB);
   return [
-    `All measurements are from the *reference machine*: ${platform}. Each command links to its result file.`,
+    `Unless another machine is named, measurements are from the *reference machine*: ${platform}. Each command links to its result file.`,
     ...gallery
       .toSorted((a, b) => isHeadline(b) - isHeadline(a))
       .map((one) => renderRecord(one, titles.get(one.record.lab.name) ?? one.record.lab.name)),

@@ -38,6 +38,9 @@ test.skipIf(lacking !== null)(
     expect(failures).toEqual([]);
     expect(visits).toHaveLength(entries.length);
     expect(visits.filter(({ ns }) => !(ns > 0))).toEqual([]);
+    const isInstalled = (library: string) => peers.libraries.some(({ name }) => name === library);
+    expect(peers.names.includes('barrier/ck_barrier_dissemination')).toBe(isInstalled('Concurrency Kit'));
+    if (isInstalled('libomp')) expect(peers.names).toContain('barrier/OpenMP (libomp)');
     await expect(peers.measure('counter/none', {}, cpus)).rejects.toThrow(/^unknown peer counter\/none$/);
   },
   180_000,

@@ -70,7 +70,9 @@ test('the results have the table of the README, and speak of no row that they la
 test('a run of another machine is rejected', () => {
   const [{ path, record }] = gallery;
   const machine = { ...record.machine, cpu: { ...record.machine.cpu, model: 'Other CPU' } };
-  expect(() => renderResults([{ path, record: { ...record, machine } }], new Map(), native, [])).toThrow(path);
+  expect(() => renderResults([...gallery, { path, record: { ...record, machine } }], new Map(), native, [])).toThrow(
+    path,
+  );
 });
 
 test('a cache line has one colour, and a ring one count, in both pictures of the ring lab', () => {
@@ -168,6 +170,7 @@ test('the comparison with C++ has the table of the longest phase', () => {
   const loud = { ...phase, roundTripNs: 900, share: 0.25 };
   const phases = [loud, { ...phase, share: 0.7 }, { ...phase, roundTripNs: 5000, share: 0.05, rows: [] }];
   const page = renderNative({ path: 'reports/gallery/x/native.json', record: { ...record, phases } });
+  expect(page).toContain(`Measured on \`${record.machine.cpu.model}\``);
   expect(page).toContain('[`npm run bench:native -- --seed 1`](../reports/gallery/x/native.json), 1 December 2026: ');
   expect(page).toContain('g++ 12.2.0, Good Library 1.74, Slow Library.');
   expect(page.match(/^While .*$/gm)).toEqual(['While the core-to-core round trip took 163 ns (70 % of the run):']);

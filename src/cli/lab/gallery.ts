@@ -15,6 +15,8 @@ import type { LabResult } from '../../results/format/schema.ts';
 const FOLDER = 'reports/gallery';
 /** The docs, the lessons and the handouts show its runs. */
 const REFERENCE_MACHINE = `${FOLDER}/xeon-kvm-2c`;
+/** The reference machine's run lacks the strongest C++ barriers and queues. */
+const NATIVE_RUN = `${FOLDER}/epyc-kvm-2c/native.json`;
 const EXTENSION = /\.json(\.gz)?$/;
 const NO_LAB_FILES = ['native.json', 'native.json.gz', 'suite.json.gz', 'profile.json'];
 
@@ -74,10 +76,9 @@ export function readRepeats({ path, record }: GalleryRecord): LabResult[] {
   return [record, ...further.sort().map((other) => readResult(readResultFile(join(PROJECT, other))))];
 }
 
-/** The reference machine's record of `npm run bench:native`. */
+/** The record of `npm run bench:native` that the docs show. */
 export function readNative(): GalleryRecord<NativeResult> {
-  const path = `${REFERENCE_MACHINE}/native.json.gz`;
-  return { path, record: readNativeResult(readResultFile(join(PROJECT, path))) };
+  return { path: NATIVE_RUN, record: readNativeResult(readResultFile(join(PROJECT, NATIVE_RUN))) };
 }
 
 function paths(): string[] {
