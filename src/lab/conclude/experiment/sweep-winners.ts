@@ -83,7 +83,7 @@ function outcomeText(range: readonly Point[], widest: Point): string {
   const isPair = new Set(range.flatMap(({ ranking }) => ranking.map(rowName))).size === 2;
   if (!isWon(range[0])) {
     if (isPair && second) return `neither ${leader} nor ${second} is clearly faster`;
-    return second ? `${leader} and ${second} share the lead` : `${leader} shares the lead`;
+    return `no row is clearly faster than ${second ? `${leader} or ${second}` : leader}`;
   }
   const rival = isPair ? rowName(range[0].ranking[1]) : 'the runner-up';
   if (!range.includes(widest)) return `${leader} ${isPair ? `beats ${rival}` : 'wins'}`;
