@@ -147,6 +147,7 @@ export default {
   value: 'operations-over-time',
   sliceable: true,
   minSliceOps: 20,
+  warmupFactor: 2 / 3, // a few lines get the minimum of an algorithm, and the pilot extends it for more code
   instances: 1,
   params: { threads: { default: 2, what: 'threads that call a function', word: THREADS } },
   roles: ({ threads }) => Array<string>(threads).fill('repeat'),
