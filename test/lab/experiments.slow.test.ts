@@ -90,7 +90,7 @@ describe('a sweep', () => {
 
   test('without an effect says so', async () => {
     const { headline } = await experiment(words('barriers --param spins=0,20'), () => 300);
-    expect(headline).toBe('The number of spins makes no clear difference to parking');
+    expect(headline).toBe('With 0 to 20 spins, the speed of parking does not clearly change');
   });
 
   test('of the workload says first where each named row wins', async () => {

@@ -1,9 +1,11 @@
 /** The three commands on a user's own module. */
+
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findAdapter } from '../../../src/adapter/inspect.ts';
 import { stressAdapter } from '../../../src/check/stress/adapter/stress-adapter.ts';
+import type { LabResult } from '../../../src/results/format/schema.ts';
 import { ALLOWED_CPUS } from '../../allowed-cpus.ts';
 import {
   adapter,
@@ -101,8 +103,9 @@ test.each([
   const { code, stdout, stderr } = await runLab(lab, file, '--quick', '--budget', '5', '--threads', '2', '--out', out);
   expect(code, stdout + stderr).toBe(0);
   const [result] = globSync(join(out, `own-${lab}/*.json`));
-  const { headline, command } = JSON.parse(readFileSync(result, 'utf8'));
-  expect(/^mine is [\d.]+x as fast as (\S+) .*95 % CI/.exec(headline)?.[1], headline).toBe(`${object}()`);
+  const { overview, command }: LabResult = JSON.parse(readFileSync(result, 'utf8'));
+  const pairs = overview?.findings.map(({ figure }) => new Set(figure.cells.map((id) => id.split('/')[2])));
+  expect(pairs).toContainEqual(new Set(['mine', `${object}()`]));
   expect(command).toContain(`lab:${lab} -- ${file}`);
 });
 
@@ -110,14 +113,10 @@ test('a sweep ends with one sentence, in the order of its values', { timeout: 0 
   const file = moduleFile(LOCK);
   const out = dirname(file);
   await runLab('locks', file, '--quick', '--threads', '2', '--param', 'insideNs=0,200,2000', '--out', out);
-  const { headline } = JSON.parse(readFileSync(globSync(join(out, 'own-locks/*.json'))[0], 'utf8'));
-  expect(headline.match(/as fast as|threads|section \d+/g)).toEqual([
-    'as fast as',
-    'threads',
-    'section 0',
-    'section 200',
-    'section 2',
-  ]);
+  const { headline, overview } = JSON.parse(readFileSync(globSync(join(out, 'own-locks/*.json'))[0], 'utf8'));
+  expect(headline).toMatch(/0 ns.*2 µs/);
+  expect(headline).toContain('mine');
+  expect(overview.tables[0].heads.slice(0, 3)).toEqual(['0 ns', '200 ns', '2 µs']);
 });
 
 test('a queue in the lab of locks is sent to its own lab', async () => {

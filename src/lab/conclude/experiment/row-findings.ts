@@ -82,12 +82,10 @@ function pairsOf(found: Findings, ranking: Ranking, experiment: Experiment): Pai
   return [...clearFirst(added), ...references];
 }
 
-/** Returns the rows among which the user wants to know the winner: their own, or a single one and its rival, or else all. */
-export function contenders(found: Findings, ranking: Ranking, experiment: Experiment): Ranking {
-  const asked = among(ranking, askedRows(experiment));
-  if (asked.length > 1) return asked;
-  const pair = pairsOf(found, ranking, experiment).at(0);
-  return pair ? [pair.faster, pair.slower] : ranking;
+/** Returns the algorithms among which the user wants to know the winner: their own, or a single one and its rival in `ranking`. */
+export function contenders(found: Findings, ranking: Ranking, experiment: Experiment): string[] {
+  const asked = askedRows(experiment);
+  return asked.length > 1 ? asked : pairsOf(found, ranking, experiment).slice(0, 1).flatMap(subjectsOf);
 }
 
 /** Returns the fastest algorithm that could replace the user's, and the fastest of the library's objects. */

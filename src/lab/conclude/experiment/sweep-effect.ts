@@ -2,7 +2,7 @@
 import { withCaveats } from '../../../results/caveats/figure-caveats.ts';
 import type { Finding } from '../../../results/format/schema.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
-import { paramText, paramWords } from '../../../results/text/param-text.ts';
+import { paramRange, paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
 import { cellsOf } from '../../../results/text/words.ts';
 import { isClearGain } from '../../../results/values/contest.ts';
@@ -50,10 +50,11 @@ function effectOf(
 
   const [at, than] = [best, slowest].map((entry) => paramText(axis, valueAt(entry)));
   const fixed = otherAxis === null ? '' : ` (${paramText(otherAxis, valueAt(best, otherAxis))})`;
+  const range = paramRange(axis, valueAt(ascending[0]), valueAt(ascending[ascending.length - 1]));
   const levelsOff = valueAt(best) > valueAt(slowest) && best !== ascending.at(-1);
   const effect = `${rowName(best)} is ${statedValue(figure)} as fast with ${at} as with ${than}${fixed}`;
   const sentence = beatsSlowest(best)
     ? `${effect}${levelsOff ? '; larger values gain nothing clear' : ''}.`
-    : `The ${paramWords(axis)} makes no clear difference to ${rowName(best)}${fixed}.`;
+    : `With ${range}, the speed of ${rowName(best)} does not clearly change${fixed}.`;
   return { sentence: withCaveats(sentence, [figure], cellsOf(found.record)), figure, table: best.table };
 }

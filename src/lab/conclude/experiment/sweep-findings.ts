@@ -38,11 +38,15 @@ export function sweepFindings(
   const largest = effects.flatMap((findings) => findings.slice(0, 1));
   const smaller = effects.flatMap((findings) => findings.slice(1));
 
-  const rankings = columnRankings(found, screen, swept).map((ranking) => contenders(found, ranking, experiment));
+  const columns = columnRankings(found, screen, swept);
+  const subjects = contenders(found, columns.at(0) ?? [], experiment);
+  const rankings = subjects.length > 0 ? columns.map((ranking) => among(ranking, subjects)) : columns;
   const winners = winnerFindings(found, screen, rankings, axes[0]);
   // Sweeping a tunable asks about its effect. Sweeping the workload of chosen rows asks which of them wins.
   const isTuning = axes.some((axis) => spec.custom?.tunables.includes(axis));
-  const asksForWinner = askedRows(experiment).length > 0 && !isTuning;
+  // So does sweeping a length of work, since more work always takes longer.
+  const isWork = section.plan?.calibratedWork?.includes(axes[0]);
+  const asksForWinner = (askedRows(experiment).length > 0 || isWork) && !isTuning;
   return asksForWinner ? [...winners, ...largest, ...smaller] : [...largest, ...winners, ...smaller];
 }
 
