@@ -141,7 +141,7 @@ describe('numa', () => {
   test('leads with latency and bandwidth on two sockets', () => {
     const { record, text } = inventedScreen('numa', USUAL.sockets, numaTiming);
     expect(text).toMatch(
-      /^Random load .* local memory 10 GB\/s 40 GB\/s remote memory, node 1 10 GB\/s 20 GB\/s Locks/,
+      /^Random load .* local memory 10 GB\/s 40 GB\/s remote memory, node 1 10 GB\/s 20 GB\/s WebAssembly; [^.]*throughput\. Locks/,
     );
     expect(record.overview?.findings.slice(0, 2).map(({ sentence }) => sentence)).toEqual([
       'A load from remote memory takes 1.4x as long as from local memory: 140 ns against 100 ns.',

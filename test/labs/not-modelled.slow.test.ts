@@ -40,8 +40,8 @@ describe('unpinned threads that never move', () => {
 
   test('are shown as not modelled on the page', async () => {
     const page = await renderPage(simulated, { fileName: 'run.json', sha256: '' });
-    expect(page).toContain('not modelled</span> <span>Unpinned threads migrate between CPUs when they outnumber them<');
-    expect(page).toContain('<p>The simulator does not model thread migration');
+    expect(page).toContain('not modelled</span> <b>Unpinned threads migrate between CPUs when they outnumber them.<');
+    expect(page).toContain('</b> The simulator does not model thread migration');
   });
 
   test('are counted apart in the terminal', () => {
