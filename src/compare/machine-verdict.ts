@@ -83,7 +83,11 @@ function costSentences(
   const [top] = costs;
   // A cost within the confidence interval of the largest one may differ just as much.
   const largest = costs.filter((lead) => lead === top || (lead.isClear && lead.estimate >= (top.low ?? top.estimate)));
-  const candidates = new Set([...largest.slice(0, MAX_NAMED_COSTS), ...decisive(costs), ...allCpus]);
+  // Computing on one CPU stands in for all CPUs where those show no clear difference.
+  const computing = allCpus.some(({ isClear }) => isClear)
+    ? allCpus
+    : costs.filter(({ row }) => row.cost === 'computing');
+  const candidates = new Set([...largest.slice(0, MAX_NAMED_COSTS), ...decisive(costs), ...computing]);
   const named = largestFirst([...candidates].filter(({ isClear }) => isClear));
   const exceptions = largestFirst(labs)
     .filter(({ isClear, fast }) => isClear && !named.some((lead) => lead.fast === fast))

@@ -101,6 +101,11 @@ describe('the verdict', () => {
     expect(headline).toMatch(/and 1\.4x at computing on all CPUs \([^)]+\)\.$/);
   });
 
+  test('names computing on one CPU if only that is clear', () => {
+    const { headline } = compare(usual, machine('c', { 'compare-exchange': 4, sequential: 1.4 }));
+    expect(headline).toContain('and 1.4x at computing on one CPU');
+  });
+
   test('has no winner if no difference is clear', () => {
     expect(compare(usual, machine('c', { park: 1.3 })).headline).toMatch(
       /^No basic cost clearly differs: at wake-ups, a is 1\.3x .* either may be faster/,
