@@ -4,7 +4,9 @@ import { FLAGS, readExtent, readOutput } from '../../src/cli/lab/request.ts';
 import { readArguments } from '../../src/cli/terminal/arguments.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
+import type { Choice } from '../../src/lab/plan/choice.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
+import { storedRequest } from '../../src/lab/plan/stored-request.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
@@ -36,13 +38,15 @@ export function runOf(
   const args = readArguments([...flags, '--out', temporaryFolder()], FLAGS);
   const extent = readExtent(args);
   const topology = syntheticTopology(shape);
-  const plan = planRun(lab, registry, topology, {
+  const choice: Choice = {
     ...extent,
     subjects: null,
     backends: ['js', 'wasm'],
     capacitySlots: 1024,
     ...(cannotPin ? { pin: 'none', cannotPin } : { pin: 'cores' }),
-  });
+  };
+  const plan = planRun(lab, registry, topology, choice);
+  const request = storedRequest({ choice }, topology, plan);
   const machine = describeMachine(topology, {}, syntheticRead(shape));
   const recorded = summarize(recordedRun(lab.name)).flatMap(({ rows }) => rows);
   // Knees and break-even points need realistic times.
@@ -59,7 +63,7 @@ export function runOf(
   const config = { ...invented.config, effort: extent.effort, cpus: plan.cpus };
   const record = concluded(
     lab,
-    { ...invented, lab: { ...invented.lab, name: lab.name }, command, config, cells },
+    { ...invented, lab: { ...invented.lab, name: lab.name }, command, request, config, cells },
     subjects,
   );
 
