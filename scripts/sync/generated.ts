@@ -18,9 +18,9 @@ import { jsonSchemas } from './json-schemas.ts';
 import { renderScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
 import { renderMachineComparison } from './machine-comparison.ts';
+import { medianRun, readHeadlineRuns } from './median-run.ts';
 import { renderModelErrors } from './model-errors.ts';
 import { protocolBlocks } from './protocol-tables.ts';
-import { headlineRun, README_HEADLINES, renderHeadlines } from './readme.ts';
 import { renderResults } from './results-page.ts';
 import { headlinePicture, trafficPictures } from './traffic-pictures.ts';
 
@@ -37,27 +37,25 @@ export interface GeneratedFile {
 export async function generateFiles(): Promise<GeneratedFile[]> {
   const { subjects } = await discover();
   const labs = await findLabs();
-  const gallery = await readGallery();
+  const recorded = await readGallery();
+  const ringRuns = await readHeadlineRuns(recorded);
+  const headline = medianRun(ringRuns);
+  const gallery = recorded.map((run) => (ringRuns.includes(run) ? headline : run));
   const native = readNative();
   const titles = new Map([...labs.values()].map(({ name, title }) => [name, title]));
   const manifest = await read('package.json');
   const pictures = trafficPictures(gallery);
-  const { record: headline } = headlineRun(gallery);
-  const screen = await renderScreen(headline);
+  const screen = await renderScreen(headline.record);
   return Promise.all([
     whole('docs/catalogue.md', renderCatalogue(subjects)),
-    withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated()) }),
-    withBlocks('README.md', {
-      screen,
-      headlines: renderHeadlines(gallery, README_HEADLINES),
-      machines: renderMachineComparison(),
-    }),
+    withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated(), ringRuns) }),
+    withBlocks('README.md', { screen, machines: renderMachineComparison() }),
     withBlocks('docs/reference/simulated.md', { errors: renderModelErrors() }),
     withBlocks('docs/reference/replication.md', protocolBlocks(await findProtocols())),
     withBlocks('docs/reference/cli.md', await cliBlocks(COMMANDS)),
     withBlocks('docs/reference/api.md', apiBlocks(await readDeclarations())),
     ...jsonSchemas().map(([name, text]) => whole(`docs/reference/schemas/${name}`, text)),
-    whole('docs/images/headline.svg', headlinePicture(headline)),
+    whole('docs/images/headline.svg', headlinePicture(headline.record)),
     ...pictures.map(([name, text]) => whole(`docs/images/${name}`, text)),
     ...(await lessonFiles(gallery)).map(([path, text]) => whole(`labs/lessons/${path}`, text)),
     whole('package.json', withLabScripts(manifest, [...labs.keys(), FUNCTION_LAB.name].sort())),

@@ -7,13 +7,13 @@ import { builtWith, costTexts } from '../../src/report/terminal/native-text.ts';
 import type { NativeResult, Phase, RowResult } from '../../src/results/format/native-result.ts';
 import { platformOf, recordLink } from './record-origin.ts';
 
-const MEANING = `crosscore and the C++ libraries run on the same two CPUs. Times are per operation, and speedups are over the fastest C++ library, with a 95 % confidence
-interval from six rounds on.
+const MEANING = `crosscore and the C++ libraries run on the same two CPUs. Times are per operation, and speedups are over the fastest C++ library.
+A speedup has a 95 % confidence interval in brackets if at least six rounds contribute to it.
 
 "The same ring in C++" is a translation of \`spsc-cached\`. With JavaScript's sequentially consistent stores, the difference is the overhead of the backend. With
 release stores, it also includes the cost of that stronger memory order.
 
-The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so the table has the trials of its most common state.`;
+The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so the table has only the trials during which it was near its most common value.`;
 
 export function renderNative(native: GalleryRecord<NativeResult>): string {
   const { record } = native;

@@ -4,9 +4,10 @@ import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import { UsageError } from '../../src/cli/terminal/failure.ts';
 import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import type { NativeResult } from '../../src/results/format/native-result.ts';
+import { HEADLINE_LAB } from './median-run.ts';
 import { renderNative } from './native-section.ts';
-import { HEADLINE_LAB, renderHeadlines } from './readme.ts';
 import { platformOf, recordLink } from './record-origin.ts';
+import { renderRingTable } from './ring-table.ts';
 import { renderSimulated } from './simulated-section.ts';
 
 /** @param titles - of the labs, by name. @throws UsageError unless all measured labs are from one machine. */
@@ -15,6 +16,7 @@ export function renderResults(
   titles: ReadonlyMap<string, string>,
   native: GalleryRecord<NativeResult>,
   simulated: readonly GalleryRecord[],
+  ringRuns: readonly GalleryRecord[],
 ): string {
   const platform = platformOf(gallery[0].record.machine);
   const other = gallery.find(({ record }) => platformOf(record.machine) !== platform);
@@ -28,14 +30,14 @@ export function renderResults(
     `Unless another machine is named, measurements are from the *reference machine*: ${platform}. Each command links to its result file.`,
     ...gallery
       .toSorted((a, b) => isHeadline(b) - isHeadline(a))
-      .map((one) => renderRecord(one, titles.get(one.record.lab.name) ?? one.record.lab.name)),
+      .map((one) => renderRecord(one, titles.get(one.record.lab.name) ?? one.record.lab.name, ringRuns)),
     renderSimulated(simulated, titles),
     renderNative(native),
   ].join('\n\n');
 }
 
 /** The lab's choice is left out, because it refers to the rows of its screen. */
-function renderRecord(one: GalleryRecord, title: string): string {
+function renderRecord(one: GalleryRecord, title: string, ringRuns: readonly GalleryRecord[]): string {
   const { record } = one;
   const notice = storedTextNotice([record]);
   const others = record.overview?.findings.slice(1).map(({ sentence }) => `- ${sentence}`) ?? [];
@@ -43,7 +45,7 @@ function renderRecord(one: GalleryRecord, title: string): string {
     `## ${title}`,
     `${record.headline}.`,
     others.join('\n'),
-    record.lab.name === HEADLINE_LAB && renderHeadlines([one]),
+    record.lab.name === HEADLINE_LAB && renderRingTable(ringRuns),
     notice === null ? `${recordLink(one)}.` : `${recordLink(one)}. ${notice}.`,
   ]
     .filter(Boolean)

@@ -14,7 +14,7 @@ import { PROJECT } from '../../src/kernel/registry.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { machineSuites } from './machine-comparison.ts';
-import { headlineRun } from './readme.ts';
+import { medianRun, readHeadlineRuns } from './median-run.ts';
 
 const VIEWPORT = { width: 1280, height: 1000 };
 const PAGE_URL = 'https://crosscore.invalid/';
@@ -34,7 +34,7 @@ interface Screenshot {
 const SCREENSHOTS: readonly Screenshot[] = [
   {
     name: 'report',
-    page: async () => reportOf(headlineRun(await readGallery()).path, 'ringbuf'),
+    page: async () => reportOf(medianRun(await readHeadlineRuns(await readGallery())).path, 'ringbuf'),
     parts: ['h1', '#traffic'],
   },
   {

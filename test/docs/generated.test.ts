@@ -3,19 +3,21 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
+import { cachingSpeedup, medianRun, readHeadlineRuns } from '../../scripts/sync/median-run.ts';
 import { renderNative } from '../../scripts/sync/native-section.ts';
-import { headlineRun, README_HEADLINES, renderHeadlines } from '../../scripts/sync/readme.ts';
 import { renderResults } from '../../scripts/sync/results-page.ts';
-import { readGallery, readNative, readRepeats, readSimulated } from '../../src/cli/lab/gallery.ts';
+import { renderRingTable } from '../../scripts/sync/ring-table.ts';
+import { readGallery, readNative, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
-import { summarize } from '../../src/results/values/summary.ts';
 import { median } from '../../src/stats/median.ts';
 import { sampleNative } from '../bench/native-sample.ts';
 
 const gallery = await readGallery();
 const simulations = await readSimulated();
 const native = readNative();
-const results = renderResults(gallery, new Map(), native, simulations);
+const ringRuns = await readHeadlineRuns(gallery);
+const ringTable = renderRingTable(ringRuns);
+const results = renderResults(gallery, new Map(), native, simulations, ringRuns);
 
 const { subjects } = await discover();
 
@@ -62,17 +64,17 @@ test('the results have each headline once, with its other findings', () => {
   expect(results).toContain(`${headline}.\n\n${others.join('')}`);
 });
 
-test('the results have the table of the README, and speak of no row that they lack', () => {
-  expect(results).toContain(renderHeadlines(gallery));
+test('the results have the table of the ring lab, and speak of no row that they lack', () => {
+  expect(results).toContain(ringTable);
   expect(results).not.toMatch(/(?:fastest|closest|Its) row/);
 });
 
 test('a run of another machine is rejected', () => {
   const [{ path, record }] = gallery;
   const machine = { ...record.machine, cpu: { ...record.machine.cpu, model: 'Other CPU' } };
-  expect(() => renderResults([...gallery, { path, record: { ...record, machine } }], new Map(), native, [])).toThrow(
-    path,
-  );
+  expect(() =>
+    renderResults([...gallery, { path, record: { ...record, machine } }], new Map(), native, [], ringRuns),
+  ).toThrow(path);
 });
 
 test('a cache line has one colour, and a ring one count, in both pictures of the ring lab', () => {
@@ -84,8 +86,8 @@ test('a cache line has one colour, and a ring one count, in both pictures of the
   expect(whole).toEqual(expect.arrayContaining(headline!));
 });
 
-test('the README compares ring() with the fastest form of each peer, and has a row that it loses', () => {
-  const rows = renderHeadlines(gallery)
+test('the results compare ring() with the fastest form of each peer, and have a row that it loses', () => {
+  const rows = ringTable
     .split('\n')
     .filter((line) => line.includes('()`, '))
     .map((line) => line.split(' | ').slice(1));
@@ -99,38 +101,33 @@ test('the README compares ring() with the fastest form of each peer, and has a r
     ...Array(2).fill('`postMessage`, a listener'),
   ]);
   const numbers = rows.map((row) => [1, 3, 4].map((at) => Number.parseFloat(row[at].replaceAll(',', ''))));
-  // Each of the three values has two digits.
-  for (const [ours, theirs, speedup] of numbers) expect(Math.abs(speedup / (ours / theirs) - 1)).toBeLessThan(0.12);
+  // The rates have three digits, and their quotient has two.
+  for (const [ours, theirs, speedup] of numbers) expect(Math.abs(speedup / (ours / theirs) - 1)).toBeLessThan(0.05);
   for (const row of rows) {
-    const [speedup, low, high] = row[4].match(/[\d.]+/g)!.map(Number);
-    expect(low <= speedup && speedup <= high, row[4]).toBe(true);
+    const speedup = Number.parseFloat(row[4]);
+    const [low, high] = row[5].match(/[\d.]+/g)!.map(Number);
+    expect(low <= speedup && speedup <= high, row[5]).toBe(true);
   }
-  expect(renderHeadlines(gallery)).toMatch(/Medians of [3-9] runs/);
   expect(numbers[5][2]).toBeLessThan(1);
 });
 
-test('the README gives the median of the runs, whichever of them its screen shows', () => {
-  const speedups = readRepeats(headlineRun(gallery)).map((run) => {
-    const rateOf = (subject: string) =>
-      summarize(run)
-        .find(({ section }) => section.id === 'event-loop')!
-        .rows.find(({ cell }) => cell.subject === subject)!.median!;
-    return {
-      caching: run.overview!.findings[0].figure!.estimate,
-      eventLoop: rateOf('ring()') / rateOf('post-message'),
-    };
-  });
-  const middle = (key: 'caching' | 'eventLoop') => median(speedups.map((run) => run[key])).toPrecision(2);
-  const text = renderHeadlines(gallery, README_HEADLINES);
-  expect(text).toContain(`Caching the index gives ${middle('caching')}x (`);
-  expect(text.split('\n').find((line) => line.includes('a listener'))).toContain(`| ${middle('eventLoop')}x (`);
+test.each(['README.md', 'docs/results.md'])('%s shows the median run of the ring lab', (path) => {
+  const speedup = median(ringRuns.map(cachingSpeedup)).toPrecision(2);
+  const text = readFileSync(join(PROJECT, path), 'utf8');
+  expect(text).toContain(`makes the padded ring ${speedup}x as fast`);
+  expect(text).toContain(`median of ${ringRuns.length} runs`);
 });
 
-test('the screen and the table of the README agree, and it stays short', () => {
-  const readme = readFileSync(join(PROJECT, 'README.md'), 'utf8').replaceAll('\r', '');
-  const onScreen = /ring\(\) is (\S+) as fast as postMessage/.exec(readme)![1];
-  expect(/`postMessage`, one at a time \| \S+ \| (\S+)/.exec(readme)![1]).toBe(onScreen);
-  expect(Buffer.byteLength(readme)).toBeLessThan(9000);
+test('of two middle runs, the one with the lower speedup is shown', () => {
+  const [higher, lower] = ringRuns.toSorted((a, b) => cachingSpeedup(b) - cachingSpeedup(a));
+  expect(medianRun([higher, lower]).path).toBe(lower.path);
+});
+
+test('the README shows the experiment that its command runs', () => {
+  const [readme, example] = ['README.md', 'docs/examples/increments.js'].map((path) =>
+    readFileSync(join(PROJECT, path), 'utf8').replaceAll('\r', ''),
+  );
+  expect(readme).toContain(example);
 });
 
 test('the catalogue says how a peer is used differently', () => {

@@ -1,6 +1,6 @@
 /**
  * The records in reports/gallery: a folder for each machine, with a file for each lab and one of `npm run bench:native`.
- * Folders in it hold further runs of a lab, from which the README takes its ranges. `<machine>.simulated` has runs on a
+ * Folders in it hold further runs of a lab, of which the docs show the median one. `<machine>.simulated` has runs on a
  * simulated machine and its suite, compressed, as records of hundreds of threads are large.
  */
 import { existsSync, readdirSync } from 'node:fs';
@@ -71,9 +71,9 @@ export function readGallery(): Promise<GalleryRecord[]> {
 }
 
 /** A record, and the further runs in the folder of its name. */
-export function readRepeats({ path, record }: GalleryRecord): LabResult[] {
-  const further = runPaths().filter((other) => dirname(other) === withoutExtension(path));
-  return [record, ...further.sort().map((other) => readResult(readResultFile(join(PROJECT, other))))];
+export async function readRepeats(first: GalleryRecord): Promise<GalleryRecord[]> {
+  const further = runPaths().filter((other) => dirname(other) === withoutExtension(first.path));
+  return [first, ...(await Promise.all(further.sort().map(read)))];
 }
 
 /** The record of `npm run bench:native` that the docs show. */
