@@ -28,7 +28,7 @@ export interface KindRules {
   readonly texts?: readonly string[];
 }
 
-/** To add a kind: an entry here, and what CONTRIBUTING.md lists. */
+/** To add a kind: an entry here, and what docs/development.md lists. */
 export const KINDS: Readonly<Record<Kind, KindRules>> = {
   ring: {
     folders: ['src/ringbuf', 'src/structures', 'bench/controls', 'bench/peers'],
