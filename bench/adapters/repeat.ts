@@ -26,8 +26,8 @@ const MIN_PAUSE_MS = 0.05;
 
 /** Results are stored, so that V8 cannot remove the code that computes them. A typed array boxes no number. */
 const sink = { numbers: new Float64Array(1), value: undefined as unknown };
-/** Whether the function has ever returned a promise. */
-let isAsync = false;
+/** This replaces `callSync` once the function has returned a promise. */
+let callAsync: typeof callSync | undefined;
 /** The mean length of a call in the last trial. */
 let callMs = 0;
 
@@ -55,24 +55,29 @@ function callSync(control: Words, word: i32, end: i32, limit: i32): number | Pro
 }
 
 async function turnAsync(result: Promise<unknown>, count: number): Promise<number> {
-  isAsync = true;
-  consume(await result);
+  callAsync = createAsyncLoop();
+  await result;
   return count;
 }
 
-async function callAsync(control: Words, word: i32, end: i32, limit: i32): Promise<number> {
+/** V8 checks the locals of an async function again after each `await`, but treats the variables of a closure as constants. */
+function createAsyncLoop(): typeof callSync {
   const { run, shared, thread } = calls.last;
-  let count = 0;
-  do {
-    const result = run(shared, thread);
-    count++;
-    consume(result instanceof Promise ? await result : result);
-  } while (count < limit && control[word] !== end); // plain: see callSync
-  return count;
+  return async (control, word, end, limit) => {
+    let count = 0;
+    do {
+      const result = run(shared, thread);
+      count++;
+      // A promise stores its own result.
+      if (result instanceof Promise) await result;
+      else consume(result);
+    } while (count < limit && control[word] !== end); // plain: see callSync
+    return count;
+  };
 }
 
 function callUntil(control: Words, word: i32, end: i32, limit: i32): number | Promise<number> {
-  return isAsync ? callAsync(control, word, end, limit) : callSync(control, word, end, limit);
+  return callAsync ? callAsync(control, word, end, limit) : callSync(control, word, end, limit);
 }
 
 export async function repeat(words: Words, control: Words, mine: Words, self: i32): Promise<void> {
@@ -121,7 +126,7 @@ async function releaseOthers(control: Words, mine: Words): Promise<void> {
     // The pauses grow, since threads with short pauses might never be idle at the same time.
     const resumeMs = performance.now() + (1 + round) * Math.max(callMs, MIN_PAUSE_MS);
     for (let paused = 0; !isOver() && performance.now() < resumeMs; paused = relax(mine, NAP, paused, STAY_CLOSE))
-      if (isAsync) await immediate(); // the last call may have left work in the event loop
+      if (callAsync) await immediate(); // the last call may have left work in the event loop
     if (isOver() || !rejoin(control, allIdle)) return;
     Atomics.store(mine, STAGE, 2 * trial - 1); // [relaxed] as above
     await callUntil(control, STOP, 1, 1);

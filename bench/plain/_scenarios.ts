@@ -1,4 +1,4 @@
-/** Functions of about 20 ns or more, which `lab` and scenario-loop.ts both time. */
+/** Functions of 15 to 60 ns, which `lab` and scenario-loop.ts both time. */
 
 interface Scenario {
   setup(): Int32Array;
