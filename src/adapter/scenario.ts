@@ -40,5 +40,17 @@ export function scenariosIn(exports: unknown): Map<string, Scenario | MainScenar
   const others = candidates.filter(([, value]) => !isMainScenario(value) || value.main.length === 0);
   const found = others.some(([, value]) => !isMainScenario(value)) ? others : candidates;
   const inner = (exports as { default?: unknown }).default; // of CommonJS
-  return found.length === 0 && typeof inner === 'object' && inner !== null ? scenariosIn(inner) : new Map(found);
+  if (typeof inner !== 'object' || inner === null || isScenario(inner)) return new Map(found);
+  if (found.length === 0) return scenariosIn(inner);
+  // Node.js detects only some of the names in `module.exports = { … }`.
+  const isNew = (name: string, value: unknown): boolean => found.every((one) => one[0] !== name && one[1] !== value);
+  const undetected = Object.entries(inner).filter(
+    ([name, value]) => isScenario(value) && isComplete(value) && isNew(name, value),
+  );
+  return new Map([...found, ...undetected]);
+}
+
+/** Tells a scenario from a helper, and from options such as `{ threads: 4 }`. */
+function isComplete(value: Scenario | MainScenario): boolean {
+  return isMainScenario(value) ? value.main.length === 0 : 'setup' in value && 'threads' in value;
 }
