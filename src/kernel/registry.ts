@@ -85,8 +85,7 @@ export async function subjectAt(path: string): Promise<FoundSubject> {
   return { path, spec: completeDescriptor(spec, path) };
 }
 
-export const OWN_CODE =
-  'A lock, queue, barrier or semaphore in ordinary JavaScript is named without --also: see docs/guide/own-code.md.';
+export const OWN_CODE = 'Name a file in ordinary JavaScript without --also: see docs/guide/experiments.md.';
 
 /**
  * A path given by the user must lead to subjects; a kind's own folder may be missing. Links are followed, because a

@@ -26,6 +26,16 @@ describe('named rows', () => {
     expect(headline).toMatch(/(tas|clh) is not clearly faster or slower than (tas|clh)/);
   });
 
+  test('a difference within the noise floor is explained, and its backend is named', async () => {
+    const { overview } = await experiment(words('locks --subjects tas,futex'), (name) =>
+      name === 'tas' ? 2000 : 2080,
+    );
+    expect(overview?.findings[0]).toMatchObject({
+      sentence: expect.stringMatching(/not clearly faster.*, WebAssembly\)/),
+      cause: 'The difference may be within the noise floor of 5.0 %.',
+    });
+  });
+
   test('a verdict that another table reverses is followed by that one', async () => {
     const record = await experiment(words('locks --subjects ticket,tas'), (name, { threads }) => {
       if (name === 'tas') return 4000;

@@ -53,6 +53,12 @@ describe('adapters', () => {
     ]);
   });
 
+  test('one in CommonJS keeps the fields that Node.js does not detect', async () => {
+    const text = `const create = () => new SharedArrayBuffer(4), open = () => ({ lock() {}, unlock() {} });
+      module.exports = { create, open, kind: 'lock' };`;
+    expect(await firstSection(['locks', ...save({ 'mine.cjs': text })])).toContain('mine contended js');
+  });
+
   test('a lock without shared memory must say so', async () => {
     const lock = (more: string) =>
       save({ 'web.js': adapter('lock', 'async lock() {}, unlock() {}', `create: () => 'name', ${more}`) });
@@ -92,6 +98,20 @@ describe('scenarios', () => {
     ]);
     expect(record.overview?.tables[0].rows.map(({ values }) => values[0]).sort()).toEqual(['4.0 M/s', '8.0 M/s']);
     expect(record.warnings).toEqual([]);
+  });
+
+  test.for([
+    ['rows.cjs', 'module.exports = { a: row(), b: row(), options: { threads: 4 } };'],
+    ['rows.mjs', 'export const a = row(); export default { a, b: row() };'],
+  ])('no export of %s is left out', async ([name, text]) => {
+    const file = save({ [name]: `const row = () => ({ setup: () => 0, threads: [() => 1] }); ${text}` });
+    expect(await firstSection([...file, '--threads', '1'])).toEqual(['a repeat js', 'b repeat js']);
+  });
+
+  test('an anonymous function takes the name of its counterpart', async () => {
+    const file = save({ 'mixed.js': READERS.replace('[write, read]', '[() => 1, () => 2]') });
+    const { overview } = await experiment(file, () => 100);
+    expect(overview?.tables[0].title).toMatch(/^Calls of read(,|$)/);
   });
 
   test('a single row is compared with itself on one thread, and is doubted if it costs nothing', async () => {

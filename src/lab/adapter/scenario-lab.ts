@@ -82,7 +82,9 @@ function functionTables(functions: Functions): TableSpec[] {
   );
   const tables = [...Map.groupBy(entries, ({ key }) => key).values()].map((alike, at): TableSpec => {
     const chosen = new Map<string, FunctionShape>(alike.map(({ subject, shape }) => [subject, shape]));
-    const name = `Calls of ${listed([...new Set(chosen.values().map(functionName))])}`;
+    const named = [...chosen.values()].filter((shape) => shape.name !== '');
+    const titles = new Set((named.length > 0 ? named : [...chosen.values()]).map(functionName));
+    const name = `Calls of ${[...titles].join(' or ')}`;
     return { ...BY_THREADS, name, quantity: functionRate(functions, chosen, `rate-of-function-${at}`) };
   });
   return tables.toReversed();

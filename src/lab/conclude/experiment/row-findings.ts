@@ -1,7 +1,9 @@
 /** The findings that compare the rows which the user has named or added. */
 
 import { counted } from '../../../io/counted.ts';
+import { percent } from '../../../io/quantity.ts';
 import { withCaveats } from '../../../results/caveats/figure-caveats.ts';
+import { noiseFloor } from '../../../results/caveats/noise-floor.ts';
 import { isControl, withholdsItems } from '../../../results/caveats/ranking-rule.ts';
 import type { Figure, Finding } from '../../../results/format/schema.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
@@ -10,14 +12,14 @@ import { sweepValue } from '../../../results/text/row-label.ts';
 import { subjectName } from '../../../results/text/subject-name.ts';
 import { cellsOf } from '../../../results/text/words.ts';
 import { threadsOf } from '../../../results/values/case-roles.ts';
-import { isClearGain } from '../../../results/values/contest.ts';
+import { directionBeyond, isClearGain } from '../../../results/values/contest.ts';
 import { cpusOf } from '../../../results/values/usable-cpus.ts';
 import { askedRows } from '../../plan/experiment.ts';
 import type { Experiment } from '../../spec.ts';
 import { isAdapter, isObject } from '../../subject-predicates.ts';
 import type { Findings } from '../findings.ts';
 import type { Placed } from '../overview-select.ts';
-import type { Grid } from '../overview-tables.ts';
+import { entriesOf, type Grid } from '../overview-tables.ts';
 import { among, type Ranking, rankingsIn, speedup } from './rankings.ts';
 
 /** Two values of a ranking. The figure is the speedup of the faster one. */
@@ -120,7 +122,20 @@ function pairFinding(found: Findings, grids: readonly Grid[], pair: Pair, { adde
   const [name, other] = [first, second].map(({ row }) => subjectName(row.cell.subject));
   const clause = `${name} ${predicate} ${other}${backend}`;
   const sentence = `With ${settingOf(found, grids[first.table], pair)}, ${clause}${placeOf(grids, [first, second])}.`;
-  return { sentence: withCaveats(sentence, [figure], cellsOf(found.record)), figure, table: first.table };
+  const cause = reasonForNoWinner(found, pair);
+  return {
+    sentence: withCaveats(sentence, [figure], cellsOf(found.record)),
+    figure,
+    table: first.table,
+    ...(cause && { cause }),
+  };
+}
+
+/** An interval that excludes 1 would otherwise seem to contradict the verdict. */
+function reasonForNoWinner({ record }: Findings, { faster, figure, isClear }: Pair): string | undefined {
+  if (isClear || directionBeyond(figure, 1) === 'unclear') return undefined;
+  if (faster.row.cell.simulated) return 'The difference may be within the error of the simulation.';
+  return `The difference may be within the noise floor of ${percent(noiseFloor(record).ratio)}.`;
 }
 
 /** A lab may call a row by what it does, but the user knows it by its algorithm. */
@@ -138,7 +153,7 @@ function settingOf({ record }: Findings, { spec }: Grid, { faster, slower }: Pai
   return cell.threads > cpus ? `${value} on ${counted(cpus, 'CPU')}` : value;
 }
 
-/** Names the table, the column and the row of a comparison, as far as the screen has several for its algorithms. */
+/** Names the table, the column, the row and the backend of a comparison, as far as the screen has several for its algorithms. */
 function placeOf(grids: readonly Grid[], entries: readonly Placed[]): string {
   const [{ table, column, row }] = entries;
   const { spec, columns, rows } = grids[table];
@@ -147,6 +162,13 @@ function placeOf(grids: readonly Grid[], entries: readonly Placed[]): string {
   const rowCount = ({ row: { cell } }: Placed): number =>
     rows.filter((line) => line.entries.some((entry) => entry?.row.cell.subject === cell.subject)).length;
   const variant = entries.find((entry) => rowCount(entry) > 1);
-  const parts = [grids.length > 1 && title, !isCurve && columns[column].name, variant && `row “${variant.name}”`];
+  const hasJavaScript = grids.flatMap(entriesOf).some((entry) => entry.row.cell.backend === 'js');
+  const isWasm = entries.every((entry) => entry.row.cell.backend === 'wasm');
+  const parts = [
+    grids.length > 1 && title,
+    !isCurve && columns[column].name,
+    variant && `row “${variant.name}”`,
+    isWasm && hasJavaScript && columns[column].backend === undefined && 'WebAssembly',
+  ];
   return parts.some(Boolean) ? ` (${parts.filter(Boolean).join(', ')})` : '';
 }
