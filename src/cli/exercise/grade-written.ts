@@ -99,7 +99,7 @@ function printSheet(output: TextOutput, folder: string, sheet: WrittenSheet): vo
   }
   if (unmatched.length > 0)
     warn(
-      `The totals leave out ${counted(unmatched.length, 'earlier row')} at the end of marking.csv, whose student or question is not in this run.`,
+      `The totals leave out ${counted(unmatched.length, 'earlier row')} at the end of marking.csv. Such a row is a duplicate, or its answer is not in this run.`,
     );
 }
 

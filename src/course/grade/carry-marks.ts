@@ -9,11 +9,11 @@ export type MarkedRow = SheetRow & TableRow;
 export interface MarkedSheet {
   readonly sections: readonly SheetSection<MarkedRow>[];
   readonly rows: readonly MarkedRow[];
-  /** These earlier rows have a mark or a note, but their student or question is not in this run. A later run may have it. */
+  /** These earlier rows have a mark or a note, but are duplicates, or their answer is not in this run. A later run may have it. */
   readonly unmatched: readonly TableRow[];
 }
 
-const NOT_COUNTED = 'not counted: not in this run';
+const NOT_COUNTED = 'not counted';
 const SPREADSHEET_DIGITS = 15;
 
 export function carryMarks(sheet: readonly SheetSection[], earlier: readonly TableRow[]): MarkedSheet {
@@ -23,7 +23,8 @@ export function carryMarks(sheet: readonly SheetSection[], earlier: readonly Tab
   const byName = Map.groupBy(earlier, (row) => textKey(row, row.name));
 
   function withEarlier(row: MarkedRow, candidates: readonly TableRow[] = []): MarkedRow {
-    const free = candidates.filter((candidate) => unused.has(candidate));
+    // An unreadable submission may be repaired, so the rows of its earlier answers stay as they are.
+    const free = candidates.filter((one) => unused.has(one) && (row.status !== 'unreadable' || one.answer === ''));
     const match = free.find(hasTeacherInput) ?? free.at(0);
     if (match === undefined) return row;
     unused.delete(match);
@@ -37,7 +38,13 @@ export function carryMarks(sheet: readonly SheetSection[], earlier: readonly Tab
       const byText = [question.heading, question.label].flatMap(
         (number) => byStudent.get(textKey({ ...row, number }, row.student)) ?? [],
       );
-      return withEarlier(row, byId.get(placeId(row)) ?? byText);
+      // The text wins a conflict, because sorting only some of the columns leaves the ids behind.
+      const withId = byId.get(placeId(row)) ?? [];
+      const byBoth = byText.filter((candidate) => withId.includes(candidate));
+      return withEarlier(
+        row,
+        [byBoth, byText, withId].find(({ length }) => length > 0),
+      );
     });
     // A resubmission under another file name inherits the marks of the one that it has replaced.
     const namesakes = Map.groupBy(rows, ({ name }) => name);
@@ -92,9 +99,9 @@ function withMark(row: MarkedRow, earlier: TableRow): MarkedRow {
   return { ...row, review: review || (earlier.answer === '' ? '' : 'changed'), notes };
 }
 
-function hasSameAnswer({ answer }: TableRow, earlier: TableRow): boolean {
-  if (earlier.id !== '') return earlier.id.endsWith(`-${answerDigest(answer)}`);
-  return normalizedCell(earlier.answer) === normalizedCell(answer);
+function hasSameAnswer(row: TableRow, earlier: TableRow): boolean {
+  if (placeId(earlier) === placeId(row)) return earlier.id === row.id;
+  return normalizedCell(earlier.answer) === normalizedCell(row.answer);
 }
 
 function hasTeacherInput({ mark, review, notes }: TableRow): boolean {

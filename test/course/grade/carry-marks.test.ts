@@ -63,6 +63,27 @@ test('a mark survives if a spreadsheet turns its answer into a date', async () =
   expect(await grade(out, { ...CLASS, zoë: '1/2' })).toEqual(['', '-1']);
 });
 
+test('marks follow the visible cells if the sheet was sorted without its ids', async () => {
+  const out = folderWith({ 'marking.csv': MARKED });
+  await grade(out, CLASS);
+  const path = join(out, 'marking.csv');
+  const csv = readFileSync(path, 'utf8');
+  const ids = csv.match(/r\w{12}-\w{12}/g)!;
+  writeFileSync(
+    path,
+    csv.replaceAll(/r\w{12}-\w{12}/g, () => ids.pop()!),
+  );
+  expect(await grade(out, CLASS)).toEqual(['1', '2']);
+});
+
+test('marks return after runs in which a submission was unreadable', async () => {
+  const out = folderWith({ 'marking.csv': MARKED });
+  const { students } = await classFiles(folderWith({ '007.zip': 'PK', 'zoë/workspace/page.json': '{' }), [], false);
+  const questions = [{ route: '20.1', label: LABEL, heading: LABEL, question: 'Why?', modelAnswer: '' }];
+  for (let run = 0; run < 2; run++) writeMarkingSheet(out, students, [{ route: '20.1', title: 'Mine', questions }]);
+  expect(await grade(out, CLASS)).toEqual(['1', '2']);
+});
+
 test('a changed answer is flagged until it has a new mark', async () => {
   const out = folderWith({ 'marking.csv': MARKED });
   for (const zoë of ['new', 'new', 'newer'])
