@@ -82,7 +82,7 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
     return this.popSome(into, true) || this.#blockToPopMany(into, timeoutMs);
   }
 
-  /** The async form of `push`. */
+  /** The async form of `push`. Do not modify a record or a block until it settles. */
   pushAsync(item: Item, options?: AwaitOptions): Promise<void> {
     try {
       const signal = signalOf(options);
