@@ -35,6 +35,12 @@ export function forWindows(line: string): string {
 
 /** Outside a project that has the package, npx would fetch the name from the registry, where it is not ours. */
 export function programIn(folder: string): string {
-  if (existsSync(join(folder, 'node_modules/.bin/crosscore'))) return 'npx crosscore';
-  return dirname(folder) === folder ? 'crosscore' : programIn(dirname(folder));
+  return localPackagePath(folder) === null ? 'crosscore' : 'npx crosscore';
+}
+
+/** Returns the relative path from a folder to its project's copy of the package, or `null` if there is none. */
+export function localPackagePath(folder: string): string | null {
+  if (existsSync(join(folder, 'node_modules/.bin/crosscore'))) return 'node_modules/crosscore/';
+  const fromParent = dirname(folder) === folder ? null : localPackagePath(dirname(folder));
+  return fromParent && `../${fromParent}`;
 }

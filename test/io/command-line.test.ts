@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { commandLine, forWindows, programIn } from '../../src/io/command-line.ts';
+import { commandLine, forWindows, localPackagePath, programIn } from '../../src/io/command-line.ts';
 import { printed } from '../on-this-system.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
@@ -28,4 +28,5 @@ test('npx is named only in a project that has installed the package', () => {
   writeFileSync(join(folder, 'project/node_modules/.bin/crosscore'), '');
   expect(programIn(join(folder, 'project/src'))).toBe('npx crosscore');
   expect(programIn(folder)).toBe('crosscore');
+  expect(localPackagePath(join(folder, 'project/src'))).toBe('../node_modules/crosscore/');
 });

@@ -1,5 +1,5 @@
 /** Where a table leads: the files that it measured, the command that repeats it, and how to measure an edited copy of a row. */
-import { programIn } from '../../io/command-line.ts';
+import { localPackagePath } from '../../io/command-line.ts';
 import { type Content, html } from '../../io/html/html.ts';
 import { IS_BUILT } from '../../io/paths.mjs';
 import { shellWord } from '../../io/shell-word.ts';
@@ -112,7 +112,7 @@ function unusedName({ request }: LabResult, stem: string): string {
 /** Returns the path from the user's folder to crosscore's sources, for a shell. */
 function installationFolder(): string {
   if (!IS_BUILT) return '';
-  return programIn(process.cwd()) === 'crosscore' ? '"$(npm root -g)"/crosscore/' : 'node_modules/crosscore/';
+  return localPackagePath(process.cwd()) ?? '"$(npm root -g)"/crosscore/';
 }
 
 /** Returns the first section that has each case. @param among - ids; absent: all. */
