@@ -1,4 +1,4 @@
-/** Functions of 15 to 60 ns, which `lab` and scenario-loop.ts both time. */
+/** Functions of tens of nanoseconds, which `lab` and scenario-loop.ts both time. */
 
 interface Scenario {
   setup(): Int32Array;
