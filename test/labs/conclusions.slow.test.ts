@@ -28,8 +28,9 @@ test('where mutex() is last of eight, screen and page say what it costs, and sti
     sentence: expect.stringContaining('it takes 1.3x as long as the fastest row, tas.'),
     code: expect.stringContaining('mutex()'),
     alternative: {
-      sentence: 'Consider tas only with a pinned CPU for each thread.',
-      code: expect.stringContaining('locks/tas'),
+      // tas is for teaching only.
+      sentence: 'Consider ttas only with a pinned CPU for each thread.',
+      code: expect.stringContaining('locks/ttas'),
     },
   });
   await expectPageAgreement(record);
