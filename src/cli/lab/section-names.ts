@@ -1,7 +1,8 @@
 /** `--section` takes a section's id, or the title of a section or of a table, as a reader sees it. */
 import { declaredSections } from '../../lab/conclude/table-sections.ts';
 import type { LabSpec } from '../../lab/spec.ts';
-import { ON_TWO_CPUS } from '../../results/format/crowded-section.ts';
+import { crowdedTitle, ON_TWO_CPUS } from '../../results/format/crowded-section.ts';
+import { paramName } from '../../results/text/param-text.ts';
 import { unknown } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/failure.ts';
 
@@ -24,8 +25,9 @@ export function sectionList(lab: LabSpec, text: string): string[] {
 /** Of equal names, the later entry wins: an id before a table's title, and that before a section's. */
 function namesOf({ sections, overview }: LabSpec): Map<string, readonly string[]> {
   const names = new Map<string, readonly string[]>();
-  for (const { id, title } of sections)
-    for (const name of [title, title + ON_TWO_CPUS]) names.set(normalize(name), [id]);
+  for (const { id, title, x } of sections)
+    for (const name of [title, title + ON_TWO_CPUS, crowdedTitle(title), `${title}, by ${paramName(x ?? 'threads')}`])
+      names.set(normalize(name), [id]);
   for (const table of overview?.tables ?? []) {
     const { name, simulatedName = name, countedBy = 'threads' } = table;
     const ids = declaredSections(table).filter((id) => sections.some((section) => section.id === id));

@@ -6,7 +6,7 @@ import { memoryTarget } from '../../machine/memory/memory-policy.ts';
 import { usualPin } from '../../machine/placement/pin.ts';
 import { place } from '../../machine/placement.ts';
 import type { CpuPlace, Topology } from '../../machine/types.ts';
-import { crowdedId } from '../../results/format/crowded-section.ts';
+import { crowdedId, crowdedTitle } from '../../results/format/crowded-section.ts';
 import type { SectionPlan } from '../../results/format/schema.ts';
 import { wordedSection } from '../../results/text/thread-wording.ts';
 import { type PlannedControl, planControl } from '../measure/round-trip.ts';
@@ -150,7 +150,7 @@ function crowdedSpec({ x: _x, y: _y, ...spec }: SectionSpec): SectionSpec {
   return {
     ...spec,
     id: crowdedId(spec.id),
-    title: `${spec.title}: oversubscribed on 2 CPUs`,
+    title: crowdedTitle(spec.title),
     question: 'What changes with several threads per CPU?',
     views: ['strategies'],
   };

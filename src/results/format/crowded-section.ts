@@ -5,3 +5,8 @@ export function crowdedId(section: string): string {
 
 /** Ends the title of a section whose cells ran on two CPUs of a larger machine. */
 export const ON_TWO_CPUS = ', on 2 CPUs';
+
+/** The title of the section that `crowdedId` names. */
+export function crowdedTitle(title: string): string {
+  return `${title}: oversubscribed on 2 CPUs`;
+}
