@@ -16,7 +16,9 @@ test('a run of one algorithm states its time', () => {
   const quick = recordOf(invent(delegation, {}, 'quick'), () => ({ ns: 5 }));
   const command = 'npm run lab:delegation -- --subjects ffwd';
   const alone = subjects.filter(({ name }) => name === 'ffwd');
-  expect(conclude(delegation, { ...quick, command }, alone).headline).toBe('ffwd takes 5.0 ns per operation');
+  expect(conclude(delegation, { ...quick, command }, alone).headline).toBe(
+    'ffwd completes one operation every 5.0 ns, over all threads',
+  );
 });
 
 test.each([

@@ -114,6 +114,12 @@ describe('scenarios', () => {
     expect(overview?.tables[0].title).toMatch(/^Calls of read(,|$)/);
   });
 
+  test('a time that is divided among threads is not called the time of a call', async () => {
+    const words = [...save({ 'readers.js': READERS }), '--subjects', 'a', '--threads', '2'];
+    const { headline } = await experiment(words, (name) => (name === 'a' ? { ns: 100, shares: [0.5, 0.5] } : 1));
+    expect(headline).toBe('a completes one call every 100 ns, over all threads');
+  });
+
   test('a single row is compared with itself on one thread, and is doubted if it costs nothing', async () => {
     const file = save({ 'idle.js': 'export default { setup: () => 0, threads: [() => 1] };' });
     const { headline, warnings } = await experiment(file, (_, { threads }) => 100 / threads);

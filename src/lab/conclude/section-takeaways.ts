@@ -9,6 +9,7 @@ import { statedValue } from '../../results/text/figure-text.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import { directionOf, isClearGain } from '../../results/values/contest.ts';
+import { sumsThreads } from '../../results/values/thread-shares.ts';
 import { lacksSecondCore } from '../plan/placement-needs.ts';
 import type { SectionSpec } from '../spec.ts';
 import { answerOf } from './answers.ts';
@@ -85,7 +86,10 @@ function fastestCase(found: Findings, id: string): TakeawaySpec {
     figures: () =>
       next && !canAdvise(found.record, []) ? [] : [...found.figure(row), ...(next ? found.figure(row, next) : [])],
     sentence([time]) {
-      const predicate = `takes ${statedValue(time)} per ${singular(row.cell.metric.ops)}`;
+      const operation = singular(row.cell.metric.ops);
+      const predicate = sumsThreads(row.cell)
+        ? `completes one ${operation} every ${statedValue(time)}, over all threads`
+        : `takes ${statedValue(time)} per ${operation}`;
       if (!next) return `${subjectName(row.cell.subject)} ${predicate}`;
       const name = sweptLabel(row, section);
       return clearGain(found, row, next)
