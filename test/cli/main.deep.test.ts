@@ -49,7 +49,8 @@ test.each([
 test.each([
   ['help xyzzy', "Expected a command, found 'xyzzy': use one of lab, suite, "],
   ['./work.js', printed('run npm run lab:function -- ./work.js.')],
-  ['lab Work.ts --quick', printed('run npm run lab:function -- Work.ts.')],
+  ['lab Work.ts --quick', 'Work.ts: no such file.'],
+  ['lab src/io/counted.ts --quick', printed('run npm run lab:function -- src/io/counted.ts.')],
 ])('%s gets a hint', (args, hint) => {
   expect(crosscore(args)).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(hint) });
 });

@@ -78,6 +78,7 @@ test('rings that throw or lose items do not end the run: exit code 4, the error 
     ...[
       'ringbuf',
       '--quick',
+      '--verbose',
       '--backend',
       'js',
       '--pin',
