@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLab } from '../../src/lab/find.ts';
+import { screenText } from '../labs/agreeing-views.ts';
 import { subjects } from '../labs/invented-runs.ts';
 import { narrowedRun } from '../labs/narrowed-runs.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
@@ -27,13 +28,11 @@ describe('named rows', () => {
   });
 
   test('a difference within the noise floor is explained, and its backend is named', async () => {
-    const { overview } = await experiment(words('locks --subjects tas,futex'), (name) =>
-      name === 'tas' ? 2000 : 2080,
-    );
-    expect(overview?.findings[0]).toMatchObject({
-      sentence: expect.stringMatching(/not clearly faster.*, WebAssembly\)/),
-      cause: 'The difference may be within the noise floor of 5.0 %.',
-    });
+    const record = await experiment(words('locks --subjects tas,futex'), (name) => (name === 'tas' ? 2000 : 2080));
+    const screen = screenText(record);
+    expect(screen).toMatch(/not clearly faster.*, WebAssembly\)/);
+    expect(screen).toContain('The difference may be within the noise floor of 5.0 %.');
+    expect(screen).not.toContain('import ');
   });
 
   test('a verdict that another table reverses is followed by that one', async () => {

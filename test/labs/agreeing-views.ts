@@ -8,10 +8,11 @@ import { html } from '../../src/io/html/html.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
 import { renderReport } from '../../src/report/page/page.ts';
-import type { Figure, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
+import type { Cell, Figure, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
 import { recommendedId } from '../../src/results/text/advice-text.ts';
 import { statedValue } from '../../src/results/text/figure-text.ts';
-import { isClearGain } from '../../src/results/values/contest.ts';
+import { isClearGain, speedupOf } from '../../src/results/values/contest.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { registry } from './invented-runs.ts';
 
 const labs = await findLabs();
@@ -105,6 +106,10 @@ function expectOneInterval(record: LabResult) {
     }
 }
 
+function isForTeaching({ subject }: Cell) {
+  return registry.subjects.some(({ spec }) => spec.name === subject && spec.isForTeaching);
+}
+
 function expectOneChoice(record: LabResult) {
   const { choice, tables } = record.overview!;
   if (choice === undefined) return;
@@ -117,15 +122,21 @@ function expectOneChoice(record: LabResult) {
   expect(recommendedCells(record)[0].id).toBe(choice.cell);
   expect(pairAdvice([record]).map(([{ use }]) => use[0])).toEqual(expect.arrayContaining(recommended));
   const { threads } = record.cells.find(({ id }) => id === choice.cell)!;
-  expectFromTables(choice.sentence, advice[1]?.gain ?? undefined, tables, [threads]);
 
   const { rows: shown } = tables[choice.table];
   const column = shown.map(({ cells }) => cells.indexOf(choice.cell)).find((at) => at >= 0)!;
+  // The cost may be stated against an algorithm for teaching, which is never the alternative.
+  const rival = shown.find(({ name }) => choice.sentence.endsWith(` ${name}.`))?.cells[column];
+  const measured = summarize(record).flatMap(({ rows }) => rows);
+  const [fastest, object] = [rival, choice.cell].map((id) => measured.find(({ cell }) => cell.id === id));
+  const cost = fastest && isForTeaching(fastest.cell) ? speedupOf(record, fastest, object!) : advice[1]?.gain;
+  expectFromTables(choice.sentence, cost ?? undefined, tables, [threads]);
+
   const faster = shownSummaries(record)
     .filter(({ baseline }) => baseline?.cell.id === choice.cell)
     .flatMap(({ rows }) => rows)
     .filter(({ cell, verdict }) => verdict === 'faster' && shown.some(({ cells }) => cells[column] === cell.id));
-  if (faster.length > 0) expect(choice.alternative, choice.sentence).toBeDefined();
+  if (faster.some(({ cell }) => !isForTeaching(cell))) expect(choice.alternative, choice.sentence).toBeDefined();
 }
 
 function statementsOf({ overview }: LabResult): string[] {
@@ -160,6 +171,15 @@ export function expectAgreement(record: LabResult) {
   }
   expectOneChoice(record);
 
+  // After a comparison of named rows, only the page has the choice.
+  const { choice: request, workload } = record.request ?? {};
+  const comparesRows = request?.subjects && findings.length > 0 && Object.keys(workload?.values ?? {}).length === 0;
+  const screen = screenText(record);
+  for (const statement of statementsOf(comparesRows ? { ...record, overview: { tables, findings } } : record))
+    expect(screen).toContain(statement);
+}
+
+export function screenText(record: LabResult) {
   let screen = '';
   const output = {
     columns: 999,
@@ -167,7 +187,7 @@ export function expectAgreement(record: LabResult) {
     line: (text = '') => (screen += `${text.trim()}\n`),
   } as unknown as Output;
   printResult(output, record, screenOf(labs.get(record.lab.name)!, record, { verbose: false, registry }), {});
-  for (const statement of statementsOf(record)) expect(screen).toContain(statement);
+  return screen;
 }
 
 /** Checks the page and the caption of the slide. */

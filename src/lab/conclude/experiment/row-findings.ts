@@ -1,9 +1,7 @@
 /** The findings that compare the rows which the user has named or added. */
 
 import { counted } from '../../../io/counted.ts';
-import { percent } from '../../../io/quantity.ts';
 import { withCaveats } from '../../../results/caveats/figure-caveats.ts';
-import { noiseFloor } from '../../../results/caveats/noise-floor.ts';
 import { isControl, withholdsItems } from '../../../results/caveats/ranking-rule.ts';
 import type { Figure, Finding } from '../../../results/format/schema.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
@@ -12,7 +10,7 @@ import { sweepValue } from '../../../results/text/row-label.ts';
 import { subjectName } from '../../../results/text/subject-name.ts';
 import { cellsOf } from '../../../results/text/words.ts';
 import { threadsOf } from '../../../results/values/case-roles.ts';
-import { directionBeyond, isClearGain } from '../../../results/values/contest.ts';
+import { isClearGain } from '../../../results/values/contest.ts';
 import { cpusOf } from '../../../results/values/usable-cpus.ts';
 import { askedRows } from '../../plan/experiment.ts';
 import type { Experiment } from '../../spec.ts';
@@ -122,20 +120,7 @@ function pairFinding(found: Findings, grids: readonly Grid[], pair: Pair, { adde
   const [name, other] = [first, second].map(({ row }) => subjectName(row.cell.subject));
   const clause = `${name} ${predicate} ${other}${backend}`;
   const sentence = `With ${settingOf(found, grids[first.table], pair)}, ${clause}${placeOf(grids, [first, second])}.`;
-  const cause = reasonForNoWinner(found, pair);
-  return {
-    sentence: withCaveats(sentence, [figure], cellsOf(found.record)),
-    figure,
-    table: first.table,
-    ...(cause && { cause }),
-  };
-}
-
-/** An interval that excludes 1 would otherwise seem to contradict the verdict. */
-function reasonForNoWinner({ record }: Findings, { faster, figure, isClear }: Pair): string | undefined {
-  if (isClear || directionBeyond(figure, 1) === 'unclear') return undefined;
-  if (faster.row.cell.simulated) return 'The difference may be within the error of the simulation.';
-  return `The difference may be within the noise floor of ${percent(noiseFloor(record).ratio)}.`;
+  return { sentence: withCaveats(sentence, [figure], cellsOf(found.record)), figure, table: first.table };
 }
 
 /** A lab may call a row by what it does, but the user knows it by its algorithm. */
