@@ -20,8 +20,10 @@ test('a suite writes one result file, a summary, a report for each lab and the i
   expect(code, stderr).toBe(0);
   const { suiteId, runs, notMeasured, command } = suiteIn(out);
   expect(readdirSync(out).sort()).toEqual(['index.html', 'suite']);
-  expect(readdirSync(join(out, 'suite')).sort()).toEqual(
-    ['html', 'json', 'ladder.html', 'ladder.png', 'numa.html', 'numa.png'].map((end) => `${suiteId}.${end}`),
+  // With one NUMA node, the lab numa has only single bars, which get no picture.
+  const files = readdirSync(join(out, 'suite')).filter((name) => !name.endsWith('.numa.png'));
+  expect(files.sort()).toEqual(
+    ['html', 'json', 'ladder.html', 'ladder.png', 'numa.html'].map((end) => `${suiteId}.${end}`),
   );
   expect(notMeasured).toEqual([]);
   expect(command).toBe("npm run suite -- --label 'my desk' --machine 'core:2 pu:1' --labs numa,ladder --seed 1");
