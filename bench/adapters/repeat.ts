@@ -6,6 +6,7 @@ import { setImmediate as immediate } from 'node:timers/promises';
 import { relax, STAY_CLOSE } from '../../src/atomics/backoff.ts';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
+import { parkFor } from '../../src/atomics/wait.ts';
 import type { i32, ScenarioSpec, Words } from '../../src/contract.ts';
 import { begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
 import { EXIT, GUARDED, NAP, OPS, PARAM, PRODUCING, STAGE, STOP, TRIAL } from '../../src/lab/harness/protocol.ts';
@@ -14,6 +15,9 @@ import { calls } from './thread-function.ts';
 const THREADS = PARAM;
 /** The threads that have stopped calling, summed over the visit's trials. */
 const IDLE = GUARDED;
+/** The scenario has a word for each thread, with the id of its current call. The calls of the trial itself share one id. */
+const NO_CALL = 0;
+const TIMED_CALLS = 1;
 
 /** Short enough for V8 to optimize a batch as a whole function during the warm-up. */
 const BATCH_CALLS = 1024;
@@ -22,7 +26,11 @@ const MAX_OVERTIME_MS = 250;
 /** A thread with longer calls does not keep calling, because that would double the length of the run. */
 const MAX_OVERTIME_CALL_MS = 20;
 /** About the time that a sleeping thread needs to wake up. */
-const MIN_PAUSE_MS = 0.05;
+const WAKE_UP_MS = 0.05;
+/** An idle thread checks this often whether all are idle. */
+const MAX_NAP_MS = 1;
+/** The length of a pause, as a multiple of the call before it. */
+const PAUSE_FACTOR = 2;
 
 /** Results are stored, so that V8 cannot remove the code that computes them. A typed array boxes no number. */
 const sink = { numbers: new Float64Array(1), value: undefined as unknown };
@@ -80,8 +88,9 @@ function callUntil(control: Words, word: i32, end: i32, limit: i32): number | Pr
   return callAsync ? callAsync(control, word, end, limit) : callSync(control, word, end, limit);
 }
 
-export async function repeat(words: Words, control: Words, mine: Words, self: i32): Promise<void> {
+export async function repeat(callIds: Words, control: Words, mine: Words, self: i32): Promise<void> {
   const beganNs = nowNs();
+  Atomics.store(callIds, self, TIMED_CALLS); // [relaxed] pairs with the load in releaseOthers
   begin(control, mine[THREADS]); // plain: own words
   // A long call that began before the last thread had started would count in full, so all threads wait for that one.
   for (let paused = 0; !isGathered(control, mine, beganNs); ) paused = relax(mine, NAP, paused, STAY_CLOSE);
@@ -97,9 +106,9 @@ export async function repeat(words: Words, control: Words, mine: Words, self: i3
 }
 
 /** The harness calls it after this thread's timed part. */
-export async function afterTrial(control: Words, mine: Words): Promise<void> {
+export async function afterTrial(callIds: Words, control: Words, mine: Words, self: i32): Promise<void> {
   if (callMs <= MAX_OVERTIME_CALL_MS) mine[OPS] += await callInOvertime(control); // plain: as in `repeat`
-  await releaseOthers(control, mine);
+  await releaseOthers(callIds, control, mine, self);
 }
 
 /** A trial lasts until its last thread stops. Returns the calls that this thread has finished by then. */
@@ -113,23 +122,47 @@ async function callInOvertime(control: Words): Promise<number> {
   return Math.max(0, count - 1); // the last call has ended too late
 }
 
-/** Returns when no thread is inside its function. Until then it makes single calls, with pauses in which all can be idle. */
-async function releaseOthers(control: Words, mine: Words): Promise<void> {
+/**
+ * Returns when no thread is inside its function. While another thread is blocked, this one makes single calls with pauses between them.
+ *
+ * A pause is longer than the call before it. So a consumer that had to wait stays idle, while a producer, whose calls return at
+ * once, releases the other consumers. With equal pauses, N consumers would block again faster than one producer can release them.
+ */
+async function releaseOthers(callIds: Words, control: Words, mine: Words, self: i32): Promise<void> {
   const trial = Atomics.load(control, TRIAL); // [relaxed] pairs with the main thread's store
   const threads = mine[THREADS]; // plain: own words
   const allIdle = trial * threads;
   // [acquire] pairs with the other threads' adds to IDLE, and with the main thread's store of EXIT after a failure
   const isOver = (): boolean => Atomics.load(control, IDLE) === allIdle || Atomics.load(control, TRIAL) === EXIT;
-  for (let round = 1; ; round++) {
-    Atomics.store(mine, STAGE, 2 * trial); // [relaxed] pairs with the main thread's load, which names the threads that hang
-    Atomics.add(control, IDLE, 1); // [release] pairs with the load in isOver
-    // The pauses grow, since threads with short pauses might never be idle at the same time.
-    const resumeMs = performance.now() + (1 + round) * Math.max(callMs, MIN_PAUSE_MS);
-    for (let paused = 0; !isOver() && performance.now() < resumeMs; paused = relax(mine, NAP, paused, STAY_CLOSE))
+  // [relaxed] pairs with that thread's stores, here and in `repeat`
+  const callOf = (thread: number): number => Atomics.load(callIds, thread);
+
+  /** Pauses, and returns whether some thread has stayed in one call for the whole time. */
+  async function findsBlocked(pauseMs: number): Promise<boolean> {
+    const before = Array.from({ length: threads }, (_, thread) => callOf(thread));
+    const resumeMs = performance.now() + pauseMs;
+    for (let leftMs = pauseMs; leftMs > 0 && !isOver(); leftMs = resumeMs - performance.now()) {
       if (callAsync) await immediate(); // the last call may have left work in the event loop
+      // With more threads than CPUs, spinning would delay the threads that have yet to return.
+      if (leftMs > WAKE_UP_MS) parkFor(mine, NAP, 0, Math.ceil(1000 * Math.min(leftMs, MAX_NAP_MS)));
+    }
+    return before.some((id, thread) => id !== NO_CALL && id === callOf(thread));
+  }
+
+  let pauseMs = PAUSE_FACTOR * Math.max(callMs, WAKE_UP_MS);
+  for (let id = TIMED_CALLS + 1; ; id++) {
+    Atomics.store(mine, STAGE, 2 * trial); // [relaxed] pairs with the main thread's load, which names the threads that hang
+    Atomics.store(callIds, self, NO_CALL); // [relaxed] pairs with the load in callOf
+    Atomics.add(control, IDLE, 1); // [release] pairs with the load in isOver
+    let isNeeded = false;
+    while (!isNeeded && !isOver()) isNeeded = await findsBlocked(pauseMs);
     if (isOver() || !rejoin(control, allIdle)) return;
     Atomics.store(mine, STAGE, 2 * trial - 1); // [relaxed] as above
+    Atomics.store(callIds, self, id); // [relaxed] as above
+    const startMs = performance.now();
     await callUntil(control, STOP, 1, 1);
+    // A pause shrinks gradually, because the thread that this call has released may be slow to wake up.
+    pauseMs = Math.max(PAUSE_FACTOR * (performance.now() - startMs), pauseMs / 2);
   }
 }
 
@@ -158,7 +191,7 @@ export default {
   roles: ({ threads }) => Array<string>(threads).fill('repeat'),
   selves: ({ threads }) => [...Array(threads).keys()],
   refuses: () => null,
-  sizeWords: () => LINE_WORDS,
+  sizeWords: (_, { threads }) => Math.ceil(threads / LINE_WORDS) * LINE_WORDS,
   init(): void {},
   violations: () => [],
 } satisfies ScenarioSpec;

@@ -22,16 +22,27 @@ async function measure(...words: string[]) {
   return Object.fromEntries(runs.map((run) => [run.cell.subject.spec.name, run]));
 }
 
-test('functions that wait for each other all end, and one that throws ends only its row', async () => {
-  const file = save(`import { barrier, ring } from 'crosscore';
-    const setup = () => ({ queues: [ring({ capacity: 2, consumers: 2 })] });
-    export const blocking = { setup, threads: [({ queues }) => queues[0].push(1), ({ queues }) => queues[0].pop()] };
-    export const awaiting = { setup, threads: [({ queues }) => queues[0].pushAsync(1), ({ queues }) => queues[0].popAsync()] };
+test('a function that throws ends only its row', async () => {
+  const file = save(`import { barrier } from 'crosscore';
     export const steps = { setup: ({ threads }: { threads: number }) => barrier(threads), threads: [(step) => step.wait()] };
     export const broken = { setup: () => 0, threads: [() => 1, () => 2, () => { throw new Error('bad state'); }] };`);
-  const { broken, ...others } = await measure(file, '--threads', '3', '--section', 'calls');
-  expect(broken.error).toMatch(/Thread 2 .*bad state \(mine\.ts:6\)/);
-  expect(Object.values(others).map(({ error, trials }) => [error, trials.length])).toEqual(Array(3).fill([null, 1]));
+  const { broken, steps } = await measure(file, '--threads', '3', '--section', 'calls');
+  expect(broken.error).toMatch(/Thread 2 .*bad state \(mine\.ts:3\)/);
+  expect([steps.error, steps.trials.length]).toEqual([null, 1]);
+});
+
+test.for([
+  ['many consumers', '([a]) => a.push(1), ([a]) => a.pop()'],
+  ['many producers', '([a]) => a.pop(), ([a]) => a.push(1)'],
+  ['async consumers', '([a]) => a.pushAsync(1), ([a]) => a.popAsync()'],
+  ['a pipeline', '([a]) => a.push(1), ([a, b]) => b.push(a.pop()), ([, b]) => b.pop()'],
+  ['a server and its clients', '([a, b]) => b.push(a.pop()), ([a, b]) => (a.push(1), b.pop())'],
+])('eight threads that wait for each other all end: %s', async ([, functions]) => {
+  const file = save(`import { ring } from 'crosscore';
+    const queue = () => ring({ capacity: 2, producers: 8, consumers: 8 });
+    export const row = { setup: () => [queue(), queue()], threads: [${functions}] };`);
+  const { row } = await measure(file, '--threads', '8', '--section', 'calls');
+  expect([row.error, row.trials.length]).toEqual([null, 1]);
 });
 
 test('long calls are not sliced, and each is counted once', async () => {
