@@ -5,7 +5,7 @@ import { type Html, html, trusted } from '../../src/io/html/html.ts';
 import { declarations, NIGHT, PAPER } from '../../src/io/html/page-colours.ts';
 import { CURVE_CHART_PX, drawCurveChart } from '../../src/report/traffic/curve-chart.ts';
 import { DIAGRAM_SHEET, diagramHeightPx, drawDiagram } from '../../src/report/traffic/diagram.ts';
-import { heading, legend, operationName, scaleText, textAlternative } from '../../src/report/traffic/wording.ts';
+import { countsText, legend, operationName, scaleText, textAlternative } from '../../src/report/traffic/wording.ts';
 import type { LabResult, TrafficDiagram } from '../../src/results/format/schema.ts';
 
 const WIDTH_PX = 840;
@@ -56,7 +56,7 @@ function drawPicture(record: LabResult, diagrams: readonly TrafficDiagram[]): st
   );
   append(html`<text y="12">${scaleText(diagrams[0])}</text><text class="muted" y="30">${entries}</text>`, CAPTION_PX);
   for (const diagram of diagrams) {
-    const { counts } = heading(record, diagram);
+    const counts = countsText(record, diagram);
     const figure = html`<text y="12"><tspan class="strong">${diagram.name}</tspan><tspan class="muted" dx="16">${counts}</tspan></text>
 <text y="30">${diagram.caption}</text>
 <svg x="${NAMES_PX}" y="${CAPTION_PX}" width="${WIDTH_PX - NAMES_PX - 2 * PADDING_PX}" height="${diagramHeightPx(diagram)}" overflow="visible">${drawDiagram(diagram, all)}</svg>`;

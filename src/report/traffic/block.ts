@@ -4,7 +4,7 @@ import { isDrawable } from '../../results/caveats/cas-loops.ts';
 import type { LabResult, TrafficDiagram } from '../../results/format/schema.ts';
 import { drawCurveChart } from './curve-chart.ts';
 import { colourClass, DIAGRAM_SHEET, diagramHeightPx, drawDiagram, lineNames } from './diagram.ts';
-import { heading, legend, operationName, scaleText, textAlternative } from './wording.ts';
+import { countsText, legend, operationName, scaleText, textAlternative } from './wording.ts';
 
 export const TRAFFIC_SHEETS = [DIAGRAM_SHEET, new URL('block.css', import.meta.url)];
 
@@ -30,9 +30,9 @@ function renderFigure(record: LabResult, diagram: TrafficDiagram, all: readonly 
   const lines = lineNames([diagram]).map(
     (line) => html`<span><b class="${colourClass(lineNames(all).indexOf(line))}">→</b> ${line}</span> `,
   );
-  const { title, counts } = heading(record, diagram);
+  const counts = countsText(record, diagram);
   return html`<figure>
-<figcaption><p class="entries"><b>${title}</b> ${counts && html`<span>${counts}</span>`} ${lines}</p>
+<figcaption><p class="entries"><b>${diagram.name}</b> ${counts && html`<span>${counts}</span>`} ${lines}</p>
 <p>${diagram.caption}</p></figcaption>
 <svg height="${diagramHeightPx(diagram)}" role="img" aria-label="${textAlternative(diagram, operation)}">${drawDiagram(diagram, all)}</svg>
 </figure>\n`;

@@ -57,14 +57,11 @@ function kindOf({ cells }: LabResult, diagram: TrafficDiagram): string | undefin
  * Only a ring's heading has counts. Elsewhere they depend on which core wins a contended cache line, which the model
  * predicts poorly (docs/reference/simulated.md, "Accuracy").
  */
-export function heading(record: LabResult, diagram: TrafficDiagram): { title: string; counts?: string } {
-  const { name, operations, transfers, atomicWrites } = diagram;
-  if (kindOf(record, diagram) !== 'ring') return { title: name };
+export function countsText(record: LabResult, diagram: TrafficDiagram): string | undefined {
+  if (kindOf(record, diagram) !== 'ring') return undefined;
+  const { transfers, atomicWrites } = diagram;
   const operation = operationName(record, diagram);
-  return {
-    title: `${name}: ${counted(operations, operation)}`,
-    counts: `${twoDigits(transfers)} transfers and ${twoDigits(atomicWrites)} atomic writes per ${operation}`,
-  };
+  return `${twoDigits(transfers)} transfers and ${twoDigits(atomicWrites)} atomic writes per ${operation}`;
 }
 
 export function textAlternative(diagram: TrafficDiagram, operation: string): string {
