@@ -50,7 +50,7 @@ let ports: Ports = { words: null, written: [], read: [] };
 const peer: Peer = {
   wraps: 'message-port',
   differs:
-    'posts one message per unit and keeps two ahead, whereas `ring-per-worker` publishes many units at once: ' +
+    'posts one message per unit and sends each worker two units in advance, whereas `ring-per-worker` publishes many units at once: ' +
     'their ratio includes the gain of batching',
   connect({ threads = 1 }) {
     const channels = Array.from({ length: threads }, () => new MessageChannel());

@@ -113,7 +113,10 @@ export default {
   takes: 'unit',
   progress: 'lock-free',
   useWhen: 'units take less than a microsecond, or there are many threads',
-  restrictions: ['above 65,535 units, a take returns several', 'a thread may end while another has units left'],
+  restrictions: [
+    'in a job of more than 65,535 units, a thread claims several units at once',
+    'a thread may end while another has units left',
+  ],
   sources: [
     {
       who: 'LLVM',

@@ -104,7 +104,7 @@ export default {
   progress: 'blocking',
   useWhen: 'the lock is highly contended and there is one thread per CPU',
   restrictions: [
-    'no tryLock: the node seen at the tail may have been reused there by the time of the exchange',
+    'there is no tryLock, because the tail node could be reused before the compare-and-swap (ABA problem)',
     'a preempted thread blocks every thread queued behind it',
     'nodes change owners, so a thread may wait on a line of a remote NUMA node',
   ],

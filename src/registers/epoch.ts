@@ -139,7 +139,7 @@ export default {
     'a preempted reader blocks writers after a few more writes, but no other reader',
     'one writer at a time, and each write checks the lines of all threads',
     'the number of threads is fixed at init',
-    '32-bit epochs: a read can be torn if it is paused for a multiple of 2^31 writes, less at most three',
+    '32-bit epochs: a read can be torn if it is paused for a multiple of 2^31 writes, or for up to three writes fewer',
   ],
   sources: [
     {

@@ -228,7 +228,7 @@ export default {
   restrictions: [
     'at most 32,768 slots',
     'two nodes of three words per slot, and at least 1,024 nodes',
-    'every push and pop also writes the contended number of free slots, and even a pop that finds nothing writes a reference count',
+    'every push and pop also updates a contended counter of free slots, and even a pop that finds nothing writes a reference count',
     'a push may fail while other calls hold slots, either popped and not yet freed or reserved and not yet linked',
     'each paused or killed thread can keep one node from being reused; beyond 511 of them, pushes may fail early',
     'the slots that a killed thread held are lost, and count towards the size unless the queue is empty',

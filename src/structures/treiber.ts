@@ -65,7 +65,7 @@ export default {
   restrictions: [
     'a push may fail while other calls hold slots, either popped and not yet freed or reserved and not yet pushed',
     'every call writes two contended words, the top and the number of free slots',
-    'a push tries the nodes in turn: two on average at worst, but a single push may try one for each item in the stack',
+    'a push searches for a free node: it tries at most two on average, but a single push may try one for each item in the stack',
     'at least two nodes of three words per slot, and at least 1,024 nodes',
     'each paused or killed thread can keep one node from being reused; beyond 512 of them, pushes may fail early',
   ],

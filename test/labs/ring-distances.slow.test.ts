@@ -64,7 +64,7 @@ test('a pair that could not be pinned has no row, and no advice rests on it', ()
 });
 
 test.for([
-  [40, 'With 15 producers, the lock-free ring is 5.0x as fast as one under a mutex.'],
+  [40, 'With 15 producers, the ring without a lock is 5.0x as fast as one under a mutex.'],
   [1000, 'Unexpectedly, ring(mpmc-mutex) is 5.0x as fast as ring(mpmc-vyukov)'],
 ] as const)('producers are columns, with a finding for a lock-free ring of %d ns', ([lockFreeNs, sentence]) => {
   const { tables, text } = inventedScreen(

@@ -37,7 +37,7 @@ const FLAGS = {
   },
   'accept-runs': {
     type: 'string',
-    what: 'with a FILE: pass a program that is too large for the search if this many random runs, whole or cut off, find no failure',
+    what: 'with a FILE: if a program is too large to search, accept it after this many random runs without a failure, including truncated runs',
   },
   seed: { type: 'string', what: 'seed for random interleavings (default: random)' },
   json: { type: 'boolean', what: 'print events as NDJSON on stdout, everything else on stderr' },

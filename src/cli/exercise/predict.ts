@@ -27,7 +27,7 @@ const FLAGS = {
 } as const satisfies Flags;
 
 const NOTES = [
-  'It asks the questions of the handout. Run the lab, then this command again: each answer is graded against the newest later run in reports/. Enter skips a question. A reason may follow an answer: 4x, because …',
+  'It asks the questions of the handout. Run the lab, then this command again: each answer is graded against the newest run in reports/ that started after you answered. Enter skips a question. A reason may follow an answer: 4x, because …',
   'Answers are in workspace/predictions.ndjson, each with its time.',
 ];
 

@@ -24,7 +24,7 @@ export default {
     ...FLAGS,
     node: {
       type: 'list',
-      what: 'compare versions of Node.js in alternating runs (default 6 each): the paths of their executables, or of one to compare with the running version',
+      what: 'compare versions of Node.js in alternating runs (default 6 each). Give the paths of their executables; a single one is compared with the running version',
     },
     list: { type: 'boolean', what: 'list the sections and parameters of the lab, and measure nothing' },
   },
@@ -40,7 +40,7 @@ export default {
   ],
   notes: [
     'Without arguments, all labs are listed with their questions. The lab function measures a function of yours, and has its own --help.',
-    'With files alone, it times their { setup, threads } exports. After locks, rwlocks, counters, barriers or ringbuf, the files are adapters of your own objects. See docs/guide/experiments.md.',
+    'If you name files but no lab, it benchmarks their { setup, threads } exports. After locks, rwlocks, counters, barriers or ringbuf, the files are adapters of your own objects. See docs/guide/experiments.md.',
     'Labs that measure all pairs of CPUs cover more pairs with a larger --budget.',
     'See docs/reference/method.md for presets and series, docs/guide/workloads.md for parameters, and docs/guide/machines.md for placement and simulation.',
   ],
