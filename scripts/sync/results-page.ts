@@ -1,7 +1,6 @@
 /** The generated part of docs/results.md, from the result files of the gallery: no value is written by hand. */
 
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
-import { UsageError } from '../../src/cli/terminal/failure.ts';
 import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import type { NativeResult } from '../../src/results/format/native-result.ts';
 import { HEADLINE_LAB } from './median-run.ts';
@@ -10,7 +9,7 @@ import { platformOf, recordLink } from './record-origin.ts';
 import { renderRingTable } from './ring-table.ts';
 import { renderSimulated } from './simulated-section.ts';
 
-/** @param titles - of the labs, by name. @throws UsageError unless all measured labs are from one machine. */
+/** @param titles - of the labs, by name. */
 export function renderResults(
   gallery: readonly GalleryRecord[],
   titles: ReadonlyMap<string, string>,
@@ -18,35 +17,39 @@ export function renderResults(
   simulated: readonly GalleryRecord[],
   ringRuns: readonly GalleryRecord[],
 ): string {
-  const platform = platformOf(gallery[0].record.machine);
-  const other = gallery.find(({ record }) => platformOf(record.machine) !== platform);
-  if (other)
-    throw new UsageError(
-      `${other.path} and ${gallery[0].path} are from different machines. Record both on the reference machine.`,
-    );
-
+  const platform = platformOf(ringRuns[0].record.machine);
   const isHeadline = ({ record }: GalleryRecord): number => Number(record.lab.name === HEADLINE_LAB);
   return [
     `Unless another machine is named, measurements are from the *reference machine*: ${platform}. Each command links to its result file.`,
     ...gallery
       .toSorted((a, b) => isHeadline(b) - isHeadline(a))
-      .map((one) => renderRecord(one, titles.get(one.record.lab.name) ?? one.record.lab.name, ringRuns)),
+      .map((one) => renderRecord(one, titles.get(one.record.lab.name) ?? one.record.lab.name, platform, ringRuns)),
     renderSimulated(simulated, titles),
     renderNative(native),
   ].join('\n\n');
 }
 
 /** The lab's choice is left out, because it refers to the rows of its screen. */
-function renderRecord(one: GalleryRecord, title: string, ringRuns: readonly GalleryRecord[]): string {
+function renderRecord(
+  one: GalleryRecord,
+  title: string,
+  referencePlatform: string,
+  ringRuns: readonly GalleryRecord[],
+): string {
   const { record } = one;
-  const notice = storedTextNotice([record]);
+  const platform = platformOf(record.machine);
+  const origin = [
+    recordLink(one),
+    platform !== referencePlatform && `Measured on ${platform}`,
+    storedTextNotice([record]),
+  ];
   const others = record.overview?.findings.slice(1).map(({ sentence }) => `- ${sentence}`) ?? [];
   return [
     `## ${title}`,
     `${record.headline}.`,
     others.join('\n'),
     record.lab.name === HEADLINE_LAB && renderRingTable(ringRuns),
-    notice === null ? `${recordLink(one)}.` : `${recordLink(one)}. ${notice}.`,
+    `${origin.filter(Boolean).join('. ')}.`,
   ]
     .filter(Boolean)
     .join('\n\n');

@@ -69,12 +69,12 @@ test('the results have the table of the ring lab, and speak of no row that they 
   expect(results).not.toMatch(/(?:fastest|closest|Its) row/);
 });
 
-test('a run of another machine is rejected', () => {
+test('a run of another machine names that machine', () => {
   const [{ path, record }] = gallery;
   const machine = { ...record.machine, cpu: { ...record.machine.cpu, model: 'Other CPU' } };
-  expect(() =>
-    renderResults([...gallery, { path, record: { ...record, machine } }], new Map(), native, [], ringRuns),
-  ).toThrow(path);
+  const page = renderResults([{ path, record: { ...record, machine } }], new Map(), native, simulations, ringRuns);
+  expect(page.split('\n').find((line) => line.includes(path))).toContain('Measured on `Other CPU`');
+  expect(results).not.toContain(`Measured on \`${ringRuns[0].record.machine.cpu.model}`);
 });
 
 test('a cache line has one colour, and a ring one count, in both pictures of the ring lab', () => {

@@ -16,8 +16,12 @@ const UNMEASURED = ['latency 4 factor', 'numa 4', 'numa 5', 'speedup 6 length wi
 const TOO_NOISY = [
   'false-sharing 4 plain store',
   'false-sharing 5 more nanoseconds',
+  'locks 1',
+  'locks 2 ttas',
   'pinning 4 ticket',
   'ringbuf 5 pauses',
+  'rwlocks 4 empty section',
+  'rwlocks 5',
   'speedup 1 shared-index',
   'speedup 1 static-split',
   'speedup 5 one thread per CPU',

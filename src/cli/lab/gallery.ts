@@ -15,8 +15,8 @@ import type { LabResult } from '../../results/format/schema.ts';
 const FOLDER = 'reports/gallery';
 /** The docs, the lessons and the handouts show its runs. */
 const REFERENCE_MACHINE = `${FOLDER}/xeon-kvm-2c`;
-/** The reference machine's run lacks the strongest C++ barriers and queues. */
-const NATIVE_RUN = `${FOLDER}/epyc-kvm-2c/native.json`;
+/** They show these runs instead, because the benchmarks have changed since the reference machine ran them. */
+const NEWER_RUNS = ['delegation', 'locks', 'native', 'rwlocks'].map((name) => `${FOLDER}/epyc-kvm-2c/${name}.json`);
 const EXTENSION = /\.json(\.gz)?$/;
 const NO_LAB_FILES = ['native.json', 'native.json.gz', 'suite.json.gz', 'profile.json'];
 
@@ -30,7 +30,13 @@ export interface GalleryRecord<T = LabResult> {
 export function labPaths(): string[] {
   return runPaths()
     .filter((path) => dirname(path) === REFERENCE_MACHINE)
-    .sort();
+    .sort()
+    .map(orNewerRun);
+}
+
+function orNewerRun(path: string): string {
+  const name = basename(withoutExtension(path));
+  return NEWER_RUNS.find((newer) => basename(withoutExtension(newer)) === name) ?? path;
 }
 
 function withoutExtension(path: string): string {
@@ -78,7 +84,8 @@ export async function readRepeats(first: GalleryRecord): Promise<GalleryRecord[]
 
 /** The record of `npm run bench:native` that the docs show. */
 export function readNative(): GalleryRecord<NativeResult> {
-  return { path: NATIVE_RUN, record: readNativeResult(readResultFile(join(PROJECT, NATIVE_RUN))) };
+  const path = orNewerRun(`${REFERENCE_MACHINE}/native.json.gz`);
+  return { path, record: readNativeResult(readResultFile(join(PROJECT, path))) };
 }
 
 function paths(): string[] {
