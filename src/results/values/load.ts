@@ -17,7 +17,7 @@ export interface LoadPoint {
   readonly isSaturated: boolean;
   /** The case's value, as in its row. */
   readonly p50Ns: number;
-  /** Of the median trial; `null` with too few samples. */
+  /** Of the median trial; `null` with too few samples, or if slow trials have raised `p50Ns`, a mean over trials, above it. */
   readonly p99Ns: number | null;
   /** Of the samples of all trials together, which a few stalls can decide. */
   readonly pooledP99Ns: number | null;
@@ -51,7 +51,7 @@ export function loadPoints({ rows }: Pick<SectionSummary, 'rows'>): LoadPoint[] 
       deliveredPerSecond: deliveredPerSecond(cell),
       isSaturated: isSaturated(cell),
       p50Ns: perOpNs,
-      p99Ns,
+      p99Ns: p99Ns !== null && p99Ns >= perOpNs ? p99Ns : null,
       pooledP99Ns,
       floorNs,
       isDecidedByMachine: isDecidedByMachine(cell, floorNs),
