@@ -29,7 +29,7 @@ function unitText(entries: readonly Entry[]): string {
 function rateText(entries: readonly Entry[]): string {
   const cells = entries.map(({ row }) => row.cell);
   if (entries.every(({ part }) => part.quantity?.isPartialRate))
-    return `${operationsText(cells)}/s of its threads together`;
+    return `${operationsText(cells)}/s, summed over the threads that run this function`;
   const countsOperations = entries.every(({ part }) => part.quantity === RATE);
   const rate = countsOperations ? `${operationsText(cells)}/s` : 'throughput';
   return cells.some(sumsThreads) ? `all threads’ ${rate}` : rate;
