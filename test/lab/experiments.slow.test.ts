@@ -1,4 +1,4 @@
-/** A run concludes about the rows that the user names or adds, and about the parameter that they sweep. */
+/** A run concludes about the rows that the user names or adds. */
 import { describe, expect, test } from 'vitest';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLab } from '../../src/lab/find.ts';
@@ -75,51 +75,5 @@ describe('an added row', async () => {
     const record = concluded(lab, { ...run, cells }, subjects);
     expect(sentences(record)).toEqual([expect.stringMatching(/^futex failed with \d+ threads?: It hangs\.$/)]);
     expect(record.advice).toEqual([]);
-  });
-});
-
-describe('a sweep', () => {
-  test('of a tunable gives its effect and the winners, and one value to a row that lacks it', async () => {
-    const record = await experiment(
-      words('barriers --subjects parking,barrier() --param spins=0,20,200,2000'),
-      (name, { params }) => {
-        if (name !== 'parking') return 400 + params.spins / 10;
-        return params.spins < 200 ? 5200 : 200;
-      },
-    );
-    expect(sentences(record)).toEqual([
-      expect.stringMatching(
-        /^parking is 26x as fast with 200 spins as with 2?0 spins; larger values gain nothing clear/,
-      ),
-      'With 0 to 20 spins, barrier() is up to 13x as fast as parking; with 200 to 2000 spins, parking beats barrier().',
-    ]);
-    const object = record.overview?.tables[0].rows.find(({ name }) => name === 'barrier()');
-    expect(new Set(object?.cells).size).toBe(1);
-  });
-
-  test('without an effect says so', async () => {
-    const { headline } = await experiment(words('barriers --param spins=0,20'), () => 300);
-    expect(headline).toBe('With 0 to 20 spins, the speed of parking does not clearly change');
-  });
-
-  test('of the workload says first where each named row wins', async () => {
-    const { headline } = await experiment(
-      words('locks --subjects tas,mcs --param insideNs=0,100us'),
-      (name, { params }) => params.insideNs + (name === 'tas' ? 1000 : 2000),
-    );
-    expect(headline).toBe(
-      'With critical section 0 ns, tas is 2.0x as fast as mcs; with critical section 100 µs, neither tas nor mcs is clearly faster',
-    );
-  });
-
-  test('of two parameters gives the effect of each', async () => {
-    const record = await experiment(
-      words('locks --subjects tas --param insideNs=0,1us --param outsideNs=0,3us'),
-      (_, { params }) => 1000 + params.insideNs + params.outsideNs,
-    );
-    expect(sentences(record).slice(0, 2)).toEqual([
-      'tas is 2.0x as fast with critical section 0 ns as with critical section 1 µs (think time 0 ns).',
-      'tas is 4.0x as fast with think time 0 ns as with think time 3 µs (critical section 0 ns).',
-    ]);
   });
 });

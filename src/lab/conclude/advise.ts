@@ -28,7 +28,7 @@ export function contestIn(found: Findings, section: string, spec: Candidates, ba
 }
 
 /** Returns the baseline, then the other candidates, fastest first. */
-function contestantsIn(found: Findings, section: string, spec: Candidates, backend: Backend): SummaryRow[] {
+export function contestantsIn(found: Findings, section: string, spec: Candidates, backend: Backend): SummaryRow[] {
   const { over, prefer: _, sameWorkload, ...rows } = spec;
   const select = (subjects: Candidates['subjects']): SummaryRow[] =>
     found

@@ -1,7 +1,7 @@
 /** What a confidence interval covers. That of one run leaves out the variation between runs, which is often larger. */
-import { type Bounds, CI, formatInterval, shortTimes, twoDigits } from '../../io/quantity.ts';
+import { CI, formatInterval, shortTimes, twoDigits } from '../../io/quantity.ts';
 import { isSimulated } from '../caveats/model-error.ts';
-import type { Cell, LabResult } from '../format/schema.ts';
+import type { Cell, Figure, LabResult } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 
 export function intervalScope(cells: readonly Cell[]): string {
@@ -9,7 +9,8 @@ export function intervalScope(cells: readonly Cell[]): string {
 }
 
 /** Returns `95 % CI 32x–44x within this run` for a ratio. A simulation has none, since its error is the model's. */
-export function scopedInterval({ low, high }: Bounds, record: LabResult): string {
+export function scopedInterval({ low, high, label }: Figure, record: LabResult): string {
   if (isSimulated(record) || low === null || high === null || twoDigits(low) === twoDigits(high)) return '';
-  return `${formatInterval({ low, high }, { format: shortTimes, label: CI })} ${intervalScope(record.cells)}`;
+  const ratio = label === undefined ? '' : `, for ${label}`;
+  return `${formatInterval({ low, high }, { format: shortTimes, label: CI })} ${intervalScope(record.cells)}${ratio}`;
 }

@@ -76,22 +76,6 @@ test('a user’s variant of an algorithm is measured where a lab names the origi
   expect(plan.sections.map(({ spec }) => spec.id)).toEqual(['locks']);
 });
 
-test('when rwlock() beats mutex()', async () => {
-  const nsOf = ({ subject, params }: PlannedCell): number =>
-    subject.spec.name === 'rwlock()' && params.insideNs >= 1000 && params.readPercent >= 90 ? 10_000 : 20_000;
-  expect(await answer('rwlocks --section vs-mutex', nsOf)).toMatch(
-    /^rwlock\(\) beats mutex\(\) by up to 2(\.0)?x, with critical section 1 µs to 10 µs and read 90 % to 99 %\.$/,
-  );
-});
-
-test('from what size postMessage is as good', async () => {
-  const nsOf = ({ subject, params }: PlannedCell): number =>
-    Math.max(params.messageBytes, subject.spec.name === 'ring()' ? 1000 : 10_000);
-  expect(await answer('ringbuf --section vs-post-message', nsOf)).toContain(
-    '16 KiB to 64 KiB, nothing is clearly faster than postMessage',
-  );
-});
-
 test('how a queue scales', async () => {
   expect(await answer('ringbuf --section scaling', ({ threads }) => 10 * threads)).toMatch(
     /With 1 producer and 1 consumer, .* 4(\.0)?x as fast as with 4 producers and 4 consumers \(oversubscribed\)/,

@@ -12,8 +12,7 @@ import { gridsComparing } from './experiment-grids.ts';
 import { among, speedsIn } from './rankings.ts';
 import { type RowFindings, rowFindings } from './row-findings.ts';
 import { furtherTables, type MeasuredSection, measuredSections, sectionTables } from './section-tables.ts';
-import { effectFindings } from './sweep-effect.ts';
-import { type ShownSection, sweepContests, sweepFindings } from './sweep-findings.ts';
+import { effectFindings, type ShownSection, sweepContests, sweepFindings, winnerFindings } from './sweep-findings.ts';
 import { workloadChoice } from './workload-choice.ts';
 
 /** The tables of a run, and what they say about the user's experiment. A default run has no such findings. */
@@ -50,13 +49,25 @@ function isAboutSpeed({ record }: Findings, { section, spec }: MeasuredSection):
 function onRows(found: Findings, sections: readonly ShownSection[], experiment: Experiment, usual: Focus): Focus {
   const ofSections = sections.flatMap(({ grids }) => grids);
   const grids = gridsComparing(found, experiment, usual.grids, ofSections);
-  if (grids.length > 0) return { ...usual, grids, ...rowFindings(found, grids, experiment) };
+  if (grids.length > 0) {
+    const focus = { ...usual, grids, ...rowFindings(found, grids, experiment) };
+    const isOneSection = found.record.request?.workload?.sections.length === 1;
+    return isOneSection ? withWinners(found, focus, sections[0], experiment) : focus;
+  }
   // An added row without a rival is compared with itself along its curve.
   const effects = usual.grids.flatMap((grid) => {
     const own = among(speedsIn(found, usual.grids, grid), experiment.added);
     return grid.spec.sweeps ? effectFindings(found, own, grid.spec.sweeps, null) : [];
   });
   return { ...usual, main: effects };
+}
+
+/** A sweep that `--section` names is concluded as a whole. Its advice still rests on the first comparison of two rows. */
+function withWinners(found: Findings, focus: Focus, swept: ShownSection, experiment: Experiment): Focus {
+  if (swept.grids[0].columns.length < 2) return focus;
+  const grids = [...new Set([...focus.grids, ...swept.grids])];
+  const main = [...winnerFindings(found, grids, swept, experiment), ...focus.main];
+  return { ...focus, grids, main, contests: focus.main.slice(0, 1).map(({ figure }) => figure) };
 }
 
 function onWorkload(

@@ -4,6 +4,7 @@ import type { Figure } from '../../../results/format/schema.ts';
 import { isClearGain, MAX_TIE_RATIO, speedupOf } from '../../../results/values/contest.ts';
 import { workloadKey } from '../../plan/experiment.ts';
 import type { Findings } from '../findings.ts';
+import type { Entry } from '../overview.ts';
 import { type Placed, select } from '../overview-select.ts';
 import { barColumnOf, type Grid } from '../overview-tables.ts';
 import { COST } from '../quantities.ts';
@@ -47,7 +48,7 @@ function rankingsOf(found: Findings, column: readonly Placed[]): Ranking[] {
 }
 
 /** Returns the quotient of two speeds of a table. */
-export function speedup(found: Findings, entry: Placed, than: Placed): Figure | undefined {
+export function speedup(found: Findings, entry: Entry, than: Entry): Figure | undefined {
   const { quantity } = entry.part;
   if (quantity?.isPartialRate) return found.figure(entry.row, than.row, {}, quantity).at(0);
   return speedupOf(found.record, entry.row, than.row);
@@ -58,7 +59,7 @@ export function among(entries: readonly Placed[], subjects: readonly string[]): 
 }
 
 /** Returns whether `entry` is close to the fastest value, and not clearly slower. */
-export function ties(found: Findings, fastest: Placed, entry: Placed): boolean {
+export function ties(found: Findings, fastest: Entry, entry: Entry): boolean {
   if (entry === fastest) return true;
   const lead = speedup(found, fastest, entry);
   return lead !== undefined && lead.estimate <= MAX_TIE_RATIO && !isClearGain(found.record, lead);

@@ -11,6 +11,7 @@ import type { Findings } from '../findings.ts';
 import type { Part, TableSpec } from '../overview.ts';
 import { BACKENDS, pickAll } from '../pick.ts';
 import { RATE } from '../quantities.ts';
+import { axesOf } from '../sweep/points.ts';
 import { filterAt, sweptColumns, valuesOf } from '../swept-columns.ts';
 import { nameIn } from '../takeaways.ts';
 
@@ -106,10 +107,9 @@ function subjectsIn(cases: readonly SummaryRow[]): Set<string> {
 }
 
 function rowsOf(found: Findings, { section, spec }: MeasuredSection, cases: readonly SummaryRow[]): Part[] {
-  const axes = [section.x, section.y].filter((axis) => typeof axis === 'string');
   return [...Map.groupBy(cases, nameIn(found, section.id))].map(([name, own]) => {
     const ids = new Set(own.map(({ cell }) => cell.id));
-    const ignored = axes.filter((axis) => !appliesTo(found, spec, axis, own[0]));
+    const ignored = axesOf(section).filter((axis) => !appliesTo(found, spec, axis, own[0]));
     return {
       name,
       where: ({ cell }) => ids.has(cell.id),

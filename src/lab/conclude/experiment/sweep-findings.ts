@@ -1,25 +1,29 @@
-/** What a sweep of the user's concludes: what its parameter changes, and where the winner changes. */
+/** The analysis of sweeps as findings about the tables of a user's run. */
+import { withCaveats } from '../../../results/caveats/figure-caveats.ts';
 import { isControl } from '../../../results/caveats/ranking-rule.ts';
 import type { Figure, Finding } from '../../../results/format/schema.ts';
-import { contestOf } from '../../../results/values/contest.ts';
+import { sweepValue } from '../../../results/text/row-label.ts';
+import { cellsOf } from '../../../results/text/words.ts';
+import { contestOf, isClearGain } from '../../../results/values/contest.ts';
 import { askedRows } from '../../plan/experiment.ts';
 import type { Experiment, SectionSpec } from '../../spec.ts';
 import type { Findings } from '../findings.ts';
 import type { Placed } from '../overview-select.ts';
-import type { Grid } from '../overview-tables.ts';
+import { type Grid, merged } from '../overview-tables.ts';
+import { effectOf } from '../sweep/effect.ts';
+import { axesOf, type Point, type SweepStatement } from '../sweep/points.ts';
+import { whoWinsWhere } from '../sweep/winners.ts';
 import { isDefault } from '../usage.ts';
 import { among, type Ranking, rankingsIn, speedsIn } from './rankings.ts';
-import { contenders } from './row-findings.ts';
+import { contenders, rowName } from './row-findings.ts';
 import { appliesTo, type MeasuredSection } from './section-tables.ts';
-import { effectFindings } from './sweep-effect.ts';
-import { winnerFindings } from './sweep-winners.ts';
 
 export interface ShownSection extends MeasuredSection {
   /** Its tables, among those of the screen. */
   readonly grids: readonly Grid[];
 }
 
-/** Returns the findings in the order of their importance. */
+/** Returns the findings in the order of their importance: who wins where, then what each parameter changes. */
 export function sweepFindings(
   found: Findings,
   screen: readonly Grid[],
@@ -27,33 +31,73 @@ export function sweepFindings(
   experiment: Experiment,
 ): Finding[] {
   const { section, spec, grids } = swept;
-  const axes = [section.x, section.y].filter((axis) => typeof axis === 'string');
+  const axes = axesOf(section);
+  const leadsWithEffect = askedRows(experiment).length < 2 && spec.workload?.asksForEffectOf === axes[0];
   const entries = grids.flatMap((grid) => speedsIn(found, screen, grid));
   const effects = axes.map((axis) => {
     const affected = entries.filter(({ row }) => appliesTo(found, spec, axis, row));
-    const preferred = [among(affected, experiment.added), among(affected, experiment.named), affected];
+    const baseline = leadsWithEffect ? declaredBaseline(found, spec, affected) : [];
+    const preferred = [among(affected, experiment.added), among(affected, experiment.named), baseline, affected];
     const rows = preferred.find(({ length }) => length > 0) ?? [];
     return effectFindings(found, rows, axis, axes.find((other) => other !== axis) ?? null);
   });
   const largest = effects.flatMap((findings) => findings.slice(0, 1));
   const smaller = effects.flatMap((findings) => findings.slice(1));
+  const winners = winnerFindings(found, screen, swept, experiment);
+  return leadsWithEffect ? [...largest, ...winners, ...smaller] : [...winners, ...largest, ...smaller];
+}
 
+/** The user's rows compete with each other. Without any, all rows compete with the section's baseline. */
+export function winnerFindings(
+  found: Findings,
+  screen: readonly Grid[],
+  swept: ShownSection,
+  experiment: Experiment,
+): Finding[] {
   const columns = columnRankings(found, screen, swept);
   const subjects = contenders(found, columns.at(0) ?? [], experiment);
-  const rankings = subjects.length > 0 ? columns.map((ranking) => among(ranking, subjects)) : columns;
-  const winners = winnerFindings(found, screen, rankings, axes[0]);
-  // Sweeping a tunable asks about its effect. Sweeping the workload of chosen rows asks which of them wins.
-  const isTuning = axes.some((axis) => spec.custom?.tunables.includes(axis));
-  // So does sweeping a length of work, since more work always takes longer.
-  const isWork = section.plan?.calibratedWork?.includes(axes[0]);
-  const asksForWinner = (askedRows(experiment).length > 0 || isWork) && !isTuning;
-  return asksForWinner ? [...winners, ...largest, ...smaller] : [...largest, ...winners, ...smaller];
+  const points: Point[] = [];
+  for (const entries of columns) {
+    const ranking = (subjects.length > 0 ? among(entries, subjects) : entries).map(withRowName);
+    if (ranking.length < 2) continue;
+    const [{ table, column }] = ranking;
+    const { params, threads } = merged(screen[table].spec, screen[table].columns[column]);
+    const at = axesOf(swept.section).map((axis) => [axis, Number(params?.[axis] ?? threads)] as const);
+    const baseline = subjects.length > 0 ? undefined : declaredBaseline(found, swept.spec, ranking).at(0);
+    points.push({ at, ranking, baseline });
+  }
+  return whoWinsWhere(found, points).map((statement) => findingOf(found, statement, columns.flat()));
+}
+
+/** Returns a finding for each row and each value of `otherAxis`, the largest clear effect first. */
+export function effectFindings(
+  found: Findings,
+  entries: readonly Placed[],
+  axis: string,
+  otherAxis: string | null,
+): Finding[] {
+  const curves = Map.groupBy(entries.map(withRowName), ({ name, row }) => `${name} ${sweepValue(row.cell, otherAxis)}`);
+  const findings = [...curves.values()].flatMap((curve) => {
+    const effect = effectOf(found, curve, axis, otherAxis);
+    return effect ? findingOf(found, effect, curve) : [];
+  });
+  const isClear = ({ figure }: Finding): number => Number(isClearGain(found.record, figure));
+  return findings.sort((a, b) => isClear(b) - isClear(a) || b.figure.estimate - a.figure.estimate);
+}
+
+function findingOf({ record }: Findings, { text, figure }: SweepStatement, entries: readonly Placed[]): Finding {
+  const [{ table }] = entries.filter(({ row }) => row.cell.id === figure.cells[0]);
+  return { sentence: withCaveats(`${text}.`, [figure], cellsOf(record)), figure, table };
+}
+
+function withRowName(entry: Placed): Placed {
+  return { ...entry, name: rowName(entry) };
 }
 
 /** Returns the best row over the baseline at each swept value, from which the stored advice is made. */
 export function sweepContests(found: Findings, screen: readonly Grid[], swept: ShownSection): Figure[] {
   return columnRankings(found, screen, swept).flatMap((ranking) => {
-    const baseline = baselineOf(found, swept.spec, ranking).row;
+    const [{ row: baseline }] = [...declaredBaseline(found, swept.spec, ranking), ...inPlannedOrder(found, ranking)];
     const others = ranking
       .map(({ row }) => row)
       .filter((row) => row !== baseline && !isControl(row.cell, found.record));
@@ -68,9 +112,15 @@ function columnRankings(found: Findings, screen: readonly Grid[], { grids }: Sho
   });
 }
 
-/** Without the declared baseline, it is the first row of the plan, which no measurement influences. */
-function baselineOf(found: Findings, { custom }: SectionSpec, ranking: Ranking): Placed {
-  const planned = found.record.cells.flatMap(({ id }) => ranking.filter(({ row }) => row.cell.id === id));
+/** Returns the entries of the first of the section's baselines that has any. */
+function declaredBaseline(found: Findings, { custom }: SectionSpec, entries: readonly Placed[]): Placed[] {
+  const planned = inPlannedOrder(found, entries);
   const declared = [custom?.candidates.over ?? []].flat();
-  return declared.flatMap((fits) => planned.filter(({ row }) => fits(found.subject(row)))).at(0) ?? planned[0];
+  const matches = declared.map((fits) => planned.filter(({ row }) => fits(found.subject(row))));
+  return matches.find(({ length }) => length > 0) ?? [];
+}
+
+/** No measurement influences this order. */
+function inPlannedOrder({ record }: Findings, entries: readonly Placed[]): Placed[] {
+  return record.cells.flatMap(({ id }) => entries.filter(({ row }) => row.cell.id === id));
 }

@@ -1,0 +1,42 @@
+/** What a swept parameter changes for one row. */
+import { statedValue } from '../../../results/text/figure-text.ts';
+import { paramRange, paramText } from '../../../results/text/param-text.ts';
+import { sweepValue } from '../../../results/text/row-label.ts';
+import { speedup, ties } from '../experiment/rankings.ts';
+import type { Findings } from '../findings.ts';
+import { speedOf } from '../overview-tables.ts';
+import type { Entrant, SweepStatement } from './points.ts';
+import { beats } from './winners.ts';
+
+/**
+ * Compares the smallest value at which the row is as fast as it gets with the value at which it is slowest.
+ *
+ * @param otherAxis - a second swept parameter, which is constant along the curve.
+ */
+export function effectOf(
+  found: Findings,
+  curve: readonly Entrant[],
+  axis: string,
+  otherAxis: string | null,
+): SweepStatement | undefined {
+  const valueAt = ({ row }: Entrant, param: string = axis): number => sweepValue(row.cell, param) ?? 0;
+  const [fastest, ...slower] = curve.toSorted((a, b) => speedOf(b) - speedOf(a));
+  const slowest = slower.at(-1);
+  if (slowest === undefined) return undefined;
+  const ascending = curve.toSorted((a, b) => valueAt(a) - valueAt(b));
+  const best = ascending.find((entry) => ties(found, fastest, entry) && beats(found, entry, slowest)) ?? fastest;
+  const ratio = speedup(found, best, slowest);
+  if (ratio === undefined) return undefined;
+  // Without `required`, it is no contest between algorithms, and gives no advice.
+  const { required: _, ...figure } = ratio;
+
+  const [at, than] = [best, slowest].map((entry) => paramText(axis, valueAt(entry)));
+  const fixed = otherAxis === null ? '' : ` (${paramText(otherAxis, valueAt(best, otherAxis))})`;
+  const range = paramRange(axis, valueAt(ascending[0]), valueAt(ascending[ascending.length - 1]));
+  const levelsOff = valueAt(best) > valueAt(slowest) && best !== ascending.at(-1);
+  const effect = `${best.name} is ${statedValue(figure)} as fast with ${at} as with ${than}${fixed}`;
+  const text = beats(found, best, slowest)
+    ? `${effect}${levelsOff ? '; larger values gain nothing clear' : ''}`
+    : `With ${range}, the speed of ${best.name} does not clearly change${fixed}`;
+  return { text, figure };
+}
