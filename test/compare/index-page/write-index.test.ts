@@ -81,6 +81,11 @@ test('samples are listed with the runs', () => {
   expect(text).toContain('<a href="gallery/machine/locks.json">');
 });
 
+test.for(['own-scenarios', 'own-locks', 'function'])('a user’s experiment in %s is listed', (lab) => {
+  put(`${lab}/run.json`, EMPTY_RUN);
+  expect(readFileSync(writeIndex(folder), 'utf8')).toContain(`<a href="${lab}/run.json">`);
+});
+
 test('bad files are a line each', () => {
   put('locks/cut.json', '{"schema": "lab-res');
   put('ringbuf/later.json', JSON.stringify({ ...sampleRecord(), schemaVersion: '2.1' }));
