@@ -29,7 +29,7 @@ export interface Doing {
   readonly shares?: readonly number[];
   /** The part of the time in which a thread is on a CPU; absent: all. */
   readonly busy?: (rank: number) => number;
-  /** The CPU on which a thread ends; absent: its rank. */
+  /** The CPU on which a thread ends; absent: the planned one, or else its rank. */
   readonly cpu?: (rank: number) => number;
   /** Each block's time in terms of `ns`. */
   readonly noise?: (block: number) => number;
@@ -114,7 +114,7 @@ function trialOf(cell: PlannedCell, doing: Doing, block: number): MeasuredTrial 
       cpuNs: BigInt(Math.round(TRIAL_NS * (doing.busy?.(rank) ?? 1))),
       ...{ runDelayNs: 0n, voluntarySwitches: 0n, involuntarySwitches: 0n },
       migrations: BigInt(migrations(block)),
-      cpu: BigInt(doing.cpu?.(rank) ?? rank),
+      cpu: BigInt(doing.cpu?.(rank) ?? cell.placement.cpus[rank] ?? rank),
     },
   }));
   const trial = measured(threads, block, 0);

@@ -17,6 +17,7 @@ import { codeHash, importsHash, kernelHash } from './code-hash.ts';
 import { binaryOf } from './compile-plan.ts';
 import { type MeasuredTrial, p99Of } from './measured.ts';
 import { countOutcomes } from './outcomes.ts';
+import { whyUnverified } from './pin-warnings.ts';
 import type { CellRun } from './run.ts';
 import type { PairCosts } from './tour.ts';
 
@@ -71,6 +72,7 @@ function recordCell(run: CellRun, baseline: boolean, kernel: WebAssembly.Module 
   const { spec } = cell.scenario;
   const samples = run.trials.flatMap((trial) => trial.threads.map((thread) => thread.samples));
   const pinned = run.reports.length > 0 && run.reports.every((one) => one.pinned);
+  const reason = whyUnverified(run);
   return {
     id: cell.id,
     kind: spec.kind,
@@ -92,9 +94,9 @@ function recordCell(run: CellRun, baseline: boolean, kernel: WebAssembly.Module 
       cpus: [...cell.placement.cpus],
       ...(cell.isSplit && { split: true }),
       pinned,
-      verified: pinned && run.reports.every((one) => one.verified),
+      verified: pinned && reason === null,
       ...memoryOf(run),
-      reason: run.reports.find((one) => !one.verified)?.reason ?? null,
+      reason,
     },
     metric: { ...spec.metric, ops: spec.operations },
     warmup: {
