@@ -1,0 +1,55 @@
+/** The gate's outcomes for known changes. gate.slow.test.ts has every kind of finding. */
+import { expect, test } from 'vitest';
+import { compareSides, gateOf } from '../../src/compare/compare.ts';
+import type { Side } from '../../src/compare/read-sides.ts';
+import { inUnit } from '../../src/compare/values.ts';
+import type { Cell } from '../../src/results/format/schema.ts';
+import { runOn, sideOf } from './series.ts';
+
+interface Change {
+  /** The time of `mcs` in each run. Every case of the baseline takes 100 ns. */
+  readonly mcsNs?: readonly number[];
+  readonly counts?: readonly number[];
+  readonly mcs?: Partial<Cell>;
+}
+
+const always = (ns: number): number[] => Array(5).fill(ns);
+
+function sideWith({ mcsNs = always(100), counts = [2, 4], mcs }: Change): Side {
+  const runs = mcsNs.map((ns, nth) => {
+    const run = runOn({ cpus: 4, sweep: counts, costNs: (subject) => (subject === 'mcs' ? ns : 100) + nth / 10 });
+    return { ...run, cells: run.cells.map((cell) => (cell.subject === 'mcs' ? { ...cell, ...mcs } : cell)) };
+  });
+  return sideOf(runs);
+}
+
+const baseline = sideWith({});
+
+function outcomesOf(change: Change, reference: string | null = null): string[] {
+  const sides = [baseline, sideWith(change)];
+  const comparison = compareSides(sides, { reference, isSameMachine: false });
+  return [false, true].map((isStrict) => gateOf(sides, comparison, [], { isStrict }).outcome);
+}
+
+test.for<[what: string, change: Change, usual: string, strict: string]>([
+  ['no change', {}, 'passed', 'passed'],
+  ['a faster case', { mcsNs: always(50) }, 'passed', 'passed'],
+  ['a slower case', { mcsNs: always(200) }, 'slower', 'slower'],
+  ['a missing case', { counts: [4] }, 'passed', 'undecided'],
+  ['a slower case beside a missing one', { counts: [4], mcsNs: always(200) }, 'slower', 'slower'],
+  ['a case that is very slow in two runs', { mcsNs: [100, 1000, 100, 1000, 100] }, 'undecided', 'undecided'],
+  ['a single run', { mcsNs: [100] }, 'undecided', 'undecided'],
+  ['a wrong result', { mcs: { checks: { invariantsHeld: false, details: ['It lost one.'] } } }, 'failed', 'failed'],
+])('%s, without and with --strict', ([, change, ...outcomes]) => {
+  expect(outcomesOf(change)).toEqual(outcomes);
+});
+
+test('with --reference, a case fails if it falls behind the reference, and passes if it gains on it', () => {
+  const [behind, ahead] = ['mcs', 'ticket'].map((reference) => outcomesOf({ mcsNs: always(50) }, reference)[0]);
+  expect([behind, ahead]).toEqual(['slower', 'passed']);
+});
+
+test('the longest time of a confidence interval is its lowest rate', () => {
+  const rate = inUnit({ estimate: 20, low: 10, high: 40 }, { unit: 'ops/s', ops: 'items' });
+  expect(rate).toEqual({ estimate: 50e6, low: 25e6, high: 100e6 });
+});

@@ -1,0 +1,92 @@
+/** Findings from invented times: which row they call faster, and by how much. */
+import { expect, test } from 'vitest';
+import { conclude } from '../../src/lab/conclude/conclude.ts';
+import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
+import { atThreads, type LabSpec, named, sectionFor, type TableSpec } from '../../src/lab.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { invent, recordOf, subjects } from '../labs/invented-runs.ts';
+
+const TABLE: TableSpec = { name: 'Locks', section: 'locks', byThreads: true };
+const LAB: LabSpec = {
+  name: 'test',
+  title: 'Test',
+  question: 'Which?',
+  threads: () => [2],
+  sections: [
+    sectionFor('lock', {
+      id: 'locks',
+      title: 'Locks',
+      question: 'Which?',
+      scenario: 'contended',
+      subjects: named('tas', 'mcs', 'clh'),
+      sweep: () => atThreads(2),
+    }),
+  ],
+  overview: {
+    tables: [TABLE],
+    findings: [
+      {
+        table: TABLE,
+        of: 'tas',
+        than: 'mcs',
+        sentence: (ratio) => `tas is ${ratio} as fast as mcs`,
+        cause: 'It spins.',
+      },
+    ],
+  },
+};
+
+function runWith(ns: Readonly<Record<string, number>>): LabResult {
+  return recordOf(invent(LAB, { coresPerL3: 2 }, 'quick', ['js']), ({ subject }) => ({ ns: ns[subject.spec.name] }));
+}
+
+function findingsOf(record: LabResult, experiment?: LabSpec['experiment']) {
+  return conclude({ ...LAB, ...(experiment && { experiment }) }, record, subjects).overview?.findings ?? [];
+}
+
+/** Returns the faster row, the slower one and their ratio as a reader takes them from the sentence, or nothing for a tie. */
+function claimIn(sentence: string): (string | number)[] {
+  const rows = sentence.match(/\b(tas|mcs|clh)\b/g) ?? [];
+  const [, ratio, word] = /([\d.]+)x as (fast|long)/.exec(sentence) ?? [];
+  return ratio === undefined ? [] : [...(word === 'fast' ? rows : rows.toReversed()), Number(ratio)];
+}
+
+test.for([
+  { added: [], named: ['clh', 'mcs'], claim: ['mcs', 'clh', 3] },
+  { added: ['clh'], named: ['mcs'], claim: ['mcs', 'clh', 3] },
+  { added: ['tas'], named: ['clh'], claim: ['tas', 'clh', 6] },
+  { added: ['clh'], named: [], claim: ['tas', 'clh', 6] },
+  { added: ['tas'], named: [], claim: ['tas', 'mcs', 2] },
+  { added: ['clh', 'mcs'], named: [], claim: ['mcs', 'clh', 3] },
+])('with $added added and $named named, the first finding is $claim', ({ claim, ...experiment }) => {
+  const [{ sentence, figure }] = findingsOf(runWith({ tas: 100, mcs: 200, clh: 600 }), experiment);
+  expect(claimIn(sentence)).toEqual(claim);
+  expect(figure.estimate).toBeCloseTo(Number(claim[2]));
+});
+
+test('rows within the noise floor have no winner', () => {
+  const [{ sentence }] = findingsOf(runWith({ tas: 100, mcs: 102, clh: 600 }), { added: [], named: ['tas', 'mcs'] });
+  expect(claimIn(sentence)).toEqual([]);
+});
+
+test.for([
+  { tas: 50, claim: ['tas', 'mcs', 4], cause: 'It spins.' },
+  { tas: 800, claim: ['mcs', 'tas', 4], cause: undefined },
+])('a lab’s finding is $claim, and has its cause only if the lab expects that', ({ tas, claim, cause }) => {
+  const [finding] = findingsOf(runWith({ tas, mcs: 200, clh: 600 }));
+  expect(claimIn(finding.sentence)).toEqual(claim);
+  expect(finding.figure.estimate).toBeCloseTo(4);
+  expect(finding.cause).toBe(cause);
+});
+
+test('a row that was wrong in another case, in one run of a series, wins nothing', () => {
+  const runs = [true, false].map((invariantsHeld) => {
+    const run = runWith({ tas: 100, mcs: 200, clh: 600 });
+    const tas = run.cells.find(({ subject }) => subject === 'tas')!;
+    const checks = { invariantsHeld, details: invariantsHeld ? [] : ['Two threads held the lock.'] };
+    return { ...run, cells: [...run.cells, { ...tas, id: 'other', checks }] };
+  });
+  const series = mergeRuns([...Array(5).fill(runs[0]), runs[1]]);
+  const findings = findingsOf(series, { added: [], named: ['tas', 'mcs', 'clh'] });
+  expect(findings.flatMap(({ sentence }) => claimIn(sentence))).toEqual(['mcs', 'clh', 3]);
+});
