@@ -162,10 +162,14 @@ function ignoredFlags({ spec, choice, usualPin, memory, sites }: Task, isDue: bo
 
 function entriesOf({ registry, spec, choice, stage }: Task): Entry[] {
   const all = registry.ofKind(spec.kind) as FoundSubject[];
+  const builtIn = all.filter((found) => !choice.mine?.includes(found.spec.name));
   const isChosen = ({ spec: subject }: FoundSubject): boolean => {
     if (choice.subjects?.includes(subject.name) === false) return false;
     if (!choice.mine?.includes(subject.name)) return measures(choice, spec.subjects(subject), choice.subjects !== null);
-    return all.some((other) => isVariant(subject, other.spec) && spec.subjects(other.spec) !== false);
+    // A family of its own says nothing about which algorithm it resembles.
+    const hasKnownFamily = builtIn.some((other) => other.spec.family === subject.family);
+    const ignored = [...omittedFields(subject), ...(hasKnownFamily ? [] : ['family'])];
+    return all.some((other) => isVariant(subject, other.spec, ignored) && spec.subjects(other.spec) !== false);
   };
   // Named algorithms are compared in a backend that all of them have.
   const needsJavaScript = all.some(
@@ -186,13 +190,12 @@ function entriesOf({ registry, spec, choice, stage }: Task): Entry[] {
   });
 }
 
-/** A user's algorithm that describes itself like one that a section names is measured beside it. An omitted field matches any value. */
-function isVariant(subject: AnySubject, original: AnySubject): boolean {
-  const omitted = omittedFields(subject);
+/** A user's algorithm that describes itself like one that a section names is measured beside it. An ignored field matches any value. */
+function isVariant(subject: AnySubject, original: AnySubject, ignored: readonly string[]): boolean {
   const traits = ({ name, title, useWhen, ...rest }: AnySubject): string =>
     Object.entries(rest)
       .filter(([, value]) => typeof value === 'string' || typeof value === 'number')
-      .filter(([field]) => !omitted.includes(field))
+      .filter(([field]) => !ignored.includes(field))
       .sort()
       .join();
   return traits(subject) === traits(original);

@@ -9,10 +9,13 @@ import type { CpuPlace, Topology } from '../../machine/types.ts';
 import { crowdedId, crowdedTitle } from '../../results/format/crowded-section.ts';
 import type { SectionPlan } from '../../results/format/schema.ts';
 import { wordedSection } from '../../results/text/thread-wording.ts';
+import { threadsOf } from '../../results/values/case-roles.ts';
 import { type PlannedControl, planControl } from '../measure/round-trip.ts';
 import { EFFORTS, type LabSpec, type SectionSpec } from '../spec.ts';
 import type { Choice } from './choice.ts';
 import { doublingSections } from './doubling-section.ts';
+import { askedRows, experimentOf } from './experiment.ts';
+import { withNamedThreads } from './named-threads.ts';
 import { withOwn } from './own-registry.ts';
 import { planCases } from './plan-cases.ts';
 import {
@@ -35,6 +38,7 @@ export interface PlannedSection {
 }
 
 export interface Plan {
+  /** With the sections that `--threads` adds. */
   readonly lab: LabSpec;
   /** CPUs that the run may use. */
   readonly cpus: number;
@@ -53,6 +57,8 @@ export interface Plan {
 
 export type { Choice, NotMeasured, PlannedCell };
 
+type Stages = ReturnType<typeof stagesOf>;
+
 /** A section before its cells are shared with the others. */
 interface Draft extends Omit<PlannedSection, 'baseline'> {
   readonly notes: readonly NotMeasured[];
@@ -67,7 +73,8 @@ export function planRun(lab: LabSpec, found: Registry, machine: Topology, choice
   const stages = stagesOf(lab, machine, choice);
   const planning = { lab, registry, choice, usualPin: usualPin(machine), memory };
   const doubling = doublingSections(lab, choice).flatMap((spec) => draftsOf(planning, spec, stages));
-  const drafts = [...draftsOfLab(planning, stages), ...doubling.filter(({ cells }) => cells.length > 0)];
+  const { bySection, refused } = draftsOfLab(planning, stages);
+  const drafts = [...[...bySection.values()].flat(), ...doubling.filter(({ cells }) => cells.length > 0)];
   // Sections share cells: the first one describes them.
   const byId = Map.groupBy(
     drafts.flatMap(({ cells }) => cells),
@@ -81,14 +88,14 @@ export function planRun(lab: LabSpec, found: Registry, machine: Topology, choice
   const notes = new Map(drafts.flatMap(({ notes }) => notes).map((note) => [`${note.what}: ${note.reason}`, note]));
   const { cpus, topology } = stages.main.context;
   return {
-    lab,
+    lab: { ...lab, sections: [...bySection.keys()] },
     cpus,
     places: usablePlaces(topology),
     sections: sections.filter((section) => section.cells.length > 0),
     cells: [...byId.values()].map(([first]) => first),
     control: planControl(registry, topology),
     notMeasured: [...(lab.notMeasured ?? []), ...notes.values()],
-    refused: drafts.flatMap(({ refused }) => refused),
+    refused: [...drafts.flatMap((draft) => draft.refused), ...refused],
     whyEmpty: new Map(
       drafts.filter(({ cells }) => cells.length === 0).map(({ spec, notes }) => [spec.id, notes.at(-1)]),
     ),
@@ -104,24 +111,56 @@ function withLabels(plan: SectionPlan, own: readonly PlannedCell[], shared: read
 }
 
 /** An algorithm that `--subjects` names and the preset lacks gets its sections from the shortest preset that has any. */
-function draftsOfLab(planning: Planning, stages: ReturnType<typeof stagesOf>): Draft[] {
-  const { lab, choice } = planning;
-  const measures = (drafts: readonly Draft[], name: string): boolean =>
-    drafts.some(({ cells }) => cells.some(({ subject }) => subject.spec.name === name));
-  const bySection = lab.sections.map((spec) => (spec.onRequest ? [] : draftsOf(planning, spec, stages)));
+function draftsOfPreset(
+  planning: Planning,
+  sections: readonly SectionSpec[],
+  stages: Stages,
+): Map<SectionSpec, Draft[]> {
+  const { choice } = planning;
+  const bySection = new Map(sections.map((spec) => [spec, spec.onRequest ? [] : draftsOf(planning, spec, stages)]));
   for (const longer of [...EFFORTS.slice(EFFORTS.indexOf(choice.effort) + 1), 'on request']) {
-    const missing = choice.subjects?.filter((name) => !measures(bySection.flat(), name)) ?? [];
+    const missing = choice.subjects?.filter((row) => !hasCase([...bySection.values()].flat(), { row })) ?? [];
     if (missing.length === 0) break;
-    for (const [at, { effort, ...spec }] of lab.sections.entries()) {
-      const drafts = (spec.onRequest ? 'on request' : effort) === longer ? draftsOf(planning, spec, stages) : [];
-      if (missing.some((name) => measures(drafts, name))) bySection[at] = drafts;
+    for (const spec of sections.filter(({ onRequest, effort }) => (onRequest ? 'on request' : effort) === longer)) {
+      const drafts = draftsOf(planning, { ...spec, effort: choice.effort }, stages);
+      if (missing.some((row) => hasCase(drafts, { row }))) bySection.set(spec, drafts);
     }
   }
-  return bySection.flat();
+  return bySection;
+}
+
+/**
+ * Adds sections to the preset until every named row has every named thread count that it can run with. Without named rows,
+ * any row will do. `refused` has the reasons of the sections that were tried in vain.
+ */
+function draftsOfLab(planning: Planning, stages: Stages): { bySection: Map<SectionSpec, Draft[]>; refused: Refused[] } {
+  const { lab, registry, choice } = planning;
+  if (!choice.threads) return { bySection: draftsOfPreset(planning, lab.sections, stages), refused: [] };
+  const { context } = stages.main;
+  const rows = askedRows(experimentOf(lab, choice));
+  const { sections, spares } = withNamedThreads(lab.sections, { registry, context, rows });
+  const wanted = context.threads.flatMap((count) => [{ count }, ...rows.map((row) => ({ row, count }))]);
+  const bySection = draftsOfPreset(planning, sections, stages);
+  const refused: Refused[] = [];
+  for (const spec of spares) {
+    const missing = wanted.filter((point) => !hasCase([...bySection.values()].flat(), point));
+    if (missing.length === 0) break;
+    const drafts = draftsOf(planning, { ...spec, effort: choice.effort }, stages);
+    if (missing.some((point) => hasCase(drafts, point))) bySection.set(spec, drafts);
+    else refused.push(...drafts.flatMap((draft) => draft.refused));
+  }
+  return { bySection, refused };
+}
+
+function hasCase(drafts: readonly Draft[], { row, count }: { row?: string; count?: number }): boolean {
+  return drafts
+    .flatMap(({ cells }) => cells)
+    .filter(({ subject }) => row === undefined || subject.spec.name === row)
+    .some((cell) => count === undefined || threadsOf(cell) === count);
 }
 
 /** Where the machine is too large to oversubscribe, a section that studies it gets cells on two CPUs. */
-function draftsOf(planning: Planning, spec: SectionSpec, { main, crowd }: ReturnType<typeof stagesOf>): Draft[] {
+function draftsOf(planning: Planning, spec: SectionSpec, { main, crowd }: Stages): Draft[] {
   const { cpus } = main.context;
   const draft = (own: SectionSpec, found: SectionCells, plan: SectionPlan, stageCpus: number): Draft => {
     const hasIdleCpus = found.cells.every(({ threads }) => threads < stageCpus);

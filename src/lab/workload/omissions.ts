@@ -9,6 +9,7 @@ import { askedRows, experimentOf, workloadKey } from '../plan/experiment.ts';
 import type { NotMeasured, Plan, PlannedCell } from '../plan/plan.ts';
 import { ONLY_JAVASCRIPT } from '../plan/plan-section.ts';
 import { siteName } from '../plan/spots.ts';
+import { ascending } from '../plan/thread-counts.ts';
 import type { LabSpec, SectionSpec } from '../spec.ts';
 import { subjectsOf, subjectsWith } from './parameters.ts';
 import { isAt, pointsOf, sweptNames, type Values } from './values.ts';
@@ -136,16 +137,28 @@ function pointsText(points: readonly Params[], values: Values): string {
   return points.map((point) => names.map((name) => `${name}=${point[name]}`).join(' ')).join(', ');
 }
 
+/** The counts that each named row lacks or, without such rows, the whole run. */
 function omittedThreads(request: PlannedRequest): NotMeasured[] {
   const { choice, workload, plan } = request;
-  const used = [...new Set(plan.cells.map(threadsOf))].sort((a, b) => a - b);
-  const covered = [...used, ...(workload?.values.get('threads') ?? [])]; // gaps in a sweep have their own notes
-  const missing = choice.threads?.filter((count) => !covered.includes(count)) ?? [];
-  if (missing.length === 0) return [];
-  const refusal = plan.refused?.find(({ threads }) => missing.includes(threads));
-  const reason =
-    refusal?.reason ?? `this run has cases only with threads=${used}${threadsHint(plan.lab.sections, request)}`;
-  return [{ what: `--threads ${missing.join()}`, reason }];
+  const asked = askedRows(experimentOf(plan.lab, choice));
+  const byRow = Map.groupBy(plan.cells, ({ subject }) => (asked.length > 0 ? subject.spec.name : null));
+  return [...byRow].flatMap(([row, cells]) => {
+    if (row !== null && !asked.includes(row)) return [];
+    const used = ascending(cells.map(threadsOf));
+    const covered = [...used, ...(workload?.values.get('threads') ?? [])]; // gaps in a sweep have their own notes
+    const missing = choice.threads?.filter((count) => !covered.includes(count)) ?? [];
+    const refused = plan.refused?.filter(({ subject }) => row === null || subject === row);
+    const fixed =
+      row === null
+        ? `this run has cases only with threads=${used}${threadsHint(plan.lab.sections, request)}`
+        : `its workloads in this run allow only threads=${used}`;
+    const byReason = Map.groupBy(
+      missing,
+      (count) => refused?.find(({ threads }) => threads === count)?.reason ?? fixed,
+    );
+    const whose = row === null ? '' : `${row} with `;
+    return [...byReason].map(([reason, counts]) => ({ what: `${whose}--threads ${counts.join()}`, reason }));
+  });
 }
 
 /** Values that reach no case. */

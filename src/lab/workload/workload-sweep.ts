@@ -78,7 +78,7 @@ function typicalSets(custom: CustomSection, context: SweepContext, subject: AnyS
 
 /** Without the parts that change along the sweep, which would make each point a curve of its own. */
 export function curveLabel(
-  { section, registry, values }: CustomSection,
+  { section, registry, values }: Omit<CustomSection, 'choice'>,
   label: NonNullable<SectionSpec['label']>,
 ): NonNullable<SectionSpec['label']> {
   const { spec } = registry.scenario(section.kind, section.scenario);
