@@ -4,9 +4,9 @@
  */
 import { request } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
-import { stepsForUnit } from '../../src/atomics/unit-steps.ts';
 import type { CallSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
 import { ERRORS, ITEMS, LATE_NS, OPS, PARAM, STOP } from '../../src/lab/harness/protocol.ts';
+import { stepsOnFastestThread } from './_calibration.ts';
 
 const UNITS: i32 = PARAM;
 const UNIT_NS: i32 = PARAM + 1;
@@ -14,9 +14,8 @@ const UNIT_NS: i32 = PARAM + 1;
 export async function submitJobs(words: Words, control: Words, mine: Words, self: i32): Promise<void> {
   const beganNs = nowNs();
   const units = Array.from({ length: mine[UNITS] }, (_, unit) => unit);
-  // This thread does no work itself, so the repeated calibration is also what brings its probe to the tier of the pool's threads.
-  words[0] = stepsForUnit(mine[UNIT_NS]); // plain: published by the pool's messages
-  await request(words, self, 0); // the pool starts with the first request
+  words[0] = await stepsOnFastestThread(words, mine[UNIT_NS]); // plain: published by the pool's messages
+  await request(words, self, 0); // a pool may start with its first request
   mine[LATE_NS] = nowNs() - beganNs; // plain: own words, as below
   // At least one job: a trial may be shorter. Ends with the job during which STOP was set.
   do {

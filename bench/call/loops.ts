@@ -4,17 +4,18 @@
  */
 import { request } from '#subject';
 import { nowNs } from '../../src/atomics/clock.ts';
-import { stepsForUnit } from '../../src/atomics/unit-steps.ts';
 import type { CallSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
 import { ERRORS, ITEMS, LATE_NS, OPS, PARAM, STOP } from '../../src/lab/harness/protocol.ts';
+import { stepsOnFastestThread } from './_calibration.ts';
 
 const LOOP_NS: i32 = PARAM;
 const PROBE_NS = 100_000;
 
 export async function runLoops(words: Words, control: Words, mine: Words, self: i32): Promise<void> {
   const beganNs = nowNs();
-  const steps = Math.round((stepsForUnit(PROBE_NS) * mine[LOOP_NS]) / PROBE_NS); // plain: own words, as below
-  await request(words, self, 0); // the threads start with the first request
+  const probeSteps = await stepsOnFastestThread(words, PROBE_NS);
+  const steps = Math.round((probeSteps * mine[LOOP_NS]) / PROBE_NS); // plain: own words, as below
+  await request(words, self, 0); // the threads may start with the first request
   mine[LATE_NS] = nowNs() - beganNs;
   do {
     if ((await request(words, self, steps)) !== steps + 1) mine[ERRORS]++;

@@ -12,9 +12,11 @@ import { stepsFor } from '../../src/atomics/steps-for.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { i32, Words } from '../../src/contract.ts';
 import { ADD, NOTHING, WORK } from '../../src/delegation/_object.ts';
+import { fastestSteps, offerSteps } from '../../src/lab/harness/fastest-steps.ts';
 import { awaitOthers, begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
 import {
   ERRORS,
+  GUARDED,
   ITEMS,
   OPS,
   PARAM,
@@ -32,6 +34,9 @@ export const OPERATION: i32 = PARAM + 1;
 export const INSIDE_NS: i32 = PARAM + 2;
 export const OUTSIDE_NS: i32 = PARAM + 3;
 
+/** In `control`, after the word of _serving.ts: the steps of an operation's work in this trial. */
+const INSIDE_STEPS: i32 = GUARDED + 1;
+
 /** Private to the prover: the count at the end of the last trial; initially 0, like the object's. */
 const COUNTED: i32 = SCRATCH;
 /** Keeps the result of the outside work, so that no compiler removes or moves it. */
@@ -41,11 +46,18 @@ const LAST_ANSWER: i32 = SCRATCH + 2;
 /** Operations between two checks of STOP, minus 1. Few: when oversubscribed, each may take a time slice. */
 const LOOK_MASK: i32 = 15; // [simulated as 0] in a `steadyState` scenario
 
+/** Called first by every thread, since a server or a combiner executes the work of others. Returns this thread's steps. */
+export function calibrateInside(control: Words, mine: Words): i32 {
+  const steps = stepsFor(mine[INSIDE_NS]); // plain: own words
+  offerSteps(control, INSIDE_STEPS, steps);
+  return steps;
+}
+
 /** One of `askers` threads that send requests until STOP. */
 export function askUntilStop(words: Words, control: Words, mine: Words, self: i32, askers: i32): void {
   const beganNs: i32 = nowNs();
-  const operation = mine[OPERATION]; // plain: own words, like the next two
-  const argument: i32 = operation === WORK ? stepsFor(mine[INSIDE_NS]) : 1; // NOTHING gets a different one each time
+  const operation = mine[OPERATION]; // plain: own words, like the next
+  let argument: i32 = operation === WORK ? calibrateInside(control, mine) : 1; // NOTHING gets a different one each time
   const outside = stepsFor(mine[OUTSIDE_NS]);
   let asked: i32 = 0;
   let before: i32 = -1; // operations before all threads had joined; -1: not yet
@@ -69,6 +81,8 @@ export function askUntilStop(words: Words, control: Words, mine: Words, self: i3
       samples = (samples + 1) | 0;
       untimed = interval;
     }
+    // After the first answer that counts, all askers and a server have calibrated.
+    if (asked === before && operation === WORK) argument = fastestSteps(control, INSIDE_STEPS);
     const isFirst = asked === 0 && operation !== NOTHING;
     if (!isFirst && isWrong(operation, answer, last)) mine[ERRORS] = mine[ERRORS] + 1; // plain: own words, like the next
     mine[LAST_ANSWER] = answer;
@@ -125,4 +139,5 @@ export function prove(words: Words, control: Words, mine: Words, self: i32): voi
   const total = execute(words, self, ADD, 0);
   mine[SUM] = (total - mine[COUNTED]) | 0; // plain: own words
   mine[COUNTED] = total;
+  Atomics.store(control, INSIDE_STEPS, 0); // [relaxed] pairs with the offers of the next trial, after its start line
 }

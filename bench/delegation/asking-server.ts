@@ -4,10 +4,11 @@
  */
 import type { DelegationSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
 import { NOTHING, WORK } from '../../src/delegation/_object.ts';
-import { askUntilStop, INSIDE_NS, OPERATION, OUTSIDE_NS, prove, THREADS } from './_asking.ts';
+import { askUntilStop, calibrateInside, INSIDE_NS, OPERATION, OUTSIDE_NS, prove, THREADS } from './_asking.ts';
 import { dismiss, serveUntilDismissed } from './_serving.ts';
 
 export function serve(words: Words, control: Words, mine: Words, self: i32): void {
+  calibrateInside(control, mine);
   serveUntilDismissed(words, control, mine);
 }
 

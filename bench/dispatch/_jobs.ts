@@ -107,7 +107,7 @@ function isWrong(words: Words, mine: Words): boolean {
 }
 
 /** A barrier: no subject may be named here. A waiting thread parks soon, so that it does not slow down a sibling. */
-function meet(words: Words, control: Words, mine: Words): void {
+export function meet(words: Words, control: Words, mine: Words): void {
   const all = (mine[MET] + mine[THREADS]) | 0; // plain: own words, as below
   mine[MET] = all;
   // [acq-rel] publishes this thread's writes; the last thread sees those of all

@@ -1,7 +1,6 @@
 /**
- * Units of work of a chosen length: dependent multiplications, which touch no memory. Thread 0 calibrates the length in
- * every trial, while the others wait: calibrated in all threads at once, a core that two of them share would appear as
- * shorter units instead of as a lower speedup.
+ * Units of work of a chosen length: dependent multiplications, which touch no memory. The length is calibrated in every
+ * trial, and is that on the fastest thread.
  *
  * Operations are microseconds of work, not units, so that jobs of short and of long units compare: one thread needs a
  * microsecond for each, and what it needs beyond that is the cost of dispatch.
@@ -12,6 +11,7 @@ import { nowNs } from '../../src/atomics/clock.ts';
 import { stepsForUnit } from '../../src/atomics/unit-steps.ts';
 import { work } from '../../src/atomics/work.ts';
 import type { DispatchSpec, i32, ScenarioSpec, Words } from '../../src/contract.ts';
+import { fastestSteps, offerSteps } from '../../src/lab/harness/fastest-steps.ts';
 import { PARAM } from '../../src/lab/harness/protocol.ts';
 import {
   ALL_WORDS,
@@ -22,6 +22,7 @@ import {
   isExpectedKnown,
   JOB,
   MOST_THREADS,
+  meet,
   nextJob,
   RESULT,
   STEPS,
@@ -42,13 +43,11 @@ const LONGEST: i32 = 10;
 
 export function execute(words: Words, control: Words, mine: Words, self: i32): void {
   const beganNs = nowNs();
-  if (self === 0) {
-    words[STEPS] = stepsForUnit(mine[UNIT_NS]); // plain: published by nextJob, and own words
-    if (!isExpectedKnown(mine)) expectResult(mine, sumOfAll(mine[UNITS])); // plain: own words
-  }
+  if (self === 0 && !isExpectedKnown(mine)) expectResult(mine, sumOfAll(mine[UNITS])); // plain: own words
+  calibrate(words, control, mine, self);
   // Ends with the first job after STOP was set.
   while (nextJob(words, control, mine, self, beganNs)) {
-    const steps = words[STEPS]; // plain: unchanged until the trial ends
+    const steps = fastestSteps(words, STEPS);
     let sum: i32 = 0;
     let units: i32 = 0;
     let x: i32 = self;
@@ -68,6 +67,17 @@ export function execute(words: Words, control: Words, mine: Words, self: i32): v
     const workNs = Math.imul(units, mine[UNIT_NS]); // plain: own words
     endJob(words, control, mine, self, sum, (workNs / 1000) | 0);
   }
+}
+
+/**
+ * Thread 0 first calibrates while the others wait. Otherwise a core that two threads share would appear as shorter units
+ * instead of as a lower speedup. Then all calibrate at once, in case another core is faster.
+ */
+function calibrate(words: Words, control: Words, mine: Words, self: i32): void {
+  const unitNs = mine[UNIT_NS]; // plain: own words
+  if (self === 0) words[STEPS] = stepsForUnit(unitNs); // plain: published by `meet`, before which no other thread uses it
+  meet(words, control, mine);
+  offerSteps(words, STEPS, stepsForUnit(unitNs));
 }
 
 /** `steps` × the unit's factor / MEAN, in two parts, since the product may exceed 32 bits. */

@@ -6,8 +6,19 @@ import { kept, LOOP_FIELDS, STEPS } from './_loop.ts';
 
 let workers: Pool | undefined;
 
+function keptPool(): Pool {
+  return kept('pool', (threads) => pool({ threads }));
+}
+
+export async function calibrate(words: Words, ns: i32): Promise<i32> {
+  workers ??= keptPool();
+  const tasks = workers.module<typeof import('./_steps.ts')>(STEPS);
+  const calls = Array.from({ length: workers.threads }, () => tasks.run('calibrateWorker', ns));
+  return Math.max(...(await Promise.all(calls)));
+}
+
 export async function request(words: Words, self: i32, length: i32): Promise<i32> {
-  workers ??= kept('pool', (threads) => pool({ threads }));
+  workers ??= keptPool();
   const { threads } = workers;
   const calls: Promise<number>[] = [];
   for (let i = 0; i < threads; i++)
@@ -21,5 +32,6 @@ export default {
   title: 'The library’s pool(): a call for each thread',
   callee: 'other-thread',
   useWhen: 'tasks are long, async, or have data of their own',
+  calibrate,
   request,
 } satisfies CallSpec;

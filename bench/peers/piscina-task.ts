@@ -1,7 +1,7 @@
 /**
  * A task for Piscina, the thread pool that this laboratory uses. Without the parameter `threads`, the pool has one.
  *
- * The pool starts with the first request. Its threads inherit the CPUs of the thread that starts it: pinned to one, all
+ * The pool starts with its first task. Its threads inherit the CPUs of the thread that starts it: pinned to one, all
  * would share that one.
  *
  * The settings are Piscina's fastest for tasks that compute: threads wait in Atomics.wait, find the next tasks already
@@ -32,7 +32,7 @@ const POSTED_AHEAD = 16;
 let threads = 1;
 let pool: Piscina | undefined;
 
-export function request(words: Words, self: i32, value: i32): Promise<i32> {
+function startedPool(words: Words): Piscina {
   pool ??= new Piscina({
     filename: new URL('callee/add-one.mjs', import.meta.url).href,
     workerData: words,
@@ -45,7 +45,17 @@ export function request(words: Words, self: i32, value: i32): Promise<i32> {
     execArgv: [],
     recordTiming: false,
   });
-  return pool.run(value);
+  return pool;
+}
+
+/** Piscina gives each task to its least busy thread, so every thread gets one. */
+export async function calibrate(words: Words, ns: i32): Promise<i32> {
+  const tasks = Array.from({ length: threads }, () => startedPool(words).run(ns, { name: 'stepsForUnit' }));
+  return Math.max(...(await Promise.all(tasks)));
+}
+
+export function request(words: Words, self: i32, value: i32): Promise<i32> {
+  return startedPool(words).run(value);
 }
 
 export async function settled(words: Words, self: i32): Promise<void> {} // the reply is the last thing that happens
@@ -65,6 +75,7 @@ export default {
   backends: ['js'],
   peer,
   sizeWords: () => LINE_WORDS,
+  calibrate,
   request,
   settled,
 } satisfies CallSpec;

@@ -23,6 +23,8 @@ export interface CallSpec extends SubjectSpec {
   callNested?(words: Words, self: i32, value: i32, calls: i32): i32;
   /** Resolves to `value` + 1. Rejects if no reply can come any more. One request at a time, except to a thread pool. */
   request?(words: Words, self: i32, value: i32): Promise<i32>;
+  /** Resolves to the steps of work that take `ns` nanoseconds on the fastest of its threads. Absent: only the caller calibrates. */
+  calibrate?(words: Words, ns: i32): Promise<i32>;
   /** Resolves when the last request has left nothing running, such as a thread on its way out. Not measured. */
   settled?(words: Words, self: i32): Promise<void>;
 }

@@ -121,6 +121,7 @@ export const walk: WalkSpec['walk'] = unbound;
 
 export const callNested: NonNullable<CallSpec['callNested']> = unbound;
 export const request: NonNullable<CallSpec['request']> = unbound;
+export const calibrate: CallSpec['calibrate'] = unbound;
 export const settled: NonNullable<CallSpec['settled']> = unbound;
 
 export const access: LitmusSpec['access'] = unbound;

@@ -129,9 +129,12 @@ const LAYERS: Readonly<Record<string, Layer>> = {
     outside: false,
   },
   'bench/map/': { imports: SAMPLING_SCENARIO, outside: false },
-  'bench/delegation/': { imports: [...SAMPLING_SCENARIO, 'src/delegation/_object.ts'], outside: false },
+  'bench/delegation/': {
+    imports: [...SAMPLING_SCENARIO, 'src/delegation/_object.ts', 'src/lab/harness/fastest-steps.ts'],
+    outside: false,
+  },
   'bench/dispatch/': {
-    imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject'],
+    imports: ['src/atomics/', 'src/lab/harness/protocol.ts', '#subject', 'src/lab/harness/fastest-steps.ts'],
     outside: false,
   },
   'bench/adapters/': { imports: ['bench/', 'src/'], outside: true },

@@ -2,6 +2,8 @@
 import { workerData as words } from 'node:worker_threads';
 import { work } from '../../../src/atomics/work.ts';
 
+export { stepsForUnit } from '../../../src/atomics/unit-steps.ts';
+
 let worked = 0; // kept, so that no compiler removes the work
 
 export default (value) => {
