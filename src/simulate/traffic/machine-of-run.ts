@@ -2,6 +2,7 @@
 import { topologyOf } from '../../lab/plan/stored-request.ts';
 import { DISTANCES, distance } from '../../machine/distance.ts';
 import type { Topology } from '../../machine/types.ts';
+import { isBusy } from '../../results/caveats/disturbance.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { type SimulatedMachine, simulatedMachine } from '../machine.ts';
 import type { MachineProfile } from '../profile.ts';
@@ -17,12 +18,15 @@ const CALL_ALU_STEPS = 7;
 const ATOMIC_ALU_STEPS = { min: 2, max: 9 };
 /** In each direction, the control's line moves to the writer and then to the reader. */
 const TRANSFERS_PER_ROUND_TRIP = 4;
+/** A longer round trip between neighbouring cores includes time in which a thread had no CPU. */
+const MAX_ROUND_TRIP_NS = 1000;
 
 export function machineOfRun(record: LabResult): SimulatedMachine {
   const usual = simulatedMachine('core:2');
   const topology = topologyOf(record);
   const transfer = transferCosts(record, topology, usual.profile.costs.transfer);
-  const costs = { ...usual.profile.costs, ...instructionCosts(record), transfer };
+  const measured = hasDisturbedControls(record) ? {} : { ...instructionCosts(record), transfer };
+  const costs = { ...usual.profile.costs, ...measured };
   const lineBytes = ([32, 128, 256] as const).find((bytes) => bytes === record.machine.cpu.cacheLineBytes) ?? 64;
   return { ...usual, topology, profile: { ...usual.profile, lineBytes, costs } };
 }
@@ -30,6 +34,15 @@ export function machineOfRun(record: LabResult): SimulatedMachine {
 /** Returns a machine with the same costs and this many equal cores, which share a last-level cache. */
 export function withCores({ profile }: SimulatedMachine, cores: number): SimulatedMachine {
   return { ...simulatedMachine(`core:${cores}`), profile };
+}
+
+/** The counts depend on the ratio of transfer costs to instruction costs, so a disturbed control would falsify them. */
+function hasDisturbedControls(record: LabResult): boolean {
+  return isBusy(record) || (roundTripOf(record)?.value ?? 0) > MAX_ROUND_TRIP_NS;
+}
+
+function roundTripOf({ controls }: LabResult): LabResult['controls'][number] | undefined {
+  return controls.find(({ cpus }) => cpus?.length === 2);
 }
 
 function instructionCosts(record: LabResult): Partial<Costs> {
@@ -52,8 +65,8 @@ function fastestControl({ controls }: LabResult, control: string): number | unde
 }
 
 /** The round trip gives the cost of one distance. Shorter ones cost no more, and longer ones no less. */
-function transferCosts({ controls }: LabResult, topology: Topology, usual: Costs['transfer']): Costs['transfer'] {
-  const roundTrip = controls.find(({ cpus }) => cpus?.length === 2);
+function transferCosts(record: LabResult, topology: Topology, usual: Costs['transfer']): Costs['transfer'] {
+  const roundTrip = roundTripOf(record);
   if (roundTrip?.cpus === undefined) return usual;
   const measuredNs = roundTrip.value / TRANSFERS_PER_ROUND_TRIP;
   const measuredLevel = DISTANCES.indexOf(distance(topology, roundTrip.cpus[0], roundTrip.cpus[1]) ?? 'other-package');
