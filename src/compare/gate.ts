@@ -136,7 +136,7 @@ function* checkCase(ours: readonly Occurrence[], theirs: readonly Occurrence[], 
   if (before.length + after.length > 0) return;
   // A case that counts outcomes has no speed.
   if (ours[0].cell.outcomes !== undefined) return;
-  if (against === undefined) return yield ['missing', ''];
+  if (against === undefined) return yield ['missing', exclusionIn([...ours, ...theirs])?.word ?? ''];
   if (setupBefore !== setupAfter)
     return yield ['setup', `${setupBefore} before, now ${setupAfter}; ${speedText(against)}`];
   // Runs of the old code among those of the new one would dilute a slowdown.

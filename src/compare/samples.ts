@@ -1,5 +1,6 @@
 /** From the cells of a side to what the statistics take: for each run, its blocks. */
 
+import { whyBelowLimit } from '../results/caveats/limits.ts';
 import { roundTripsOf } from '../results/caveats/phases.ts';
 import { hasOfferedLoad } from '../results/caveats/saturation.ts';
 import { typicalP99 } from '../results/caveats/tail.ts';
@@ -71,7 +72,7 @@ export function p99Of(occurrences: readonly Occurrence[]): number | undefined {
 export function speedupsOf(occurrences: readonly Occurrence[], bases: readonly Occurrence[], factor = 1): Sample {
   return sampleOf(occurrences, (one) => {
     const base = bases.find(({ record }) => record === one.record);
-    if (base === undefined || whyNoScore(base.cell) !== null) return { blocks: [], reported: null };
+    if (base === undefined || !hasScore(base)) return { blocks: [], reported: null };
     const theirs = blocksOf(base, false);
     const blocks = [...blocksOf(one, false)].flatMap(([at, { values }]) => {
       const other = theirs.get(at);
@@ -111,10 +112,15 @@ function reportedRows(record: LabResult): ReadonlyMap<Cell, SummaryRow> {
   return byCell;
 }
 
+/** A run below its limit has not failed, but its time would make the other side seem slower. */
+function hasScore({ cell, record }: Occurrence): boolean {
+  return whyNoScore(cell) === null && whyBelowLimit(cell, record) === null;
+}
+
 function sampleOf(occurrences: readonly Occurrence[], measure: (one: Occurrence) => Measurement): Sample {
   const wrong = occurrences.filter(({ cell }) => !cell.checks.invariantsHeld);
   const failures = [...wrong, ...occurrences].flatMap(({ cell }) => whyNoScore(cell) ?? []);
-  const scored = wrong.length > 0 ? [] : occurrences.filter(({ cell }) => whyNoScore(cell) === null);
+  const scored = wrong.length > 0 ? [] : occurrences.filter(hasScore);
   const measured = scored.map(measure).filter(({ blocks }) => blocks.length > 0);
   const values = measured.map(valueIn);
   const figure = values.length > 0 ? acrossRuns(values) : null;

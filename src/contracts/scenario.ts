@@ -40,7 +40,7 @@ export interface ThreadOutcome {
   readonly counts?: Int32Array;
 }
 
-/** What is physically possible in a case. A case that exceeds it is broken. */
+/** What is physically possible in a case. A time below its limit is left out with a warning; a figure out of range breaks the case. */
 export interface Limits {
   /** Calibrated work in one operation. N CPUs need at least 1/N of it, and the threads' CPU time must cover it. */
   readonly workNs?: number;

@@ -6,7 +6,7 @@ import { labPaths } from '../../src/cli/lab/gallery.ts';
 import { duration, percent, shortTimes, times } from '../../src/io/quantity.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { isBusy } from '../../src/results/caveats/disturbance.ts';
-import { exceededLimits } from '../../src/results/caveats/limits.ts';
+import { whyBelowLimit, withLimitsChecked } from '../../src/results/caveats/limits.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import { figureValue } from '../../src/results/text/figure-text.ts';
@@ -70,8 +70,8 @@ test.for(RECORDED_LABS)('%s', (lab) => {
 
 test.for(files)('%s is physically possible, undisturbed, and answers the question of each section', (path) => {
   const record = readResult(readResultFile(join(PROJECT, path)));
-  const { cells, sections, answers, takeaways = [], claims } = record;
-  expect(cells.flatMap((cell) => failureOf(cell) ?? exceededLimits(cell, record))).toEqual([]);
+  const { cells, sections, answers, takeaways = [], claims } = withLimitsChecked(record);
+  expect(cells.flatMap((cell) => failureOf(cell) ?? whyBelowLimit(cell, record) ?? [])).toEqual([]);
   expect(isBusy(record)).toBe(false);
   const figures = [...answers, ...takeaways, ...claims].flatMap(({ figures = [] }) => figures);
   expect(figures.filter(({ unit, estimate }) => unit === 'share' && !(estimate >= 0 && estimate <= 1))).toEqual([]);

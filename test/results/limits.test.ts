@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest';
-import { exceededLimits, withLimitsChecked } from '../../src/results/caveats/limits.ts';
-import type { Cell } from '../../src/results/format/schema.ts';
+import { compareSides, gateOf } from '../../src/compare/compare.ts';
+import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
+import { shownWarnings } from '../../src/report/page/warnings.ts';
+import { whyBelowLimit, withLimitsChecked } from '../../src/results/caveats/limits.ts';
+import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { failureOf } from '../../src/results/values/value.ts';
 import { createRandom } from '../../src/stats/random.ts';
+import { series, sideOf } from '../compare/series.ts';
+import { recordedRun } from './recorded-runs.ts';
 import { type CellPlan, sampleCell, sampleRecord } from './sample.ts';
 
 const sample = sampleRecord();
@@ -13,7 +18,7 @@ function cellOf(limits: NonNullable<Cell['limits']>, plan: Partial<CellPlan> = {
   return { ...sampleCell({ ...usual, ...plan }, createRandom(1)), limits };
 }
 
-const exceeded = (cell: Cell) => exceededLimits(cell, sample);
+const exceeded = (cell: Cell) => [whyBelowLimit(cell, sample) ?? []].flat();
 
 test('two CPUs finish at most twice the work', () => {
   expect(exceeded(cellOf({ workNs: 2000 }))).toEqual([]);
@@ -42,7 +47,38 @@ test('a single trial with a share above 100 % breaks the case', () => {
     ...cell,
     trials: cell.trials.map((trial, at) => ({ ...trial, figures: { lost: trial.ops * (at === 3 ? share : 0.5) } })),
   });
-  expect(exceeded(losing(1))).toEqual([]);
+  expect(failureOf(withLimitsChecked({ ...sample, cells: [losing(1)] }).cells[0])).toBeNull();
   const [broken] = withLimitsChecked({ ...sample, cells: [losing(1.01)] }).cells;
   expect(failureOf(broken)).toBe('“lost” counted 101 % of the operations');
+});
+
+/** Gives one case a limit that its time is below. */
+function withImpossible(record: LabResult, id: string): LabResult {
+  const cells = record.cells.map((cell) => (cell.id === id ? { ...cell, limits: { serialNs: 1e9 } } : cell));
+  return withLimitsChecked({ ...record, cells });
+}
+
+function citedCases({ overview, takeaways = [], claims }: LabResult): string[] {
+  const ofFindings = (overview?.findings ?? []).map(({ figure }) => figure);
+  const others = [...takeaways, ...claims].flatMap(({ figures = [] }) => figures);
+  return [...ofFindings, ...others].flatMap(({ cells }) => cells);
+}
+
+test('a time below its limit gets a warning and supports no conclusion, but its case is not broken', async () => {
+  const usual = await reconcluded(recordedRun('xeon/locks'));
+  const [id] = citedCases(usual);
+  const doubted = await reconcluded(withImpossible(usual, id));
+  expect(doubted.cells.flatMap((cell) => failureOf(cell) ?? [])).toEqual([]);
+  expect(shownWarnings(doubted).at(-1)).toMatchObject({ code: 'analysis/below-limit', evidence: { cells: [id] } });
+  expect(citedCases(doubted)).not.toEqual([]);
+  expect(citedCases(doubted)).not.toContain(id);
+});
+
+test('a baseline below its limit causes a warning of the gate, and no regression', () => {
+  const after = series({ name: 'after', runs: 6, isIntact: true });
+  const [{ id }] = after.runs[0].record.cells;
+  const before = series({ name: 'before', runs: 6, isIntact: true, factor: (cell) => (cell.id === id ? 0.5 : 1) });
+  const sides = [sideOf(before.runs.map(({ record }) => withImpossible(record, id))), after];
+  const gate = gateOf(sides, compareSides(sides, { reference: null, isSameMachine: true }), []);
+  expect(gate).toMatchObject({ outcome: 'passed', warnings: [{ items: [`${id}: below limit`] }] });
 });

@@ -156,6 +156,7 @@ const TONES: Readonly<Record<VerdictWord, string>> = {
   broken: 'bad',
   'no result': 'bad',
   'not modelled': '',
+  'below limit': '',
 };
 
 function verdictText({ verdict, moreTrials }: SummaryRow): Content {

@@ -6,12 +6,13 @@ import type { Cell, LabResult } from '../format/schema.ts';
 import { planOf } from '../format/upgrade.ts';
 import { whyNoScore } from '../values/trial-score.ts';
 import { CAS_RETRIES, lacksCasRetries } from './cas-loops.ts';
+import { BELOW_LIMIT, whyBelowLimit } from './limits.ts';
 import { requestedNode } from './placement-doubts.ts';
 import { isSaturated } from './saturation.ts';
 
 export interface Exclusion {
   /** What a table shows in place of the value. */
-  readonly word: 'failed' | 'saturated' | 'not modelled';
+  readonly word: 'failed' | 'saturated' | 'not modelled' | typeof BELOW_LIMIT;
   /** The beginning of a sentence. */
   readonly reason: string;
 }
@@ -19,6 +20,7 @@ export interface Exclusion {
 /** Why the value of a case enters no ranking, ratio or mean; `null`: it may. */
 export function exclusionOf(cell: Cell, record: LabResult): Exclusion | null {
   if (whyNoScore(cell) !== null) return { word: 'failed', reason: 'A run has no result' };
+  if (whyBelowLimit(cell, record) !== null) return { word: BELOW_LIMIT, reason: 'A time is below its physical limit' };
   if (isSaturated(cell)) return { word: 'saturated', reason: 'A saturated queue has a backlog instead of a latency' };
   const effect = lacksCasRetries(cell, record) ? CAS_RETRIES : unmodelledEffect(cell, record);
   return effect === undefined ? null : { word: 'not modelled', reason: `The simulation does not model ${effect}` };

@@ -143,7 +143,7 @@ export const cell = z.looseObject({
     .array(z.looseObject({ name: z.string(), grade: z.enum(['allowed', 'interesting', 'forbidden']), why: z.string() }))
     .optional(),
   extra: z.record(z.string(), z.unknown()).optional(),
-  /** What the scenario declares as physically possible; a cell that exceeds it fails its checks. Since 1.3. */
+  /** What the scenario declares as physically possible. A figure out of range fails the checks; before 1.10, so did a time. Since 1.3. */
   limits: z
     .looseObject({
       workNs: z.number().optional(),

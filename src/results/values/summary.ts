@@ -1,9 +1,11 @@
 /**
  * Raw trials to the figures of a section: what the terminal's table, the page and the charts all show.
  */
+
 import type { IntervalOptions } from '../../stats/paired-blocks.ts';
 import type { Verdict } from '../../stats/verdict.ts';
 import { type Doubt, findDoubts } from '../caveats/doubts.ts';
+import { BELOW_LIMIT, whyBelowLimit } from '../caveats/limits.ts';
 import { type NoiseFloor, noiseFloor } from '../caveats/noise-floor.ts';
 import { labelMarks } from '../caveats/placement-doubts.ts';
 import type { Cell, LabResult, Section } from '../format/schema.ts';
@@ -19,7 +21,7 @@ export { noiseFloor } from '../caveats/noise-floor.ts';
 export { type Ratio, ratioTo } from './compare-cells.ts';
 
 /** `broken`: an invariant failed, so there is no score. `no result`: crashed, hung, was refused, or made no progress. */
-export type VerdictWord = Verdict | 'baseline' | 'broken' | 'no result' | 'not modelled';
+export type VerdictWord = Verdict | 'baseline' | 'broken' | 'no result' | 'not modelled' | typeof BELOW_LIMIT;
 
 export interface SummaryRow {
   readonly cell: Cell;
@@ -73,7 +75,7 @@ function summarizeSections(record: LabResult): SectionSummary[] {
   const labelled = record.sections.map((section) => labelledCells(section, cells, record));
   const styles = rowStyles(labelled);
   return record.sections.map((section, at) => {
-    const baseline = scoredBaseline(section, cells);
+    const baseline = scoredBaseline(section, cells, record);
     const rows = labelled[at].map(({ cell, label }) => ({
       ...summarizeCell(cell, label, section, baseline, record),
       style: styles[at].get(label) ?? 0,
@@ -96,9 +98,9 @@ function labelledCells(
   });
 }
 
-function scoredBaseline({ baseline }: Section, cells: ReadonlyMap<string, Cell>): Cell | null {
+function scoredBaseline({ baseline }: Section, cells: ReadonlyMap<string, Cell>, record: LabResult): Cell | null {
   const cell = baseline === null ? undefined : cells.get(baseline);
-  return cell === undefined || failureOf(cell) !== null ? null : cell;
+  return cell === undefined || failureOf(cell) !== null || whyBelowLimit(cell, record) !== null ? null : cell;
 }
 
 function summarizeCell(
@@ -109,11 +111,10 @@ function summarizeCell(
   record: LabResult,
 ): Omit<SummaryRow, 'style'> {
   const row = { cell, label, x: sweepValue(cell, section.x), n: cell.trials.length };
-  const failure = failureOf(cell);
+  const failure = failureOf(cell) ?? whyBelowLimit(cell, record);
   if (failure !== null) {
-    const verdict = cell.error === undefined && !cell.checks.invariantsHeld ? 'broken' : 'no result';
     const none = { median: null, low: null, high: null, ratio: null, moreTrials: null, perOpNs: null };
-    return { ...row, ...none, verdict, doubts: [], values: [], failure };
+    return { ...row, ...none, verdict: verdictWithoutValue(cell), doubts: [], values: [], failure };
   }
   const comparison = against(cell, baseline, record);
   const estimate = estimateBeside(cell, baseline, comparison.ratio, resamplingOf(record));
@@ -126,6 +127,11 @@ function summarizeCell(
     perOpNs: nsPerOp(cell, estimate.median),
     failure,
   };
+}
+
+function verdictWithoutValue(cell: Cell): VerdictWord {
+  if (failureOf(cell) === null) return BELOW_LIMIT;
+  return cell.error === undefined && !cell.checks.invariantsHeld ? 'broken' : 'no result';
 }
 
 function against(
