@@ -19,17 +19,18 @@ import type { SampledCase } from './run-variation.ts';
 import { rankedTime } from './samples.ts';
 import type { KeyRow, LabOverview, Speeds } from './schema.ts';
 import { differingParams } from './setup-notes.ts';
+import { isInOtherPhase, type PhaseShift } from './suite-phases.ts';
 import { sharedSweeps, sweptWorkloadOf } from './thread-sweeps.ts';
 import { workOf } from './workloads.ts';
 
 /** Returns a row for each basic cost that two or more sides measured, unless it would repeat an earlier row. */
-export function basicRows(sides: readonly Side[]): KeyRow[] {
+export function basicRows(sides: readonly Side[], shifts: readonly PhaseShift[]): KeyRow[] {
   return BASIC_COST_IDS.flatMap((cost) => {
     const occurrences = sides.map((side) => runsOfCost(cost, side));
     if (occurrences.filter(({ length }) => length > 0).length < 2) return [];
     if (!occurrences.flat().some(({ cell, record }) => basicCostsOf(cell, record)[0] === cost)) return [];
     const { lab, subject } = BASIC_COSTS[cost];
-    return rowOf({ kind: 'basic', cost, subject }, { lab, occurrences });
+    return rowOf({ kind: 'basic', cost, subject }, { lab, occurrences }, shifts);
   });
 }
 
@@ -47,7 +48,12 @@ function runsOfCost(cost: BasicCostId, { runs }: Side): Occurrence[] {
  *
  * @param means - stand in for a lab that has no sweep, such as one on a simulated network.
  */
-export function labRows(matches: readonly Match[], labs: readonly LabOverview[], means: readonly Speeds[]): KeyRow[] {
+export function labRows(
+  matches: readonly Match[],
+  labs: readonly LabOverview[],
+  means: readonly Speeds[],
+  shifts: readonly PhaseShift[],
+): KeyRow[] {
   const sweeps = sharedSweeps(matches);
   const casesByLab = labs.map(({ lab }) => labCases(lab, sweeps));
   const rows = labs.flatMap((overview, at): KeyRow[] => {
@@ -58,10 +64,10 @@ export function labRows(matches: readonly Match[], labs: readonly LabOverview[],
     if (mean !== undefined && (cases.length === 0 || lacksAdvice)) return [{ ...mean, kind: 'lab' }];
     return shownCases(overview, cases, labs.length === 1).flatMap((one) => {
       const label = placementLabel(one.occurrences.flat()[0].cell, one.lab);
-      return rowOf({ kind: 'lab', section: one.section, subject: one.subject, ...(label && { label }) }, one);
+      return rowOf({ kind: 'lab', section: one.section, subject: one.subject, ...(label && { label }) }, one, shifts);
     });
   });
-  return [...rows, ...allCpusRows(casesByLab.flat())];
+  return [...rows, ...allCpusRows(casesByLab.flat(), shifts)];
 }
 
 /** A single lab has room for its latency, for its uncontended cost, and for a case with the same code if these have none. */
@@ -77,7 +83,7 @@ function shownCases(overview: LabOverview, cases: readonly LabCase[], isOnlyLab:
 }
 
 /** Contention grows with the threads, so only independent work can compare all CPUs of machines of different sizes. */
-function allCpusRows(cases: readonly LabCase[]): KeyRow[] {
+function allCpusRows(cases: readonly LabCase[], shifts: readonly PhaseShift[]): KeyRow[] {
   const independent = cases.filter(({ sweep, isControl }) => sweptWorkloadOf(sweep) === 'independent' && !isControl);
   const chosen = mostParallel(independent, ({ sweep }) =>
     sweep.points.reduce((sum, side) => sum + mostThreads(side), 0),
@@ -85,7 +91,11 @@ function allCpusRows(cases: readonly LabCase[]): KeyRow[] {
   if (chosen === undefined) return [];
   const { lab, section, subject, sweep, isComputing } = chosen;
   const occurrences = sweep.points.map((side) => side.get(mostThreads(side)) ?? []);
-  return rowOf({ kind: 'all-cpus', section, subject, ...(isComputing && { cost: 'computing' }) }, { lab, occurrences });
+  return rowOf(
+    { kind: 'all-cpus', section, subject, ...(isComputing && { cost: 'computing' }) },
+    { lab, occurrences },
+    shifts,
+  );
 }
 
 function mostThreads(byThreads: ReadonlyMap<number, unknown>): number {
@@ -95,6 +105,7 @@ function mostThreads(byThreads: ReadonlyMap<number, unknown>): number {
 function rowOf(
   described: Pick<KeyRow, 'kind' | 'cost' | 'section' | 'subject' | 'label'>,
   sampled: SampledCase,
+  shifts: readonly PhaseShift[],
 ): KeyRow[] {
   const runs = sampled.occurrences.flat();
   const differs = differenceIn(runs);
@@ -104,6 +115,7 @@ function rowOf(
     backend: runs[0].cell.backend,
     ...(differs && { differs }),
     ...(runs.some(restsOnModelConstant) && { restsOnModelConstant: true }),
+    ...(sampled.occurrences.some((side) => isInOtherPhase(side, shifts)) && { isInOtherPhase: true }),
   };
   return speedsOf(row, [sampled]);
 }

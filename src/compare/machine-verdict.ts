@@ -30,10 +30,14 @@ const MAX_NAMED_COSTS = 2;
 const ONLY_CONSTANTS =
   'These runs do not show which machine is faster, since the comparable times rest on constants of the simulation.';
 
+const ONLY_OTHER_PHASES =
+  'These runs do not show which machine is faster, since the core-to-core round trip changed during a suite.';
+
 /** Rows with different code or parameters count only if there are no others. Empty without a row that counts. */
 export function verdictSentences(comparison: Compared): string[] {
   const { keyRows } = comparison;
-  const all = keyRows.map((row) => leadIn(row, comparison));
+  const all = keyRows.filter((row) => !row.isInOtherPhase).map((row) => leadIn(row, comparison));
+  if (all.length === 0 && keyRows.length > 0) return [ONLY_OTHER_PHASES];
   const fair = all.filter(({ row }) => row.differs === undefined);
   const leads = (fair.length > 0 ? fair : all).filter(
     ({ row, fast, slow }) => !isModelConstant(row, [fast, slow], comparison),
@@ -116,7 +120,8 @@ function areLargestCosts(named: readonly Lead[], comparison: Compared): boolean 
   const costs = named.filter(({ row }) => row.kind === 'basic');
   const others = comparison.keyRows.filter((row) => row.kind === 'basic' && !costs.some((lead) => lead.row === row));
   const limit = Math.min(...named.map(({ estimate }) => estimate)) / (1 + comparison.noiseFloor.ratio);
-  return costs.length > 0 && others.length > 0 && others.every((row) => leadIn(row, comparison).estimate < limit);
+  const differsLess = (row: KeyRow): boolean => !row.isInOtherPhase && leadIn(row, comparison).estimate < limit;
+  return costs.length > 0 && others.length > 0 && others.every(differsLess);
 }
 
 /** `a is 3.0x as fast as b at atomic operations (95 % CI 1.7–5.4) and 2.5x at wake-ups (1.4–4.5)` */

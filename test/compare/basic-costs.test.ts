@@ -281,3 +281,42 @@ describe('the outliers of a collection', () => {
     ]);
   });
 });
+
+describe('a suite’s own control', () => {
+  const slow = machine('b', { 'cas-one-line': 8 });
+
+  /** Compares with a suite whose round trip took 300 ns, except in one lab. */
+  function withRoundTrip(lab: string, ns: number, others: readonly LabResult[] = usual) {
+    const runs = slow.map((run) => {
+      const controlNs = run.lab.name === lab ? ns : 300;
+      const cells = run.cells.map((cell) => ({
+        ...cell,
+        trials: cell.trials.map((trial) => ({ ...trial, controlNs })),
+      }));
+      return { path: 'suite.json', sha256: '', record: { ...run, cells } };
+    });
+    const comparison = compareSides([sideOf(others), { from: 'b', runs }], { reference: null, isSameMachine: false });
+    const withheld = comparison.keyRows.filter((row) => row.isInOtherPhase).map((row) => row.cost ?? row.lab);
+    return { comparison, withheld };
+  }
+
+  test('changes nothing while it is steady', () => {
+    const { comparison, withheld } = withRoundTrip('latency', 400);
+    expect([withheld, comparison.warnings]).toEqual([[], []]);
+    expect(comparison.headline).toContain('8.0x');
+  });
+
+  test.each([900, 100])('withholds the verdict on handoffs that were measured at %i ns', (ns) => {
+    const { comparison, withheld } = withRoundTrip('latency', ns);
+    expect(withheld).toEqual(['handoff', 'latency']);
+    expect(comparison.warnings).toEqual([expect.stringMatching(`^b: .*${ns} ns.*latency.*300 ns`)]);
+    expect(screenOf(comparison)).not.toContain('8.0x');
+  });
+
+  test('concerns contended rows, but not independent work or labs that are not compared', () => {
+    expect(withRoundTrip('locks', 900).withheld).toEqual(['locks']);
+    expect(withRoundTrip('speedup', 900).withheld).toEqual([]);
+    const onlyLocks = usual.filter(({ lab }) => lab.name === 'locks');
+    expect(withRoundTrip('latency', 900, onlyLocks).comparison.warnings).toEqual([]);
+  });
+});

@@ -5,6 +5,9 @@ import { isPlausibleNs } from '../values/trial-score.ts';
 /** Trials on each side that count: a single round trip may have been interrupted, and a phase lasts for seconds. */
 const NEIGHBOURS = 4;
 
+/** Round trips within this factor of each other belong to one phase. */
+export const ONE_PHASE = 1.5;
+
 /** How long a round trip between two CPUs took around each trial of a run, in nanoseconds. Older files do not have it. */
 export function roundTripsOf(record: LabResult): ReadonlyMap<Trial, number> {
   const known = remembered.get(record);

@@ -23,6 +23,8 @@ export interface BasicCost {
   readonly subject: string;
   /** All built-in simulated machines have the same value. */
   readonly isModelConstant: boolean;
+  /** Most of its time is spent on cache-line transfers between cores. */
+  readonly dependsOnTransfers: boolean;
   /**
    * The standard deviation of the time's logarithm between undisturbed runs on equal hardware. Its source is in
    * docs/reference/comparisons.md, "Assumed confidence intervals".
@@ -39,6 +41,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'picture',
     subject: 'sequential',
     isModelConstant: true,
+    dependsOnTransfers: false,
     runVariation: 0.05,
   },
   atomic: {
@@ -49,6 +52,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'own',
     subject: 'compare-exchange',
     isModelConstant: true,
+    dependsOnTransfers: false,
     runVariation: 0.15,
   },
   handoff: {
@@ -59,6 +63,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'methods',
     subject: 'cas-one-line',
     isModelConstant: false,
+    dependsOnTransfers: true,
     runVariation: 0.4,
   },
   'far-handoff': {
@@ -69,6 +74,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'distance',
     subject: 'cas-one-line',
     isModelConstant: false,
+    dependsOnTransfers: true,
     runVariation: 0.4,
   },
   'wake-up': {
@@ -79,6 +85,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'asleep',
     subject: 'park',
     isModelConstant: true,
+    dependsOnTransfers: false,
     runVariation: 0.15,
   },
   memory: {
@@ -89,6 +96,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     section: 'latency',
     subject: 'pointer-chase',
     isModelConstant: false,
+    dependsOnTransfers: false,
     runVariation: 0.2,
   },
 };

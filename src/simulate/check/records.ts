@@ -5,7 +5,7 @@ import type { Registry } from '../../kernel/registry.ts';
 import type { ThreadTrial } from '../../lab/harness/cell.ts';
 import { measured } from '../../lab/measure/measured.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
-import { roundTripsOf } from '../../results/caveats/phases.ts';
+import { ONE_PHASE, roundTripsOf } from '../../results/caveats/phases.ts';
 import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
 import { failureOf, nsPerOp, trialValue } from '../../results/values/value.ts';
 import { median } from '../../stats/median.ts';
@@ -14,8 +14,6 @@ import type { SimulatedMachine } from '../machine.ts';
 import { factorOf } from './agreement.ts';
 import { type CountedTrial, type Counts, countsOf } from './counts.ts';
 
-/** By which factor round trips differ while virtual CPUs stay where they are. */
-const ONE_PHASE = 1.5;
 /** Simulated trials of a cell: threads interleave differently in each. */
 const TRIALS = 5;
 const TRIAL_MS = 1;

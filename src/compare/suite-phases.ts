@@ -1,0 +1,64 @@
+/** Finds the labs of a suite during which its control, the core-to-core round trip, was unlike that of its other labs. */
+import { listed } from '../io/counted.ts';
+import { duration, shortDuration } from '../io/quantity.ts';
+import { ONE_PHASE } from '../results/caveats/phases.ts';
+import type { LabResult } from '../results/format/schema.ts';
+import { similarCost } from '../results/values/basic-costs.ts';
+import { median } from '../stats/median.ts';
+import type { Occurrence } from './cases.ts';
+import type { Side } from './read-sides.ts';
+import { workOf } from './workloads.ts';
+
+export interface PhaseShift {
+  readonly record: LabResult;
+  readonly roundTripNs: number;
+  /** The round trip of the suite's median lab. */
+  readonly usualNs: number;
+}
+
+export function phaseShifts(sides: readonly Side[]): PhaseShift[] {
+  // The runs of a suite share a file.
+  const suites = sides.flatMap(({ runs }) => [...Map.groupBy(runs, ({ path }) => path).values()]);
+  return suites.flatMap((runs) => shiftsInSuite(runs.map(({ record }) => record)));
+}
+
+function shiftsInSuite(records: readonly LabResult[]): PhaseShift[] {
+  const labs = records.flatMap((record) => {
+    const controls = record.cells.flatMap(({ trials }) => trials.flatMap(({ controlNs }) => controlNs ?? []));
+    return controls.length === 0 ? [] : { record, roundTripNs: median(controls) };
+  });
+  const ascending = labs.map(({ roundTripNs }) => roundTripNs).sort((a, b) => a - b);
+  // The mean of the two middle labs could lie between two phases.
+  const usualNs = ascending[Math.floor((ascending.length - 1) / 2)];
+  return labs
+    .filter(({ roundTripNs }) => Math.max(roundTripNs / usualNs, usualNs / roundTripNs) > ONE_PHASE)
+    .map((lab) => ({ ...lab, usualNs }));
+}
+
+/** Whether a shift affects at least half of a side's runs of a case. Fewer widen its confidence interval instead. */
+export function isInOtherPhase(runs: readonly Occurrence[], shifts: readonly PhaseShift[]): boolean {
+  const shifted = runs.filter((run) => shifts.some(({ record }) => record === run.record));
+  return 2 * shifted.length >= runs.length && shifted.some(dependsOnTransfers);
+}
+
+function dependsOnTransfers(run: Occurrence): boolean {
+  const { threads, isIndependent } = workOf(run);
+  return similarCost(run.cell, run.record)?.dependsOnTransfers ?? (threads > 1 && !isIndependent);
+}
+
+/** Returns a warning for each suite with a shift. @param sides - the compared runs of each. */
+export function phaseWarnings(
+  sides: readonly (readonly LabResult[])[],
+  titles: readonly string[],
+  shifts: readonly PhaseShift[],
+): string[] {
+  return sides.flatMap((runs, side) => {
+    const own = shifts.filter(({ record }) => runs.includes(record));
+    return [...Map.groupBy(own, ({ usualNs }) => usualNs)].map(([usualNs, labs]) => {
+      const readings = labs.map(
+        ({ record, roundTripNs }) => `${duration(roundTripNs)} during the ${record.lab.name} lab`,
+      );
+      return `${titles[side]}: the core-to-core round trip took ${listed(readings)}, but about ${shortDuration(usualNs)} otherwise. Times that depend on it may not repeat, so record the suite again.`;
+    });
+  });
+}
