@@ -1,7 +1,7 @@
 /** The sections that offer a fixed load, and their sentences. */
 
 import type { Params, RingSpec } from '../../src/contract.ts';
-import { shortDuration } from '../../src/io/quantity.ts';
+import { percent, shortDuration } from '../../src/io/quantity.ts';
 import { fewerCpusThan, type TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { COST } from '../../src/lab/conclude/quantities.ts';
@@ -142,7 +142,10 @@ function ofMainCurve(section: string): TakeawaySpec {
     sentence(_, found) {
       const { x } = curvesOf(found, section);
       const points = pointsOf(found);
-      return `The median latency of ${points[0].name} is ${listed(points.map((point) => `${outcomeOf(point)} ${where(point, x)}`))}`;
+      const clauses = points.map(
+        (point, at) => `${where(point, x)}, ${at === 0 ? point.name : 'it'} ${outcomeOf(point)}`,
+      );
+      return `At ${clauses.join('; at ')}`;
     },
   };
 }
@@ -152,12 +155,19 @@ function sustainedPart(curve: readonly LoadPoint[]): readonly LoadPoint[] {
   return saturated < 0 ? curve : curve.slice(0, saturated);
 }
 
-/** `at 1 M items/s`, `at 1 M items/s with work 500 ns` */
+/** `1 M items/s`, `1 M items/s with work 500 ns` */
 function where({ row: { cell } }: LoadPoint, x: string): string {
-  const load = `at ${paramText(OFFERED_LOAD, cell.params[OFFERED_LOAD])}`;
+  const load = paramText(OFFERED_LOAD, cell.params[OFFERED_LOAD]);
   return x === OFFERED_LOAD ? load : `${load} with ${paramText(x, cell.params[x])}`;
 }
 
-function outcomeOf({ isSaturated, p50Ns }: LoadPoint): string {
-  return isSaturated ? 'unbounded (overloaded)' : shortDuration(p50Ns);
+function outcomeOf({ isSaturated, p50Ns, p99Ns, isDecidedByMachine, cpuShare }: LoadPoint): string {
+  if (isSaturated) return 'is saturated, so its latency is unbounded';
+  const jitter = isDecidedByMachine ? ' (the machine’s jitter)' : '';
+  const values = [
+    `a median latency of ${shortDuration(p50Ns)}`,
+    p99Ns !== null && `a p99 of ${shortDuration(p99Ns)}${jitter}`,
+    cpuShare !== null && `${percent(cpuShare)} CPU use in the consumer`,
+  ];
+  return `has ${listed(values.filter((value) => value !== false))}`;
 }

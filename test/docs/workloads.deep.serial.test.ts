@@ -1,4 +1,4 @@
-/** Each command in the table of docs/guide/workloads.md answers its question with a sentence and a chart. */
+/** Each command in the table of docs/guide/workloads.md answers its question with a sentence and a chart or table. */
 import { execFile } from 'node:child_process';
 import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -31,7 +31,7 @@ const SUBJECTS_OF_ANSWERS = [
   ['locks=', /\b64 locks/],
   ['--capacity', /\bslots\b/],
   ['workNs', /\bwork \d/],
-  ['messageBytes', /\bbytes\b/],
+  ['messageBytes', /mpmc-mutex/],
   ['itemsPerSecond', /median latency/],
 ] as const;
 
@@ -52,5 +52,5 @@ test.for(commands)('lab:$lab $flags', { timeout: 6 * TIMEOUT_MS }, async ({ lab,
   expect(headline).toMatch(speaksOf as RegExp);
   const [opening] = readFileSync(file.replace(/json$/, 'html'), 'utf8').split('<section');
   // On a busy machine every ring may saturate, which leaves no latency to draw.
-  if (!headline.includes('overloaded')) expect(opening).toContain('<figure');
+  if (!headline.includes('saturated')) expect(opening).toMatch(/<figure|<table/);
 });

@@ -42,6 +42,7 @@ export function sweptChart(
   return {
     type: 'scatterWithErrorBars',
     heightPx: 400,
+    showsTimes: true,
     data: { datasets: [...lines, ...curves] },
     options: chartOptions(sweptAxis(values, parameter, notes), y, annotations, series.length > 1),
   };

@@ -13,6 +13,8 @@ export interface ChartSpec {
   readonly heightPx: number;
   readonly data: { readonly labels?: readonly string[]; readonly datasets: readonly Record<string, unknown>[] };
   readonly options: Record<string, unknown>;
+  /** It draws the cases' own times per operation, which its caption may have to explain. */
+  readonly showsTimes?: true;
 }
 
 export interface TextTwin {
@@ -28,6 +30,8 @@ export interface ViewResult {
   readonly chart: ChartSpec | null;
   /** The chart in words. `null` where the section's own table says it all. */
   readonly table: TextTwin | null;
+  /** The view is a table by design, which a page shows as it would a chart. */
+  readonly isTable?: true;
   /** Stands below the table in place of a sentence that would repeat it. */
   readonly tableNote?: string;
   /** The view has only the cases' times or rates, which a lab's page lists anyway. */

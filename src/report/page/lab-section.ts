@@ -1,4 +1,5 @@
 /** The sections of a lab's report: what the threads do, a chart, the finding with its cause, and everything else folded. */
+import { counted } from '../../io/counted.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { Figure, LabResult } from '../../results/format/schema.ts';
 import { placementSentence, smtCaveat } from '../../results/text/placement-span.ts';
@@ -36,8 +37,9 @@ export function sectionParts(
   first: FirstMention,
 ): Part[] {
   const sections = summaries.map((summary, at) => ({ summary, views: views[at] }));
+  const isLongPage = summaries.length > FEW_SECTIONS;
   const { full = [], brief = [] } = Object.groupBy(sections, ({ summary, views: own }) =>
-    isBrief(record, summary, own, summaries.length > FEW_SECTIONS) ? 'brief' : 'full',
+    isBrief(record, summary, own, isLongPage) ? 'brief' : 'full',
   );
   const render = ({ summary, views: own }: (typeof sections)[number], hasChart: boolean): Part => ({
     id: anchor(summary.section.id),
@@ -45,19 +47,34 @@ export function sectionParts(
     content: renderSection(record, summary, own, { main, hasChart }, first),
   });
   const parts = full.map((section) => render(section, true));
-  const briefs = brief
-    .map((section) => render(section, false))
-    .map(({ id, title, content }) => html`<div id="${id}" class="brief"><h3>${title}</h3>${content}</div>`);
-  return [...parts, { id: 'shorter', title: 'Shorter results', content: briefs.length > 0 && briefs }];
+  const renderBrief = (section: (typeof sections)[number]): Html => {
+    const { id, title, content } = render(section, false);
+    return html`<div id="${id}" class="brief"><h3>${title}</h3>${content}</div>`;
+  };
+  const { clear = [], unclear = [] } = Object.groupBy(brief, ({ summary }) =>
+    isLongPage && isUndecided(record, summary) ? 'unclear' : 'clear',
+  );
+  const briefs = [
+    clear.map(renderBrief),
+    unclear.length > 0 &&
+      folded(`${counted(unclear.length, 'section')} without a clear result`, unclear.map(renderBrief)),
+  ];
+  return [...parts, { id: 'shorter', title: 'Shorter results', content: brief.length > 0 && briefs }];
+}
+
+function isUndecided(record: LabResult, summary: SectionSummary): boolean {
+  const ratios = figuresOf(record, summary).filter(({ unit, cells }) => unit === 'x' && cells.length > 1);
+  // A run that is too short for intervals has ruled nothing out.
+  return ratios.length > 0 && ratios.every((ratio) => ratio.low !== null && directionOf(record, ratio) === 'unclear');
+}
+
+function figuresOf({ takeaways }: LabResult, { section }: SectionSummary): readonly Figure[] {
+  return takeaways?.find((takeaway) => takeaway.section === section.id)?.figures ?? [];
 }
 
 /** A section has no open chart if a table above has its bars. On a long page, neither has a small or undecided one. */
-function isBrief(
-  record: LabResult,
-  { section, rows }: SectionSummary,
-  views: readonly Shown[],
-  isLongPage: boolean,
-): boolean {
+function isBrief(record: LabResult, summary: SectionSummary, views: readonly Shown[], isLongPage: boolean): boolean {
+  const { section, rows } = summary;
   if (rows.some(({ failure }) => failure !== null)) return false;
   const chart = openView(views)?.result.chart ?? null;
   const tabled = record.overview?.tables.flatMap((table) => table.rows.flatMap(({ cells }) => cells)) ?? [];
@@ -66,20 +83,18 @@ function isBrief(
   if (repeatsTable(section.cells)) return true;
   if (!isLongPage) return false;
 
-  const figures = record.takeaways?.find((takeaway) => takeaway.section === section.id)?.figures ?? [];
-  const ratios = figures.filter(({ unit, cells }) => unit === 'x' && cells.length > 1);
-  // A run that is too short for intervals has ruled nothing out.
-  const isUndecided = (ratio: Figure): boolean => ratio.low !== null && directionOf(record, ratio) === 'unclear';
-  if (ratios.length > 0 && ratios.every(isUndecided)) return true;
+  if (isUndecided(record, summary)) return true;
   if (section.x !== null && new Set(rows.map(({ x }) => x)).size === 1) return true;
   if (chart === null) return false;
   const isSmall = Math.max(rows.length, markCount(chart)) <= FEW_MARKS && rows.every(({ cell }) => !cell.pairs);
+  const figures = figuresOf(record, summary);
   return isSmall || (hasBars(chart) && figures.length > 0 && repeatsTable(figures[0].cells));
 }
 
 function openView(views: readonly Shown[]): Shown | undefined {
   const candidates = views.filter(({ isDiagnostic }) => !isDiagnostic);
-  return candidates.find(({ result, isSupporting }) => result.chart !== null && !isSupporting) ?? candidates.at(0);
+  const shown = candidates.filter(({ result }) => result.chart !== null || result.isTable);
+  return shown.find(({ isSupporting }) => !isSupporting) ?? candidates.at(0);
 }
 
 /** The table of all cases is open where a case failed, or nothing else shows. */
@@ -104,9 +119,7 @@ function renderSection(
   const takeaway = first.unsaid(opening);
   const cause = first.unsaid(record.takeaways?.find((candidate) => candidate.section === section.id)?.cause ?? '');
   const cells = rows.map(({ cell }) => cell);
-  // Bars show a throughput as a rate, and other charts may show its inverse.
-  const chart = open?.result.chart;
-  const hasDividedTimes = chart != null && !hasBars(chart) && cells.some(sumsThreads);
+  const hasDividedTimes = open?.result.chart?.showsTimes === true && cells.some(sumsThreads);
   const table = measurementsTable(summary, record, first);
   const details = [
     !isTableOpen && table,
@@ -117,7 +130,7 @@ function renderSection(
     renderSources(record, cells, [section.id], first),
   ];
   return html`<p>${setup}</p>
-${isAbove && html`<div class="note"><a href="#content">↑ Chart in the summary</a></div>`}
+${isAbove && html`<div class="note"><a href="#content">↑ Shown in the summary</a></div>`}
 ${open !== undefined && renderChartOrTable(title, open)}
 ${hasDividedTimes && html`<div class="note">${sectionCaption(record, summary)}</div>`}
 ${isTableOpen && table}

@@ -42,7 +42,7 @@ export function mainChartOf(
   const meant = sectionOf(lead, record);
   const own = charts.filter(({ summary }) => summary.section.id === meant);
   const isDrawn = ({ view }: { view: Shown }): boolean => view.result.chart !== null;
-  return own.find(isDrawn) ?? own[0] ?? charts.find(isDrawn) ?? null;
+  return own.find((entry) => isDrawn(entry) || entry.view.result.isTable) ?? own[0] ?? charts.find(isDrawn) ?? null;
 }
 
 /** Returns the main chart if the page opens with it. Only a speedup curve goes before the screen's tables. */

@@ -9,7 +9,7 @@ import type { SectionSummary } from '../../results/values/summary.ts';
 
 const INDENT = '  ';
 const NOTE =
-  'latency from the time when an item was due; p99: of the median trial; worst: the highest p99 of any trial; CPU: of the consumer';
+  'latency from the time when an item was due; p50, p99: of the median trial; worst: the highest p99 of any trial; CPU: of the consumer';
 
 export function renderLoadTable(
   summary: SectionSummary,

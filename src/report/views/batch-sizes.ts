@@ -72,6 +72,7 @@ function chart(costs: readonly BatchCost[]): ChartSpec {
   return {
     type: 'scatterWithErrorBars',
     heightPx: 460,
+    showsTimes: true,
     data: { datasets: [...points, ...curves, ...knees] },
     options: chartOptions({ ...x, marks }, { ...y, marks: above }, {}, true),
   };

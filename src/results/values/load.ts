@@ -1,10 +1,12 @@
 /** The cases of an open loop: latency and CPU use at an offered load, or saturation. */
 import { duration, percent, scaleFor, significant } from '../../io/quantity.ts';
+import { median } from '../../stats/median.ts';
 import { deliveredPerSecond, hasOfferedLoad, isSaturated } from '../caveats/saturation.ts';
 import { BY_MACHINE, isDecidedByMachine, jitterFloorNs, trialP99s, typicalP99 } from '../caveats/tail.ts';
 import type { Cell } from '../format/schema.ts';
 import { readLatency } from './latency.ts';
 import type { SectionSummary, SummaryRow } from './summary.ts';
+import { cellValues } from './value.ts';
 
 export { MIN_DELIVERED_SHARE, OFFERED_LOAD } from '../caveats/saturation.ts';
 
@@ -15,9 +17,9 @@ export interface LoadPoint {
   /** In the median trial. */
   readonly deliveredPerSecond: number;
   readonly isSaturated: boolean;
-  /** The case's value, as in its row. */
+  /** The median over the trials of each trial's median. */
   readonly p50Ns: number;
-  /** Of the median trial; `null` with too few samples, or if slow trials have raised `p50Ns`, a mean over trials, above it. */
+  /** The median over the trials of each trial's p99; `null` with too few samples. */
   readonly p99Ns: number | null;
   /** Of the samples of all trials together, which a few stalls can decide. */
   readonly pooledP99Ns: number | null;
@@ -44,14 +46,13 @@ export function loadPoints({ rows }: Pick<SectionSummary, 'rows'>): LoadPoint[] 
     if (perOpNs === null) return [];
     const p99s = trialP99s(cell);
     const pooledP99Ns = readLatency(cell)?.supported(0.99) ?? null;
-    const p99Ns = pooledP99Ns && (typicalP99(cell) ?? pooledP99Ns);
     return {
       row,
       name: label,
       deliveredPerSecond: deliveredPerSecond(cell),
       isSaturated: isSaturated(cell),
-      p50Ns: perOpNs,
-      p99Ns: p99Ns !== null && p99Ns >= perOpNs ? p99Ns : null,
+      p50Ns: median(cellValues(cell)),
+      p99Ns: pooledP99Ns && (typicalP99(cell) ?? pooledP99Ns),
       pooledP99Ns,
       floorNs,
       isDecidedByMachine: isDecidedByMachine(cell, floorNs),

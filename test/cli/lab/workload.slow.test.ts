@@ -107,13 +107,12 @@ test('one swept parameter gives a curve that names the crossover, at the middle 
   expect(page).toContain('as fast with critical section 0 ns as with critical section 100 µs');
 });
 
-test('two give a map of the winners, with ties', async () => {
+test('two give a table of the winners', async () => {
   const { record, page } = await run('--param insideNs=0,100us --param outsideNs=0,50');
   expect(record.headline).toBe(
     'With critical section 0 ns and think time 0 ns to 50 ns, ttas is 2.0x to 3.0x as fast as futex; with critical section 100 µs and think time 0 ns to 50 ns, no row is clearly faster than futex',
   );
-  expect(page).toContain('<figure id="s-curve-custom-winner-map">');
-  expect(page).toContain('ttas, ttas-backoff');
+  expect(page).toContain('0 ns, 50 ns</th><td class="number">ttas<');
 });
 
 test('a tunable is swept for the algorithms that have it, beside the baseline', async () => {

@@ -30,11 +30,31 @@ test('a section says what the threads do, shows its chart, gives its finding wit
 
 test('a section has no open chart if it has no finding, or if a table has shown its bars', () => {
   const parts = sectionParts(record, summaries, views, null, new FirstMention([]));
-  const shorter = html`${parts.at(-1)?.content}`.text;
+  const [shorter, fold] = html`${parts.at(-1)?.content}`.text.split(/<summary>\d+ sections/);
   const undecided = record.takeaways!.filter(({ answer }) => /not clearly faster/.test(answer));
   expect(undecided.length).toBeGreaterThan(0);
-  for (const { section } of undecided) expect(shorter).toContain(`<div id="s-${section}" class="brief">`);
+  for (const { section } of undecided) expect(fold).toContain(`<div id="s-${section}" class="brief">`);
   expect(shorter).toContain('<div id="s-crowded" class="brief">');
+});
+
+/** Returns what a section with the given views shows outside its fold. */
+async function openPart(id: string, names: string[]): Promise<string> {
+  const whole = summaries.find(({ section }) => section.id === id)!;
+  const summary = { ...whole, section: { ...whole.section, views: names } };
+  const own = await buildViews(record, summary, leadOf(record));
+  const [part] = sectionParts(record, [summary], [own], null, new FirstMention([]));
+  return html`${part.content}`.text.split('<div class="folds')[0];
+}
+
+test('a map of winners is an open table with a row for each workload', async () => {
+  const shown = await openPart('map', ['winner-map', 'handoffs']);
+  expect(shown.match(/<th scope="row">/g)).toHaveLength(9);
+  expect(shown).not.toContain('<figure');
+});
+
+test('only a chart of times has the caption that explains them', async () => {
+  expect(await openPart('map', ['curves'])).toContain('÷');
+  expect(await openPart('map', ['handoffs'])).not.toContain('÷');
 });
 
 test('an algorithm has one colour in all charts, and no other algorithm has it', () => {
