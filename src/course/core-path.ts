@@ -1,25 +1,20 @@
 import type { Exercise } from './exercise.ts';
 
-/** The syllabus's core path: pairs of twins, one exercise on shared memory and one on a network. */
-export const TWINS: readonly (readonly [string, string])[] = [
-  ['0.1', '6.1'],
-  ['5.1', '10.1'],
-  ['1.1', '3.1'],
-  ['5.4', '2.2'],
-  ['5.2', '8.2'],
-  ['6.2', '6.3'],
-  ['2.3', '11.3'],
-  ['13.1', '13.3'],
-  ['13.2', '9.2'],
-];
-
-/** Further exercises on threads, by the exercise that they follow. */
-export const SEQUELS: Readonly<Record<string, readonly string[]>> = {
-  '6.1': ['0.2'],
-  '2.2': ['2.4', '2.5', '2.6', '5.5'],
-};
-
-export const CORE_PATH: readonly string[] = TWINS.flat().flatMap((id) => [id, ...(SEQUELS[id] ?? [])]);
+/** The syllabus's core path, in the order of the plan for a term (labs/teachers.md). Each line is from one week. */
+export const CORE_PATH: readonly string[] = [
+  ['0.1', '6.1', '0.2'],
+  ['5.1', '5.4'],
+  ['2.4', '2.5'],
+  ['2.6', '2.3'],
+  ['5.5', '1.1'],
+  ['5.2', '6.2'],
+  ['13.1', '13.2'],
+  ['3.1', '2.2'],
+  ['10.1', '9.2', '6.3'],
+  ['8.2'],
+  ['11.3'],
+  ['13.3'],
+].flat();
 
 export function isOnCorePath({ id, isCore }: Pick<Exercise, 'id' | 'isCore'>): boolean {
   return isCore ?? CORE_PATH.includes(id);

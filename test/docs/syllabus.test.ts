@@ -3,10 +3,24 @@ import { basename, dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { CHARTS } from '../../scripts/sync/lessons/figures.ts';
 import { NETWORK_CHARTS } from '../../scripts/sync/lessons/network/figures.ts';
-import { CORE_PATH, SEQUELS, TWINS } from '../../src/course/core-path.ts';
+import { CORE_PATH } from '../../src/course/core-path.ts';
 import { anchor } from '../../src/io/markdown-table.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { withSlashes } from '../on-this-system.ts';
+
+/** Each pair is one problem, on shared memory and on a network. */
+const TWINS: readonly (readonly [string, string])[] = [
+  ['0.1', '6.1'],
+  ['5.1', '10.1'],
+  ['1.1', '3.1'],
+  ['5.4', '2.2'],
+  ['5.2', '8.2'],
+  ['6.2', '6.3'],
+  ['2.3', '11.3'],
+  ['13.1', '13.3'],
+  ['13.2', '9.2'],
+];
+const UNPAIRED = CORE_PATH.filter((id) => !TWINS.flat().includes(id));
 
 const labs = join(PROJECT, 'labs');
 const syllabus = readFileSync(join(labs, 'README.md'), 'utf8');
@@ -71,6 +85,11 @@ describe('a term', () => {
     expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
   });
 
+  test('has the order of the core path', () => {
+    const assigned = weeks.flatMap(({ work }) => Array.from(work.matchAll(/\[(\d+\.\d+)\]/g), ([, id]) => id));
+    expect(assigned.filter((id) => CORE_PATH.includes(id))).toEqual(CORE_PATH);
+  });
+
   test('has no exercise before the lessons that its handout opens with', () => {
     for (const { id, folder } of exercises) {
       const [opening] = readFileSync(join(labs, folder, 'README.md'), 'utf8').split('\n## ');
@@ -106,7 +125,7 @@ test.each(
   expect(/^\*\*Twin .+?\*\*\s\[.+?\]\((.+?)\)/m.exec(opening)?.[1]).toContain(`/${basename(folderOf(twin))}/`);
 });
 
-test.each(Object.values(SEQUELS).flat())('%s opens with a diagram and a twin, and is in the five-week plan', (id) => {
+test.each(UNPAIRED)('%s opens with a diagram and a twin, and is in the five-week plan', (id) => {
   const folder = exercises.find((exercise) => exercise.id === id)?.folder ?? '';
   const [opening] = readFileSync(join(labs, folder, 'README.md'), 'utf8').split('\n## ');
   expect(opening).toMatch(/^```\n[^`]*[─━│][\s\S]*^\*\*Twin on the network:\*\* \[/m);

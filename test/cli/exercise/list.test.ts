@@ -17,13 +17,13 @@ function listAfter(passed: readonly string[]): string {
 test('the list marks the core path, and suggests it before the optional exercises', () => {
   expect([...listAfter([]).matchAll(/^([\d.]+) +\* /gm)].map(([, id]) => id)).toEqual(CORE_PATH);
   expect(listAfter([])).toMatch(/^Next: .* 0\.1 --start$/m);
-  expect(listAfter(['0.1', '6.1', '0.2', '5.1', '1.1'])).toMatch(/^Next: .* 10\.1 --start$/m);
+  expect(listAfter(['0.1', '6.1', '0.2', '5.1', '1.1'])).toMatch(/^Next: .* 5\.4 --start$/m);
   expect(listAfter(CORE_PATH)).toMatch(/^Next: .* 1\.2 --start$/m);
 });
 
 test.each([
-  ['5.2', '8.2'],
-  ['9.2', '1.2'],
+  ['5.2', '6.2'],
+  ['13.3', '1.2'],
   ['1.2', '4.2'],
 ])('the page of %s links to %s as the next exercise', (id, next) => {
   const folders = exerciseFolders();
