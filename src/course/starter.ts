@@ -108,6 +108,6 @@ npm test
 
 crosscore is open source, so its reference solutions and answers are public. They are not part of this assignment, and \`--solution\` is off: hand in your own work.
 
-To submit, commit \`workspace/\` and push. GitHub runs \`npm test\` after each push. Where a handout says \`npm run NAME\` for another command, use \`npx --no-install crosscore NAME\`.
+Write your predictions and explanations in \`workspace/answers.md\`. To submit, commit \`workspace/\` and push. GitHub runs \`npm test\` after each push. Where a handout says \`npm run NAME\` for another command, use \`npx --no-install crosscore NAME\`.
 `;
 }

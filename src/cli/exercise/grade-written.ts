@@ -1,5 +1,6 @@
 /** The part of `exercise grade` that gathers written answers for the teacher to mark. */
 import type { FoundExercise } from '../../course/find.ts';
+import { answerDocuments } from '../../course/grade/answer-documents.ts';
 import type { Student } from '../../course/grade/class-files.ts';
 import { type WrittenSheet, writeMarkingSheet, writeWrittenAnswers } from '../../course/grade/grade-files.ts';
 import { exerciseHandout, type Handout, labHandout } from '../../course/grade/handout-questions.ts';
@@ -57,6 +58,7 @@ export function gatherWritten(
   const others = answeredRoutes(students, handouts).map((route) => printable(route).replace(/^lab\//, 'lab:'));
   if (others.length > 0)
     paragraph(output, `There are also answers for ${listed(others)}. Name those that you want to mark.`);
+  printDocuments(output, students);
   const damaged = students.flatMap(unreadableFiles).map(printable);
   if (damaged.length > 0)
     paragraph(
@@ -64,6 +66,17 @@ export function gatherWritten(
       `Written answers may be missing because of damage to ${listed(damaged)}. Ask for them again.`,
       'yellow',
     );
+}
+
+function printDocuments(output: TextOutput, students: readonly Student[]): void {
+  const documents = students.flatMap(answerDocuments);
+  if (documents.length === 0) return;
+  paragraph(
+    output,
+    'These files may have written answers. Read them, and mark the rows with the status "see file":',
+    'yellow',
+  );
+  for (const path of documents) output.line(`  ${printable(path)}`);
 }
 
 function withoutModelAnswers(handout: Handout): Handout {

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { exerciseIn, type FoundExercise } from '../../course/find.ts';
+import { answerDocuments } from '../../course/grade/answer-documents.ts';
 import { classFiles, type Student } from '../../course/grade/class-files.ts';
 import { findCopies } from '../../course/grade/copies.ts';
 import { SOURCE } from '../../course/grade/file-names.ts';
@@ -142,8 +143,8 @@ async function run(args: Arguments): Promise<number> {
   writeGrades(out, { gradedAt, effort, limits, perPart, grades, ignored, copies: check.copies, names }, layout);
   output.line();
   output.line(`Grades of ${counted(students.length, 'student')}: ${toCaller(join(out, 'grades.csv'))}`);
-  if (assigned?.labs.length || files.some(({ written }) => written !== undefined))
-    gatherWritten(output, out, students, handouts);
+  const hasWritten = files.some(({ written }) => written !== undefined) || students.flatMap(answerDocuments).length > 0;
+  if (assigned?.labs.length || hasWritten) gatherWritten(output, out, students, handouts);
   await output.flush();
   return exitCodeOf(grades, isSingle);
 }

@@ -100,6 +100,8 @@ function withMark(row: MarkedRow, earlier: TableRow): MarkedRow {
 }
 
 function hasSameAnswer(row: TableRow, earlier: TableRow): boolean {
+  // Sheets up to 0.10.0 named no files. A teacher who gave points for a blank row has found the file already.
+  if (row.status === 'see file' && earlier.status === 'blank' && (markValue(earlier.mark) ?? 0) > 0) return true;
   if (placeId(earlier) === placeId(row)) return earlier.id === row.id;
   return normalizedCell(earlier.answer) === normalizedCell(row.answer);
 }

@@ -9,6 +9,7 @@ const WITHOUT_ANSWER = {
   blank: 'No answer',
   'other version': 'Answered another version of this question, below',
   unreadable: 'The submission is damaged: ask for it again',
+  'see file': 'Look for the answer in:',
 } as const;
 
 export function markingPage({ sections: sheet, rows }: MarkedSheet): string {
@@ -47,6 +48,6 @@ function renderRow(row: MarkedRow): Html {
   const cell =
     status === 'answered'
       ? html`<td class="answer" dir="auto">${answer}</td>`
-      : html`<td class="quiet"><i>${WITHOUT_ANSWER[status]}</i></td>`;
+      : html`<td class="quiet"><i>${WITHOUT_ANSWER[status]}</i>${answer !== '' && ` ${answer.replaceAll('\n', ', ')}`}</td>`;
   return html`<tr>${renderStudent(row)}${cell}<td class="mark">${mark || review}</td></tr>\n`;
 }

@@ -1,5 +1,6 @@
 /** An assignment's written answers, by question, with a row for every student. */
 import { byLabel, type WrittenAnswer } from '../written-answers.ts';
+import { answerDocuments } from './answer-documents.ts';
 import type { Student } from './class-files.ts';
 import { type Handout, questionIndex } from './handout-questions.ts';
 import { typedName, unreadableFiles, writtenAnswers } from './student-answers.ts';
@@ -8,7 +9,8 @@ import { printableText } from './student-text.ts';
 export interface SheetRow {
   readonly student: string;
   readonly name: string;
-  readonly status: 'answered' | 'blank' | 'other version' | 'unreadable';
+  readonly status: 'answered' | 'blank' | 'other version' | 'unreadable' | 'see file';
+  /** With `see file`, this has the paths of the files, one per line. */
   readonly answer: string;
 }
 
@@ -68,5 +70,8 @@ function sheetRow(student: Student, answers: readonly StudentAnswer[], replaced:
   const row = { student: student.name, name: typedName(student), answer: [...texts].join('\n\n') };
   if (texts.size > 0) return { ...row, status: 'answered' };
   if (replaced.some(isOwn)) return { ...row, status: 'other version' };
-  return { ...row, status: unreadableFiles(student).length > 0 ? 'unreadable' : 'blank' };
+  if (unreadableFiles(student).length > 0) return { ...row, status: 'unreadable' };
+  const documents = answerDocuments(student);
+  if (documents.length > 0) return { ...row, status: 'see file', answer: printableText(documents.join('\n')) };
+  return { ...row, status: 'blank' };
 }

@@ -28,7 +28,7 @@ export function hasInvalidMark({ mark }: MarkedRow): boolean {
 
 function needsMark(row: MarkedRow): boolean {
   if (row.mark !== '') return hasInvalidMark(row);
-  return row.status === 'answered' || row.status === 'unreadable' || row.review !== '';
+  return ['answered', 'unreadable', 'see file'].includes(row.status) || row.review !== '';
 }
 
 export function totalsCsv(totals: readonly MarkTotal[]): string {

@@ -2,16 +2,18 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gatherWritten } from '../../../src/cli/exercise/grade-written.ts';
-import type { FoundExercise } from '../../../src/course/find.ts';
+import { exerciseFolders, exerciseIn, type FoundExercise } from '../../../src/course/find.ts';
 import { carryMarks, type MarkedSheet } from '../../../src/course/grade/carry-marks.ts';
 import { classFiles } from '../../../src/course/grade/class-files.ts';
 import { exerciseHandout, type Handout, labHandout } from '../../../src/course/grade/handout-questions.ts';
 import { markingPage } from '../../../src/course/grade/marking-page.ts';
 import { markingSheet } from '../../../src/course/grade/marking-sheet.ts';
 import { markingCsv } from '../../../src/course/grade/marking-table.ts';
+import { markTotals } from '../../../src/course/grade/marking-totals.ts';
+import { starterFiles } from '../../../src/course/starter.ts';
 import { answerKey, labPrediction, questionKey, writtenIn } from '../../../src/course/written-answers.ts';
 import { predictionKeys } from '../../release/questions.ts';
-import { folderWith, type Tree } from './tree.ts';
+import { folderWith, type Tree, zipOf } from './tree.ts';
 
 const MARKDOWN = `# Mine
 ## Predict
@@ -139,4 +141,50 @@ test('each question has its model answer, also where the numbers start anew', as
   const sheet = await sheetFor({ 'a/workspace/page.json': '{}' }, await labHandout('false-sharing'));
   expect(markingPage(sheet)).toContain('Model answer:</strong> 64 bytes.');
   expect(sheet.rows[3].model_answer).toMatch(/^1\. 64 bytes.*\n2\. .*\n3\. .*$/);
+});
+
+test.for(['workspace/answers.md', 'README.md', 'reports/Week 1.PDF', 'docs/2.5.docx', 'IMG_1.heic', 'ANSWERS'])(
+  'the unanswered rows of a student who hands in %s name that file, and need a mark',
+  async (path) => {
+    const sheet = await sheetFor({
+      'a/workspace/page.json': JSON.stringify(answered('20.1/Explain 2', 'Why?', 'so')),
+      [`a/${path}`]: 'No.',
+      'b.zip': await zipOf({ [path]: 'No.' }),
+      'c/': '',
+    });
+    expect(sheet.rows.map(({ answer }) => answer)).toEqual([
+      `a/${path}`,
+      `b.zip/${path}`,
+      '',
+      'so',
+      `b.zip/${path}`,
+      '',
+    ]);
+    expect(markTotals(sheet.rows).map(({ unmarked }) => unmarked)).toEqual([2, 2, 0]);
+    expect(markingPage(sheet)).toContain(`b.zip/${path}`);
+  },
+);
+
+test('files that were handed out or generated are not taken for answers', async () => {
+  const template = starterFiles([await exerciseIn(exerciseFolders()[0])], 'file:crosscore.tgz');
+  const checkout = ['src/cli/crosscore.mjs', 'README.md', 'LICENSE', 'docs/tutorial.md', 'test/old.txt'];
+  const generated = ['workspace/progress.json', 'reports/index.html', 'reports/locks/run.html'];
+  const paths = [...checkout, ...generated, 'labs/locks/answers.md'];
+  const { rows } = await sheetFor({
+    'a.zip': await zipOf(Object.fromEntries(template)),
+    ...Object.fromEntries(paths.map((path) => [`b/crosscore/${path}`, ''])),
+    'Week 1_c_attempt_2026-01-01-10-00-00.txt': 'Name: c',
+  });
+  expect(rows.slice(0, 3).map(({ answer }) => answer)).toEqual(['', 'b/crosscore/labs/locks/answers.md', '']);
+});
+
+test('a file reopens a blank row that got no points, and marks close the total', async () => {
+  const blank = await sheetFor({ 'a/workspace/page.json': '{}' });
+  const { students } = await classFiles(folderWith({ 'a/workspace/answers.md': 'No.' }), [], false);
+  const sheet = markingSheet(students, [ownHandout()]);
+  const earlier = blank.rows.map((row, index) => ({ ...row, mark: ['0', '2'][index] }));
+  const { rows } = carryMarks(sheet, earlier);
+  expect(markTotals(rows)).toMatchObject([{ total: 2, unmarked: 1 }]);
+  const marked = rows.map((row) => ({ ...row, mark: '2' }));
+  expect(markTotals(carryMarks(sheet, marked).rows)).toMatchObject([{ total: 4, unmarked: 0 }]);
 });
