@@ -9,6 +9,7 @@ import { subjectsOf } from '../../src/lab/workload/parameters.ts';
 import { threadsOf } from '../../src/results/values/case-roles.ts';
 import { registry } from '../labs/invented-runs.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';
+import { experiment } from './invented-experiments.ts';
 
 const labs = await findLabs();
 const topology = syntheticTopology({ packages: 2, coresPerL3: 16 });
@@ -97,4 +98,16 @@ test('a copy with a family of its own has the sections of a plain copy', () => {
     return plan.sections.map(({ spec }) => spec.id);
   };
   expect(sectionsWith('thesis')).toEqual(sectionsWith(original.spec.family));
+});
+
+test('the screen shows every named count, and a winner that changes at one of them', async () => {
+  const command = 'locks --section choosing --subjects tas,mcs --threads 2,3,4';
+  const { overview, cells } = await experiment(command.split(' '), (name, { threads }) => {
+    if (name === 'mcs') return 4000;
+    return threads === 2 ? 2000 : 12_000;
+  });
+  const shown = overview?.tables.flatMap(({ rows }) => rows.flatMap((row) => row.cells));
+  expect(shown).toEqual(expect.arrayContaining(cells.map(({ id }) => id)));
+  const winners = overview?.findings.map(({ figure }) => cells.find(({ id }) => id === figure.cells[0]));
+  expect(winners).toContainEqual(expect.objectContaining({ subject: 'tas', threads: 2 }));
 });

@@ -30,13 +30,20 @@ export function gridsComparing(
   const byRelevance = (a: Candidate, b: Candidate): number =>
     hasAdded(b) - hasAdded(a) || b.compared.size - a.compared.size;
 
+  const counts = found.record.request?.choice.threads ?? [];
+  const namedPoints = ({ grid }: Candidate): string[] =>
+    entriesOf(grid)
+      .filter(({ row: { cell } }) => asked.has(cell.subject) && counts.includes(cell.threads))
+      .map(({ row: { cell } }) => `${cell.subject} ${cell.threads}`);
+
   const chosen = ofLab.filter(({ rows }) => rows.length > 1).map(candidateOf);
   for (const candidate of ofSections.map(candidateOf).sort(byRelevance)) {
     if (candidate.pairs.length === 0) continue;
     const hasNewRow = [...candidate.compared].some((name) => !chosen.some(({ compared }) => compared.has(name)));
+    const hasNewCount = !new Set(namedPoints(candidate)).isSubsetOf(new Set(chosen.flatMap(namedPoints)));
     const isBest = chosen.every((other) => byRelevance(candidate, other) < 0);
     const fillsScreen = chosen.length < MAX_TABLES && !chosen.some(({ grid }) => shows(grid, candidate.pairs[0]));
-    if (hasNewRow || isBest || fillsScreen) chosen.push(candidate);
+    if (hasNewRow || hasNewCount || isBest || fillsScreen) chosen.push(candidate);
   }
   if (chosen.every(({ pairs }) => pairs.length === 0)) return [];
   return chosen.sort(byRelevance).map(({ grid }) => grid);
