@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { compareSides, gateOf } from '../../src/compare/compare.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
-import { inUnit } from '../../src/compare/values.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
 import { runOn, sideOf } from './series.ts';
 
@@ -49,7 +48,11 @@ test('with --reference, a case fails if it falls behind the reference, and passe
   expect([behind, ahead]).toEqual(['slower', 'passed']);
 });
 
-test('the longest time of a confidence interval is its lowest rate', () => {
-  const rate = inUnit({ estimate: 20, low: 10, high: 40 }, { unit: 'ops/s', ops: 'items' });
-  expect(rate).toEqual({ estimate: 50e6, low: 25e6, high: 100e6 });
+test.for([
+  { threshold: 0.1, outcome: 'slower' },
+  { threshold: 0.5, outcome: 'passed' },
+])('30 % more time on the third side, with a threshold of $threshold: $outcome', ({ threshold, outcome }) => {
+  const sides = [baseline, sideWith({}), sideWith({ mcsNs: always(130) })];
+  const comparison = compareSides(sides, { reference: null, isSameMachine: false, threshold });
+  expect(gateOf(sides, comparison, []).outcome).toBe(outcome);
 });

@@ -20,6 +20,16 @@ const LAB: LabSpec = {
       scenario: 'contended',
       subjects: named('tas', 'mcs', 'clh'),
       sweep: () => atThreads(2),
+      claims: [
+        {
+          id: 'queues-lose',
+          title: 'Each queue lock is slower than tas',
+          law: 'it is handed over',
+          holds: [
+            { rows: { subjects: named('mcs', 'clh'), take: 'each' }, is: 'slower', than: { subjects: named('tas') } },
+          ],
+        },
+      ],
     }),
   ],
   overview: {
@@ -36,8 +46,12 @@ const LAB: LabSpec = {
   },
 };
 
-function runWith(ns: Readonly<Record<string, number>>): LabResult {
-  return recordOf(invent(LAB, { coresPerL3: 2 }, 'quick', ['js']), ({ subject }) => ({ ns: ns[subject.spec.name] }));
+/** @param noisy - a row whose blocks take half or twice its time. */
+function runWith(ns: Readonly<Record<string, number>>, noisy?: string): LabResult {
+  return recordOf(invent(LAB, { coresPerL3: 2 }, 'quick', ['js']), ({ subject }) => ({
+    ns: ns[subject.spec.name],
+    noise: (block) => (subject.spec.name === noisy ? [0.5, 2][block % 2] : 1),
+  }));
 }
 
 function findingsOf(record: LabResult, experiment?: LabSpec['experiment']) {
@@ -89,4 +103,27 @@ test('a row that was wrong in another case, in one run of a series, wins nothing
   const series = mergeRuns([...Array(5).fill(runs[0]), runs[1]]);
   const findings = findingsOf(series, { added: [], named: ['tas', 'mcs', 'clh'] });
   expect(findings.flatMap(({ sentence }) => claimIn(sentence))).toEqual(['mcs', 'clh', 3]);
+});
+
+test.for([
+  { tas: 100, claim: ['tas', 'mcs', 2] },
+  { tas: 800, claim: ['mcs', 'tas', 4] },
+])('without a finding of the lab, a narrowed run says $claim about its first row', ({ tas, claim }) => {
+  const record = { ...runWith({ tas, mcs: 200, clh: 600 }), command: 'npm run lab:test -- --backend js' };
+  const { overview } = conclude({ ...LAB, overview: { tables: [TABLE], findings: [] } }, record, subjects);
+  expect(overview?.findings.map(({ sentence }) => claimIn(sentence))).toEqual([claim]);
+});
+
+test.for([
+  { mcs: 900, verdict: 'held' },
+  { mcs: 110, verdict: 'undecided' },
+  { mcs: 10, verdict: 'did not hold' },
+])('a hypothesis about two rows depends on both: $verdict', ({ mcs, verdict }) => {
+  expect(conclude(LAB, runWith({ tas: 100, mcs, clh: 600 }, 'mcs'), subjects).claims).toMatchObject([{ verdict }]);
+});
+
+test('an interrupted run has findings only if every case has enough blocks', () => {
+  const run = { ...runWith({ tas: 100, mcs: 200, clh: 600 }), complete: false };
+  const cells = run.cells.map((cell) => (cell.subject === 'clh' ? { ...cell, trials: cell.trials.slice(0, 1) } : cell));
+  expect([run, { ...run, cells }].map((record) => findingsOf(record).length)).toEqual([1, 0]);
 });

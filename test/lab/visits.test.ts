@@ -41,7 +41,7 @@ async function measure(cells: readonly PlannedCell[], threads: Threads = {}) {
       const counts = { ops: ops(params, nth++), errors: 0, failedTries: 0, sum: 0, items: 0 };
       return cpus(setup).map((cpu, rank) => {
         const times = { ...UNKNOWN_TIMES, startNs: 0n, endNs: BigInt(1e6 * ms), cpu: BigInt(cpu ?? -1) };
-        return { rank, role: 'work', ...counts, samples: new Int32Array(0), times };
+        return { rank, role: 'work', ...counts, samples: Int32Array.of(400, 800, 9000), times };
       });
     };
     const setParams = (next: Params): void => {
@@ -75,6 +75,11 @@ test('only the warm-up has the shortened work', async () => {
   });
   expect(seen).toEqual(new Set([1, 100]));
   expect(cells[0].trials.map(({ ops }) => ops)).toEqual([20, 20]);
+});
+
+test('a sampled time is the median sample, divided by the operations in a sample', async () => {
+  const { cells } = await measure([caseOf({}, { value: 'median-sample', perSample: () => 8 })]);
+  expect(cells[0].trials.map(({ value }) => value)).toEqual([100, 100]);
 });
 
 test('one violation, even in the warm-up, marks the case as wrong', async () => {
