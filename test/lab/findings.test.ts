@@ -112,6 +112,7 @@ test.for([
   const record = { ...runWith({ tas, mcs: 200, clh: 600 }), command: 'npm run lab:test -- --backend js' };
   const { overview } = conclude({ ...LAB, overview: { tables: [TABLE], findings: [] } }, record, subjects);
   expect(overview?.findings.map(({ sentence }) => claimIn(sentence))).toEqual([claim]);
+  expect(overview?.findings[0].figure.estimate).toBeCloseTo(Number(claim[2]));
 });
 
 test.for([
