@@ -72,7 +72,7 @@ export function describeEnvironment(
   };
 }
 
-/** The environment with the samples of `sampleOtherLoad`. The median ignores a moment in which a process of ours starts. */
+/** The environment with samples of other programs' load. The median ignores a moment in which a process of ours starts. */
 export function withOtherLoad(environment: Environment, samples: readonly (number | null)[]): Environment {
   const known = samples.filter((sample) => sample !== null);
   return { ...environment, otherLoadPct: known.length === 0 ? null : Math.round(100 * median(known)) };

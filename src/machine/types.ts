@@ -193,8 +193,10 @@ export interface Environment {
   readonly rosetta?: boolean;
   /** Address space layout randomization: 0 off, 1 partial, 2 full. */
   readonly aslr: number | null;
-  /** The share of the run's CPUs that other programs used between its blocks, in percent: the median sample. */
+  /** The share of the run's CPUs that other programs used, in percent: the median sample. */
   readonly otherLoadPct?: number | null;
+  /** The allowed CPUs whose cores were idle between blocks, if some others were not. */
+  readonly freeCpus?: readonly number[];
   readonly before: Snapshot;
   readonly after: Snapshot;
   readonly timer: {

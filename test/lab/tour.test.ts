@@ -74,8 +74,9 @@ function cellThat(cpusOf: (asked: CpuPair) => CpuPair, ops: (asked: CpuPair) => 
 describe('a pass', () => {
   const settings: Settings = { ...SETTINGS.quick, trialMs: STOP_MS, pairsPerTrial: 100 };
   const itself = (cpus: CpuPair) => cpus;
+  const moving = (cell: OpenCell) => async (cpus: CpuPair) => measured(await cell.move(cpus, STOP_MS), 1, 2);
   const pass = (tour: Tour, cell: OpenCell, signal = new AbortController().signal) =>
-    tourPass(tour, cell, settings, (threads) => measured(threads, 1, 2), signal);
+    tourPass(tour, settings, moving(cell), signal);
 
   test('keeps what each pair took for one operation; its value is their median', async () => {
     const tour = new Tour(pairsOf(3), createRandom(1), []);
@@ -99,7 +100,7 @@ describe('a pass', () => {
     const tour = new Tour(pairsOf(256), createRandom(1), places);
     const cell = cellThat(itself, (cpus) => 100_000 / nsOf(cpus));
     const few = { ...settings, pairsPerTrial: 20 };
-    const trial = await tourPass(tour, cell, few, (threads) => measured(threads, 1, 2), new AbortController().signal);
+    const trial = await tourPass(tour, few, moving(cell), new AbortController().signal);
     const found = tour.pairs.flatMap(({ ns }) => ns);
     expect(found).toHaveLength(20);
     for (const ns of [10, 20, 100, 200]) expect(found.filter((one) => one === ns).length).toBeGreaterThanOrEqual(4);
@@ -112,7 +113,7 @@ describe('a pass', () => {
     const cell = cellThat(itself, () => [1000, 4000, 2000][Math.floor(asked++ / 4)]);
     const longer = { ...settings, trialMs: 3 * STOP_MS };
     const signal = new AbortController().signal;
-    expect(await tourPass(tour, cell, longer, (threads) => measured(threads, 1, 2), signal)).toMatchObject({
+    expect(await tourPass(tour, longer, moving(cell), signal)).toMatchObject({
       ops: 7000,
     });
     expect(tour.pairs).toEqual([{ cpus: [0, 1], ns: [50] }]);

@@ -3,7 +3,7 @@ import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { loadBetween } from '../../src/machine/environment/other-load.ts';
 import { leadOf } from '../../src/report/page/lead.ts';
-import { disturbanceNotice } from '../../src/results/caveats/disturbance.ts';
+import { disturbanceNotice } from '../../src/results/caveats/disturbance-notice.ts';
 import { sampleRecord } from './sample.ts';
 
 const sample = sampleRecord();
@@ -21,9 +21,7 @@ test('our own CPU time is no load', () => {
 
 test('load and steal time are shown beside the answer, which is provisional on a busy machine', () => {
   expect(disturbanceNotice(withLoad(3, 2))).toBeNull();
-  expect(disturbanceNotice(withLoad(15))).toBe(
-    'During the run, other programs used 15 % of the CPU time, so times may be too long.',
-  );
+  expect(disturbanceNotice(withLoad(15))).toContain('15 %');
   expect(leadOf(withLoad(15)).sentence).not.toContain('Provisional');
   expect(disturbanceNotice(withLoad(0, 30))).toMatch(/^The machine was busy: the hypervisor took 30 %/);
   expect(leadOf(withLoad(90)).sentence).toMatch(/^Provisional: /);

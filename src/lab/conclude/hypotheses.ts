@@ -1,6 +1,6 @@
 /** The verdicts on a lab’s hypotheses. */
 
-import { IDLE_MACHINE, isBusy } from '../../results/caveats/disturbance.ts';
+import { IDLE_MACHINE, isBusy, isDistorted } from '../../results/caveats/disturbance.ts';
 import type { Claim, Figure } from '../../results/format/schema.ts';
 import { figureName, isInside, isOutside } from '../../results/text/figure-text.ts';
 import { type Cells, cellsOf, claimSentence } from '../../results/text/words.ts';
@@ -33,7 +33,9 @@ export function decide(found: Findings, home: string, spec: ClaimSpec, cells: Ce
   const isTimed = figures.some(
     ({ cells: ids }) => ids.length === 0 || ids.some((id) => !cells.get(id)?.simulatedNetwork),
   );
-  const lacking = weighed.lacks ?? (isTimed && isBusy(found.record) ? IDLE_MACHINE : undefined);
+  const isDisturbed =
+    isBusy(found.record) || figures.filter(isRequired).some((figure) => isDistorted(figure, found.record));
+  const lacking = weighed.lacks ?? (isTimed && isDisturbed ? IDLE_MACHINE : undefined);
   const verdict = lacking === undefined ? verdictOf(figures) : 'undecided';
   const open = verdict === 'undecided' ? decisive : undefined;
   const needs = lacking ?? (hasIntervals ? open : widerRun(found));

@@ -32,8 +32,10 @@ function mergeCell(ofRuns: readonly (Cell | null)[]): Cell {
     ({ cpus }) => cpus.join(),
   );
   const outcomes = new Map(cells.flatMap((cell) => cell.outcomes ?? []).map((outcome) => [outcome.name, outcome]));
+  const lostShares = cells.flatMap(({ lostShare }) => lostShare ?? []);
   return {
     ...cells[0],
+    ...(lostShares.length > 0 && { lostShare: lostShares.reduce((sum, share) => sum + share) / lostShares.length }),
     placement: worstPlacement(cells),
     trials: ofRuns
       .flatMap((cell, block) =>

@@ -1,5 +1,6 @@
 /** The findings of a lab: ratios of two values on its screen, with their causes. */
 
+import { IDLE_MACHINE, isDistorted, lostShareOf } from '../../results/caveats/disturbance.ts';
 import { withCaveats } from '../../results/caveats/figure-caveats.ts';
 import type { Figure, Finding } from '../../results/format/schema.ts';
 import { statedClause, statedValue } from '../../results/text/figure-text.ts';
@@ -67,6 +68,7 @@ function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weig
   const [of, than] = pair;
   const [figure, inverse] = [ratioOf(found, of, than, spec.quantity), ratioOf(found, than, of, spec.quantity)];
   if (figure === undefined) return undefined;
+  if (mayBeDisturbance(found, pair, figure, spec)) return withheld(grids, pair, figure);
   const { record, floor } = found;
   const finish = (text: string): string => withCaveats(`${text}.`, [figure], cellsOf(record));
   const { table } = of;
@@ -93,10 +95,28 @@ function ask(found: Findings, grids: readonly Grid[], spec: QuestionSpec): Weigh
   const direction = directionOf(found.record, figure);
   const statement = spec.answer({ figure, direction, of: named(of), than: named(than) }, found);
   if (statement === undefined) return undefined;
+  if (mayBeDisturbance(found, pair, figure, spec)) return withheld(grids, pair, figure);
 
   const sentence = withCaveats(`${statement.sentence}.`, [figure], cellsOf(found.record));
   const cause = direction === 'gain' ? statement.cause : undefined;
   return { sentence, ...(cause && { cause }), figure, table: of.table, direction: 'gain' };
+}
+
+/** The interval of a ratio of speeds allows for a disturbance. Nothing bounds its effect on other quantities, such as a p99. */
+function mayBeDisturbance(
+  { record }: Findings,
+  pair: readonly Placed[],
+  figure: Figure,
+  { quantity = SPEED }: Pick<FindingSpec, 'quantity'>,
+): boolean {
+  if (directionOf(record, figure) === 'unclear') return pair.some(({ row }) => lostShareOf(row.cell, record) > 0);
+  const isSpeed = quantity === SPEED || quantity === COST || quantity.isPartialRate;
+  return !isSpeed && isDistorted(figure, record);
+}
+
+function withheld(grids: readonly Grid[], [{ table }]: readonly Placed[], figure: Figure): Weighed {
+  const sentence = `${grids[table].spec.name}: the trials were too disturbed for a finding, which needs ${IDLE_MACHINE}.`;
+  return { sentence, figure, table, direction: 'unclear' };
 }
 
 function pairOf(

@@ -16,6 +16,7 @@ import { allocateCell, type CellMemory, type MemorySetup, placePeerMemory } from
 import { CellFailed, WorkersLost } from './errors.ts';
 import { hangTimeoutMs, MAX_START_MS } from './hang-timeout.ts';
 import { workerNames } from './isolation.ts';
+import { type Loss, LossMeter, type ThreadAccount } from './lost-time.ts';
 import { outcomeOf } from './outcome.ts';
 import { slotLine } from './page-slots.ts';
 import * as at from './protocol.ts';
@@ -34,7 +35,7 @@ export interface CellSetup extends MemorySetup {
 }
 
 /** What one thread did in one trial, and when, in nanoseconds of the monotonic clock. */
-export type ThreadTrial = ThreadOutcome & { readonly times: Times };
+export type ThreadTrial = ThreadOutcome & { readonly times: Times; readonly loss?: Loss };
 
 /** The largest share of the timeout that a single check may use up. */
 const MOST_PER_LOOK = 0.1;
@@ -82,6 +83,7 @@ export class OpenCell {
   /** The timeout for a thread that does not return; known once all threads have started. */
   readonly #hangMs: Promise<number>;
   readonly #slots: CellMemory['slots'];
+  readonly #losses = new LossMeter();
   #moves = 0;
   #trial = 0;
   /** The shortest time so far from waking the threads to their start. */
@@ -199,6 +201,7 @@ export class OpenCell {
     const hangMs = await this.#hangMs;
     const control = this.#control;
     const isFirst = this.#trial === 0;
+    this.#losses.prepare(durationMs);
     const wokenUs = this.#wake(durationMs);
     // One sleep spans the start and the trial, so that this thread wakes only to end it.
     if (!isFirst) this.#sleep(durationMs + (this.#leadMs ?? 0));
@@ -211,13 +214,23 @@ export class OpenCell {
     await this.#until(at.FINISHED, this.threads, 2 * this.#trial, 'stop', hangMs);
     const leadMs = Math.max(0, (startedUs - wokenUs) | 0) / 1000;
     if (!isFirst) this.#leadMs = Math.min(this.#leadMs ?? durationMs, leadMs);
+    const accounts = this.#roles.map((_, rank) => this.#accountOf(rank));
+    const losses = this.#losses.stop(accounts);
     await immediate(); // handles signals, now that nothing is timed
-    const threads = this.#roles.map((role, rank) => {
-      const times = Object.fromEntries(TIMES.map((name, i) => [name, this.#times[rank][i]])) as Times;
-      return { ...outcomeOf(this.#own[rank], rank, role), times }; // published by the thread's add to FINISHED
-    });
+    const threads = this.#roles.map((role, rank) => ({
+      ...outcomeOf(this.#own[rank], rank, role),
+      times: accounts[rank].times,
+      ...(losses && { loss: losses[rank] }),
+    }));
     control[OPS_PER_MS] = opsPerMs(threads); // plain: published by the next store of TRIAL
     return threads;
+  }
+
+  #accountOf(rank: number): ThreadAccount {
+    // plain reads: published by the thread's add to FINISHED
+    const times = Object.fromEntries(TIMES.map((name, i) => [name, this.#times[rank][i]])) as Times;
+    const own = this.#own[rank];
+    return { times, spentNs: 1000 * own[at.SPENT_US], startSleeps: own[at.START_SLEEPS] };
   }
 
   /**
@@ -255,6 +268,7 @@ export class OpenCell {
     control[at.WAKING] = 1;
     Atomics.store(control, at.TRIAL, ++this.#trial); // [release] pairs with the workers' [acquire] load of TRIAL
     for (const worker of this.#workers) worker.trial(this.#visit);
+    this.#losses.start();
     const wokenUs = nowUs();
     Atomics.store(control, at.WAKING, 0); // [relaxed] pairs with awaitMainThread's load
     return wokenUs;

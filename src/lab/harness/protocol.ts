@@ -55,6 +55,9 @@ export const SAMPLES_TAKEN: i32 = 21;
 export const LATE_NS: i32 = 22;
 /** How many of the words from COUNTS on hold counts. */
 export const COUNTS_KEPT: i32 = 23;
+/** The harness writes these two: see ThreadAccount in lost-time.ts. */
+export const SPENT_US: i32 = 27;
+export const START_SLEEPS: i32 = 28;
 
 /** Written by the main thread before a trial: 1 + the CPU to move to, with the subject's words at SLOT; 0: stay. */
 export const GO_TO: i32 = 29;

@@ -2,7 +2,7 @@
 
 import { canPin } from '../../machine/affinity.ts';
 import { napNs } from '../../machine/environment/nap.ts';
-import { sampleOtherLoad } from '../../machine/environment/other-load.ts';
+import { readCpus, sleepForSample } from '../../machine/environment/other-load.ts';
 import { systemWarnings } from '../../machine/environment/warnings.ts';
 import { describeMachine } from '../../machine/fingerprint.ts';
 import { liveRead, type Read } from '../../machine/read.ts';
@@ -19,6 +19,7 @@ import type { Settings } from '../plan/settings.ts';
 import type { Effort } from '../spec.ts';
 import { type CompileProgress, compilePlan } from './compile-plan.ts';
 import { takeControls } from './controls.ts';
+import type { CpuCounters } from './other-programs.ts';
 import type { RunOptions } from './run.ts';
 
 export interface Host {
@@ -39,8 +40,8 @@ export interface Host {
   ): Promise<Pick<RunOptions, 'openCell'> & { readonly kernels: ReadonlyMap<string, WebAssembly.Module> }>;
   /** Figures by which a reader sees whether the machine changed during the run. */
   controls(): LabResult['controls'];
-  /** Samples the share of these CPUs that other programs use. Absent: the machine has no other programs. */
-  otherLoad?(cpus?: readonly number[]): Promise<number | null>;
+  /** They show what other programs use. Absent: the machine has no other programs. */
+  readonly cpuCounters?: CpuCounters;
   /** How long a nap lasts. Absent: time is virtual. */
   napNs?(): number;
   readonly warnings: readonly MachineWarning[];
@@ -62,7 +63,7 @@ export function thisMachine(): Host {
     },
     napNs,
     controls: takeControls,
-    otherLoad: sampleOtherLoad,
+    cpuCounters: { read: readCpus, sleep: sleepForSample },
     warnings: systemWarnings(liveRead(LAYOUT_FILES.failure) ?? null, requestFullSpeed()),
   };
 }

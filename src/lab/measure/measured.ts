@@ -1,5 +1,6 @@
 /** What the threads of one trial did, put together. */
 import type { ThreadTrial } from '../harness/cell.ts';
+import type { Loss } from '../harness/lost-time.ts';
 import type { Times } from '../harness/task.ts';
 
 /** A trial as measured, in its place. */
@@ -25,6 +26,10 @@ export interface MeasuredTrial {
   readonly speedsUp?: boolean;
   /** For an open loop: see jitter.ts. */
   readonly jitterNs?: number | undefined;
+  /** That of the worst thread, added up over the slices; absent: the system does not tell. */
+  readonly loss?: Loss | undefined;
+  /** The whole process stood still meanwhile. */
+  readonly isPaused?: boolean;
   /** Codes of doubts; absent: none. */
   readonly warnings?: readonly string[];
   /** Share of that time in which all threads ran. */
@@ -46,6 +51,7 @@ export function measured(threads: readonly ThreadTrial[], block: number, pos: nu
     durationNs,
     ops: threads.reduce((sum, one) => sum + one.ops, 0),
     overlap: Math.max(0, together / durationNs),
+    loss: combinedLoss(threads, (values) => Math.max(...values)),
     threads,
   };
 }
@@ -66,6 +72,7 @@ export function together(trials: readonly MeasuredTrial[]): MeasuredTrial {
     durationNs,
     ops: sum(trials.map((one) => one.ops)),
     overlap: sum(trials.map((one) => one.overlap * one.durationNs)) / durationNs,
+    loss: combinedLoss(trials, sum),
     threads: first.threads.map((_, rank) => addedUp(trials.map((one) => one.threads[rank]))),
   };
 }
@@ -75,8 +82,20 @@ export function p99Of(samples: Int32Array): number | undefined {
   return samples.length < 100 ? undefined : samples.toSorted()[Math.ceil(0.99 * samples.length) - 1];
 }
 
+function combinedLoss(
+  parts: readonly Pick<MeasuredTrial, 'loss'>[],
+  combine: (values: readonly number[]) => number,
+): Loss | undefined {
+  const losses = parts.flatMap(({ loss }) => loss ?? []);
+  if (losses.length < parts.length) return undefined;
+  return {
+    lostNs: combine(losses.map(({ lostNs }) => lostNs)),
+    rivalNs: combine(losses.map(({ rivalNs }) => rivalNs)),
+  };
+}
+
 function addedUp(parts: readonly ThreadTrial[]): ThreadTrial {
-  const [first] = parts;
+  const { loss: _, ...first } = parts[0];
   const total = (name: keyof Times) =>
     parts.some(({ times }) => times[name] < 0n) ? -1n : parts.reduce((so, { times }) => so + times[name], 0n);
   const samples = new Int32Array(sum(parts.map((one) => one.samples.length)));

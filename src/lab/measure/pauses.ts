@@ -1,18 +1,15 @@
 /** Notices when the whole process stands still: Ctrl-Z, a frozen container, a laptop's sleep. */
 import { openThreadClock } from '../../machine/threads/thread-cpu-time.ts';
-import type { MeasuredCell } from '../harness/cell.ts';
 
 const HEARTBEAT_MS = 250;
 /** Beyond the time for which this thread has computed, or may have blocked in a trial. */
 const MIN_PAUSE_MS = 1000;
-/** A machine that stalls in every trial is measured as it is. */
-const MAX_REPEATS = 3;
 
 /** Call `close` at the end. */
 export class Pauses {
   readonly #trialMs: number;
   readonly #cpuNs = openThreadClock();
-  readonly #heartbeat = setInterval(() => this.#check(), HEARTBEAT_MS).unref();
+  readonly #heartbeat = setInterval(() => this.count(), HEARTBEAT_MS).unref();
   #last = this.#readClocks();
   #count = 0;
   #pausedMs = 0;
@@ -23,32 +20,16 @@ export class Pauses {
 
   /** Like `performance.now()`, without the pauses. */
   now(): number {
-    this.#check();
+    this.count();
     return this.#last.monotonicMs - this.#pausedMs;
-  }
-
-  /** Makes the cell repeat each trial that spans a pause. */
-  guard(cell: MeasuredCell): MeasuredCell {
-    const [trial, move] = [cell.trial.bind(cell), cell.move.bind(cell)];
-    cell.trial = (durationMs) => this.#unpaused(() => trial(durationMs));
-    cell.move = (cpus, durationMs) => this.#unpaused(() => move(cpus, durationMs));
-    return cell;
   }
 
   close(): void {
     clearInterval(this.#heartbeat);
   }
 
-  async #unpaused<T>(trial: () => Promise<T>): Promise<T> {
-    for (let repeats = 0; ; repeats++) {
-      const before = this.#check();
-      const result = await trial();
-      if (this.#check() === before || repeats === MAX_REPEATS) return result;
-    }
-  }
-
   /** Returns the number of pauses so far. */
-  #check(): number {
+  count(): number {
     const [last, now] = [this.#last, this.#readClocks()];
     this.#last = now;
     const elapsedMs = now.monotonicMs - last.monotonicMs;

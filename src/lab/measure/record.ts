@@ -208,6 +208,7 @@ function recordTrial(cell: PlannedCell, trial: MeasuredTrial, i: number): Trial 
     ...(trial.slices === undefined ? {} : { slices: trial.slices }),
     ...(trial.controlNs === undefined ? {} : { controlNs: trial.controlNs }),
     ...(trial.jitterNs === undefined ? {} : { jitterNs: trial.jitterNs }),
+    ...trial.loss,
     ...(p99Ns === undefined ? {} : { p99Ns }),
     ...(trial.value === undefined ? {} : { value: trial.value }),
     ...(sampled ? { value: median(samples) / (cell.scenario.spec.perSample?.(cell.params) ?? 1) } : {}),

@@ -16,7 +16,9 @@ import { Jitter } from './jitter.ts';
 import { KeptWorkers } from './kept-workers.ts';
 import { type MeasuredTrial, sumOfSlices } from './measured.ts';
 import { Pauses } from './pauses.ts';
+import { type Attempts, Repeats } from './repeats.ts';
 import { RoundTrip } from './round-trip.ts';
+import { Schedule } from './schedule.ts';
 import { Tour } from './tour.ts';
 import { type CellRun, isMeasurable, Visit, type VisitContext } from './visit.ts';
 import { speedsUp } from './warm-up.ts';
@@ -38,6 +40,8 @@ export interface RunOptions {
   readonly openCell?: ((setup: CellSetup) => MeasuredCell) | undefined;
   /** Its time is virtual, so a pause of this process changes no trial. */
   readonly isSimulated?: boolean;
+  /** The user has set the budget, so repeats must not exceed it. */
+  readonly hasBudget?: boolean;
   /** Called between blocks, with all that is measured so far. */
   readonly checkpoint?: ((runs: readonly CellRun[]) => void) | undefined;
   /** Like `checkpoint`, and also between the groups of the first block. */
@@ -66,7 +70,7 @@ export async function runPlan(
   seed: number,
   progress: RunProgress,
   signal: AbortSignal,
-  { openCell, checkpoint, preview, isSimulated = false }: RunOptions = {},
+  { openCell, checkpoint, preview, isSimulated = false, hasBudget = false }: RunOptions = {},
 ): Promise<CellRun[]> {
   const random = createRandom(seed);
   const runs = new Map(
@@ -83,11 +87,14 @@ export async function runPlan(
     if (driver) return drivenCell(driver, setup, firstSeed + block);
     return new OpenCell({ ...setup, pool: needsFreshWorkers(subject, megabytes) ? undefined : workers.pool });
   };
+  const schedule = new Schedule(() => pauses.now(), hasBudget ? settings.timed : undefined);
   const context: RunContext = {
     settings,
     kernels,
     signal,
-    openCell: isSimulated ? open : (...args) => pauses.guard(open(...args)),
+    openCell: open,
+    pauseCount: () => (isSimulated ? 0 : pauses.count()),
+    repeats: new Repeats(plan, schedule, signal),
     now: () => pauses.now(),
     progress,
     random,
@@ -114,7 +121,7 @@ export async function runPlan(
         const number = block * (1 + extraBlocks) + (group.extraBlock ?? 0);
         const { cells } = group;
         if (block === 0 && !signal.aborted) preview?.([...runs.values()]);
-        const startMs = pauses.now();
+        schedule.beginGroup(block + (pos + cells.length) / count);
         if (!signal.aborted)
           progress.visit(block * count + pos, blocks * count, cells[0], groupWords(plan.sections, cells, isSimulated));
         const visits = random
@@ -125,7 +132,7 @@ export async function runPlan(
           group,
           context,
         );
-        blockMs += pauses.now() - startMs;
+        blockMs += schedule.endGroup();
       }
       blocksMs.push(blockMs);
       blocks = blocksInTime(settings, blocksMs);
@@ -173,7 +180,7 @@ const JITTER_TRIALS = 8;
 
 async function longTrials(
   visits: readonly Visit[],
-  { settings, control, jitter, signal }: RunContext,
+  { settings, control, jitter, repeats, signal }: RunContext,
 ): Promise<Trials> {
   const trials: Trials = [];
   let openLoops = 0;
@@ -186,7 +193,18 @@ async function longTrials(
     const trial = await visit.longTrial();
     if (trial) trials.push([visit, { ...trial, controlNs, jitterNs }]);
   }
-  return trials;
+  // A tour has repeated its single stops.
+  const { tours = [], others = [] } = Object.groupBy(trials, ([{ run }]) => (run.tour ? 'tours' : 'others'));
+  const counted = await repeats.complete(others.map(([visit, trial]) => attemptsOf(visit, [trial], settings.trialMs)));
+  const completed: Trials = others.map(([visit, { controlNs, jitterNs }], at) => [
+    visit,
+    { ...counted[at][0], controlNs, jitterNs },
+  ]);
+  return [...tours, ...completed];
+}
+
+function attemptsOf(visit: Visit, planned: readonly MeasuredTrial[], durationMs: number): Attempts {
+  return { cell: visit.run.cell, planned, durationMs, repeat: (ms) => visit.measure(ms) };
 }
 
 /** The control is measured before every n-th round of slices. */
@@ -195,7 +213,7 @@ const CONTROL_ROUNDS = 4;
 /** Each round runs one slice of every case, in a new order, so that all cases meet the same states of the machine. */
 async function slicedTrials(
   visits: readonly Visit[],
-  { settings, random, control, signal }: RunContext,
+  { settings, random, control, repeats, signal }: RunContext,
 ): Promise<Trials> {
   const slices = new Map(visits.map((visit): [Visit, MeasuredTrial[]] => [visit, []]));
   const controls: number[] = [];
@@ -209,7 +227,13 @@ async function slicedTrials(
     }
   }
   const controlNs = controls.length > 0 ? median(controls) : undefined;
-  return [...slices]
-    .filter(([{ run, isLost }, own]) => isMeasurable(run) && !isLost && 2 * own.length >= rounds) // a fragment must not count as a block
-    .map(([visit, own]) => [visit, { ...sumOfSlices(own), controlNs, speedsUp: speedsUp(own) }]);
+  const whole = [...slices].filter(([, own]) => 2 * own.length >= rounds); // a fragment must not count as a block
+  const counted = await repeats.complete(
+    whole.map(([visit, own]) => attemptsOf(visit, own, settings.trialMs / rounds)),
+  );
+  const trials: Trials = whole.map(([visit], at) => [
+    visit,
+    { ...sumOfSlices(counted[at]), controlNs, speedsUp: speedsUp(counted[at]) },
+  ]);
+  return trials.filter(([{ run, isLost }]) => isMeasurable(run) && !isLost);
 }

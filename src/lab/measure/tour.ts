@@ -4,9 +4,8 @@ import { commandLine } from '../../io/command-line.ts';
 import { type Distance, distanceOf, type Located } from '../../machine/distance.ts';
 import { median } from '../../stats/median.ts';
 import type { Random } from '../../stats/random.ts';
-import type { MeasuredCell, ThreadTrial } from '../harness/cell.ts';
 import { CellFailed } from '../harness/errors.ts';
-import { pairsVisited, type Settings, STOP_MS, tourRounds } from '../plan/settings.ts';
+import { pairsVisited, type Settings, tourRounds } from '../plan/settings.ts';
 import { type MeasuredTrial, together } from './measured.ts';
 
 export type CpuPair = readonly [number, number];
@@ -74,14 +73,13 @@ const SAMPLED = 'tour/sampled';
  * A pair's figure is the median of its stops in this trial, in nanoseconds of one operation; the trial's value is the median over the
  * pairs. A pair where no operation was finished, or whose threads did not run where they were sent, is left without a figure.
  *
- * @param checked - what a stop's threads did, with its invariants looked at.
+ * @param stopAt - moves the threads to a pair, and measures there.
  * @throws CellFailed when no pair at all has a figure.
  */
 export async function tourPass(
   tour: Tour,
-  open: MeasuredCell,
   settings: Settings,
-  checked: (threads: readonly ThreadTrial[]) => MeasuredTrial,
+  stopAt: (cpus: CpuPair) => Promise<MeasuredTrial>,
   signal: AbortSignal,
 ): Promise<MeasuredTrial> {
   const pairs = tour.next(pairsVisited(settings, tour.pairs.length));
@@ -90,7 +88,7 @@ export async function tourPass(
   const stops = Array.from({ length: tourRounds(settings, pairs.length) }, () => pairs).flat();
   for (const [i, pair] of stops.entries()) {
     if (signal.aborted && i > 0) break;
-    const trial = checked(await open.move(pair.cpus, STOP_MS));
+    const trial = await stopAt(pair.cpus);
     const there = trial.threads.every(({ times }, rank) => Number(times.cpu) === pair.cpus[rank]);
     if (trial.ops === 0 || !there) continue;
     costs.get(pair)?.push(trial.durationNs / trial.ops);

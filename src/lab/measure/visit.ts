@@ -5,11 +5,12 @@ import type { CellSetup, LineWaits, MeasuredCell, ThreadTrial } from '../harness
 import { CannotMeasure, WorkersLost } from '../harness/errors.ts';
 import type { ThreadReport } from '../harness/task.ts';
 import type { PlannedCell } from '../plan/plan.ts';
-import { isLasting, type Settings, stopsOf } from '../plan/settings.ts';
+import { isLasting, type Settings, STOP_MS, stopsOf } from '../plan/settings.ts';
 import { type WarmupPlan, warmupPlan } from '../plan/warm-up-plan.ts';
 import { type MeasuredTrial, measured } from './measured.ts';
 import { countOutcomes, forbiddenSeen } from './outcomes.ts';
-import { type Tour, tourPass } from './tour.ts';
+import type { Repeats } from './repeats.ts';
+import { type CpuPair, type Tour, tourPass } from './tour.ts';
 import { costOf, Warmup } from './warm-up.ts';
 
 /** Everything that the run learnt about one cell. */
@@ -53,6 +54,9 @@ export interface VisitContext {
   readonly parked: Map<PlannedCell, MeasuredCell>;
   /** In milliseconds, without the pauses of the process. */
   now(): number;
+  /** Returns how often a pause of the process has stopped the machine so far. */
+  pauseCount(): number;
+  readonly repeats: Repeats;
   openCell(setup: CellSetup, cell: PlannedCell, block: number): MeasuredCell;
 }
 
@@ -142,7 +146,8 @@ export class Visit {
 
   /** Runs the workers for so long; `null`: the case has failed. @param params - what the workers have, if not the case's own. */
   measure(durationMs: number, params?: Params): Promise<MeasuredTrial | null> {
-    return this.#guarded(async () => this.#open && this.#checked(await this.#open.trial(durationMs), params));
+    const open = this.#open;
+    return this.#guarded(async () => open && this.#attempt(() => open.trial(durationMs), params));
   }
 
   /** An uninterrupted trial, or one pass of the case's tour. */
@@ -150,9 +155,18 @@ export class Visit {
     const { settings, signal } = this.#context;
     const { tour } = this.run;
     if (tour === null) return this.measure(settings.trialMs);
-    return this.#guarded(
-      async () => this.#open && tourPass(tour, this.#open, settings, (threads) => this.#checked(threads), signal),
-    );
+    const open = this.#open;
+    return this.#guarded(async () => open && tourPass(tour, settings, (cpus) => this.#stopAt(open, cpus), signal));
+  }
+
+  async #stopAt(open: MeasuredCell, cpus: CpuPair): Promise<MeasuredTrial> {
+    const planned = [await this.#attempt(() => open.move(cpus, STOP_MS))];
+    // The threads stay where they are, because each move uses up a fresh page.
+    const repeat = (ms: number): Promise<MeasuredTrial> => this.#attempt(() => open.trial(ms));
+    const [[stop]] = await this.#context.repeats.complete([
+      { cell: this.run.cell, planned, durationMs: STOP_MS, repeat },
+    ]);
+    return stop;
   }
 
   /** Parks or closes the visit. The case's pinning and memory are those of its worst one. */
@@ -177,11 +191,19 @@ export class Visit {
     }
   }
 
+  /** Every attempt is checked, so a violation counts even if its trial is repeated. */
+  async #attempt(runThreads: () => Promise<ThreadTrial[]>, params?: Params): Promise<MeasuredTrial> {
+    const pausesBefore = this.#context.pauseCount();
+    const trial = this.#checked(await runThreads(), params);
+    if (this.#context.pauseCount() > pausesBefore) return { ...trial, isPaused: true };
+    this.run.measuredMs += trial.durationNs / 1e6;
+    return trial;
+  }
+
   #checked(threads: readonly ThreadTrial[], params: Params = this.run.cell.params): MeasuredTrial {
     const { run } = this;
     const { scenario, subject } = run.cell;
     const trial = measured(threads, this.#block, this.#pos);
-    run.measuredMs += trial.durationNs / 1e6;
     const violations = scenario.spec.violations(threads, params, subject.spec);
     for (const violation of [...violations, ...forbiddenSeen(countOutcomes(run.cell, threads))])
       run.violations.add(violation);

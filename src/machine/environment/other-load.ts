@@ -1,5 +1,5 @@
 /**
- * How much of the CPUs other programs use, measured while this one sleeps. The load average cannot tell: it covers the
+ * How much of the CPUs other programs use. The load average cannot tell: it covers the
  * last minute, and so includes our own previous run.
  */
 import { cpus as logicalCpus } from 'node:os';
@@ -16,11 +16,31 @@ const WINDOW_MS = process.platform === 'win32' ? 80 : 50;
  * @param cpus - absent: all.
  */
 export async function sampleOtherLoad(cpus?: readonly number[], windowMs: number = WINDOW_MS): Promise<number | null> {
-  const [before, ownBefore] = [cpuTimes(), process.cpuUsage()];
+  const before = readCpus();
   await sleep(windowMs);
-  const [after, { user, system }] = [cpuTimes(), process.cpuUsage(ownBefore)];
-  const chosen = cpus ?? [...after.keys()];
-  return loadBetween(sumOf(before, chosen), sumOf(after, chosen), ((user + system) / 1e6) * TICKS_PER_SECOND);
+  return loadOn(cpus, before, readCpus());
+}
+
+/** The counters of each CPU and of this process at one moment. */
+export interface CpuReading {
+  readonly times: ReadonlyMap<number, CpuTime>;
+  readonly ownTicks: number;
+}
+
+export function readCpus(): CpuReading {
+  const { user, system } = process.cpuUsage();
+  return { times: cpuTimes(), ownTicks: ticksOf((user + system) / 1000) };
+}
+
+/** Sleeps long enough for a sample. */
+export function sleepForSample(): Promise<void> {
+  return sleep(WINDOW_MS);
+}
+
+/** Returns the share of these CPUs, or of all, that other programs used between two readings. */
+export function loadOn(cpus: readonly number[] | undefined, before: CpuReading, after: CpuReading): number | null {
+  const chosen = cpus ?? [...after.times.keys()];
+  return loadBetween(sumOf(before.times, chosen), sumOf(after.times, chosen), after.ownTicks - before.ownTicks);
 }
 
 /** @param ownTicks - what this process used meanwhile. */

@@ -17,10 +17,15 @@ export type GetTime = Libc['getTime'];
  *
  * @param getTime - `null`: cannot be called.
  */
-export function openThreadClock(getTime: GetTime | null = workerLibc()?.getTime ?? loadGetTime()): () => number | null {
+export function openThreadClock(getTime: GetTime | null = findGetTime()): () => number | null {
   const time = new BigInt64Array(2);
   return () =>
     getTime?.(CLOCK_THREAD_CPUTIME_ID, time) === 0 ? Number(time[0]) * 1e9 + Number(time[1]) : threadUsageNs();
+}
+
+/** Returns clock_gettime, or `null` if it cannot be called. */
+export function findGetTime(): GetTime | null {
+  return workerLibc()?.getTime ?? loadGetTime();
 }
 
 function loadGetTime(): GetTime | null {

@@ -66,7 +66,7 @@ ${facts([
     'Timer',
     `${timer.source}, resolution ${timer.resolutionNs === null ? 'unknown' : `${duration(timer.resolutionNs)} or finer`}, cost per read${timer.napNs === undefined ? ' before warm-up' : ''} ${timer.overheadNs === null ? 'unknown' : duration(timer.overheadNs)}${timer.napNs ? `, shortest sleep ${duration(timer.napNs)}` : ''}`,
   ],
-  ...(otherLoadPct === null ? [] : [['Other programs', `${otherLoadPct} % of the CPUs, between blocks`] as const]),
+  ...(otherLoadPct === null ? [] : [['Other programs', `${otherLoadPct} % of the CPUs`] as const]),
   ...(load === null ? [] : [['Load average', `${load}, including this run and earlier programs`] as const]),
   ...(roundTripsNs.length === 0 ? [] : [['Round trips', roundTripText(roundTripsNs)] as const]),
   ...(controlText === '' ? [] : [['Controls', `${controlText}. ${SLOW_CONTROL}`] as const]),

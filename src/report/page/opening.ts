@@ -3,7 +3,7 @@
 import { counted } from '../../io/counted.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import { day } from '../../io/moment.ts';
-import { disturbanceNotice } from '../../results/caveats/disturbance.ts';
+import { disturbanceNotice } from '../../results/caveats/disturbance-notice.ts';
 import { isSimulated, simulationNotice } from '../../results/caveats/model-error.ts';
 import { storedTextNotice } from '../../results/caveats/stored-text.ts';
 import type { LabResult } from '../../results/format/schema.ts';

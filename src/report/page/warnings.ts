@@ -14,8 +14,8 @@ import { facts, folded } from './section.ts';
 
 type Diagnostic = readonly [code: string, text: string];
 
-/** They name no result that they affect. Where steal time matters, `disturbanceNotice` says so. */
-const DIAGNOSTICS: ReadonlySet<string> = new Set(['machine/virtual', 'noise/steal']);
+/** They name no result that they affect. Where load or steal time matters, `disturbanceNotice` says so. */
+const DIAGNOSTICS: ReadonlySet<string> = new Set(['machine/virtual', 'noise/load', 'noise/steal']);
 
 /** Those that a reader must see. The state of the host has no effect on a simulation. */
 export function shownWarnings(record: LabResult): Warning[] {

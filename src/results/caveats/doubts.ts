@@ -126,7 +126,8 @@ function shapeDoubts(cell: Cell, values: number[], add: (code: string, text: str
 }
 
 function shortest(trials: readonly Trial[]): string | null {
-  const ns = Math.min(...trials.map((trial) => trial.durationNs));
+  // A trial that knows its lost time may have been shortened to avoid a disturbance.
+  const ns = Math.min(...trials.filter(({ lostNs }) => lostNs === undefined).map((trial) => trial.durationNs));
   return ns < (trials.some(isSliced) ? MIN_SLICED_TRIAL_NS : SHORTEST_TRIAL_NS)
     ? `shortest trial ${duration(ns)}`
     : null;

@@ -1,6 +1,7 @@
 /** What limits a figure that a sentence states. Labs word their findings, and never these. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Cell, Figure } from '../format/schema.ts';
+import { distortionOf } from './disturbance.ts';
 import { comparesUnverified } from './placement-doubts.ts';
 
 interface Comparison {
@@ -10,7 +11,11 @@ interface Comparison {
 }
 
 /** Each gives a sentence, or `null` where it does not apply. */
-const CAVEATS: readonly ((comparisons: readonly Comparison[]) => string | null)[] = [superlinear, unverified];
+const CAVEATS: readonly ((comparisons: readonly Comparison[]) => string | null)[] = [
+  superlinear,
+  unverified,
+  disturbed,
+];
 
 /** @param sentence - with its full stop. Before 1.4, a stored one may have its caveat already. */
 export function withCaveats(sentence: string, figures: readonly Figure[], cells: ReadonlyMap<string, Cell>): string {
@@ -43,6 +48,13 @@ function isSameWork(cell: Cell, than: Cell): boolean {
 
 function workOf({ scenario, backend, params }: Cell): unknown[] {
   return [scenario, backend, { ...params, threads: 1 }];
+}
+
+function disturbed(comparisons: readonly Comparison[]): string | null {
+  const isOpen = ({ figure: { low, high } }: Comparison): boolean => (low ?? 0) <= 1 && (high ?? 1) >= 1;
+  return comparisons.filter(isOpen).some(({ cell, than }) => distortionOf(cell) * distortionOf(than) > 1)
+    ? 'The trials were disturbed, which may hide a difference.'
+    : null;
 }
 
 function unverified(comparisons: readonly Comparison[]): string | null {

@@ -45,6 +45,10 @@ export const trial = z.looseObject({
   jitterNs: z.number().nonnegative().optional(),
   /** Of the trial's latency samples, if it has at least 100. Since 1.4. */
   p99Ns: z.number().nonnegative().optional(),
+  /** How long others kept the worst thread from its CPU, at least; summed over the slices. Absent: unknown. Since 1.10. */
+  lostNs: z.number().nonnegative().optional(),
+  /** The CPU time of the process's own threads that may have delayed a thread, which `lostNs` leaves out. Since 1.10. */
+  rivalNs: z.number().nonnegative().optional(),
   ops: z.number().nonnegative(),
   /** The trial's value in the metric's unit, where it is not operations over duration (the median of a latency). */
   value: z.number().optional(),
@@ -132,6 +136,8 @@ export const cell = z.looseObject({
   /** It takes part in the run's extra blocks, if there are any. Since 1.4. */
   extraBlocks: z.literal(true).optional(),
   trials: z.array(trial),
+  /** The share of a typical trial that was lost to other programs, the hypervisor or a quota. Absent: unknown. Since 1.10. */
+  lostShare: z.number().min(0).max(1).optional(),
   /** A cell that tours pairs of CPUs: for each pair the nanoseconds of one operation, one figure a pass, in measured order. */
   pairs: z.array(z.looseObject({ cpus: z.tuple([z.number(), z.number()]), ns: z.array(z.number()) })).optional(),
   /** Latency histogram: HdrHistogram V2, compressed, base64. */

@@ -119,8 +119,10 @@ export const environment = z.looseObject({
   /** Present if Rosetta translated an x86-64 Node.js on Apple silicon. Since 1.8. */
   rosetta: z.boolean().optional(),
   aslr: number,
-  /** The share of the run's CPUs that other programs used between its blocks, in percent. Since 1.3. */
+  /** The share of the run's CPUs that other programs used, in percent. Since 1.3. */
   otherLoadPct: number.optional(),
+  /** The allowed CPUs whose cores were idle between blocks, if some others were not. Since 1.10. */
+  freeCpus: z.array(z.number()).readonly().optional(),
   before: snapshot,
   after: snapshot,
   timer: z.looseObject({

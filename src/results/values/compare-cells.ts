@@ -2,6 +2,7 @@ import type { Interval } from '../../stats/interval.ts';
 import type { IntervalOptions } from '../../stats/paired-blocks.ts';
 import { pairedRatio } from '../../stats/ratio.ts';
 import { judge, moreRunsNeeded, type Verdict } from '../../stats/verdict.ts';
+import { distortionOf } from '../caveats/disturbance.ts';
 import { FEWEST_BLOCKS } from '../caveats/doubts.ts';
 import { noiseFloor } from '../caveats/noise-floor.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
@@ -30,7 +31,9 @@ export function compareCells(cell: Cell, other: Cell, record: LabResult): Compar
   if (!hasInterval(ratio)) return { ratio, verdict: 'inconclusive', moreTrials: null };
   const floor = noiseFloor(record).ratio;
   const verdict = judge(ratio, floor);
-  const moreTrials = verdict === 'inconclusive' ? moreRunsNeeded(ratio, floor, cell.trials.length) : null;
+  const isDistorted = distortionOf(cell) * distortionOf(other) > 1; // more trials would not narrow its interval
+  const moreTrials =
+    verdict === 'inconclusive' && !isDistorted ? moreRunsNeeded(ratio, floor, cell.trials.length) : null;
   return { ratio, verdict, moreTrials };
 }
 
@@ -39,6 +42,20 @@ export function compareCells(cell: Cell, other: Cell, record: LabResult): Compar
  * has no logarithm.
  */
 export function ratioTo(cell: Cell, other: Cell, options: IntervalOptions): Ratio | null {
+  const ratio = measuredRatio(cell, other, options);
+  if (!hasInterval(ratio)) return ratio;
+  // The interval also covers what a disturbance could explain.
+  const low = ratio.low / (distortionOf(other) * falseSpeedupOf(cell));
+  const high = ratio.high * distortionOf(cell) * falseSpeedupOf(other);
+  return { ...ratio, low, high };
+}
+
+/** Threads that contend can get faster while one of them lacks its CPU. A single thread only gets slower. */
+function falseSpeedupOf(cell: Cell): number {
+  return cell.placement.cpus.length > 1 ? distortionOf(cell) : 1;
+}
+
+function measuredRatio(cell: Cell, other: Cell, options: IntervalOptions): Ratio | null {
   if (failureOf(cell) !== null || failureOf(other) !== null) return null;
   if ([...cell.trials, ...other.trials].some(isEmpty)) return null;
   const ours = unitsOf(cell);

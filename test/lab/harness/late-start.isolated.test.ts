@@ -13,6 +13,7 @@ import { TIMES, type Times } from '../../../src/lab/harness/task.ts';
 
 // The thread has its CPU for half of the time.
 vi.mock('../../../src/machine/threads/thread-cpu-time.ts', () => ({
+  findGetTime: () => null,
   openThreadClock: () => () => Number(process.hrtime.bigint()) / 2,
 }));
 afterEach(() => vi.restoreAllMocks());

@@ -1,0 +1,73 @@
+/** What other programs do on the machine during a run. */
+import { type CpuReading, loadOn } from '../../machine/environment/other-load.ts';
+import { withOtherLoad } from '../../machine/environment.ts';
+import { place } from '../../machine/placement.ts';
+import type { Environment, Topology } from '../../machine/types.ts';
+
+/** A CPU that was busier than this while the run slept is not free. */
+const MAX_FREE_LOAD = 0.15;
+
+type Window = readonly [from: CpuReading, to: CpuReading];
+
+export interface CpuCounters {
+  read(): CpuReading;
+  /** Sleeps for a few ticks of the counters. */
+  sleep(): Promise<void>;
+}
+
+export class OtherPrograms {
+  readonly #counters: CpuCounters;
+  readonly #topology: Topology;
+  readonly #cpus: readonly number[] | undefined;
+  readonly #isInProcess: boolean;
+  /** Only while the run sleeps can a single CPU's time be attributed to others. */
+  readonly #sleeps: Window[] = [];
+  readonly #blocks: Window[] = [];
+  #blockStart: CpuReading | undefined;
+
+  /**
+   * @param cpus - those of the run; absent: all.
+   * @param isInProcess - false if a child process runs the trials, which would count as another program during a block.
+   */
+  constructor(counters: CpuCounters, topology: Topology, cpus: readonly number[] | undefined, isInProcess: boolean) {
+    this.#counters = counters;
+    this.#topology = topology;
+    this.#cpus = cpus;
+    this.#isInProcess = isInProcess;
+  }
+
+  async beginBlock(): Promise<void> {
+    const before = this.#counters.read();
+    await this.#counters.sleep();
+    this.#blockStart = this.#counters.read();
+    this.#sleeps.push([before, this.#blockStart]);
+  }
+
+  endBlock(): void {
+    if (this.#blockStart && this.#isInProcess) this.#blocks.push([this.#blockStart, this.#counters.read()]);
+    this.#blockStart = undefined;
+  }
+
+  addTo(environment: Environment): Environment {
+    const windows = this.#blocks.length > 0 ? this.#blocks : this.#sleeps;
+    const loads = windows.map(([from, to]) => loadOn(this.#cpus, from, to));
+    const freeCpus = this.#freeCpus();
+    return { ...withOtherLoad(environment, loads), ...(freeCpus && { freeCpus }) };
+  }
+
+  /** Returns the allowed CPUs of idle cores, in the order of the default policy; nothing if all are idle. */
+  #freeCpus(): number[] | undefined {
+    const { cpus, trust } = this.#topology;
+    if (trust === 'unknown' || this.#sleeps.length === 0) return undefined;
+    const busyCores = new Set(cpus.filter(({ id }) => !this.#isIdle(id)).map(({ core }) => core));
+    const allowed = cpus.filter((cpu) => cpu.allowed);
+    const free = new Set(allowed.filter(({ core }) => !busyCores.has(core)).map(({ id }) => id));
+    if (free.size === allowed.length) return undefined;
+    return place(this.#topology, 'cores', allowed.length).cpus.filter((id): id is number => free.has(id ?? -1));
+  }
+
+  #isIdle(cpu: number): boolean {
+    const total = this.#sleeps.reduce((sum, [from, to]) => sum + (loadOn([cpu], from, to) ?? 1), 0);
+    return total <= MAX_FREE_LOAD * this.#sleeps.length;
+  }
+}
