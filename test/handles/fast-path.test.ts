@@ -1,4 +1,5 @@
 /** An async call that can proceed does so at once, and keeps the rules of the calls that wait. */
+import { performance } from 'node:perf_hooks';
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { NEXT_TICKET, READY, ROOM } from '../../src/handles/control.ts';
@@ -10,7 +11,9 @@ import { takeTurn } from '../../src/handles/waiting/turns.ts';
 
 // The clock stands still unless a test advances it, so the event loop's turn is not due by chance.
 let seconds: number;
+const nodeTiming = { idleTime: 0 };
 beforeEach(async () => {
+  vi.spyOn(performance, 'nodeTiming', 'get').mockReturnValue(nodeTiming as never);
   seconds = process.uptime();
   vi.spyOn(process, 'uptime').mockImplementation(() => seconds);
   await takeTurn();
@@ -76,6 +79,26 @@ describe.for(Object.entries(WITH_TICKETS))('%s', ([, prepare]) => {
     }
     expect(onTurn).toHaveBeenCalled();
   });
+});
+
+test.for([
+  { workMs: 0.3, isDeferred: false },
+  { workMs: 0.6, isDeferred: true },
+])('only work makes a turn due, not idle time: $workMs ms per request', async ({ workMs, isDeferred }) => {
+  const numbers = ring();
+  const lock = mutex();
+  const deferred: boolean[] = [];
+  for (let request = 0; request < 30; request++) {
+    nodeTiming.idleTime += 2;
+    seconds += (2 + workMs) / 1000;
+    numbers.push(request);
+    const call = request % 2 === 0 ? numbers.popAsync() : lock.lockAsync();
+    deferred.push((await Promise.race([call, 'pending'])) === 'pending');
+    await call;
+    if (lock.isHeld) lock.unlock();
+  }
+  // After the close calls of an earlier test, the first few do not read the clock.
+  expect(deferred.slice(10)).toEqual(new Array(20).fill(isDeferred));
 });
 
 test("a ring's calls have settled when they return", async () => {

@@ -1,6 +1,6 @@
 /** Fairness within a thread: among its async calls, and between them and its event loop. */
 import { scheduler } from 'node:timers/promises';
-import { nowMs } from '../threads/host.ts';
+import { idleMs, nowMs } from '../threads/host.ts';
 import { onAbort } from './on-abort.ts';
 import { type Entry, Queue } from './queue.ts';
 
@@ -79,19 +79,29 @@ let since = nowMs();
 const READ_EVERY = 8;
 let unread = 0;
 let readAt = 0;
+let idleSeenMs = 0;
 
-/** Whether the event loop has waited for `TURN_MS`. */
+/** Whether the event loop may have waited for `TURN_MS`. */
 export function isTurnDue(): boolean {
   if (--unread > 0) return false;
   const now = nowMs();
+  skipIdleTime(now);
   const due = now - since >= TURN_MS;
   unread = due || now - readAt > TURN_MS / (4 * READ_EVERY) ? 0 : READ_EVERY;
   readAt = now;
   return due;
 }
 
+/** An event loop that was idle has had its turn. That ended no earlier than if all the idle time had followed the last reading. */
+function skipIdleTime(now: number): void {
+  const totalMs = idleMs();
+  if (totalMs > idleSeenMs) since = Math.min(now, Math.max(since, readAt) + totalMs - idleSeenMs);
+  idleSeenMs = totalMs;
+}
+
 /** A program that awaits one item after the other would never let its event loop go on if all are there already. */
 export async function takeTurn(): Promise<void> {
   await scheduler.yield(); // fake timers replace setImmediate, but not this
   since = nowMs();
+  idleSeenMs = idleMs();
 }
