@@ -43,9 +43,12 @@ export function allFieldTypes(): void {
   assert.deepEqual([...records], sent);
 }
 
-export function withoutGeneratedCode(): void {
+export async function withoutGeneratedCode(): Promise<void> {
   assert.throws(() => new Function(''), EvalError);
   allFieldTypes();
+  const points = ring({ type: { x: 'u8', y: 'u8' }, capacity: 2 });
+  for (const point = { y: 9, x: 0 }; point.x < 4; point.x++) void points.pushAsync(point);
+  for (let x = 0; x < 4; x++) assert.deepEqual(await points.popAsync(), { x, y: 9 });
 }
 
 export async function droppedHandle(): Promise<void> {

@@ -17,9 +17,10 @@ import { isThenable } from '../thenable.ts';
 import { nowMs } from '../threads/host.ts';
 import { Backoff } from '../waiting/backoff.ts';
 import { type AwaitOptions, progressOf, requireTimeout, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
+import { type ItemWriter, putItem } from '../waiting/put-item.ts';
 import { MAX_BYPASSES } from '../waiting/ticket.ts';
 import type { Attempt } from '../waiting/wait.ts';
-import { type Cancel, Waiters } from '../waiting/waiters.ts';
+import { type Cancel, type PutAttempt, Waiters } from '../waiting/waiters.ts';
 import { TICK_MS } from '../waiting/watchdog.ts';
 import { algorithmFor, ChannelBase } from './channel-base.ts';
 import { type ChannelParts, channelLayout, controlCallsOf, recordCallsOf, sharedWordsOf } from './channel-layout.ts';
@@ -37,7 +38,7 @@ import {
 import { encodeMany, encodeRow } from './message-batches.ts';
 import { Records } from './message-records.ts';
 import { fieldRows } from './message-rows.ts';
-import { type Encoded, encode, messageCount } from './messages.ts';
+import { copyEncoded, type Encoded, encode, messageCount } from './messages.ts';
 
 export interface ChannelOptions extends QueueOptions {
   /**
@@ -128,6 +129,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     () => this.enter(PRODUCERS),
     () => this.rejection(),
   );
+  readonly #writer: ItemWriter<Encoded> = { tryPut: (encoded) => this.#sender.put(encoded), copy: copyEncoded };
   readonly #receiver = new Receiver(this.#parts, this.#backoff, () => this.enter(CONSUMERS));
   // Senders are not exclusive waiters: they need different amounts of room.
   readonly #sends = new Waiters(this, ROOM, {
@@ -217,13 +219,13 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     return this.#take(this.#takeInto(into), timeoutMs, 'receiveInto()');
   }
 
-  /** The async form of `send`. Do not modify a typed array until it settles. */
+  /** The async form of `send`. */
   sendAsync(message: T, options?: AwaitOptions): Promise<void> {
     try {
       const encoded = this.#encode(message);
       const signal = signalOf(options);
       if (this.#sends.mayAttemptNow() && this.#putFairly(encoded)) return Promise.resolve();
-      return this.#waitToPut(encoded, signal);
+      return putItem(this.#sends, this.#writer, encoded, signal);
     } catch (error) {
       return Promise.reject(error);
     }
@@ -236,13 +238,17 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     return message === END ? undefined : message;
   }
 
-  /** The async form of `sendMany`. Do not modify a typed array among the messages until it settles. */
-  async sendManyAsync(messages: readonly T[], options?: SendManyOptions): Promise<void> {
-    const signal = signalOf(options, 'onProgress');
-    const onProgress = progressOf(options);
-    const records = this.#encodeMany(messages);
-    const total = messages.length;
-    await this.#putAsync(records, { signal }, (sent) => onProgress(sent, total));
+  /** The async form of `sendMany`. The typed arrays of a batch that must wait are read later, so do not modify them until the call settles. */
+  sendManyAsync(messages: readonly T[], options?: SendManyOptions): Promise<void> {
+    try {
+      const signal = signalOf(options, 'onProgress');
+      const onProgress = progressOf(options);
+      const records = this.#encodeMany(messages);
+      const total = messages.length;
+      return this.#putAsync(records, { signal }, (sent) => onProgress(sent, total));
+    } catch (error) {
+      return Promise.reject(error);
+    }
   }
 
   /** The async form of `receiveMany`. */
@@ -338,32 +344,32 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     return !isReserved(this.control) && this.#sender.put(encoded);
   }
 
-  async #waitToPut(encoded: Encoded, signal: AbortSignal | undefined): Promise<void> {
-    await this.#sends.wait(() => this.#sender.put(encoded) || undefined, { signal });
-  }
-
   #blockToPut(encoded: Encoded, timeoutMs: number | undefined, call: string): boolean {
     return this.#sends.block(() => this.#sender.put(encoded) || undefined, timeoutMs, call) ?? false;
   }
 
   /** Each record waits anew: a long batch neither keeps a reservation from other senders nor stops backing off. */
-  async #putAsync(records: readonly Encoded[], cancel: Cancel, onProgress?: (sent: number) => void): Promise<void> {
-    if (records.length === 0) return;
+  #putAsync(records: readonly Encoded[], cancel: Cancel, onProgress?: (sent: number) => void): Promise<void> {
+    if (records.length === 0) return Promise.resolve();
     let next = 0;
     let sent = 0;
-    const putNext = (): true | undefined => {
+    let sentBytes = 0;
+    const capacityBytes = 8 * this.#records.maxBytes;
+    const putNext: PutAttempt = (isAtCall) => {
+      // With a fast receiver, a batch of any length would find room and starve the event loop.
+      if (isAtCall && sentBytes >= capacityBytes) return undefined;
       try {
         return this.#sender.put(records[next]) || undefined;
       } catch (error) {
         throw Object.assign(error as Error, { pushed: sent });
       }
     };
-    const done = this.#sends.attemptOrWait(putNext, cancel, () => {
+    return this.#sends.put(putNext, cancel, () => {
+      sentBytes += this.#records.lengthFor(records[next]);
       sent += messageCount(records[next++]);
       onProgress?.(sent);
       return next < records.length;
     });
-    if (isThenable(done)) await done;
   }
 
   /** Sends what fits before it returns. Undefined: that was all. */

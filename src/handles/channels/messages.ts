@@ -48,6 +48,12 @@ export function encodeArray(array: NodeJS.TypedArray): Encoded {
   return { form: index << ARRAY_SHIFT, cells: NO_CELLS, content: bytesOf(array) };
 }
 
+/** Returns a record that no longer refers to the sender's typed array. Text and cells never refer to the message. */
+export function copyEncoded(encoded: Encoded): Encoded {
+  const { form, cells, content } = encoded;
+  return typeof content === 'string' ? encoded : { form, cells, content: new Uint8Array(content) };
+}
+
 export function bytesOf(array: NodeJS.TypedArray): Uint8Array {
   return types.isUint8Array(array) ? array : new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
 }

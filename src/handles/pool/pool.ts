@@ -143,7 +143,8 @@ export class Pool implements AsyncDisposable {
   map<T extends NumericArray>(items: Iterable<unknown>, module: URL | string, options: MapIntoOptions<T>): Promise<T>;
   /**
    * Call the default export of `module` with each item and its index, and return the results in the order of the items.
-   * Items and results are copied as by `structuredClone`, so typed arrays over shared memory stay shared.
+   * Items and results are copied as by `structuredClone`, so typed arrays over shared memory stay shared. An item that is an
+   * object is copied only when it is sent to a thread, so do not modify it until the map settles.
    *
    * If a call throws, its thread ends, or an item or result cannot be copied, the map is rejected with `item 17 failed: …`.
    * That error's `cause` is the original one, with its `name`, `code`, `stack`, `cause` and other fields. To get the other

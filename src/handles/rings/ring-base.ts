@@ -10,7 +10,8 @@ import { Endpoints, PRODUCERS } from '../queues/endpoints.ts';
 import type { Source } from '../queues/selection.ts';
 import { isThenable } from '../thenable.ts';
 import { type AwaitOptions, progressOf, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
-import { Waiters } from '../waiting/waiters.ts';
+import { type ItemWriter, putItem } from '../waiting/put-item.ts';
+import { type PutAttempt, Waiters } from '../waiting/waiters.ts';
 import type { RingData } from './ring-calls.ts';
 
 export interface PushManyOptions extends AwaitOptions {
@@ -82,13 +83,13 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
     return this.popSome(into, true) || this.#blockToPopMany(into, timeoutMs);
   }
 
-  /** The async form of `push`. Do not modify a record or a block until it settles. */
+  /** The async form of `push`. */
   pushAsync(item: Item, options?: AwaitOptions): Promise<void> {
     try {
       const signal = signalOf(options);
       const mayCallBack = typeof item === 'object'; // A record can have getters.
       if (!mayCallBack && this.#pushes.mayAttemptNow() && this.pushOne(item)) return Promise.resolve();
-      return this.#pushInTurn(item, signal);
+      return putItem(this.#pushes, this.#writer, item, signal);
     } catch (error) {
       return Promise.reject(error);
     }
@@ -101,18 +102,22 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
     return item === END ? undefined : item;
   }
 
-  /** The async form of `pushMany`. Do not modify `items` until it settles. */
-  async pushManyAsync(items: Readonly<Batch>, options?: PushManyOptions): Promise<void> {
-    const cancel = { signal: signalOf(options, 'onProgress') };
-    const onProgress = progressOf(options);
-    const batch = { items, total: this.countOf(items), pushed: 0 };
-    const pushed = this.#pushes.attemptOrWait(() => {
-      const before = batch.pushed;
-      const isDone = this.#pushRest(batch);
-      if (batch.pushed > before) onProgress(batch.pushed, batch.total);
-      return isDone;
-    }, cancel);
-    if (isThenable(pushed)) await pushed;
+  /** The async form of `pushMany`. A batch that must wait is read later, so do not modify it until the call settles. */
+  pushManyAsync(items: Readonly<Batch>, options?: PushManyOptions): Promise<void> {
+    try {
+      const cancel = { signal: signalOf(options, 'onProgress') };
+      const onProgress = progressOf(options);
+      const batch = { items, total: this.countOf(items), pushed: 0 };
+      const attempt: PutAttempt = (isAtCall) => {
+        const before = batch.pushed;
+        const isDone = this.#pushRest(batch, isAtCall);
+        if (batch.pushed > before) onProgress(batch.pushed, batch.total);
+        return isDone;
+      };
+      return this.#pushes.put(attempt, cancel);
+    } catch (error) {
+      return Promise.reject(error);
+    }
   }
 
   /** The async form of `popMany`. */
@@ -161,12 +166,14 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
   }
 
   // The attempts of calls that wait. Unlike the first one, they must not wait for another thread at the same end.
-  protected abstract pushOne(item: Item): boolean;
+  protected abstract pushOne(item: Item, isFirstAttempt?: boolean): boolean;
   protected abstract popOne(): Item | undefined;
   /** Pushes as many items from number `from` on as fit, and returns their number. */
   protected abstract pushSome(items: Batch, from: number, isFirstAttempt: boolean): number;
   protected abstract popSome(into: Batch, isFirstAttempt: boolean): number;
 
+  /** See `ItemWriter`. */
+  protected abstract copyItem(item: Item): Item;
   /** The number of items in a batch. Throws if it is no batch for this ring. */
   protected abstract countOf(items: Batch): number;
   /** Throws unless `into` is a batch with room for an item. */
@@ -218,11 +225,10 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
     return typeof popped === 'number' ? popped : 0;
   }
 
-  async #pushInTurn(item: Item, signal: AbortSignal | undefined): Promise<void> {
-    const pushed = this.#pushes.attemptOrWait(() => this.pushOne(item) || undefined, { signal });
-    if (isThenable(pushed)) await pushed;
-  }
-
+  readonly #writer: ItemWriter<Item> = {
+    tryPut: this.pushOne.bind(this),
+    copy: this.copyItem.bind(this),
+  };
   readonly #popOrEnd = (): Item | End | undefined => this.takeOrEnd(this.#popOne);
   readonly #popOne = (): Item | undefined => this.popOne();
 
@@ -230,10 +236,10 @@ export abstract class RingBase<Item, Batch> extends Endpoints<RingSpec> implemen
     return this.takeOrEnd(() => this.popSome(into, false) || undefined);
   }
 
-  #pushRest(batch: Progress<Batch>): true | undefined {
+  #pushRest(batch: Progress<Batch>, isFirstAttempt = false): true | undefined {
     if (this.countOf(batch.items) !== batch.total)
       throw typeError('The batch was resized or transferred while it was pushed. Leave it until the call settles.');
-    batch.pushed += this.pushSome(batch.items, batch.pushed, false);
+    batch.pushed += this.pushSome(batch.items, batch.pushed, isFirstAttempt);
     return batch.pushed === batch.total || undefined;
   }
 }

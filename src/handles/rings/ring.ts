@@ -200,6 +200,10 @@ export class Ring extends RingBase<number, Words> {
     return this.#consumer.popMany(into);
   }
 
+  protected copyItem(item: number): number {
+    return item;
+  }
+
   protected countOf(items: Words): number {
     if (isInt32Array(items)) return items.length;
     throw typeError(

@@ -126,6 +126,11 @@ export class ElementSlots extends ArraySlots implements Slots<unknown, Elements>
     if (!this.#range.accepts(item)) rejectValue('an item', this.#range, item);
   }
 
+  copy(item: unknown): unknown {
+    this.check(item);
+    return item;
+  }
+
   write(slot: number, item: unknown): void {
     this.check(item);
     this.elements[slot] = item;
@@ -163,6 +168,13 @@ export class BlockSlots extends ArraySlots implements Slots<Elements, Elements> 
   check(block: Elements): void {
     if (!this.isArray(block) || block.length !== this.itemLength)
       throw this.wrongArray(block, ` of ${this.itemLength} elements`);
+  }
+
+  copy(block: Elements): Elements {
+    this.check(block);
+    const copied = this.newBatch(1); // A Buffer's `slice` would return a view.
+    copied.set(block);
+    return copied;
   }
 
   write(slot: number, block: Elements): void {

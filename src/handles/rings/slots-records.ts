@@ -45,6 +45,7 @@ function placesOf(fields: Fields<ScalarType>): Place[] {
 
 interface Access {
   check(record: Item): void;
+  copy(record: Item): Item;
   write(slot: number, record: Item): void;
   read(slot: number): Item;
   /** For each field. The caller checks the value. */
@@ -65,6 +66,7 @@ function accessTo(fields: Fields<ScalarType>, memory: Words): Access {
     arrays,
     `{
       check(record) { ${checkedValuesSource(fields)} },
+      copy(record) { ${checkedValuesSource(fields)} return ${recordSource(fields, (i) => `v${i}`)}; },
       write(slot, record) { ${checkedValuesSource(fields)} ${stores.join(' ')} },
       read: (slot) => (${recordSource(fields, (i) => loads[i])}),
       load: [${loads.map((load) => `(slot) => ${load}`)}],
@@ -82,6 +84,10 @@ function accessTo(fields: Fields<ScalarType>, memory: Words): Access {
   });
   return {
     check: (record) => checkedValues(fields, record),
+    copy(record) {
+      const values = checkedValues(fields, record);
+      return Object.fromEntries(Object.keys(fields).map((name, i) => [name, values[i]]));
+    },
     write(slot, record) {
       for (const [i, value] of checkedValues(fields, record).entries()) store[i](slot, value);
     },
@@ -123,6 +129,7 @@ export class RecordSlots implements Slots<Item, Item[]> {
   readonly hasRuns = false;
   // `declare`: see RingEnd.
   declare readonly check: Access['check'];
+  declare readonly copy: Access['copy'];
   declare readonly write: Access['write'];
   declare readonly read: Access['read'];
   readonly #memory: Words;
@@ -133,6 +140,7 @@ export class RecordSlots implements Slots<Item, Item[]> {
   constructor(fields: Fields<ScalarType>, memory: Words) {
     const access = accessTo(fields, memory);
     this.check = access.check;
+    this.copy = access.copy;
     this.write = access.write;
     this.read = access.read;
     this.#memory = memory;

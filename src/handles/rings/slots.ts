@@ -39,6 +39,8 @@ export interface Slots<Item = unknown, Batch = unknown> {
   readonly hasRuns: boolean;
   /** Throws what `write` would. */
   check(item: Item): void;
+  /** Returns an equal item that shares no memory with this one. Throws what `write` would. */
+  copy(item: Item): Item;
   write(slot: number, item: Item): void;
   read(slot: number): Item;
 

@@ -315,6 +315,10 @@ export class TypedRing<Item, Batch = BatchOf<Item>> extends RingBase<Item, Batch
     return count;
   }
 
+  protected copyItem(item: Item): Item {
+    return this.#slots.copy(item);
+  }
+
   protected countOf(items: Batch): number {
     return this.#slots.countOf(items);
   }

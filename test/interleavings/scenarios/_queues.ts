@@ -299,6 +299,10 @@ export function twoProducers(capacity: number): Rows<Queue> {
     'push and pushAsync wait': [{ a: [push(1)], b: [pushAsync(11)], consumer: [pop(2)] }, HALF_EMPTIED],
     'one closes': [{ a: [push(1), close], b: [push(11)], consumer: [drain, nothingMore('b')] }],
     'the consumer closes': [{ a: [push(1)], b: [pushAsync(11)], consumer: [close, drain, nothingMore('a', 'b')] }],
+    'close does not overtake a pushAsync that has room': [
+      { a: [during(pushAsync(1), close)], b: [push(11)] },
+      { last: drain, verify: (notes) => assert.ok(itemsOf(Object.values(notes).flat(), 'received').includes(1)) },
+    ],
     'close wakes both': [
       { a: [push(1)], b: [push(11)], main: [close] },
       { ...FULL, last: drain },

@@ -11,6 +11,7 @@ import {
   oneToOne,
   pop,
   push,
+  pushAsync,
   type Queue,
   receive,
   tryPop,
@@ -149,6 +150,10 @@ const SHARED_ENDS: Rows<Ring> = {
   'tryPush fails only if the ring is full': [
     { a: [tryPush(1)], b: [tryPush(11)] },
     { verify: (notes) => assert.ok(!JSON.stringify(notes).includes('rejected')) },
+  ],
+  "pushAsync outlasts a terminated holder of the producers' lock": [
+    { a: [push(1)], main: [pushAsync(11), close], consumer: [drain] },
+    { victim: 'a', withinMs: 300 },
   ],
   'two producers and two consumers': [{ a: [push(1)], b: [push(11)], c: [pop()], d: [pop()] }],
   'a consumer sees no end while items are left': [
