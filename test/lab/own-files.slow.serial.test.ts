@@ -6,6 +6,8 @@ import { FLAGS, readRunRequest } from '../../src/cli/lab/request.ts';
 import { readArguments } from '../../src/cli/terminal/arguments.ts';
 import { planLab } from '../../src/lab/measure/measure.ts';
 import { runPlan } from '../../src/lab/measure/run.ts';
+import { SETTINGS } from '../../src/lab/plan/settings.ts';
+import { readEvidence } from '../../src/machine/threads/evidence.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 function save(text: string) {
@@ -52,6 +54,20 @@ test('long calls are not sliced, and each is counted once', async () => {
   expect(slices).toBeUndefined();
   expect(ops).toBeGreaterThan(0);
   expect(ops).toBeLessThanOrEqual(durationNs / 9e6);
+});
+
+test('the threads of the garbage collector are no disturbance to a function that allocates', async ({ skip }) => {
+  skip(readEvidence().runDelayNs === null, 'this system does not count run-queue delay');
+  const file = save(`const kept = new Array(200_000);
+    let calls = 0;
+    export const row = { setup: () => 0, threads: [() => (kept[calls++ % kept.length] = [{ calls }])] };`);
+  const [{ threads, durationNs }] = (await measure(file, '--threads', '2', '--section', 'calls')).row.trials;
+  for (const { loss: { lostNs = Number.NaN, rivalNs = 0 } = {}, times } of threads) {
+    expect(rivalNs).toBeGreaterThan(0);
+    const offCpuNs = Math.max(durationNs, (1e6 * SETTINGS.quick.trialMs) / 2) - Number(times.cpuNs);
+    const explainedNs = Math.min(Number(times.runDelayNs), rivalNs);
+    expect(lostNs).toBeLessThanOrEqual(Math.max(0, offCpuNs - explainedNs));
+  }
 });
 
 const counter = (add: string) =>

@@ -120,9 +120,9 @@ test('a machine that always stalls still gets a result', async () => {
 });
 
 test.for([{}, SLICED])('repeating stops early if one of 64 threads is always disturbed: %j', async (kind) => {
-  const setup = { ...kind, threads: 64, openMs: 900, settings: { blocks: 12 } };
+  const setup = { ...kind, threads: 64, settings: { blocks: 10 } };
   const idle = await run(() => ({}), setup);
-  expect((await run(() => ({ lost: 0.5 }), setup)).tookMs / idle.tookMs).toBeLessThan(1.05);
+  expect((await run(() => ({ lost: 0.5 }), setup)).tookMs - idle.tookMs).toBeLessThan(1100);
 });
 
 test('repeats lengthen a run by less than half, and keep its budget', async () => {

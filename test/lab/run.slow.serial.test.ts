@@ -72,7 +72,10 @@ const runOf = (cells: readonly PlannedCell[], settings: Partial<Settings>) =>
   runPlan(planOf(cells), new Map(), { ...SETTINGS, sliceMs: 4, ...settings }, 1, quiet, new AbortController().signal);
 
 test('cases share the workers of the run, and each visit has its own instance of the modules', async () => {
-  const runs = await runOf([telling('a'), telling('b')], { blocks: 4, blocksPerVisit: 2, mostWarmupTrials: 0 });
+  // Oversubscribed cases repeat no trial, so their calls can be counted on a busy machine too.
+  const placement = { ...planned('work').placement, oversubscribed: true };
+  const cells = ['a', 'b'].map((id) => ({ ...telling(id), placement }));
+  const runs = await runOf(cells, { blocks: 4, blocksPerVisit: 2, mostWarmupTrials: 0 });
   expect(
     new Set(runs.flatMap(({ trials }) => trials.flatMap(({ threads }) => threads.map(({ sum }) => sum)))).size,
   ).toBe(2);
