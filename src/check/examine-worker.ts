@@ -1,5 +1,6 @@
 /** A worker that explores programs. Reports the number of each job that it begins. */
 import { parentPort } from 'node:worker_threads';
+import { acceptIfAnswer } from '../kernel/accept-answer.ts';
 import { subjectAt } from '../kernel/registry.ts';
 import { examine } from './examine.ts';
 import type { Answer, ExamineJob } from './examine-all.ts';
@@ -13,6 +14,7 @@ export default async function examineJob({ job, at }: { job: ExamineJob; at: num
   parentPort?.postMessage(at);
   const { subject, index, seed, races, schedule } = job;
   try {
+    await acceptIfAnswer(subject);
     new Library({ driver: subject }); // reports a file outside the dialect, which Node.js may not be able to import
     const plans = await programsFor(await subjectAt(subject));
     if (typeof plans === 'string') throw new Error(`There are no programs for ${subject}.`);

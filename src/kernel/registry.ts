@@ -5,6 +5,7 @@ import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { AnySubject, Kind, Legend, ScenarioSpec } from '../contract.ts';
 import { PROJECT } from '../io/paths.mjs';
+import { acceptIfAnswer } from './accept-answer.ts';
 import { completeDescriptor } from './descriptor-defaults.ts';
 import { KINDS, type KindRules } from './kinds.ts';
 import { legendError } from './legend.ts';
@@ -52,6 +53,7 @@ export async function discover(
   const subjectFolders = new Set(Object.values(KINDS).flatMap((kind) => kind.folders));
   const builtIn = (await Promise.all([...subjectFolders].map((folder) => kernelFiles(join(PROJECT, folder))))).flat();
   const named = (await Promise.all(also.map((path) => namedFiles(resolve(path))))).flat();
+  await Promise.all(named.map(acceptIfAnswer));
   const subjectFiles = new Set([...builtIn, ...named]);
   const scenarioFiles = (
     await Promise.all(Object.values(KINDS).map((kind) => kernelFiles(join(PROJECT, kind.scenarios))))
@@ -132,6 +134,9 @@ async function load<Spec extends { name: string }>(
   if (isUsers && 'create' in descriptor && 'open' in descriptor) throw new ContractError(`${path}: ${OWN_CODE}`);
   if (isUsers) completeDescriptor(descriptor, path);
   const stem = basename(path, '.ts');
+  // Learners are told to leave the descriptor alone, so the copy of an answer is named after its file.
+  if (descriptor.family === 'exercise' && descriptor.name !== stem)
+    Object.assign(descriptor, { name: stem, title: `${descriptor.title} (${stem})` });
   const complaints = [
     ...(descriptor.name === stem
       ? []

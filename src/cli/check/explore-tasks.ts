@@ -4,6 +4,7 @@ import { findModule } from '../../adapter/inspect.ts';
 import { CompileError, Library } from '../../check/explore/compile/library.ts';
 import type { Planned } from '../../check/plan.ts';
 import { programsFor } from '../../check/programs-for.ts';
+import { acceptIfAnswer } from '../../kernel/accept-answer.ts';
 import { ContractError, discover, type FoundSubject, namedFiles, OWN_CODE } from '../../kernel/registry.ts';
 import { type Arguments, knownName, pathList } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/failure.ts';
@@ -43,6 +44,7 @@ export async function exploreTasks(
 
 /** `discover` imports the file, which would run a program for real. A file in the kernel dialect has only declarations. */
 async function requireAlgorithm(file: string): Promise<void> {
+  await acceptIfAnswer(file);
   try {
     new Library({ driver: file });
   } catch (error) {

@@ -81,7 +81,7 @@ export default defineExercise<RingSpec>({
   hints: [
     'Give every word exactly one writer. What must the producer know about the consumer to tell that the ring is full, and what must the consumer know to tell that it is empty?',
     'Count the pushes in TAIL and the pops in HEAD, and never reset them. Item i is in slot i & (capacity - 1), and the ring holds (TAIL - HEAD) | 0 items. Each side uses its slot first and then publishes its counter with Atomics.store; the other side reads that counter with Atomics.load.',
-    'init stores the capacity in a word. tryPush: return false if ((tail - Atomics.load(words, HEAD)) | 0) is the capacity; write the slot; Atomics.store(words, TAIL, (tail + 1) | 0). tryPop: return false if head === Atomics.load(words, TAIL); copy the slot to into[at]; Atomics.store(words, HEAD, (head + 1) | 0). Keep HEAD and TAIL LINE_WORDS apart.',
+    'init stores the capacity in a word. tryPush: return false if ((tail - Atomics.load(words, HEAD)) | 0) is the capacity; write the slot; Atomics.store(words, TAIL, (tail + 1) | 0). tryPop: return false if head === Atomics.load(words, TAIL); copy the slot to into[at]; Atomics.store(words, HEAD, (head + 1) | 0).',
   ],
   mistakes: [
     {
