@@ -10,15 +10,20 @@ export type BoundFunction = (...args: (Int32Array | number)[]) => number | boole
 /** A kernel's exports as functions that take `Int32Array` words over `memory` instead of addresses. */
 export function instantiate(module: WebAssembly.Module, memory: WebAssembly.Memory): Record<string, BoundFunction> {
   const { exports } = new WebAssembly.Instance(module, { env: { memory, nowNs } });
+  // V8 replaces `memory.buffer` when any shared memory of this thread grows. Views of the earlier buffers stay valid.
+  const buffers = new WeakSet<ArrayBufferLike>([memory.buffer]);
+  const address = (arg: Int32Array | number): number => {
+    if (typeof arg === 'number') return arg;
+    if (!buffers.has(arg.buffer)) {
+      if (arg.buffer !== memory.buffer)
+        throw new TypeError('The array is not in the kernel’s memory. Allocate it there.');
+      buffers.add(arg.buffer);
+    }
+    return arg.byteOffset;
+  };
   return Object.fromEntries(
     Object.entries(exports)
       .filter((entry): entry is [string, (...args: number[]) => number] => typeof entry[1] === 'function')
-      .map(([name, call]) => [name, (...args) => call(...args.map((arg) => address(arg, memory)))]),
+      .map(([name, call]) => [name, (...args) => call(...args.map((arg) => address(arg)))]),
   );
-}
-
-function address(arg: Int32Array | number, memory: WebAssembly.Memory): number {
-  if (typeof arg === 'number') return arg;
-  if (arg.buffer !== memory.buffer) throw new TypeError('The array is not in the kernel’s memory. Allocate it there.');
-  return arg.byteOffset;
 }
