@@ -9,6 +9,7 @@ import {
   isObject,
   LEAST_SERVED,
   type LockSpec,
+  listed,
   mostOversubscribed,
   pickAll,
   type SectionSpec,
@@ -51,18 +52,27 @@ export const fairness: SectionSpec = sectionFor('lock', {
   takeaways,
 });
 
-/** The least served thread of the least fair lock, and of the fairest. @returns nothing without two locks. */
-function extremes(found: Findings): Figure[] {
+/** Returns the share of each lock's least served thread, the smallest first. */
+function sharesOf(found: Findings): Figure[] {
   const rows = pickAll(found, { sections: ['fairness', 'fairness-custom'] });
   const shares = rows.flatMap((row) => found.figure(row, undefined, { label: row.cell.subject }, LEAST_SERVED));
-  shares.sort((a, b) => a.estimate - b.estimate);
+  return shares.sort((a, b) => a.estimate - b.estimate);
+}
+
+/** Returns the shares of the least fair lock and of the fairest, or nothing without two locks. */
+function extremes(found: Findings): Figure[] {
+  const shares = sharesOf(found);
   return shares.length < 2 ? [] : [shares[0], shares[shares.length - 1]];
 }
 
-function sentence([lowest, highest]: readonly Figure[], { record }: Findings): string {
+function sentence([lowest, highest]: readonly Figure[], found: Findings): string {
+  const { record } = found;
+  const unfair = sharesOf(found).filter(({ estimate, label }) => estimate < 0.5 && label !== lowest.label);
+  const names = new Set(unfair.flatMap(({ label }) => label ?? []));
+  const others = names.size > 0 ? ` (also under half with ${listed([...names])})` : '';
   const [cell] = record.cells.filter(({ id }) => id === lowest.cells[0]);
   const setting = `${counted(cell.threads, 'thread')} on ${counted(cpusOf(cell, record), 'CPU')}`;
-  const start = `Of ${setting}, the least served gets ${statedValue(lowest)} of an equal share with ${lowest.label}`;
+  const start = `Of ${setting}, the least served gets ${statedValue(lowest)} of an equal share with ${lowest.label}${others}`;
   const isClear = (lowest.high ?? Number.POSITIVE_INFINITY) < (highest.low ?? 0);
   return isClear
     ? `${start}, and ${statedValue(highest)} with ${highest.label}`

@@ -1,4 +1,5 @@
 import {
+  clearGain,
   counted,
   type Figure,
   type Findings,
@@ -41,11 +42,13 @@ export const scaling: SectionSpec = sectionFor('ring', {
   takeaways: [{ figures, sentence }],
 });
 
-/** Vyukov's ring with the fewest and the most threads, the faster first. */
+/** Vyukov's ring with the fewest and the most threads, the faster first. If those tie, its fastest and slowest case. */
 function ends(found: Findings): SummaryRow[] {
   const rows = pickAll(found, { section: 'scaling', subject: VYUKOV });
   const counts = outermost(rows.map(({ cell }) => cell.threads));
-  return rows.filter(({ cell }) => counts.includes(cell.threads));
+  const [faster, slower] = rows.filter(({ cell }) => counts.includes(cell.threads));
+  const isUneven = !clearGain(found, faster, slower) && clearGain(found, rows[0], rows.at(-1));
+  return isUneven ? [rows[0], rows[rows.length - 1]] : [faster, slower];
 }
 
 function figures(found: Findings): Figure[] {

@@ -81,6 +81,24 @@ describe('the first sentence says who wins where', () => {
   });
 });
 
+describe('a section that is not about the fastest row', () => {
+  test('names every lock that starves a thread', async () => {
+    const least: Record<string, number> = { tas: 0.15, ttas: 0.2, futex: 0.8, 'mcs-park': 1 };
+    const record = await experiment(['locks', '--section', 'fairness'], (name, { threads }) => {
+      const share = least[name] ?? 0.9;
+      return { ns: 2000, shares: [share, 2 - share, ...Array(threads - 2).fill(1)].map((part) => part / threads) };
+    });
+    expect(facts(record)[0]).toMatch(/ 15 tas ttas 100 mcs-park$/);
+  });
+
+  test('says that a queue slows down between two equal ends', async () => {
+    const record = await run('ringbuf --section scaling', (_, { producers, consumers }) =>
+      producers === 1 && consumers === 4 ? 303 : 100 + producers * consumers * 0.1,
+    );
+    expect(facts(record)).toEqual(['1 1 ring(mpmc-vyukov) 3.0x 1 4']);
+  });
+});
+
 describe('the effect of a parameter', () => {
   test.for(['--section capacity', '--capacity 16,128,1024,8192'])(
     'names the smallest best value: %s',

@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
+import { steadyLoad } from '../../labs/ringbuf/load.ts';
+import { Findings } from '../../src/lab/conclude/findings.ts';
+import { sectionTakeaways } from '../../src/lab/conclude/section-takeaways.ts';
 import { loadPoints } from '../../src/results/values/load.ts';
 import { summarize } from '../../src/results/values/summary.ts';
+import { subjects } from '../labs/invented-runs.ts';
 import { recordedRun } from './recorded-runs.ts';
 
-test('two stalled trials of six move neither the p50 nor the p99', () => {
+test('two stalled trials of six move neither the p50 nor the p99, which the takeaway states', () => {
   const record = recordedRun('ringbuf');
   const cell = record.cells.find(({ id }) => id.endsWith('/ring()/js/2/cores/itemsPerSecond=10000'))!;
   const medians = [1000, 1000, 1000, 1000, 30_000, 30_000];
@@ -11,4 +15,8 @@ test('two stalled trials of six move neither the p50 nor the p99', () => {
   const cells = record.cells.map((one) => (one === cell ? { ...cell, trials } : one));
   const points = summarize({ ...record, cells }).flatMap(loadPoints);
   expect(points.find(({ row }) => row.cell.id === cell.id)).toMatchObject({ p50Ns: 1000, p99Ns: 1200 });
+
+  const found = new Findings({ ...record, cells }, subjects);
+  const [{ answer }] = sectionTakeaways(found, [steadyLoad], null);
+  expect(answer.split(';')[0]).toMatch(/ 1\.0 µs.* 1\.2 µs.* \d+(\.\d)? %/);
 });
