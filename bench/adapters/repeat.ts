@@ -2,6 +2,7 @@
  * Each thread calls its function of a user's scenario until the trial ends. A call may wait for another thread's next call,
  * as a blocking pop does, so no thread leaves while another is inside its function.
  */
+
 import { setImmediate as immediate } from 'node:timers/promises';
 import { relax, STAY_CLOSE } from '../../src/atomics/backoff.ts';
 import { nowNs } from '../../src/atomics/clock.ts';
@@ -9,18 +10,36 @@ import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import { parkFor } from '../../src/atomics/wait.ts';
 import type { i32, ScenarioSpec, Words } from '../../src/contract.ts';
 import { begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
-import { EXIT, GUARDED, NAP, OPS, PARAM, PRODUCING, STAGE, STOP, TRIAL } from '../../src/lab/harness/protocol.ts';
-import { calls } from './thread-function.ts';
+import { writeItemCount } from '../../src/lab/harness/item-count.ts';
+import {
+  EXIT,
+  FAILED_TRIES,
+  GUARDED,
+  NAP,
+  OPS,
+  PARAM,
+  PRODUCING,
+  STAGE,
+  STOP,
+  SUM,
+  TRIAL,
+} from '../../src/lab/harness/protocol.ts';
+import { callUntil, isAsync, progress } from './call-loops.ts';
+import { calls, hasWorkers } from './thread-function.ts';
 
 const THREADS = PARAM;
+/** 1 if the thread has started workers. It reaches `figures` as `sum`, since this scenario has no checksum. */
+const HAS_WORKERS = SUM;
 /** The threads that have stopped calling, summed over the visit's trials. */
 const IDLE = GUARDED;
 /** The scenario has a word for each thread, with the id of its current call. The calls of the trial itself share one id. */
 const NO_CALL = 0;
 const TIMED_CALLS = 1;
 
-/** Short enough for V8 to optimize a batch as a whole function during the warm-up. */
-const BATCH_CALLS = 1024;
+/** Short enough for V8 to optimize a batch as a whole function during the warm-up. It is prime, so that its samples miss no periodic result. */
+const BATCH_CALLS = 1021;
+/** In a visit's first trials, which belong to its warm-up, every result is inspected. */
+const PROBE_TRIALS = 3;
 /** After a trial, a thread keeps calling for at most so long, in case its calls starve the others. */
 const MAX_OVERTIME_MS = 250;
 /** A thread with longer calls does not keep calling, because that would double the length of the run. */
@@ -32,64 +51,20 @@ const MAX_NAP_MS = 1;
 /** The length of a pause, as a multiple of the call before it. */
 const PAUSE_FACTOR = 2;
 
-/** Results are stored, so that V8 cannot remove the code that computes them. A typed array boxes no number. */
-const sink = { numbers: new Float64Array(1), value: undefined as unknown };
-/** This replaces `callSync` once the function has returned a promise. */
-let callAsync: typeof callSync | undefined;
 /** The mean length of a call in the last trial. */
 let callMs = 0;
 
-function consume(result: unknown): void {
-  if (typeof result === 'number') sink.numbers[0] = result;
-  else sink.value = result;
-}
-
-/**
- * Calls the function at least once and at most `limit` times, until a control word has the value `end`. Returns how often.
- *
- * The word is read plainly, because an atomic load would add a third to a call of 20 ns. That is safe: a stale value only
- * prolongs the batch, and the caller decides by an atomic load.
- */
-function callSync(control: Words, word: i32, end: i32, limit: i32): number | Promise<number> {
-  const { run, shared, thread } = calls.last;
-  let count = 0;
-  do {
-    const result = run(shared, thread);
-    count++;
-    if (result instanceof Promise) return turnAsync(result, count);
-    consume(result);
-  } while (count < limit && control[word] !== end);
-  return count;
-}
-
-async function turnAsync(result: Promise<unknown>, count: number): Promise<number> {
-  callAsync = createAsyncLoop();
-  await result;
-  return count;
-}
-
-/** V8 checks the locals of an async function again after each `await`, but treats the variables of a closure as constants. */
-function createAsyncLoop(): typeof callSync {
-  const { run, shared, thread } = calls.last;
-  return async (control, word, end, limit) => {
-    let count = 0;
-    do {
-      const result = run(shared, thread);
-      count++;
-      // A promise stores its own result.
-      if (result instanceof Promise) await result;
-      else consume(result);
-    } while (count < limit && control[word] !== end); // plain: see callSync
-    return count;
-  };
-}
-
-function callUntil(control: Words, word: i32, end: i32, limit: i32): number | Promise<number> {
-  return callAsync ? callAsync(control, word, end, limit) : callSync(control, word, end, limit);
+function probe(result: unknown): number {
+  calls.last.emptyResults.probe(result);
+  return 0;
 }
 
 export async function repeat(callIds: Words, control: Words, mine: Words, self: i32): Promise<void> {
   const beganNs = nowNs();
+  const { items, emptyResults } = calls.last;
+  const isProbe = Atomics.load(control, TRIAL) <= PROBE_TRIALS; // [relaxed] pairs with the main thread's store
+  const counter = items ?? (isProbe ? probe : undefined);
+  progress.items = 0;
   Atomics.store(callIds, self, TIMED_CALLS); // [relaxed] pairs with the load in releaseOthers
   begin(control, mine[THREADS]); // plain: own words
   // A long call that began before the last thread had started would count in full, so all threads wait for that one.
@@ -97,8 +72,11 @@ export async function repeat(callIds: Words, control: Words, mine: Words, self: 
   const startMs = performance.now();
   let count = 0;
   do {
-    const batch = callUntil(control, STOP, 1, BATCH_CALLS);
-    count += typeof batch === 'number' ? batch : await batch;
+    const batch = callUntil(control, STOP, 1, BATCH_CALLS, counter);
+    const made = typeof batch === 'number' ? batch : await batch;
+    count += made;
+    // The end of the trial is more likely to fall into a long call, so a shorter batch is no fair sample.
+    if (made === BATCH_CALLS && counter === undefined) emptyResults.sample(progress.lastResult);
   } while (Atomics.load(control, STOP) === 0); // [acquire] pairs with the main thread's store
   callMs = (performance.now() - startMs) / count;
   mine[OPS] = count; // plain: own words, published by the worker's add to FINISHED
@@ -107,7 +85,11 @@ export async function repeat(callIds: Words, control: Words, mine: Words, self: 
 
 /** The harness calls it after this thread's timed part. */
 export async function afterTrial(callIds: Words, control: Words, mine: Words, self: i32): Promise<void> {
-  if (callMs <= MAX_OVERTIME_CALL_MS) mine[OPS] += await callInOvertime(control); // plain: as in `repeat`
+  if (callMs <= MAX_OVERTIME_CALL_MS) mine[OPS] += await callInOvertime(control); // plain: as in `repeat`, and so below
+  const { items, emptyResults } = calls.last;
+  if (items) writeItemCount(mine, progress.items);
+  mine[FAILED_TRIES] = mine[OPS] * emptyResults.share;
+  mine[HAS_WORKERS] = Number(hasWorkers);
   await releaseOthers(callIds, control, mine, self);
 }
 
@@ -118,8 +100,11 @@ async function callInOvertime(control: Words): Promise<number> {
   let count = 0;
   // [acquire] pairs with the sub in `leave`
   while (Atomics.load(control, PRODUCING) !== 0 && performance.now() < deadlineMs)
-    count += await callUntil(control, PRODUCING, 0, limit);
-  return Math.max(0, count - 1); // the last call has ended too late
+    count += await callUntil(control, PRODUCING, 0, limit, calls.last.items);
+  if (count === 0) return 0;
+  // The last call has ended too late.
+  progress.items -= progress.lastItems;
+  return count - 1;
 }
 
 /**
@@ -142,7 +127,7 @@ async function releaseOthers(callIds: Words, control: Words, mine: Words, self: 
     const before = Array.from({ length: threads }, (_, thread) => callOf(thread));
     const resumeMs = performance.now() + pauseMs;
     for (let leftMs = pauseMs; leftMs > 0 && !isOver(); leftMs = resumeMs - performance.now()) {
-      if (callAsync) await immediate(); // the last call may have left work in the event loop
+      if (isAsync()) await immediate(); // the last call may have left work in the event loop
       // With more threads than CPUs, spinning would delay the threads that have yet to return.
       if (leftMs > WAKE_UP_MS) parkFor(mine, NAP, 0, Math.ceil(1000 * Math.min(leftMs, MAX_NAP_MS)));
     }
@@ -160,7 +145,7 @@ async function releaseOthers(callIds: Words, control: Words, mine: Words, self: 
     Atomics.store(mine, STAGE, 2 * trial - 1); // [relaxed] as above
     Atomics.store(callIds, self, id); // [relaxed] as above
     const startMs = performance.now();
-    await callUntil(control, STOP, 1, 1);
+    await callUntil(control, STOP, 1, 1, calls.last.items);
     // A pause shrinks gradually, because the thread that this call has released may be slow to wake up.
     pauseMs = Math.max(PAUSE_FACTOR * (performance.now() - startMs), pauseMs / 2);
   }
@@ -194,4 +179,5 @@ export default {
   sizeWords: (_, { threads }) => Math.ceil(threads / LINE_WORDS) * LINE_WORDS,
   init(): void {},
   violations: () => [],
+  figures: (threads) => ({ threadsWithWorkers: threads.filter(({ sum }) => sum > 0).length }),
 } satisfies ScenarioSpec;

@@ -1,25 +1,42 @@
 /** A function of a user's scenario (docs/guide/experiments.md) as a subject. src/lab/adapter has the descriptor. */
+import { subscribe } from 'node:diagnostics_channel';
 import { type Connection, loadScenario } from '../../src/adapter/connection.ts';
+import { restorePorts } from '../../src/adapter/ports.ts';
+import { countsItems, type Scenario } from '../../src/adapter/scenario.ts';
 import type { Peer, Words } from '../../src/contract.ts';
 import { Attached } from '../ring/_attached.ts';
+import { EmptyResults } from './empty-results.ts';
 
 interface Call {
   readonly run: (shared: unknown, thread: number) => unknown;
   readonly shared: unknown;
   readonly thread: number;
+  readonly items: Scenario['items'];
+  readonly emptyResults: EmptyResults;
 }
 
 export const calls = new Attached<Call>();
 
+/** Whether this thread has started a worker or a process. */
+export let hasWorkers = false;
+
 async function attach(words: Words, connection: unknown): Promise<void> {
-  const { shared, options, ...source } = connection as Connection;
-  const { threads } = await loadScenario(source);
+  const { shared: cloned, options, ports = [], ...source } = connection as Connection;
+  for (const channel of ['worker_threads', 'child_process'])
+    subscribe(channel, () => {
+      hasWorkers = true;
+    });
+  const scenario = await loadScenario(source);
+  const { threads } = scenario;
   const { thread } = options;
   const run = threads[Math.min(thread, threads.length - 1)];
   // Loading the library takes time, and only a file that imports it can have its objects.
   const usesLibrary = source.prepared.files.values().some(({ imports }) => imports.has('crosscore'));
   const library = usesLibrary && (await import('./open-objects.ts'));
-  calls.add(words, { run, shared: library ? library.openObjects(shared) : shared, thread });
+  const shared = library ? library.openObjects(cloned) : cloned;
+  restorePorts(ports);
+  const items = countsItems(scenario) ? scenario.items?.bind(scenario) : undefined;
+  calls.add(words, { run, shared, thread, items, emptyResults: new EmptyResults(new Set(threads).size > 1) });
 }
 
 /** What a measured thread needs of the descriptor. */

@@ -3,6 +3,7 @@
 import { STDERR, writeOutputDirectly } from '../handles/threads/output.ts';
 import { type Adapter, type AdapterKind, adapterIn, type Methods, type OpenOptions } from './adapter.ts';
 import { load } from './load.ts';
+import type { AssignedPort } from './ports.ts';
 import type { Prepared } from './prepare.ts';
 import { type Scenario, scenariosIn } from './scenario.ts';
 
@@ -17,6 +18,8 @@ export interface AdapterSource {
 export interface Connection extends AdapterSource {
   readonly shared: unknown;
   readonly options: OpenOptions;
+  /** The message ports that were taken out of `shared`. */
+  readonly ports?: readonly AssignedPort[];
 }
 
 /** Call it in a worker. */

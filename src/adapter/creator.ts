@@ -1,19 +1,28 @@
 /** Calls an adapter's `create` in a worker, so that the module's timers, output and globals stay out of the main thread. */
+
 import { once } from 'node:events';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { moduleUrl } from '../io/paths.mjs';
 import { runningTime } from '../machine/threads/running-time.ts';
-import type { Adapter } from './adapter.ts';
+import type { CreateOptions } from './adapter.ts';
 import type { AdapterSource } from './connection.ts';
 import { withPlace } from './error-place.ts';
+import type { PortPlace } from './ports.ts';
+import type { SetupOptions } from './scenario.ts';
 
-export type Created = { readonly shared: unknown } | { readonly failure: string };
+export interface Created {
+  readonly shared: unknown;
+  readonly ports: readonly PortPlace[];
+}
+
+export type Reply = Created | { readonly failure: string };
+export type Creator = (options: CreateOptions | SetupOptions) => Created;
 
 const TIMEOUT_MS = 20_000;
 const POLL_MS = 100;
 
 /** The function blocks, and returns a structured clone. The worker does not keep the process alive. */
-export async function startCreator(source: AdapterSource): Promise<Adapter['create']> {
+export async function startCreator(source: AdapterSource): Promise<Creator> {
   const { port1, port2: port } = new MessageChannel();
   const replies = new Int32Array(new SharedArrayBuffer(4));
   const worker = new Worker(moduleUrl(new URL('./creator-worker.ts', import.meta.url)), {
@@ -33,8 +42,8 @@ export async function startCreator(source: AdapterSource): Promise<Adapter['crea
     const ranMs = runningTime(2 * POLL_MS);
     while (failure === undefined) {
       const seen = Atomics.load(replies, 0); // [acquire] before the port is read; pairs with the worker's add
-      const created: Created | undefined = receiveMessageOnPort(port1)?.message;
-      if (created && 'shared' in created) return created.shared;
+      const created: Reply | undefined = receiveMessageOnPort(port1)?.message;
+      if (created && 'shared' in created) return created;
       if (created) throw new Error(`${method} failed: ${created.failure}`);
       if (ranMs() > TIMEOUT_MS) failure = `${method} takes over ${TIMEOUT_MS / 1000} s.`;
       Atomics.wait(replies, 0, seen, POLL_MS); // pairs with the worker's notify

@@ -6,9 +6,11 @@ import { STDERR, writeOutputDirectly } from '../handles/threads/output.ts';
 import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 import { adapterIn } from './adapter.ts';
 import { asyncMethods } from './async-methods.ts';
+import { memoryUseOf } from './captured-memory.ts';
 import { withPlace } from './error-place.ts';
 import { load } from './load.ts';
-import { type Host, type Inspected, inspectExports } from './shape.ts';
+import { type Scenario, scenariosIn } from './scenario.ts';
+import { type Host, type Inspected, inspectExports, type ScenarioShape } from './shape.ts';
 
 const HOST: Host = {
   clone(value) {
@@ -28,5 +30,14 @@ const inspected = await load(prepared)
 port.postMessage({ inspected });
 
 async function inspect(exports: unknown): Promise<Inspected | string[]> {
-  return shape ? asyncMethods(adapterIn(exports), shape) : inspectExports(exports, HOST);
+  if (shape) return asyncMethods(adapterIn(exports), shape);
+  const found = inspectExports(exports, HOST);
+  if (!('scenarios' in found)) return found;
+  const scenarios: ScenarioShape[] = [];
+  for (const scenario of found.scenarios) {
+    const { threads = [] } = scenariosIn(exports).get(scenario.name) as Scenario;
+    // It serves only a warning, so data that defeats it, such as a very long linked list, must not end the run.
+    scenarios.push({ ...scenario, memoryUse: await memoryUseOf(threads, prepared).catch(() => undefined) });
+  }
+  return { scenarios };
 }

@@ -1,15 +1,28 @@
-/** A user's own test program for the model checker: docs/guide/own-code.md. */
+/** A user's own program for the model checker (docs/guide/own-code.md) or a lab (docs/guide/experiments.md). */
 
 interface ScenarioOptions {
   /** `true`: a `waitAsync` may stay pending after its value has changed, as the loser of a `Promise.race` does. */
   readonly allowPendingWaits?: boolean;
 }
 
+/** The thread count, and one value of each parameter. */
+export type SetupOptions<Param extends string = string> = { readonly threads: number } & Readonly<
+  Record<Param, number>
+>;
+
 /** An export of a module. All functions must be deterministic; those of `threads` and `after` may be async. */
-export interface Scenario<Shared = unknown> extends ScenarioOptions {
-  /** Runs once in each interleaving, or each visit of a lab, which passes the thread count. Each thread gets a structured clone of the result. */
-  setup(options?: { readonly threads: number }): Shared;
+export interface Scenario<Shared = unknown, Param extends string = string> extends ScenarioOptions {
+  /** A lab measures each combination of these values. The model checker takes the first. */
+  readonly params?: Readonly<Record<Param, readonly number[]>>;
+  /**
+   * Runs once in each interleaving, or each visit of a lab. Each thread gets a structured clone of the result.
+   * It has one argument; the rest parameter lets you destructure that, and also call `setup()` yourself.
+   */
+  setup(...options: SetupOptions<Param>[]): Shared;
   readonly threads: readonly ((shared: Shared, thread: number) => unknown)[];
+  /** Returns how many items a call has handled. A lab then counts items instead of calls. */
+  // biome-ignore lint/suspicious/noExplicitAny: each function of `threads` may return another type
+  items?(result: any, shared: Shared): number;
   /** Runs when all threads have returned, with what they returned. It fails by throwing. */
   after?(shared: Shared, results: unknown[]): unknown;
 }
@@ -21,6 +34,21 @@ export interface MainScenario extends ScenarioOptions {
 }
 
 export const MAX_SCENARIO_THREADS = 7;
+
+/** Returns the entries of `params` that are lists of numbers. A scenario may keep data of its own under that key. */
+export function paramsOf({ params }: Scenario): Record<string, readonly number[]> {
+  const isValid = (name: string, value: number): boolean =>
+    name === 'threads' ? Number.isInteger(value) && value > 0 : Number.isFinite(value);
+  const lists = Object.entries(params ?? {}).filter(
+    ([name, list]) => Array.isArray(list) && list.length > 0 && list.every((value) => isValid(name, value)),
+  );
+  return Object.fromEntries(lists);
+}
+
+/** A scenario may also keep data under `items`, or a helper of its `setup`. */
+export function countsItems({ items, setup }: Scenario): boolean {
+  return typeof items === 'function' && !String(setup).includes('this.items');
+}
 
 export function isMainScenario(value: object): value is MainScenario {
   return 'main' in value && typeof value.main === 'function' && !('threads' in value);

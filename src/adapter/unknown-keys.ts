@@ -1,6 +1,6 @@
 /** A scenario or adapter may have keys of its own. Only those that resemble a missing known key are suspect. */
 import { editDistance } from '../machine/nearest-name.ts';
-import { isMainScenario, type MainScenario, type Scenario } from './scenario.ts';
+import { countsItems, isMainScenario, type MainScenario, paramsOf, type Scenario } from './scenario.ts';
 
 /** A method of a scenario that the checker does not call, although its author may expect that. */
 export interface Helper {
@@ -14,6 +14,28 @@ export function isNearMiss(key: string, known: string): boolean {
   return editDistance(key.toLowerCase().replace(/_?(?:all|each)$/, ''), known) <= 1;
 }
 
+/** Returns the keys that may be meant for a lab, which cannot use them. */
+export function ignoredKeysOf(scenario: Scenario): Required<Helper>[] {
+  const usable = paramsOf(scenario);
+  const ignored: Required<Helper>[] = [];
+  const declared = Object.keys(scenario.params ?? {});
+  if (declared.some((name) => !(name in usable)))
+    ignored.push({
+      key: Array.isArray(scenario.params) ? 'params' : `params.${declared.find((name) => !(name in usable))}`,
+      remedy:
+        'Give each parameter a list of numbers, as in params: { bytes: [256, 4096] }. Export a row for any other variant.',
+    });
+  if (scenario.items !== undefined && !countsItems(scenario))
+    ignored.push({
+      key: 'items',
+      remedy: 'Make it a function of a call’s result, as in items: (batch) => batch.length.',
+    });
+  for (const known of ['items', 'params'].filter((name) => !(name in scenario)))
+    for (const key of Object.keys(scenario))
+      if (isNearMiss(key, known)) ignored.push({ key, remedy: `Name it ${known}.` });
+  return ignored;
+}
+
 export function helpersOf(scenario: Scenario | MainScenario): Helper[] {
   const keysBut = (called: readonly unknown[]): string[] =>
     Object.entries(scenario)
@@ -23,8 +45,8 @@ export function helpersOf(scenario: Scenario | MainScenario): Helper[] {
     return keysBut([scenario.main]).map((key) =>
       isNearMiss(key, 'setup') || isNearMiss(key, 'after') ? { key, remedy: 'move its code into main()' } : { key },
     );
-  const { setup, threads, after } = scenario;
-  const keys = keysBut([setup, ...threads, after]);
+  const { setup, threads, after, items } = scenario;
+  const keys = keysBut([setup, ...threads, after, items]);
   if (after) return keys.includes('main') ? [{ key: 'main' }] : [];
   return keys.map((key) => (isNearMiss(key, 'after') ? { key, remedy: 'name it after()' } : { key }));
 }

@@ -129,7 +129,10 @@ function* checkCase(ours: readonly Occurrence[], theirs: readonly Occurrence[], 
     yield before.length === 0 || isWorse ? ['failed', after[0]] : ['failedBefore', before[0]];
   } else if (before.length > 0) yield ['failedBefore', before[0]];
   const [setupBefore, setupAfter] = [ours, theirs].map((cells) => setupsOf(cells, [...ours, ...theirs]));
-  const isOtherMethod = differInMethod([...ours, ...theirs].map(({ record }) => record));
+  const isOtherMethod = differInMethod(
+    [...ours, ...theirs].map(({ record }) => record),
+    [ours[0].cell],
+  );
   const cause = `${against?.isSameCode ? ', same code' : ''}${isOtherMethod ? ', by another measuring method' : ''}`;
   if (against?.verdict === 'slower' && isSameWorkload(ours[0].cell, theirs[0].cell))
     return yield ['slower', (exclusionIn(theirs)?.word ?? speedText(against)) + cause];

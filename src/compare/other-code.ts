@@ -1,5 +1,7 @@
 /** Cases in which the sides ran different code, so that their ratio says little about what is being compared. */
+
 import { counted, listed } from '../io/counted.ts';
+import { predatesFinalTier } from '../results/format/method.ts';
 import type { Cell } from '../results/format/schema.ts';
 import type { Occurrence } from './cases.ts';
 import { type CaseCode, caseCode, isSameCode, isSameScenario } from './code-identity.ts';
@@ -14,9 +16,11 @@ export function differInCode(runs: readonly Occurrence[]): boolean {
   return anyPairDiffers(runs, isSameCode);
 }
 
-/** Returns whether the runs had different benchmark loops. */
+/** Returns whether the runs had different benchmark loops, warmed them up differently, or counted different things. */
 export function differInScenario(runs: readonly Occurrence[]): boolean {
-  return anyPairDiffers(runs, isSameScenario);
+  const warmUps = new Set(runs.map(({ cell, record }) => predatesFinalTier(cell, record)));
+  const units = new Set(runs.flatMap(({ cell }) => (cell.functions ? [cell.metric.ops] : [])));
+  return warmUps.size > 1 || units.size > 1 || anyPairDiffers(runs, isSameScenario);
 }
 
 /** Each pair has its own most exact hashes. Files without hashes differ from none. */

@@ -26,6 +26,8 @@ export interface ThreadOutcome {
   readonly role: string;
   /** Completed operations: items delivered, round trips. */
   readonly ops: number;
+  /** The calls of a user's function, if `ops` counts its items. */
+  readonly calls?: number;
   /** Errors that the thread detected: a wrong sequence number, a torn record. */
   readonly errors: number;
   /** Failed attempts: ring full, ring empty, lost race. */

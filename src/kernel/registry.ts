@@ -21,6 +21,8 @@ export interface Found<Spec> {
   readonly hash?: string;
   /** The file that readers are shown, if `path` only calls it. */
   readonly source?: string;
+  /** The `threads` of a user's scenario, as a result file stores them. */
+  readonly functions?: readonly { readonly name: string; readonly index: number }[];
 }
 
 export type FoundSubject<S extends AnySubject = AnySubject> = Found<S>;

@@ -232,6 +232,8 @@ export interface ThreadEvidence {
 export interface ThreadAffinity {
   /** `null`, or why the OS refused. */
   readonly set: (cpu: number) => string | null;
+  /** Lets the thread run on all these CPUs. Only Linux has it, where new threads inherit the mask. */
+  readonly allow?: (cpus: readonly number[]) => boolean;
   /** Returns the function that gives the thread its present CPUs back. */
   readonly save: () => () => void;
   /** `null`, or how the thread's mask or current CPU differs from `cpu`. */

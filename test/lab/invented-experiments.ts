@@ -3,7 +3,7 @@ import { labFor } from '../../src/cli/lab/own-module.ts';
 import { FLAGS, readRunRequest } from '../../src/cli/lab/request.ts';
 import { readArguments } from '../../src/cli/terminal/arguments.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
-import { planLab } from '../../src/lab/measure/measure.ts';
+import { type PlannedLab, planLab } from '../../src/lab/measure/measure.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { storedRequest } from '../../src/lab/plan/stored-request.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
@@ -24,13 +24,17 @@ export async function plannedFor(words: string[]) {
 }
 
 export async function experiment(words: string[], doing: (name: string, cell: PlannedCell) => number | Doing) {
-  const planned = await plannedFor(words);
+  return concludedFrom(await plannedFor(words), doing);
+}
+
+export function concludedFrom(planned: PlannedLab, doing: (name: string, cell: PlannedCell) => number | Doing) {
   const { lab, plan, request } = planned;
   const trials = recordOf(planned, (cell) => {
     const done = doing(cell.subject.spec.name, cell);
     return typeof done === 'number' ? { ns: done } : done;
   });
   const stored = {
+    lab: { ...trials.lab, name: lab.name },
     request: storedRequest(request, request.host.topology, plan),
     warnings: [...(lab.warnings?.(trials.cells) ?? [])],
   };

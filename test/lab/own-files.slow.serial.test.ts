@@ -9,26 +9,17 @@ import { runPlan } from '../../src/lab/measure/run.ts';
 import { SETTINGS } from '../../src/lab/plan/settings.ts';
 import { readEvidence } from '../../src/machine/threads/evidence.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
+import { measureRows } from './scenarios/measure-rows.ts';
 
 function save(text: string) {
   return join(temporaryFolder({ 'mine.ts': text }), 'mine.ts');
-}
-
-/** Measures one block, and returns the cases by row. */
-async function measure(...words: string[]) {
-  const args = readArguments([...words, '--quick'], FLAGS);
-  const { lab } = await labFor(args);
-  const { plan, settings } = planLab(lab, await readRunRequest(lab, args));
-  const brief = { ...settings, blocks: 1, mostWarmupTrials: 6 };
-  const runs = await runPlan(plan, new Map(), brief, 1, { visit() {}, trial() {} }, new AbortController().signal);
-  return Object.fromEntries(runs.map((run) => [run.cell.subject.spec.name, run]));
 }
 
 test('a function that throws ends only its row', async () => {
   const file = save(`import { barrier } from 'crosscore';
     export const steps = { setup: ({ threads }: { threads: number }) => barrier(threads), threads: [(step) => step.wait()] };
     export const broken = { setup: () => 0, threads: [() => 1, () => 2, () => { throw new Error('bad state'); }] };`);
-  const { broken, steps } = await measure(file, '--threads', '3', '--section', 'calls');
+  const { broken, steps } = await measureRows(file, '--threads', '3', '--section', 'calls');
   expect(broken.error).toMatch(/Thread 2 .*bad state \(mine\.ts:3\)/);
   expect([steps.error, steps.trials.length]).toEqual([null, 1]);
 });
@@ -43,14 +34,14 @@ test.for([
   const file = save(`import { ring } from 'crosscore';
     const queue = () => ring({ capacity: 2, producers: 8, consumers: 8 });
     export const row = { setup: () => [queue(), queue()], threads: [${functions}] };`);
-  const { row } = await measure(file, '--threads', '8', '--section', 'calls');
+  const { row } = await measureRows(file, '--threads', '8', '--section', 'calls');
   expect([row.error, row.trials.length]).toEqual([null, 1]);
 });
 
 test('long calls are not sliced, and each is counted once', async () => {
   const file = save(`const setup = () => new Int32Array(new SharedArrayBuffer(4));
     export const slow = { setup, threads: [(word) => Atomics.wait(word, 0, 0, 10)] }, other = slow;`);
-  const [{ slices, ops, durationNs }] = (await measure(file, '--threads', '1', '--section', 'calls')).slow.trials;
+  const [{ slices, ops, durationNs }] = (await measureRows(file, '--threads', '1', '--section', 'calls')).slow.trials;
   expect(slices).toBeUndefined();
   expect(ops).toBeGreaterThan(0);
   expect(ops).toBeLessThanOrEqual(durationNs / 9e6);
@@ -61,7 +52,7 @@ test('the threads of the garbage collector are no disturbance to a function that
   const file = save(`const kept = new Array(200_000);
     let calls = 0;
     export const row = { setup: () => 0, threads: [() => (kept[calls++ % kept.length] = [{ calls }])] };`);
-  const [{ threads, durationNs }] = (await measure(file, '--threads', '2', '--section', 'calls')).row.trials;
+  const [{ threads, durationNs }] = (await measureRows(file, '--threads', '2', '--section', 'calls')).row.trials;
   for (const { loss: { lostNs = Number.NaN, rivalNs = 0 } = {}, times } of threads) {
     expect(rivalNs).toBeGreaterThan(0);
     const offCpuNs = Math.max(durationNs, (1e6 * SETTINGS.quick.trialMs) / 2) - Number(times.cpuNs);
@@ -78,7 +69,7 @@ test.for([
   ['Atomics.add(word, 0, amount)', true],
   ['Atomics.add(word, 0, 2)', false],
 ] as const)('the lab verifies a counter with %s', async ([add, isRight]) => {
-  const { mine } = await measure('counters', counter(add), '--section', 'uncontended');
+  const { mine } = await measureRows('counters', counter(add), '--section', 'uncontended');
   expect([mine.error, mine.violations.size === 0]).toEqual([null, isRight]);
 });
 
@@ -105,8 +96,32 @@ test.for([
   const file = save(`import { open, rwlock } from 'crosscore';
     const now = (guard) => guard.release();
     export default { kind: '${kind}', create: () => rwlock(), open(shared) { const lock = open(shared); return { ${methods} }; } };`);
-  const runs = await measure(lab, file, '--param', 'threads=2', '--subjects', 'mine');
+  const runs = await measureRows(lab, file, '--param', 'threads=2', '--subjects', 'mine');
   expect(Object.values(runs).map(({ error, violations, trials }) => [error, violations.size, trials.length])).toEqual(
     Array(2).fill([null, 0, 1]),
   );
+});
+
+test('a setup whose parameter is no option keeps working, as do keys of the scenario’s own', async () => {
+  const file = save(`import { ring } from 'crosscore';
+    export const sized = { setup: (bytes = 8) => new Int32Array(new SharedArrayBuffer(bytes)), threads: [(words) => Atomics.load(words, 1)] };
+    export const factory = { setup: ring, threads: [(queue) => queue.capacity], items: [1], params: { mode: 'fast' } };`);
+  const { sized, factory } = await measureRows(file, '--threads', '1');
+  expect([sized.error, factory.error]).toEqual([null, null]);
+});
+
+test('a wrong port and a wrong count each fail their row', async () => {
+  const file = save(`export const port = { setup: () => new MessageChannel(), threads: [({ port2 }) => port2.ref()] };
+    export const count = { setup: () => 0, threads: [() => {}], items: (result) => result };`);
+  const { port, count } = await measureRows(file);
+  expect(port.error).toMatch(/'port2' belongs to thread 1/);
+  expect(count.error).toMatch(/items\(\).*found undefined/);
+});
+
+test('the model checker passes the number of functions and the first value of each parameter', async () => {
+  const file = save(`export default { params: { step: [3, 5] }, items: () => 1,
+    setup: ({ step, threads }) => ({ amount: step * threads, word: new Int32Array(new SharedArrayBuffer(4)) }),
+    threads: Array(2).fill(({ word, amount }) => Atomics.add(word, 0, amount)),
+    after({ word }) { throw new Error('sum ' + word[0]); } };`);
+  await expect(check(file)).rejects.toThrow('sum 12');
 });

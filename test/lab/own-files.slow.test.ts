@@ -115,14 +115,16 @@ describe('scenarios', () => {
   });
 
   test('a time that is divided among threads is not called the time of a call', async () => {
-    const words = [...save({ 'readers.js': READERS }), '--subjects', 'a', '--threads', '2'];
-    const { headline } = await experiment(words, (name) => (name === 'a' ? { ns: 100, shares: [0.5, 0.5] } : 1));
-    expect(headline).toBe('a completes one call every 100 ns, over all threads');
+    const words = [...save({ 'readers.js': READERS }), '--subjects', 'a', '--threads', '3'];
+    const { headline } = await experiment(words, (name) => (name === 'a' ? { ns: 100, shares: [0.5, 0.25, 0.25] } : 1));
+    expect(headline).toBe('a completes one call every 200 ns, over all threads (Calls of read)');
   });
 
-  test('a single row is compared with itself on one thread, and is doubted if it costs nothing', async () => {
+  test('a single row is compared with itself on one thread, unless it costs nothing', async () => {
     const file = save({ 'idle.js': 'export default { setup: () => 0, threads: [() => 1] };' });
-    const { headline, warnings } = await experiment(file, (_, { threads }) => 100 / threads);
+    const { headline } = await experiment(file, (name, { threads }) => (name === 'idle' ? 100 / threads : 1));
+    const { warnings, overview } = await experiment(file, (_, { threads }) => 100 / threads);
+    expect(overview?.findings.filter(({ figure }) => figure.unit === 'x')).toEqual([]);
     expect(headline).toBe('idle is 4.0x as fast with 4 threads as with 1 thread');
     expect(warnings).toMatchObject([{ code: 'scenario/empty-function', evidence: { subject: 'idle' } }]);
   });
@@ -131,6 +133,10 @@ describe('scenarios', () => {
     [READERS, ['--subjects', 'c'], /'c'/],
     [READERS, ['--threads', '1'], /a thread for each of its 2 functions/],
     [READERS, ['--machine', 'laptop'], /Leave --machine out/],
+    [READERS, ['--param', 'bytes=1'], /have no parameters/],
+    [`${READERS} a.params = { bytes: [1] };`, ['--param', 'size=1'], /'size'/],
+    [`${READERS} a.params = { x: [1, 2], y: [1, 2] };`, ['--threads', '2,3'], /At most two/],
+    [READERS.replace('() => 0', '() => new MessageChannel()'), ['--threads', '3'], /only two threads/],
     [LOCK, [], /is a lock: run /],
     ['export const work = () => 1;', [], /neither a scenario .* nor an adapter/],
     ['export default { async main() {} };', [], /only scenarios with main/],

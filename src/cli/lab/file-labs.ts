@@ -1,4 +1,5 @@
 /** `lab ./mine.js` and `lab locks ./mine.js`: checks the user's files and flags, and makes a lab of them. */
+
 import type { MeasuredKind, Shape } from '../../adapter/adapter.ts';
 import { type FoundAdapter, type FoundScenarios, findRunnable, isModulePath } from '../../adapter/inspect.ts';
 import { commandLine } from '../../io/command-line.ts';
@@ -6,13 +7,14 @@ import { shellWord } from '../../io/shell-word.ts';
 import { discover } from '../../kernel/registry.ts';
 import { adapterLab } from '../../lab/adapter/adapter-lab.ts';
 import { scenarioRows, withDistinctNames } from '../../lab/adapter/row-names.ts';
-import { scenarioLab } from '../../lab/adapter/scenario-lab.ts';
+import { declaredValues, scenarioLab } from '../../lab/adapter/scenario-lab.ts';
 import { COUNTERPARTS } from '../../lab/adapter/subjects.ts';
 import { withOwn } from '../../lab/plan/own-registry.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import { type Arguments, nameList } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
+import { readOverrides } from './scenario-params.ts';
 
 const GUIDE = 'docs/guide/experiments.md';
 
@@ -40,15 +42,11 @@ export async function labOfAdapters(lab: LabSpec, words: readonly string[], args
 
 /** @throws UsageError, ContractError */
 export async function labOfScenarios(args: Arguments): Promise<LabSpec> {
-  if (args.text('param') !== undefined)
-    throw new UsageError(
-      'A scenario has no parameters. Export one for each value, and choose the thread counts with --threads.',
-    );
   const files = (await findFiles(args.words, args)).map((file, at) => {
     const word = args.words[at];
     if ('shape' in file) throw wrongLab(word, file);
     const scenarios = file.scenarios.filter(({ threads }) => threads > 0);
-    if (scenarios.length > 0) return { ...file, scenarios };
+    if (scenarios.length > 0) return { ...file, scenarios, typed: word };
     throw new UsageError(
       `${word} has only scenarios with main(). A lab times those with setup() and threads: see ${GUIDE}.`,
     );
@@ -58,7 +56,9 @@ export async function labOfScenarios(args: Arguments): Promise<LabSpec> {
     args,
     rows.map(({ name }) => name),
   );
-  return scenarioLab(rows.filter(({ name }) => named?.includes(name) ?? true));
+  const declared = declaredValues(rows);
+  const chosen = rows.filter(({ name }) => named?.includes(name) ?? true);
+  return scenarioLab(chosen, declared, readOverrides(args, declared));
 }
 
 async function findFiles(words: readonly string[], args: Arguments): Promise<(FoundAdapter | FoundScenarios)[]> {

@@ -3,6 +3,7 @@ import type { Parameter } from '../../lab/workload/parameters.ts';
 import { UsageError } from '../terminal/failure.ts';
 import { expandRange, rejectThousandsComma, scaled, splitUnit } from '../terminal/numerals.ts';
 
+type Range = Pick<Parameter, 'name' | 'min' | 'max'> & Partial<Parameter> & { readonly allowsFractions?: boolean };
 type Units = Readonly<Record<string, number>>;
 
 /** Units match in any case. */
@@ -51,21 +52,22 @@ export function splitParams(text: string): Map<string, string[]> {
 }
 
 /** Ascending and unique. `64..1024` is 64, 128 … 1024. @throws UsageError */
-export function valuesOf(parameter: Parameter, texts: readonly string[]): number[] {
+export function valuesOf(parameter: Range, texts: readonly string[]): number[] {
   rejectThousandsComma(parameter.name, texts.join(','));
   const values = texts.flatMap((text) => expandRange(parameter.name, text, (one) => numberOf(parameter, one)));
   return [...new Set(values)].sort((a, b) => a - b);
 }
 
-function numberOf({ name, min, max }: Parameter, text: string): number {
-  const [, units = COUNTS, size = 1] = UNITS.find(([suffix]) => name.endsWith(suffix)) ?? [];
+function numberOf({ name, min, max, allowsFractions }: Range, text: string): number {
+  const [, units = COUNTS, size = 1] =
+    UNITS.find(([suffix]) => name.endsWith(suffix) || name === suffix.toLowerCase()) ?? [];
   const [number, typed] = splitUnit(text);
   const known = Object.keys(units);
   const unit = known.find((one) => one.toLowerCase() === typed.toLowerCase().replace(/[µμ]/, 'u'));
   if (Number.isNaN(number) || (typed !== '' && unit === undefined))
     throw new UsageError(`Expected a number for ${name}, alone or with a unit (${known.join(', ')}), found '${text}'.`);
   const value = scaled(number, unit === undefined ? 1 : units[unit] / size);
-  if (Number.isInteger(value) && value >= min && value <= max) return value;
+  if ((allowsFractions || Number.isInteger(value)) && value >= min && value <= max) return value;
   const found = String(value) === text ? text : `${text}, which is ${value}`;
   throw new UsageError(`Expected ${name} to be a whole number from ${min} to ${max}, found ${found}.`);
 }

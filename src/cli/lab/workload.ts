@@ -55,6 +55,8 @@ export function readWorkload(
   const registry = withOwn(lab, found);
   const named = args.text('section');
   const asked = named === undefined ? undefined : sectionList(lab, named);
+  // A user's scenarios have their values already, and always need their control.
+  if (lab.values) return undefined;
   const texts = paramTexts(lab, registry, args);
   if (texts.size === 0) return asked && { sections: asked, values: new Map() };
   const sections = sectionsWith(texts, lab, registry, asked, subjects);
@@ -71,10 +73,15 @@ export function readWorkload(
     sections.every((section) => dividesThreads(lab, section, registry, values))
   )
     values.set('threads', [...threads]);
+  requireFewSwept(values);
+  return { sections: sections.map(({ id }) => id), values };
+}
+
+/** @throws UsageError */
+export function requireFewSwept(values: Values): void {
   const swept = sweptNames(values);
   if (swept.length > MAX_SWEPT)
     throw new UsageError(`At most two parameters can be swept at once, but ${swept.join(', ')} have several values.`);
-  return { sections: sections.map(({ id }) => id), values };
 }
 
 /** Whether the section can sweep `--threads` beside these values, by dividing each count among its roles. */
@@ -135,6 +142,11 @@ export function printParameters(output: Output, lab: LabSpec, found: Registry): 
     for (const line of table(rows, { columns: output.columns, indent: 2, wrapLast: true })) output.line(line);
     output.line();
   };
+  if (lab.values) {
+    const params = [...lab.values].map(([name, list]) => ['--param', `${name}=${list.join()}`]);
+    print([['--subjects', lab.experiment?.added.join() ?? ''], ...params]);
+    return;
+  }
   for (const sections of Map.groupBy(
     sectionsForWorkload(lab),
     ({ kind, scenario }) => `${kind} ${scenario}`,

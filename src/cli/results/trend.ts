@@ -1,9 +1,11 @@
 /** `npm run trend -- DIR`: charts of the times of a folder's runs, in the order in which they were measured. */
+
 import { join } from 'node:path';
 import { trendOf } from '../../compare/ci/trend.ts';
 import { renderTrend } from '../../compare/ci/trend-page.ts';
 import { trendNotes, trendTable } from '../../compare/ci/trend-summary.ts';
 import { Incomparable } from '../../compare/compare.ts';
+import { withFunctionCases } from '../../compare/function-cases.ts';
 import { table } from '../../io/table.ts';
 import { writePage } from '../../io/write-page.ts';
 import type { Arguments } from '../terminal/arguments.ts';
@@ -25,7 +27,7 @@ export default {
 
 async function run(args: Arguments): Promise<number> {
   const { sides } = await historyOf('trend', args);
-  const trend = trendOf(sides);
+  const trend = trendOf(withFunctionCases(sides));
   if (trend.labs.every(({ points }) => points.length < 2))
     throw new Incomparable(
       `Expected two runs or series of a lab on one machine, found fewer: ${sides.length > 1 ? 'merge the machines with --same-machine' : 'name a folder with more runs'}.`,

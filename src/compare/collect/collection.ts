@@ -1,4 +1,5 @@
 /** Many runs by machine: keeps the figures of each cell, not the records, so that thousands fit in memory. */
+
 import { createHash } from 'node:crypto';
 import { isBusy } from '../../results/caveats/disturbance.ts';
 import { hasBuiltInCosts, isSimulated } from '../../results/caveats/model-error.ts';
@@ -13,6 +14,7 @@ import type { Ratio } from '../../results/values/compare-cells.ts';
 import { reorderedOf, type SeenOutcome } from '../../results/values/outcomes.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
+import { functionSplitter } from '../function-cases.ts';
 import { machineNames } from '../machines.ts';
 import { POWER_LIMITS } from '../power-limits.ts';
 import { type CellFigures, figuresOf } from './figures.ts';
@@ -146,9 +148,10 @@ export class Collection {
     for (const row of sections.flatMap(({ rows }) => rows)) machine.timings.add(row, record);
     const method = methodOf(record);
     if (method !== null) this.methods.add(method);
-    const hasParts = casesOf(record).some(({ section, home }) => section !== home);
-    const pooled = hasParts ? sectionsOf(record, ({ home }) => home) : sections;
-    const isEmpty = !pooled.map((section) => this.#addSection(section, record, machine)).includes(true);
+    const compared = functionSplitter([record])(record);
+    const hasParts = compared !== record || casesOf(record).some(({ section, home }) => section !== home);
+    const pooled = hasParts ? sectionsOf(compared, ({ home }) => home) : sections;
+    const isEmpty = !pooled.map((section) => this.#addSection(section, compared, machine)).includes(true);
     if (isEmpty) this.empty.push(path);
     const source = csvLine([student?.name, file]);
     return {

@@ -1,7 +1,6 @@
 /** What the tables call a user's files and their exports. */
 import { basename, dirname, sep } from 'node:path';
-import type { FoundScenarios } from '../../adapter/inspect.ts';
-import type { ScenarioRow } from './subjects.ts';
+import type { ScenarioFile, ScenarioRow } from './subjects.ts';
 
 interface File {
   readonly path: string;
@@ -21,7 +20,7 @@ export function withDistinctNames<Found extends File>(files: readonly Found[]): 
 }
 
 /** A row has the name of its export. A default export has that of its file, which also tells equal names apart. */
-export function scenarioRows(files: readonly FoundScenarios[]): ScenarioRow[] {
+export function scenarioRows(files: readonly ScenarioFile[]): ScenarioRow[] {
   const rows = files.flatMap((file) =>
     file.scenarios.map((shape) => ({ file, shape, name: shape.name === 'default' ? file.name : shape.name })),
   );

@@ -1,91 +1,122 @@
 /** `lab ./file.js`: the lab whose rows are the `{ setup, threads }` exports of a user's files. */
-import type { FunctionShape } from '../../adapter/shape.ts';
+import { MAX_PORT_THREADS } from '../../adapter/ports.ts';
+import type { AnySubject, Params } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import type { FoundScenario } from '../../kernel/registry.ts';
+import { functionGroups, functionTitle, SCENARIO_LAB } from '../../results/values/function-views.ts';
 import type { TableSpec } from '../conclude/overview.ts';
 import { RATE } from '../conclude/quantities.ts';
-import { ascending, atThreads, MAX_THREADS } from '../plan/thread-counts.ts';
-import type { LabSpec, SectionSpec } from '../spec.ts';
-import { emptyFunctionFor, emptyFunctionWarnings } from './empty-function.ts';
-import { distinctFunctions, type Functions, functionName, functionRate } from './function-rates.ts';
-import { emptySubject, type ScenarioRow, scenarioAt, scenarioSubject } from './subjects.ts';
+import { OSR_FLAGS, setV8Flags } from '../harness/v8-flags.ts';
+import { ascending, MAX_THREADS } from '../plan/thread-counts.ts';
+import type { LabSpec, SectionSpec, SweepContext } from '../spec.ts';
+import { pointsOf, pointText, sweptNames, type Values } from '../workload/values.ts';
+import { emptyFunctionFor } from './empty-function.ts';
+import { rowWarnings } from './row-warnings.ts';
+import { emptySubject, type OpenedRow, openRow, type ScenarioRow, scenarioAt } from './subjects.ts';
 
 const SECTION = 'calls';
 const SCENARIO = { kind: 'call', scenario: 'repeat' } as const;
 
-const BY_THREADS = { section: SECTION, sweeps: 'threads' } as const;
+/** Returns the values of each parameter in any row. */
+export function declaredValues(rows: readonly ScenarioRow[]): Values {
+  const values = new Map<string, number[]>();
+  for (const [name, list] of rows.flatMap(({ shape }) => Object.entries(shape.params)))
+    values.set(name, ascending([...(values.get(name) ?? []), ...list]));
+  return values;
+}
 
-export async function scenarioLab(rows: readonly ScenarioRow[]): Promise<LabSpec> {
-  const functions: Functions = new Map(rows.map(({ name, shape }) => [name, shape.functions]));
-  const controls = new Set(rows.flatMap(({ shape }) => shape.functions.map(emptyFunctionFor)));
-  const subjects = await Promise.all([...rows.map(scenarioSubject), ...[...controls].map(emptySubject)]);
-  const minThreads = rows.map(({ shape }) => shape.threads);
-  const question = 'How many calls per second do the threads make?';
+/** @param overrides - the values of `--param` and `--threads`. */
+export async function scenarioLab(
+  found: readonly ScenarioRow[],
+  declared: Values,
+  overrides: Values,
+): Promise<LabSpec> {
+  setV8Flags(OSR_FLAGS);
+  const values: Values = new Map([...declared, ...overrides]);
+  // A row that lacks a parameter takes the others' values, since it may share their `setup`.
+  const valuesFor = ({ shape }: ScenarioRow): Values =>
+    new Map([...values, ...Object.entries(shape.params), ...overrides]);
+  const rows = await Promise.all(found.map((row) => openRow(row, pointsOf(valuesFor(row))[0])));
+  const rowOf = (subject: AnySubject): OpenedRow | undefined => rows.find(({ name }) => name === subject.name);
+  const emptyFunctions = new Set(rows.flatMap(({ shape }) => shape.functions.map(emptyFunctionFor)));
+  const controls = await Promise.all([...emptyFunctions].map(emptySubject));
+
+  const operations = rows.some(({ shape }) => shape.countsItems) ? 'items' : 'calls';
+  const question = `How many ${operations} per second do the threads complete?`;
+  const [x = 'threads', y] = sweptNames(values).sort((a, b) => Number(a === 'threads') - Number(b === 'threads'));
+  const isSweep = x !== 'threads';
+  const [first] = pointsOf(values);
+  const sweep = ({ threads }: SweepContext, subject: AnySubject): Params[] =>
+    pointsOf(new Map([['threads', threads], ...valuesFor(rowOf(subject) as OpenedRow)]));
   const calls: SectionSpec = {
     ...SCENARIO,
     id: SECTION,
-    title: 'Calls of all threads together',
+    title: functionTitle(operations, { name: null }),
     question,
     setup: 'Each thread calls its function in a tight loop. The results are not checked.',
-    subjects: ({ name }) => functions.has(name),
-    sweep: ({ threads }) => atThreads(...threads),
-    x: 'threads',
+    subjects: (subject) => rowOf(subject) !== undefined,
+    sweep,
+    extraParams: [...values.keys()],
+    x,
+    ...(y !== undefined && { y }),
+    ...(isSweep && { custom: { when: `with ${pointText(first)}`, tunables: [], candidates: { over: [] } } }),
     views: ['curves'],
   };
+  // Only the warning about dead code reads these cases.
   const overhead: SectionSpec = {
     ...SCENARIO,
     id: 'overhead',
     title: 'The loop alone',
     question: 'How much of each call’s time is the loop around it?',
-    setup: 'One thread calls an empty function in the same loop.',
-    subjects: (subject) => subject.control === true && subjects.some(({ spec }) => spec === subject),
-    sweep: () => atThreads(1),
+    subjects: (subject) => controls.some(({ spec }) => spec === subject),
+    sweep: () => [{ threads: 1 }],
   };
+  const tables = functionGroups(rows.map(({ shape }) => shape.functions)).map(
+    (group): TableSpec => ({
+      name: functionTitle(operations, group),
+      section: SECTION,
+      sweeps: x,
+      ...(y !== undefined && { params: { [y]: first[y] } }),
+      quantity: RATE,
+    }),
+  );
   return {
-    name: 'own-scenarios',
+    name: SCENARIO_LAB,
     title: listed([...new Set(rows.map(({ file }) => file.name))]),
     question,
-    threads: (cpus, range) => ascending([...(range?.curve ?? [1, cpus]), ...minThreads]),
+    threads: (cpus, range) => values.get('threads') ?? defaultThreads(rows, range?.curve ?? [1, cpus], isSweep),
     maxThreads: MAX_THREADS,
-    own: { subjects, scenarios: [await repeatScenario(functions)] },
-    experiment: { added: [...functions.keys()], named: [] },
-    warnings: (cells) => emptyFunctionWarnings(functions, cells),
-    overview: {
-      tables: [...functionTables(functions), { ...BY_THREADS, name: calls.title, quantity: RATE }],
-      findings: [],
+    values,
+    own: {
+      subjects: [...rows.map(({ subject }) => subject), ...controls],
+      scenarios: [await repeatScenario(rowOf, operations)],
     },
+    experiment: { added: rows.map(({ name }) => name), named: [] },
+    warnings: (cells, cpus = Number.POSITIVE_INFINITY) => rowWarnings(rows, cells, cpus),
+    overview: { tables, findings: [] },
     sections: [calls, overhead],
   };
 }
 
-async function repeatScenario(functions: Functions): Promise<FoundScenario> {
-  const { path, spec } = await scenarioAt('repeat.ts');
-  const refuses: typeof spec.refuses = ({ name }, { threads }) => {
-    const needed = functions.get(name)?.length ?? 1;
-    return threads < needed ? `it needs a thread for each of its ${needed} functions` : null;
-  };
-  return { path, spec: { ...spec, refuses } };
+/** A sweep of a parameter has one thread count: that of the functions, or with a single function that of the CPUs. */
+function defaultThreads(rows: readonly OpenedRow[], curve: readonly number[], isSweep: boolean): number[] {
+  const needed = rows.map(({ shape }) => shape.threads);
+  if (rows.some(({ hasPorts }) => hasPorts)) return [MAX_PORT_THREADS];
+  if (!isSweep) return ascending([...curve, ...needed]);
+  return [Math.max(...(needed.some((threads) => threads > 1) ? needed : curve))];
 }
 
-/** Returns a table for each function of the rows that have several. The last function leads, as it has the most threads. */
-function functionTables(functions: Functions): TableSpec[] {
-  const mixed = [...functions]
-    .map(([subject, threads]) => ({ subject, shapes: distinctFunctions(threads) }))
-    .filter(({ shapes }) => shapes.length > 1);
-  // Functions correspond by name if all rows have the same names, and otherwise by position.
-  const names = new Set(mixed.flatMap(({ shapes }) => shapes.map(functionName)));
-  const isByName = mixed.every(
-    ({ shapes }) => shapes.length === names.size && new Set(shapes.map(functionName)).size === names.size,
-  );
-  const entries = mixed.flatMap(({ subject, shapes }) =>
-    shapes.map((shape, at) => ({ subject, shape, key: isByName ? functionName(shape) : at })),
-  );
-  const tables = [...Map.groupBy(entries, ({ key }) => key).values()].map((alike, at): TableSpec => {
-    const chosen = new Map<string, FunctionShape>(alike.map(({ subject, shape }) => [subject, shape]));
-    const named = [...chosen.values()].filter((shape) => shape.name !== '');
-    const titles = new Set((named.length > 0 ? named : [...chosen.values()]).map(functionName));
-    const name = `Calls of ${[...titles].join(' or ')}`;
-    return { ...BY_THREADS, name, quantity: functionRate(functions, chosen, `rate-of-function-${at}`) };
-  });
-  return tables.toReversed();
+async function repeatScenario(
+  rowOf: (subject: AnySubject) => OpenedRow | undefined,
+  operations: string,
+): Promise<FoundScenario> {
+  const { path, spec } = await scenarioAt('repeat.ts');
+  const refuses: typeof spec.refuses = (subject, { threads }) => {
+    const row = rowOf(subject);
+    if (row === undefined) return null;
+    if (row.hasPorts && Math.max(threads, row.shape.threads) > MAX_PORT_THREADS)
+      return 'its message ports connect only two threads';
+    return threads < row.shape.threads ? `it needs a thread for each of its ${row.shape.threads} functions` : null;
+  };
+  return { path, spec: { ...spec, refuses, operations } };
 }

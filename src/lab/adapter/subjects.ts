@@ -5,15 +5,17 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { MeasuredKind, Shape } from '../../adapter/adapter.ts';
 import type { AdapterSource, Connection } from '../../adapter/connection.ts';
-import { startCreator } from '../../adapter/creator.ts';
+import { type Creator, startCreator } from '../../adapter/creator.ts';
 import type { FoundAdapter, FoundScenarios } from '../../adapter/inspect.ts';
+import { assignPorts, portsAt } from '../../adapter/ports.ts';
 import type { Prepared } from '../../adapter/prepare.ts';
 import type { ScenarioShape } from '../../adapter/shape.ts';
 import { LINE_WORDS } from '../../atomics/layout.ts';
-import type { AnySubject, Kind, Peer } from '../../contract.ts';
+import type { AnySubject, Kind, Params, Peer } from '../../contract.ts';
 import { moduleUrl, PROJECT } from '../../io/paths.mjs';
 import { KINDS } from '../../kernel/kinds.ts';
 import { type FoundScenario, type FoundSubject, subjectAt } from '../../kernel/registry.ts';
+import { sharedRanges } from '../../machine/memory/shared-ranges.ts';
 import { objectsOf } from '../objects.ts';
 import type { EmptyFunction } from './empty-function.ts';
 
@@ -38,10 +40,20 @@ const ASYNC_NAMES: Readonly<Partial<Record<MeasuredKind, string>>> = {
   queue: 'ring().pushAsync()+popAsync()',
 };
 
+/** A user's file, with its path as they typed it. */
+export type ScenarioFile = FoundScenarios & { readonly typed: string };
+
 export interface ScenarioRow {
   readonly name: string;
-  readonly file: FoundScenarios;
+  readonly file: ScenarioFile;
   readonly shape: ScenarioShape;
+}
+
+/** A row whose `setup` has been tried. */
+export interface OpenedRow extends ScenarioRow {
+  readonly subject: FoundSubject;
+  readonly hasPorts: boolean;
+  readonly sharesMemory: boolean;
 }
 
 type About = Pick<AnySubject, 'kind' | 'name' | 'title' | 'family' | 'control'>;
@@ -51,10 +63,22 @@ export async function userSubject({ name, path, prepared, shape }: FoundAdapter<
   return { ...(await subjectOf({ prepared }, about, 'adapter')), source: path, hash: hashOf(prepared) };
 }
 
-export async function scenarioSubject({ name, file: { path, prepared }, shape }: ScenarioRow): Promise<FoundSubject> {
-  const about: About = { kind: 'call', name, title: `Your scenario in ${basename(path)}`, family: 'own' };
-  const subject = await subjectOf({ prepared, exportName: shape.name, isScenario: true }, about, 'adapter');
-  return { ...subject, source: path, hash: hashOf(prepared) };
+/** @param params - the values with which `setup` is tried. */
+export async function openRow(row: ScenarioRow, params: Params): Promise<OpenedRow> {
+  const { name, file, shape } = row;
+  const about: About = { kind: 'call', name, title: `Your scenario in ${basename(file.path)}`, family: 'own' };
+  const source: AdapterSource = { prepared: file.prepared, exportName: shape.name, isScenario: true };
+  const create = await startCreator(source);
+  const functions = shape.functions.map(({ isAsync: _, ...stored }) => stored);
+  const found = await subjectOf(source, about, 'adapter', create);
+  const subject = { ...found, source: file.path, hash: hashOf(file.prepared), functions };
+  try {
+    const { shared, ports } = create({ ...params, threads: Math.max(shape.threads, params.threads ?? 1) });
+    for (const port of portsAt(ports)) port.close();
+    return { ...row, subject, hasPorts: ports.length > 0, sharesMemory: sharedRanges(shared).length > 0 };
+  } catch {
+    return { ...row, subject, hasPorts: false, sharesMemory: true }; // the run reports the failure, and measures the other rows
+  }
 }
 
 export function emptySubject({ name, exportName }: EmptyFunction): Promise<FoundSubject> {
@@ -99,18 +123,26 @@ function promisesOf({ kind: adapterKind, producers, consumers }: Shape<MeasuredK
   };
 }
 
-async function subjectOf(source: AdapterSource, about: About, wraps: Peer['wraps']): Promise<FoundSubject> {
+async function subjectOf(
+  source: AdapterSource,
+  about: About,
+  wraps: Peer['wraps'],
+  started?: Creator,
+): Promise<FoundSubject> {
   const { kind } = about;
   const { path, spec: inThread } = await subjectAt(
     join(ADAPTERS, source.isScenario ? 'thread-function.ts' : 'subject.ts'),
   );
-  const create = await startCreator(source);
-  const connect: Peer['connect'] = ({ capacitySlots = 1024 }, ends) => {
-    const common = { threads: ends.length, capacity: capacitySlots, permits: 1 };
-    const shared = create(common);
-    return ends.map((role, thread): { connection: Connection } => ({
-      connection: { ...source, shared, options: { ...common, thread, ...(kind === 'ring' && { role }) } },
-    }));
+  const create = started ?? (await startCreator(source));
+  const connect: Peer['connect'] = (params, ends) => {
+    const threads = ends.length;
+    const common = { threads, capacity: params.capacitySlots ?? 1024, permits: 1 };
+    const { shared, ports: places } = create(source.isScenario ? { ...params, threads } : common);
+    return assignPorts(places, threads).map((ports, thread) => {
+      const options = { ...common, thread, ...(kind === 'ring' && { role: ends[thread] }) };
+      const connection: Connection = { ...source, shared, ports, options };
+      return { connection, transfer: [...new Set(ports.flatMap(({ port }) => port ?? []))] };
+    });
   };
   const spec = {
     ...(await import(pathToFileURL(path).href)),

@@ -1,8 +1,10 @@
 /** The caption of a table of the screen, whose unit follows from the values that it shows. */
+
 import { counted } from '../../io/counted.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { captionText, operationsText, timeText } from '../../results/text/caption.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
+import { distinctFunctions } from '../../results/values/function-views.ts';
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import type { Entry } from './overview.ts';
 import { RATE } from './quantities.ts';
@@ -28,7 +30,7 @@ function unitText(entries: readonly Entry[]): string {
 
 function rateText(entries: readonly Entry[]): string {
   const cells = entries.map(({ row }) => row.cell);
-  if (entries.every(({ part }) => part.quantity?.isPartialRate))
+  if (cells.some(({ functions = [] }) => distinctFunctions(functions).length > 1))
     return `${operationsText(cells)}/s, summed over the threads that run this function`;
   const countsOperations = entries.every(({ part }) => part.quantity === RATE);
   const rate = countsOperations ? `${operationsText(cells)}/s` : 'throughput';

@@ -110,7 +110,7 @@ function mayBeDisturbance(
   { quantity = SPEED }: Pick<FindingSpec, 'quantity'>,
 ): boolean {
   if (directionOf(record, figure) === 'unclear') return pair.some(({ row }) => lostShareOf(row.cell, record) > 0);
-  const isSpeed = quantity === SPEED || quantity === COST || quantity.isPartialRate;
+  const isSpeed = quantity === SPEED || quantity === COST;
   return !isSpeed && isDistorted(figure, record);
 }
 

@@ -24,8 +24,6 @@ export interface Quantity {
   readonly unit: string;
   /** The best row is the one with the least of it, instead of the fastest. */
   readonly ranks?: true;
-  /** It is the rate of some of a case's threads, and in terms of another row their speedup. */
-  readonly isPartialRate?: true;
   /** Why a case that was measured can lack it, as a clause. A table then marks the gap and gives this reason. */
   readonly whyUnknown?: string;
   /** `null`: not known. */

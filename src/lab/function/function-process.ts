@@ -1,8 +1,10 @@
 /** The lab's side of the process that runs the user's code, so that nothing it does can block or end the lab. */
+
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { moduleUrl } from '../../io/paths.mjs';
 import { CannotMeasure } from '../harness/errors.ts';
+import { INLINING_FLAGS, OSR_FLAGS } from '../harness/v8-flags.ts';
 import {
   LAST_WORDS_FD,
   type Probe,
@@ -45,7 +47,7 @@ class FunctionProcess {
     if (tsx?.forcesEsm) preloads.push(own('child/force-esm.ts').href);
     const child = fork(own('child/main.ts'), {
       cwd,
-      execArgv: ['--no-warnings', ...preloads.flatMap((url) => ['--import', url])],
+      execArgv: ['--no-warnings', ...INLINING_FLAGS, ...OSR_FLAGS, ...preloads.flatMap((url) => ['--import', url])],
       env: { ...(tsx?.tsconfig && { TSX_TSCONFIG_PATH: tsx.tsconfig }), ...process.env },
       stdio: ['ignore', 'pipe', 'pipe', 'ipc', 'pipe'],
       detached: process.platform !== 'win32', // Ctrl-C is for the lab, which lets the trial finish

@@ -30,6 +30,8 @@ export interface CellSetup extends MemorySetup {
   readonly napNs?: number;
   /** The compiled scenario with its subject; null: run in JavaScript. */
   readonly kernel: WebAssembly.Module | null;
+  /** All CPUs that the run may use. */
+  readonly runCpus?: readonly number[];
   /** Workers that outlast the visit, unless it fails. Default: fresh ones. */
   readonly pool?: WorkerPool | undefined;
 }
@@ -134,6 +136,7 @@ export class OpenCell {
         role,
         self: selves[rank],
         cpu: setup.cpus[rank],
+        childCpus: peer?.wraps === 'adapter' ? (setup.runCpus ?? []) : [],
         scenarioUrl: pathToFileURL(scenario.path).href,
         subjectUrl: pathToFileURL(subject.path).href,
         params,

@@ -1,4 +1,5 @@
 import type { ThreadOutcome, Words } from '../../contract.ts';
+import { readOperations } from './item-count.ts';
 import * as at from './protocol.ts';
 
 /** What a thread has written to its own words in a trial that has ended. */
@@ -9,7 +10,7 @@ export function outcomeOf(own: Words, rank: number, role: string): ThreadOutcome
   return {
     rank,
     role,
-    ops: own[at.OPS],
+    ...readOperations(own),
     errors: own[at.ERRORS],
     failedTries: own[at.FAILED_TRIES],
     sum: own[at.SUM],

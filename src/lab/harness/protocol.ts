@@ -55,6 +55,7 @@ export const SAMPLES_TAKEN: i32 = 21;
 export const LATE_NS: i32 = 22;
 /** How many of the words from COUNTS on hold counts. */
 export const COUNTS_KEPT: i32 = 23;
+// The next three words belong to item-count.ts.
 /** The harness writes these two: see ThreadAccount in lost-time.ts. */
 export const SPENT_US: i32 = 27;
 export const START_SLEEPS: i32 = 28;

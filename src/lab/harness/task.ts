@@ -33,6 +33,8 @@ export interface CrewTask {
   readonly self: number;
   /** CPU to pin to, or null: not pinned. */
   readonly cpu: number | null;
+  /** The CPUs for the workers that a user's code starts; empty: they inherit this thread's. */
+  readonly childCpus: readonly number[];
   readonly scenarioUrl: string;
   readonly subjectUrl: string;
   readonly params: Params;

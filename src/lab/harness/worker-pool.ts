@@ -1,4 +1,5 @@
 /** The main thread's side of the measured threads. Each is one long task of a Piscina pool (worker.ts). */
+
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { MessageChannel, type MessagePort, type Transferable } from 'node:worker_threads';
@@ -9,6 +10,7 @@ import { threadSources } from '../../kernel/loader/sources.ts';
 import type { PinOutcome } from '../../machine/affinity.ts';
 import { LIBC_FLAG } from '../../machine/threads/worker-libc.ts';
 import type { Command, CrewTask, Mailbox, Reply } from './task.ts';
+import { INLINING_FLAGS, setV8Flags } from './v8-flags.ts';
 
 const WORKER = join(sourcePath(import.meta.dirname), 'worker.ts');
 
@@ -51,6 +53,7 @@ export class WorkerPool {
     // Loaded only here, so that `lab function` runs without it.
     const { Piscina } = createRequire(import.meta.url)('piscina') as typeof import('piscina');
     const { NODE_OPTIONS: _, ...env } = process.env; // its preloads and loaders would run in each measured thread
+    setV8Flags(INLINING_FLAGS);
     return new Piscina({
       filename: new URL('entry.mjs', import.meta.url).href,
       workerData: threadSources([WORKER]),

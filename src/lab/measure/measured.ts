@@ -107,6 +107,7 @@ function addedUp(parts: readonly ThreadTrial[]): ThreadTrial {
   return {
     ...first,
     ops: sum(parts.map((one) => one.ops)),
+    ...(first.calls !== undefined && { calls: sum(parts.map(({ calls = 0 }) => calls)) }),
     errors: sum(parts.map((one) => one.errors)),
     failedTries: sum(parts.map((one) => one.failedTries)),
     sum: parts.reduce((so, one) => (so + one.sum) | 0, 0),

@@ -1,7 +1,9 @@
 /** A lab's first table while the run goes on. Only its own sections are analysed. */
+
 import type { AnySubject } from '../../contract.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
+import { functionViews } from '../../results/values/function-views.ts';
 import { Findings } from '../conclude/findings.ts';
 import type { TableSpec } from '../conclude/overview.ts';
 import { overviewTables } from '../conclude/overview-tables.ts';
@@ -50,7 +52,10 @@ export class ProvisionalTable {
 
   #tableOf(spec: TableSpec, runs: readonly CellRun[]): OverviewTable | undefined {
     try {
-      return overviewTables({ tables: [spec] }, new Findings(this.#recordOf(runs), this.#subjects)).at(0);
+      const record = this.#recordOf(runs);
+      const view = functionViews(record).at(0)?.record;
+      const table = { ...spec, name: view?.sections[0].title ?? spec.name };
+      return overviewTables({ tables: [table] }, new Findings(view ?? record, this.#subjects)).at(0);
     } catch {
       return undefined; // a lab's bug must not cost the trials, and the final analysis reports it
     }

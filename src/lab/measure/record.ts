@@ -89,6 +89,7 @@ function recordCell(run: CellRun, baseline: boolean, kernel: WebAssembly.Module 
     baseline,
     params: cell.params,
     threads: cell.threads,
+    ...(cell.subject.functions && { functions: [...cell.subject.functions] }),
     placement: {
       policy: cell.placement.policy,
       cpus: [...cell.placement.cpus],
@@ -215,11 +216,12 @@ function recordTrial(cell: PlannedCell, trial: MeasuredTrial, i: number): Trial 
     ...(figures || seen.length > 0 ? { figures: { ...figures, ...counts } } : {}),
     overlap: Math.min(1, trial.overlap),
     ...(trial.rankedOps && isContest && { rankedOps: [...trial.rankedOps] }),
-    perThread: trial.threads.map(({ role, ops, items, failedTries, times }) => ({
+    perThread: trial.threads.map(({ role, ops, calls, items, failedTries, times }) => ({
       cpu: known(times.cpu),
       role,
       studied: cell.scenario.spec.studied?.includes(role) ?? true,
       ops: counting.has(role) ? ops : items,
+      ...(calls !== undefined && { calls }),
       failedTries,
       cpuNs: known(times.cpuNs),
       voluntarySwitches: known(times.voluntarySwitches),

@@ -85,7 +85,11 @@ export async function runPlan(
   const open: VisitContext['openCell'] = (setup, { scenario: { driver }, subject, megabytes }, block) => {
     if (openCell) return openCell(setup);
     if (driver) return drivenCell(driver, setup, firstSeed + block);
-    return new OpenCell({ ...setup, pool: needsFreshWorkers(subject, megabytes) ? undefined : workers.pool });
+    return new OpenCell({
+      ...setup,
+      runCpus: plan.places.map(({ cpu }) => cpu),
+      pool: needsFreshWorkers(subject, megabytes) ? undefined : workers.pool,
+    });
   };
   const schedule = new Schedule(() => pauses.now(), hasBudget ? settings.timed : undefined);
   const context: RunContext = {

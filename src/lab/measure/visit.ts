@@ -134,7 +134,7 @@ export class Visit {
     if (early) this.#open?.setParams?.(params);
     if (trial === null) return;
     run.warmupTrials++;
-    run.hasShortOps ||= trial.threads.every(({ ops }) => ops >= (scenario.spec.minSliceOps ?? 0));
+    run.hasShortOps ||= trial.threads.every(({ ops, calls = ops }) => calls >= (scenario.spec.minSliceOps ?? 0));
     const ms = Math.max(this.#plan.trialMs, this.#context.now() - startMs);
     warmup.add(ms, costOf(trial, scenario.spec.value === 'median-sample'));
     if (!warmup.isOver) return;

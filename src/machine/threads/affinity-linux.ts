@@ -38,6 +38,7 @@ export function linuxAffinity({ setAffinity, getAffinity, getCpu, errno }: Linux
       }[code];
       return `The OS refused to pin to CPU ${cpu}: ${why ?? 'the call failed'} (errno ${code}).`;
     },
+    allow,
     save() {
       const saved = allowed();
       return () => void (saved && allow(saved));

@@ -1,4 +1,5 @@
 /** What readers see of a record's statistics: a simulated run shows the model's error instead of confidence intervals. */
+
 import { type Bounds, withInterval } from '../../io/quantity.ts';
 import { CAS_RETRIES, lacksCasRetries } from '../../results/caveats/cas-loops.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
@@ -6,6 +7,7 @@ import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { notModelledSentence } from '../../results/text/words.ts';
 import { type Ratio, ratioTo } from '../../results/values/compare-cells.ts';
 import { minGain } from '../../results/values/contest.ts';
+import { type FunctionView, functionViews } from '../../results/values/function-views.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { type SectionSummary, type SummaryRow, summarize } from '../../results/values/summary.ts';
 
@@ -13,12 +15,22 @@ const NO_INTERVAL = { low: null, high: null } as const;
 const NO_VALUE = { ...NO_INTERVAL, median: null, perOpNs: null, ratio: null, moreTrials: null, values: [] } as const;
 
 export function shownSummaries(record: LabResult): SectionSummary[] {
+  const views = functionViews(record);
+  if (views.length > 0) return views.flatMap(functionSummaries);
   const summaries = summarize(record);
   if (!isSimulated(record)) return summaries;
   return summaries.map((summary) => {
     const rows = summary.rows.map((row) => simulatedRow(row, record));
     return { ...summary, rows, baseline: rows.find(({ cell }) => cell === summary.baseline?.cell) ?? null };
   });
+}
+
+/** The leading function keeps the id of the section, and so its takeaway. */
+function functionSummaries({ record, group }: FunctionView, at: number): SectionSummary[] {
+  return summarize(record).map(({ section, ...summary }) => ({
+    ...summary,
+    section: at === 0 ? section : { ...section, id: `${section.id}-function-${group.position}` },
+  }));
 }
 
 function simulatedRow(row: SummaryRow, record: LabResult): SummaryRow {

@@ -1,10 +1,12 @@
 /** The Method section of a page: how the run was measured or simulated. */
+
 import { counted } from '../../io/counted.ts';
 import { type Html, html } from '../../io/html/html.ts';
 import { duration, percent, scaleFor, significant } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import { noiseFloor } from '../../results/caveats/noise-floor.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
+import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import { medianTrialNs } from '../../results/values/value.ts';
 import { quantile } from '../../stats/quantile.ts';
 import { facts } from './section.ts';
@@ -43,7 +45,8 @@ function renderMeasurement(record: LabResult): Html {
   const measured = cells.filter(({ trials }) => trials.length > 0);
   const simulated = cells.filter(({ simulatedNetwork }) => simulatedNetwork).length;
   const floor = noiseFloor(record);
-  const isVerified = !record.warnings.some(({ code }) => code === 'function/not-deterministic');
+  const isVerified =
+    record.lab.name !== SCENARIO_LAB && !record.warnings.some(({ code }) => code === 'function/not-deterministic');
   const verified = cells.filter((cell) => cell.placement.verified).length;
   const load = before.load1 === null || after.load1 === null ? null : `${before.load1} before, ${after.load1} after`;
   const roundTripsNs = cells.flatMap(({ trials }) => trials.flatMap(({ controlNs }) => controlNs ?? []));

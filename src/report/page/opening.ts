@@ -5,6 +5,7 @@ import { type Content, type Html, html } from '../../io/html/html.ts';
 import { day } from '../../io/moment.ts';
 import { disturbanceNotice } from '../../results/caveats/disturbance-notice.ts';
 import { isSimulated, simulationNotice } from '../../results/caveats/model-error.ts';
+import { isScenarioWarning } from '../../results/caveats/scenario-warnings.ts';
 import { storedTextNotice } from '../../results/caveats/stored-text.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { recommendedId } from '../../results/text/advice-text.ts';
@@ -17,7 +18,7 @@ import { isDecided, type Lead, leadsWithSpeedup, opensWithTables, sectionOf, tit
 import { openingTables, renderHeadlineCause, renderOverviewTable } from './overview.ts';
 import { type Ranking, rankingOf, renderRanking } from './ranking.ts';
 import { renderChartOrTable, type Shown } from './section.ts';
-import { shownWarnings } from './warnings.ts';
+import { shownWarnings, warningText } from './warnings.ts';
 
 export type MainChart = { readonly ranking: Ranking } | { readonly view: Shown; readonly summary: SectionSummary };
 
@@ -87,7 +88,7 @@ export function originText(record: LabResult): string {
 }
 
 function origin(record: LabResult): Content {
-  const warnings = shownWarnings(record).length;
+  const warnings = shownWarnings(record).filter((warning) => !isScenarioWarning(warning)).length;
   const link = warnings > 0 && html` · <a href="#warnings">${counted(warnings, 'warning')}</a>`;
   return [originText(record), link];
 }
@@ -98,6 +99,7 @@ function notices(record: LabResult): string[] {
   return [
     isSimulated(record) && simulationNotice([record]),
     disturbanceNotice(record),
+    ...record.warnings.filter(isScenarioWarning).map(warningText),
     !record.complete && 'The run was interrupted; the report shows the trials that finished.',
     failed > 0 &&
       `${failed} of ${counted(record.cells.length, 'case')} ${failed === 1 ? 'has' : 'have'} no result, because a check failed or the case did not finish.`,

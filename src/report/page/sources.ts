@@ -1,4 +1,5 @@
 /** Where a table leads: the files that it measured, the command that repeats it, and how to measure an edited copy of a row. */
+
 import { localPackagePath } from '../../io/command-line.ts';
 import { type Content, html } from '../../io/html/html.ts';
 import { IS_BUILT } from '../../io/paths.mjs';
@@ -7,6 +8,7 @@ import { isFunctionLab } from '../../results/format/function-lab.ts';
 import type { Cell, LabResult, OverviewTable, Subject } from '../../results/format/schema.ts';
 import { changedCommand, type FlagChanges } from '../../results/format/stored-command.ts';
 import { DOUBLING_SECTION } from '../../results/format/suite-result.ts';
+import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import type { FirstMention } from './first-mention.ts';
 import { folded } from './section.ts';
 
@@ -49,7 +51,7 @@ export function repeatCommand(
   sections: readonly string[],
   changes: FlagChanges = {},
 ): string | null {
-  if (isFunctionLab(record.lab.name)) return changedCommand(record, { seed: null });
+  if (isFunctionLab(record.lab.name) || record.lab.name === SCENARIO_LAB) return changedCommand(record, { seed: null });
   if (sections.includes(DOUBLING_SECTION)) return null;
   const ids = new Set(sections.map((id) => declaredSection(record, id)));
   return changedCommand(record, { seed: null, section: [...ids].join(','), ...changes });

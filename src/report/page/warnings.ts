@@ -1,10 +1,12 @@
 /** What limits a run's results: warnings about the machine and the trials, and what was not measured. */
+
 import { counted } from '../../io/counted.ts';
 import { type Content, html } from '../../io/html/html.ts';
 import { meaning } from '../../results/caveats/doubts.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import { reasonText } from '../../results/caveats/not-measured.ts';
 import { runWarnings } from '../../results/caveats/relevant-warnings.ts';
+import { isScenarioWarning } from '../../results/caveats/scenario-warnings.ts';
 import type { LabResult, Warning } from '../../results/format/schema.ts';
 import { hasFinding } from '../../results/text/words.ts';
 import { coreKindsSentence } from '../../results/values/core-kinds.ts';
@@ -33,7 +35,9 @@ function relevant(record: LabResult): readonly Warning[] {
 
 export function renderWarnings(record: LabResult, summaries: readonly SectionSummary[], first: FirstMention): Content {
   const shown = shownWarnings(record);
-  const items = [...shown.map(warningText), coreKindsSentence(record)].filter((text) => text !== null);
+  // The page has opened with those about a user's rows.
+  const general = shown.filter((warning) => !isScenarioWarning(warning));
+  const items = [...general.map(warningText), coreKindsSentence(record)].filter((text) => text !== null);
   const lines = [...diagnostics(summaries), ...evidence(relevant(record), shown)];
   const folds = [notMeasured(record, first), lines.length > 0 && folded('Diagnostics', facts(lines))];
   if (items.length === 0 && folds.every((fold) => fold === false)) return false;

@@ -15,6 +15,8 @@ const threadEvidence = z.looseObject({
   /** `false`: the thread only serves one whose waiting is studied; its CPU time is no price of waiting. */
   studied: z.boolean().optional(),
   ops: z.number(),
+  /** The calls of a user's function, if `ops` counts its items. Since 1.10. */
+  calls: z.number().optional(),
   failedTries: number,
   cpuNs: number,
   voluntarySwitches: number,
@@ -101,6 +103,11 @@ export const cell = z.looseObject({
   baseline: z.boolean(),
   params: z.record(z.string(), z.number()),
   threads: z.number().int().positive(),
+  /** A user's scenario: each element of its `threads`, with the index at which that function first occurs. Since 1.10. */
+  functions: z
+    .array(z.looseObject({ name: z.string(), index: z.number().int().nonnegative() }))
+    .min(1)
+    .optional(),
   placement: z.looseObject({
     policy: z.string(),
     cpus: z.array(number),

@@ -1,16 +1,19 @@
 /** How a run was measured. The same code has other times by another method, so comparisons name it. */
 
 import { isSimulated } from '../caveats/model-error.ts';
-import type { LabResult } from './schema.ts';
+import type { Cell, LabResult } from './schema.ts';
 import { methodNumberOf } from './upgrade.ts';
 
 /** `config.method` of new runs. Raise it with any change of the harness that shifts times. */
-export const METHOD = 3;
+export const METHOD = 4;
+/** From this method on, JavaScript is timed in V8's final tier. WebAssembly is measured as by the method before. */
+const FINAL_TIER = 4;
 
 const NAMES: Readonly<Record<number, string>> = {
   1: 'short warm-up',
   2: 'steady state',
   3: 'objects stay in WebAssembly',
+  4: 'JavaScript in its final tier',
 };
 
 export const METHOD_FACT = 'Measuring method';
@@ -23,6 +26,17 @@ export function methodOf(record: LabResult): string | null {
   return method in NAMES ? `${method} (${NAMES[method]})` : String(method);
 }
 
-export function differInMethod(records: readonly LabResult[]): boolean {
-  return new Set(records.flatMap((record) => methodOf(record) ?? [])).size > 1;
+/** @param cells - the cases that are compared. */
+export function differInMethod(
+  records: readonly LabResult[],
+  cells: readonly Cell[] = records.flatMap((record) => record.cells),
+): boolean {
+  const hasJavaScript = cells.some(({ backend }) => backend === 'js');
+  const methods = records.filter((record) => !isSimulated(record)).map(methodNumberOf);
+  return new Set(methods.map((method) => (method === FINAL_TIER && !hasJavaScript ? method - 1 : method))).size > 1;
+}
+
+/** Returns whether a case may have been timed in a slower tier of V8 than it would be today. */
+export function predatesFinalTier({ backend, simulatedNetwork }: Cell, record: LabResult): boolean {
+  return backend === 'js' && !simulatedNetwork && methodNumberOf(record) < FINAL_TIER;
 }

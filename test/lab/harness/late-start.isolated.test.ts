@@ -68,6 +68,7 @@ async function firstThread(subjectName: string, scenarioName: string, joins: boo
     role,
     self: 0,
     cpu: null,
+    childCpus: [],
     scenarioUrl: pathToFileURL(scenario.path).href,
     subjectUrl: pathToFileURL(subject.path).href,
     params,

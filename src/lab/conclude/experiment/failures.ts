@@ -7,6 +7,8 @@ import { askedRows } from '../../plan/experiment.ts';
 import type { Experiment } from '../../spec.ts';
 import type { Findings } from '../findings.ts';
 
+export const FAILED_CASES = 'failed-cases';
+
 /** Returns whether the case threw, hung or violated an invariant. */
 export function isFaulty({ error, checks }: Cell): boolean {
   return error !== undefined || !checks.invariantsHeld;
@@ -27,7 +29,7 @@ export function failureFindings({ record }: Findings, experiment: Experiment): F
     const reason = failureOf(first)?.replace(/\.$/, '');
     return {
       sentence: `${subjectName(subject)} failed${extent} with ${paramText('threads', first.threads)}: ${reason}.`,
-      figure: { cells: [first.id], quantity: 'failed-cases', unit: '', estimate: count, low: count, high: count },
+      figure: { cells: [first.id], quantity: FAILED_CASES, unit: '', estimate: count, low: count, high: count },
       table: 0,
     };
   });

@@ -1,5 +1,7 @@
 /** Which values of a table may be compared with each other. */
+
 import { sameWorkIn } from '../../../results/caveats/ranking-rule.ts';
+import { mayBeDeadCode } from '../../../results/caveats/scenario-warnings.ts';
 import type { Figure } from '../../../results/format/schema.ts';
 import { isClearGain, MAX_TIE_RATIO, speedupOf } from '../../../results/values/contest.ts';
 import { workloadKey } from '../../plan/experiment.ts';
@@ -7,17 +9,16 @@ import type { Findings } from '../findings.ts';
 import type { Entry } from '../overview.ts';
 import { type Placed, select } from '../overview-select.ts';
 import { barColumnOf, type Grid } from '../overview-tables.ts';
-import { COST } from '../quantities.ts';
 import { isFaulty } from './failures.ts';
 
 /** Values of one column that did the same work, one for each algorithm, fastest first. */
 export type Ranking = readonly Placed[];
 
-/** Returns the speeds that a table shows. An algorithm that has failed anywhere competes nowhere. */
+/** Returns the speeds that a table shows. An algorithm that has failed anywhere, or may be dead code, competes nowhere. */
 export function speedsIn(found: Findings, grids: readonly Grid[], { spec }: Grid): Placed[] {
   const faulty = new Set(found.record.cells.filter(isFaulty).map(({ subject }) => subject));
-  const entries = select(found, grids, spec, {}, spec.quantity?.isPartialRate ? spec.quantity : COST);
-  return entries.filter(({ row }) => !faulty.has(row.cell.subject));
+  const entries = select(found, grids, spec, {});
+  return entries.filter(({ row }) => !faulty.has(row.cell.subject) && !mayBeDeadCode(found.record, row.cell.subject));
 }
 
 /** Returns the rankings of a table, beginning with those of the column that has the bars. */
@@ -49,8 +50,6 @@ function rankingsOf(found: Findings, column: readonly Placed[]): Ranking[] {
 
 /** Returns the quotient of two speeds of a table. */
 export function speedup(found: Findings, entry: Entry, than: Entry): Figure | undefined {
-  const { quantity } = entry.part;
-  if (quantity?.isPartialRate) return found.figure(entry.row, than.row, {}, quantity).at(0);
   return speedupOf(found.record, entry.row, than.row);
 }
 

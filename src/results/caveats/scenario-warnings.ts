@@ -1,0 +1,13 @@
+/** The stored warnings about the rows of a user's scenarios, which src/lab/adapter writes. */
+import type { LabResult, Warning } from '../format/schema.ts';
+
+export const EMPTY_FUNCTION = 'scenario/empty-function';
+
+export function isScenarioWarning({ code }: Warning): boolean {
+  return code.startsWith('scenario/');
+}
+
+/** Returns whether a row is about as fast as an empty function. */
+export function mayBeDeadCode({ warnings }: LabResult, subject: string): boolean {
+  return warnings.some(({ code, evidence }) => code === EMPTY_FUNCTION && evidence.subject === subject);
+}
