@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import type { ScenarioSpec } from '../../src/contract.ts';
 import type { MeasuredCell, ThreadTrial } from '../../src/lab/harness/cell.ts';
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
 import { runPlan } from '../../src/lab/measure/run.ts';
@@ -12,6 +13,8 @@ const UNKNOWN_TIMES = Object.fromEntries(TIMES.map((name) => [name, -1n])) as Ti
 interface Event {
   readonly lost?: number;
   readonly own?: number;
+  /** Taken by other threads of the process. */
+  readonly background?: number;
   readonly pauseMs?: number;
   readonly errors?: number;
 }
@@ -21,7 +24,12 @@ interface Setup {
   readonly threads?: number;
   readonly openMs?: number;
   readonly oversubscribed?: boolean;
-  readonly scenario?: { readonly isOpenLoop?: true; readonly sliceable?: true };
+  readonly scenario?: {
+    readonly isOpenLoop?: true;
+    readonly sliceable?: true;
+    readonly params?: ScenarioSpec['params'];
+  };
+  readonly wraps?: string;
   readonly section?: { readonly longTrials?: true };
 }
 
@@ -36,26 +44,31 @@ async function run(eventOf: (nth: number) => Event, setup: Setup = {}) {
   const violations = (outcomes: readonly { errors: number }[]) => (outcomes[0].errors > 0 ? ['wrong'] : []);
   const scenario = { ...cell.scenario, spec: { ...cell.scenario.spec, ...setup.scenario, violations } };
   const placement = { ...cell.placement, cpus: [...Array(threads).keys()], oversubscribed };
-  const subject = { ...cell.subject, spec: { ...cell.subject.spec, peer: {} as never } };
+  const subject = { ...cell.subject, spec: { ...cell.subject.spec, peer: { wraps: setup.wraps } as never } };
   const plan = planOf(['a', 'b'].map((id) => ({ ...cell, id, subject, scenario, placement })));
   const sections = plan.sections.map((section) => ({ ...section, spec: { ...section.spec, ...setup.section } }));
   const openCell = (): MeasuredCell => {
     let nth = 0;
     nowMs += openMs;
     const trial = async (ms: number): Promise<ThreadTrial[]> => {
-      const { lost = 0, own = 0, pauseMs = 0, errors = 0 } = eventOf(nth++);
+      const { lost = 0, own = 0, background = 0, pauseMs = 0, errors = 0 } = eventOf(nth++);
       nowMs += ms + pauseMs;
       return placement.cpus.map((rank) => ({
         rank,
         role: 'worker',
-        ops: rank === 0 ? (1e6 * ms * (1 - lost - own)) / OP_NS : 0,
+        ops: rank === 0 ? (1e6 * ms * (1 - lost - own - background)) / OP_NS : 0,
         errors,
         failedTries: 0,
         sum: 0,
         items: 0,
         samples: new Int32Array(),
-        times: { ...UNKNOWN_TIMES, startNs: 0n, endNs: BigInt(1e6 * (ms + pauseMs)) },
-        loss: { lostNs: rank === threads - 1 ? 1e6 * ms * lost : 0, rivalNs: 0 },
+        times: {
+          ...UNKNOWN_TIMES,
+          runDelayNs: BigInt(1e6 * ms * background),
+          startNs: 0n,
+          endNs: BigInt(1e6 * (ms + pauseMs)),
+        },
+        loss: { lostNs: rank === threads - 1 ? 1e6 * ms * lost : 0, rivalNs: 1e6 * ms * background },
       }));
     };
     const report = { pinned: true, verified: true, reason: null, memory: null };
@@ -134,3 +147,15 @@ test('repeats lengthen a run by less than half, and keep its budget', async () =
   const timed = { ms: 2200, minBlocks: 10, maxBlocks: 10 };
   expect((await run(often, { ...setup, settings: { blocks: 10, timed } })).tookMs).toBeLessThan(timed.ms + 52);
 });
+
+test.for([
+  ['object', 1],
+  ['adapter', 2],
+] as const)(
+  'background threads slow an %s by %ix, since only that of a user can make garbage',
+  async ([wraps, slowdown]) => {
+    const scenario = { sliceable: true, params: { workNs: { default: 0, what: 'work', isWork: true } } } as const;
+    const { slowdowns } = await run((nth) => ({ background: nth < 13 ? 0.5 : 0 }), { scenario, wraps });
+    expect(slowdowns[0]).toBeCloseTo(slowdown);
+  },
+);

@@ -28,6 +28,8 @@ export interface MeasuredTrial {
   readonly jitterNs?: number | undefined;
   /** That of the worst thread, added up over the slices; absent: the system does not tell. */
   readonly loss?: Loss | undefined;
+  /** See compiler-delay.ts. */
+  readonly compilerNs?: number;
   /** The whole process stood still meanwhile. */
   readonly isPaused?: boolean;
   /** Codes of doubts; absent: none. */

@@ -122,8 +122,8 @@ function hasOwnStall({ cell, planned, durationMs }: Attempts): boolean {
   });
 }
 
-function lostShare({ isPaused, loss, durationNs }: MeasuredTrial): number {
-  return isPaused ? Number.MAX_VALUE : (loss?.lostNs ?? 0) / durationNs;
+function lostShare({ isPaused, loss, compilerNs = 0, durationNs }: MeasuredTrial): number {
+  return isPaused ? Number.MAX_VALUE : ((loss?.lostNs ?? 0) + compilerNs) / durationNs;
 }
 
 function neededCount({ planned }: Attempts): number {

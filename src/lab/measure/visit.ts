@@ -7,6 +7,7 @@ import type { ThreadReport } from '../harness/task.ts';
 import type { PlannedCell } from '../plan/plan.ts';
 import { isLasting, type Settings, STOP_MS, stopsOf } from '../plan/settings.ts';
 import { type WarmupPlan, warmupPlan } from '../plan/warm-up-plan.ts';
+import { compilerDelayNs } from './compiler-delay.ts';
 import { type MeasuredTrial, measured } from './measured.ts';
 import { countOutcomes, forbiddenSeen } from './outcomes.ts';
 import type { Repeats } from './repeats.ts';
@@ -197,7 +198,7 @@ export class Visit {
     const trial = this.#checked(await runThreads(), params);
     if (this.#context.pauseCount() > pausesBefore) return { ...trial, isPaused: true };
     this.run.measuredMs += trial.durationNs / 1e6;
-    return trial;
+    return { ...trial, compilerNs: compilerDelayNs(this.run.cell, trial.threads) };
   }
 
   #checked(threads: readonly ThreadTrial[], params: Params = this.run.cell.params): MeasuredTrial {
