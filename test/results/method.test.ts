@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { setupWarnings } from '../../src/compare/setup-notes.ts';
-import { METHOD } from '../../src/results/format/method.ts';
+import { differInMethod, METHOD } from '../../src/results/format/method.ts';
 import { type LabResult, SCHEMA_VERSION } from '../../src/results/format/schema.ts';
 import { sampleRecord } from './sample.ts';
 
@@ -13,7 +13,15 @@ test.each([
   ['0.6.0', '1.5', true],
   ['0.7.0', '1.5', true],
   ['0.7.0', '1.6', false],
-])('a run of %s in format %s has another method than a new one: %s', (version, format, differs) => {
-  const warnings = setupWarnings([[runOf(version, format, 2)], [runOf('0.8.0', SCHEMA_VERSION, METHOD)]], ['a', 'b']);
+])('a run of %s in format %s has another method than one of 0.8.0: %s', (version, format, differs) => {
+  const warnings = setupWarnings([[runOf(version, format, 2)], [runOf('0.8.0', SCHEMA_VERSION, 3)]], ['a', 'b']);
   expect(warnings.some((text) => text.startsWith('Measuring method'))).toBe(differs);
+});
+
+test.for([
+  ['js', true],
+  ['wasm', false],
+] as const)('a case in %s had another method in 0.10.0: %s', ([backend, differs]) => {
+  const runs = [runOf('0.10.0', '1.9', 3), runOf('0.11.0', SCHEMA_VERSION, METHOD)];
+  expect(differInMethod(runs, [{ ...runs[0].cells[0], backend }])).toBe(differs);
 });
