@@ -91,7 +91,6 @@ export function createTypicalResampler(blocks: Blocks): Resampler {
   };
 }
 
-/** Blocks that the estimate ignores at each end. */
 /** Returns how many blocks a value leaves out at each end. */
 export function trimmedOfEstimate(blocks: number): number {
   return blocks < MIN_BLOCKS_TO_TRIM ? 0 : Math.max(1, Math.floor(blocks / BLOCKS_PER_TRIM));

@@ -1,11 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { check } from '../../src/check/js/index.ts';
-import { labFor } from '../../src/cli/lab/own-module.ts';
-import { FLAGS, readRunRequest } from '../../src/cli/lab/request.ts';
-import { readArguments } from '../../src/cli/terminal/arguments.ts';
-import { planLab } from '../../src/lab/measure/measure.ts';
-import { runPlan } from '../../src/lab/measure/run.ts';
 import { SETTINGS } from '../../src/lab/plan/settings.ts';
 import { readEvidence } from '../../src/machine/threads/evidence.ts';
 import { temporaryFolder } from '../temporary-folder.ts';

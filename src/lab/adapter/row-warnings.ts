@@ -96,7 +96,7 @@ function emptyResults(functions: readonly MeasuredFunction[]): Warning[] {
   return warning(
     'empty-results',
     `Most calls of ${listed(affected.map(({ name }) => name))} returned an empty result, such as false or undefined. If those attempts failed, the rates count them as work.`,
-    'Add items to each export, as in items: (result) => (result === false || result === undefined ? 0 : 1).',
+    'Give each export a function items(result) that returns how many items the call has handled, or 0 if it failed.',
     { subjects: [...new Set(affected.map(({ evidence }) => evidence.subject))] },
   );
 }

@@ -1,8 +1,10 @@
 /** The lab's one screen on its page: the same tables, findings and choice. */
+
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { scopedInterval } from '../../results/text/interval-scope.ts';
 import { algorithmColour } from '../../results/text/series-style.ts';
+import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import { barShares, captionWithNotes, shownTable } from '../../results/values/overview-table.ts';
 import { summarize } from '../../results/values/summary.ts';
 import type { FirstMention } from './first-mention.ts';
@@ -32,8 +34,10 @@ export function renderOverviewTable(record: LabResult, at: number, first: FirstM
 }
 
 /** Returns the indexes of the tables under the headline: the one that it rests on, then the screen's first. */
-export function openingTables({ overview }: LabResult): number[] {
-  return [...new Set([overview?.findings.at(0)?.table ?? 0, 0])];
+export function openingTables({ overview, lab }: LabResult): number[] {
+  // The tables of a scenario's functions show the same trials.
+  const further = lab.name === SCENARIO_LAB ? (overview?.tables.keys() ?? []) : [];
+  return [...new Set([overview?.findings.at(0)?.table ?? 0, 0, ...further])];
 }
 
 /** The choice, after its table unless the page has opened with that. */

@@ -45,7 +45,8 @@ function isFailure({ figure }: Finding): boolean {
 function attributed(conclusion: Conclusion, { group, record }: FunctionView, firstTable: number): Conclusion {
   const { headline, answers, takeaways = [], overview } = conclusion;
   if (overview === undefined || answers.length === 0) return conclusion;
-  const named = (text: string): string => text.replace(/\.?$/, (stop) => ` (${record.sections[0].title})${stop}`);
+  // A caveat may follow the first sentence.
+  const named = (text: string): string => text.replace(/\. |\.?$/, (stop) => ` (${record.sections[0].title})${stop}`);
   const findings = overview.findings.map((finding): Finding => {
     if (isFailure(finding)) return finding;
     const { sentence, figure, table } = finding;
