@@ -10,11 +10,6 @@ export function steps(from: number, to: number): number {
   return to - from;
 }
 
-/** Calibrates one thread of a team. */
-export function calibrateMember(_from: number, _to: number, _data: unknown, ns: number): number {
-  return stepsForUnit(ns);
-}
-
 /** Calibrates one thread of a pool. */
 export function calibrateWorker(ns: number): number {
   return stepsForUnit(ns);

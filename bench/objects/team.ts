@@ -7,17 +7,8 @@ const CALLS_PER_THREAD = 16;
 
 let members: Team | undefined;
 
-function keptTeam(): Promise<Team> {
-  return kept('team', (threads) => team(STEPS, { threads }));
-}
-
-export async function calibrate(words: Words, ns: i32): Promise<i32> {
-  members ??= await keptTeam();
-  return members.reduce('calibrateMember', { to: members.threads, grain: 1, schedule: 'static' }, Math.max, 0, ns);
-}
-
 export async function request(words: Words, self: i32, length: i32): Promise<i32> {
-  members ??= await keptTeam();
+  members ??= await kept('team', (threads) => team(STEPS, { threads }));
   const grain = Math.ceil((length + 1) / (CALLS_PER_THREAD * members.threads));
   return members.sum('steps', { to: length, grain }) + 1;
 }
@@ -28,6 +19,5 @@ export default {
   title: 'The library’s team(): fork and join, with work stealing',
   callee: 'other-thread',
   useWhen: 'a program loops over shared arrays',
-  calibrate,
   request,
 } satisfies CallSpec;
