@@ -85,9 +85,10 @@ let idleSeenMs = 0;
 export function isTurnDue(): boolean {
   if (--unread > 0) return false;
   const now = nowMs();
-  skipIdleTime(now);
+  const hasPaused = now - readAt > TURN_MS / (4 * READ_EVERY);
+  if (hasPaused) skipIdleTime(now);
   const due = now - since >= TURN_MS;
-  unread = due || now - readAt > TURN_MS / (4 * READ_EVERY) ? 0 : READ_EVERY;
+  unread = due || hasPaused ? 0 : READ_EVERY;
   readAt = now;
   return due;
 }
