@@ -10,8 +10,9 @@ export const INLINING_FLAGS: readonly string[] = ['--no-maglev-inlining'];
 /**
  * For a user's functions, whose calls may take milliseconds. If a loop gets on-stack replacement (OSR) in its first call,
  * V8 drops the request to optimize the whole function, and runs the slower OSR code for hundreds of calls.
+ * `--no-maglev-osr` would also prevent that, but V8 aborts if it is set while such code exists.
  */
-export const OSR_FLAGS: readonly string[] = ['--no-maglev-osr', '--minimum-invocations-before-optimization=0'];
+export const OSR_FLAGS: readonly string[] = ['--no-concurrent-osr', '--minimum-invocations-before-optimization=0'];
 
 /** They apply to the whole process, since a worker takes no V8 flags of its own. */
 export function setV8Flags(flags: readonly string[]): void {
