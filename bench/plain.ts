@@ -12,9 +12,9 @@ import { table } from '../src/io/table.ts';
 import { discover } from '../src/kernel/registry.ts';
 import { place } from '../src/machine/placement.ts';
 import { readTopology } from '../src/machine/topology.ts';
+import { alternate, type Installation, type ProgramSpec, type Times } from './alternate.ts';
 import { pairedRatioText, SEED_FLAG, typicalOf } from './interleave.ts';
-import { alternate, type Installation, type ProgramSpec, type Times } from './plain/_alternate.ts';
-import { knownAnswers, MAX_ERROR } from './plain/_known-answers.ts';
+import { knownAnswers, MAX_ERROR } from './known-answers.ts';
 
 interface LabRun {
   readonly lab: string;

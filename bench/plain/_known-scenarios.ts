@@ -1,10 +1,9 @@
 /** The rows that `lab` times for the known answers. */
-import type { Scenario } from '../../src/adapter/scenario.ts';
 import { chosenWork, FACTORS } from './_known-work.ts';
 
 const { work, steps } = chosenWork();
 
-function row(factor: number): Scenario<Int32Array> {
+function row(factor: number): object {
   const call = (state: Int32Array): void => {
     state[0] = work(factor * steps, state[0]);
   };

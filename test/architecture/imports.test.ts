@@ -143,7 +143,12 @@ const LAYERS: Readonly<Record<string, Layer>> = {
   'bench/interleave.ts': { imports: ['src/'], outside: false },
   'bench/libraries': { imports: ['bench/interleave.ts', 'src/'], outside: true },
   'bench/links': { imports: ['bench/interleave.ts', 'src/'], outside: true },
-  'bench/plain.ts': { imports: ['bench/interleave.ts', 'src/'], outside: true },
+  'bench/alternate.ts': { imports: ['bench/interleave.ts', 'src/'], outside: true },
+  'bench/known-answers.ts': { imports: ['bench/alternate.ts', 'src/'], outside: true },
+  'bench/plain.ts': {
+    imports: ['bench/alternate.ts', 'bench/interleave.ts', 'bench/known-answers.ts', 'src/'],
+    outside: true,
+  },
   'bench/plain/': { imports: ['src/handles/index.ts', 'src/atomics/', 'src/kernel/', '#subject'], outside: true },
   'bench/native': { imports: ['bench/interleave.ts', 'src/'], outside: true },
   'exercises/': { imports: ['labs/', 'src/', '#subject'], outside: true },

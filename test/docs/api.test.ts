@@ -28,7 +28,17 @@ const OBJECTS = {
   pool: api.pool(),
 };
 
-const RING_STEPS = ['pushOne', 'popOne', 'pushSome', 'popSome', 'countOf', 'requireRoom', 'newBatch', 'firstOf'];
+const RING_STEPS = [
+  'pushOne',
+  'popOne',
+  'pushSome',
+  'popSome',
+  'copyItem',
+  'countOf',
+  'requireRoom',
+  'newBatch',
+  'firstOf',
+];
 
 /** Protected methods are visible at run time. */
 const PROTECTED = [

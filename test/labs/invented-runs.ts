@@ -11,6 +11,7 @@ import { ownSubjectsOf } from '../../src/lab/plan/own-registry.ts';
 import { type Plan, type PlannedCell, planRun } from '../../src/lab/plan/plan.ts';
 import type { Effort, LabSpec } from '../../src/lab/spec.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
+import { whyBelowLimit } from '../../src/results/caveats/limits.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { type SyntheticMachine, syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';
@@ -20,6 +21,7 @@ import { sampleRecord } from '../results/sample.ts';
 const TRIAL_NS = 100_000_000_000;
 const BLOCKS = 6;
 const SAMPLES = 120;
+const SAMPLE = sampleRecord();
 
 /** What a cell did. */
 export interface Doing {
@@ -77,14 +79,20 @@ export function recordOf({ plan, machine }: Invented, doing: (cell: PlannedCell)
   const { sections, ...recorded } = recordCells(plan, runs);
   // Claims do not use baselines, and each comparison with one costs a bootstrap.
   const alone = sections.map((section) => ({ ...section, baseline: null }));
-  return { ...sample, ...settings, machine, ...recorded, sections: alone };
+  const record = { ...sample, ...settings, machine, ...recorded, sections: alone };
+  return { ...record, cells: record.cells.map((cell) => withPossibleTime(cell, record)) };
+}
+
+/** An invented time may be shorter than its case's work, and would then be left out. */
+function withPossibleTime(cell: Cell, record: LabResult): Cell {
+  return whyBelowLimit(cell, record) === null ? cell : { ...cell, limits: { ...cell.limits, workNs: 0, serialNs: 0 } };
 }
 
 /** One cell anew, as `recordOf` would have it. */
-export function cellOf({ plan }: Invented, id: string, doing: Doing): Cell {
+export function cellOf({ plan, machine }: Invented, id: string, doing: Doing): Cell {
   const cell = plan.cells.find((one) => one.id === id);
   if (!cell) throw new Error(`Expected a planned cell, found ${id}: correct the test.`);
-  return recordCells(plan, [runOf(cell, doing)]).cells[0];
+  return withPossibleTime(recordCells(plan, [runOf(cell, doing)]).cells[0], { ...SAMPLE, machine });
 }
 
 function runOf(cell: PlannedCell, doing: Doing): CellRun {

@@ -63,7 +63,7 @@ test('a p99 near the jitter is marked in the table, and the chart draws the floo
 test('a saturated case shows no latency', () => {
   // An invented case delivers one item per latency: 200,000 a second.
   const record = runOf(['load'], () => 5000);
-  expect(sentencesOf(record)).toMatch(/5\.0 µs at 100 k items\/s and unbounded \(overloaded\) at 1 M items/);
+  expect(sentencesOf(record)).toMatch(/100 k items\/s[^;]* 5\.0 µs.*1 M items\/s, it is saturated\D*(;|\.)/);
   const table = renderTable(summarize(record)[0], { columns: 100, colour: false });
   expect(table).toMatch(
     /100 k items\/s +5\.0\d µs +5\.0\d µs +5\.0\d µs +100 %\n +1 M items\/s +saturated +– +– +100 %/,

@@ -23,7 +23,7 @@ test('a trend whose interval includes 1 is not stated as a gain', () => {
   const ends = swept.filter(({ params }) => [Math.min(...units), Math.max(...units)].includes(params.units));
   const record = anew({ ...rest, cells: ends, sections: [{ ...section, cells: ends.map(({ id }) => id) }] });
   const { low } = record.takeaways!.find(({ section }) => section === 'units-per-worker')!.figures![0];
-  expect(said(record, 'units-per-worker').includes('no significant difference')).toBe(low! <= 1.05);
+  expect(said(record, 'units-per-worker').includes('does not clearly change')).toBe(low! <= 1.05);
 });
 
 test('an exact count keeps all its digits, and an estimate does not', () => {

@@ -1,9 +1,8 @@
 /** The functions of a user's rows with what their threads did, for the warnings about them. */
-import type { FunctionShape } from '../../adapter/shape.ts';
+import type { FunctionShape, ScenarioShape } from '../../adapter/shape.ts';
 import type { Cell, Trial } from '../../results/format/schema.ts';
 import { distinctFunctions, functionName, runsFunction } from '../../results/values/function-views.ts';
 import { failureOf } from '../../results/values/value.ts';
-import type { ScenarioRow } from './subjects.ts';
 
 type Thread = Trial['perThread'][number];
 
@@ -18,7 +17,10 @@ export interface MeasuredFunction {
   threadsIn(trial: Trial): readonly Thread[];
 }
 
-export function measuredFunctions(row: ScenarioRow, cells: readonly Cell[]): MeasuredFunction[] {
+export function measuredFunctions(
+  row: { name: string; shape: ScenarioShape },
+  cells: readonly Cell[],
+): MeasuredFunction[] {
   const cases = casesOfRow(row.name, cells);
   if (cases.length === 0) return [];
   return distinctFunctions(row.shape.functions).map((shape, _, all) => ({

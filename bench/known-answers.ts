@@ -1,13 +1,15 @@
 /** Checks that `lab ./file.js` finds the same ratios between 1, 2 and 10 times the work as a warm plain program. */
 import { join } from 'node:path';
-import { duration } from '../../src/io/quantity.ts';
-import { alternate, type Installation } from './_alternate.ts';
-import { FACTORS, type WORK } from './_known-work.ts';
+import { duration } from '../src/io/quantity.ts';
+import { alternate, type Installation } from './alternate.ts';
 
 export const MAX_ERROR = 1.15;
 
-/** The steps of the first row. Calls then take from about 100 ns to 10 ms. */
-const CASES: readonly (readonly [keyof typeof WORK, number])[] = [
+/** The exports of bench/plain/_known-scenarios.ts. */
+const ROWS = ['once', 'same', 'twice', 'tenfold'];
+
+/** The kinds of bench/plain/_known-work.ts, with the steps of the first row. Calls then take from about 100 ns to 10 ms. */
+const CASES: readonly (readonly [work: string, steps: number])[] = [
   ['multiply', 60],
   ['multiply', 1000],
   ['multiply', 30_000],
@@ -29,28 +31,19 @@ export async function knownAnswers({
   seed,
   ...installation
 }: Options): Promise<{ rows: string[][]; error: number }> {
-  const subjects = Object.keys(FACTORS);
-  const rows = [
-    [
-      'lab (plain)',
-      'per call',
-      ...Object.values(FACTORS)
-        .slice(1)
-        .map((factor) => `${factor}x the work`),
-    ],
-  ];
+  const rows = [['lab (plain)', ...ROWS]];
   let error = 1;
   for (const [work, steps] of CASES) {
     // The lab and the program both inherit them.
     Object.assign(process.env, { WORK: work, STEPS: String(steps) });
     const words = [
-      join(import.meta.dirname, '_known-scenarios.ts'),
+      join(import.meta.dirname, 'plain', '_known-scenarios.ts'),
       '--seed',
       String(seed),
       ...(isQuick ? ['--quick'] : []),
     ];
     const programs = [{ name: work, file: 'known-loop' }];
-    const { labNs, plainNs } = await alternate({ words, subjects, threads: 1, programs, cpus: [] }, installation);
+    const { labNs, plainNs } = await alternate({ words, subjects: ROWS, threads: 1, programs, cpus: [] }, installation);
     const [lab, plain] = [labNs, plainNs].map(([first, ...others]) => others.map((ns) => ns / first));
     error = Math.max(error, ...lab.flatMap((ratio, at) => [ratio / plain[at], plain[at] / ratio]));
     const ratios = lab.map((ratio, at) => `${ratio.toFixed(2)} (${plain[at].toFixed(2)})`);

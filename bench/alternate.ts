@@ -4,11 +4,11 @@ import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { RunOfSeries } from '../../src/cli/lab/turn.ts';
-import { createRunId } from '../../src/lab/measure/run-id.ts';
-import { RunProcess } from '../../src/lab/measure/turns.ts';
-import { summarize } from '../../src/results/values/summary.ts';
-import { typicalOf } from '../interleave.ts';
+import type { RunOfSeries } from '../src/cli/lab/turn.ts';
+import { createRunId } from '../src/lab/measure/run-id.ts';
+import { RunProcess } from '../src/lab/measure/turns.ts';
+import { summarize } from '../src/results/values/summary.ts';
+import { typicalOf } from './interleave.ts';
 
 /** The Node.js of both sides, and the crosscore that runs the lab. */
 export interface Installation {
@@ -85,7 +85,7 @@ export async function alternate(
 
 /** Resolves when the program is warm. It is suspended between samples. */
 async function startProgram({ name, file, env }: ProgramSpec, cpus: readonly string[], node: string): Promise<Program> {
-  const path = join(import.meta.dirname, `${file}.ts`);
+  const path = join(import.meta.dirname, 'plain', `${file}.ts`);
   const child = spawn(node, ['--disable-warning=ExperimentalWarning', path, ...cpus], {
     stdio: ['pipe', 'pipe', 'inherit'],
     env: { ...process.env, ...env },
