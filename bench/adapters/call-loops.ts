@@ -5,8 +5,10 @@
  * The word is read plainly, because an atomic load would add a third to a call of 20 ns. That is safe: a stale value only
  * prolongs the batch, and the caller decides by an atomic load.
  */
+
 import { inspect } from 'node:util';
 import type { i32, Words } from '../../src/contract.ts';
+import { optimizeOnNextCall } from '../../src/lab/harness/final-tier.ts';
 import { calls } from './thread-function.ts';
 
 /** Returns the number of items that a call has handled. */
@@ -27,6 +29,10 @@ export const callUntil: Loop = (control, word, end, limit, counter) => {
   return counter ? callCounting(control, word, end, limit, counter) : callSync(control, word, end, limit);
 };
 
+export function optimizeLoop(): void {
+  optimizeOnNextCall(callAsync ?? (calls.last.items ? callCounting : callSync));
+}
+
 export function isAsync(): boolean {
   return callAsync !== undefined;
 }
@@ -38,8 +44,9 @@ function consume(result: unknown): void {
 
 function callSync(control: Words, word: i32, end: i32, limit: i32): number | Promise<number> {
   const { run, shared, thread } = calls.last;
-  for (let count = 1; ; count++) {
+  for (let count = 0; ; ) {
     const result = run(shared, thread);
+    count++; // before the exit, so that a batch of one call gives V8 feedback for the whole loop
     if (result instanceof Promise) return turnAsync(result, count, undefined);
     consume(result);
     if (count < limit && control[word] !== end) continue; // plain: see above
@@ -73,8 +80,9 @@ async function turnAsync(pending: Promise<unknown>, count: number, counter: Coun
 function createAsyncLoop(): Loop {
   const { run, shared, thread } = calls.last;
   return async (control, word, end, limit, counter) => {
-    for (let count = 1; ; count++) {
+    for (let count = 0; ; ) {
       let result = run(shared, thread);
+      count++;
       // A promise stores its own result.
       if (result instanceof Promise) result = await result;
       else consume(result);

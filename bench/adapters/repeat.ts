@@ -4,6 +4,7 @@
  */
 
 import { setImmediate as immediate } from 'node:timers/promises';
+import { types } from 'node:util';
 import { relax, STAY_CLOSE } from '../../src/atomics/backoff.ts';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
@@ -15,6 +16,7 @@ import {
   EXIT,
   FAILED_TRIES,
   GUARDED,
+  ITEMS,
   NAP,
   OPS,
   PARAM,
@@ -24,12 +26,14 @@ import {
   SUM,
   TRIAL,
 } from '../../src/lab/harness/protocol.ts';
-import { callUntil, isAsync, progress } from './call-loops.ts';
+import { callUntil, isAsync, optimizeLoop, progress } from './call-loops.ts';
 import { calls, hasWorkers } from './thread-function.ts';
 
 const THREADS = PARAM;
 /** 1 if the thread has started workers. It reaches `figures` as `sum`, since this scenario has no checksum. */
 const HAS_WORKERS = SUM;
+/** Without `items`: the length of the thread's last result. It reaches `figures` as `items`, summed over the slices. */
+const RESULT_LENGTH = ITEMS;
 /** The threads that have stopped calling, summed over the visit's trials. */
 const IDLE = GUARDED;
 /** The scenario has a word for each thread, with the id of its current call. The calls of the trial itself share one id. */
@@ -40,6 +44,10 @@ const TIMED_CALLS = 1;
 const BATCH_CALLS = 1021;
 /** In a visit's first trials, which belong to its warm-up, every result is inspected. */
 const PROBE_TRIALS = 3;
+/** By this trial, even a function with one call per trial has type feedback. */
+const OPTIMIZING_TRIAL = 16;
+/** With longer calls, the warm-up makes too few for V8 to optimize the loop by itself. */
+const MAX_HOT_CALL_MS = 0.002;
 /** After a trial, a thread keeps calling for at most so long, in case its calls starve the others. */
 const MAX_OVERTIME_MS = 250;
 /** A thread with longer calls does not keep calling, because that would double the length of the run. */
@@ -62,8 +70,9 @@ function probe(result: unknown): number {
 export async function repeat(callIds: Words, control: Words, mine: Words, self: i32): Promise<void> {
   const beganNs = nowNs();
   const { items, emptyResults } = calls.last;
-  const isProbe = Atomics.load(control, TRIAL) <= PROBE_TRIALS; // [relaxed] pairs with the main thread's store
-  const counter = items ?? (isProbe ? probe : undefined);
+  const trial = Atomics.load(control, TRIAL); // [relaxed] pairs with the main thread's store
+  const counter = items ?? (trial <= PROBE_TRIALS ? probe : undefined);
+  if (trial === OPTIMIZING_TRIAL && callMs > MAX_HOT_CALL_MS) optimizeLoop();
   progress.items = 0;
   Atomics.store(callIds, self, TIMED_CALLS); // [relaxed] pairs with the load in releaseOthers
   begin(control, mine[THREADS]); // plain: own words
@@ -88,9 +97,15 @@ export async function afterTrial(callIds: Words, control: Words, mine: Words, se
   if (callMs <= MAX_OVERTIME_CALL_MS) mine[OPS] += await callInOvertime(control); // plain: as in `repeat`, and so below
   const { items, emptyResults } = calls.last;
   if (items) writeItemCount(mine, progress.items);
+  else mine[RESULT_LENGTH] = batchLength(progress.lastResult);
   mine[FAILED_TRIES] = mine[OPS] * emptyResults.share;
   mine[HAS_WORKERS] = Number(hasWorkers);
   await releaseOthers(callIds, control, mine, self);
+}
+
+/** Bytes are more often one encoded value than a batch. */
+function batchLength(result: unknown): number {
+  return Array.isArray(result) || (types.isTypedArray(result) && !types.isUint8Array(result)) ? result.length : 1;
 }
 
 /** A trial lasts until its last thread stops. Returns the calls that this thread has finished by then. */
@@ -171,6 +186,7 @@ export default {
   sliceable: true,
   minSliceOps: 20,
   warmupFactor: 2 / 3, // a few lines get the minimum of an algorithm, and the pilot extends it for more code
+  minWarmupTrials: OPTIMIZING_TRIAL,
   instances: 1,
   params: { threads: { default: 2, what: 'threads that call a function', word: THREADS } },
   roles: ({ threads }) => Array<string>(threads).fill('repeat'),
@@ -179,5 +195,8 @@ export default {
   sizeWords: (_, { threads }) => Math.ceil(threads / LINE_WORDS) * LINE_WORDS,
   init(): void {},
   violations: () => [],
-  figures: (threads) => ({ threadsWithWorkers: threads.filter(({ sum }) => sum > 0).length }),
+  figures: (threads) => ({
+    threadsWithWorkers: threads.filter(({ sum }) => sum > 0).length,
+    resultLengths: Math.max(...threads.map(({ items }) => items)),
+  }),
 } satisfies ScenarioSpec;

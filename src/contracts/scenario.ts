@@ -113,6 +113,8 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
   readonly endsItself?: true;
   /** Scales the shortest warm-up, where V8 goes on compiling after the speed looks steady, or the roles warm themselves up. */
   readonly warmupFactor?: number;
+  /** Long operations do not reduce the warm-up below so many trials, unless it reaches its maximum time. */
+  readonly minWarmupTrials?: number;
   /**
    * Values for the first warm-up trials, if the case's own make too few calls for V8 to optimize. Each needs a `word`.
    * Absent: in JavaScript, the parameters with `isWork` are shortened.

@@ -16,6 +16,11 @@ const STARVATION_FACTOR = 10;
 /** Different functions may differ that much by design. One has starved if it also needs the end of the trial to finish a call. */
 const BLOCKED_FACTOR = 1000;
 const MAX_BLOCKED_CALLS = 2;
+/** Results whose lengths differ by more may be batches of different sizes. */
+const BATCH_FACTOR = 1.5;
+
+const ADD_ITEMS =
+  'Give each export a function items(result) that returns how many items the call has handled, or 0 if it failed.';
 
 /** @param cpus - how many the run may use. */
 export function rowWarnings(rows: readonly OpenedRow[], cells: readonly Cell[], cpus: number): Warning[] {
@@ -27,6 +32,7 @@ export function rowWarnings(rows: readonly OpenedRow[], cells: readonly Cell[], 
     ...parallel.flatMap((row) => ownWorkers(row, cells)),
     ...unequalFunctions(rows),
     ...emptyResults(functions),
+    ...unequalBatches(rows, cells),
     ...functions.flatMap((measured) => starvation(measured, cpus)),
     ...functions.flatMap((measured) => emptyFunctionWarnings(measured, cells, cpus)),
     ...uncheckedResults(rows),
@@ -96,9 +102,27 @@ function emptyResults(functions: readonly MeasuredFunction[]): Warning[] {
   return warning(
     'empty-results',
     `Most calls of ${listed(affected.map(({ name }) => name))} returned an empty result, such as false or undefined. If those attempts failed, the rates count them as work.`,
-    'Give each export a function items(result) that returns how many items the call has handled, or 0 if it failed.',
+    ADD_ITEMS,
     { subjects: [...new Set(affected.map(({ evidence }) => evidence.subject))] },
   );
+}
+
+function unequalBatches(rows: readonly OpenedRow[], cells: readonly Cell[]): Warning[] {
+  const cases = rows.filter(({ shape }) => !shape.countsItems).flatMap(({ name }) => casesOfRow(name, cells));
+  const lengthIn = ({ trials }: Cell): number =>
+    Math.max(1, median(trials.map(({ figures, slices = 1 }) => (figures?.resultLengths ?? 0) / slices)));
+  for (const compared of Map.groupBy(cases, ({ params }) => JSON.stringify(params)).values()) {
+    const [longest, ...others] = compared.sort((a, b) => lengthIn(b) - lengthIn(a));
+    const shorter = others.find((cell) => lengthIn(longest) > BATCH_FACTOR * lengthIn(cell));
+    if (shorter === undefined) continue;
+    return warning(
+      'unequal-batches',
+      `${longest.subject} returns arrays of ${Math.round(lengthIn(longest))} elements, unlike ${shorter.subject}, but each call counts once.`,
+      ADD_ITEMS,
+      { subject: longest.subject },
+    );
+  }
+  return [];
 }
 
 /** With more threads than CPUs, the scheduler may not run a thread for a whole trial. */

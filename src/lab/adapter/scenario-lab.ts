@@ -6,7 +6,7 @@ import type { FoundScenario } from '../../kernel/registry.ts';
 import { functionGroups, functionTitle, SCENARIO_LAB } from '../../results/values/function-views.ts';
 import type { TableSpec } from '../conclude/overview.ts';
 import { RATE } from '../conclude/quantities.ts';
-import { OSR_FLAGS, setV8Flags } from '../harness/v8-flags.ts';
+import { allowForcedOptimization } from '../harness/final-tier.ts';
 import { ascending, MAX_THREADS } from '../plan/thread-counts.ts';
 import type { LabSpec, SectionSpec, SweepContext } from '../spec.ts';
 import { pointsOf, pointText, sweptNames, type Values } from '../workload/values.ts';
@@ -31,7 +31,7 @@ export async function scenarioLab(
   declared: Values,
   overrides: Values,
 ): Promise<LabSpec> {
-  setV8Flags(OSR_FLAGS);
+  allowForcedOptimization();
   const values: Values = new Map([...declared, ...overrides]);
   // A row that lacks a parameter takes the others' values, since it may share their `setup`.
   const valuesFor = ({ shape }: ScenarioRow): Values =>

@@ -4,7 +4,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { moduleUrl } from '../../io/paths.mjs';
 import { CannotMeasure } from '../harness/errors.ts';
-import { INLINING_FLAGS, OSR_FLAGS } from '../harness/v8-flags.ts';
+import { NO_MAGLEV_INLINING } from '../harness/final-tier.ts';
 import {
   LAST_WORDS_FD,
   type Probe,
@@ -47,7 +47,7 @@ class FunctionProcess {
     if (tsx?.forcesEsm) preloads.push(own('child/force-esm.ts').href);
     const child = fork(own('child/main.ts'), {
       cwd,
-      execArgv: ['--no-warnings', ...INLINING_FLAGS, ...OSR_FLAGS, ...preloads.flatMap((url) => ['--import', url])],
+      execArgv: ['--no-warnings', NO_MAGLEV_INLINING, ...preloads.flatMap((url) => ['--import', url])],
       env: { ...(tsx?.tsconfig && { TSX_TSCONFIG_PATH: tsx.tsconfig }), ...process.env },
       stdio: ['ignore', 'pipe', 'pipe', 'ipc', 'pipe'],
       detached: process.platform !== 'win32', // Ctrl-C is for the lab, which lets the trial finish

@@ -2,6 +2,7 @@
 
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import { MessageChannel, type MessagePort, type Transferable } from 'node:worker_threads';
 import type { Piscina } from 'piscina';
 import { packageLoaderEnv } from '../../io/package-loader.ts';
@@ -9,8 +10,8 @@ import { sourcePath } from '../../io/paths.mjs';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import type { PinOutcome } from '../../machine/affinity.ts';
 import { LIBC_FLAG } from '../../machine/threads/worker-libc.ts';
+import { NO_MAGLEV_INLINING } from './final-tier.ts';
 import type { Command, CrewTask, Mailbox, Reply } from './task.ts';
-import { INLINING_FLAGS, setV8Flags } from './v8-flags.ts';
 
 const WORKER = join(sourcePath(import.meta.dirname), 'worker.ts');
 
@@ -53,7 +54,7 @@ export class WorkerPool {
     // Loaded only here, so that `lab function` runs without it.
     const { Piscina } = createRequire(import.meta.url)('piscina') as typeof import('piscina');
     const { NODE_OPTIONS: _, ...env } = process.env; // its preloads and loaders would run in each measured thread
-    setV8Flags(INLINING_FLAGS);
+    setFlagsFromString(NO_MAGLEV_INLINING); // a worker takes no V8 flags of its own
     return new Piscina({
       filename: new URL('entry.mjs', import.meta.url).href,
       workerData: threadSources([WORKER]),

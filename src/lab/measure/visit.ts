@@ -12,7 +12,7 @@ import { type MeasuredTrial, measured } from './measured.ts';
 import { countOutcomes, forbiddenSeen } from './outcomes.ts';
 import type { Repeats } from './repeats.ts';
 import { type CpuPair, type Tour, tourPass } from './tour.ts';
-import { costOf, Warmup } from './warm-up.ts';
+import { costOf, fewestCalls, Warmup } from './warm-up.ts';
 
 /** Everything that the run learnt about one cell. */
 export interface CellRun {
@@ -137,7 +137,7 @@ export class Visit {
     run.warmupTrials++;
     run.hasShortOps ||= trial.threads.every(({ ops, calls = ops }) => calls >= (scenario.spec.minSliceOps ?? 0));
     const ms = Math.max(this.#plan.trialMs, this.#context.now() - startMs);
-    warmup.add(ms, costOf(trial, scenario.spec.value === 'median-sample'));
+    warmup.add(ms, costOf(trial, scenario.spec.value === 'median-sample'), fewestCalls(trial));
     if (!warmup.isOver) return;
     this.#warmup = null;
     if (run.coldMs !== undefined) return;

@@ -30,6 +30,7 @@ export class Warmup {
   readonly #steps: Step[] = [];
   #trials = 0;
   #ms = 0;
+  #calls = 0;
 
   /** @param coldMs - what the pilot has found; absent: this is the pilot. */
   constructor(plan: WarmupPlan, coldMs?: number) {
@@ -37,12 +38,13 @@ export class Warmup {
     this.#coldMs = coldMs;
   }
 
-  /** @param cost - from `costOf`. */
-  add(ms: number, cost: number): void {
+  /** @param cost - from `costOf`. @param calls - from `fewestCalls`. */
+  add(ms: number, cost: number, calls: number = 0): void {
     // The speed of a trial with other parameters says nothing about the case's own.
     if (this.earlyParams === null) this.#steps.push({ atMs: this.#ms, cost });
     this.#trials++;
     this.#ms += ms;
+    this.#calls += calls;
   }
 
   /** The parameters of the next trial, or `null` for the case's own. Slow trials switch to these after half of the time. */
@@ -53,11 +55,12 @@ export class Warmup {
   }
 
   get isOver(): boolean {
-    const { minTrials, minMs, pilotMs, maxMs } = this.#plan;
+    const { minTrials, minSlowTrials = 0, minMs, pilotMs, pilotCalls = 0, maxMs } = this.#plan;
     if (this.#ms >= maxMs) return true;
+    if (this.#trials < minSlowTrials) return false;
     if (this.#trials < minTrials && this.#ms < MAX_STRETCH * minMs) return false;
     if (this.#coldMs !== undefined) return this.#ms >= MARGIN * this.#coldMs;
-    return this.#ms >= pilotMs && !this.isSpeedingUp;
+    return this.#ms >= pilotMs && this.#calls >= pilotCalls && !this.isSpeedingUp;
   }
 
   /** Whether the last third of the trials was faster than the third before it. */
@@ -84,6 +87,12 @@ export class Warmup {
 export function costOf({ durationNs, ops, threads }: MeasuredTrial, isSampled: boolean = false): number {
   const samples = isSampled ? threads.flatMap((thread) => [...thread.samples]) : [];
   return samples.length > 0 ? median(samples) : durationNs / Math.max(1, ops);
+}
+
+/** Returns the calls of the slowest thread that counts any. */
+export function fewestCalls({ threads }: MeasuredTrial): number {
+  const counts = threads.map(({ ops, calls = ops }) => calls).filter((calls) => calls > 0);
+  return counts.length > 0 ? Math.min(...counts) : 0;
 }
 
 /** Whether the later slices of a trial were faster than the earlier ones. */

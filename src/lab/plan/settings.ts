@@ -66,7 +66,7 @@ export type Timed = readonly {
   readonly megabytes?: number;
   readonly scenario?: {
     readonly path: string;
-    readonly spec?: Pick<ScenarioSpec, 'params' | 'refuses' | 'warmupFactor' | 'warmupParams'>;
+    readonly spec?: Pick<ScenarioSpec, 'params' | 'refuses' | 'warmupFactor' | 'minWarmupTrials' | 'warmupParams'>;
     readonly driver?: Pick<Driver, 'expectedMs'>;
   };
 }[];

@@ -16,6 +16,9 @@ const WASM_PILOT_SHARE = 0.25;
 /** Each thread compiles its own code, so the warm-up grows with the threads per CPU, up to this factor. */
 const MAX_CROWDING = 4;
 
+/** A user's code may call many functions, and V8 gives each its final tier after about 15,000 calls, or later after a deoptimization. */
+const USER_PILOT_CALLS = 100_000;
+
 /** Work is cut to this length, in its parameter's unit. Without any work, a role would take other branches. */
 const SHORT_WORK = 20;
 const SHORT_WORK_TRIALS = 10;
@@ -23,9 +26,13 @@ const SHORT_WORK_TRIALS = 10;
 export interface WarmupPlan {
   readonly trialMs: number;
   readonly minTrials: number;
+  /** Slow trials may be fewer than `minTrials`, but not fewer than this. */
+  readonly minSlowTrials?: number | undefined;
   /** What `minTrials` usual trials take. */
   readonly minMs: number;
   readonly pilotMs: number;
+  /** The pilot lasts until each thread has made so many calls, or until `maxMs`. */
+  readonly pilotCalls?: number;
   readonly maxMs: number;
   /** So many of the first trials have other parameters than the case. */
   readonly early: { readonly trials: number; readonly params: Params } | null;
@@ -51,8 +58,10 @@ export function warmupPlan(settings: Settings, cell: BenchmarkCase): WarmupPlan 
   return {
     trialMs,
     minTrials,
+    minSlowTrials: scenario?.spec?.minWarmupTrials,
     minMs: minTrials * sleptMs(settings, trialMs),
     pilotMs: pilotMs * Math.min(1, factor) * (backend === 'wasm' ? WASM_PILOT_SHARE : 1),
+    ...(subject?.spec.peer?.wraps === 'adapter' && { pilotCalls: USER_PILOT_CALLS }),
     maxMs: warmupTrialMs * mostWarmupTrials,
     early: earlyParams && { trials: earlyTrials, params: earlyParams },
   };

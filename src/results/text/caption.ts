@@ -7,7 +7,9 @@ import { workloadPhrases } from './workload-text.ts';
 
 /** @param title - what it says of the workload is not repeated. @param unit - empty if the columns name it. */
 export function captionText(record: LabResult, title: string, cells: readonly Cell[], unit: string): string {
-  const { threads: _, ...declared } = cells.find(({ functions }) => functions)?.params ?? {};
+  const params = cells.find(({ functions }) => functions)?.params ?? {};
+  // A scenario without parameters has its thread counts above the columns.
+  const declared = Object.keys(params).length > 1 ? params : {};
   const chosen = Object.keys(record.request?.workload?.values ?? declared);
   const workload = workloadPhrases(cells, chosen, title);
   const parts = [backendText(record, cells), workload.join(', '), unit];

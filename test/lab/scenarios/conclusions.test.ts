@@ -1,10 +1,14 @@
 /** What a run says about a user's scenarios, from invented trials. */
+
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { compareSides } from '../../../src/compare/compare.ts';
 import { withFunctionCases } from '../../../src/compare/function-cases.ts';
+import { Warmup } from '../../../src/lab/measure/warm-up.ts';
+import { warmupPlan } from '../../../src/lab/plan/warm-up-plan.ts';
 import { shownSummaries } from '../../../src/report/charts/shown-summaries.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
+import { withFigures } from '../../labs/invented-runs.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { concludedFrom, plannedFor } from '../invented-experiments.ts';
 
@@ -88,6 +92,19 @@ test('rows are compared at equal values, and dead code is compared with nothing'
   expect(new Set(findings(run((bytes) => ({ a: bytes }))).flatMap((finding) => finding.slice(0, -1)))).toEqual(
     new Set(['a']),
   );
+  const batches = (length: number) => {
+    const batched = withFigures(record, ({ subject }) => ({ resultLengths: subject === 'b' ? length : 1 }));
+    return { ...batched, warnings: [...(planned.lab.warnings?.(batched.cells) ?? [])] };
+  };
+  expect([1, 64].map((length) => warned(batches(length), 'unequal-batches'))).toEqual([[], [{ subject: 'b' }]]);
+  // A steady speed does not end the pilot of slow calls, which V8 has yet to optimize.
+  const pilotTrials = (ms: number, calls: number) => {
+    const pilot = new Warmup({ ...warmupPlan(planned.settings, planned.plan.cells[0]), pilotMs: 0 });
+    let trials = 0;
+    for (; !pilot.isOver; trials++) pilot.add(ms, 1, calls);
+    return trials;
+  };
+  expect([pilotTrials(5, 1e6), pilotTrials(5, 1000), pilotTrials(50, 1e6)]).toEqual([22, 100, 16]);
   // Work that grows with a parameter has not been removed.
   expect(
     warned(

@@ -51,6 +51,6 @@ test('a row gets its options, the V8 flags and the CPUs for its workers, and its
   expect(failedTries / ops).toBeCloseTo(15 / 16, 1);
   // The tag is a hash of V8's flags.
   const tag = cachedDataVersionTag();
-  setFlagsFromString('--no-maglev-inlining --no-concurrent-osr --minimum-invocations-before-optimization=0');
+  setFlagsFromString('--no-maglev-inlining --allow-natives-syntax');
   expect(cachedDataVersionTag()).toBe(tag);
 });
