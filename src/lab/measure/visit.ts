@@ -62,6 +62,9 @@ export interface VisitContext {
 }
 
 const FIRST_TRIAL_MS = 2;
+/** Threads end a trial up to one call apart, so a user's long calls extend it to so many, but not beyond this time. */
+const MIN_TRIAL_CALLS = 10;
+const MAX_EXTENDED_TRIAL_MS = 500;
 
 /** No method throws: a failure ends this case, is noted in its run, and the others go on. */
 export class Visit {
@@ -74,6 +77,7 @@ export class Visit {
   readonly #plan: WarmupPlan;
   /** `null`: it is over, or the case needs none. */
   #warmup: Warmup | null;
+  #minTrialMs = 0;
   /** Another case has failed on its workers. */
   isLost = false;
 
@@ -140,6 +144,7 @@ export class Visit {
     warmup.add(ms, costOf(trial, scenario.spec.value === 'median-sample'), fewestCalls(trial));
     if (!warmup.isOver) return;
     this.#warmup = null;
+    if (run.cell.subject.functions && run.cell.threads > 1) this.#minTrialMs = extendedTrialMs(trial);
     if (run.coldMs !== undefined) return;
     run.coldMs = warmup.coldMs;
     run.steady = !warmup.isSpeedingUp;
@@ -148,7 +153,9 @@ export class Visit {
   /** Runs the workers for so long; `null`: the case has failed. @param params - what the workers have, if not the case's own. */
   measure(durationMs: number, params?: Params): Promise<MeasuredTrial | null> {
     const open = this.#open;
-    return this.#guarded(async () => open && this.#attempt(() => open.trial(durationMs), params));
+    return this.#guarded(
+      async () => open && this.#attempt(() => open.trial(Math.max(durationMs, this.#minTrialMs)), params),
+    );
   }
 
   /** An uninterrupted trial, or one pass of the case's tour. */
@@ -222,6 +229,11 @@ export class Visit {
       return null;
     }
   }
+}
+
+function extendedTrialMs({ durationNs, threads }: MeasuredTrial): number {
+  const mostCalls = Math.max(...threads.map(({ ops, calls = ops }) => calls));
+  return Math.min(MAX_EXTENDED_TRIAL_MS, (MIN_TRIAL_CALLS * durationNs) / 1e6 / mostCalls);
 }
 
 /** Pinning and memory count separately: a later fault of one must not hide an earlier fault of the other. */

@@ -55,12 +55,14 @@ export class Warmup {
   }
 
   get isOver(): boolean {
-    const { minTrials, minSlowTrials = 0, minMs, pilotMs, pilotCalls = 0, maxMs } = this.#plan;
+    const { minTrials, minSlowTrials = 0, minMs, pilotMs, minCalls = 0, maxMs } = this.#plan;
     if (this.#ms >= maxMs) return true;
     if (this.#trials < minSlowTrials) return false;
     if (this.#trials < minTrials && this.#ms < MAX_STRETCH * minMs) return false;
+    // Code that was slow to settle in the pilot keeps the compiler busy long after its first steady trials.
+    if (this.#calls < minCalls && (this.#coldMs ?? maxMs) > minMs) return false;
     if (this.#coldMs !== undefined) return this.#ms >= MARGIN * this.#coldMs;
-    return this.#ms >= pilotMs && this.#calls >= pilotCalls && !this.isSpeedingUp;
+    return this.#ms >= pilotMs && !this.isSpeedingUp;
   }
 
   /** Whether the last third of the trials was faster than the third before it. */

@@ -17,7 +17,7 @@ const WASM_PILOT_SHARE = 0.25;
 const MAX_CROWDING = 4;
 
 /** A user's code may call many functions, and V8 gives each its final tier after about 15,000 calls, or later after a deoptimization. */
-const USER_PILOT_CALLS = 100_000;
+const MIN_USER_CALLS = 100_000;
 
 /** Work is cut to this length, in its parameter's unit. Without any work, a role would take other branches. */
 const SHORT_WORK = 20;
@@ -31,8 +31,8 @@ export interface WarmupPlan {
   /** What `minTrials` usual trials take. */
   readonly minMs: number;
   readonly pilotMs: number;
-  /** The pilot lasts until each thread has made so many calls, or until `maxMs`. */
-  readonly pilotCalls?: number;
+  /** The pilot lasts until each thread has made so many calls, or until `maxMs`. So do later visits, if it settled slowly. */
+  readonly minCalls?: number;
   readonly maxMs: number;
   /** So many of the first trials have other parameters than the case. */
   readonly early: { readonly trials: number; readonly params: Params } | null;
@@ -61,7 +61,7 @@ export function warmupPlan(settings: Settings, cell: BenchmarkCase): WarmupPlan 
     minSlowTrials: scenario?.spec?.minWarmupTrials,
     minMs: minTrials * sleptMs(settings, trialMs),
     pilotMs: pilotMs * Math.min(1, factor) * (backend === 'wasm' ? WASM_PILOT_SHARE : 1),
-    ...(subject?.spec.peer?.wraps === 'adapter' && { pilotCalls: USER_PILOT_CALLS }),
+    ...(subject?.spec.peer?.wraps === 'adapter' && { minCalls: MIN_USER_CALLS }),
     maxMs: warmupTrialMs * mostWarmupTrials,
     early: earlyParams && { trials: earlyTrials, params: earlyParams },
   };

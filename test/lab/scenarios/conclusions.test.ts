@@ -98,13 +98,14 @@ test('rows are compared at equal values, and dead code is compared with nothing'
   };
   expect([1, 64].map((length) => warned(batches(length), 'unequal-batches'))).toEqual([[], [{ subject: 'b' }]]);
   // A steady speed does not end the pilot of slow calls, which V8 has yet to optimize.
-  const pilotTrials = (ms: number, calls: number) => {
-    const pilot = new Warmup({ ...warmupPlan(planned.settings, planned.plan.cells[0]), pilotMs: 0 });
+  const pilotTrials = (ms: number, calls: number, coldMs?: number) => {
+    const pilot = new Warmup({ ...warmupPlan(planned.settings, planned.plan.cells[0]), pilotMs: 0 }, coldMs);
     let trials = 0;
     for (; !pilot.isOver; trials++) pilot.add(ms, 1, calls);
     return trials;
   };
   expect([pilotTrials(5, 1e6), pilotTrials(5, 1000), pilotTrials(50, 1e6)]).toEqual([22, 100, 16]);
+  expect([pilotTrials(5, 1000, 50), pilotTrials(5, 1000, 150)]).toEqual([22, 100]);
   // Work that grows with a parameter has not been removed.
   expect(
     warned(
