@@ -42,7 +42,8 @@ describe('npm run report', () => {
       const missing = copies.flatMap(({ name, path }, i) => {
         const shown = textOf(readFileSync(path.replace('.json', '.html'), 'utf8'));
         const sentences = sentencesOf(records[i]);
-        expect(sentences.length, name).toBeGreaterThan(1);
+        // A user's scenarios have no hypotheses.
+        expect(sentences.length, name).toBeGreaterThan(records[i].lab.name === 'own-scenarios' ? 0 : 1);
         return sentences.filter((sentence) => !shown.includes(sentence)).map((sentence) => `${name}: ${sentence}`);
       });
       expect(missing).toEqual([]);

@@ -144,7 +144,8 @@ export class Visit {
     warmup.add(ms, costOf(trial, scenario.spec.value === 'median-sample'), fewestCalls(trial));
     if (!warmup.isOver) return;
     this.#warmup = null;
-    if (run.cell.subject.functions && run.cell.threads > 1) this.#minTrialMs = extendedTrialMs(trial);
+    if (run.cell.subject.functions && run.cell.threads > 1 && !run.hasShortOps)
+      this.#minTrialMs = extendedTrialMs(trial);
     if (run.coldMs !== undefined) return;
     run.coldMs = warmup.coldMs;
     run.steady = !warmup.isSpeedingUp;
