@@ -1,8 +1,10 @@
 /** The files that a release stored for its user, used through the commands of a checkout that was updated since. */
+
 import { spawnSync } from 'node:child_process';
 import { globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import { parse } from 'csv-parse/sync';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { readTopology } from '../../src/machine/topology.ts';
@@ -120,8 +122,9 @@ test.each(releasesWith('course-page/written.txt'))('the written answers of %s re
 
 test.each(releasesWith('course-page/marking.csv'))('grading again keeps the marks in a sheet of %s', (release) => {
   const sheet = readRecorded(pathOf(release, 'course-page/marking.csv'));
-  const marked = sheet.replace(/,(\r?\n)$/, ',1.75$1');
-  expect(marked).not.toBe(sheet);
+  const rows = parse(sheet, { bom: true });
+  rows[rows.length - 1][rows[0].indexOf('mark')] = '1.75';
+  const marked = rows.map((row) => `${row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join()}\n`).join('');
   const out = temporaryFolder({ 'marking.csv': marked });
   gradeDownload(PROJECT, pathOf(release, 'course-page/crosscore-answers.zip'), out);
   const sheets = globSync('marking*.csv', { cwd: out }).map((name) => readFileSync(join(out, name), 'utf8'));
