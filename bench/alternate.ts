@@ -31,6 +31,7 @@ export interface ProgramSpec {
   readonly name: string;
   /** In bench/plain, without the extension. */
   readonly file: string;
+  readonly nodeFlags?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
 }
 
@@ -84,9 +85,13 @@ export async function alternate(
 }
 
 /** Resolves when the program is warm. It is suspended between samples. */
-async function startProgram({ name, file, env }: ProgramSpec, cpus: readonly string[], node: string): Promise<Program> {
+async function startProgram(
+  { name, file, nodeFlags = [], env }: ProgramSpec,
+  cpus: readonly string[],
+  node: string,
+): Promise<Program> {
   const path = join(import.meta.dirname, 'plain', `${file}.ts`);
-  const child = spawn(node, ['--disable-warning=ExperimentalWarning', path, ...cpus], {
+  const child = spawn(node, ['--disable-warning=ExperimentalWarning', ...nodeFlags, path, ...cpus], {
     stdio: ['pipe', 'pipe', 'inherit'],
     env: { ...process.env, ...env },
   });

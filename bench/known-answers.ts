@@ -42,7 +42,8 @@ export async function knownAnswers({
       String(seed),
       ...(isQuick ? ['--quick'] : []),
     ];
-    const programs = [{ name: work, file: 'known-loop' }];
+    // On Node.js 24, even the plain program would stay in Maglev for seconds.
+    const programs = [{ name: work, file: 'known-loop', nodeFlags: ['--no-maglev'] }];
     const { labNs, plainNs } = await alternate({ words, subjects: ROWS, threads: 1, programs, cpus: [] }, installation);
     const [lab, plain] = [labNs, plainNs].map(([first, ...others]) => others.map((ns) => ns / first));
     error = Math.max(error, ...lab.flatMap((ratio, at) => [ratio / plain[at], plain[at] / ratio]));

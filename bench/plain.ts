@@ -120,6 +120,7 @@ function installationOf(args: Arguments): Installation {
   const launcher = project ? join(fromCaller(project), 'node_modules/crosscore/src/cli/crosscore.mjs') : LAUNCHER;
   const missing = [node, launcher].find((path) => !existsSync(path));
   if (missing) throw new UsageError(`${missing} does not exist. Check --node and --project.`);
+  process.execArgv = []; // a forked lab would inherit this checkout's preload, which rejects Node.js 22
   return { node, launcher };
 }
 
