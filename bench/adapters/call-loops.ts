@@ -24,9 +24,12 @@ const sink = { numbers: new Float64Array(1), value: undefined as unknown };
 /** This replaces the other loops once the function has returned a promise. */
 let callAsync: Loop | undefined;
 
+/** V8 inlines no loop from this table. If it did, it might leave the user's function out, and add 6 ns to each call. */
+const SYNC_LOOPS = [callSync, callCounting] as Loop[];
+
 export const callUntil: Loop = (control, word, end, limit, counter) => {
   if (callAsync) return callAsync(control, word, end, limit, counter);
-  return counter ? callCounting(control, word, end, limit, counter) : callSync(control, word, end, limit);
+  return SYNC_LOOPS[counter ? 1 : 0](control, word, end, limit, counter);
 };
 
 export function optimizeLoop(): void {
@@ -44,15 +47,16 @@ function consume(result: unknown): void {
 
 function callSync(control: Words, word: i32, end: i32, limit: i32): number | Promise<number> {
   const { run, shared, thread } = calls.last;
-  for (let count = 0; ; ) {
-    const result = run(shared, thread);
-    count++; // before the exit, so that a batch of one call gives V8 feedback for the whole loop
+  let count = 0;
+  let result: unknown;
+  do {
+    result = run(shared, thread);
+    count++;
     if (result instanceof Promise) return turnAsync(result, count, undefined);
     consume(result);
-    if (count < limit && control[word] !== end) continue; // plain: see above
-    progress.lastResult = result;
-    return count;
-  }
+  } while (count < limit && control[word] !== end); // plain: see above
+  progress.lastResult = result;
+  return count;
 }
 
 /** It is apart from `callSync`, so that a function without `items` pays nothing for them. */

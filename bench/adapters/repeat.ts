@@ -44,6 +44,8 @@ const TIMED_CALLS = 1;
 const BATCH_CALLS = 1021;
 /** In a visit's first trials, which belong to its warm-up, every result is inspected. */
 const PROBE_TRIALS = 3;
+/** A loop's first batches are this short, so that V8 has seen its exit before compiling it. */
+const FIRST_BATCH_CALLS = 8;
 /** By this trial, even a function with one call per trial has type feedback. */
 const OPTIMIZING_TRIAL = 16;
 /** With longer calls, the warm-up makes too few for V8 to optimize the loop by itself. */
@@ -73,6 +75,7 @@ export async function repeat(callIds: Words, control: Words, mine: Words, self: 
   const trial = Atomics.load(control, TRIAL); // [relaxed] pairs with the main thread's store
   const counter = items ?? (trial <= PROBE_TRIALS ? probe : undefined);
   if (trial === OPTIMIZING_TRIAL && callMs > MAX_HOT_CALL_MS) optimizeLoop();
+  const limit = trial <= PROBE_TRIALS + 1 ? FIRST_BATCH_CALLS : BATCH_CALLS;
   progress.items = 0;
   Atomics.store(callIds, self, TIMED_CALLS); // [relaxed] pairs with the load in releaseOthers
   begin(control, mine[THREADS]); // plain: own words
@@ -81,7 +84,7 @@ export async function repeat(callIds: Words, control: Words, mine: Words, self: 
   const startMs = performance.now();
   let count = 0;
   do {
-    const batch = callUntil(control, STOP, 1, BATCH_CALLS, counter);
+    const batch = callUntil(control, STOP, 1, limit, counter);
     const made = typeof batch === 'number' ? batch : await batch;
     count += made;
     // The end of the trial is more likely to fall into a long call, so a shorter batch is no fair sample.
