@@ -1,10 +1,10 @@
-/** Set CORE_TO_CORE_RESULTS to results/ of a checkout of nviennot/core-to-core-latency to test on its matrices. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readLatencyCsv } from '../../src/results/format/latency-csv.ts';
 import { inferLevels } from '../../src/results/values/latency-groups.ts';
 import { PUBLISHED, rangeOf } from '../../src/results/values/published-latencies.ts';
+import { externalData, NEEDS_DATA } from '../external-data.ts';
 import { machineWith, placesOf, tourCell } from '../report/pair-cells.ts';
 import { build, recordOf } from '../report/thread-cells.ts';
 
@@ -64,10 +64,9 @@ const KNOWN_MISSES: Readonly<Record<string, string>> = {
   '2× Xeon X5650': '12 smt, 2 l3', // the two groups are sockets, only 74 ns apart
 };
 
-const folder = process.env.CORE_TO_CORE_RESULTS;
-if (folder === undefined) console.log('skipped: the published matrices, as CORE_TO_CORE_RESULTS is not set');
+const folder = externalData('core-to-core');
 
-describe.skipIf(folder === undefined)('the published matrix of', () => {
+describe.skipIf(folder === null)(`the published matrices (${NEEDS_DATA})`, () => {
   test.for(PUBLISHED)('$name gives the stored values and its groups', ({ file, ...stored }) => {
     const pairs = readLatencyCsv(readFileSync(join(folder ?? '', file)));
     const { nearestNs, medianNs, farthestNs, ...rest } = rangeOf(stored.name, pairs);
