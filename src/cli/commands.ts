@@ -20,7 +20,7 @@ export const COMMANDS: readonly CommandEntry[] = [
   {
     name: 'lab',
     group: MEASURE,
-    summary: 'run a lab, or list them; lab function measures your code',
+    summary: 'run a lab, benchmark your own file, or list the labs',
     load: () => import('./lab/lab.ts'),
   },
   {

@@ -52,8 +52,8 @@ const PUBLISH_EVERY: i32 = 5 * LINE_WORDS + 1;
 const SLOTS: i32 = 6 * LINE_WORDS;
 
 /**
- * Larger values gain nothing, smaller ones cost throughput: docs/tried-and-rejected.md. A starved consumer is served at
- * once anyway.
+ * On an AMD EPYC, 128 items per publish are faster than 32, and as fast as 256. A starved consumer is served at once
+ * anyway.
  */
 const PUBLISH_EVERY_ITEMS: i32 = 128;
 

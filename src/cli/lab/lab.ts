@@ -39,7 +39,7 @@ export default {
     'function ./work.js',
   ],
   notes: [
-    'Without arguments, all labs are listed with their questions. The lab function measures a function of yours, and has its own --help.',
+    'Without arguments, all labs are listed with their questions. The subcommand function tells whether your function gains from threads, and has its own --help.',
     'If you name files but no lab, it benchmarks their { setup, threads } exports. After locks, rwlocks, counters, barriers or ringbuf, the files are adapters of your own objects. See docs/guide/experiments.md.',
     'Labs that measure all pairs of CPUs cover more pairs with a larger --budget.',
     'See docs/reference/method.md for presets and series, docs/guide/workloads.md for parameters, and docs/guide/machines.md for placement and simulation.',

@@ -309,7 +309,10 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     return webReadable(this, options);
   }
 
-  /** As `createWriteStream`, but a web stream. */
+  /**
+   * A web stream that sends each chunk as one message. It may read a chunk after `write` has returned, even if there is
+   * room, so await the write before you modify the chunk.
+   */
   writableWebStream(options: WebStreamOptions = {}): WritableStream<T> {
     return webWritable(this.#sink(), options);
   }
