@@ -23,8 +23,8 @@ const MANY_ROWS = 6;
 /** A limitation of so many subjects, or of both in a kind of two, stands below the table instead of in each entry. */
 const MIN_SHARING = 3;
 
-/** Kinds that only measure the machine. Their table says all about them, so they have no entries. */
-const PROBES: readonly Kind[] = ['signal', 'operation', 'walk', 'litmus'];
+/** Kinds that only measure the machine. No program can use them, so the catalogue only links their folders. */
+export const PROBES: readonly Kind[] = ['signal', 'operation', 'walk', 'litmus'];
 
 /**
  * docs/catalogue.md: for each kind a table of its fields, then each subject with its limitations and sources.
@@ -35,14 +35,14 @@ export function renderCatalogue(subjects: readonly FoundSubject[]): string {
   const cited: Cited = new Map();
   const sections = (Object.keys(KINDS) as Kind[]).flatMap((kind) => {
     const own = subjects.filter(({ spec }) => spec.kind === kind);
-    if (own.length === 0) return [];
-    return [`## Kind \`${kind}\``, ...(PROBES.includes(kind) ? probeSection : kindSection)(kind, own, cited)];
+    if (own.length === 0 || PROBES.includes(kind)) return [];
+    return [`## Kind \`${kind}\``, ...kindSection(kind, own, cited)];
   });
   return `# Catalogue
 
 \`npm run sync\` generates this page from the descriptor at the end of each source file; [src/contracts](../src/contracts) documents the fields in the tables.
 Limitations that several algorithms share stand below their table, and the others in each entry. An algorithm runs in JavaScript and in
-WebAssembly, unless its row names one backend. The kinds ${PROBES.map(code).join(', ')} only measure the machine.
+WebAssembly, unless its row names one backend. The [probes](../bench/probes) and [litmus tests](../bench/shapes) only measure the machine. Their files give their limitations and sources.
 
 ${sections.join('\n\n')}
 `;
@@ -73,21 +73,9 @@ function kindSection(kind: Kind, subjects: readonly FoundSubject[], cited: Cited
   ];
 }
 
-function probeSection(kind: Kind, subjects: readonly FoundSubject[], cited: Cited): string[] {
-  const specs = subjects.map(({ spec }) => spec);
-  const names = { head: 'name', values: subjects.map(({ path, spec }) => `[${code(spec.name)}](../${linkTo(path)})`) };
-  const titles = { head: 'description', values: specs.map(({ title }) => title) };
-  const limitations = specs.flatMap((spec) => limitationsOf(spec).map((text) => ({ name: spec.name, text })));
-  const lines = [...Map.groupBy(limitations, ({ text }) => text)].map(
-    ([text, own]) => `${own.map(({ name }) => code(name)).join(', ')}: ${text}`,
-  );
-  const sources = new Set(specs.flatMap(publishedSources).map((one) => citation(one, `kind-${kind}`, cited)));
-  return [...fieldTable(kind, specs, [names, titles]), 'Limitations:', bullets(lines), sourceLine([...sources])];
-}
-
 /** A column in which all rows agree, or all but one of many, becomes a remark below the table. */
 function fieldTable(kind: Kind, specs: readonly Spec[], first: readonly Column[]): string[] {
-  const fields = [...Object.keys(KINDS[kind].fields), ...(KINDS[kind].texts ?? []), 'progress'].map(
+  const fields = [...Object.keys(KINDS[kind].fields), 'progress'].map(
     (field): Column => ({
       head: spaced(field),
       values: specs.map((spec) => String((spec as unknown as Record<string, unknown>)[field])),

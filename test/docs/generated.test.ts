@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { renderCatalogue } from '../../scripts/sync/catalogue.ts';
+import { PROBES, renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
 import { cachingSpeedup, medianRun, readHeadlineRuns } from '../../scripts/sync/median-run.ts';
 import { renderNative } from '../../scripts/sync/native-section.ts';
@@ -21,9 +21,9 @@ const results = renderResults(gallery, new Map(), native, simulations, ringRuns)
 
 const { subjects } = await discover();
 
-test('the catalogue has every subject under its kind, with all its limits and sources', () => {
+test('the catalogue has every algorithm under its kind, with all its limits and sources', () => {
   const catalogue = renderCatalogue(subjects);
-  for (const { spec } of subjects) {
+  for (const { spec } of subjects.filter(({ spec }) => !PROBES.includes(spec.kind))) {
     const [opening, ...entries] = catalogue.split(`## Kind \`${spec.kind}\`\n`)[1].split('\n## ')[0].split('\n### ');
     const section = opening + (entries.find((entry) => entry.startsWith(`${spec.name}\n`)) ?? '');
     const limits = spec.restrictions.map((text) =>
