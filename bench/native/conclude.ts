@@ -1,13 +1,26 @@
 /** From visits to figures: the machine's phases, the best peer of each row, and how our subjects compare with it. */
 
-import type { Phase, Ratio, RowResult } from '../../src/results/format/native-result.ts';
+import type { NativeResult, Phase, Ratio, RowResult } from '../../src/results/format/native-result.ts';
 import { quotientOf } from '../../src/results/values/case-value.ts';
 import { bimodal } from '../../src/stats/bimodal.ts';
 import { median } from '../../src/stats/median.ts';
 import { pairedRatio } from '../../src/stats/ratio.ts';
 import { typicalOf } from '../interleave.ts';
-import type { RowEntries } from './entries.ts';
 import type { Visit } from './rounds.ts';
+import type { NativeRow } from './rows.ts';
+
+// These are the parts of entries, rows and visits that a stored run can supply too.
+type Program = Pick<NativeResult['visits'][number], 'name' | 'backend' | 'pauses'>;
+
+interface Task {
+  readonly row: Pick<NativeRow, 'title' | 'notes' | 'sharesPeersOf'>;
+  readonly entries: readonly Program[];
+}
+
+interface Trial extends Omit<Visit, 'row' | 'entry'> {
+  readonly row: Pick<NativeRow, 'title'>;
+  readonly entry: Program;
+}
 
 /** Fewer pairs give no interval (docs/reference/method.md). */
 const FEWEST_PAIRS = 6;
@@ -19,7 +32,7 @@ const NEIGHBOURS = 4;
  * @param rows - in the order of the result.
  * @param visits - in measured order.
  */
-export function conclude(rows: readonly RowEntries[], visits: readonly Visit[]): Phase[] {
+export function conclude(rows: readonly Task[], visits: readonly Trial[]): Phase[] {
   const controls = visits.map((_, i) =>
     median(visits.slice(Math.max(0, i - NEIGHBOURS), i + NEIGHBOURS + 1).map(({ controlNs }) => controlNs)),
   );
@@ -31,17 +44,18 @@ export function conclude(rows: readonly RowEntries[], visits: readonly Visit[]):
       roundTripNs: median(part.map(({ controlNs }) => controlNs)),
       share: part.length / visits.length,
       rows: rows
-        .map((one) => concludeRow(one, part))
+        .map((task) => concludeRow(task, rows, part))
         .filter(({ subjects, peers }) => subjects.length + peers.length > 0),
     }));
 }
 
-function concludeRow({ row, entries }: RowEntries, visits: readonly Visit[]): RowResult {
-  const results = entries
-    .map((entry) => ({ entry, own: visits.filter((visit) => visit.row === row && visit.entry === entry) }))
-    .filter(({ own }) => own.length > 0)
-    .map(({ entry, own }) => ({ ...entry, own, ns: typicalOf(own.map(({ ns }) => ns)) }));
-  const peers = results.filter(({ backend }) => backend === 'native').sort((a, b) => a.ns - b.ns);
+function concludeRow(task: Task, tasks: readonly Task[], visits: readonly Trial[]): RowResult {
+  const { row } = task;
+  const results = timeEntries(task, visits);
+  const shared = tasks
+    .filter((other) => other.row.title === row.sharesPeersOf)
+    .flatMap((other) => timeEntries(other, visits));
+  const peers = [...results, ...shared].filter(({ backend }) => backend === 'native').sort((a, b) => a.ns - b.ns);
   const ours = results.filter(({ backend }) => backend !== 'native');
   const notes = (row.notes ?? [])
     .filter(({ about, arch = process.arch }) => arch === process.arch && results.some(({ name }) => name === about))
@@ -61,9 +75,16 @@ function concludeRow({ row, entries }: RowEntries, visits: readonly Visit[]): Ro
   };
 }
 
-interface Timed {
+interface Timed extends Program {
   readonly ns: number;
-  readonly own: readonly Visit[];
+  readonly own: readonly Trial[];
+}
+
+function timeEntries({ row, entries }: Task, visits: readonly Trial[]): Timed[] {
+  return entries
+    .map((entry) => ({ entry, own: visits.filter((visit) => visit.row.title === row.title && visit.entry === entry) }))
+    .filter(({ own }) => own.length > 0)
+    .map(({ entry, own }) => ({ ...entry, own, ns: typicalOf(own.map(({ ns }) => ns)) }));
 }
 
 /** The quotient of the two times; its confidence interval comes from the rounds that measured both. */

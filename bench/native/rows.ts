@@ -12,6 +12,8 @@ export interface NativeRow {
   readonly admits?: (spec: AnySubject) => boolean;
   /** The peers of this row: the part of their names before the slash in bench/native/*.cpp. */
   readonly peers: string;
+  /** The title of another row with the same task. If it is measured, its peers compete in this row too. */
+  readonly sharesPeersOf?: string;
   /**
    * How long peers may pause after a failed attempt, in steps of about 40 ns. They are measured with each, and the best
    * one counts. Absent: peers that do not depend on it.
@@ -54,6 +56,8 @@ const sameRing = (title: string, peers: string): NativeRow => ({
   pauses: PAUSES,
 });
 
+const RELEASE_RING = sameRing('with release stores', 'spsc-release');
+
 export const ROWS: readonly NativeRow[] = [
   {
     title: 'Ring, one item at a time',
@@ -61,6 +65,7 @@ export const ROWS: readonly NativeRow[] = [
     scenario: 'throughput',
     subjects: ['spsc-adaptive', 'spsc-batched', 'spsc-cached', 'ringbuf-js'],
     peers: 'spsc',
+    sharesPeersOf: RELEASE_RING.title,
     pauses: PAUSES,
     quick: true,
     notes: [
@@ -75,7 +80,7 @@ export const ROWS: readonly NativeRow[] = [
     ],
   },
   sameRing('with the stores of JavaScript', 'spsc-seq-cst'),
-  sameRing('with release stores', 'spsc-release'),
+  RELEASE_RING,
   {
     title: 'Ring, 256 items per call',
     kind: 'ring',

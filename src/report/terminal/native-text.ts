@@ -1,4 +1,4 @@
-/** What the terminal and docs/results.md write alike about a `native-result`. */
+/** Texts about a `native-result`. */
 
 import { ratioText, significant } from '../../io/quantity.ts';
 import type { Cost, NativeResult } from '../../results/format/native-result.ts';
