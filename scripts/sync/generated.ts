@@ -17,7 +17,7 @@ import { readDeclarations } from './declarations.ts';
 import { jsonSchemas } from './json-schemas.ts';
 import { renderScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
-import { renderMachineComparison } from './machine-comparison.ts';
+import { machineSuites, renderMachineComparison } from './machine-comparison.ts';
 import { medianRun, readHeadlineRuns } from './median-run.ts';
 import { renderModelErrors } from './model-errors.ts';
 import { protocolBlocks } from './protocol-tables.ts';
@@ -49,7 +49,7 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
   return Promise.all([
     whole('docs/catalogue.md', renderCatalogue(subjects)),
     withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated(), ringRuns) }),
-    withBlocks('README.md', { screen, machines: renderMachineComparison() }),
+    withBlocks('README.md', { screen, machines: renderMachineComparison(machineSuites()) }),
     withBlocks('docs/reference/simulated.md', { errors: renderModelErrors() }),
     withBlocks('docs/reference/replication.md', protocolBlocks(await findProtocols())),
     withBlocks('docs/reference/cli.md', await cliBlocks(COMMANDS)),

@@ -1,50 +1,98 @@
-/** The section of docs/results.md about `npm run bench:native`. */
+/** The section of docs/results.md about `npm run bench:native`: one table for all machines. */
 
+import { reconclude } from '../../bench/native/reconclude.ts';
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
-import { markdownRow } from '../../src/io/markdown-table.ts';
-import { percent, significant } from '../../src/io/quantity.ts';
-import { builtWith, costTexts } from '../../src/report/terminal/native-text.ts';
-import type { NativeResult, Phase, RowResult } from '../../src/results/format/native-result.ts';
-import { platformOf, recordLink } from './record-origin.ts';
+import { shortModel } from '../../src/compare/machines.ts';
+import { markdownTable } from '../../src/io/markdown-table.ts';
+import { percent, shortTimes, significant } from '../../src/io/quantity.ts';
+import { builtWith } from '../../src/report/terminal/native-text.ts';
+import type { Cost, NativeResult, Phase, RowResult } from '../../src/results/format/native-result.ts';
+import { recordLink } from './record-origin.ts';
 
-const MEANING = `crosscore and the C++ libraries run on the same two CPUs. Times are per operation, and speedups are over the fastest C++ library.
-A speedup has a 95 % confidence interval in brackets if at least six rounds contribute to it.
+const MEANING = `The table has crosscore's speedup over the fastest C++ program on the same two CPUs, in JavaScript (JS) and WebAssembly (Wasm). These ratios depend on the processor.
+A \`?\` means that the 95 % confidence interval includes 1x, and a \`†\` that there were too few rounds for an interval.
 
-"The same ring in C++" is a translation of \`spsc-cached\`. With JavaScript's sequentially consistent stores, the difference is the overhead of the backend. With
-release stores, it also includes the cost of that stronger memory order.
+The C++ programs include a translation of \`spsc-cached\`, "the same ring in C++". With JavaScript's sequentially consistent stores, the difference from it is the overhead of the backend. With
+release stores, it also includes the cost of that stronger memory order. Each task is measured separately, so one ring's time differs between tasks.`;
 
-The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so the table has only the trials during which it was near its most common value.`;
+const PHASES =
+  'The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so the table has only the trials during which it was near its most common value:';
 
-export function renderNative(native: GalleryRecord<NativeResult>): string {
-  const { record } = native;
-  const [longest] = record.phases.toSorted((a, b) => b.share - a.share);
-  const origin = `${recordLink(native)}: ${builtWith(record).join(', ')}. Measured on ${platformOf(record.machine)}.`;
-  return ['## Against C++', MEANING, origin, renderPhase(longest), renderNotes(longest)].filter(Boolean).join('\n\n');
+const ABSENT = '–';
+
+/** @param runs - one for each machine. The first determines the tasks, their order and their notes. */
+export function renderNative(runs: readonly GalleryRecord<NativeResult>[]): string {
+  const { rows: tasks } = longestPhase(runs[0].record.phases);
+  const phases = runs.map(({ record }) => longestPhase(reconclude(record)));
+  const machines = runs.map(({ record }) => shortModel(record.machine.cpu.model ?? 'unknown CPU'));
+  const head = [
+    'task',
+    'algorithm',
+    ...machines.flatMap((machine) => [`${machine}, JS`, 'Wasm']),
+    `fastest in C++, ns per operation (${machines.join(' / ')})`,
+  ];
+  const table = markdownTable(
+    head,
+    tasks.flatMap((task) => taskLines(task, phases)),
+  );
+  const origins = runs.map((run, at) => `- ${machines[at]}: ${phaseText(phases[at])}. ${recordLink(run)}.`);
+  return ['## Against C++', MEANING, table, renderNotes(tasks), PHASES, origins.join('\n'), renderTools(runs, machines)]
+    .filter(Boolean)
+    .join('\n\n');
+}
+
+function longestPhase(phases: readonly Phase[]): Phase {
+  return phases.toSorted((a, b) => b.share - a.share)[0];
+}
+
+function phaseText({ roundTripNs, share }: Phase): string {
+  return `${significant(roundTripNs)} ns, in ${percent(share)} of the run`;
+}
+
+/** The title and the C++ program stand in the first line only. */
+function taskLines({ title, subjects }: RowResult, phases: readonly Phase[]): string[][] {
+  const results = phases.map(({ rows }) => rows.find((row) => row.title === title));
+  return subjects.map(({ name }, at) => {
+    const speedups = results.flatMap((result) => {
+      const costs = result?.subjects.find((subject) => subject.name === name)?.costs;
+      return [costs?.js, costs?.wasm].map(speedupText);
+    });
+    return at === 0 ? [title, name, ...speedups, fastestText(results)] : ['', name, ...speedups, ''];
+  });
+}
+
+function speedupText(cost: Cost | undefined): string {
+  if (!cost?.ratio) return ABSENT;
+  // This is the ratio of the times, which is the inverse of the speedup.
+  const { estimate, low, high } = cost.ratio;
+  const speedup = shortTimes(1 / estimate);
+  if (low === null || high === null) return `${speedup}†`;
+  return low <= 1 && high >= 1 ? `${speedup}?` : speedup;
+}
+
+/** A program that is the fastest on consecutive machines is named once. */
+function fastestText(results: readonly (RowResult | undefined)[]): string {
+  const fastest = results.map((result) => result?.peers.at(0));
+  const texts = fastest.map((peer, at) => {
+    if (peer === undefined) return ABSENT;
+    return peer.name === fastest[at - 1]?.name ? significant(peer.ns) : `${peer.name} ${significant(peer.ns)}`;
+  });
+  return texts.join(' / ');
 }
 
 /** What differs from the C++ programs. */
-function renderNotes({ rows }: Phase): string {
-  return rows
+function renderNotes(tasks: readonly RowResult[]): string {
+  return tasks
     .flatMap(({ title, notes = [] }) => (notes.length > 0 ? `- **${title}:** ${notes.join(' ')}` : []))
     .join('\n');
 }
 
-function renderPhase({ roundTripNs, share, rows }: Phase): string {
-  const part = share < 1 ? ` (${percent(share)} of the run)` : '';
-  return [
-    `While the core-to-core round trip took ${significant(roundTripNs)} ns${part}:`,
-    '',
-    '| task | algorithm | JavaScript, ns | speedup | WebAssembly, ns | speedup | fastest in C++, ns |',
-    '| --- | --- | ---: | ---: | ---: | ---: | --- |',
-    ...rows.flatMap(renderRow),
-  ].join('\n');
-}
-
-/** The title and the peer stand in the first line only. */
-function renderRow({ title, subjects, peers: [best] }: RowResult): string[] {
-  const peer = best ? `${best.name} ${significant(best.ns)}` : '–';
-  return subjects.map(({ name, costs }, i) => {
-    const [first, last] = [title, peer].map((text) => (i === 0 ? text : ''));
-    return markdownRow([first, name, ...costTexts(costs.js, best), ...costTexts(costs.wasm, best), last]);
+/** A library that one machine lacks can change its fastest program, so the page names it. */
+function renderTools(runs: readonly GalleryRecord<NativeResult>[], machines: readonly string[]): string {
+  const tools = runs.map(({ record }) => [`Node.js ${record.machine.runtime.node}`, ...builtWith(record)]);
+  const texts = [...new Set(tools.flat())].map((tool) => {
+    const users = machines.filter((_, at) => tools[at].includes(tool));
+    return users.length === machines.length ? tool : `${tool} (${users.join(', ')} only)`;
   });
+  return `The runs used ${texts.join(', ')}.`;
 }

@@ -13,7 +13,7 @@ import { renderSimulated } from './simulated-section.ts';
 export function renderResults(
   gallery: readonly GalleryRecord[],
   titles: ReadonlyMap<string, string>,
-  native: GalleryRecord<NativeResult>,
+  native: readonly GalleryRecord<NativeResult>[],
   simulated: readonly GalleryRecord[],
   ringRuns: readonly GalleryRecord[],
 ): string {
@@ -23,26 +23,16 @@ export function renderResults(
     `Unless another machine is named, measurements are from the *reference machine*: ${platform}. Each command links to its result file.`,
     ...gallery
       .toSorted((a, b) => isHeadline(b) - isHeadline(a))
-      .map((one) => renderRecord(one, titles.get(one.record.lab.name) ?? one.record.lab.name, platform, ringRuns)),
+      .map((one) => renderRecord(one, titles.get(one.record.lab.name) ?? one.record.lab.name, ringRuns)),
     renderSimulated(simulated, titles),
     renderNative(native),
   ].join('\n\n');
 }
 
 /** The lab's choice is left out, because it refers to the rows of its screen. */
-function renderRecord(
-  one: GalleryRecord,
-  title: string,
-  referencePlatform: string,
-  ringRuns: readonly GalleryRecord[],
-): string {
+function renderRecord(one: GalleryRecord, title: string, ringRuns: readonly GalleryRecord[]): string {
   const { record } = one;
-  const platform = platformOf(record.machine);
-  const origin = [
-    recordLink(one),
-    platform !== referencePlatform && `Measured on ${platform}`,
-    storedTextNotice([record]),
-  ];
+  const origin = [recordLink(one), storedTextNotice([record])];
   const others = record.overview?.findings.slice(1).map(({ sentence }) => `- ${sentence}`) ?? [];
   return [
     `## ${title}`,

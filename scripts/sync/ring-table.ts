@@ -9,24 +9,24 @@ import { cachingSpeedup, medianRun } from './median-run.ts';
 /** How the table names the third-party baselines. */
 const PEERS: Readonly<Record<string, string>> = { 'post-message': '`postMessage`', 'ringbuf-js': 'ringbuf.js' };
 
-/** @param form - how it receives items, if not in batches. */
-type Side = readonly [subject: string, section: string, form?: string];
-type Headline = readonly [item: string, ours: Side, theirs: Side];
+type Side = readonly [subject: string, section: string];
+type Headline = readonly [ours: Side, theirs: Side];
 type Run = ReturnType<typeof summarize>;
-
-const awaited = (subject: string, section: string): [Side, Side] => [
-  [subject, section, '`for await`'],
-  ['post-message', section, 'a listener'],
-];
 
 const HEADLINES: readonly Headline[] = [
   ...['one-at-a-time', 'batching'].flatMap((section) =>
-    Object.keys(PEERS).map((peer) => ['integer', ['ring()', section], [peer, section]] as const),
+    Object.keys(PEERS).map(
+      (peer) =>
+        [
+          ['ring()', section],
+          [peer, section],
+        ] as const,
+    ),
   ),
-  ['integer', ...awaited('ring()', 'event-loop')],
-  ['integer', ['ring()', 'one-at-a-time'], ['post-message', 'batching']],
-  ['small object', ...awaited('channel()', 'objects')],
-  ['1 KiB', ...awaited('channel()', 'bytes')],
+  [
+    ['ring()', 'one-at-a-time'],
+    ['post-message', 'batching'],
+  ],
 ];
 
 /** Rates and speedups are those of one run, so a speedup is the quotient of its rates. @throws UsageError if a run lacks a case. */
@@ -36,11 +36,11 @@ export function renderRingTable(records: readonly GalleryRecord[]): string {
   const rows = HEADLINES.map((headline) => {
     const { sides, speedups } = compare(runs, headline);
     const texts = sides.flatMap(({ label, rates }) => [label, significant(rates[0] / 1e6)]);
-    return [headline[0], ...texts, shortTimes(speedups[0]), rangeOf(speedups)];
+    return [...texts, shortTimes(speedups[0]), rangeOf(speedups)];
   });
   return [
-    `This is the median of ${runs.length} runs, in which the speedup from caching ranged from ${rangeOf(records.map(cachingSpeedup))}. In the table, one thread sends items to another, in JavaScript.`,
-    markdownTable(['item', 'crosscore', 'M/s', 'compared with', 'M/s', 'speedup', `in all ${runs.length} runs`], rows),
+    `This is the median of ${runs.length} runs, in which the speedup from caching ranged from ${rangeOf(records.map(cachingSpeedup))}. In the table, one thread sends integers to another, in JavaScript.`,
+    markdownTable(['crosscore', 'M/s', 'compared with', 'M/s', 'speedup', `in all ${runs.length} runs`], rows),
   ].join('\n\n');
 }
 
@@ -54,13 +54,13 @@ interface Measured {
   readonly rates: readonly number[];
 }
 
-function compare(runs: readonly Run[], [, ...named]: Headline): { sides: Measured[]; speedups: number[] } {
-  const [ours, theirs] = named.map((side) => fastestOf(runs, side));
+function compare(runs: readonly Run[], headline: Headline): { sides: Measured[]; speedups: number[] } {
+  const [ours, theirs] = headline.map((side) => fastestOf(runs, side));
   return { sides: [ours, theirs], speedups: ours.rates.map((rate, run) => rate / theirs.rates[run]) };
 }
 
 /** A side with its fastest batch size in the shown run. */
-function fastestOf(runs: readonly Run[], [subject, id, form = 'one at a time']: Side): Measured {
+function fastestOf(runs: readonly Run[], [subject, id]: Side): Measured {
   const rows = runs
     .flatMap((sections) => sections.find(({ section }) => section.id === id)?.rows ?? [])
     .filter((row) => row.cell.subject === subject && row.median !== null);
@@ -70,7 +70,7 @@ function fastestOf(runs: readonly Run[], [subject, id, form = 'one at a time']: 
       `docs/results.md shows ${subject} in the section ${id}, which a run of the gallery lacks. Record it again.`,
     );
   const measured = complete.map(([batch, cases]): Measured => {
-    const how = batch === null ? form : `batches of ${batch.toLocaleString('en-GB')}`;
+    const how = batch === null ? 'one at a time' : `batches of ${batch.toLocaleString('en-GB')}`;
     return { label: `${PEERS[subject] ?? `\`${subject}\``}, ${how}`, rates: cases.map((row) => row.median ?? 0) };
   });
   return measured.sort((a, b) => b.rates[0] - a.rates[0])[0];

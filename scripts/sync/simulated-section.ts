@@ -6,6 +6,7 @@ import { markdownTable } from '../../src/io/markdown-table.ts';
 import { duration, singular } from '../../src/io/quantity.ts';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
 import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import type { SectionSummary, SummaryRow } from '../../src/results/values/summary.ts';
 
 const MEANING = `On *simulated* machines, a [cache-coherence model](reference/simulated.md) times the same algorithms on many more CPUs. Compare simulated values only
@@ -14,8 +15,12 @@ with each other. Core-to-core latencies are inputs of the model, not results.`;
 /** @param titles - of the labs, by name. */
 export function renderSimulated(simulated: readonly GalleryRecord[], titles: ReadonlyMap<string, string>): string {
   const runs = simulated.map((one) => renderRun(one, titles.get(one.record.lab.name) ?? one.record.lab.name));
-  const machines = new Set(simulated.map(({ record }) => `${record.machine.cpu.model}.`));
+  const machines = new Set(simulated.map(({ record }) => machineSentence(record.machine)));
   return ['## Simulated machines', [MEANING, ...machines].join(' '), ...runs].join('\n\n');
+}
+
+function machineSentence({ topology: { packages, cores, cpus } }: LabResult['machine']): string {
+  return `These runs simulate a machine with ${packages} sockets, ${cores} cores and ${cpus} CPUs.`;
 }
 
 function renderRun({ path, record }: GalleryRecord, title: string): string {
@@ -23,8 +28,15 @@ function renderRun({ path, record }: GalleryRecord, title: string): string {
   return [
     `### ${title}, simulated`,
     `[\`${record.command}\`](../${path})`,
-    sweep ? renderSweep(sweep) : `${[record.headline, storedTextNotice([record]) ?? []].flat().join('. ')}.`,
+    sweep ? renderSweep(sweep) : renderFinding(record),
   ].join('\n\n');
+}
+
+/** A finding with a cause answers the lab's question. The others compare the named algorithms in tables that the page lacks. */
+function renderFinding(record: LabResult): string {
+  const sentence = record.overview?.findings.find(({ cause }) => cause)?.sentence ?? `${record.headline}.`;
+  const notice = storedTextNotice([record]);
+  return notice ? `${sentence} ${notice}.` : sentence;
 }
 
 /** Time per operation by number of threads. */

@@ -4,13 +4,12 @@ import { expect, test } from 'vitest';
 import { PROBES, renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
 import { cachingSpeedup, medianRun, readHeadlineRuns } from '../../scripts/sync/median-run.ts';
-import { renderNative } from '../../scripts/sync/native-section.ts';
+import { platformOf } from '../../scripts/sync/record-origin.ts';
 import { renderResults } from '../../scripts/sync/results-page.ts';
 import { renderRingTable } from '../../scripts/sync/ring-table.ts';
 import { readGallery, readNative, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { median } from '../../src/stats/median.ts';
-import { sampleNative } from '../bench/native-sample.ts';
 
 const gallery = await readGallery();
 const simulations = await readSimulated();
@@ -69,12 +68,8 @@ test('the results have the table of the ring lab, and speak of no row that they 
   expect(results).not.toMatch(/(?:fastest|closest|Its) row/);
 });
 
-test('a run of another machine names that machine', () => {
-  const [{ path, record }] = gallery;
-  const machine = { ...record.machine, cpu: { ...record.machine.cpu, model: 'Other CPU' } };
-  const page = renderResults([{ path, record: { ...record, machine } }], new Map(), native, simulations, ringRuns);
-  expect(page.split('\n').find((line) => line.includes(path))).toContain('Measured on `Other CPU`');
-  expect(results).not.toContain(`Measured on \`${ringRuns[0].record.machine.cpu.model}`);
+test('every lab that the docs show ran on the same machine', () => {
+  expect(new Set(gallery.map(({ record }) => platformOf(record.machine))).size).toBe(1);
 });
 
 test('a cache line has one colour, and a ring one count, in both pictures of the ring lab', () => {
@@ -90,15 +85,13 @@ test('the results compare ring() with the fastest form of each peer, and have a 
   const rows = ringTable
     .split('\n')
     .filter((line) => line.includes('()`, '))
-    .map((line) => line.split(' | ').slice(1));
+    .map((line) => line.split(' | '));
   expect(rows.map(([, , peer]) => peer.replace(/ [\d,]+$/, ''))).toEqual([
     '`postMessage`, one at a time',
     'ringbuf.js, one at a time',
     '`postMessage`, batches of',
     'ringbuf.js, batches of',
-    '`postMessage`, a listener',
     '`postMessage`, batches of',
-    ...Array(2).fill('`postMessage`, a listener'),
   ]);
   const numbers = rows.map((row) => [1, 3, 4].map((at) => Number.parseFloat(row[at].replaceAll(',', ''))));
   // The rates have three digits, and their quotient has two.
@@ -108,14 +101,14 @@ test('the results compare ring() with the fastest form of each peer, and have a 
     const [low, high] = row[5].match(/[\d.]+/g)!.map(Number);
     expect(low <= speedup && speedup <= high, row[5]).toBe(true);
   }
-  expect(numbers[5][2]).toBeLessThan(1);
+  expect(numbers[4][2]).toBeLessThan(1);
 });
 
 test.each(['README.md', 'docs/results.md'])('%s shows the median run of the ring lab', (path) => {
   const speedup = median(ringRuns.map(cachingSpeedup)).toPrecision(2);
   const text = readFileSync(join(PROJECT, path), 'utf8');
   expect(text).toContain(`makes the padded ring ${speedup}x as fast`);
-  expect(text).toContain(`median of ${ringRuns.length} runs`);
+  expect(text).toMatch(new RegExp(`of ${ringRuns.length} runs`, 'i'));
 });
 
 test('of two middle runs, the one with the lower speedup is shown', () => {
@@ -161,20 +154,11 @@ test('simulated results have a section of their own, and say so in each table', 
     ).toBeDefined();
 });
 
-test('the comparison with C++ has the table of the longest phase', () => {
-  const record = sampleNative();
-  const [phase] = record.phases;
-  const loud = { ...phase, roundTripNs: 900, share: 0.25 };
-  const phases = [loud, { ...phase, share: 0.7 }, { ...phase, roundTripNs: 5000, share: 0.05, rows: [] }];
-  const page = renderNative({ path: 'reports/gallery/x/native.json', record: { ...record, phases } });
-  expect(page).toContain(`Measured on \`${record.machine.cpu.model}\``);
-  expect(page).toContain('[`npm run bench:native -- --seed 1`](../reports/gallery/x/native.json), 1 December 2026: ');
-  expect(page).toContain('g++ 12.2.0, Good Library 1.74, Slow Library.');
-  expect(page.match(/^While .*$/gm)).toEqual(['While the core-to-core round trip took 163 ns (70 % of the run):']);
-  expect(page).toMatch(
-    /^\| Ring, one item at a time \| spsc-cached \| 30\.1 \| 0\.343x \(.*\) \| 5\.07 \| 2\.04x \(.*\) \| good peer 10\.3 \|$/m,
-  );
-  expect(page).toMatch(/^\| {2}\| ringbuf-js \| 30\.7 \| 0\.337x \(.*\) \| – \| {2}\| {2}\|$/m);
+test('the simulated NUMA lab compares two nodes with one, and the page counts the simulated CPUs', () => {
+  const [opening, ...runs] = results.split('\n## Simulated machines\n')[1].split('\n### ');
+  expect(opening).toContain('192 CPUs');
+  expect(runs.find((run) => run.startsWith('numa'))).toContain('two nodes');
+  expect(results).not.toContain('row “');
 });
 
 test('a block is replaced between its marks, and what is around it stays', () => {

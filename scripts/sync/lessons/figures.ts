@@ -64,8 +64,8 @@ export const CHARTS: Readonly<Record<string, CostChart>> = {
       ['2 threads: 1 µs locked, 0.1 µs not', 'lock.contended/mutex()/js/2/cores/insideNs=1000,outsideNs=100'],
     ],
     claims: [
-      [0, 1, 1.7],
-      [1, 0, 0.5],
+      [0, 1, 1.1],
+      [1, 0, 0.55],
       [3, 2, 1.3],
     ],
   },

@@ -15,8 +15,7 @@ import type { LabResult } from '../../results/format/schema.ts';
 const FOLDER = 'reports/gallery';
 /** The docs, the lessons and the handouts show its runs. */
 const REFERENCE_MACHINE = `${FOLDER}/xeon-kvm-2c`;
-/** They show these runs instead, because the benchmarks have changed since the reference machine ran them. */
-const NEWER_RUNS = ['delegation', 'locks', 'native', 'rwlocks'].map((name) => `${FOLDER}/epyc-kvm-2c/${name}.json`);
+const NATIVE_RUNS = [`${REFERENCE_MACHINE}/native.json.gz`, `${FOLDER}/epyc-kvm-2c/native.json`];
 const EXTENSION = /\.json(\.gz)?$/;
 const NO_LAB_FILES = ['native.json', 'native.json.gz', 'suite.json.gz', 'profile.json'];
 
@@ -30,13 +29,7 @@ export interface GalleryRecord<T = LabResult> {
 export function labPaths(): string[] {
   return runPaths()
     .filter((path) => dirname(path) === REFERENCE_MACHINE)
-    .sort()
-    .map(orNewerRun);
-}
-
-function orNewerRun(path: string): string {
-  const name = basename(withoutExtension(path));
-  return NEWER_RUNS.find((newer) => basename(withoutExtension(newer)) === name) ?? path;
+    .sort();
 }
 
 function withoutExtension(path: string): string {
@@ -82,10 +75,9 @@ export async function readRepeats(first: GalleryRecord): Promise<GalleryRecord[]
   return [first, ...(await Promise.all(further.sort().map(read)))];
 }
 
-/** The record of `npm run bench:native` that the docs show. */
-export function readNative(): GalleryRecord<NativeResult> {
-  const path = orNewerRun(`${REFERENCE_MACHINE}/native.json.gz`);
-  return { path, record: readNativeResult(readResultFile(join(PROJECT, path))) };
+/** Returns the run of `npm run bench:native` on each real machine, beginning with the reference machine. */
+export function readNative(): GalleryRecord<NativeResult>[] {
+  return NATIVE_RUNS.map((path) => ({ path, record: readNativeResult(readResultFile(join(PROJECT, path))) }));
 }
 
 function paths(): string[] {
