@@ -1,21 +1,13 @@
 /** `pool()` as a subject: a call for each thread, with an equal share of the loop. */
 import type { CallSpec, i32, Words } from '../../src/contract.ts';
 import { firstOfShare } from '../../src/dispatch/_shares.ts';
-import { type Pool, pool } from '../../src/handles/index.ts';
-import { kept, LOOP_FIELDS, STEPS } from './_loop.ts';
+import type { Pool } from '../../src/handles/index.ts';
+import { LOOP_FIELDS, STEPS } from './_loop.ts';
+import { calibrate, keptPool } from './_pool.ts';
+
+export { calibrate };
 
 let workers: Pool | undefined;
-
-function keptPool(): Pool {
-  return kept('pool', (threads) => pool({ threads }));
-}
-
-export async function calibrate(words: Words, ns: i32): Promise<i32> {
-  workers ??= keptPool();
-  const tasks = workers.module<typeof import('./_steps.ts')>(STEPS);
-  const calls = Array.from({ length: workers.threads }, () => tasks.run('calibrateWorker', ns));
-  return Math.max(...(await Promise.all(calls)));
-}
 
 export async function request(words: Words, self: i32, length: i32): Promise<i32> {
   workers ??= keptPool();

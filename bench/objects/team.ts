@@ -2,6 +2,10 @@
 import type { CallSpec, i32, Words } from '../../src/contract.ts';
 import { type Team, team } from '../../src/handles/index.ts';
 import { kept, LOOP_FIELDS, STEPS } from './_loop.ts';
+import { calibrate } from './_pool.ts';
+
+// A calibration on the team's own threads would slow its short loops.
+export { calibrate };
 
 const CALLS_PER_THREAD = 16;
 
@@ -19,5 +23,6 @@ export default {
   title: 'The library’s team(): fork and join, with work stealing',
   callee: 'other-thread',
   useWhen: 'a program loops over shared arrays',
+  calibrate,
   request,
 } satisfies CallSpec;

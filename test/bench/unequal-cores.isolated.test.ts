@@ -6,6 +6,9 @@ import { dismiss } from '../../bench/delegation/_serving.ts';
 import askingServer, { askAndProve, serve } from '../../bench/delegation/asking-server.ts';
 import { ALL_WORDS, COPIES, JOB } from '../../bench/dispatch/_jobs.ts';
 import units, { execute } from '../../bench/dispatch/units.ts';
+import pool from '../../bench/objects/pool.ts';
+import team from '../../bench/objects/team.ts';
+import piscina from '../../bench/peers/piscina-task.ts';
 import type { Params, ScenarioSpec } from '../../src/contract.ts';
 import { WORK } from '../../src/delegation/_object.ts';
 import sequential from '../../src/dispatch/sequential.ts';
@@ -85,4 +88,8 @@ test.each([
   expect(words[0]).toBe(2000);
   await runLoops(words, control, threadOf(loops, { loopNs: 1000 }, ofCaller), 0);
   expect(subject.request).toHaveBeenLastCalledWith(words, 0, 2000);
+});
+
+test.each([pool, team, piscina])('$name calibrates on other threads than its caller', (spec) => {
+  expect(spec.calibrate).toBeTypeOf('function');
 });
