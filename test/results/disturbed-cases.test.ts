@@ -22,18 +22,22 @@ function losing(shareOf: (cell: Cell) => number, environment: Partial<LabResult[
 }
 
 test('a case loses what its typical trial lost, or the machine’s load if its own threads hide that', () => {
-  const shareOf = (lost: number[], rivals: number) => {
+  const shareOf = (lost: number[], rivals: number, busiestLoad = 0, cpuNs = 25) => {
     const trials = pair.trials.map((trial, at) => ({
       ...trial,
       durationNs: 100,
       lostNs: lost[at] ?? 0,
       rivalNs: rivals,
+      perThread: trial.perThread.map((thread, rank) => ({ ...thread, cpuNs: rank === 1 ? cpuNs : 100 })),
     }));
-    return withLostShare({ ...pair, trials }, { ...idle.environment, otherLoadPct: 20 }).lostShare;
+    return withLostShare({ ...pair, trials }, { ...idle.environment, otherLoadPct: 20 }, busiestLoad).lostShare;
   };
   expect(shareOf([90], 0)).toBe(0);
   expect(shareOf([40, 40, 40, 40, 40], 0)).toBe(0.4);
   expect(shareOf([], 100)).toBeCloseTo(0.2);
+  expect(shareOf([], 100, 1), 'one CPU is always busy').toBeCloseTo(0.5);
+  expect(shareOf([], 100, 1, 96), 'every thread ran nearly all the time').toBeCloseTo(0.04);
+  expect(shareOf([], 0, 1), 'the counters show no loss').toBe(0);
   expect(withLostShare(pair, idle.environment).lostShare).toBeUndefined();
 });
 
@@ -69,6 +73,7 @@ test('the load covers whole blocks, and the sibling of a busy CPU is not free', 
   others.endBlock();
   const { otherLoadPct, freeCpus } = others.addTo(idle.environment as Environment);
   expect(otherLoadPct).toBe(30);
+  expect([[0, 1, 2, 3], [0, 2], [null]].map((cpus) => others.busiestLoad(cpus))).toEqual([1, 0, 0]);
   expect(freeCpus?.toSorted()).toEqual(
     topology.cpus.filter(({ core }) => core !== topology.cpus[1].core).map(({ id }) => id),
   );

@@ -55,19 +55,27 @@ export class OtherPrograms {
     return { ...withOtherLoad(environment, loads), ...(freeCpus && { freeCpus }) };
   }
 
+  /** Returns the highest load on the CPUs of a case's pinned threads. A mean would hide one busy CPU among many. */
+  busiestLoad(cpus: readonly (number | null)[]): number {
+    const pinned = new Set(cpus.filter((cpu) => cpu !== null));
+    return Math.max(0, ...[...pinned].map((cpu) => this.#sleepingLoad(cpu) ?? 0));
+  }
+
   /** Returns the allowed CPUs of idle cores, in the order of the default policy; nothing if all are idle. */
   #freeCpus(): number[] | undefined {
     const { cpus, trust } = this.#topology;
     if (trust === 'unknown' || this.#sleeps.length === 0) return undefined;
-    const busyCores = new Set(cpus.filter(({ id }) => !this.#isIdle(id)).map(({ core }) => core));
+    const busyCores = new Set(
+      cpus.filter(({ id }) => (this.#sleepingLoad(id) ?? 1) > MAX_FREE_LOAD).map(({ core }) => core),
+    );
     const allowed = cpus.filter((cpu) => cpu.allowed);
     const free = new Set(allowed.filter(({ core }) => !busyCores.has(core)).map(({ id }) => id));
     if (free.size === allowed.length) return undefined;
     return place(this.#topology, 'cores', allowed.length).cpus.filter((id): id is number => free.has(id ?? -1));
   }
 
-  #isIdle(cpu: number): boolean {
-    const total = this.#sleeps.reduce((sum, [from, to]) => sum + (loadOn([cpu], from, to) ?? 1), 0);
-    return total <= MAX_FREE_LOAD * this.#sleeps.length;
+  #sleepingLoad(cpu: number): number | null {
+    const loads = this.#sleeps.flatMap(([from, to]) => loadOn([cpu], from, to) ?? []);
+    return loads.length > 0 ? loads.reduce((sum, load) => sum + load, 0) / loads.length : null;
   }
 }
