@@ -18,15 +18,15 @@ export interface ModelError {
 
 /** From `machines --check` on the gallery's reference machine, per operation. docs/reference/simulated.md shows them. */
 export const MODEL_ERRORS = {
-  timeNs: { factor: 1.49, cases: 57, closeCases: 39, furthest: { subject: 'plain', simulated: 58, measured: 1.98 } },
+  timeNs: { factor: 1.46, cases: 57, closeCases: 40, furthest: { subject: 'plain', simulated: 58, measured: 1.98 } },
   handoffs: {
-    factor: 1.69,
+    factor: 1.71,
     cases: 17,
-    closeCases: 10,
-    furthest: { subject: 'ttas', simulated: 0.94, measured: 0.081 },
+    closeCases: 9,
+    furthest: { subject: 'ttas', simulated: 0.94, measured: 0.08 },
   },
   failedAttempts: {
-    factor: 2.82,
+    factor: 2.78,
     cases: 14,
     closeCases: 5,
     furthest: { subject: 'cas-loop', simulated: 0, measured: 0.39 },
