@@ -1,5 +1,6 @@
 /** What limits a figure that a sentence states. Labs word their findings, and never these. */
 import { isDeepStrictEqual } from 'node:util';
+import { twoDigits } from '../../io/quantity.ts';
 import type { Cell, Figure } from '../format/schema.ts';
 import { distortionOf } from './disturbance.ts';
 import { comparesUnverified } from './placement-doubts.ts';
@@ -30,7 +31,7 @@ export function withCaveats(sentence: string, figures: readonly Figure[], cells:
 /** A speedup over one thread exceeds the thread count. Of several, the one with the highest lower bound is explained. */
 export function superlinear(comparisons: readonly Comparison[]): string | null {
   const [worst] = comparisons
-    .filter(({ figure, cell }) => figure.quantity === 'speed' && Number(figure.estimate.toPrecision(3)) > cell.threads)
+    .filter(({ figure, cell }) => figure.quantity === 'speed' && visiblyExceeds(figure.estimate, cell.threads))
     .filter(({ cell, than }) => cell.threads > 1 && than.threads === 1 && isSameWork(cell, than))
     .sort((a, b) => (b.figure.low ?? 0) - (a.figure.low ?? 0));
   if (worst === undefined) return null;
@@ -38,6 +39,11 @@ export function superlinear(comparisons: readonly Comparison[]): string | null {
   const isNoise = (worst.figure.low ?? 0) <= threads;
   const cause = isNoise ? 'is noise' : 'means that the single thread was slowed down, or had less cache';
   return `The CPUs allow ${threads}x; the excess ${cause}.`;
+}
+
+/** Findings show two digits, and "2.0x" has no excess to explain. */
+function visiblyExceeds(speedup: number, limit: number): boolean {
+  return speedup > limit && twoDigits(speedup) !== twoDigits(limit);
 }
 
 /** A dispatcher only divides a job, so its work is also that of its section's baseline, a plain loop. */

@@ -29,7 +29,7 @@ test('a speedup above the number of threads is noise only if its interval includ
 });
 
 test.for<[string, Partial<Figure>, Partial<Cell>]>([
-  ['a speedup that rounds to the limit', { estimate: 2.004 }, {}],
+  ['a speedup that rounds to the limit', { estimate: 2.04 }, {}],
   ['a cost', { quantity: 'cost' }, {}],
   ['another algorithm', {}, { subject: 'other' }],
   ['another workload', {}, { params: { threads: 1, batch: 4 } }],
