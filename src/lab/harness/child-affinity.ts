@@ -1,5 +1,5 @@
 /** On Linux, the threads and processes that a pinned thread starts inherit its one CPU, so no pool could show a speedup. */
-import { ChildProcess } from 'node:child_process';
+import childProcess from 'node:child_process';
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import workerThreads from 'node:worker_threads';
@@ -26,7 +26,8 @@ export function setChildAffinity(cpus: readonly number[]): void {
   const wrap = (owner: object, key: string): boolean =>
     Reflect.set(owner, key, new Proxy(Reflect.get(owner, key), handler));
   wrap(workerThreads, 'Worker');
-  wrap(ChildProcess.prototype, 'spawn');
+  wrap(childProcess.ChildProcess.prototype, 'spawn');
+  for (const key of ['spawnSync', 'execSync', 'execFileSync']) wrap(childProcess, key);
   wrap(os, 'availableParallelism'); // pools take their size from it
   syncBuiltinESMExports();
 }

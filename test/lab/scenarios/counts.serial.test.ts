@@ -33,13 +33,15 @@ test('items are counted beyond 32 bits, after each call has been awaited, on two
   expect([client.ops / Number(client.calls), server.ops]).toEqual([2 ** 33, 0]);
 });
 
-test('a row gets its options, the V8 flags and the CPUs for its workers, and its failed attempts are counted', async () => {
+test('a row gets its options, the V8 flags and the CPUs for its workers and child processes, and its failed attempts are counted', async () => {
   const file = save(`import { strictEqual } from 'node:assert';
+    import { execFileSync } from 'node:child_process';
     import { once } from 'node:events';
     import { Worker } from 'node:worker_threads';
     const code = "require('worker_threads').parentPort.postMessage(require('os').availableParallelism())";
     const [cpus] = await once(new Worker(code, { eval: true }), 'message');
     strictEqual(cpus, ${availableParallelism()});
+    strictEqual(Number(execFileSync(process.execPath, ['-p', 'String(os.availableParallelism())'])), cpus);
     let calls = 0;
     export const row = {
       setup: ({ threads } = { threads: 0 }) => strictEqual(threads, 1),
