@@ -16,6 +16,8 @@ interface Event {
   /** Taken by other threads of the process. */
   readonly background?: number;
   readonly pauseMs?: number;
+  /** The pause ends with SIGCONT. */
+  readonly isStopped?: boolean;
   readonly errors?: number;
 }
 
@@ -33,8 +35,8 @@ interface Setup {
   readonly section?: { readonly longTrials?: true };
 }
 
-/** Runs two cases in virtual time, and returns the first. @param eventOf - gets the number of the attempt in its visit. */
-async function run(eventOf: (nth: number) => Event, setup: Setup = {}) {
+/** Runs two cases in virtual time, and returns the first. @param eventOf - gets the number of the attempt in its visit, and its length. */
+async function run(eventOf: (nth: number, ms: number) => Event, setup: Setup = {}) {
   const { threads = 2, openMs = 500, oversubscribed = false } = setup;
   let nowMs = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
@@ -51,7 +53,8 @@ async function run(eventOf: (nth: number) => Event, setup: Setup = {}) {
     let nth = 0;
     nowMs += openMs;
     const trial = async (ms: number): Promise<ThreadTrial[]> => {
-      const { lost = 0, own = 0, background = 0, pauseMs = 0, errors = 0 } = eventOf(nth++);
+      const { lost = 0, own = 0, background = 0, pauseMs = 0, isStopped, errors = 0 } = eventOf(nth++, ms);
+      if (isStopped) process.emit('SIGCONT');
       nowMs += ms + pauseMs;
       return placement.cpus.map((rank) => ({
         rank,
@@ -65,6 +68,7 @@ async function run(eventOf: (nth: number) => Event, setup: Setup = {}) {
         times: {
           ...UNKNOWN_TIMES,
           runDelayNs: BigInt(1e6 * ms * background),
+          cpuNs: BigInt(1e6 * ms),
           startNs: 0n,
           endNs: BigInt(1e6 * (ms + pauseMs)),
         },
@@ -118,6 +122,29 @@ test('disturbed slices are left out, and repeated until half of the trial is und
 test('a long stall of the case itself stays in its trial, even if that slice is disturbed', async () => {
   const { trials } = await run(firstOnly({ lost: 1, pauseMs: 30 }), SLICED);
   expect(trials).toMatchObject([{ slices: 13, durationNs: 82e6 }]);
+});
+
+test.for([
+  [0, 26],
+  [30, 52],
+])('if a user’s warm-up has stalled for %i ms, a repeat lasts %i ms', async ([pauseMs, repeatMs]) => {
+  let attempts = 0;
+  const eventOf = (nth: number, ms: number): Event => {
+    if (ms === 52) return { lost: attempts++ < 2 ? 0.5 : 0 };
+    return nth === 2 ? { pauseMs } : {};
+  };
+  const { trials } = await run(eventOf, {
+    wraps: 'adapter',
+    settings: { mostWarmupTrials: 20, warmupTrialMs: 5, fewestWarmupTrials: 10 },
+  });
+  expect(trials).toMatchObject([{ durationNs: 1e6 * repeatMs }]);
+});
+
+test('a short stop by a signal is lost time, unlike a sleep of the case', async () => {
+  const stop = { pauseMs: 52, isStopped: true };
+  expect((await run(firstOnly({ pauseMs: 52 }))).slowdowns).toEqual([2]);
+  expect((await run(firstOnly(stop))).slowdowns).toEqual([1]);
+  expect((await run(() => stop)).trials).toMatchObject([{ loss: { lostNs: 52e6 } }]);
 });
 
 test.for<Setup>([{ oversubscribed: true }, { scenario: { isOpenLoop: true } }, { section: { longTrials: true } }])(

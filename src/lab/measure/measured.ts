@@ -58,6 +58,14 @@ export function measured(threads: readonly ThreadTrial[], block: number, pos: nu
   };
 }
 
+/** The threads of a stopped process are in no run queue, so the time in which its busiest thread did not run counts as lost. */
+export function withStoppedTime(trial: MeasuredTrial): MeasuredTrial {
+  const { loss, durationNs, threads } = trial;
+  if (loss === undefined) return trial;
+  const stoppedNs = durationNs - Math.max(...threads.map(({ times }) => Number(times.cpuNs)));
+  return { ...trial, loss: { ...loss, lostNs: Math.max(loss.lostNs, stoppedNs) } };
+}
+
 /** One trial from its slices. */
 export function sumOfSlices(slices: readonly MeasuredTrial[]): MeasuredTrial {
   const ranked = slices.map(({ threads }) => threads.map(({ ops }) => ops).sort((a, b) => b - a));

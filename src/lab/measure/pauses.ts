@@ -13,9 +13,17 @@ export class Pauses {
   #last = this.#readClocks();
   #count = 0;
   #pausedMs = 0;
+  #resumptions = 0;
+  readonly #onResumed = (): number => this.#resumptions++;
 
   constructor(trialMs: number) {
     this.#trialMs = trialMs;
+    process.on('SIGCONT', this.#onResumed);
+  }
+
+  /** How often a signal has resumed the process. Tools such as cpulimit stop it too briefly for the clocks to show. */
+  get resumptions(): number {
+    return this.#resumptions;
   }
 
   /** Like `performance.now()`, without the pauses. */
@@ -26,6 +34,7 @@ export class Pauses {
 
   close(): void {
     clearInterval(this.#heartbeat);
+    process.off('SIGCONT', this.#onResumed);
   }
 
   /** Returns the number of pauses so far. */

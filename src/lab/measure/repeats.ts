@@ -19,7 +19,7 @@ const MIN_SHORTENED_MS = 13;
 const MIN_SHORTENED_OPS = 10;
 /** A trial keeps its length if the collector or the case's workers ran for this share of it: a short one could miss them. */
 const MAX_SHORTENED_RIVAL_SHARE = 0.15;
-/** A slice has stalled if it took this many times its length, without the time that it lost. */
+/** An attempt has stalled if it took this many times its length, without the time that it lost. */
 const STALL_FACTOR = 3;
 
 /** The measurements from which one trial of a case is made. */
@@ -29,6 +29,8 @@ export interface Attempts {
   readonly planned: readonly MeasuredTrial[];
   /** The length of each. */
   readonly durationMs: number;
+  /** A shorter trial would consist of one stall of the case, or miss them all. */
+  readonly hasStalls?: boolean;
   /** Measures once more; `null`: the case has failed. */
   repeat(durationMs: number): Promise<MeasuredTrial | null>;
 }
@@ -116,10 +118,13 @@ function isUndisturbed(trial: MeasuredTrial): boolean {
  */
 function hasOwnStall({ cell, planned, durationMs }: Attempts): boolean {
   if (cell.subject.spec.peer === undefined || planned.length === 1) return false;
-  return planned.some((slice) => {
-    const ownShare = 1 - lostShare(slice);
-    return ownShare > 0.5 && ownShare * slice.durationNs > STALL_FACTOR * 1e6 * durationMs;
-  });
+  return planned.some((slice) => hasStalled(slice, durationMs));
+}
+
+/** Returns whether an attempt has overrun its planned length by far, and not through others. */
+export function hasStalled(trial: MeasuredTrial, plannedMs: number): boolean {
+  const ownShare = 1 - lostShare(trial);
+  return ownShare > 0.5 && ownShare * trial.durationNs > STALL_FACTOR * 1e6 * plannedMs;
 }
 
 function lostShare({ isPaused, loss, compilerNs = 0, durationNs }: MeasuredTrial): number {
@@ -135,9 +140,9 @@ function cpusKey({ placement }: PlannedCell): string {
 }
 
 /** Each disturbed attempt halves the next, so that it may fit between two bursts. Large data needs the whole time to fill the caches. */
-function repeatMs({ cell, durationMs }: Attempts, made: readonly MeasuredTrial[]): number {
+function repeatMs({ cell, durationMs, hasStalls }: Attempts, made: readonly MeasuredTrial[]): number {
   const disturbed = made.filter(({ isPaused }) => !isPaused);
-  if (disturbed.length === 0 || cell.megabytes > MAX_GROUPED_MIB) return durationMs;
+  if (disturbed.length === 0 || hasStalls || cell.megabytes > MAX_GROUPED_MIB) return durationMs;
   const [{ loss, durationNs, ops }] = disturbed;
   if (cell.subject.spec.peer && (loss?.rivalNs ?? 0) > MAX_SHORTENED_RIVAL_SHARE * durationNs) return durationMs;
   const enoughOpsMs = (durationMs * MIN_SHORTENED_OPS) / ops;

@@ -98,6 +98,7 @@ export async function runPlan(
     signal,
     openCell: open,
     pauseCount: () => (isSimulated ? 0 : pauses.count()),
+    resumptions: () => pauses.resumptions,
     repeats: new Repeats(plan, schedule, signal),
     now: () => pauses.now(),
     progress,
@@ -208,7 +209,7 @@ async function longTrials(
 }
 
 function attemptsOf(visit: Visit, planned: readonly MeasuredTrial[], durationMs: number): Attempts {
-  return { cell: visit.run.cell, planned, durationMs, repeat: (ms) => visit.measure(ms) };
+  return { cell: visit.run.cell, planned, durationMs, hasStalls: visit.hasStalls, repeat: (ms) => visit.measure(ms) };
 }
 
 /** The control is measured before every n-th round of slices. */

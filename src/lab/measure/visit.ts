@@ -8,9 +8,9 @@ import type { PlannedCell } from '../plan/plan.ts';
 import { isLasting, type Settings, STOP_MS, stopsOf } from '../plan/settings.ts';
 import { type WarmupPlan, warmupPlan } from '../plan/warm-up-plan.ts';
 import { compilerDelayNs } from './compiler-delay.ts';
-import { type MeasuredTrial, measured } from './measured.ts';
+import { type MeasuredTrial, measured, withStoppedTime } from './measured.ts';
 import { countOutcomes, forbiddenSeen } from './outcomes.ts';
-import type { Repeats } from './repeats.ts';
+import { hasStalled, type Repeats } from './repeats.ts';
 import { type CpuPair, type Tour, tourPass } from './tour.ts';
 import { costOf, fewestCalls, Warmup } from './warm-up.ts';
 
@@ -57,6 +57,8 @@ export interface VisitContext {
   now(): number;
   /** Returns how often a pause of the process has stopped the machine so far. */
   pauseCount(): number;
+  /** Returns how often a signal has resumed the process so far. */
+  resumptions(): number;
   readonly repeats: Repeats;
   openCell(setup: CellSetup, cell: PlannedCell, block: number): MeasuredCell;
 }
@@ -80,6 +82,8 @@ export class Visit {
   #minTrialMs = 0;
   /** Another case has failed on its workers. */
   isLost = false;
+  /** A warm-up trial of a user's code has overrun by itself, so single calls can be long. */
+  hasStalls = false;
 
   constructor(run: CellRun, block: number, pos: number, context: VisitContext) {
     this.run = run;
@@ -140,6 +144,7 @@ export class Visit {
     if (trial === null) return;
     run.warmupTrials++;
     run.hasShortOps ||= trial.threads.every(({ ops, calls = ops }) => calls >= (scenario.spec.minSliceOps ?? 0));
+    if (run.cell.subject.spec.peer?.wraps === 'adapter') this.hasStalls ||= hasStalled(trial, this.#plan.trialMs);
     const ms = Math.max(this.#plan.trialMs, this.#context.now() - startMs);
     warmup.add(ms, costOf(trial, scenario.spec.value === 'median-sample'), fewestCalls(trial));
     if (!warmup.isOver) return;
@@ -203,7 +208,9 @@ export class Visit {
   /** Every attempt is checked, so a violation counts even if its trial is repeated. */
   async #attempt(runThreads: () => Promise<ThreadTrial[]>, params?: Params): Promise<MeasuredTrial> {
     const pausesBefore = this.#context.pauseCount();
-    const trial = this.#checked(await runThreads(), params);
+    const resumptionsBefore = this.#context.resumptions();
+    const checked = this.#checked(await runThreads(), params);
+    const trial = this.#context.resumptions() > resumptionsBefore ? withStoppedTime(checked) : checked;
     if (this.#context.pauseCount() > pausesBefore) return { ...trial, isPaused: true };
     this.run.measuredMs += trial.durationNs / 1e6;
     return { ...trial, compilerNs: compilerDelayNs(this.run.cell, trial.threads) };
