@@ -1,7 +1,8 @@
 /** The results of a task or a sweep as a Markdown table. */
 import { readFileSync } from 'node:fs';
 import { markdownTable } from '../../src/io/markdown-table.ts';
-import { pairedRatioText, rateText } from '../interleave.ts';
+import { twoDigits } from '../../src/io/quantity.ts';
+import { pairedRatioText, typicalOf } from '../interleave.ts';
 import type { Sweep } from './sweeps.ts';
 import type { Task } from './tasks.ts';
 import { fileOf } from './trial.ts';
@@ -13,11 +14,11 @@ export function taskTable(task: Task, perSecond: ReadonlyMap<string, readonly nu
       at === 0 ? title : '',
       label,
       String(readFileSync(fileOf(task, name), 'utf8').match(/^.*\S.*$/gm)!.length),
-      rateText(perSecond.get(name)!),
+      millionsText(perSecond.get(name)!),
       name === ours ? '' : pairedRatioText(perSecond.get(ours)!, perSecond.get(name)!),
     ]),
   );
-  return `### ${task.title}\n\n${markdownTable(['form', 'program', 'lines', 'items/s', 'speedup of crosscore'], rows)}`;
+  return `### ${task.title}\n\n${markdownTable(['form', 'program', 'lines', 'M/s', 'speedup of crosscore'], rows)}`;
 }
 
 /** @param perSecond - by task, then as for `taskTable`. */
@@ -29,9 +30,13 @@ export function sweepTable(
   const [ours, ...others] = Object.keys(programs);
   const rows = perSecond.map((rates, at) => [
     tasks[at].title,
-    rateText(rates.get(ours)!),
+    millionsText(rates.get(ours)!),
     ...others.map((name) => pairedRatioText(rates.get(ours)!, rates.get(name)!)),
   ]);
-  const head = ['payload', `${programs[ours]}, items/s`, ...others.map((name) => `speedup over ${programs[name]}`)];
+  const head = ['payload', `${programs[ours]}, M/s`, ...others.map((name) => `speedup over ${programs[name]}`)];
   return `### ${title}\n\n${markdownTable(head, rows)}`;
+}
+
+function millionsText(perSecond: readonly number[]): string {
+  return twoDigits(typicalOf(perSecond) / 1e6);
 }

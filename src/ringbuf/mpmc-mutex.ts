@@ -112,7 +112,7 @@ export default {
   refusals: 'exact',
   batches: 'at-once',
   progress: 'blocking',
-  useWhen: 'the simplest ring for several threads is wanted; mpmc-vyukov measured faster, also when oversubscribed',
+  useWhen: 'the simplest ring for several threads is wanted; mpmc-vyukov measured faster with a CPU for each thread',
   restrictions: ['every call may wait for the mutex'],
   sources: [
     { who: 'Hoare', year: 1974, what: 'Monitors: an operating system structuring concept, CACM 17(10)' },

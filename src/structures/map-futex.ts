@@ -108,7 +108,7 @@ export default {
   reads: 'blocking',
   refusals: 'exact',
   progress: 'blocking',
-  useWhen: 'simplicity matters most; open-addressing measured faster with several threads, also when oversubscribed',
+  useWhen: 'simplicity matters most; open-addressing measured faster with several threads',
   restrictions: [
     'every call may wait for the mutex, including reads',
     'a removed key keeps its slot: the capacity counts all keys ever inserted',

@@ -104,8 +104,8 @@ test('a batched peer is compared with batched crosscore, which is faster above 1
   };
   const perSecond = new Map(Object.entries(speeds).map(([name, speed]) => [name, Array(9).fill(speed)]));
   const table = taskTable(taskOf('objects'), perSecond).replaceAll(/ \([\d.–]+\)/g, '');
-  expect(table).toMatch(/an array \| \d+ \| 200 \| 2\.00x \|$/m);
-  expect(table).toMatch(/as JSON \| \d+ \| 1,000 \| 0\.500x \|$/m);
+  expect(table).toMatch(/an array \| \d+ \| 0\.00020 \| 2\.00x \|$/m);
+  expect(table).toMatch(/as JSON \| \d+ \| 0\.0010 \| 0\.500x \|$/m);
 });
 
 test.each([

@@ -18,7 +18,7 @@ const TOO_NOISY = [
   'false-sharing 5 more nanoseconds',
   'pinning 4 ticket',
   'ringbuf 5 pauses',
-  'speedup 1 shared-index',
+  'speedup 3',
   'tail 4 32 servers',
   'tail 4 servers for half',
   'waiting 3',
