@@ -16,6 +16,8 @@ interface Event {
   /** Taken by other threads of the process. */
   readonly background?: number;
   readonly pauseMs?: number;
+  /** The threads compute during the pause. */
+  readonly isComputing?: boolean;
   /** The pause ends with SIGCONT. */
   readonly isStopped?: boolean;
   readonly errors?: number;
@@ -31,6 +33,7 @@ interface Setup {
     readonly sliceable?: true;
     readonly params?: ScenarioSpec['params'];
   };
+  readonly isScenario?: true;
   readonly wraps?: string;
   readonly section?: { readonly longTrials?: true };
 }
@@ -46,14 +49,18 @@ async function run(eventOf: (nth: number, ms: number) => Event, setup: Setup = {
   const violations = (outcomes: readonly { errors: number }[]) => (outcomes[0].errors > 0 ? ['wrong'] : []);
   const scenario = { ...cell.scenario, spec: { ...cell.scenario.spec, ...setup.scenario, violations } };
   const placement = { ...cell.placement, cpus: [...Array(threads).keys()], oversubscribed };
-  const subject = { ...cell.subject, spec: { ...cell.subject.spec, peer: { wraps: setup.wraps } as never } };
+  const subject = {
+    ...cell.subject,
+    ...(setup.isScenario && { functions: [] }),
+    spec: { ...cell.subject.spec, peer: { wraps: setup.wraps } as never },
+  };
   const plan = planOf(['a', 'b'].map((id) => ({ ...cell, id, subject, scenario, placement })));
   const sections = plan.sections.map((section) => ({ ...section, spec: { ...section.spec, ...setup.section } }));
   const openCell = (): MeasuredCell => {
     let nth = 0;
     nowMs += openMs;
     const trial = async (ms: number): Promise<ThreadTrial[]> => {
-      const { lost = 0, own = 0, background = 0, pauseMs = 0, isStopped, errors = 0 } = eventOf(nth++, ms);
+      const { lost = 0, own = 0, background = 0, pauseMs = 0, isStopped, isComputing, errors = 0 } = eventOf(nth++, ms);
       if (isStopped) process.emit('SIGCONT');
       nowMs += ms + pauseMs;
       return placement.cpus.map((rank) => ({
@@ -68,7 +75,7 @@ async function run(eventOf: (nth: number, ms: number) => Event, setup: Setup = {
         times: {
           ...UNKNOWN_TIMES,
           runDelayNs: BigInt(1e6 * ms * background),
-          cpuNs: BigInt(1e6 * ms),
+          cpuNs: BigInt(1e6 * (isComputing ? ms + pauseMs : ms)),
           startNs: 0n,
           endNs: BigInt(1e6 * (ms + pauseMs)),
         },
@@ -138,6 +145,11 @@ test.for([
     settings: { mostWarmupTrials: 20, warmupTrialMs: 5, fewestWarmupTrials: 10 },
   });
   expect(trials).toMatchObject([{ durationNs: 1e6 * repeatMs }]);
+});
+
+test('the longest overrun is recorded, unless it is a wait or the first call', async () => {
+  const events = [{ pauseMs: 300, isComputing: true }, { pauseMs: 200 }, { pauseMs: 100, isComputing: true }];
+  expect((await run((nth) => events[nth] ?? {}, { ...SLICED, isScenario: true })).maxOverrunMs).toBe(100);
 });
 
 test('a short stop by a signal is lost time, unlike a sleep of the case', async () => {

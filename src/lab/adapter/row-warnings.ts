@@ -2,10 +2,12 @@
 
 import { commandLine } from '../../io/command-line.ts';
 import { counted, listed } from '../../io/counted.ts';
+import { shortDuration } from '../../io/quantity.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import type { Cell, Trial, Warning } from '../../results/format/schema.ts';
 import { publicPath } from '../../results/format/stored-command.ts';
 import { distinctFunctions } from '../../results/values/function-views.ts';
+import { medianTrialNs } from '../../results/values/value.ts';
 import { median } from '../../stats/median.ts';
 import { emptyFunctionWarnings } from './empty-function.ts';
 import { callsOf, casesOfRow, type MeasuredFunction, measuredFunctions, totalCalls } from './measured-functions.ts';
@@ -18,6 +20,8 @@ const BLOCKED_FACTOR = 1000;
 const MAX_BLOCKED_CALLS = 2;
 /** Results whose lengths differ by more may be batches of different sizes. */
 const BATCH_FACTOR = 1.5;
+/** Cold code can explain a call that takes up to this many times as long as the others. */
+const STALL_FACTOR = 100;
 
 const ADD_ITEMS =
   'Give each export a function items(result) that returns how many items the call has handled, or 0 if it failed.';
@@ -33,6 +37,7 @@ export function rowWarnings(rows: readonly OpenedRow[], cells: readonly Cell[], 
     ...unequalFunctions(rows),
     ...emptyResults(functions),
     ...unequalBatches(rows, cells),
+    ...rows.flatMap((row) => rareStall(row, cells, cpus)),
     ...functions.flatMap((measured) => starvation(measured, cpus)),
     ...functions.flatMap((measured) => emptyFunctionWarnings(measured, cells, cpus)),
     ...uncheckedResults(rows),
@@ -120,6 +125,24 @@ function unequalBatches(rows: readonly OpenedRow[], cells: readonly Cell[]): War
       `${longest.subject} returns arrays of ${Math.round(lengthIn(longest))} elements, unlike ${shorter.subject}, but each call counts once.`,
       ADD_ITEMS,
       { subject: longest.subject },
+    );
+  }
+  return [];
+}
+
+/** A case's value is that of its typical trial, which cannot contain a call that is longer than itself. */
+function rareStall({ name }: OpenedRow, cells: readonly Cell[], cpus: number): Warning[] {
+  // With more threads than CPUs, a thread may spin for as long as another one is descheduled.
+  for (const cell of casesOfRow(name, cells).filter(({ threads }) => threads <= cpus)) {
+    const stallNs = 1e6 * (cell.maxOverrunMs ?? 0);
+    const trialNs = medianTrialNs(cell);
+    const calls = median(cell.trials.map(({ perThread }) => Math.min(...perThread.map(callsOf))));
+    if (stallNs <= trialNs || stallNs <= (STALL_FACTOR * trialNs) / calls) continue;
+    return warning(
+      'rare-stall',
+      `One call of ${name} took ${shortDuration(stallNs)}, longer than a typical trial. If such calls recur, its rate is too high.`,
+      'Do enough work in each call to include one of them, and count it with items.',
+      { subject: name, stallNs },
     );
   }
   return [];

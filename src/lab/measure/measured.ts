@@ -60,10 +60,15 @@ export function measured(threads: readonly ThreadTrial[], block: number, pos: nu
 
 /** The threads of a stopped process are in no run queue, so the time in which its busiest thread did not run counts as lost. */
 export function withStoppedTime(trial: MeasuredTrial): MeasuredTrial {
-  const { loss, durationNs, threads } = trial;
+  const { loss, durationNs } = trial;
   if (loss === undefined) return trial;
-  const stoppedNs = durationNs - Math.max(...threads.map(({ times }) => Number(times.cpuNs)));
+  const stoppedNs = durationNs - maxCpuNs(trial);
   return { ...trial, loss: { ...loss, lostNs: Math.max(loss.lostNs, stoppedNs) } };
+}
+
+/** Returns the CPU time of the busiest thread, which is negative if the system does not tell. */
+export function maxCpuNs({ threads }: MeasuredTrial): number {
+  return Math.max(...threads.map(({ times }) => Number(times.cpuNs)));
 }
 
 /** One trial from its slices. */

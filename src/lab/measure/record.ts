@@ -105,6 +105,7 @@ function recordCell(run: CellRun, baseline: boolean, kernel: WebAssembly.Module 
       steady: isSteady(run),
       ...(run.coldMs !== undefined && { coldMs: Math.round(run.coldMs) }),
     },
+    ...(run.maxOverrunMs !== undefined && { maxOverrunMs: Math.round(run.maxOverrunMs) }),
     ...(cell.hasExtraBlocks && { extraBlocks: true }),
     trials: run.trials.map((trial, i) => recorded.get(trial) ?? recordTrial(cell, trial, i)),
     ...(run.tour ? { pairs: run.tour.pairs.filter(({ ns }) => ns.length > 0).map(pairRecord) } : {}),

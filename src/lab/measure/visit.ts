@@ -8,7 +8,7 @@ import type { PlannedCell } from '../plan/plan.ts';
 import { isLasting, type Settings, STOP_MS, stopsOf } from '../plan/settings.ts';
 import { type WarmupPlan, warmupPlan } from '../plan/warm-up-plan.ts';
 import { compilerDelayNs } from './compiler-delay.ts';
-import { type MeasuredTrial, measured, withStoppedTime } from './measured.ts';
+import { type MeasuredTrial, maxCpuNs, measured, withStoppedTime } from './measured.ts';
 import { countOutcomes, forbiddenSeen } from './outcomes.ts';
 import { hasStalled, type Repeats } from './repeats.ts';
 import { type CpuPair, type Tour, tourPass } from './tour.ts';
@@ -32,6 +32,8 @@ export interface CellRun {
   coldMs?: number;
   /** A warm-up trial has reached the scenario's `minSliceOps`. */
   hasShortOps?: boolean;
+  /** For a user's scenario: the most CPU time by which a thread overran an attempt, apart from a visit's first. */
+  maxOverrunMs?: number;
   /** The pilot ended at a steady speed. */
   steady: boolean;
   /** Of the last trial of each visit, if the machine can tell, with the operations of those trials. */
@@ -80,6 +82,7 @@ export class Visit {
   /** `null`: it is over, or the case needs none. */
   #warmup: Warmup | null;
   #minTrialMs = 0;
+  #attempts = 0;
   /** Another case has failed on its workers. */
   isLost = false;
   /** A warm-up trial of a user's code has overrun by itself, so single calls can be long. */
@@ -157,11 +160,15 @@ export class Visit {
   }
 
   /** Runs the workers for so long; `null`: the case has failed. @param params - what the workers have, if not the case's own. */
-  measure(durationMs: number, params?: Params): Promise<MeasuredTrial | null> {
+  async measure(durationMs: number, params?: Params): Promise<MeasuredTrial | null> {
+    const { run } = this;
     const open = this.#open;
-    return this.#guarded(
-      async () => open && this.#attempt(() => open.trial(Math.max(durationMs, this.#minTrialMs)), params),
-    );
+    const ms = Math.max(durationMs, this.#minTrialMs);
+    const trial = await this.#guarded(async () => open && this.#attempt(() => open.trial(ms), params));
+    // The first call may set something up.
+    if (trial && run.cell.subject.functions && this.#attempts++ > 0)
+      run.maxOverrunMs = Math.max(run.maxOverrunMs ?? 0, maxCpuNs(trial) / 1e6 - ms);
+    return trial;
   }
 
   /** An uninterrupted trial, or one pass of the case's tour. */

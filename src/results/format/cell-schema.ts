@@ -140,6 +140,8 @@ export const cell = z.looseObject({
     /** How long the code took to reach its steady speed in the first visit. Since 1.4. */
     coldMs: z.number().nonnegative().optional(),
   }),
+  /** For a user's scenario: the most CPU time by which a thread overran a trial, a slice or a warm-up trial. Since 1.10. */
+  maxOverrunMs: z.number().nonnegative().optional(),
   /** It takes part in the run's extra blocks, if there are any. Since 1.4. */
   extraBlocks: z.literal(true).optional(),
   trials: z.array(trial),
