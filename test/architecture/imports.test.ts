@@ -175,6 +175,7 @@ const LAYERS: Readonly<Record<string, Layer>> = {
   },
   // The lessons' diagrams are drawn from runs of their programs, and of exercises' solutions.
   'scripts/sync/lessons/': { imports: ['scripts/', 'src/', 'labs/'], outside: true },
+  'scripts/sync/native-section.ts': { imports: ['scripts/', 'src/', 'bench/native/'], outside: true },
   'scripts/': { imports: ['src/'], outside: true },
 };
 

@@ -22,7 +22,7 @@ test('the help lists exactly the commands that have an npm script, by task', () 
   const aliases = Object.entries(npmScripts()).filter(([name, script]) => script.endsWith(`crosscore.mjs ${name}`));
   expect(listed.sort()).toEqual(aliases.map(([name]) => name).sort());
   expect(stdout).toMatch(/^Measure:\n {2}lab /m);
-  expect(stdout).toContain('lab function');
+  expect(stdout).toContain('benchmark your own file');
   expect(status).toBe(0);
   expect(crosscore('-h').stdout).toBe(stdout);
 });
