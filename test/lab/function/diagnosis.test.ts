@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { payloadOf } from '../../../src/lab/function/child/payload.ts';
-import { cacheOf } from '../../../src/lab/function/child/repeats.ts';
+import { cacheOf, timePair } from '../../../src/lab/function/child/repeats.ts';
 
 const HIT = { firstMs: 10, repeatedMs: 0.001 };
 const STEADY = { firstMs: 10, repeatedMs: 9 };
@@ -30,4 +30,18 @@ test.each([
   ['items', 'primitives', Float64Array.of(1, 2), [1, 2]],
 ])('the %s hold mostly %s', (side, content, items, results) => {
   expect(payloadOf(items, results)).toEqual({ side, content });
+});
+
+test.for([
+  [0, 9],
+  [7, 2],
+  [20, 1],
+])('a first call of 9 ms that waited %i ms for its CPU counts as %i ms', async ([waitedMs, firstMs]) => {
+  const times = [9, 1];
+  const delays = [100, 100 + waitedMs];
+  const pair = await timePair(
+    async () => times.shift()!,
+    () => delays.shift()!,
+  );
+  expect(pair).toEqual({ firstMs, repeatedMs: 1 });
 });

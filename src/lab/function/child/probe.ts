@@ -7,7 +7,7 @@ import type { Probe, ProbeOptions } from '../protocol.ts';
 import { onFreshThread } from './fresh-thread.ts';
 import { type Call, type List, loadModule } from './load.ts';
 import { payloadOf } from './payload.ts';
-import { type CallPair, cacheOf, isHit, overlapOf } from './repeats.ts';
+import { type CallPair, cacheOf, isHit, overlapOf, timePair } from './repeats.ts';
 import { beginStep, LOADING, UNKNOWN_ITEM } from './watchdog.ts';
 
 /** What every method maps. */
@@ -51,7 +51,7 @@ export async function probeModule({ url, exportName: asked, threads, passMs, bud
   const fewest = Math.min(threads, all.length);
   const pairs: CallPair[] = [];
   for (const index of spreadOver(all.length, Math.min(MAX_CALL_PAIRS, all.length))) {
-    const pair = { firstMs: (await passAt([index])).passMs, repeatedMs: (await passAt([index])).passMs };
+    const pair = await timePair(async () => (await passAt([index])).passMs);
     // The very first call may have set something up.
     const callMs = pairs.push(pair) === 1 && all.length > 1 ? pair.repeatedMs : pair.firstMs;
     if (callMs * fewest > budgetMs)

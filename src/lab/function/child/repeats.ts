@@ -1,5 +1,6 @@
 /** Whether repeated passes over a sample stand for one pass over all items. They do not if calls are cached, or overlap. */
 import { describe } from '../../../handles/pool/pool-errors.ts';
+import { readEvidence } from '../../../machine/threads/evidence.ts';
 import type { Cache, Probe } from '../protocol.ts';
 import type { Call, List } from './load.ts';
 import { allAtOnce } from './loops.ts';
@@ -15,6 +16,23 @@ const MIN_CACHED_MS = 0.05;
 /** A single hit can be told from the compiler's warm-up only by its size. */
 const MIN_SINGLE_RATIO = 100;
 const MIN_SINGLE_MS = 1;
+
+/** Times two calls. The first one's wait for a CPU is left out, because it would make the second look like a cache hit. */
+export async function timePair(
+  timeCall: () => Promise<number>,
+  readDelayMs: () => number = runDelayMs,
+): Promise<CallPair> {
+  const beforeMs = readDelayMs();
+  const elapsedMs = await timeCall();
+  const waitedMs = readDelayMs() - beforeMs;
+  const repeatedMs = await timeCall();
+  // The wait may lie outside the timed part.
+  return { firstMs: Math.max(elapsedMs - waitedMs, Math.min(elapsedMs, repeatedMs)), repeatedMs };
+}
+
+function runDelayMs(): number {
+  return (readEvidence().runDelayNs ?? 0) / 1e6;
+}
 
 export function isHit({ firstMs, repeatedMs }: CallPair): boolean {
   return firstMs >= MIN_CACHED_MS && firstMs >= MIN_CACHE_RATIO * repeatedMs;
