@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import speedup from '../../labs/speedup/lab.ts';
+import { compareSides } from '../../src/compare/compare.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { withLostShare } from '../../src/lab/measure/lost-share.ts';
@@ -73,7 +74,7 @@ test('the load covers whole blocks, and the sibling of a busy CPU is not free', 
   others.endBlock();
   const { otherLoadPct, freeCpus } = others.addTo(idle.environment as Environment);
   expect(otherLoadPct).toBe(30);
-  expect([[0, 1, 2, 3], [0, 2], [null]].map((cpus) => others.busiestLoad(cpus))).toEqual([1, 0, 0]);
+  expect([[0, 1, 2, 3], [0, 2], [null]].map((cpus) => others.busiestLoad(cpus))).toEqual([0.6, 0, 0]); // twice what the blocks confirm
   expect(freeCpus?.toSorted()).toEqual(
     topology.cpus.filter(({ core }) => core !== topology.cpus[1].core).map(({ id }) => id),
   );
@@ -96,4 +97,26 @@ test('a lab neither states nor denies a speedup that the disturbance could expla
   expect(before.headline).toContain('1.6x');
   expect(after.headline).not.toMatch(/1\.6x|faster/);
   expect(after.overview?.findings.filter(({ cause }) => cause)).toEqual([]);
+});
+
+test('a regression between runs has a verdict only if the disturbance cannot explain it', () => {
+  const side = (from: string, factor: number, lostShare: number) => ({
+    from,
+    runs: [0, 1, 2, 3, 4].map((at) => {
+      const trials = pair.trials.map((trial) => ({
+        ...trial,
+        controlNs: 100,
+        durationNs: trial.durationNs * (factor + at / 1000),
+      }));
+      return { path: '', sha256: '', record: { ...idle, runId: from + at, cells: [{ ...pair, trials, lostShare }] } };
+    }),
+  });
+  const verdictAt = (factor: number, lostShare: number) => {
+    const { tables } = compareSides([side('a', 1, 0), side('b', factor, lostShare)], {
+      reference: null,
+      isSameMachine: true,
+    });
+    return tables[0].rows[0].against[0].verdict;
+  };
+  expect([verdictAt(1.3, 0), verdictAt(1.3, 0.25), verdictAt(2, 0.25)]).toEqual(['slower', 'inconclusive', 'slower']);
 });

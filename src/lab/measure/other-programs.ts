@@ -58,7 +58,10 @@ export class OtherPrograms {
   /** Returns the highest load on the CPUs of a case's pinned threads. A mean would hide one busy CPU among many. */
   busiestLoad(cpus: readonly (number | null)[]): number {
     const pinned = new Set(cpus.filter((cpu) => cpu !== null));
-    return Math.max(0, ...[...pinned].map((cpu) => this.#sleepingLoad(cpu) ?? 0));
+    const sampled = Math.max(0, ...[...pinned].map((cpu) => this.#sleepingLoad(cpu) ?? 0));
+    // In a series, the previous run may still be ending its turn during a sample. A real load also gets at least half of its time during blocks.
+    const cpusInBlocks = (this.#meanLoad(this.#cpus, this.#blocks) ?? 1) * (this.#cpus ?? this.#topology.cpus).length;
+    return Math.min(sampled, 2 * cpusInBlocks);
   }
 
   /** Returns the allowed CPUs of idle cores, in the order of the default policy; nothing if all are idle. */
@@ -75,7 +78,11 @@ export class OtherPrograms {
   }
 
   #sleepingLoad(cpu: number): number | null {
-    const loads = this.#sleeps.flatMap(([from, to]) => loadOn([cpu], from, to) ?? []);
+    return this.#meanLoad([cpu], this.#sleeps);
+  }
+
+  #meanLoad(cpus: readonly number[] | undefined, windows: readonly Window[]): number | null {
+    const loads = windows.flatMap(([from, to]) => loadOn(cpus, from, to) ?? []);
     return loads.length > 0 ? loads.reduce((sum, load) => sum + load, 0) / loads.length : null;
   }
 }
