@@ -53,6 +53,10 @@ export const FINDINGS = {
     `Fewer than ${FEWEST_RUNS} runs on a side`,
     `Record each side with --runs ${RECOMMENDED_RUNS}, and name its folder.`,
   ),
+  disturbance: undecided(
+    'May be slower: other programs or the hypervisor took CPU time',
+    'Record the runs again on an idle machine.',
+  ),
   control: undecided(
     'No round trips between CPUs were recorded, so the drift of the machine is unknown',
     'Record both sides with this version, on Linux with two cores or more.',

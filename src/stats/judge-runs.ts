@@ -44,11 +44,17 @@ export const EXCLUDED_SLOWDOWN = 2;
  * What widens the threshold of a comparison beyond the noise floor.
  *
  * - `runs`: fewer than five on a side.
+ * - `disturbance`: the case lost CPU time to other programs or the hypervisor.
  * - `control`: not recorded, so a change of phase would go unnoticed.
  * - `phase`: fewer than five runs on a side have a phase in common.
  * - `machine`: the controls differ by more than the noise floor, so the machine itself has changed.
  */
-export type Obstacle = 'runs' | 'control' | 'phase' | 'machine';
+export type Obstacle = 'runs' | 'disturbance' | 'control' | 'phase' | 'machine';
+
+export interface CaseCompared extends RunsCompared {
+  /** The factor by which lost CPU time may have changed a side's time. The default is 1. */
+  readonly distortion?: number;
+}
 
 export interface Judged {
   readonly verdict: Verdict;
@@ -72,13 +78,13 @@ type Band = Pick<Interval, 'low' | 'high'>;
  * @param table - all comparisons that are read together: the more there are, the more would differ by chance.
  * @param floor - the noise floor as a share: differences below it do not count.
  */
-export function judgeRuns(table: readonly RunsCompared[], floor: number): Judged[] {
+export function judgeRuns(table: readonly CaseCompared[], floor: number): Judged[] {
   const chances = table.map((one) => chanceOf(evidenceFor(one), floor));
   const adjusted = benjaminiHochberg(chances);
   return table.map((one, at) => judgeOne(one, chances[at] < MOST_CHANCE && adjusted[at] < MOST_FALSE, floor));
 }
 
-function judgeOne(one: RunsCompared, isSignificant: boolean, floor: number): Judged {
+function judgeOne(one: CaseCompared, isSignificant: boolean, floor: number): Judged {
   const evidence = evidenceFor(one);
   const obstacle = obstacleOf(one, floor);
   const runs = Math.min(...one.compared);
@@ -88,7 +94,7 @@ function judgeOne(one: RunsCompared, isSignificant: boolean, floor: number): Jud
   const drift = driftBand(evidence);
   const noise = widened(drift, 1 + floor);
   const hasEnoughRuns = Math.min(...(evidence === one ? one.compared : one.runs)) >= FEWEST_RUNS;
-  const threshold = hasEnoughRuns ? noise : widened(noise, MAX_PROCESS_SPREAD);
+  const threshold = widened(noise, (one.distortion ?? 1) * (hasEnoughRuns ? 1 : MAX_PROCESS_SPREAD));
   // Where the threshold rests on an assumption, the whole interval must be beyond it.
   const [low, high] =
     hasEnoughRuns && isProportional(evidence) ? [ratio.estimate, ratio.estimate] : [ratio.low, ratio.high];
@@ -120,8 +126,9 @@ function chanceOf(evidence: Evidence, floor: number): number {
   return matters ? Math.max(test.p, drift.normalizedP) : test.p;
 }
 
-function obstacleOf({ runs, compared, drift }: RunsCompared, floor: number): Obstacle | null {
+function obstacleOf({ runs, compared, drift, distortion = 1 }: CaseCompared, floor: number): Obstacle | null {
   if (Math.min(...runs) < FEWEST_RUNS) return 'runs';
+  if (distortion > 1) return 'disturbance';
   if (Math.min(...compared) < FEWEST_RUNS) return 'phase';
   if (drift === null) return 'control';
   return isBeyond(drift.ratio.estimate, floor) ? 'machine' : null;

@@ -116,7 +116,11 @@ test('a regression between runs has a verdict only if the disturbance cannot exp
       reference: null,
       isSameMachine: true,
     });
-    return tables[0].rows[0].against[0].verdict;
+    return tables[0].rows[0].against[0];
   };
-  expect([verdictAt(1.3, 0), verdictAt(1.3, 0.25), verdictAt(2, 0.25)]).toEqual(['slower', 'inconclusive', 'slower']);
+  expect([verdictAt(1.3, 0), verdictAt(1.3, 0.25), verdictAt(2, 0.25)]).toMatchObject([
+    { verdict: 'slower' },
+    { verdict: 'inconclusive', obstacle: 'disturbance', excludesSlowdown: false },
+    { verdict: 'slower' },
+  ]);
 });

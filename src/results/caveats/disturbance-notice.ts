@@ -18,7 +18,7 @@ export function disturbanceNotice(record: LabResult): string | null {
   const hasEvidence = cases.some(({ lostShare }) => lostShare !== undefined);
   const loss = hasEvidence ? `up to ${pct} % of the time from ${casesText(cases, record)}` : `${pct} % of the CPU time`;
   const cause = `${causeOf(record)} took ${loss}`;
-  const widening = hasEvidence ? ' The confidence intervals of their ratios allow for that.' : '';
+  const widening = hasEvidence ? ' The confidence intervals of their ratios within the run allow for that.' : '';
   const remedy = freeCpusText(cases, record);
   if (!isBusy(record)) return `During the run, ${cause}, so times may be off.${widening}${remedy ?? ''}`;
   const effect =
