@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { steadyLoad } from '../../labs/ringbuf/load.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { sectionTakeaways } from '../../src/lab/conclude/section-takeaways.ts';
+import { renderLoadTable } from '../../src/report/terminal/load-table.ts';
 import { loadPoints } from '../../src/results/values/load.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { subjects } from '../labs/invented-runs.ts';
@@ -19,4 +20,12 @@ test('two stalled trials of six move neither the p50 nor the p99, which the take
   const found = new Findings({ ...record, cells }, subjects);
   const [{ answer }] = sectionTakeaways(found, [steadyLoad], null);
   expect(answer.split(';')[0]).toMatch(/ 1\.0 µs.* 1\.2 µs.* \d+(\.\d)? %/);
+});
+
+test.each([60, 80])('a table of %i columns cuts no name', (columns) => {
+  const summary = summarize(recordedRun('ringbuf')).find((one) => loadPoints(one).length > 0)!;
+  const label = 'spsc-batched (spins, withholds items, no flush, 1024 slots)';
+  const text = renderLoadTable({ ...summary, rows: [{ ...summary.rows[0], label }] }, { columns, colour: false });
+  for (const word of label.split(' ')) expect(text).toContain(word);
+  expect(Math.max(...text.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(columns);
 });

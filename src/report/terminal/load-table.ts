@@ -1,13 +1,14 @@
 /** An open loop for a terminal: each curve's name, then a line for each of its points. */
 import { styleText } from 'node:util';
 import { duration } from '../../io/quantity.ts';
-import { table } from '../../io/table.ts';
+import { table, tableWidth } from '../../io/table.ts';
 import { printable, wrapWidth } from '../../io/text-width.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { cpuText, floorNote, type LoadPoint, loadPoints, OFFERED_LOAD, p99Text } from '../../results/values/load.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 
 const INDENT = '  ';
+const MIN_NAME_WIDTH = 16;
 const NOTE =
   'latency from the time when an item was due; p50, p99: of the median trial; worst: the highest p99 of any trial; CPU: of the consumer';
 
@@ -24,7 +25,7 @@ export function renderLoadTable(
       ? [[INDENT + name], ...curve.map((point) => line(INDENT + paramText(x, point.row.x ?? 0), point))]
       : curve.map((point) => line(name, point)),
   );
-  const body = table([['', 'p50', 'p99', 'worst', 'CPU'], ...lines], { columns });
+  const body = table(withWrappedNames([['', 'p50', 'p99', 'worst', 'CPU'], ...lines], columns), { columns });
   const paint = (style: 'bold' | 'dim', text: string): string =>
     colour ? styleText(style, text, { validateStream: false }) : text;
   const indented = (text: string): string[] =>
@@ -33,6 +34,16 @@ export function renderLoadTable(
   const failures = rows.flatMap(({ label, failure }) => (failure === null ? [] : indented(`${label}: ${failure}`)));
   const notes = [NOTE, floorNote(points)].filter(Boolean).flatMap(indented);
   return [...title, ...body, ...failures, ...notes.map((text) => paint('dim', text))].join('\n');
+}
+
+/** The end of a name tells rows of one algorithm apart, so it must not be cut. */
+function withWrappedNames(rows: readonly (readonly string[])[], columns: number): string[][] {
+  const valuesWidth = tableWidth(rows.map((row) => row.with(0, '')));
+  const width = Math.max(MIN_NAME_WIDTH, columns - valuesWidth);
+  return rows.flatMap(([name, ...values]) => {
+    const [first = '', ...rest] = wrapWidth(printable(name), width);
+    return [[first, ...values], ...rest.map((part) => [part])];
+  });
 }
 
 function line(name: string, point: LoadPoint): string[] {
