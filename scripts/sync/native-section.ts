@@ -12,8 +12,9 @@ import { recordLink } from './record-origin.ts';
 const MEANING = `The table has crosscore's speedup over the fastest C++ program on the same two CPUs, in JavaScript (JS) and WebAssembly (Wasm). These ratios depend on the processor.
 A \`?\` means that the 95 % confidence interval includes 1x, and a \`†\` that there were too few rounds for an interval.
 
-The C++ programs include a translation of \`spsc-cached\`, "the same ring in C++". With JavaScript's sequentially consistent stores, the difference from it is the overhead of the backend. With
-release stores, it also includes the cost of that stronger memory order. Each task is measured separately, so one ring's time differs between tasks.`;
+The C++ programs include Boost's \`spsc_queue\`, with and without a buffer, and a translation of \`spsc-cached\`, "the same ring in C++". With JavaScript's sequentially consistent stores, the difference from it is the overhead of the backend. With
+release stores, it also includes the cost of that stronger memory order. Each task is measured separately, so one ring's time differs between tasks.
+\`mailbox\` is a lower bound for rings: one shared word, without a queue.`;
 
 const PHASES =
   'The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so the table has only the trials during which it was near its most common value:';

@@ -5,12 +5,13 @@ import { counted } from '../../src/io/counted.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { duration, singular } from '../../src/io/quantity.ts';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
+import { isControl } from '../../src/results/caveats/ranking-rule.ts';
 import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import type { SectionSummary, SummaryRow } from '../../src/results/values/summary.ts';
 
 const MEANING = `On *simulated* machines, a [cache-coherence model](reference/simulated.md) times the same algorithms on many more CPUs. Compare simulated values only
-with each other. Core-to-core latencies are inputs of the model, not results.`;
+with each other. Core-to-core latencies are inputs of the model, not results. A control serves only for comparison.`;
 
 /** @param titles - of the labs, by name. */
 export function renderSimulated(simulated: readonly GalleryRecord[], titles: ReadonlyMap<string, string>): string {
@@ -28,7 +29,7 @@ function renderRun({ path, record }: GalleryRecord, title: string): string {
   return [
     `### ${title}, simulated`,
     `[\`${record.command}\`](../${path})`,
-    sweep ? renderSweep(sweep) : renderFinding(record),
+    sweep ? renderSweep(sweep, record) : renderFinding(record),
   ].join('\n\n');
 }
 
@@ -40,7 +41,7 @@ function renderFinding(record: LabResult): string {
 }
 
 /** Time per operation by number of threads. */
-function renderSweep({ rows }: SectionSummary): string {
+function renderSweep({ rows }: SectionSummary, record: LabResult): string {
   const counts = [...new Set(rows.map(({ cell }) => cell.threads))].sort((a, b) => a - b);
   const subjects = Map.groupBy(rows, ({ cell }) => cell.subject);
   const head = [
@@ -49,7 +50,8 @@ function renderSweep({ rows }: SectionSummary): string {
   ];
   const body = [...subjects].map(([subject, own]) => {
     const at = (count: number) => own.find(({ cell }) => cell.threads === count);
-    return [subject, ...counts.map((count) => timeOf(at(count)))];
+    const name = isControl(own[0].cell, record) ? `${subject} (control)` : subject;
+    return [name, ...counts.map((count) => timeOf(at(count)))];
   });
   return markdownTable(head, body);
 }

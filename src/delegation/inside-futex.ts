@@ -37,7 +37,7 @@ export default {
   runs: 'caller',
   waiting: 'spin-then-park',
   progress: 'blocking',
-  useWhen: 'in doubt: it is among the fastest under contention, and tolerates oversubscription',
+  useWhen: 'in doubt: it is fast for very short operations, and tolerates oversubscription',
   restrictions: ['the object moves to the CPU of each calling thread', 'not starvation-free'],
   sources: [
     { who: 'Drepper', year: 2011, what: 'Futexes are tricky', url: 'https://www.akkadia.org/drepper/futex.pdf' },

@@ -115,7 +115,7 @@ export default {
   progress: 'blocking',
   useWhen: 'threads on several NUMA nodes contend for the lock, a few per node and one per CPU',
   restrictions: [
-    'with 8 simulated threads on two nodes, hmcs beats mcs, but this lock does not',
+    'with 8 simulated threads on two nodes, it gains less over mcs than hmcs does',
     'at most 8 NUMA nodes',
     'a thread that migrates to another node is still treated as local to its first one',
     'every unlock makes all waiting threads of a node fetch the same line',

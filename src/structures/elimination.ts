@@ -179,8 +179,7 @@ export default {
   meets: 'top-or-pairs',
   refusals: 'in-flight',
   progress: 'lock-free',
-  useWhen:
-    'a preempted thread must not block the others, and contention is high; otherwise stack-futex measured faster',
+  useWhen: 'a preempted thread must not block the others, and contention is high; on two CPUs, stack-futex was faster',
   restrictions: [
     'the limitations of treiber',
     'a push that has lost an exchange waits in the array, even if the top is free by then',

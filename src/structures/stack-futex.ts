@@ -63,8 +63,7 @@ export default {
   meets: 'top',
   refusals: 'exact',
   progress: 'blocking',
-  useWhen:
-    'in doubt: it measured fastest under constant load, tolerates oversubscription, and reports full and empty exactly',
+  useWhen: 'in doubt: it measured fastest on two CPUs, tolerates oversubscription, and reports full and empty exactly',
   restrictions: ['every call may wait for the mutex'],
   sources: [{ who: 'Drepper', year: 2011, what: 'Futexes are tricky' }],
   layout: { COUNT, CAPACITY, SLOTS },

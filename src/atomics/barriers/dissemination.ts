@@ -62,7 +62,7 @@ export default {
   path: 'logarithmic',
   progress: 'blocking',
   useWhen:
-    'latency matters most and a few threads have a CPU each; with 64 simulated threads, combining-tree is faster',
+    'latency matters most and a few threads have a CPU each; with 192 simulated threads, combining-tree is faster',
   restrictions: [
     'the number of threads is fixed',
     'slow when oversubscribed: a waiting thread occupies a CPU for 100 µs or more in every round',
