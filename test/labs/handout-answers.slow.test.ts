@@ -14,14 +14,11 @@ const UNMEASURED = ['latency 4 factor', 'numa 4', 'numa 5', 'speedup 6 length wi
 
 /** Their confidence intervals are wider than the tolerance. */
 const TOO_NOISY = [
-  'false-sharing 4 plain store',
   'false-sharing 5 more nanoseconds',
   'pinning 4 ticket',
   'ringbuf 5 pauses',
   'speedup 3',
-  'tail 4 32 servers',
   'tail 4 servers for half',
-  'waiting 3',
 ];
 
 const gallery = new Map((await readGallery()).map(({ record }) => [record.lab.name, record]));

@@ -18,7 +18,7 @@ export interface ModelError {
 
 /** From `machines --check` on the gallery's reference machine, per operation. docs/reference/simulated.md shows them. */
 export const MODEL_ERRORS = {
-  timeNs: { factor: 1.46, cases: 57, closeCases: 40, furthest: { subject: 'plain', simulated: 58, measured: 1.98 } },
+  timeNs: { factor: 1.43, cases: 57, closeCases: 42, furthest: { subject: 'plain', simulated: 58, measured: 1.78 } },
   handoffs: {
     factor: 1.71,
     cases: 17,
@@ -26,10 +26,10 @@ export const MODEL_ERRORS = {
     furthest: { subject: 'ttas', simulated: 0.94, measured: 0.08 },
   },
   failedAttempts: {
-    factor: 2.78,
+    factor: 2.65,
     cases: 14,
     closeCases: 5,
-    furthest: { subject: 'cas-loop', simulated: 0, measured: 0.39 },
+    furthest: { subject: 'cas-loop', simulated: 0, measured: 0.35 },
   },
 } as const satisfies Record<string, ModelError>;
 
