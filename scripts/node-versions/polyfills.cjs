@@ -5,9 +5,9 @@ Promise.withResolvers ??= () => {
   return resolvers;
 };
 
-Array.fromAsync ??= async (items) => {
+Array.fromAsync ??= async (items, map = (item) => item) => {
   const array = [];
-  for await (const item of items) array.push(item);
+  for await (const item of items) array.push(await map(item, array.length));
   return array;
 };
 
