@@ -3,7 +3,6 @@ import speedup from '../../labs/speedup/lab.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
-import { withLostShare } from '../../src/lab/measure/lost-share.ts';
 import { OtherPrograms } from '../../src/lab/measure/other-programs.ts';
 import type { Environment } from '../../src/machine/types.ts';
 import { disturbedCases, isBusy } from '../../src/results/caveats/disturbance.ts';
@@ -23,6 +22,8 @@ function losing(shareOf: (cell: Cell) => number, environment: Partial<LabResult[
 }
 
 test('a case loses what its typical trial lost, or the machine’s load if its own threads hide that', () => {
+  const others = new OtherPrograms({} as never, {} as never, undefined, true);
+  const environment = { ...idle.environment, otherLoadPct: 20 } as Environment;
   const shareOf = (lost: number[], rivals: number, busiestLoad = 0, cpuNs = 25) => {
     const trials = pair.trials.map((trial, at) => ({
       ...trial,
@@ -31,7 +32,8 @@ test('a case loses what its typical trial lost, or the machine’s load if its o
       rivalNs: rivals,
       perThread: trial.perThread.map((thread, rank) => ({ ...thread, cpuNs: rank === 1 ? cpuNs : 100 })),
     }));
-    return withLostShare({ ...pair, trials }, { ...idle.environment, otherLoadPct: 20 }, busiestLoad).lostShare;
+    others.busiestLoad = () => busiestLoad;
+    return others.withLostShare({ ...pair, trials }, environment).lostShare;
   };
   expect(shareOf([90], 0)).toBe(0);
   expect(shareOf([40, 40, 40, 40, 40], 0)).toBe(0.4);
@@ -39,7 +41,7 @@ test('a case loses what its typical trial lost, or the machine’s load if its o
   expect(shareOf([], 100, 1), 'one CPU is always busy').toBeCloseTo(0.5);
   expect(shareOf([], 100, 1, 96), 'every thread ran nearly all the time').toBeCloseTo(0.04);
   expect(shareOf([], 0, 1), 'the counters show no loss').toBe(0);
-  expect(withLostShare(pair, idle.environment).lostShare).toBeUndefined();
+  expect(others.withLostShare(pair, environment).lostShare).toBeUndefined();
 });
 
 test('the notice follows the trials that count, whatever the mean load was', () => {

@@ -3,9 +3,14 @@ import { type CpuReading, loadOn } from '../../machine/environment/other-load.ts
 import { withOtherLoad } from '../../machine/environment.ts';
 import { place } from '../../machine/placement.ts';
 import type { Environment, Topology } from '../../machine/types.ts';
+import type { Cell, Trial } from '../../results/format/schema.ts';
+import { mean } from '../../stats/mean.ts';
+import { trimmedOfEstimate } from '../../stats/paired-blocks.ts';
 
 /** A CPU that was busier than this while the run slept is not free. */
 const MAX_FREE_LOAD = 0.15;
+/** If a case's own threads compete for this share of its time, the counters of its trials say little about others. */
+const MAX_RIVAL_SHARE = 0.25;
 
 type Window = readonly [from: CpuReading, to: CpuReading];
 
@@ -55,6 +60,20 @@ export class OtherPrograms {
     return { ...withOtherLoad(environment, loads), ...(freeCpus && { freeCpus }) };
   }
 
+  /** Adds the share of its time that a case still lost in the trials that count, if these have the evidence. */
+  withLostShare(cell: Cell, { otherLoadPct, after }: Environment): Cell {
+    const { trials, placement } = cell;
+    if (trials.length === 0 || trials.some(({ lostNs }) => lostNs === undefined)) return cell;
+    let share = trimmedMean(trials.map(({ lostNs = 0, durationNs }) => lostNs / durationNs));
+    if (trimmedMean(trials.map(({ rivalNs = 0, durationNs }) => rivalNs / durationNs)) > MAX_RIVAL_SHARE) {
+      // Beside a running thread, another program's bursts take twice as long, so a constant load gets half of the CPU.
+      const busiest = this.busiestLoad(placement.cpus);
+      const load = Math.max((otherLoadPct ?? 0) / 100, busiest / (1 + busiest)) + (after.stealPct ?? 0) / 100;
+      share = Math.max(share, Math.min(load, trimmedMean(trials.map(offCpuShare))));
+    }
+    return { ...cell, lostShare: Number(Math.min(1, share).toFixed(3)) };
+  }
+
   /** Returns the highest load on the CPUs of a case's pinned threads. A mean would hide one busy CPU among many. */
   busiestLoad(cpus: readonly (number | null)[]): number {
     const pinned = new Set(cpus.filter((cpu) => cpu !== null));
@@ -83,6 +102,17 @@ export class OtherPrograms {
 
   #meanLoad(cpus: readonly number[] | undefined, windows: readonly Window[]): number | null {
     const loads = windows.flatMap(([from, to]) => loadOn(cpus, from, to) ?? []);
-    return loads.length > 0 ? loads.reduce((sum, load) => sum + load, 0) / loads.length : null;
+    return loads.length > 0 ? mean(loads) : null;
   }
+}
+
+/** No thread can have lost more than the time for which it did not run. */
+function offCpuShare({ perThread, durationNs }: Trial): number {
+  return 1 - Math.min(...perThread.map(({ cpuNs }) => (cpuNs ?? 0) / durationNs));
+}
+
+/** A case's value leaves out a tenth of its trials at each end, so a loss in so few does not reach it. */
+function trimmedMean(shares: readonly number[]): number {
+  const cut = trimmedOfEstimate(shares.length);
+  return mean(shares.toSorted((a, b) => a - b).slice(cut, shares.length - cut));
 }
