@@ -3,12 +3,14 @@
  * measured and then in many ways that would have been as likely: six of its blocks, drawn, as many as a verdict needs, and in
  * each of them a coin says which visit was the first cell's. Both visits ran the same code, so no draw is better than another.
  */
+import { counted } from '../../io/counted.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import { ASSUMED_FLOOR } from '../../results/caveats/noise-floor.ts';
 import type { Cell } from '../../results/format/schema.ts';
 import { ratioTo } from '../../results/values/summary.ts';
 import { failureOf, isEmpty } from '../../results/values/value.ts';
 import type { Interval } from '../../stats/interval.ts';
+import { mean } from '../../stats/mean.ts';
 import { falsePositiveRate, noiseFloorOf } from '../../stats/noise-floor.ts';
 import { createRandom, type Random } from '../../stats/random.ts';
 
@@ -83,18 +85,13 @@ export function noiseOf(pairs: readonly MeasuredPair[], seed: number): Noise {
     const drawn = Array.from({ length: DRAWS }, () => compare(...draw(cell, again, random)));
     return { cell, ratio, drawn };
   });
+  const byBackend = Map.groupBy(noises, ({ cell }) => cell.backend);
+  const byThreads = Map.groupBy(noises, ({ cell }) => counted(cell.threads, 'thread'));
   return {
     ratio: floorOf(noises, seed),
     pairs: noises,
-    classes: [...Map.groupBy(noises.flatMap(classesOf), ([name]) => name)]
-      .map(([name, members]) => ({
-        name,
-        pairs: members.length,
-        ratio: floorOf(
-          members.map(([, noise]) => noise),
-          seed,
-        ),
-      }))
+    classes: [...byBackend, ...byThreads]
+      .map(([name, members]) => ({ name, pairs: members.length, ratio: floorOf(members, seed) }))
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
     falsePositives: falsePositivesOf(noises, seed),
   };
@@ -115,7 +112,7 @@ function falsePositivesOf(noises: readonly PairNoise[], seed: number): FalsePosi
   return {
     comparisons: comparisons.length,
     assumed: falsePositiveRate(comparisons, ASSUMED_FLOOR),
-    measured: leftOut.reduce((sum, share) => sum + share, 0) / leftOut.length,
+    measured: mean(leftOut),
   };
 }
 
@@ -124,14 +121,6 @@ function floorOf(noises: readonly PairNoise[], seed: number): number {
     noises.map(({ ratio, drawn }) => [ratio, ...drawn].map(({ estimate }) => estimate)),
     seed,
   );
-}
-
-function classesOf(noise: PairNoise): [name: string, PairNoise][] {
-  const { backend, threads } = noise.cell;
-  return [
-    [backend, noise],
-    [`${threads} ${threads === 1 ? 'thread' : 'threads'}`, noise],
-  ];
 }
 
 function compare(cell: Cell, again: Cell): Interval {

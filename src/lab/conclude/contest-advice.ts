@@ -1,6 +1,6 @@
 /** The stored `advice` of a run without a choice: it restates the contests against a baseline. */
 
-import type { Advice, Cell, Figure, Section } from '../../results/format/schema.ts';
+import type { Advice, Figure, Section } from '../../results/format/schema.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
@@ -9,6 +9,7 @@ import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings } from './findings.ts';
 import type { ChoiceSpec } from './overview.ts';
 import { pick } from './pick.ts';
+import { axesOf } from './sweep/points.ts';
 import { usageOf } from './usage.ts';
 
 /** A longer sweep gets advice for its ends only. */
@@ -50,10 +51,7 @@ function adviceFrom(
     section: section.id,
     use: [winner.cell.id],
     ...(keepsBaseline ? { gain: null, closest: gain } : { gain }),
-    when: situationOf(
-      rows.map(({ cell }) => cell),
-      section,
-    ),
+    when: situationOf(rows, section),
     ...(code && { code }),
     ...(condition && { note: `Consider ${subjectName(subject.name)} only ${condition}.` }),
     ...(subject.isForTeaching && { note: `${subjectName(subject.name)} is for teaching and comparison only.` }),
@@ -68,8 +66,8 @@ function survivesCorrection(found: Findings, section: Section, [challenger, base
 }
 
 /** A row that ignores a swept parameter has its smallest value throughout. */
-function situationOf(cells: readonly Cell[], { x, y, title }: Section): string {
-  const axes = [x, y].filter((axis) => typeof axis === 'string');
-  const values = axes.map((axis) => paramText(axis, Math.max(...cells.map((cell) => sweepValue(cell, axis) ?? 0))));
-  return values.length > 0 ? `with ${values.join(', ')}` : `for “${title}”`;
+function situationOf(rows: readonly SummaryRow[], section: Section): string {
+  const axes = axesOf(section);
+  const values = axes.map((axis) => paramText(axis, Math.max(...rows.map(({ cell }) => sweepValue(cell, axis) ?? 0))));
+  return values.length > 0 ? `with ${values.join(', ')}` : `for “${section.title}”`;
 }

@@ -10,7 +10,7 @@ import { cellsOf } from '../../results/text/words.ts';
 import { isClearGain, speedupOf } from '../../results/values/contest.ts';
 import type { Findings } from './findings.ts';
 import { canAdvise } from './interrupted.ts';
-import { type Placed, select } from './overview-select.ts';
+import { inPlannedOrder, type Placed, select } from './overview-select.ts';
 import type { Grid } from './overview-tables.ts';
 
 /** A whole lab without a finding lacks something of the machine, which its first takeaway says. */
@@ -37,9 +37,9 @@ export function fastestRowFinding(found: Findings, grids: readonly Grid[]): Find
 }
 
 /** @param column - fastest first. */
-function findingIn({ record }: Findings, tableName: string, column: readonly Placed[]): Finding | undefined {
-  // No measurement influences the order of the plan.
-  const planned = record.cells.flatMap(({ id }) => column.filter(({ row }) => row.cell.id === id));
+function findingIn(found: Findings, tableName: string, column: readonly Placed[]): Finding | undefined {
+  const { record } = found;
+  const planned = inPlannedOrder(found, column);
   const baseline = planned.find(({ row }) => row.cell.baseline) ?? planned[0];
   const base = baseline.row.cell;
   const peers = record.sections.flatMap(({ cells }) => (cells.includes(base.id) ? cells : []));

@@ -39,3 +39,8 @@ export function select(
   const order = take === 'worst' ? -1 : 1;
   return entries.filter(matches).sort((a, b) => b.column - a.column || order * (speedOf(b) - speedOf(a)));
 }
+
+/** No measurement influences this order. */
+export function inPlannedOrder({ record }: Findings, entries: readonly Placed[]): Placed[] {
+  return record.cells.flatMap(({ id }) => entries.filter(({ row }) => row.cell.id === id));
+}

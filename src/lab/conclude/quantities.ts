@@ -107,28 +107,25 @@ function tailOf({ cell }: SummaryRow): Ratio | null {
   return { estimate, low: Math.min(latency.at(low), typicalNs ?? estimate), high: latency.at(high) };
 }
 
-const TOO_SHORT_FOR_FAIRNESS = `fairness needs ${MIN_OPERATIONS_PER_THREAD} operations per thread in a trial, and this run has fewer`;
-
-const JAIN = medianOf('jain', '', (trial) => (trial.ops === 0 ? Number.NaN : jainIndex(threadOps(trial))));
-
 /** Jain's index of what the threads got: 1 is fair. */
-export const FAIRNESS: Quantity = {
-  ...JAIN,
-  whyUnknown: TOO_SHORT_FOR_FAIRNESS,
-  measure: (found, row, than) => (isTooShortForFairness(row.cell) ? null : JAIN.measure(found, row, than)),
-};
+export const FAIRNESS: Quantity = fairnessOf('jain', '', (trial) =>
+  trial.ops === 0 ? Number.NaN : jainIndex(threadOps(trial)),
+);
 
-const SMALLEST_SHARE = medianOf('smallest-share', 'share', (trial) => {
+/** The operations of the least served thread, relative to an equal share: 1 is fair, and 0 is starvation. */
+export const LEAST_SERVED: Quantity = fairnessOf('smallest-share', 'share', (trial) => {
   const ops = threadOps(trial);
   return (Math.min(...ops) * ops.length) / trial.ops;
 });
 
-/** The operations of the least served thread, relative to an equal share: 1 is fair, and 0 is starvation. */
-export const LEAST_SERVED: Quantity = {
-  ...SMALLEST_SHARE,
-  whyUnknown: TOO_SHORT_FOR_FAIRNESS,
-  measure: (found, row, than) => (isTooShortForFairness(row.cell) ? null : SMALLEST_SHARE.measure(found, row, than)),
-};
+function fairnessOf(id: string, unit: string, value: (trial: Trial) => number): Quantity {
+  const quantity = medianOf(id, unit, value);
+  return {
+    ...quantity,
+    whyUnknown: `fairness needs ${MIN_OPERATIONS_PER_THREAD} operations per thread in a trial, and this run has fewer`,
+    measure: (found, row, than) => (isTooShortForFairness(row.cell) ? null : quantity.measure(found, row, than)),
+  };
+}
 
 /** Which part of its operations a trial counted under `figure`. */
 export function shareOf(figure: string, id: string): Quantity {

@@ -9,9 +9,16 @@ import type { Findings } from './findings.ts';
 import type { Part } from './overview.ts';
 import type { Filter } from './pick.ts';
 
-export function sweptColumns(found: Findings, cases: readonly SummaryRow[], axis: string): Part[] {
+export function sweptColumns({ record }: Findings, cases: readonly SummaryRow[], axis: string): Part[] {
   const values = valuesOf(cases, axis);
-  return values.map((value) => columnAt(found, cases, axis, value, values.length > 1 ? paramValue : paramText));
+  const textOf = values.length > 1 ? paramValue : paramText;
+  return values.map((value) => {
+    const [{ cell }] = cases.filter((row) => sweepValue(row.cell, axis) === value);
+    const cpus = cpusOf(cell, record);
+    const sharesCpus = axis === 'threads' && value > cpus;
+    const name = textOf(axis, value) + (sharesCpus ? ` on ${counted(cpus, 'CPU')}` : '');
+    return { ...filterAt(cases, axis, value), name };
+  });
 }
 
 export function valuesOf(cases: readonly SummaryRow[], axis: string): number[] {
@@ -21,18 +28,4 @@ export function valuesOf(cases: readonly SummaryRow[], axis: string): number[] {
 export function filterAt(cases: readonly SummaryRow[], axis: string, value: number): Filter {
   const isParam = axis !== 'threads' || cases.every(({ cell }) => axis in cell.params);
   return isParam ? { params: { [axis]: value } } : { threads: value };
-}
-
-function columnAt(
-  { record }: Findings,
-  cases: readonly SummaryRow[],
-  axis: string,
-  value: number,
-  textOf: typeof paramText,
-): Part {
-  const [{ cell }] = cases.filter((row) => sweepValue(row.cell, axis) === value);
-  const cpus = cpusOf(cell, record);
-  const sharesCpus = axis === 'threads' && value > cpus;
-  const name = textOf(axis, value) + (sharesCpus ? ` on ${counted(cpus, 'CPU')}` : '');
-  return { ...filterAt(cases, axis, value), name };
 }

@@ -47,21 +47,16 @@ export function recommendation(context: Context, section: string): TakeawaySpec 
 export const COPYING: TakeawaySpec = {
   figures: (found) => costsOf(found)?.figures ?? [],
   sentence(_, found) {
-    const { loopNs = 0, copyNs = 0 } = costsOf(found) ?? {};
-    const share = percent(copyShare(copyNs, loopNs));
-    return `Copying takes ${share}: ${duration(copyNs)} per item with its result, against ${duration(loopNs)} of computing`;
+    const { loopNs = 0, copyNs = 0, share = 0 } = costsOf(found) ?? {};
+    return `Copying takes ${percent(share)}: ${duration(copyNs)} per item with its result, against ${duration(loopNs)} of computing`;
   },
 };
 
-function costsOf(found: Findings): { loopNs: number; copyNs: number; figures: Figure[] } | null {
+function costsOf(found: Findings): { loopNs: number; copyNs: number; share: number; figures: Figure[] } | null {
   const [loop, copy] = ['loop', 'copy'].map((method) => found.rows('copying', 'js', ({ name }) => name === method)[0]);
   if (!loop?.perOpNs || !copy?.perOpNs) return null;
-  return { loopNs: loop.perOpNs, copyNs: copy.perOpNs, figures: [...found.figure(copy), ...found.figure(loop)] };
-}
-
-function shareOf(found: Findings): number | null {
-  const costs = costsOf(found);
-  return costs && copyShare(costs.copyNs, costs.loopNs);
+  const [loopNs, copyNs] = [loop.perOpNs, copy.perOpNs];
+  return { loopNs, copyNs, share: copyShare(copyNs, loopNs), figures: [...found.figure(copy), ...found.figure(loop)] };
 }
 
 function verdictOf(found: Findings, context: Context): Verdict {
@@ -79,7 +74,7 @@ function verdictOf(found: Findings, context: Context): Verdict {
   return {
     ...advice,
     notes: [
-      (shareOf(found) ?? 0) >= MIN_BLAMED_SHARE && copyAdvice(probe),
+      (costsOf(found)?.share ?? 0) >= MIN_BLAMED_SHARE && copyAdvice(probe),
       stallSentence(found, probe, comparison.loop, advice.use ?? comparison.chosen),
       usesThreads &&
         (probe.mutatesItems || probe.returnsNothing) &&
@@ -169,7 +164,7 @@ function speedOf(found: Findings, probe: Probe, { chosen, gain }: Comparison): s
 
 function whyNoGain(found: Findings, { measuredItems }: Probe): string {
   const costs = costsOf(found);
-  const share = shareOf(found) ?? 0;
+  const share = costs?.share ?? 0;
   if (share >= MIN_BLAMED_SHARE) return `copying takes ${percent(share)}`;
   if (found.cpus < 2) return 'there is only one CPU';
   if (measuredItems < 2) return 'one item cannot be divided between threads';

@@ -73,13 +73,11 @@ export function allocateCell(setup: MemorySetup, threads: number): CellMemory {
     adviseNoHugePages(arena.memory.buffer);
   if (setup.cpus[0] !== null && isNumaBalanced()) keepFirstTouch(new Uint8Array(arena.memory.buffer));
   const regions: Region[] = sizes.map((sizeWords, i) => ({ offset: arena.offsets[i], sizeWords }));
-  const [control] = regions;
-  const instances = regions.slice(1, 1 + scenario.spec.instances);
-  bindInstances(setup, arena, moves > 0 ? [...instances, ...regions.slice(-1)] : instances);
-  const [times, own] = [0, threads].map((from) => {
-    const start = 1 + scenario.spec.instances + from;
-    return regions.slice(start, start + threads);
-  });
+  const [control] = regions.splice(0, 1);
+  const instances = regions.splice(0, scenario.spec.instances);
+  const times = regions.splice(0, threads);
+  const own = regions.splice(0, threads);
+  bindInstances(setup, arena, [...instances, ...regions]); // only the page slots remain, if there are any
   const slotsFrom = Math.ceil((arena.offsets.at(-1) ?? 0) / pageBytes) * pageBytes;
   return {
     arena,

@@ -92,7 +92,7 @@ function withValues(
     question: section.workload?.takeaways ? section.question : questionOf(x, y),
     subjects: (subject) =>
       tuned.length > 0 ? tuned.includes(subject.name) || isCompared(subject) : section.subjects(subject),
-    scenarioFor: (subject) => scenarioOf(custom, subject),
+    scenarioFor: (subject) => scenarioOf(custom, subject).name,
     sweep: (context, subject) => sweepOf(custom, context, subject),
     ...(section.label && { label: curveLabel(custom, section.label) }),
     extraParams: sweptNames(values),

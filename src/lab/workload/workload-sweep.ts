@@ -1,5 +1,5 @@
 /** The parameter sets, scenarios and labels of a section's cases, with the user's values. */
-import type { AnySubject, Params } from '../../contract.ts';
+import type { AnySubject, Params, ScenarioSpec } from '../../contract.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import type { Choice } from '../plan/choice.ts';
 import type { SectionSpec, SweepContext } from '../spec.ts';
@@ -15,18 +15,18 @@ export interface CustomSection {
 }
 
 /** The section's main scenario, where the subject's own would ignore one of the values. */
-export function scenarioOf({ section, registry, values }: CustomSection, subject: AnySubject): string {
+export function scenarioOf({ section, registry, values }: CustomSection, subject: AnySubject): ScenarioSpec {
   const main = registry.scenario(section.kind, section.scenario).spec;
   const own = registry.scenario(section.kind, section.scenarioFor?.(subject) ?? section.scenario).spec;
   const ignoresOne = Object.entries(main.params).some(
     ([name, param]) => !(name in own.params) && values.get(name)?.some((value) => value !== param.default),
   );
-  return ignoresOne ? main.name : own.name;
+  return ignoresOne ? main : own;
 }
 
 export function sweepOf(custom: CustomSection, context: SweepContext, subject: AnySubject): Params[] {
-  const { section, registry, values, choice } = custom;
-  const { spec } = registry.scenario(section.kind, scenarioOf(custom, subject));
+  const { section, values, choice } = custom;
+  const spec = scenarioOf(custom, subject);
   const points = pointsOf(values);
   const setsIn = (...contexts: SweepContext[]): readonly Params[] =>
     contexts.map((one) => typicalSets(custom, one, subject)).find(({ length }) => length > 0) ?? [];
@@ -62,8 +62,8 @@ function withThreads(context: SweepContext, threads: number): SweepContext[] {
 
 /** The section's own parameter sets, without the sweeps that the user did not ask for. */
 function typicalSets(custom: CustomSection, context: SweepContext, subject: AnySubject): readonly Params[] {
-  const { section, registry, values } = custom;
-  const { spec } = registry.scenario(section.kind, scenarioOf(custom, subject));
+  const { section, values } = custom;
+  const spec = scenarioOf(custom, subject);
   let sets = (section.sweep?.(context, subject) ?? [{}]).map((set) => ({ ...set, ...section.workload?.typical }));
   const counts = sets.map((set) => threadCount(spec, set)).sort((a, b) => a - b);
   const threads = counts.findLast((count) => count <= context.cpus) ?? counts[0];

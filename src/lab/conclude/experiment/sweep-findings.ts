@@ -8,7 +8,7 @@ import { contestOf, isClearGain } from '../../../results/values/contest.ts';
 import { askedRows } from '../../plan/experiment.ts';
 import type { Experiment, SectionSpec } from '../../spec.ts';
 import type { Findings } from '../findings.ts';
-import type { Placed } from '../overview-select.ts';
+import { inPlannedOrder, type Placed } from '../overview-select.ts';
 import { type Grid, merged } from '../overview-tables.ts';
 import { effectOf } from '../sweep/effect.ts';
 import { axesOf, type Point, type SweepStatement } from '../sweep/points.ts';
@@ -118,9 +118,4 @@ function declaredBaseline(found: Findings, { custom }: SectionSpec, entries: rea
   const declared = [custom?.candidates.over ?? []].flat();
   const matches = declared.map((fits) => planned.filter(({ row }) => fits(found.subject(row))));
   return matches.find(({ length }) => length > 0) ?? [];
-}
-
-/** No measurement influences this order. */
-function inPlannedOrder({ record }: Findings, entries: readonly Placed[]): Placed[] {
-  return record.cells.flatMap(({ id }) => entries.filter(({ row }) => row.cell.id === id));
 }
