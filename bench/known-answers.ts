@@ -1,12 +1,13 @@
-/** Checks that `lab ./file.js` finds the same ratios between 1, 2 and 10 times the work as a warm plain program. */
+/** Checks that `lab ./file.js` finds the ratios 1, 2 and 10 between rows with so much work. A plain program's are shown beside them. */
 import { join } from 'node:path';
 import { duration } from '../src/io/quantity.ts';
 import { alternate, type Installation } from './alternate.ts';
 
 export const MAX_ERROR = 1.15;
 
-/** The exports of bench/plain/_known-scenarios.ts. */
+/** The exports of bench/plain/_known-scenarios.ts, and the work of the later ones as a multiple of the first's. */
 const ROWS = ['once', 'same', 'twice', 'tenfold'];
+const TRUE_RATIOS = [1, 2, 10];
 
 /** The kinds of bench/plain/_known-work.ts, with the steps of the first row. Calls then take from about 100 ns to 10 ms. */
 const CASES: readonly (readonly [work: string, steps: number])[] = [
@@ -46,7 +47,7 @@ export async function knownAnswers({
     const programs = [{ name: work, file: 'known-loop', nodeFlags: ['--no-maglev'] }];
     const { labNs, plainNs } = await alternate({ words, subjects: ROWS, threads: 1, programs, cpus: [] }, installation);
     const [lab, plain] = [labNs, plainNs].map(([first, ...others]) => others.map((ns) => ns / first));
-    error = Math.max(error, ...lab.flatMap((ratio, at) => [ratio / plain[at], plain[at] / ratio]));
+    error = Math.max(error, ...lab.flatMap((ratio, at) => [ratio / TRUE_RATIOS[at], TRUE_RATIOS[at] / ratio]));
     const ratios = lab.map((ratio, at) => `${ratio.toFixed(2)} (${plain[at].toFixed(2)})`);
     rows.push([work, `${duration(labNs[0])} (${duration(plainNs[0])})`, ...ratios]);
   }

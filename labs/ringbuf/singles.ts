@@ -51,7 +51,7 @@ export const singles: SectionSpec = sectionFor('ring', {
   scenario: 'throughput',
   scenarioFor: singlesScenario,
   subjects: measuredFrom,
-  headline: (ring) => isPlainObject(ring) || isMessagePort(ring),
+  headline: true,
   baseline: isMessagePort,
   label: ringLabel,
   views: ['strategies', 'backends', 'trials'],

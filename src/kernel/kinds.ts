@@ -20,6 +20,8 @@ export interface KindRules {
    * Free-running counters get their start value before `init`, which must keep it. Otherwise they are set after `init`.
    */
   readonly startsBeforeInit?: true;
+  /** Two threads pass data through many cache lines, so their speed does not depend on the address of one. */
+  readonly isStreaming?: true;
   /** Functions that the file must export and list in its descriptor under the same name. */
   readonly functions: Readonly<Record<string, KindFunction>>;
   /** Descriptor fields specific to this kind, with their allowed values. */
@@ -35,6 +37,7 @@ export const KINDS: Readonly<Record<Kind, KindRules>> = {
     scenarios: 'bench/ring',
     sizes: ['capacitySlots', 'consumers'],
     startsBeforeInit: true,
+    isStreaming: true,
     functions: {
       init: { returns: 'void' },
       tryPush: { returns: 'boolean' },
@@ -57,6 +60,7 @@ export const KINDS: Readonly<Record<Kind, KindRules>> = {
     },
   },
   'record-ring': {
+    isStreaming: true,
     folders: ['src/ringbuf'],
     scenarios: 'bench/record-ring',
     sizes: ['capacityBytes'],

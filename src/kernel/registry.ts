@@ -23,6 +23,8 @@ export interface Found<Spec> {
   readonly source?: string;
   /** The `threads` of a user's scenario, as a result file stores them. */
   readonly functions?: readonly { readonly name: string; readonly index: number }[];
+  /** For a user's scenario: whether `setup` returns shared memory with its first parameters. */
+  readonly sharesMemory?: boolean;
 }
 
 export type FoundSubject<S extends AnySubject = AnySubject> = Found<S>;

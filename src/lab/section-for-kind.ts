@@ -23,7 +23,7 @@ export type SectionFor<K extends Kind> = Omit<SectionSpec, 'kind' | Asked> & {
   subjects(subject: OfKind<K>): MeasuredFrom;
   sweep?(context: SweepContext, subject: OfKind<K>): readonly Params[];
   baseline?(subject: OfKind<K>, backend: Backend, params: Params, site: Site): boolean;
-  headline?(subject: OfKind<K>): boolean;
+  readonly headline?: true | ((subject: OfKind<K>) => boolean);
   label?(params: Params, subject: OfKind<K>, site: Site): string;
   isIndependent?(subject: OfKind<K>, params: Params): boolean;
   scenarioFor?(subject: OfKind<K>): string;

@@ -1,6 +1,5 @@
 /** Subjects that several labs pick. */
 import type { AnySubject, LockSpec } from '../contract.ts';
-import type { FoundSubject } from '../kernel/registry.ts';
 
 /** For baselines and other particular algorithms. A class of algorithms is picked by descriptor, so that new ones join it. */
 export function named(...names: readonly string[]): (subject: AnySubject) => boolean {
@@ -19,14 +18,6 @@ export function isObject({ peer }: AnySubject): boolean {
 /** A user's object or scenario in ordinary JavaScript. */
 export function isAdapter({ peer }: AnySubject): boolean {
   return peer?.wraps === 'adapter';
-}
-
-/** An algorithm in the kernel dialect, a library's or a user's object, or the functions of a user's scenario. */
-export type Code = 'kernel' | 'library' | 'scenario';
-
-export function codeOf(subject: FoundSubject | undefined): Code {
-  if (subject?.functions) return 'scenario';
-  return subject?.spec.peer ? 'library' : 'kernel';
 }
 
 /** A lock to be used, by several threads. */

@@ -1,10 +1,6 @@
-import { mad } from './mad.ts';
-import { median } from './median.ts';
 import { midranks } from './midranks.ts';
 
 export interface Drift {
-  /** The first trial is worse than the median of the others by more than three of their MADs: warm-up was too short. */
-  readonly firstTrialSlow: boolean;
   /** Spearman's rank correlation of value and position, -1 to 1; 0 if undefined. Positive: values increase. */
   readonly rank: number;
   /**
@@ -22,21 +18,12 @@ const FEWEST_TRIALS = 6;
  * deviations, at least 0.6. For six trials 0.6 alone would be too low: one in five random orders exceeds it.
  *
  * @param values - trials in measured order.
- * @param better - which direction is good for this metric.
  */
-export function detectDrift(values: readonly number[], better: 'higher' | 'lower'): Drift {
+export function detectDrift(values: readonly number[]): Drift {
   const rank = spearmanWithPosition(values);
   const drifting =
     values.length >= FEWEST_TRIALS && Math.abs(rank) > Math.max(0.6, 1.96 / Math.sqrt(values.length - 1));
-  return { firstTrialSlow: isFirstSlow(values, better), rank, drifting };
-}
-
-function isFirstSlow(values: readonly number[], better: 'higher' | 'lower'): boolean {
-  const [first, ...rest] = values;
-  // The MAD of fewer than three values is meaningless.
-  if (rest.length < 3) return false;
-  const worseBy = better === 'higher' ? median(rest) - first : first - median(rest);
-  return worseBy > 3 * mad(rest);
+  return { rank, drifting };
 }
 
 /** Pearson's correlation of the midranks with 1, 2, 3 …, which is also valid with ties. */

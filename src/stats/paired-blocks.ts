@@ -26,8 +26,11 @@ export interface IntervalOptions {
   readonly level?: number;
   /** `false`: the plain geometric mean of all blocks. */
   readonly trims?: boolean;
-  /** A label for each block, equal for blocks that may share an error. Absent: all are independent. */
-  readonly clusters?: readonly unknown[] | undefined;
+  /**
+   * Each clustering has a label for each block, equal for blocks that may share an error. The one that gives the widest
+   * interval counts. Absent: all blocks are independent.
+   */
+  readonly clusterings?: readonly (readonly unknown[])[];
 }
 
 /** One block in so many is trimmed at each end. */
@@ -51,7 +54,7 @@ export function typicalValue(blocks: Blocks, options: IntervalOptions = {}): Int
  */
 export function productOverBlocks(
   factors: readonly Factor[],
-  { level = 0.95, trims = true, clusters }: IntervalOptions,
+  { level = 0.95, trims = true, clusterings = [] }: IntervalOptions,
 ): Interval {
   const lengths = factors.map(({ blocks }) => blocks.length);
   const [length] = lengths;
@@ -63,7 +66,7 @@ export function productOverBlocks(
   const trimmed = trims ? Math.floor(length / BLOCKS_PER_TRIM) : 0;
   const estimate = sumOfTrimmedMeans(samples, trims ? trimmedOfEstimate(length) : 0);
   const centre = sumOfTrimmedMeans(samples, trimmed);
-  const margin = marginOf(samples, trimmed, level, clusters);
+  const margin = Math.max(...[[], ...clusterings].map((clusters) => marginOf(samples, trimmed, level, clusters)));
   return {
     estimate: antilog(estimate),
     low: antilog(Math.min(estimate, centre - margin)),
@@ -108,7 +111,7 @@ function sumOfTrimmedMeans(samples: Samples, trimmed: number): number {
 }
 
 /** Half the width of the interval, from the sums of the winsorized samples in each block. */
-function marginOf(samples: Samples, trimmed: number, level: number, clusters: readonly unknown[] = []): number {
+function marginOf(samples: Samples, trimmed: number, level: number, clusters: readonly unknown[]): number {
   const kept = samples[0].length - 2 * trimmed;
   if (kept < 2) return 0;
   const sums = samples[0].map(() => 0);

@@ -107,7 +107,7 @@ describe('a terminal', () => {
           settings,
           omissions: [{ what: text, reason: text }],
         };
-        printMachine(...([output, planned, 1] as unknown as Parameters<typeof printMachine>));
+        printMachine(...([output, planned, { seconds: 1 }] as unknown as Parameters<typeof printMachine>));
         const about = { title: text, model: text, caches: [], quota: null };
         for (const line of topologyText(readTopology(), about, columns)) output.line(line);
         const finding = {

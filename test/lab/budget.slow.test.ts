@@ -4,9 +4,10 @@ import { expect, test } from 'vitest';
 import SUITE, { DOUBLING } from '../../labs/suite.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
+import { Schedule } from '../../src/lab/measure/schedule.ts';
 import { settingsFor } from '../../src/lab/plan/budget.ts';
 import type { Doubling } from '../../src/lab/plan/choice.ts';
-import { expectedS } from '../../src/lab/plan/costs.ts';
+import { costsOf, expectedS } from '../../src/lab/plan/costs.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
 import { BUDGET_S, SETTINGS } from '../../src/lab/plan/settings.ts';
 import { type SyntheticMachine, syntheticTopology } from '../machine/synthetic-machine.ts';
@@ -94,16 +95,34 @@ test('the budget goes into blocks; where not even six fit, trials become fewer a
   expect([blocks[0], blocks[3]]).toEqual([16, 6]);
   expect(expectedS(settingsFor('default', cells(60), 2), cells(60), 2)).toBeGreaterThan(0.85 * BUDGET_S.default);
   expect(settingsFor('default', cells(60), 2, 900).blocks).toBeGreaterThan(3 * blocks[2]);
-  expect(settingsFor('quick', cells(1), 2)).toEqual({ ...SETTINGS.quick, sliceMs: 4, pilotMs: 1000 });
-  expect(settingsFor('thorough', cells(1000), 2)).toEqual({ ...SETTINGS.thorough, sliceMs: 4, pilotMs: 1000 });
+  expect(settingsFor('quick', cells(1), 2)).toEqual({
+    ...SETTINGS.quick,
+    sliceMs: 4,
+    pilotMs: 1000,
+    blocksPerWarmVisit: 16,
+    budgetMs: 12_000,
+  });
+  expect(settingsFor('thorough', cells(1000), 2)).toEqual({
+    ...SETTINGS.thorough,
+    sliceMs: 4,
+    pilotMs: 1000,
+    blocksPerWarmVisit: 16,
+  });
   expect(settingsFor('thorough', cells(1000), 2, 60)).toMatchObject({ blocks: 12, trialsPerVisit: 1, trialMs: 52 });
 });
 
 test('with any budget a case has three visits or more, and a short one favours the headline', () => {
   const { cells, cpus } = planOf('ringbuf', 'default', quietMachine);
   for (const budgetS of [5, 60, 90, 120, 150, 200, 300, 900]) {
-    const { timed, blocksPerVisit = 1 } = settingsFor('default', cells, cpus, budgetS);
-    expect(Math.ceil(timed!.minBlocks / blocksPerVisit), `${budgetS} s`).toBeGreaterThanOrEqual(3);
+    const settings = settingsFor('default', cells, cpus, budgetS);
+    const late = new Schedule(
+      settings,
+      cells.map((cell) => costsOf(settings, cell, cpus, { slowdown: 3 })),
+      true,
+    );
+    late.endBlock();
+    const { blocks, blocksPerVisit = 1 } = late.settings;
+    expect(Math.ceil(blocks / blocksPerVisit), `${budgetS} s`).toBeGreaterThanOrEqual(3);
   }
   expect(settingsFor('default', cells, cpus).extraBlocks).toBeGreaterThan(0);
   expect(settingsFor('default', cells, cpus, 900)).not.toHaveProperty('extraBlocks');

@@ -149,7 +149,7 @@ test.for([
 
 test('the longest overrun is recorded, unless it is a wait or the first call', async () => {
   const events = [{ pauseMs: 300, isComputing: true }, { pauseMs: 200 }, { pauseMs: 100, isComputing: true }];
-  expect((await run((nth) => events[nth] ?? {}, { ...SLICED, isScenario: true })).maxOverrunMs).toBe(100);
+  expect((await run((nth) => events[nth] ?? {}, { ...SLICED, isScenario: true })).profile.maxOverrunMs).toBe(100);
 });
 
 test('a short stop by a signal is lost time, unlike a sleep of the case', async () => {

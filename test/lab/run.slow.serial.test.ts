@@ -90,7 +90,7 @@ test('cases share the workers of the run, and each visit has its own instance of
   }
 });
 
-test('a user’s module gets fresh workers in each block, and a peer that changes V8 gets kept ones of its own', async () => {
+test('a user’s module gets fresh workers in each visit, and a peer that changes V8 gets kept ones of its own', async () => {
   const [usual, users, peer] = ['usual', 'users', 'peer'].map((id) => telling(id));
   const isolated = { isolation: 'subject', connect: () => [{}, {}] } as never;
   const cells = [
@@ -98,7 +98,7 @@ test('a user’s module gets fresh workers in each block, and a peer that change
     { ...users, subject: { ...users.subject, path: users.scenario.path } },
     { ...peer, subject: { ...peer.subject, spec: { ...peer.subject.spec, peer: isolated } } },
   ];
-  const ids = (await runOf(cells, { blocksPerVisit: 2 })).map(({ trials }) =>
+  const ids = (await runOf(cells, { blocks: 4, blocksPerVisit: 2 })).map(({ trials }) =>
     trials.map(({ threads }) => threads[0].sum),
   );
   expect([...ids, ids.flat()].map((own) => new Set(own).size)).toEqual([1, 2, 1, 4]);
@@ -117,7 +117,7 @@ test.for([{ visits: 1 }, { heapBytes: 1 }])('the pool is renewed at its limit of
   const open = new OpenCell({ ...faultyCell('work'), pool });
   await open.report();
   workers.parked.set(cell, open);
-  await workers.prepare([cell]);
+  await workers.prepare([planned('work')]);
   expect([pool.isDestroyed, workers.pool.isDestroyed, workers.parked.size]).toEqual([true, false, 0]);
 });
 
@@ -136,9 +136,9 @@ test('an open loop has the jitter beside it', async () => {
   expect([open, closed].map(({ trials }) => typeof trials[0].jitterNs)).toEqual(['number', 'undefined']);
 });
 
-test('extra blocks have only their cases, the headline in a visit each, and ratios stay quotients of the values', async () => {
+test('extra blocks have only their cases, and ratios stay quotients of the values', async () => {
   const extra = { hasExtraBlocks: true } as const;
-  const cells = [{ ...telling('a'), ...extra, isHeadline: true }, { ...telling('b'), ...extra }, telling('c')];
+  const cells = [{ ...telling('a'), ...extra }, { ...telling('b'), ...extra }, telling('c')];
   const runs = await runOf(cells, { extraBlocks: 2, blocksPerVisit: 2 });
   expect(
     runs.map(({ trials }) =>
@@ -148,7 +148,7 @@ test('extra blocks have only their cases, the headline in a visit each, and rati
         .join(''),
     ),
   ).toEqual(['012345', '012345', '03']);
-  expect(runs.map(({ visits }) => visits)).toEqual([6, 1, 1]);
+  expect(runs.map(({ visits }) => visits)).toEqual([1, 1, 1]);
   const [a, , c] = recordCells(planOf(cells), runs).cells;
   expect(ratioTo(a, c, {})?.estimate).toBeCloseTo(caseValue(a).estimate / caseValue(c).estimate, 9);
 });

@@ -118,6 +118,7 @@ test.for([
   });
   const block = async () => {
     nowMs += 5000; // the turns of other runs do not count
+    return 2;
   };
   const [a] = await run({ blocks: 8, timed: { ms: 1000, minBlocks: 3, maxBlocks: 12 } }, { ...quiet, block });
   expect(a.trials).toHaveLength(blocks);

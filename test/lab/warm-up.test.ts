@@ -4,9 +4,17 @@ import { discover } from '../../src/kernel/registry.ts';
 import { Warmup } from '../../src/lab/measure/warm-up.ts';
 import { objectsOf } from '../../src/lab/objects.ts';
 import { SETTINGS } from '../../src/lab/plan/settings.ts';
-import { warmupPlan } from '../../src/lab/plan/warm-up-plan.ts';
+import { warmupMs, warmupPlan } from '../../src/lab/plan/warm-up-plan.ts';
 
-const PLAN = { trialMs: 5, minTrials: 10, minMs: 50, pilotMs: 300, maxMs: 1500, early: null };
+const PLAN = {
+  trialMs: 5,
+  minTrials: 10,
+  minMs: 50,
+  pilotMs: 300,
+  maxMs: 1500,
+  goal: { trials: 0, calls: 0 },
+  early: null,
+};
 
 function warmUp(costAt: (ms: number) => number, coldMs?: number, trialMs = 5) {
   const warmup = new Warmup(PLAN, coldMs);
@@ -91,4 +99,14 @@ test('work is shortened only as the scenario allows', () => {
   expect(earlyNs({ params: { insideNs: { default: 500, what: '', isWork: true, word: 0, min: 500 } } })).toBe(500);
   expect(earlyNs({ warmupParams: () => ({ insideNs: 300 }) })).toBe(300);
   expect(earlyNs({ refuses: () => 'the work is too short' })).toBeUndefined();
+});
+
+test.each([
+  ['the pilot waits for its calls', { trialMs: 5, callMs: 0.01 }, 1000],
+  ['the pilot of slow calls takes its longest time', { trialMs: 100, callMs: 100 }, 1500],
+  ['a later visit omits goals that are out of reach', { trialMs: 100, callMs: 100, coldMs: 100 }, 150],
+  ['a later visit waits for its trials', { trialMs: 20, callMs: 20, coldMs: 0 }, 320],
+  ['code that settled slowly waits for its calls again', { trialMs: 5, callMs: 0.01, coldMs: 100 }, 1000],
+])('%s', (_, pace, ms) => {
+  expect(warmupMs({ ...PLAN, goal: { trials: 16, calls: 100_000 } }, pace)).toBe(ms);
 });

@@ -4,6 +4,7 @@ import type { Backend } from '../../src/contract.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { type MeasuredTrial, measured } from '../../src/lab/measure/measured.ts';
+import { Profile } from '../../src/lab/measure/profile.ts';
 import { recordCells } from '../../src/lab/measure/record.ts';
 import type { CellRun } from '../../src/lab/measure/run.ts';
 import { Tour } from '../../src/lab/measure/tour.ts';
@@ -103,7 +104,7 @@ function runOf(cell: PlannedCell, doing: Doing): CellRun {
   const tour = cell.tour && new Tour(cell.tour, createRandom(1), []);
   for (const { cpus, ns } of tour?.pairs ?? []) ns.push(doing.pairNs?.(...cpus) ?? doing.ns);
   const run = { cell, trials, reports, tour, violations: new Set<string>(), visits: 0, warmupTrials: 12 };
-  return { ...run, measuredMs: 0, steady: true, error: null };
+  return { ...run, profile: new Profile(cell), measuredMs: 0, steady: true, error: null };
 }
 
 function trialOf(cell: PlannedCell, doing: Doing, block: number): MeasuredTrial {

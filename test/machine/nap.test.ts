@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { settingsFor } from '../../src/lab/plan/budget.ts';
-import { blocksMs } from '../../src/lab/plan/costs.ts';
+import { costsOf } from '../../src/lab/plan/costs.ts';
 import { slicesOf, stopsOf } from '../../src/lab/plan/settings.ts';
 import { napNs } from '../../src/machine/environment/nap.ts';
 import { napWarnings, tickMsOf } from '../../src/results/caveats/coarse-timer.ts';
@@ -25,5 +25,5 @@ test('with a 15.6 ms tick, a run plans fewer slices and stops, and expects longe
   expect(precise).not.toHaveProperty('tickMs');
   expect([precise, coarse].map(slicesOf)).toEqual([13, 4]);
   expect([precise, coarse].map((settings) => stopsOf(settings, 1))).toEqual([35, 3]);
-  expect(blocksMs(coarse, cells, 2, 1)[1]).toBeGreaterThan(blocksMs(precise, cells, 2, 1)[1] + 12 * 13);
+  expect(costsOf(coarse, cells[0], 2).openMs).toBeGreaterThan(costsOf(precise, cells[0], 2).openMs + 12 * 13);
 });

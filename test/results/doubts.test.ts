@@ -25,7 +25,7 @@ test('each kind of noise is named', () => {
   );
   expect(codes(change((_, i) => (i === 2 ? { overlap: 0.5 } : {})))).toContain('noise/overlap');
   expect(codes(change((trial, i) => ({ ops: trial.ops * (1 + 0.3 * Math.sin(2.4 * i)) })))).toContain('noise/spread');
-  expect(codes(change((trial, i) => (i === 0 ? { ops: trial.ops * 0.7 } : {})))).toContain('noise/drift');
+  expect(codes(change((trial, i) => ({ ops: trial.ops * (1 + i / 20) })))).toContain('noise/drift');
   expect(codes(change((trial, i) => (i === 5 ? { ops: trial.ops * 0.7 } : {})))).toContain('noise/outliers');
   expect(codes(change(() => ({}), { warmup: { trials: 9, steady: false } }))).toEqual(['noise/warm-up']);
 });
@@ -51,6 +51,7 @@ test('a thread that waited for its CPU is seen by its run delay, or by switches 
   expect(codes(threads({ runDelayNs: 0, involuntarySwitches: 50 }))).toEqual([]);
   const waited = threads({ runDelayNs: 15e6 });
   expect(codes(waited)).toEqual(['noise/preempted']);
+  expect([0.02, 0.3].map((lostShare) => codes({ ...waited, lostShare }))).toEqual([[], ['noise/preempted']]);
   expect(codes({ ...waited, trials: waited.trials.map((trial) => ({ ...trial, slices: 13 })) })).toEqual([]);
   expect(codes(threads({ runDelayNs: null, involuntarySwitches: 1 }))).toEqual(['noise/preempted']);
   expect(codes(threads({ runDelayNs: null, involuntarySwitches: null }))).toEqual([]);

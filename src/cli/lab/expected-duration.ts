@@ -3,6 +3,7 @@
 import type { PlannedLab } from '../../lab/measure/measure.ts';
 import { expectedS } from '../../lab/plan/costs.ts';
 import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
+import { isAdapter } from '../../lab/subject-predicates.ts';
 import { UsageError } from '../terminal/failure.ts';
 import type { Progress } from '../terminal/progress.ts';
 
@@ -12,10 +13,13 @@ const REPORT_S = 1;
 const MAX_SWEEP_S = 3600;
 /** By how much the estimate on this machine may exceed that budget. */
 const BUDGET_MARGIN = 2;
+const SLOW_CALL_MS = 2;
 
 export interface ExpectedDuration {
   /** Of the whole command, with all its runs. */
   readonly seconds: number;
+  /** The time if the calls of a user's code turn out to be slow, and need the longest warm-up. */
+  readonly slowSeconds?: number;
   /** By the id of a case: the share of a run's time that one visit takes. Absent: all take about as long. */
   readonly shares?: ReadonlyMap<string, number>;
 }
@@ -41,7 +45,13 @@ function requireShortSweep({ request: { workload, budgetS, runs, host }, plan }:
 async function estimate({ request, plan, settings }: PlannedLab, progress: Progress): Promise<ExpectedDuration> {
   const shown = progress.isRedrawn ? progress : { step() {}, end: () => progress.end() };
   const costs = await request.host.estimate?.(plan, settings, shown);
-  if (costs === undefined) return { seconds: request.runs * durationS(plan, settings, await measureSlowdown()) };
+  if (costs === undefined) {
+    const slowdown = await measureSlowdown();
+    const seconds = request.runs * durationS(plan, settings, slowdown);
+    if (!plan.cells.some(({ subject }) => isAdapter(subject.spec))) return { seconds };
+    const pace = { trialMs: settings.warmupTrialMs + SLOW_CALL_MS, callMs: SLOW_CALL_MS };
+    return { seconds, slowSeconds: request.runs * durationS(plan, settings, slowdown, pace) };
+  }
   const totalMs = costs.values().reduce((sum, ms) => sum + ms, 0);
   return {
     seconds: process.uptime() + request.runs * (totalMs / 1000 + REPORT_S),

@@ -14,8 +14,8 @@ export function runProgress(output: Output, shares?: ExpectedDuration['shares'])
       ...renderOverviewTable(table, { columns, colour: output.colour }).split('\n'),
     ]);
   return {
-    visit(done, total, { id }, what) {
-      progress.bar(done, total, progress.isRedrawn ? what : id, shares ? share : undefined);
+    visit(done, total, { id }, what, elapsedShare) {
+      progress.bar(done, total, progress.isRedrawn ? what : id, shares ? share : elapsedShare);
       share += shares?.get(id) ?? 0;
     },
     trial: ({ id }, { block, durationNs, ops }) => output.event('trial', { cell: id, block, durationNs, ops }),

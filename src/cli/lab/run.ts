@@ -22,9 +22,9 @@ export async function runLab(lab: LabSpec, request: LabRequest): Promise<number>
   const stop = new AbortController();
   const output = new Output(request.json, stop);
   output.event('start', { lab: lab.name, cells: plan.cells.length, blocks: settings.blocks, seed: request.seed });
-  const { seconds, shares } = await expectedDuration(planned, output.progress);
-  printMachine(output, planned, seconds);
-  const progress = runProgress(output, shares);
+  const expected = await expectedDuration(planned, output.progress);
+  printMachine(output, planned, expected);
+  const progress = runProgress(output, expected.shares);
   const measured = await measureInto(request.out, planned, output, { progress, signal: stop.signal });
   const record = await withTraffic(measured, planned, stop.signal);
 

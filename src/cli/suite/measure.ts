@@ -1,12 +1,17 @@
 /** Plans and measures the labs of a suite, one after another. A lab that fails costs only its own result. */
 import { dirname } from 'node:path';
 import { type MeasureOptions, measureLab, type PlannedLab, planLab } from '../../lab/measure/measure.ts';
+import type { RunProgress } from '../../lab/measure/run.ts';
 import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
 import { calibratedFloor } from '../lab/calibrated-floor.ts';
 import { runProgress } from '../lab/run-progress.ts';
 import type { Output } from '../terminal/output.ts';
 import type { SuiteRequest } from './request.ts';
 import type { SuiteFile } from './suite-file.ts';
+
+/** By default, a lab adds no blocks beyond these. The rest of its budget is for its fewest blocks and for repeats. */
+const USUAL_MS = 15_000;
+const MAX_BLOCKS = 24;
 
 export interface PreparedLab extends PlannedLab {
   /** How long it is expected to take. */
@@ -19,7 +24,7 @@ export interface PreparedLab extends PlannedLab {
  * @throws the first lab's error if no lab can be measured, such as for a `--pin` that the machine lacks.
  */
 export async function prepareLabs(
-  { labs }: SuiteRequest,
+  { labs, hasBudget }: SuiteRequest,
   file: SuiteFile,
   { progress }: Output,
 ): Promise<PreparedLab[]> {
@@ -29,7 +34,7 @@ export async function prepareLabs(
   const shown = progress.isRedrawn ? progress : { step() {}, end() {} };
   for (const { lab, request } of labs)
     try {
-      const planned = planLab(lab, request);
+      const planned = hasBudget ? planLab(lab, request) : shortened(planLab(lab, request));
       const { plan, settings } = planned;
       await request.host.prepare(plan, shown);
       const simulatedMs = (await request.host.estimate?.(plan, settings, shown))?.values();
@@ -44,6 +49,25 @@ export async function prepareLabs(
     }
   if (prepared.length === 0) throw errors[0];
   return prepared;
+}
+
+function shortened(planned: PlannedLab): PlannedLab {
+  const { settings } = planned;
+  if (!settings.timed) return planned;
+  const timed = {
+    ...settings.timed,
+    ms: Math.min(settings.timed.ms, USUAL_MS),
+    maxBlocks: Math.min(settings.timed.maxBlocks, MAX_BLOCKS),
+  };
+  return { ...planned, settings: { ...settings, blocks: Math.min(settings.blocks, MAX_BLOCKS), timed } };
+}
+
+/** Makes a lab report the elapsed share of the whole suite. */
+function withinSuite(progress: RunProgress, at: number, labs: number): RunProgress {
+  return {
+    ...progress,
+    visit: (done, total, cell, what, share) => progress.visit(done, total, cell, what, (at + share) / labs),
+  };
 }
 
 /** @param series - for a run of a series, which takes turns with the others. */
@@ -71,9 +95,9 @@ export async function measureLabs(
           { ...settings, pin: request.choice.pin },
           dirname(dirname(file.path)),
         ),
-        progress: runProgress(output),
         onMeasured: (trials) => file.add(trials),
         ...series,
+        progress: series ? withinSuite(series.progress, at, labs.length) : runProgress(output),
       });
       file.add(record);
       output.event('result', { record });

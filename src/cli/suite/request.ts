@@ -33,7 +33,7 @@ export const FLAGS = {
   labs: { type: 'list', what: 'measure these labs instead, such as latency,locks' },
   budget: {
     type: 'string',
-    what: `time budget in seconds, shared equally by the labs (default ${LAB_BUDGET_S} for each)`,
+    what: `time budget in seconds, shared equally by the labs (default: at most ${LAB_BUDGET_S} for each)`,
   },
   runs: {
     type: 'string',
@@ -49,6 +49,8 @@ export interface SuiteRequest {
   readonly labs: readonly { readonly lab: LabSpec; readonly request: RunRequest }[];
   readonly seed: number;
   readonly runs: number;
+  /** With `--budget`, the labs use all of it. */
+  readonly hasBudget: boolean;
   /** Reproduces the suite. */
   readonly command: string;
   /** The folder for suites' files; it exists and is writable. */
@@ -79,7 +81,7 @@ export async function readSuiteRequest(args: Arguments): Promise<SuiteRequest> {
     labs.push({ lab, request: { ...request, choice } });
   }
   const out = writableFolder(join(fromCaller(args.text('out') ?? REPORTS), SUITE_FOLDER));
-  return { labs, seed, runs, command: commandText('suite', FLAGS, args, seed), out };
+  return { labs, seed, runs, hasBudget: args.has('budget'), command: commandText('suite', FLAGS, args, seed), out };
 }
 
 /** The quick preset's cases, in as many blocks as fit the budget. */

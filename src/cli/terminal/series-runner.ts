@@ -26,7 +26,7 @@ export async function runInTurns<Result>(
 ): Promise<EndedSeries<Result>> {
   const calls = series.flatMap(({ argv }) => argumentsOfRuns(argv, seed, runs));
   const nodes = series.flatMap(({ node = process.execPath }) => Array<string>(runs).fill(node));
-  const step = (done: number, total: number, what: string): void => progress.bar(done, total, what);
+  const step = progress.bar.bind(progress);
   const ended = await takeTurns<Result>(LAUNCHER, calls, { step }, createRandom(seed), signal, nodes);
   progress.end();
   const results = ended.flatMap(({ result }) => (result === null ? [] : [result]));

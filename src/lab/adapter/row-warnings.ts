@@ -55,7 +55,7 @@ function ignoredKeys({ name, shape }: OpenedRow): Warning[] {
   );
 }
 
-function unsharedMemory({ name, shape, sharesMemory }: OpenedRow): Warning[] {
+function unsharedMemory({ name, shape, subject: { sharesMemory = true } }: OpenedRow): Warning[] {
   const { captured = [], usesAtomics = false } = shape.memoryUse ?? {};
   if (captured.length === 0 && (sharesMemory || !usesAtomics)) return [];
   const reason =

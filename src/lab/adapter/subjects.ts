@@ -53,7 +53,6 @@ export interface ScenarioRow {
 export interface OpenedRow extends ScenarioRow {
   readonly subject: FoundSubject;
   readonly hasPorts: boolean;
-  readonly sharesMemory: boolean;
 }
 
 type About = Pick<AnySubject, 'kind' | 'name' | 'title' | 'family' | 'control'>;
@@ -75,9 +74,10 @@ export async function openRow(row: ScenarioRow, params: Params): Promise<OpenedR
   try {
     const { shared, ports } = create({ ...params, threads: Math.max(shape.threads, params.threads ?? 1) });
     for (const port of portsAt(ports)) port.close();
-    return { ...row, subject, hasPorts: ports.length > 0, sharesMemory: sharedRanges(shared).length > 0 };
+    const sharesMemory = sharedRanges(shared).length > 0;
+    return { ...row, subject: { ...subject, sharesMemory }, hasPorts: ports.length > 0 };
   } catch {
-    return { ...row, subject, hasPorts: false, sharesMemory: true }; // the run reports the failure, and measures the other rows
+    return { ...row, subject, hasPorts: false }; // the run reports the failure, and measures the other rows
   }
 }
 

@@ -107,8 +107,9 @@ export function planCalibration(
   };
 }
 
+/** The draws treat blocks as interchangeable, so no case is kept warm. */
 function withBlocks(
-  { timed: _, ...settings }: Settings,
+  { timed: _timed, budgetMs: _budget, blocksPerWarmVisit: _warm, ...settings }: Settings,
   effort: Choice['effort'],
   cells: readonly PlannedCell[],
   cpus: number,

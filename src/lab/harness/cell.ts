@@ -54,7 +54,7 @@ const MIN_TRIAL_SHARE = 0.9;
 
 /** A cell that a run can measure, on whatever machine. */
 export type MeasuredCell = Pick<OpenCell, 'threads' | 'trial' | 'move' | 'close'> &
-  Partial<Pick<OpenCell, 'report' | 'setParams'>> & {
+  Partial<Pick<OpenCell, 'report' | 'setParams' | 'footprint'>> & {
     /** Of the last trial, if the machine can tell: the cache lines for which threads waited. */
     lines?(): readonly LineWaits[];
   };
@@ -191,6 +191,16 @@ export class OpenCell {
 
   get threads(): number {
     return this.#roles.length;
+  }
+
+  /** What the visit holds besides the workers that it shares with others, as of its last report. */
+  get footprint(): { sharedBytes: number; usedBytes: number; hasChildren: boolean } {
+    const replies = this.#ownsPool ? this.#workers.flatMap(({ lastReply }) => lastReply ?? []) : [];
+    return {
+      sharedBytes: (this.#peerMemory ?? [this.#words]).reduce((sum, { byteLength }) => sum + byteLength, 0),
+      usedBytes: replies.reduce((sum, { usedBytes }) => sum + usedBytes, 0),
+      hasChildren: replies.some(({ hasChildren }) => hasChildren),
+    };
   }
 
   /**

@@ -18,6 +18,10 @@ export type Command =
 export interface Reply {
   readonly pinning: PinOutcome;
   readonly heapBytes: number;
+  /** The used part of its heap, and its buffers. */
+  readonly usedBytes: number;
+  /** It has started a worker or a process. */
+  readonly hasChildren: boolean;
 }
 
 /** What the main thread hands to each worker of a cell. */

@@ -41,7 +41,7 @@ export class WorkerPool {
 
   /** The heaps of all workers, as of their last visits. */
   get heapBytes(): number {
-    return this.#workers.values().reduce((sum, worker) => sum + worker.heapBytes, 0);
+    return this.#workers.values().reduce((sum, worker) => sum + (worker.lastReply?.heapBytes ?? 0), 0);
   }
 
   async destroy(): Promise<void> {
@@ -73,7 +73,7 @@ export class WorkerPool {
 export class PooledWorker {
   /** Why it has ended. */
   error: Error | null = null;
-  heapBytes = 0;
+  lastReply: Reply | undefined;
   readonly #port: MessagePort;
   readonly #posted = new Int32Array(new SharedArrayBuffer(4));
   /** The URLs of the sources that it has. */
@@ -83,9 +83,9 @@ export class PooledWorker {
 
   constructor(piscina: Piscina) {
     const { port1, port2 } = new MessageChannel();
-    this.#port = port1.on('message', ({ pinning, heapBytes }: Reply) => {
-      this.heapBytes = heapBytes;
-      this.#asking.shift()?.(pinning);
+    this.#port = port1.on('message', (reply: Reply) => {
+      this.lastReply = reply;
+      this.#asking.shift()?.(reply.pinning);
     });
     const mailbox: Mailbox = { port: port2, posted: this.#posted };
     piscina.run(mailbox, { transferList: [port2] as never }).catch((error: unknown) => {

@@ -1,4 +1,5 @@
 /** A measured thread. It may have several visits open, and runs one trial at a time until its pool is destroyed. */
+import { subscribe } from 'node:diagnostics_channel';
 import { setImmediate as immediate } from 'node:timers/promises';
 import { MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { useSources } from '../../kernel/loader/hooks.mjs';
@@ -7,6 +8,11 @@ import { openVisit, type ThreadVisit } from './thread-visit.ts';
 
 export default async function serve(mailbox: Mailbox): Promise<never> {
   process.setMaxListeners(0); // each instance of the library listens for the thread's exit
+  let hasChildren = false;
+  for (const channel of ['worker_threads', 'child_process'])
+    subscribe(channel, () => {
+      hasChildren = true;
+    });
   const visits = new Map<number, ThreadVisit>();
   for (;;) {
     const command = nextCommand(mailbox);
@@ -25,7 +31,13 @@ export default async function serve(mailbox: Mailbox): Promise<never> {
       for (const one of visit.task.transferred) if (one instanceof MessagePort) one.close();
     }
     await immediate(); // what the visit has left in the event loop must not run in another's trial
-    const reply: Reply = { pinning: visit.pinning(), heapBytes: process.memoryUsage().heapTotal };
+    const { heapTotal, heapUsed, external } = process.memoryUsage();
+    const reply: Reply = {
+      pinning: visit.pinning(),
+      heapBytes: heapTotal,
+      usedBytes: heapUsed + external,
+      hasChildren,
+    };
     mailbox.port.postMessage(reply);
   }
 }

@@ -1,44 +1,59 @@
-/** What a case's warm-up and attempts have shown about its code, and what follows for its trials. */
+/** What a case's attempts have shown about its code: how long its calls are, and whether it stalls. */
+import { median } from '../../stats/median.ts';
 import type { PlannedCell } from '../plan/plan.ts';
-import { codeOf, isAdapter } from '../subject-predicates.ts';
+import { type Settings, slicesOf } from '../plan/settings.ts';
+import { isAdapter } from '../subject-predicates.ts';
 import type { Attempt } from './attempt.ts';
 import { maxCpuNs } from './measured.ts';
+import { callCounts } from './warm-up.ts';
 
 /** An attempt has stalled if it took this many times its length, without the time that it lost. */
 const STALL_FACTOR = 3;
-/** Threads end a trial up to one call apart, so a user's long calls extend it to so many, but not beyond this time. */
-const MIN_TRIAL_CALLS = 10;
-const MAX_EXTENDED_TRIAL_MS = 500;
+/** Long calls extend a trial to this many times its length, or to one call for each round, but not beyond this time. */
+const TRIAL_EXTENSION = 2;
+const MAX_EXTENDED_MS = 400;
 
-export interface Profile {
+export class Profile {
   readonly cell: PlannedCell;
-  /** How long its code was slow in the pilot; absent before that. */
-  coldMs?: number;
-  /** A warm-up trial has reached the scenario's `minSliceOps`. */
-  hasShortOps?: boolean;
   /** A warm-up trial of a user's code has stalled, so single calls can be long. */
-  hasStalls?: boolean;
-  /** For a user's scenario: the most CPU time by which a thread overran an attempt, apart from a visit's first. */
-  maxOverrunMs?: number;
-}
+  hasStalls = false;
+  /** For a user's scenario: the most CPU time by which a thread overran an attempt. */
+  maxOverrunMs: number | undefined;
+  /** The typical time of a call in the pilot; 0 if the benchmark loop has no `minSliceOps`, because its operations are short. */
+  callMs = 0;
+  /** An attempt is extended to this length. */
+  minAttemptMs = 0;
+  readonly #pilot: { readonly callMs: number; readonly cpuShare: number }[] = [];
 
-export function observe(profile: Profile, attempt: Attempt, plannedMs: number, isWarmup: boolean): void {
-  const { subject, scenario } = profile.cell;
-  if (codeOf(subject) === 'scenario')
-    profile.maxOverrunMs = Math.max(profile.maxOverrunMs ?? 0, maxCpuNs(attempt) / 1e6 - plannedMs);
-  if (!isWarmup) return;
-  profile.hasShortOps ||= attempt.threads.every(({ ops, calls = ops }) => calls >= (scenario.spec.minSliceOps ?? 0));
-  if (isAdapter(subject.spec)) profile.hasStalls ||= hasStalled(profile, attempt, plannedMs);
-}
+  constructor(cell: PlannedCell) {
+    this.cell = cell;
+  }
 
-/** Unlike a kernel, ordinary JavaScript can overrun an attempt by itself, as in a full garbage collection. */
-export function hasStalled({ cell }: Profile, { lostShare, durationNs }: Attempt, plannedMs: number): boolean {
-  if (codeOf(cell.subject) === 'kernel' || lostShare >= 0.5) return false;
-  return (1 - lostShare) * durationNs > STALL_FACTOR * 1e6 * plannedMs;
-}
+  observe(attempt: Attempt, plannedMs: number, isPilot: boolean): void {
+    const { subject, scenario, placement, threads } = this.cell;
+    const cpuNs = maxCpuNs(attempt);
+    if (subject.functions) this.maxOverrunMs = Math.max(this.maxOverrunMs ?? 0, cpuNs / 1e6 - plannedMs);
+    if (isPilot && isAdapter(subject.spec)) this.hasStalls ||= this.hasStalled(attempt, plannedMs);
+    if (!isPilot || scenario.spec.minSliceOps === undefined) return;
+    // A thread without a CPU makes few calls, however short they are.
+    const calls = callCounts(attempt).at(placement.oversubscribed ? -1 : 0) ?? 1;
+    this.#pilot.push({ callMs: attempt.durationNs / 1e6 / calls, cpuShare: cpuNs / attempt.durationNs });
+    this.callMs = median(this.#pilot.map(({ callMs }) => callMs));
+    // Several threads end an attempt up to one call apart, and work that a thread awaits goes on between attempts.
+    const needsManyCalls = threads > 1 || median(this.#pilot.map(({ cpuShare }) => cpuShare)) < 0.5;
+    this.minAttemptMs = needsManyCalls ? Math.min(MAX_EXTENDED_MS, scenario.spec.minSliceOps * this.callMs) : 0;
+  }
 
-export function minTrialMs({ cell, hasShortOps }: Profile, { durationNs, threads }: Attempt): number {
-  if (codeOf(cell.subject) !== 'scenario' || cell.threads === 1 || hasShortOps) return 0;
-  const maxCalls = Math.max(...threads.map(({ ops, calls = ops }) => calls));
-  return Math.min(MAX_EXTENDED_TRIAL_MS, (MIN_TRIAL_CALLS * durationNs) / 1e6 / maxCalls);
+  /** Unlike a kernel, ordinary JavaScript can overrun an attempt by itself, as in a full garbage collection. */
+  hasStalled({ lostShare, durationNs }: Attempt, plannedMs: number): boolean {
+    if (this.cell.subject.spec.peer === undefined || lostShare >= 0.5) return false;
+    return (1 - lostShare) * durationNs > STALL_FACTOR * 1e6 * Math.max(plannedMs, this.minAttemptMs, this.callMs);
+  }
+
+  /** Returns how many slices make a trial. Long ones are fewer than the rounds. */
+  slices(settings: Settings): number {
+    const rounds = slicesOf(settings);
+    const trialMs = Math.max(TRIAL_EXTENSION * settings.trialMs, Math.min(MAX_EXTENDED_MS, rounds * this.callMs));
+    return Math.min(rounds, Math.ceil(trialMs / Math.max(this.minAttemptMs, this.callMs)));
+  }
 }

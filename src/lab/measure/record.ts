@@ -103,9 +103,9 @@ function recordCell(run: CellRun, baseline: boolean, kernel: WebAssembly.Module 
     warmup: {
       trials: run.warmupTrials,
       steady: isSteady(run),
-      ...(run.coldMs !== undefined && { coldMs: Math.round(run.coldMs) }),
+      ...(run.pace && { coldMs: Math.round(run.pace.coldMs) }),
     },
-    ...(run.maxOverrunMs !== undefined && { maxOverrunMs: Math.round(run.maxOverrunMs) }),
+    ...(run.profile.maxOverrunMs !== undefined && { maxOverrunMs: Math.round(run.profile.maxOverrunMs) }),
     ...(cell.hasExtraBlocks && { extraBlocks: true }),
     trials: run.trials.map((trial, i) => recorded.get(trial) ?? recordTrial(cell, trial, i)),
     ...(run.tour ? { pairs: run.tour.pairs.filter(({ ns }) => ns.length > 0).map(pairRecord) } : {}),

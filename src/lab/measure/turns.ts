@@ -5,12 +5,16 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import type { Random } from '../../stats/random.ts';
+import { sum } from '../../stats/sum.ts';
 import type { RunProgress } from './run.ts';
+
+/** @param share - the elapsed share of the expected time. */
+type Step = (done: number, total: number, what: string, share: number) => void;
 
 /** From a run to the series: it waits for its turn, visits a cell, or has a result. */
 export type RunMessage<Result> =
   | { readonly type: 'waiting' }
-  | { readonly type: 'visit'; readonly done: number; readonly total: number; readonly what: string }
+  | { readonly type: 'visit'; readonly step: Parameters<Step> }
   | { readonly type: 'result'; readonly result: Result };
 
 /** A run's side. */
@@ -18,7 +22,7 @@ export class Turn<Result> {
   /** Makes a measurement wait for its turn before each block, and report its visits to the series. */
   readonly progress: RunProgress = {
     block: () => this.wait(),
-    visit: (done, total, _cell, what) => this.step(done, total, what),
+    visit: (done, total, _cell, what, share) => this.step(done, total, what, share),
     trial: () => {},
   };
   readonly #stop: AbortController;
@@ -29,17 +33,18 @@ export class Turn<Result> {
     process.on('disconnect', () => stop.abort()); // the series was killed
   }
 
-  /** Returns when it is this run's turn, or when the series ends early. */
-  async wait(): Promise<void> {
+  /** Returns the number of runs when it is this one's turn, or when the series ends early. */
+  async wait(): Promise<number> {
     const { signal } = this.#stop;
-    if (signal.aborted) return;
-    const go = once(process, 'message', { signal }).catch(() => {}); // aborted
+    if (signal.aborted) return 1;
+    const go = once(process, 'message', { signal }).catch(() => []); // aborted
     this.#send({ type: 'waiting' });
-    await go;
+    const [runs] = await go;
+    return typeof runs === 'number' ? runs : 1;
   }
 
-  step(done: number, total: number, what: string): void {
-    this.#send({ type: 'visit', done, total, what });
+  step(done: number, total: number, what: string, share: number = done / total): void {
+    this.#send({ type: 'visit', step: [done, total, what, share] });
   }
 
   /** Hands over the result and lets the process end. */
@@ -70,19 +75,14 @@ export class RunProcess<Result> {
   #hasEnded = false;
   #pause = Promise.withResolvers<boolean>();
 
-  constructor(
-    entry: string,
-    args: readonly string[],
-    step: (done: number, total: number, what: string) => void,
-    execPath?: string,
-  ) {
+  constructor(entry: string, args: readonly string[], step: Step, execPath?: string) {
     this.#child = fork(entry, args, { execPath, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
     this.#child.stderr?.setEncoding('utf8').on('data', (text) => {
       this.#stderr += text;
     });
     this.#child.on('message', (message: RunMessage<Result>) => {
       if (message.type === 'waiting') this.#pause.resolve(true);
-      else if (message.type === 'visit') step(message.done, message.total, message.what);
+      else if (message.type === 'visit') step(...message.step);
       else this.#result = message.result;
     });
     this.#closed = once(this.#child, 'close').then(() => {
@@ -96,14 +96,14 @@ export class RunProcess<Result> {
     return this.#pause.promise;
   }
 
-  /** Lets it measure its next block. */
-  go(): void {
+  /** Lets it measure its next block. @param runs - how many share the machine. */
+  go(runs: number = 1): void {
     this.#pause = Promise.withResolvers();
     if (this.#hasEnded) this.#pause.resolve(false);
-    this.tell('go');
+    this.tell(runs);
   }
 
-  tell(word: 'go' | 'stop'): void {
+  tell(word: number | 'stop'): void {
     if (this.#child.connected) this.#child.send(word, () => {}); // it may have ended meanwhile
   }
 
@@ -123,7 +123,7 @@ export class RunProcess<Result> {
 export async function takeTurns<Result>(
   entry: string,
   runs: readonly (readonly string[])[],
-  progress: { step(done: number, total: number, what: string): void },
+  progress: { readonly step: Step },
   random: Random,
   signal: AbortSignal,
   execPaths: readonly string[] = [],
@@ -133,12 +133,18 @@ export async function takeTurns<Result>(
     for (const run of processes) run.tell('stop');
   });
   const visited = runs.map(() => 0);
+  const shares = runs.map(() => 0);
   for (const [i, args] of runs.entries()) {
     if (signal.aborted) break;
-    const step = (done: number, total: number, what: string): void => {
+    const step: Step = (done, total, what, share) => {
       visited[i] = done;
-      const all = visited.reduce((sum, visits) => sum + visits, 0);
-      progress.step(all, total * runs.length, `run ${i + 1} of ${runs.length}: ${what}`);
+      shares[i] = share;
+      progress.step(
+        sum(visited),
+        total * runs.length,
+        `run ${i + 1} of ${runs.length}: ${what}`,
+        sum(shares) / runs.length,
+      );
     };
     const run = new RunProcess<Result>(entry, args, step, execPaths[i]);
     processes.push(run);
@@ -148,7 +154,7 @@ export async function takeTurns<Result>(
   while (waiting.length > 0) {
     const left: RunProcess<Result>[] = [];
     for (const run of random.shuffled(waiting)) {
-      run.go();
+      run.go(runs.length);
       if (await run.paused) left.push(run);
     }
     waiting = left;

@@ -6,17 +6,15 @@
 import type { Params } from '../../contract.ts';
 import { median } from '../../stats/median.ts';
 import { quantile } from '../../stats/quantile.ts';
-import type { WarmupPlan } from '../plan/warm-up-plan.ts';
+import { type Pace, type WarmupPlan, warmupMs } from '../plan/warm-up-plan.ts';
 import type { MeasuredTrial } from './measured.ts';
 
 /** A time within this factor of the final one is steady. */
 const TOLERANCE = 1.1;
 /** The median of so many consecutive trials must be steady. */
 const WINDOW_TRIALS = 7;
-/** Later visits allow this many times what the pilot needed. */
-const MARGIN = 1.5;
-/** Slow trials may be fewer than the minimum once they have taken this many times its length. */
-const MAX_STRETCH = 1.5;
+/** Slow trials switch to the case's own parameters after this share of the shortest warm-up. */
+const MAX_EARLY_SHARE = 0.75;
 
 interface Step {
   /** The length of the warm-up before this trial. */
@@ -29,7 +27,7 @@ export class Warmup {
   readonly #coldMs: number | undefined;
   readonly #steps: Step[] = [];
   #trials = 0;
-  #ms = 0;
+  ms = 0;
   #calls = 0;
 
   /** @param coldMs - what the pilot has found; absent: this is the pilot. */
@@ -38,31 +36,30 @@ export class Warmup {
     this.#coldMs = coldMs;
   }
 
-  /** @param cost - from `costOf`. @param calls - from `fewestCalls`. */
+  /** @param cost - from `costOf`. @param calls - those of the slowest thread. */
   add(ms: number, cost: number, calls: number = 0): void {
     // The speed of a trial with other parameters says nothing about the case's own.
-    if (this.earlyParams === null) this.#steps.push({ atMs: this.#ms, cost });
+    if (this.earlyParams === null) this.#steps.push({ atMs: this.ms, cost });
     this.#trials++;
-    this.#ms += ms;
+    this.ms += ms;
     this.#calls += calls;
   }
 
-  /** The parameters of the next trial, or `null` for the case's own. Slow trials switch to these after half of the time. */
+  /** The parameters of the next trial, or `null` for the case's own. */
   get earlyParams(): Params | null {
     const { early, minMs } = this.#plan;
     if (early === null || this.#trials >= early.trials) return null;
-    return 2 * this.#ms < MAX_STRETCH * minMs ? early.params : null;
+    return this.ms < MAX_EARLY_SHARE * minMs ? early.params : null;
+  }
+
+  get pace(): Pace {
+    return { trialMs: this.ms / this.#trials, callMs: this.ms / Math.max(1, this.#calls), coldMs: this.#coldMs };
   }
 
   get isOver(): boolean {
-    const { minTrials, minSlowTrials = 0, minMs, pilotMs, minCalls = 0, maxMs } = this.#plan;
-    if (this.#ms >= maxMs) return true;
-    if (this.#trials < minSlowTrials) return false;
-    if (this.#trials < minTrials && this.#ms < MAX_STRETCH * minMs) return false;
-    // Code that was slow to settle in the pilot keeps the compiler busy long after its first steady trials.
-    if (this.#calls < minCalls && (this.#coldMs ?? maxMs) > minMs) return false;
-    if (this.#coldMs !== undefined) return this.#ms >= MARGIN * this.#coldMs;
-    return this.#ms >= pilotMs && !this.isSpeedingUp;
+    if (this.#trials === 0 || this.ms < Math.floor(warmupMs(this.#plan, this.pace))) return false;
+    // Only the pilot also waits for a steady speed.
+    return this.#coldMs !== undefined || this.ms >= this.#plan.maxMs || !this.isSpeedingUp;
   }
 
   /** Whether the last third of the trials was faster than the third before it. */
@@ -73,11 +70,11 @@ export class Warmup {
 
   /** How long the code was slower than in the last third of the trials. */
   get coldMs(): number {
-    if (this.#steps.length === 0) return this.#ms;
+    if (this.#steps.length === 0) return this.ms;
     const last = this.#steps.slice(-Math.ceil(this.#steps.length / 3)).map(({ cost }) => cost);
     const limit = TOLERANCE * quantile(last, 0.75); // not the median, so that noise does not count as cold code
     const steady = this.#steps.find(({ cost }, at) => cost <= limit && this.#cost(at, at + WINDOW_TRIALS) <= limit);
-    return steady?.atMs ?? this.#ms;
+    return steady?.atMs ?? this.ms;
   }
 
   #cost(from: number, to?: number): number {
@@ -91,10 +88,10 @@ export function costOf({ durationNs, ops, threads }: MeasuredTrial, isSampled: b
   return samples.length > 0 ? median(samples) : durationNs / Math.max(1, ops);
 }
 
-/** Returns the calls of the slowest thread that counts any. */
-export function fewestCalls({ threads }: MeasuredTrial): number {
-  const counts = threads.map(({ ops, calls = ops }) => calls).filter((calls) => calls > 0);
-  return counts.length > 0 ? Math.min(...counts) : 0;
+/** Returns the calls of the threads that count any, in ascending order. */
+export function callCounts({ threads }: MeasuredTrial): number[] {
+  const counts = threads.map(({ ops, calls = ops }) => calls);
+  return counts.filter((calls) => calls > 0).sort((a, b) => a - b);
 }
 
 /** Whether the later slices of a trial were faster than the earlier ones. */

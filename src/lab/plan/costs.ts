@@ -1,8 +1,10 @@
-/** How long a run with given settings takes on the reference machine. */
+/** What a case costs, and how long its visits last. */
+import { KINDS } from '../../kernel/kinds.ts';
+import { sum } from '../../stats/sum.ts';
 import { needsFreshWorkers } from '../harness/isolation.ts';
 import { isObject } from '../subject-predicates.ts';
-import { isLasting, type Settings, STOP_MS, sleptMs, slicesOf, stopsOf, type Timed } from './settings.ts';
-import { warmupPlan } from './warm-up-plan.ts';
+import { MAX_GROUPED_MIB, type Settings, STOP_MS, sleptMs, slicesOf, stopsOf, type Timed } from './settings.ts';
+import { type Pace, warmupMs, warmupPlan } from './warm-up-plan.ts';
 
 /** What a case costs in each block besides its trials. This and the next ones: measured on two virtual CPUs, the reference machine. */
 const TURN_MS = 10;
@@ -23,45 +25,65 @@ export const RUN_S = 3;
 /** What a stop takes beside that: two threads move, meet and report. */
 export const AROUND_STOP_MS = 0.6;
 
+/** Opening a case is cheap if it takes at most this many times as long as the trials of a block. */
+const CHEAP_FACTOR = 1.5;
+/** So much data has enough pages for their differences to average out. */
+const AVERAGING_MIB = 64;
+
+type BenchmarkCase = Timed[number];
+
+export interface Costs {
+  readonly cell: BenchmarkCase;
+  /** What the pilot takes beyond a later warm-up. */
+  readonly pilotMs: number;
+  /** Loading and warming up, in each visit. */
+  readonly openMs: number;
+  /** Measuring, in each block. */
+  readonly trialsMs: number;
+  /** The setting that says how long a visit lasts; `null`: it is closed after its trials. */
+  readonly lifetime: 'blocksPerVisit' | 'blocksPerWarmVisit' | null;
+}
+
 /** About how long the planned blocks of a run take on the reference machine, given so many CPUs. */
 export function expectedS(settings: Settings, cells: Timed, cpus: number): number {
-  return RUN_S + sum(blocksMs(settings, cells, cpus, 1)) / 1000;
+  return RUN_S + sum(cells.map((cell) => caseMs(settings, costsOf(settings, cell, cpus)))) / 1000;
 }
 
-/**
- * The expected time of each planned block, with its extra blocks.
- *
- * @param slowdown - of everything but the trials, against the reference machine.
- */
-export function blocksMs(settings: Settings, cells: Timed, cpus: number, slowdown: number): number[] {
-  const { blocks, extraBlocks = 0, blocksPerVisit = 1 } = settings;
-  let [pilotsMs, openingMs, usualMs] = [0, 0, 0];
-  for (const cell of cells) {
-    const { pilotMs, openMs, trialsMs } = costsOf(settings, cell, cpus, slowdown);
-    const lastingMs = isLasting(settings, cell) ? openMs : 0;
-    pilotsMs += pilotMs;
-    openingMs += lastingMs;
-    usualMs += (openMs - lastingMs + trialsMs) * (cell.hasExtraBlocks ? 1 + extraBlocks : 1);
-  }
-  return Array.from(
-    { length: blocks },
-    (_, block) => usualMs + (block % blocksPerVisit === 0 ? openingMs : 0) + (block === 0 ? pilotsMs : 0),
-  );
+export function visitBlocks(settings: Settings, { lifetime }: Costs): number {
+  return (lifetime && (settings[lifetime] ?? settings.blocksPerVisit)) ?? 1;
 }
 
-/** What a case takes once, in each visit, and in each block. */
-function costsOf(
-  settings: Settings,
-  cell: Timed[number],
-  cpus: number,
-  slowdown: number,
-): Record<'pilotMs' | 'openMs' | 'trialsMs', number> {
+/** Returns the time of a case in the first so many blocks, with their extra blocks. */
+export function caseMs(settings: Settings, costs: Costs, blocks: number = settings.blocks): number {
+  const { cell, pilotMs, openMs, trialsMs, lifetime } = costs;
+  const own = Math.min(blocks, cell.singleShot?.maxBlocks ?? blocks);
+  const turns = own * turnsPerBlock(settings, cell);
+  const visits = lifetime === null ? turns : Math.ceil(own / visitBlocks(settings, costs));
+  return (blocks > 0 ? pilotMs : 0) + visits * openMs + turns * trialsMs;
+}
+
+export function turnsPerBlock({ extraBlocks = 0 }: Settings, { hasExtraBlocks }: BenchmarkCase): number {
+  return hasExtraBlocks ? 1 + extraBlocks : 1;
+}
+
+/** What is known about the machine and a case. By default, the case has short calls and runs on the reference machine. */
+export interface Evidence {
+  /** How many times as long everything but the trials takes. */
+  readonly slowdown?: number | undefined;
+  readonly pace?: Pace | undefined;
+  readonly sharesMemory?: boolean | undefined;
+}
+
+export function costsOf(settings: Settings, cell: BenchmarkCase, cpus: number, evidence: Evidence = {}): Costs {
   const { trialsPerVisit, trialMs } = settings;
   const { threads, tour, megabytes = 0, scenario, subject } = cell;
-  if (scenario?.driver)
-    return { pilotMs: 0, openMs: 0, trialsMs: trialsPerVisit * scenario.driver.expectedMs(trialMs, slowdown) };
-  const { minTrials, minMs, pilotMs } = warmupPlan(settings, cell);
-  const warmupMs = minMs + slowdown * minTrials * AROUND_TRIAL_MS;
+  const { slowdown = 1, sharesMemory = subject?.sharesMemory ?? true } = evidence;
+  const drivenMs = scenario?.driver?.expectedMs(trialMs, slowdown);
+  if (drivenMs !== undefined)
+    return { cell, pilotMs: 0, openMs: 0, trialsMs: trialsPerVisit * drivenMs, lifetime: null };
+  const plan = warmupPlan(settings, cell);
+  const { pace = { trialMs: sleptMs(settings, plan.trialMs) + slowdown * AROUND_TRIAL_MS, callMs: 0 } } = evidence;
+  const laterMs = warmupMs(plan, { coldMs: 0, ...pace });
   const threadCpuMs =
     (subject && needsFreshWorkers(subject, megabytes) ? FRESH_THREAD_MS : 0) +
     (subject && isObject(subject.spec) ? LIBRARY_MS : INSTANCE_MS);
@@ -70,13 +92,23 @@ function costsOf(
   const [timedMs, untimedMs] = tour
     ? [stops * sleptMs(settings, STOP_MS), stops * AROUND_STOP_MS]
     : [sleptMs(settings, trialMs), AROUND_TRIAL_MS + (slicesOf(settings) - 1) * AROUND_SLICE_MS];
+  const isCheap = startMs + laterMs <= CHEAP_FACTOR * trialsPerVisit * trialMs;
+  const lifetime = isCheap || (sharesMemory && dependsOnAddresses(cell)) ? 'blocksPerVisit' : 'blocksPerWarmVisit';
   return {
-    pilotMs: Math.max(0, pilotMs - warmupMs),
-    openMs: warmupMs + slowdown * startMs,
+    cell,
+    pilotMs: warmupMs(plan, pace) - laterMs,
+    openMs: laterMs + slowdown * startMs,
     trialsMs: trialsPerVisit * timedMs + slowdown * (TURN_MS + trialsPerVisit * untimedMs),
+    lifetime: tour ? null : lifetime, // a tour uses up its pages
   };
 }
 
-export function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
+/**
+ * Returns whether a new visit changes the result. The cost of a contended cache line depends on its physical address,
+ * and so do the conflicts of data in a cache.
+ */
+function dependsOnAddresses({ threads, placement, subject, megabytes = 0 }: BenchmarkCase): boolean {
+  if (megabytes >= AVERAGING_MIB) return false;
+  const cpus = placement && !placement.cpus.includes(null) ? new Set(placement.cpus).size : threads;
+  return subject && KINDS[subject.spec.kind].isStreaming ? cpus > 2 : cpus > 1 || megabytes > MAX_GROUPED_MIB;
 }

@@ -1,11 +1,12 @@
-/** How long a run on real hardware will take. Half of it goes into loading and warming up code, at this machine's speed. */
+/** How long a run on real hardware will take. Loading and warming up code depend on this machine's speed. */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { median } from '../../stats/median.ts';
-import { blocksInTime } from './budget.ts';
-import { blocksMs, sum } from './costs.ts';
+import { Schedule } from '../measure/schedule.ts';
+import { costsOf } from './costs.ts';
 import type { Plan } from './plan.ts';
 import type { Settings } from './settings.ts';
+import type { Pace } from './warm-up-plan.ts';
 
 /** What `startTwoWorkersMs` takes on the machine for which the costs in costs.ts hold. */
 const REFERENCE_MS = 20;
@@ -16,11 +17,15 @@ const START_MS = 1000;
 const REPORT_MS_PER_CASE = 15;
 
 /** In seconds. @param slowdown - from `measureSlowdown`. */
-export function durationS({ cells, cpus }: Pick<Plan, 'cells' | 'cpus'>, settings: Settings, slowdown: number): number {
-  const ms = blocksMs({ ...settings, blocks: settings.timed?.maxBlocks ?? settings.blocks }, cells, cpus, slowdown);
-  return (
-    (slowdown * (START_MS + REPORT_MS_PER_CASE * cells.length) + sum(ms.slice(0, blocksInTime(settings, ms)))) / 1000
-  );
+export function durationS(
+  { cells, cpus }: Pick<Plan, 'cells' | 'cpus'>,
+  settings: Settings,
+  slowdown: number,
+  pace?: Pace,
+): number {
+  const costs = cells.map((cell) => costsOf(settings, cell, cpus, { slowdown, pace }));
+  const aroundMs = slowdown * (START_MS + REPORT_MS_PER_CASE * cells.length);
+  return (aroundMs + new Schedule(settings, costs, false).totalMs()) / 1000;
 }
 
 let measured: Promise<number> | undefined;

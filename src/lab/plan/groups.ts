@@ -51,9 +51,11 @@ export function extraGroups(groups: readonly (readonly Group[])[], blocks: numbe
   return Array.from({ length: blocks }, (_, at) => own.map((group) => ({ ...group, extraBlock: at + 1 })));
 }
 
-/** A random order in which the groups that are compared with each other stay adjacent. */
-export function blockOrder(groups: readonly (readonly Group[])[], random: Random): Group[] {
-  return random.shuffled(groups).flatMap((related) => random.shuffled(related));
+/** A random order in which the groups that are compared with each other stay adjacent. Those of `first` lead. */
+export function blockOrder(groups: readonly (readonly Group[])[], random: Random, first?: PlannedCell): Group[] {
+  const leading = groups.find((related) => related.some(({ cells }) => first && cells.includes(first)));
+  const order = random.shuffled(groups).sort((a, b) => Number(b === leading) - Number(a === leading));
+  return order.flatMap((related) => random.shuffled(related));
 }
 
 /** Where the scheduler decides who runs, or where, a trial must span many of its time slices. */

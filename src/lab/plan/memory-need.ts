@@ -4,6 +4,7 @@ import type { MemoryNeed, MemoryNeeds } from '../../machine/doctor/examination.t
 import { usualPin } from '../../machine/placement/pin.ts';
 import { KEPT_HEAP_MIB, WORKER_MIB } from '../../machine/threads/worker-memory.ts';
 import type { Topology } from '../../machine/types.ts';
+import { sum } from '../../stats/sum.ts';
 import type { Effort, LabSpec } from '../spec.ts';
 import type { Choice } from './choice.ts';
 import { groupsOf, keptWorkersOf, workersOf } from './groups.ts';
@@ -14,7 +15,7 @@ const PROCESS_MIB = 300;
 /** The shared memory of earlier cases stays until the garbage collector finds it. */
 const LIVE_BUFFERS = 3;
 
-/** The peak of a run, in MiB: its largest group, beside what the kept workers hold of earlier ones. */
+/** The peak of a run, in MiB: its largest group, beside what the kept workers and visits hold of earlier ones. */
 function peakMiB(plan: Plan, maxParked: number): number {
   const largest = Math.max(
     0,
@@ -22,7 +23,8 @@ function peakMiB(plan: Plan, maxParked: number): number {
       .flat()
       .map(({ cells }) => workersOf(cells)),
   );
-  const kept = Math.min(KEPT_HEAP_MIB * keptWorkersOf(plan.cells).size, WORKER_MIB * maxParked);
+  const data = sum(plan.cells.map(({ megabytes }) => megabytes));
+  const kept = Math.min(KEPT_HEAP_MIB * keptWorkersOf(plan.cells).size + data, WORKER_MIB * maxParked);
   const buffer = Math.max(0, ...plan.cells.map(({ megabytes }) => megabytes));
   return Math.ceil(PROCESS_MIB + WORKER_MIB * largest + kept + LIVE_BUFFERS * buffer);
 }

@@ -24,9 +24,8 @@ export interface PlannedCell extends Spot, Pick<SectionSpec, 'singleShot'> {
   /** Size of the subject's words. */
   readonly megabytes: number;
   readonly label?: string;
-  /** This and the next: see `headline` of its section. */
+  /** See `headline` of its section. */
   readonly hasExtraBlocks?: true;
-  readonly isHeadline?: boolean;
 }
 
 export interface NotMeasured {
@@ -260,7 +259,7 @@ function cellAt(
     megabytes: (scenario.spec.instances * scenario.spec.sizeWords(subject.spec, params)) / 2 ** 18,
     ...spot,
     ...(spec.singleShot && { singleShot: spec.singleShot }),
-    ...(spec.headline && { hasExtraBlocks: true, isHeadline: spec.headline(subject.spec) }),
+    ...(spec.headline && { hasExtraBlocks: true }),
     ...(spec.label ? { label: spec.label(params, subject.spec, spot.site) } : {}),
   };
 }

@@ -1,6 +1,5 @@
 import type { Backend, Params, ScenarioSpec } from '../../contract.ts';
 import type { FoundSubject } from '../../kernel/registry.ts';
-import { needsFreshWorkers } from '../harness/isolation.ts';
 import type { Driver } from '../measure/driver.ts';
 import type { Effort } from '../spec.ts';
 
@@ -12,8 +11,12 @@ export interface Settings {
   readonly timed?: { readonly ms: number; readonly minBlocks: number; readonly maxBlocks: number };
   /** With each block, so many more for the cases that ask for them. Absent: none. */
   readonly extraBlocks?: number;
-  /** A visit on kept workers stays open for so many blocks, with their extra blocks. Absent: for one. */
+  /** The time that the budget leaves for all blocks. Absent: there is no limit. */
+  readonly budgetMs?: number;
+  /** A visit stays open for so many blocks, with their extra blocks. Absent: for one. */
   readonly blocksPerVisit?: number;
+  /** It takes the place of `blocksPerVisit` for the cases that are kept warm (costs.ts). */
+  readonly blocksPerWarmVisit?: number;
   /** In each block. */
   readonly trialsPerVisit: number;
   readonly trialMs: number;
@@ -60,7 +63,7 @@ export type Timed = readonly {
   readonly params?: Params;
   readonly placement?: { readonly oversubscribed: boolean; readonly cpus: readonly (number | null)[] };
   readonly hasExtraBlocks?: true;
-  readonly isHeadline?: boolean;
+  readonly singleShot?: { readonly maxBlocks: number } | undefined;
   readonly tour?: { readonly length: number } | null;
   /** Size of the subject's words: setting them up takes time. */
   readonly megabytes?: number;
@@ -73,16 +76,6 @@ export type Timed = readonly {
 
 /** The other cases of a group would evict more than this from the caches. */
 export const MAX_GROUPED_MIB = 0.25;
-
-/** Whether a visit of the case stays open between blocks. With much data, its speed depends on the pages that it got. */
-export function isLasting(
-  { blocksPerVisit, extraBlocks }: Settings,
-  { isHeadline, subject, scenario, tour, megabytes = 0 }: Timed[number],
-): boolean {
-  if (isHeadline && extraBlocks) return false;
-  const isKept = !scenario?.driver && !(subject && needsFreshWorkers(subject, megabytes));
-  return blocksPerVisit !== undefined && isKept && !tour && megabytes <= MAX_GROUPED_MIB;
-}
 
 /** How often a touring trial visits all its pairs: with few of them until it is as long as other trials. */
 export function tourRounds(settings: Pick<Settings, 'trialMs' | 'tickMs'>, pairs: number): number {

@@ -1,5 +1,6 @@
-/** The bounds and parameters of a case's warm-up. */
+/** How long a case warms up, and with which parameters. The planner and the run both ask here. */
 import type { Backend, Params } from '../../contract.ts';
+import { isAdapter } from '../subject-predicates.ts';
 import { type Settings, sleptMs, type Timed } from './settings.ts';
 
 /**
@@ -18,6 +19,10 @@ const MAX_CROWDING = 4;
 
 /** A user's code may call many functions, and V8 gives each its final tier after about 15,000 calls, or later after a deoptimization. */
 const MIN_USER_CALLS = 100_000;
+/** With longer calls, even the longest warm-up has too few of them for another tier. */
+const MAX_TIERING_CALL_MS = 1.5;
+/** A warm-up allows so many times what its trials should take, or what the pilot needed. */
+const MARGIN = 1.5;
 
 /** Work is cut to this length, in its parameter's unit. Without any work, a role would take other branches. */
 const SHORT_WORK = 20;
@@ -26,16 +31,33 @@ const SHORT_WORK_TRIALS = 10;
 export interface WarmupPlan {
   readonly trialMs: number;
   readonly minTrials: number;
-  /** Slow trials may be fewer than `minTrials`, but not fewer than this. */
-  readonly minSlowTrials?: number | undefined;
   /** What `minTrials` usual trials take. */
   readonly minMs: number;
   readonly pilotMs: number;
-  /** The pilot lasts until each thread has made so many calls, or until `maxMs`. So do later visits, if it settled slowly. */
-  readonly minCalls?: number;
+  /** V8 optimizes a user's code only after so many trials, and so many calls in each thread. */
+  readonly goal: { readonly trials: number; readonly calls: number };
   readonly maxMs: number;
   /** So many of the first trials have other parameters than the case. */
   readonly early: { readonly trials: number; readonly params: Params } | null;
+}
+
+/** What the warm-up trials of a case have shown. The times include the harness's work between the trials. */
+export interface Pace {
+  readonly trialMs: number;
+  readonly callMs: number;
+  /** How long the code was slow in the pilot. It is absent during the pilot. */
+  readonly coldMs?: number | undefined;
+}
+
+export function warmupMs({ minTrials, minMs, pilotMs, goal, maxMs }: WarmupPlan, pace: Pace): number {
+  const { trialMs, callMs, coldMs } = pace;
+  const isPilot = coldMs === undefined;
+  const targets = [Math.min(minTrials * trialMs, MARGIN * minMs), isPilot ? pilotMs : MARGIN * coldMs];
+  // Only the pilot pursues a goal that is out of reach, because it must find out how long the code is slow.
+  if (isPilot || goal.trials * trialMs <= maxMs) targets.push(goal.trials * trialMs);
+  // Code that was slow to settle in the pilot keeps the compiler busy long after its first steady trials.
+  if (isPilot || (coldMs > minMs && callMs <= MAX_TIERING_CALL_MS)) targets.push(goal.calls * callMs);
+  return Math.min(maxMs, Math.max(...targets));
 }
 
 type BenchmarkCase = Omit<Timed[number], 'threads'>;
@@ -55,13 +77,13 @@ export function warmupPlan(settings: Settings, cell: BenchmarkCase): WarmupPlan 
   const earlyTrials = shortened ? Math.min(half, SHORT_WORK_TRIALS) : half;
   // A library needs all its usual trials too, because its many functions for waiting get hot only with the real work.
   const minTrials = fewestWarmupTrials + (shortened && subject?.spec.peer ? earlyTrials : 0);
+  const calls = subject && isAdapter(subject.spec) ? MIN_USER_CALLS : 0;
   return {
     trialMs,
     minTrials,
-    minSlowTrials: scenario?.spec?.minWarmupTrials,
     minMs: minTrials * sleptMs(settings, trialMs),
     pilotMs: pilotMs * Math.min(1, factor) * (backend === 'wasm' ? WASM_PILOT_SHARE : 1),
-    ...(subject?.spec.peer?.wraps === 'adapter' && { minCalls: MIN_USER_CALLS }),
+    goal: { trials: scenario?.spec?.minWarmupTrials ?? 0, calls },
     maxMs: warmupTrialMs * mostWarmupTrials,
     early: earlyParams && { trials: earlyTrials, params: earlyParams },
   };

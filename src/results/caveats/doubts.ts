@@ -12,6 +12,7 @@ import { countOutliers } from '../../stats/outliers.ts';
 import type { Cell, LabResult, Trial } from '../format/schema.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { cellValues, isEmpty } from '../values/value.ts';
+import { lostShareOf } from './disturbance.ts';
 import {
   hasFewOperations,
   hasLowOverlap,
@@ -58,9 +59,8 @@ export function meaning(code: string): string {
 const MEANINGS: Readonly<Record<string, string>> = {
   'noise/spread': 'the coefficient of variation of the trials is 10 % or more',
   'noise/bimodal': 'the trials form two separate groups; a value or a ratio may lie between them',
-  'noise/drift': 'the trials speed up or slow down over time, or the first was slow',
-  'noise/preempted':
-    'in a quarter of the trials or more, a thread waited for its CPU for over 1 % of the time (sliced: 5 %)',
+  'noise/drift': 'the trials speed up or slow down over time',
+  'noise/preempted': 'a thread was kept from its CPU in the trials that count',
   'noise/steal': 'steal time exceeded 1 %',
   'noise/throttled': 'the CPU quota throttled the threads',
   'noise/overlap': 'the threads ran together for less than 95 % of a trial, or 90 % of the median sliced trial',
@@ -96,9 +96,9 @@ export function findDoubts(cell: Cell, record: LabResult): Doubt[] {
   add('simulation/overlap', hasLowOverlap(cell) ? `${percent(medianOverlap(cell))} in the median trial` : null);
   add('simulation/few-operations', hasFewOperations(cell) ? `${medianOperations(cell)} in the median trial` : null);
   if (cell.simulated || cell.simulatedNetwork) return doubts; // virtual time has no noise
-  if (stalled === 0 && isTimed) shapeDoubts(cell, values, add);
+  if (stalled === 0 && isTimed) shapeDoubts(values, add);
   add('noise/short-trial', shortest(trials));
-  add('noise/preempted', preempted(trials));
+  add('noise/preempted', cell.lostShare === undefined ? preempted(trials) : lostTime(cell, record));
   add('noise/overlap', leastOverlap(cell));
   add(
     'noise/warm-up',
@@ -113,14 +113,13 @@ export function findDoubts(cell: Cell, record: LabResult): Doubt[] {
   return doubts;
 }
 
-function shapeDoubts(cell: Cell, values: number[], add: (code: string, text: string | null) => void): void {
+function shapeDoubts(values: number[], add: (code: string, text: string | null) => void): void {
   const spread = coefficientOfVariation(values);
   add('noise/spread', spread >= 0.1 ? `${percent(spread)} coefficient of variation` : null);
   const modes = bimodal(values);
   add('noise/bimodal', modes === null ? null : `two groups, ${times(modes.highMode / modes.lowMode)} apart`);
-  const { firstTrialSlow, drifting, rank } = detectDrift(values, cell.metric.better);
+  const { drifting, rank } = detectDrift(values);
   if (drifting) add('noise/drift', `rank correlation with trial number ${rank.toFixed(2)}`);
-  else if (firstTrialSlow) add('noise/drift', 'the first trial was slower than the median of the others');
   const { severe } = countOutliers(values);
   add('noise/outliers', severe > 0 ? `${severe} of ${values.length} trials beyond 3 interquartile ranges` : null);
 }
@@ -133,7 +132,13 @@ function shortest(trials: readonly Trial[]): string | null {
     : null;
 }
 
-/** Run delay is the better evidence: a switch that costs no time is harmless. Switches count where it is unknown. */
+/** This is the evidence of the run's notice about disturbed cases. */
+function lostTime(cell: Cell, record: LabResult): string | null {
+  const share = lostShareOf(cell, record);
+  return share > 0 ? `${percent(share)} of the time` : null;
+}
+
+/** For cases without a lost share. Run delay is the better evidence: a switch that costs no time is harmless. Switches count where it is unknown. */
 function preempted(trials: readonly Trial[]): string | null {
   let affected = 0;
   let longest = 0;

@@ -35,15 +35,28 @@ export function caseValue(cell: Cell, options: IntervalOptions = {}): Value {
   // A trial without progress has no logarithm.
   if (cell.trials.some(isEmpty)) return { estimate: median(cellValues(cell)), low: null, high: null };
   const blocks = valuesByBlock(cell);
-  const value = typicalValue([...blocks.values()], { ...options, clusters: visitsOf([cell], [...blocks.keys()]) });
+  const value = typicalValue([...blocks.values()], {
+    ...options,
+    clusterings: clusteringsOf([cell], [...blocks.keys()]),
+  });
   return blocks.size < FEWEST_BLOCKS ? { estimate: value.estimate, low: null, high: null } : value;
 }
 
-/** The visit of each block, in the first of these cells whose visits last several. In a series, a block is a whole run. */
-export function visitsOf(cells: readonly Cell[], blocks: readonly number[]): (number | undefined)[] | undefined {
-  const cell = cells.find((one) => one.trials[0]?.visit !== undefined && !isSeries(one));
-  const visits = new Map(cell?.trials.map(({ block, visit }) => [block, visit]));
-  return cell && blocks.map((block) => visits.get(block));
+/** A run is divided into so many periods, because a machine can stay in one state for many blocks. */
+const PERIODS = 3;
+
+/**
+ * Returns the ways in which these blocks may share an error: by each cell's visits, and by time. Simulated blocks are
+ * independent, and in a series a block is a whole run.
+ */
+export function clusteringsOf(cells: readonly Cell[], blocks: readonly number[]): (number | undefined)[][] {
+  const visited = cells.filter((cell) => cell.trials[0]?.visit !== undefined && !isSeries(cell));
+  if (visited.length === 0) return [];
+  const byVisit = visited.map(({ trials }) => {
+    const visits = new Map(trials.map(({ block, visit }) => [block, visit]));
+    return blocks.map((block) => visits.get(block));
+  });
+  return [...byVisit, blocks.map((_, at) => Math.floor((PERIODS * at) / blocks.length))];
 }
 
 /** The quotient of two printed values, with the interval of a test of that ratio, widened if it does not contain the quotient. */

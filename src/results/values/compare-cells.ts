@@ -7,7 +7,7 @@ import { FEWEST_BLOCKS } from '../caveats/doubts.ts';
 import { noiseFloor } from '../caveats/noise-floor.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 import { isSeries, runsOf } from '../format/series-trial.ts';
-import { caseValue, quotientOf, type Value, visitsOf } from './case-value.ts';
+import { caseValue, clusteringsOf, quotientOf, type Value } from './case-value.ts';
 import { resamplingOf } from './resampling.ts';
 import { failureOf, isEmpty, valuesByBlock } from './value.ts';
 
@@ -64,8 +64,8 @@ function measuredRatio(cell: Cell, other: Cell, options: IntervalOptions): Ratio
   if (common.length === 0) return null;
   const a = common.map((block) => ours.get(block) ?? []);
   const b = common.map((block) => theirs.get(block) ?? []);
-  const clusters = visitsOf([cell, other], common);
-  const method = { ...options, clusters, trims: !isSeries(cell) }; // as in `acrossRuns`
+  const clusterings = clusteringsOf([cell, other], common);
+  const method = { ...options, clusterings, trims: !isSeries(cell) }; // as in `acrossRuns`
   const better = cell.metric.better === 'higher' ? pairedRatio(a, b, method) : pairedRatio(b, a, method);
   const ratio = common.length >= FEWEST_BLOCKS ? better : { estimate: better.estimate, low: null, high: null };
   if (cell.extraBlocks === other.extraBlocks || ours.size === theirs.size) return ratio;

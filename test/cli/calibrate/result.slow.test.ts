@@ -10,6 +10,7 @@ import { planCalibration } from '../../../src/lab/calibration/plan.ts';
 import { floorBetweenRuns } from '../../../src/lab/calibration/runs.ts';
 import { usableFloor } from '../../../src/lab/calibration/store.ts';
 import type { MeasuredTrial } from '../../../src/lab/measure/measured.ts';
+import { Profile } from '../../../src/lab/measure/profile.ts';
 import { recordCells } from '../../../src/lab/measure/record.ts';
 import type { CellRun } from '../../../src/lab/measure/run.ts';
 import type { PlannedCell } from '../../../src/lab/plan/plan.ts';
@@ -29,6 +30,7 @@ function simulate(spread: number, seed = 3): CellRun[] {
   const random = createRandom(seed);
   return calibration.plan.cells.map((cell) => ({
     cell,
+    profile: new Profile(cell),
     trials: Array.from({ length: calibration.settings.blocks }, (_, block) =>
       trialOf(cell, block, 1e6 * spread ** random.next()),
     ),

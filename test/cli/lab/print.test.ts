@@ -41,7 +41,7 @@ async function announced(own: number, slowdown = 1): Promise<number> {
       settings,
       omissions: [],
     },
-    durationS(plan, settings, slowdown),
+    { seconds: durationS(plan, settings, slowdown) },
   );
   const [, time, unit] = /, about (\d+) (s|min), /.exec(lines[1]) ?? [];
   return Number(time) * (unit === 'min' ? 60 : 1);
@@ -51,7 +51,7 @@ test('a run says how long it takes, and longer than its budget with many subject
   const usual = await announced(0);
   expect(usual).toBeGreaterThan(0);
   expect(usual).toBeLessThanOrEqual(BUDGET_S.default);
-  expect(await announced(20)).toBeGreaterThan(BUDGET_S.default);
+  expect(await announced(60)).toBeGreaterThan(BUDGET_S.default);
 });
 
 test('the speed of the machine changes the announced duration only where six blocks do not fit the budget', async () => {

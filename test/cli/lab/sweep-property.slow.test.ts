@@ -96,7 +96,7 @@ function* planFaults(planned: PlannedLab): Generator<string> {
   const { cells } = planned.plan;
   const { choice, workload } = planned.request;
   const lines: string[] = [];
-  printMachine({ ...WIDE, line: (text = '') => lines.push(text) } as never, planned, 1);
+  printMachine({ ...WIDE, line: (text = '') => lines.push(text) } as never, planned, { seconds: 1 });
   const notice = lines.slice(2).join(' ');
   const values = workload?.values ?? new Map();
   for (const name of choice.subjects ?? new Set(cells.map(({ subject }) => subject.spec.name))) {

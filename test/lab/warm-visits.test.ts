@@ -1,0 +1,191 @@
+/** Which visits stay open, how slow calls are sliced, and how long a run takes. The threads and the clock are invented. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { CellSetup, MeasuredCell, ThreadTrial } from '../../src/lab/harness/cell.ts';
+import { TIMES, type Times } from '../../src/lab/harness/task.ts';
+import { KeptWorkers } from '../../src/lab/measure/kept-workers.ts';
+import { type RunProgress, runPlan } from '../../src/lab/measure/run.ts';
+import { settingsFor } from '../../src/lab/plan/budget.ts';
+import type { PlannedCell } from '../../src/lab/plan/plan.ts';
+import { planned, planOf, quiet } from './small-plans.ts';
+
+const MIB = 2 ** 20;
+const UNKNOWN_TIMES = Object.fromEntries(TIMES.map((name) => [name, -1n])) as Times;
+const REPORT = { pinned: true, verified: true, reason: null, memory: null };
+
+interface Row {
+  readonly threads?: number;
+  /** Absent: it is a user's scenario. */
+  readonly kind?: 'ring' | 'lock' | 'walk';
+  readonly backend?: 'wasm';
+  readonly megabytes?: number;
+  readonly hasExtraBlocks?: true;
+  readonly callMs?: number;
+  readonly openMs?: number;
+  readonly waits?: true;
+  readonly sharedBytes?: number;
+  /** In each block. */
+  readonly leakedMiB?: number;
+  readonly hasChildren?: true;
+}
+
+function caseOf(row: Row, at = 0): PlannedCell {
+  const { threads = 1, kind } = row;
+  const cell = planned('work');
+  const peer = { wraps: 'adapter', isolation: 'visit' };
+  const subject = kind
+    ? { spec: { name: 'own', kind } }
+    : { spec: { name: 'user', kind: 'call', peer }, functions: [] };
+  const loop = kind ? {} : { minSliceOps: 20, minWarmupTrials: 16, warmupFactor: 2 / 3 };
+  return {
+    ...cell,
+    ...row,
+    id: String(at),
+    threads,
+    params: { at },
+    subject: { ...cell.subject, ...subject } as never,
+    scenario: { ...cell.scenario, spec: { ...cell.scenario.spec, ...loop, sliceable: true, violations: () => [] } },
+    placement: { ...cell.placement, cpus: [...Array(threads).keys()] },
+  };
+}
+
+async function measure(rows: readonly Row[], { budgetS = 0, slowdownAt = (_ms: number): number => 1, seed = 1 } = {}) {
+  let nowMs = 0;
+  let open = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  vi.spyOn(Date, 'now').mockImplementation(() => nowMs);
+  onTestFinished(() => void vi.restoreAllMocks());
+  const openCell = ({ params, cpus }: CellSetup): MeasuredCell => {
+    const {
+      callMs = 1e-4,
+      openMs = 100,
+      waits,
+      sharedBytes = 64,
+      leakedMiB = 0,
+      hasChildren = false,
+    } = rows[params.at];
+    const footprint = { sharedBytes, usedBytes: 0, hasChildren };
+    nowMs += openMs;
+    open++;
+    const trial = async (ms: number): Promise<ThreadTrial[]> => {
+      const eachMs = callMs * slowdownAt(nowMs);
+      const ops = Math.ceil(ms / eachMs);
+      const endNs = BigInt(Math.round(1e6 * ops * eachMs));
+      nowMs += ops * eachMs + 1;
+      const times = { ...UNKNOWN_TIMES, startNs: 0n, endNs, cpuNs: waits ? 0n : endNs };
+      const counts = { ops, errors: 0, failedTries: 0, sum: 0, items: 0 };
+      return cpus.map((_, rank) => ({ rank, role: 'work', ...counts, samples: new Int32Array(), times }));
+    };
+    const report = async () => {
+      footprint.usedBytes += leakedMiB * MIB;
+      return cpus.map(() => REPORT);
+    };
+    const close = () => {
+      open--;
+      return report();
+    };
+    return { threads: cpus.length, footprint, trial, move: () => trial(1), report, close };
+  };
+  const forecasts: { done: number; totalMs: number }[] = [];
+  const progress: RunProgress = {
+    ...quiet,
+    visit: (done, _total, _cell, _what, share) => void forecasts.push({ done, totalMs: nowMs / share }),
+  };
+  const cells = rows.map(caseOf);
+  const [headline, others] = [true, undefined].map((flag) => cells.filter((cell) => cell.hasExtraBlocks === flag));
+  const sections = [headline, others].filter(({ length }) => length > 0).flatMap((own) => planOf(own).sections);
+  const settings = settingsFor(budgetS ? 'default' : 'quick', cells, 2, budgetS || undefined);
+  const { signal } = new AbortController();
+  const options = { openCell, hasBudget: budgetS > 0 };
+  const runs = await runPlan({ ...planOf(cells), sections }, new Map(), settings, seed, progress, signal, options);
+  expect(open, 'visits that are still open').toBe(0);
+  return { runs, tookMs: nowMs, forecasts };
+}
+
+test.for<[string, number, Row]>([
+  ['a ring between two CPUs', 1, { kind: 'ring', threads: 2 }],
+  ['an uncontended lock', 1, { kind: 'lock' }],
+  ['a walk through main memory', 1, { kind: 'walk', backend: 'wasm', megabytes: 128 }],
+  ['a user’s single thread', 1, {}],
+  ['a user’s row that shares no memory', 1, { threads: 2, sharedBytes: 0 }],
+  ['a ring that is cheap to open', 6, { kind: 'ring', threads: 2, backend: 'wasm' }],
+  ['a contended ring', 6, { kind: 'ring', threads: 4 }],
+  ['a contended lock', 6, { kind: 'lock', threads: 2 }],
+  ['a walk through a cache', 6, { kind: 'walk', megabytes: 1 }],
+  ['a user’s contended row', 6, { threads: 2 }],
+  ['a row that starts workers', 6, { hasChildren: true }],
+  ['a row that leaks', 3, { leakedMiB: 100 }],
+])('in six blocks, %s has %i visits', async ([, visits, row]) => {
+  const [{ trials }] = (await measure([row])).runs;
+  expect([trials.length, new Set(trials.map(({ visit }) => visit)).size]).toEqual([6, visits]);
+});
+
+test('contended rows keep three visits if their warm-ups exceed the budget', async () => {
+  const { runs } = await measure(Array(8).fill({ threads: 2, callMs: 0.1 }));
+  expect(runs.map(({ visits }) => visits)).toEqual(Array(8).fill(3));
+});
+
+test('identical rows with slow calls agree on a machine whose speed changes', async () => {
+  const slowdownAt = (ms: number): number => (Math.floor(ms / 170) % 2 === 0 ? 1.7 : 1);
+  const { runs } = await measure(Array(4).fill({ callMs: 0.7 }), { slowdownAt });
+  for (let block = 0; block < 6; block++) {
+    const rates = runs.map(({ trials }) => trials[block].ops / trials[block].durationNs);
+    expect(Math.max(...rates) / Math.min(...rates)).toBeLessThan(1.15);
+  }
+});
+
+test.for<[Row, number, number]>([
+  [{ callMs: 20 }, 13, 1],
+  [{ callMs: 100 }, 4, 1],
+  [{ callMs: 1, threads: 2 }, 6, 20],
+  [{ callMs: 1, waits: true }, 6, 20],
+  [{ callMs: 100, threads: 2 }, 1, 4],
+])('a trial of %j has %i slices of %i calls, and a fast row beside it keeps its own', async ([row, slices, calls]) => {
+  const [slow, fast] = (await measure([row, {}])).runs.map(({ trials }) => trials[5]);
+  expect([slow.slices, slow.threads[0].ops, fast.slices]).toEqual([slices, slices * calls, 13]);
+});
+
+const RING: Row = { kind: 'ring', threads: 2, openMs: 400 };
+const HEADLINE = [...Array(4).fill({ ...RING, hasExtraBlocks: true }), ...Array(8).fill(RING)];
+
+test.for<[string, Row[]]>([
+  ['calls of 100 ms', Array(3).fill({ callMs: 100, waits: true })],
+  ['contended slow calls', Array(3).fill({ callMs: 30, threads: 2 })],
+  ['cases that are slow to open', Array(4).fill({ kind: 'lock', threads: 2, openMs: 900 })],
+  ['extra blocks on a slow machine', HEADLINE],
+])('a run with %s keeps its budget, and knows its length after the pilots', async ([, rows]) => {
+  const { runs, tookMs, forecasts } = await measure(rows, { budgetS: 20 });
+  expect(tookMs).toBeLessThan(17_500);
+  expect(Math.min(...runs.map(({ trials }) => trials.length))).toBeGreaterThanOrEqual(6);
+  const errors = forecasts
+    .filter(({ done }) => done >= rows.length)
+    .map(({ totalMs }) => Math.abs(totalMs / tookMs - 1));
+  expect(errors.length).toBeGreaterThanOrEqual(5);
+  expect(Math.max(...errors)).toBeLessThan(0.25);
+});
+
+test.for([1, 2, 3, 4])('with seed %i, the first section is measured first', async (seed) => {
+  const { runs } = await measure([{ ...RING, hasExtraBlocks: true }, RING], { seed });
+  expect(runs[0].trials[0].pos).toBe(0);
+});
+
+test.for([
+  { runs: 1, usedMiB: 0, kept: 4 },
+  { runs: 2, usedMiB: 0, kept: 2 },
+  { runs: 1, usedMiB: 600, kept: 1 },
+])('with 64 threads per case, kept visits stay within the limits: %j', async ({ runs, usedMiB, kept }) => {
+  const workers = new KeptWorkers({ workers: 256, visits: 512, heapBytes: 1024 * MIB });
+  workers.runs = runs;
+  let threads = 0;
+  for (let at = 0; at < 8; at++) {
+    const cell = caseOf({ threads: 64 }, at);
+    await workers.prepare([cell]);
+    threads += 64;
+    expect(threads).toBeLessThanOrEqual(256);
+    const footprint = { sharedBytes: 0, usedBytes: usedMiB * MIB, hasChildren: false };
+    const close = () => {
+      threads -= 64;
+    };
+    await workers.park(cell, { threads: 64, footprint, close } as never);
+  }
+  expect([workers.parked.size, threads]).toEqual([kept, 64 * kept]);
+});
