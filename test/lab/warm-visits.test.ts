@@ -3,6 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { CellSetup, MeasuredCell, ThreadTrial } from '../../src/lab/harness/cell.ts';
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
 import { KeptWorkers } from '../../src/lab/measure/kept-workers.ts';
+import { garbageWarnings } from '../../src/lab/measure/memory-warnings.ts';
 import { type RunProgress, runPlan } from '../../src/lab/measure/run.ts';
 import { settingsFor } from '../../src/lab/plan/budget.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
@@ -25,6 +26,7 @@ interface Row {
   readonly sharedBytes?: number;
   /** In each block. */
   readonly leakedMiB?: number;
+  readonly promotedBytes?: number;
   readonly hasChildren?: true;
 }
 
@@ -63,7 +65,7 @@ async function measure(rows: readonly Row[], { budgetS = 0, slowdownAt = (_ms: n
       leakedMiB = 0,
       hasChildren = false,
     } = rows[params.at];
-    const footprint = { sharedBytes, usedBytes: 0, hasChildren };
+    const footprint = { sharedBytes, usedBytes: 0, promotedBytes: rows[params.at].promotedBytes ?? 0, hasChildren };
     nowMs += openMs;
     open++;
     const trial = async (ms: number): Promise<ThreadTrial[]> => {
@@ -117,6 +119,13 @@ test.for<[string, number, Row]>([
 ])('in six blocks, %s has %i visits', async ([, visits, row]) => {
   const [{ trials }] = (await measure([row])).runs;
   expect([trials.length, new Set(trials.map(({ visit }) => visit)).size]).toEqual([6, visits]);
+});
+
+test('a row whose objects survive collections gets new visits, each with a full warm-up, and a warning', async () => {
+  const { runs } = await measure([{ callMs: 125, promotedBytes: 100 * MIB }, {}]);
+  // Each visit has a first call, and then twelve more fill 1.5 s.
+  expect(runs).toMatchObject([{ visits: 3, warmupTrials: 3 * 13 }, { visits: 1 }]);
+  expect(runs.map((run) => garbageWarnings([run]).length)).toEqual([1, 0]);
 });
 
 test('contended rows keep three visits if their warm-ups exceed the budget', async () => {

@@ -194,11 +194,12 @@ export class OpenCell {
   }
 
   /** What the visit holds besides the workers that it shares with others, as of its last report. */
-  get footprint(): { sharedBytes: number; usedBytes: number; hasChildren: boolean } {
+  get footprint(): { sharedBytes: number; usedBytes: number; promotedBytes: number; hasChildren: boolean } {
     const replies = this.#ownsPool ? this.#workers.flatMap(({ lastReply }) => lastReply ?? []) : [];
     return {
       sharedBytes: (this.#peerMemory ?? [this.#words]).reduce((sum, { byteLength }) => sum + byteLength, 0),
       usedBytes: replies.reduce((sum, { usedBytes }) => sum + usedBytes, 0),
+      promotedBytes: Math.max(0, ...replies.map(({ promotedBytes }) => promotedBytes)),
       hasChildren: replies.some(({ hasChildren }) => hasChildren),
     };
   }

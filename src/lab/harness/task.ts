@@ -20,6 +20,8 @@ export interface Reply {
   readonly heapBytes: number;
   /** The used part of its heap, and its buffers. */
   readonly usedBytes: number;
+  /** How much the old generation of its heap has grown since it last opened a visit. */
+  readonly promotedBytes: number;
   /** It has started a worker or a process. */
   readonly hasChildren: boolean;
 }

@@ -1,6 +1,7 @@
 /** A measured thread. It may have several visits open, and runs one trial at a time until its pool is destroyed. */
 import { subscribe } from 'node:diagnostics_channel';
 import { setImmediate as immediate } from 'node:timers/promises';
+import { getHeapSpaceStatistics } from 'node:v8';
 import { MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { useSources } from '../../kernel/loader/hooks.mjs';
 import type { Command, Mailbox, Reply } from './task.ts';
@@ -8,6 +9,7 @@ import { openVisit, type ThreadVisit } from './thread-visit.ts';
 
 export default async function serve(mailbox: Mailbox): Promise<never> {
   process.setMaxListeners(0); // each instance of the library listens for the thread's exit
+  let openedBytes = 0;
   let hasChildren = false;
   for (const channel of ['worker_threads', 'child_process'])
     subscribe(channel, () => {
@@ -19,6 +21,7 @@ export default async function serve(mailbox: Mailbox): Promise<never> {
     if (command.type === 'open') {
       useSources(command.sources);
       visits.set(command.task.visit, await openVisit(command.task));
+      openedBytes = oldSpaceBytes();
       continue;
     }
     const visit = visits.get(command.visit) as ThreadVisit;
@@ -36,10 +39,15 @@ export default async function serve(mailbox: Mailbox): Promise<never> {
       pinning: visit.pinning(),
       heapBytes: heapTotal,
       usedBytes: heapUsed + external,
+      promotedBytes: oldSpaceBytes() - openedBytes,
       hasChildren,
     };
     mailbox.port.postMessage(reply);
   }
+}
+
+function oldSpaceBytes(): number {
+  return getHeapSpaceStatistics().find((space) => space.space_name === 'old_space')?.space_size ?? 0;
 }
 
 /** Blocks, because an idle event loop would run V8's housekeeping while other workers are measured. */

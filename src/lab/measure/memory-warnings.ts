@@ -1,6 +1,7 @@
-import { counted } from '../../io/counted.ts';
+import { counted, listed } from '../../io/counted.ts';
 import { isMisplaced, memoryDoubt } from '../../results/caveats/placement-doubts.ts';
 import type { Cell, LabResult, Warning } from '../../results/format/schema.ts';
+import type { CellRun } from './visit.ts';
 
 /** Warnings about memory that was requested on a NUMA node and not verified there. */
 export function memoryWarnings(cells: readonly Cell[], machine: LabResult['machine']): Warning[] {
@@ -24,4 +25,14 @@ export function memoryWarnings(cells: readonly Cell[], machine: LabResult['machi
           cure: null,
         };
   });
+}
+
+/** V8 decides in each thread whether to allocate surviving objects in the old generation, which can change a rate fivefold. */
+export function garbageWarnings(runs: readonly CellRun[]): Warning[] {
+  const retaining = runs.filter(({ cell, pace }) => cell.subject.functions && pace?.retainsObjects);
+  const subjects = [...new Set(retaining.map(({ cell }) => cell.subject.spec.name))];
+  if (subjects.length === 0) return [];
+  const message = `Many objects of ${listed(subjects)} survive garbage collections, whose cost can differ severalfold between threads.`;
+  const cure = 'Confirm the result with --thorough, which warms up longer and starts new threads more often.';
+  return [{ code: 'scenario/retained-objects', severity: 'warn', message, evidence: { subjects }, cure }];
 }

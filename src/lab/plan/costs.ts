@@ -93,7 +93,8 @@ export function costsOf(settings: Settings, cell: BenchmarkCase, cpus: number, e
     ? [stops * sleptMs(settings, STOP_MS), stops * AROUND_STOP_MS]
     : [sleptMs(settings, trialMs), AROUND_TRIAL_MS + (slicesOf(settings) - 1) * AROUND_SLICE_MS];
   const isCheap = startMs + laterMs <= CHEAP_FACTOR * trialsPerVisit * trialMs;
-  const lifetime = isCheap || (sharesMemory && dependsOnAddresses(cell)) ? 'blocksPerVisit' : 'blocksPerWarmVisit';
+  const variesByVisit = evidence.pace?.retainsObjects || (sharesMemory && dependsOnAddresses(cell));
+  const lifetime = isCheap || variesByVisit ? 'blocksPerVisit' : 'blocksPerWarmVisit';
   return {
     cell,
     pilotMs: warmupMs(plan, pace) - laterMs,
@@ -103,10 +104,7 @@ export function costsOf(settings: Settings, cell: BenchmarkCase, cpus: number, e
   };
 }
 
-/**
- * Returns whether a new visit changes the result. The cost of a contended cache line depends on its physical address,
- * and so do the conflicts of data in a cache.
- */
+/** The cost of a contended cache line depends on its physical address, and so do the conflicts of data in a cache. */
 function dependsOnAddresses({ threads, placement, subject, megabytes = 0 }: BenchmarkCase): boolean {
   if (megabytes >= AVERAGING_MIB) return false;
   const cpus = placement && !placement.cpus.includes(null) ? new Set(placement.cpus).size : threads;

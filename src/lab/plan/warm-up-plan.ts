@@ -47,11 +47,13 @@ export interface Pace {
   readonly callMs: number;
   /** How long the code was slow in the pilot. It is absent during the pilot. */
   readonly coldMs?: number | undefined;
+  /** Its objects survive garbage collections. V8 then tunes each heap differently, so every visit warms up like a pilot. */
+  readonly retainsObjects?: boolean;
 }
 
 export function warmupMs({ minTrials, minMs, pilotMs, goal, maxMs }: WarmupPlan, pace: Pace): number {
   const { trialMs, callMs, coldMs } = pace;
-  const isPilot = coldMs === undefined;
+  const isPilot = coldMs === undefined || pace.retainsObjects === true;
   const targets = [Math.min(minTrials * trialMs, MARGIN * minMs), isPilot ? pilotMs : MARGIN * coldMs];
   // Only the pilot pursues a goal that is out of reach, because it must find out how long the code is slow.
   if (isPilot || goal.trials * trialMs <= maxMs) targets.push(goal.trials * trialMs);
