@@ -98,7 +98,7 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
    * `figures` accepts outcomes that were added up. Absent: trials are not interrupted.
    */
   readonly sliceable?: true;
-  /** For operations of unknown length: if threads wait or are several, a slice is extended until each finishes about so many. */
+  /** For operations of unknown length: with several threads, or one that waits, a slice is extended to about so many. */
   readonly minSliceOps?: number;
   /**
    * The roles repeat a short operation, count from `isGathered` on, and poll STOP after each operation when constants

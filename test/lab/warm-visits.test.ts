@@ -110,10 +110,10 @@ test.for<[string, number, Row]>([
   ['a user’s single thread', 1, {}],
   ['a user’s row that shares no memory', 1, { threads: 2, sharedBytes: 0 }],
   ['a ring that is cheap to open', 6, { kind: 'ring', threads: 2, backend: 'wasm' }],
-  ['a contended ring', 6, { kind: 'ring', threads: 4 }],
-  ['a contended lock', 6, { kind: 'lock', threads: 2 }],
-  ['a walk through a cache', 6, { kind: 'walk', megabytes: 1 }],
-  ['a user’s contended row', 6, { threads: 2 }],
+  ['a contended ring', 3, { kind: 'ring', threads: 4 }],
+  ['a contended lock', 3, { kind: 'lock', threads: 2 }],
+  ['a walk through a cache', 3, { kind: 'walk', megabytes: 1 }],
+  ['a user’s contended row', 3, { threads: 2 }],
   ['a row that starts workers', 6, { hasChildren: true }],
   ['a row that leaks', 3, { leakedMiB: 100 }],
 ])('in six blocks, %s has %i visits', async ([, visits, row]) => {
@@ -128,8 +128,8 @@ test('a row whose objects survive collections gets new visits, each with a full 
   expect(runs.map((run) => garbageWarnings([run]).length)).toEqual([1, 0]);
 });
 
-test('contended rows keep three visits if their warm-ups exceed the budget', async () => {
-  const { runs } = await measure(Array(8).fill({ threads: 2, callMs: 0.1 }));
+test('cheap cases keep three visits if a slow machine would exceed the budget', async () => {
+  const { runs } = await measure(Array(8).fill({ kind: 'lock', backend: 'wasm', openMs: 400 }));
   expect(runs.map(({ visits }) => visits)).toEqual(Array(8).fill(3));
 });
 
@@ -147,6 +147,7 @@ test.for<[Row, number, number]>([
   [{ callMs: 100 }, 4, 1],
   [{ callMs: 1, threads: 2 }, 6, 20],
   [{ callMs: 1, waits: true }, 6, 20],
+  [{ callMs: 20, waits: true }, 5, 3],
   [{ callMs: 100, threads: 2 }, 1, 4],
 ])('a trial of %j has %i slices of %i calls, and a fast row beside it keeps its own', async ([row, slices, calls]) => {
   const [slow, fast] = (await measure([row, {}])).runs.map(({ trials }) => trials[5]);

@@ -10,6 +10,7 @@ import type { CellRun } from '../../src/lab/measure/run.ts';
 import { Tour } from '../../src/lab/measure/tour.ts';
 import { ownSubjectsOf } from '../../src/lab/plan/own-registry.ts';
 import { type Plan, type PlannedCell, planRun } from '../../src/lab/plan/plan.ts';
+import { SETTINGS } from '../../src/lab/plan/settings.ts';
 import type { Effort, LabSpec } from '../../src/lab/spec.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { whyBelowLimit } from '../../src/results/caveats/limits.ts';
@@ -104,7 +105,7 @@ function runOf(cell: PlannedCell, doing: Doing): CellRun {
   const tour = cell.tour && new Tour(cell.tour, createRandom(1), []);
   for (const { cpus, ns } of tour?.pairs ?? []) ns.push(doing.pairNs?.(...cpus) ?? doing.ns);
   const run = { cell, trials, reports, tour, violations: new Set<string>(), visits: 0, warmupTrials: 12 };
-  return { ...run, profile: new Profile(cell), measuredMs: 0, steady: true, error: null };
+  return { ...run, profile: new Profile(cell, SETTINGS.quick), measuredMs: 0, steady: true, error: null };
 }
 
 function trialOf(cell: PlannedCell, doing: Doing, block: number): MeasuredTrial {

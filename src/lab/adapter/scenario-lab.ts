@@ -36,10 +36,12 @@ export async function scenarioLab(
   // A row that lacks a parameter takes the others' values, since it may share their `setup`.
   const valuesFor = ({ shape }: ScenarioRow): Values =>
     new Map([...values, ...Object.entries(shape.params), ...overrides]);
-  const rows = await Promise.all(found.map((row) => openRow(row, pointsOf(valuesFor(row))[0])));
+  const emptyFunctions = new Set(found.flatMap(({ shape }) => shape.functions.map(emptyFunctionFor)));
+  const [rows, controls] = await Promise.all([
+    Promise.all(found.map((row) => openRow(row, pointsOf(valuesFor(row))[0]))),
+    Promise.all([...emptyFunctions].map(emptySubject)),
+  ]);
   const rowOf = (subject: AnySubject): OpenedRow | undefined => rows.find(({ name }) => name === subject.name);
-  const emptyFunctions = new Set(rows.flatMap(({ shape }) => shape.functions.map(emptyFunctionFor)));
-  const controls = await Promise.all([...emptyFunctions].map(emptySubject));
 
   const operations = rows.some(({ shape }) => shape.countsItems) ? 'items' : 'calls';
   const question = `How many ${operations} per second do the threads complete?`;

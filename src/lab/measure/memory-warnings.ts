@@ -32,7 +32,7 @@ export function garbageWarnings(runs: readonly CellRun[]): Warning[] {
   const retaining = runs.filter(({ cell, pace }) => cell.subject.functions && pace?.retainsObjects);
   const subjects = [...new Set(retaining.map(({ cell }) => cell.subject.spec.name))];
   if (subjects.length === 0) return [];
-  const message = `Many objects of ${listed(subjects)} survive garbage collections, whose cost can differ severalfold between threads.`;
-  const cure = 'Confirm the result with --thorough, which warms up longer and starts new threads more often.';
+  const message = `Many objects of ${listed(subjects)} survive garbage collections, whose cost can differ severalfold between threads and programs.`;
+  const cure = 'Confirm the result in your own program, or keep less data alive in each call.';
   return [{ code: 'scenario/retained-objects', severity: 'warn', message, evidence: { subjects }, cure }];
 }

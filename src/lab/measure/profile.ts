@@ -23,9 +23,11 @@ export class Profile {
   callMs = 0;
   /** An attempt is extended to this length. */
   minAttemptMs = 0;
+  readonly #settings: Settings;
   readonly #pilot: { readonly callMs: number; readonly cpuShare: number }[] = [];
 
-  constructor(cell: PlannedCell) {
+  constructor(cell: PlannedCell, settings: Settings) {
+    this.#settings = settings;
     this.cell = cell;
   }
 
@@ -39,9 +41,11 @@ export class Profile {
     const calls = callCounts(attempt).at(placement.oversubscribed ? -1 : 0) ?? 1;
     this.#pilot.push({ callMs: attempt.durationNs / 1e6 / calls, cpuShare: cpuNs / attempt.durationNs });
     this.callMs = median(this.#pilot.map(({ callMs }) => callMs));
-    // Several threads end an attempt up to one call apart, and work that a thread awaits goes on between attempts.
-    const needsManyCalls = threads > 1 || median(this.#pilot.map(({ cpuShare }) => cpuShare)) < 0.5;
-    this.minAttemptMs = needsManyCalls ? Math.min(MAX_EXTENDED_MS, scenario.spec.minSliceOps * this.callMs) : 0;
+    const enoughCallsMs = scenario.spec.minSliceOps * this.callMs;
+    const isWaiting = median(this.#pilot.map(({ cpuShare }) => cpuShare)) < 0.5;
+    // Several threads end an attempt up to one call apart, and work that a thread awaits may go on between attempts.
+    if (threads > 1) this.minAttemptMs = Math.min(MAX_EXTENDED_MS, enoughCallsMs);
+    else this.minAttemptMs = isWaiting ? Math.min(this.#settings.trialMs, enoughCallsMs) : 0;
   }
 
   /** Unlike a kernel, ordinary JavaScript can overrun an attempt by itself, as in a full garbage collection. */
@@ -50,8 +54,9 @@ export class Profile {
     return (1 - lostShare) * durationNs > STALL_FACTOR * 1e6 * Math.max(plannedMs, this.minAttemptMs, this.callMs);
   }
 
-  /** Returns how many slices make a trial. Long ones are fewer than the rounds. */
-  slices(settings: Settings): number {
+  /** How many slices make a trial. Long ones are fewer than the rounds. */
+  get slices(): number {
+    const settings = this.#settings;
     const rounds = slicesOf(settings);
     const trialMs = Math.max(TRIAL_EXTENSION * settings.trialMs, Math.min(MAX_EXTENDED_MS, rounds * this.callMs));
     return Math.min(rounds, Math.ceil(trialMs / Math.max(this.minAttemptMs, this.callMs)));

@@ -27,6 +27,8 @@ export const AROUND_STOP_MS = 0.6;
 
 /** Opening a case is cheap if it takes at most this many times as long as the trials of a block. */
 const CHEAP_FACTOR = 1.5;
+/** The shortest run then has three visits. */
+const MEDIUM_VISIT_BLOCKS = 2;
 /** So much data has enough pages for their differences to average out. */
 const AVERAGING_MIB = 64;
 
@@ -40,8 +42,8 @@ export interface Costs {
   readonly openMs: number;
   /** Measuring, in each block. */
   readonly trialsMs: number;
-  /** The setting that says how long a visit lasts; `null`: it is closed after its trials. */
-  readonly lifetime: 'blocksPerVisit' | 'blocksPerWarmVisit' | null;
+  /** A visit is short if a new one is cheap, and medium if a new one changes the result. `null`: it cannot stay open. */
+  readonly lifetime: 'short' | 'medium' | 'long' | null;
 }
 
 /** About how long the planned blocks of a run take on the reference machine, given so many CPUs. */
@@ -49,8 +51,10 @@ export function expectedS(settings: Settings, cells: Timed, cpus: number): numbe
   return RUN_S + sum(cells.map((cell) => caseMs(settings, costsOf(settings, cell, cpus)))) / 1000;
 }
 
-export function visitBlocks(settings: Settings, { lifetime }: Costs): number {
-  return (lifetime && (settings[lifetime] ?? settings.blocksPerVisit)) ?? 1;
+export function visitBlocks({ blocksPerVisit = 1, blocksPerWarmVisit }: Settings, { lifetime }: Costs): number {
+  if (lifetime === null) return 1;
+  if (lifetime === 'short' || blocksPerWarmVisit === undefined) return blocksPerVisit;
+  return lifetime === 'long' ? blocksPerWarmVisit : Math.max(blocksPerVisit, MEDIUM_VISIT_BLOCKS);
 }
 
 /** Returns the time of a case in the first so many blocks, with their extra blocks. */
@@ -94,7 +98,7 @@ export function costsOf(settings: Settings, cell: BenchmarkCase, cpus: number, e
     : [sleptMs(settings, trialMs), AROUND_TRIAL_MS + (slicesOf(settings) - 1) * AROUND_SLICE_MS];
   const isCheap = startMs + laterMs <= CHEAP_FACTOR * trialsPerVisit * trialMs;
   const variesByVisit = evidence.pace?.retainsObjects || (sharesMemory && dependsOnAddresses(cell));
-  const lifetime = isCheap || variesByVisit ? 'blocksPerVisit' : 'blocksPerWarmVisit';
+  const lifetime = isCheap ? 'short' : variesByVisit ? 'medium' : 'long';
   return {
     cell,
     pilotMs: warmupMs(plan, pace) - laterMs,

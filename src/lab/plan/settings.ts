@@ -15,7 +15,7 @@ export interface Settings {
   readonly budgetMs?: number;
   /** A visit stays open for so many blocks, with their extra blocks. Absent: for one. */
   readonly blocksPerVisit?: number;
-  /** It takes the place of `blocksPerVisit` for the cases that are kept warm (costs.ts). */
+  /** It takes the place of `blocksPerVisit` for the cases that are kept warm (costs.ts). Absent: none is. */
   readonly blocksPerWarmVisit?: number;
   /** In each block. */
   readonly trialsPerVisit: number;

@@ -30,7 +30,7 @@ function simulate(spread: number, seed = 3): CellRun[] {
   const random = createRandom(seed);
   return calibration.plan.cells.map((cell) => ({
     cell,
-    profile: new Profile(cell),
+    profile: new Profile(cell, calibration.settings),
     trials: Array.from({ length: calibration.settings.blocks }, (_, block) =>
       trialOf(cell, block, 1e6 * spread ** random.next()),
     ),
