@@ -27,6 +27,7 @@ interface Row {
   /** In each block. */
   readonly leakedMiB?: number;
   readonly promotedBytes?: number;
+  readonly hangs?: true;
   readonly hasChildren?: true;
 }
 
@@ -50,7 +51,10 @@ function caseOf(row: Row, at = 0): PlannedCell {
   };
 }
 
-async function measure(rows: readonly Row[], { budgetS = 0, slowdownAt = (_ms: number): number => 1, seed = 1 } = {}) {
+async function measure(
+  rows: readonly Row[],
+  { budgetS = 0, isQuick = true, slowdownAt = (_ms: number): number => 1, seed = 1 } = {},
+) {
   let nowMs = 0;
   let open = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
@@ -68,7 +72,12 @@ async function measure(rows: readonly Row[], { budgetS = 0, slowdownAt = (_ms: n
     const footprint = { sharedBytes, usedBytes: 0, promotedBytes: rows[params.at].promotedBytes ?? 0, hasChildren };
     nowMs += openMs;
     open++;
+    let attempts = 0;
     const trial = async (ms: number): Promise<ThreadTrial[]> => {
+      if (rows[params.at].hangs && attempts++ === 5) {
+        nowMs += 1000;
+        throw new Error('It hangs.');
+      }
       const eachMs = callMs * slowdownAt(nowMs);
       const ops = Math.ceil(ms / eachMs);
       const endNs = BigInt(Math.round(1e6 * ops * eachMs));
@@ -95,7 +104,7 @@ async function measure(rows: readonly Row[], { budgetS = 0, slowdownAt = (_ms: n
   const cells = rows.map(caseOf);
   const [headline, others] = [true, undefined].map((flag) => cells.filter((cell) => cell.hasExtraBlocks === flag));
   const sections = [headline, others].filter(({ length }) => length > 0).flatMap((own) => planOf(own).sections);
-  const settings = settingsFor(budgetS ? 'default' : 'quick', cells, 2, budgetS || undefined);
+  const settings = settingsFor(budgetS || !isQuick ? 'default' : 'quick', cells, 2, budgetS || undefined);
   const { signal } = new AbortController();
   const options = { openCell, hasBudget: budgetS > 0 };
   const runs = await runPlan({ ...planOf(cells), sections }, new Map(), settings, seed, progress, signal, options);
@@ -172,6 +181,19 @@ test.for<[string, Row[]]>([
   expect(errors.length).toBeGreaterThanOrEqual(5);
   expect(Math.max(...errors)).toBeLessThan(0.25);
 });
+
+test('the time left does not expect a failed row to hang again', async () => {
+  const { tookMs, forecasts } = await measure([{ hangs: true }, {}]);
+  expect(forecasts[1].totalMs / tookMs).toBeCloseTo(1, 1);
+});
+
+test.for([1e-4, 1])(
+  'the default preset gives rows with calls of %d ms the blocks that it announces',
+  async (callMs) => {
+    const { runs } = await measure([{ callMs }, { callMs }], { isQuick: false });
+    expect(runs[0].trials).toHaveLength(16);
+  },
+);
 
 test.for([1, 2, 3, 4])('with seed %i, the first section is measured first', async (seed) => {
   const { runs } = await measure([{ ...RING, hasExtraBlocks: true }, RING], { seed });

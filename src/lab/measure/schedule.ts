@@ -11,7 +11,7 @@ import type { Settings } from '../plan/settings.ts';
 /** Repeats may add this share to the time of a run. The disturbance itself lengthens the run too. */
 const MAX_EXTRA_TIME = 0.3;
 
-/** What a case has spent on opening and warming up in its turn, and how much of that only a pilot takes. */
+/** What a case has spent on opening, warming up or failing in its turn, and how much of that only a pilot takes. */
 export type Spent = Pick<Costs, 'cell' | 'lifetime' | 'pilotMs'> & { readonly setupMs: number };
 
 interface Account {
@@ -45,11 +45,12 @@ export class Schedule {
 
   /** The cases of a group share the time since the last group, apart from repeats and their own setup. */
   endGroup(visits: readonly Spent[]): void {
+    const measured = visits.filter(({ cell }) => this.#accounts.has(cell));
     const nowMs = this.elapsedMs() - this.repeatsMs;
-    const trialsMs = (nowMs - this.#accountedMs - sum(visits.map(({ setupMs }) => setupMs))) / visits.length;
+    const trialsMs = (nowMs - this.#accountedMs - sum(visits.map(({ setupMs }) => setupMs))) / measured.length;
     this.#accountedMs = nowMs;
     this.#begunBlocks = this.block + 1;
-    for (const { cell, setupMs, pilotMs, lifetime } of visits) {
+    for (const { cell, setupMs, pilotMs, lifetime } of measured) {
       const account = this.#accounts.get(cell) as Account;
       const isPlanned = account.turns === 0 ? this.reopens(cell) : account.costs.lifetime === null;
       if (isPlanned) account.openMs.push(Math.max(0, setupMs - pilotMs));
@@ -58,6 +59,10 @@ export class Schedule {
       account.turns++;
       account.costs = { cell, pilotMs, openMs: typical(account.openMs), trialsMs: typical(account.trialsMs), lifetime };
     }
+  }
+
+  drop(failed: Costs['cell']): void {
+    this.#accounts.delete(failed);
   }
 
   endBlock(): void {

@@ -16,7 +16,7 @@ export interface Settings {
   /** A visit stays open for so many blocks, with their extra blocks. Absent: for one. */
   readonly blocksPerVisit?: number;
   /** It takes the place of `blocksPerVisit` for the cases that are kept warm (costs.ts). Absent: none is. */
-  readonly blocksPerWarmVisit?: number;
+  readonly blocksPerWarmVisit?: number | undefined;
   /** In each block. */
   readonly trialsPerVisit: number;
   readonly trialMs: number;
