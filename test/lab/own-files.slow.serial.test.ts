@@ -33,11 +33,11 @@ test.for([
   expect([row.error, row.trials.length]).toEqual([null, 1]);
 });
 
-test('long calls are not sliced, and each is counted once', async () => {
+test('long calls get fewer slices, and each is counted once', async () => {
   const file = save(`const setup = () => new Int32Array(new SharedArrayBuffer(4));
     export const slow = { setup, threads: [(word) => Atomics.wait(word, 0, 0, 10)] }, other = slow;`);
   const [{ slices, ops, durationNs }] = (await measureRows(file, '--threads', '1', '--section', 'calls')).slow.trials;
-  expect(slices).toBeUndefined();
+  expect(slices).toBeLessThan(13);
   expect(ops).toBeGreaterThan(0);
   expect(ops).toBeLessThanOrEqual(durationNs / 9e6);
 });

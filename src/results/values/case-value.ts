@@ -51,12 +51,14 @@ const PERIODS = 3;
  */
 export function clusteringsOf(cells: readonly Cell[], blocks: readonly number[]): (number | undefined)[][] {
   const visited = cells.filter((cell) => cell.trials[0]?.visit !== undefined && !isSeries(cell));
-  if (visited.length === 0) return [];
-  const byVisit = visited.map(({ trials }) => {
-    const visits = new Map(trials.map(({ block, visit }) => [block, visit]));
-    return blocks.map((block) => visits.get(block));
+  return visited.flatMap(({ trials }) => {
+    const visitOf = new Map(trials.map(({ block, visit }) => [block, visit]));
+    const visits = blocks.map((block) => visitOf.get(block));
+    // A period consists of whole visits, if there are enough of them.
+    const units = new Set(visits).size >= PERIODS ? visits : blocks;
+    const order = [...new Set(units)];
+    return [visits, units.map((unit) => Math.floor((PERIODS * order.indexOf(unit)) / order.length))];
   });
-  return [...byVisit, blocks.map((_, at) => Math.floor((PERIODS * at) / blocks.length))];
 }
 
 /** The quotient of two printed values, with the interval of a test of that ratio, widened if it does not contain the quotient. */
