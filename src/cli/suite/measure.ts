@@ -2,6 +2,7 @@
 import { dirname } from 'node:path';
 import { type MeasureOptions, measureLab, type PlannedLab, planLab } from '../../lab/measure/measure.ts';
 import type { RunProgress } from '../../lab/measure/run.ts';
+import { MIN_VISITS } from '../../lab/plan/budget.ts';
 import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
 import { calibratedFloor } from '../lab/calibrated-floor.ts';
 import { runProgress } from '../lab/run-progress.ts';
@@ -55,7 +56,11 @@ function shortened(planned: PlannedLab): PlannedLab {
   const { settings } = planned;
   if (!settings.timed) return planned;
   const timed = {
-    ...settings.timed,
+    // Visits are not cut short, because an oversubscribed case can still speed up in its third trial.
+    minBlocks: Math.max(
+      settings.timed.minBlocks,
+      Math.min(settings.blocks, MIN_VISITS * (settings.blocksPerVisit ?? 1)),
+    ),
     ms: Math.min(settings.timed.ms, USUAL_MS),
     maxBlocks: Math.min(settings.timed.maxBlocks, MAX_BLOCKS),
   };
