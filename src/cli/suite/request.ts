@@ -33,7 +33,7 @@ export const FLAGS = {
   labs: { type: 'list', what: 'measure these labs instead, such as latency,locks' },
   budget: {
     type: 'string',
-    what: `time budget in seconds, shared equally by the labs (default: at most ${LAB_BUDGET_S} for each)`,
+    what: `time budget in seconds, shared equally by the labs (default ${LAB_BUDGET_S} for each)`,
   },
   runs: {
     type: 'string',
