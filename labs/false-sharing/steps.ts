@@ -6,6 +6,7 @@ import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { statedValue } from '../../src/results/text/figure-text.ts';
+import { undecidedOf } from '../../src/results/text/undecided.ts';
 import { cellsOf } from '../../src/results/text/words.ts';
 import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { knee } from '../../src/stats/knee.ts';
@@ -88,6 +89,8 @@ export function paddingSentence([ratio]: readonly Figure[], found: Findings): st
   const [near, far] = stridesOf(ratio, found);
   const what = curvesOf(found).find(({ rows }) => rows[0].cell.id === ratio.cells[0])?.what;
   const cost = `at ${near} bytes, ${what} take ${statedValue(ratio)} as long as at ${far} in ${backendOfFigure(ratio, found)}`;
+  const undecided = isSignificant(ratio, found) ? undefined : undecidedOf(ratio, cellsOf(found.record));
+  if (undecided && !undecided.isInverted) return `False sharing may be costly here: ${cost}${undecided.caveat}`;
   if (!isSignificant(ratio, found) || ratio.estimate < 1) return `False sharing has no significant cost here: ${cost}`;
   return `Keep the variables of different threads at least ${farEnough(found)[0]?.estimate ?? far} bytes apart: ${cost}`;
 }

@@ -12,6 +12,7 @@ import {
   type Verdict,
 } from '../../src/lab.ts';
 import { hasBuiltInCosts } from '../../src/results/caveats/model-error.ts';
+import { undecidedPredicate } from '../../src/results/text/undecided.ts';
 import { BANDWIDTH, isLocal, memoryRows } from './memories.ts';
 import { handoffContrast, handoffsOn, locksOn, numaLocksOverQueue } from './nodes.ts';
 
@@ -68,12 +69,13 @@ export const overview: OverviewSpec = {
   ],
 };
 
-function remoteLatency({ figure, direction, of, than }: Verdict, { record }: Findings): Statement {
+function remoteLatency({ figure, direction, undecided, of, than }: Verdict, { record }: Findings): Statement {
   const comparison = `load from remote memory takes ${statedValue(figure)} as long as from local memory`;
   if (of.simulated) {
     const source = hasBuiltInCosts(record) ? 'published measurements' : 'the machine’s profile';
     return { sentence: `A ${comparison}: that is an input of the simulation, from ${source}` };
   }
+  if (undecided) return { sentence: `A load from local memory ${undecidedPredicate(undecided, 'from remote memory')}` };
   if (direction === 'unclear')
     return { sentence: 'A load from remote memory is not clearly slower than from local memory' };
   return {
@@ -82,10 +84,12 @@ function remoteLatency({ figure, direction, of, than }: Verdict, { record }: Fin
   };
 }
 
-function localBandwidth({ figure, direction, of }: Verdict): Statement {
+function localBandwidth({ figure, direction, undecided, of }: Verdict): Statement {
+  const local = `With ${counted(of.threads, 'thread')}, reading local memory`;
+  if (undecided) return { sentence: `${local} ${undecidedPredicate(undecided, 'reading remote memory')}` };
   const comparison = direction === 'unclear' ? 'not clearly faster than' : `${statedValue(figure)} as fast as`;
   return {
-    sentence: `With ${counted(of.threads, 'thread')}, reading local memory is ${comparison} reading remote memory`,
+    sentence: `${local} is ${comparison} reading remote memory`,
     cause: 'Remote reads must also pass through the interconnect.',
   };
 }

@@ -8,6 +8,7 @@ import {
   type TakeawaySpec,
   type Verdict,
 } from '../../src/lab.ts';
+import { undecidedPredicate } from '../../src/results/text/undecided.ts';
 import { type CpuPlace, placesByCpu } from '../../src/results/values/cpu-order.ts';
 import { lacksPlacements } from './places.ts';
 
@@ -21,7 +22,11 @@ const DRAWBACKS: Readonly<Record<string, (places: readonly CpuPlace[]) => number
 };
 
 /** @param work - `a ring between 2 threads`. */
-export function whetherPinningPays(work: string, { figure, direction, of, than }: Verdict, found: Findings): Statement {
+export function whetherPinningPays(
+  work: string,
+  { figure, direction, undecided, of, than }: Verdict,
+  found: Findings,
+): Statement {
   const ratio = statedValue(figure);
   if (direction === 'gain')
     return {
@@ -30,6 +35,7 @@ export function whetherPinningPays(work: string, { figure, direction, of, than }
     };
   if (direction === 'loss')
     return { sentence: `Pinning slows down ${work}: it takes ${of.value}, against ${than.value} unpinned` };
+  if (undecided) return { sentence: `Pinned, ${work} ${undecidedPredicate(undecided, 'unpinned')}` };
   if (figure.high === null) return { sentence: `This run has too few trials to tell whether pinning pays for ${work}` };
   if (figure.high <= 1 + found.floor) return { sentence: `Pinning gains nothing for ${work}` };
   return { sentence: `Pinning gives no clear speedup or slowdown for ${work}` };

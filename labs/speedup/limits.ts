@@ -13,6 +13,7 @@ import {
   type Verdict,
   versus,
 } from '../../src/lab.ts';
+import { undecidedPredicate } from '../../src/results/text/undecided.ts';
 import { MAX_TIE_RATIO } from '../../src/results/values/contest.ts';
 import { workShares } from '../../src/results/values/work-shares.ts';
 import { countOf, type Resource, resourcesOf, type Stage, stagesOf } from './stages.ts';
@@ -29,13 +30,14 @@ export const ONE_THREAD = {
 /** From this share of the ideal speedup on, the number of CPUs is the limit. */
 const MIN_LINEAR_EFFICIENCY = 0.9;
 
-export function wholeSpeedup({ figure, direction, of }: Verdict, found: Findings): Statement {
+export function wholeSpeedup({ figure, direction, undecided, of }: Verdict, found: Findings): Statement {
   const resources = resourcesOf(found, of);
   const cores = resources.length - countOf('sibling', resources);
   const slow = countOf('slow core', resources);
   const hardware = slow > 0 ? `${cores - slow} fast and ${counted(slow, 'slow core')}` : counted(cores, 'core');
   const isNotable = of.placement.pinned && (slow > 0 || resources.includes('sibling'));
   const threads = `${of.threads} threads${isNotable ? ` on ${hardware}` : ''}`;
+  if (undecided) return { sentence: `At the Mandelbrot set, ${threads} ${undecidedPredicate(undecided, 'one')}` };
   if (direction === 'unclear') return { sentence: `${threads} are not clearly faster than one at the Mandelbrot set` };
 
   const sentence = `${threads} compute the Mandelbrot set ${statedValue(figure)} as fast as one`;
@@ -99,10 +101,11 @@ const ADDED: Readonly<Record<Resource, string>> = {
 
 /** @param ending - that of a verb whose subject is the added CPUs. */
 function effect(found: Findings, from: SummaryRow, to: SummaryRow, ending: string): string {
-  const { kind, figure } = versus(found, to, from);
+  const { kind, figure, undecided } = versus(found, to, from);
   if (kind === 'gain') return `add${ending} another ${statedValue(figure)}`;
   if (kind === 'loss') return `lower${ending} it to ${speedupText(found, to)}`;
   if (to.cell.simulated) return `change${ending} it by less than the model’s error`;
+  if (undecided) return `${undecided.isInverted ? 'lost' : 'added'} ${undecided.factor}${undecided.caveat}`;
   return `make${ending} no clear difference`;
 }
 

@@ -2,7 +2,7 @@
 import type { EventcountSpec } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Quantity } from '../../src/lab/conclude/quantities.ts';
-import { FEWEST_BLOCKS } from '../../src/results/caveats/doubts.ts';
+import { minBlocksOf } from '../../src/results/caveats/doubts.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { cpuNsByBlock, typicalCpuNs } from '../../src/results/values/cpu-per-operation.ts';
 import { pairedRatio } from '../../src/stats/ratio.ts';
@@ -22,7 +22,7 @@ export const CPU_TIME: Quantity = {
     const [own, other] = [row, than].map(({ cell }) => cpuNsByBlock(cell));
     if (own === null || other === null) return null;
     const common = [...own.keys()].filter((block) => other.has(block));
-    if (common.length < FEWEST_BLOCKS) return null;
+    if (common.length < minBlocksOf(row.cell)) return null;
     const [a, b] = [own, other].map((of) => common.map((block) => of.get(block) ?? []));
     return pairedRatio(a, b, resampling);
   },

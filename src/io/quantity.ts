@@ -71,6 +71,13 @@ export function shortDuration(ns: number): string {
   return `${twoDigits(ns / divisor)} ${unit}`;
 }
 
+/** `140/s`, `17 k/s`, `1,200 M/s` */
+export function shortRate(perSecond: number): string {
+  const rounded = Number(perSecond.toPrecision(2));
+  if (rounded >= 1e6) return `${twoDigits(perSecond / 1e6)} M/s`;
+  return rounded >= 1e3 ? `${twoDigits(perSecond / 1e3)} k/s` : `${twoDigits(perSecond)}/s`;
+}
+
 /** `1.4x`, `37x` */
 export function shortTimes(ratio: number): string {
   return `${twoDigits(ratio)}x`;

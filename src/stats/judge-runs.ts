@@ -10,7 +10,7 @@ import type { Verdict } from './verdict.ts';
  */
 export const FEWEST_RUNS = 5;
 
-/** With so many, the ratios within a series get confidence intervals too. */
+/** With so many, a side still has enough if one of its runs is lost. */
 export const RECOMMENDED_RUNS = 6;
 
 /** A difference counts if equal sides would show it in less than 1 % of comparisons, … */

@@ -8,8 +8,8 @@ const MOST_RUNS = 1000;
 /**
  * Turns an interval into a verdict. Ratios in the band [1 / (1 + floor), 1 + floor] also occur between identical cells
  * on this machine. An interval entirely above the band means faster, below it slower, inside it same, anything else
- * inconclusive. Do not call it with fewer than six values per side, for which intervals are too short (see
- * `bootstrapMedian`): report inconclusive instead.
+ * inconclusive. Do not call it with the interval of fewer than six blocks or three runs, which is too short:
+ * report inconclusive instead.
  *
  * @param ratio - the speedup; above 1 means faster.
  * @param floor - the noise floor as a share, 0.03 for 3 %.

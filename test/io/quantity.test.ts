@@ -8,6 +8,7 @@ import {
   percent,
   ratioText,
   scaleFor,
+  shortRate,
   significant,
   withInterval,
 } from '../../src/io/quantity.ts';
@@ -65,4 +66,14 @@ test('intervals', () => {
 test('shares', () => {
   expect(percent(0.031)).toBe('3.1 %');
   expect(percent(0.16)).toBe('16 %');
+});
+
+test('a rate gets its prefix after rounding', () => {
+  expect([140, 999, 17_000, 996_000, 1.2e9].map(shortRate)).toEqual([
+    '140/s',
+    '1.0 k/s',
+    '17 k/s',
+    '1.0 M/s',
+    '1,200 M/s',
+  ]);
 });

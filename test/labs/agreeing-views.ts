@@ -18,18 +18,22 @@ import { registry } from './invented-runs.ts';
 const labs = await findLabs();
 
 const NS_PER_UNIT: Record<string, number> = { ns: 1, µs: 1e3, ms: 1e6, s: 1e9 };
+const MILLIONS_PER_UNIT: Record<string, number> = { 'k/s': 1e-3, '/s': 1e-6 };
 const RATIO = /[\d.,]+x(?= as)/g;
 /** These numbers come from the topology; hardware-answers.slow.test.ts checks them. */
 const CPU_COUNT = /\d+ (?:fast |slow |remote |more )?(?:core|SMT sibling)/g;
 
 /** The least and the most time that a printed value of two digits can stand for, in a unit that its table shares. */
 function timesOf(text: string): [number, number] | undefined {
-  const [, digits, unit] = /^~?([\d.,]+) ?(ns|µs|ms|s|x|M\/s|GB\/s)$/.exec(text) ?? [];
+  const [, digits, unit] = /^~?([\d.,]+) ?(ns|µs|ms|s|x|[kM]?\/s|GB\/s)$/.exec(text) ?? [];
   if (digits === undefined) return undefined;
   const value = Number(digits.replaceAll(',', ''));
   const error = 0.5 * 10 ** (Math.floor(Math.log10(value)) - 1);
   const scale = NS_PER_UNIT[unit];
-  return scale ? [scale * (value - error), scale * (value + error)] : [1 / (value + error), 1 / (value - error)];
+  const rate = MILLIONS_PER_UNIT[unit] ?? 1;
+  return scale
+    ? [scale * (value - error), scale * (value + error)]
+    : [1 / rate / (value + error), 1 / rate / (value - error)];
 }
 
 function printedTimes(tables: readonly OverviewTable[], id: string): [number, number][] {

@@ -68,7 +68,7 @@ test('a curve that ends before the machine’s CPUs says so, and only many CPUs 
 describe.for(['locks', 'barriers', 'counters', 'rwlocks', 'structures', 'delegation', 'speedup', 'ringbuf'])(
   '%s',
   (lab) => {
-    test(`with the seed ${SEED}, no sentence has a factor if every comparison is inconclusive`, () => {
+    test(`with the seed ${SEED}, no factor lacks its interval if every comparison is inconclusive`, () => {
       const random = createRandom(SEED);
       const { record } = inventedScreen(lab, { shape: { coresPerL3: 4 } }, () => {
         // Estimates differ by up to 1.4x. Two cases have the same noise only by chance, and then differ by less than the noise floor.
@@ -81,7 +81,7 @@ describe.for(['locks', 'barriers', 'counters', 'rwlocks', 'structures', 'delegat
         record.answers[0]?.note,
         ...(record.takeaways ?? []).map(({ answer }) => answer),
       ];
-      expect(sentences.join('\n').match(/.*\dx as (?:fast|long|slow).*/g) ?? []).toEqual([]);
+      expect(sentences.join('\n').match(/.*\dx as (?:fast|long|slow)(?![^;\n]*95 % CI).*/g) ?? []).toEqual([]);
     });
 
     test('an interrupted run without confidence intervals gives no advice', () => {

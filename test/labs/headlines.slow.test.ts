@@ -89,7 +89,7 @@ describe('the advice that a user’s lab declares', () => {
 
   test('keeps the default if noise hides a large difference', () => {
     const record = advised({ 'spsc-cached/js': 10, 'spsc-lamport/js': 15 }, 'spsc-lamport');
-    expect(record.headline).toMatch(/^No recommendation .* too noisy to tell/);
+    expect(record.headline).toMatch(/^No recommendation .* 1\.5x .* too noisy/);
   });
 
   test('says so if only the other backend was measured', () => {

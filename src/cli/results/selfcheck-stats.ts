@@ -9,12 +9,14 @@ import { NOISE_MODELS, recordSides } from '../../compare/noise-models.ts';
 import { placesOf, planCosts } from '../../compare/plan-tables.ts';
 import { readSides } from '../../compare/read-sides.ts';
 import { checkGates, checkVerdicts, type EqualSides, GATE_CASES, PLANTED } from '../../compare/selfcheck.ts';
+import { checkSeries, SERIES_PLANTED } from '../../compare/selfcheck-series.ts';
 import { counted } from '../../io/counted.ts';
 import { percent } from '../../io/quantity.ts';
 import { table } from '../../io/table.ts';
 import { ASSUMED_FLOOR } from '../../results/caveats/noise-floor.ts';
 import { EXCLUDED_SLOWDOWN, FEWEST_RUNS } from '../../stats/judge-runs.ts';
 import { createRandom } from '../../stats/random.ts';
+import { MIN_SERIES_RUNS } from '../../stats/series-ratio.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { type Flags, seedOf } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
@@ -80,8 +82,23 @@ async function run(args: Arguments): Promise<number> {
   const head = ['noise', 'gates', 'false alarm', 'inconclusive', `${slow} found`, `${slow} passed`];
   for (const line of table([head, ...gates])) output.line(line);
   output.line();
+  printSeries(output, seed);
   for (const { name, what } of NOISE_MODELS) paragraph(output, `${name}: ${what}`);
   return EXIT.done;
+}
+
+function printSeries(output: Output, seed: number): void {
+  paragraph(
+    output,
+    `Two rows of a lab in a series of ${MIN_SERIES_RUNS} runs, with identical code and with a difference of ${SERIES_PLANTED}x.`,
+  );
+  output.line();
+  const rows = NOISE_MODELS.map((model) => {
+    const { falseVerdicts, found } = checkSeries(model, COMPARISONS, ASSUMED_FLOOR, createRandom(seed));
+    return [model.name, String(COMPARISONS), shareText(falseVerdicts), shareText(found)];
+  });
+  for (const line of table([['noise', 'series', 'false', 'found'], ...rows])) output.line(line);
+  output.line();
 }
 
 /** Two series of a lab, one after the other, as before and after a change. */

@@ -5,6 +5,7 @@ import { isControl } from '../../results/caveats/ranking-rule.ts';
 import type { Figure } from '../../results/format/schema.ts';
 import { speedupClause } from '../../results/text/advice-text.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
+import { cellsOf } from '../../results/text/words.ts';
 import { contestOf, MAX_TIE_RATIO } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings } from '../conclude/findings.ts';
@@ -69,7 +70,12 @@ export function adviceByThreads<S extends AnySubject>(
     `${listed(own.map(({ chosen }) => countIn(spec.table, chosen.cell)))} ${spec.table.countedBy ?? 'threads'}`;
   const groups = [...Map.groupBy(choices, (choice) => nameOf(choice.chosen, choice))];
   const uses = groups.map(([name, own]) => `${name} with ${countsText(own)}`).join(', and ');
-  const reason = speedupClause(last.gain, nameOf(last.challenger, last), nameOf(last.usual, last));
+  const reason = speedupClause(
+    last.gain,
+    nameOf(last.challenger, last),
+    nameOf(last.usual, last),
+    cellsOf(found.record),
+  );
   const headline = `As the ${spec.noun}${spec.workload ? ` for ${spec.workload}` : ''}, use ${uses}: with ${countsText([last])}, ${reason}`;
   const alternatives = choices.filter(({ chosen, usual }) => chosen !== usual);
   const notes = [...new Set(alternatives.flatMap(({ chosen }) => spec.riskOf?.(found.subject(chosen) as S) ?? []))];

@@ -54,6 +54,6 @@ function findingIn(found: Findings, tableName: string, column: readonly Placed[]
   const figure = speedupOf(record, faster.row, slower.row);
   if (figure === undefined) return undefined;
   const threads = Math.max(base.threads, rival.row.cell.threads); // a sequential baseline has one
-  const text = `In “${tableName}” with ${counted(threads, 'thread')}, ${speedupClause(figure, faster.name, slower.name)}.`;
+  const text = `In “${tableName}” with ${counted(threads, 'thread')}, ${speedupClause(figure, faster.name, slower.name, cellsOf(record))}.`;
   return { sentence: withCaveats(text, [figure], cellsOf(record)), figure, table: baseline.table };
 }

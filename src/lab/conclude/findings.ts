@@ -1,6 +1,6 @@
 /** A finished record, asked by what its subjects say about themselves: what advice, answers and claims are made from. */
 import type { AnySubject, Backend, Params } from '../../contract.ts';
-import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
+import { minBlocksOf } from '../../results/caveats/doubts.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
@@ -149,7 +149,7 @@ export class Findings {
     const ratio = isRate
       ? ratioOfRatios([a, b], [c, d], this.resampling)
       : ratioOfRatios([b, a], [d, c], this.resampling);
-    return common.length >= FEWEST_BLOCKS ? ratio : { estimate: ratio.estimate, low: null, high: null };
+    return common.length >= minBlocksOf(cells[0]) ? ratio : { estimate: ratio.estimate, low: null, high: null };
   }
 
   /** One row, or one in terms of another, as a figure; none where it is not known. */

@@ -1,5 +1,5 @@
 /** An interrupted run gives advice only if it has measured enough to support it. */
-import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
+import { minBlocksOf } from '../../results/caveats/doubts.ts';
 import type { Cell, Figure, LabResult } from '../../results/format/schema.ts';
 import { outcomeOfGain } from '../../results/values/contest.ts';
 
@@ -12,6 +12,6 @@ export function canAdvise(record: LabResult, figures: readonly Figure[]): boolea
   return repeated.every(hasInterval) && !figures.some(isInconclusive);
 }
 
-function hasInterval({ trials }: Cell): boolean {
-  return new Set(trials.map(({ block }) => block)).size >= FEWEST_BLOCKS;
+function hasInterval(cell: Cell): boolean {
+  return new Set(cell.trials.map(({ block }) => block)).size >= minBlocksOf(cell);
 }

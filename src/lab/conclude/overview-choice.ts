@@ -3,6 +3,8 @@ import { counted } from '../../io/counted.ts';
 import { isControl } from '../../results/caveats/ranking-rule.ts';
 import type { Advice, Figure, Overview } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
+import { undecidedOf } from '../../results/text/undecided.ts';
+import { type Cells, cellsOf } from '../../results/text/words.ts';
 import { isClearGain, speedupOf } from '../../results/values/contest.ts';
 import { isObject } from '../subject-predicates.ts';
 import { situation } from './advise.ts';
@@ -54,7 +56,7 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
   const rowName = object.name === spec.name ? '' : ` Its row here is ${object.name}.`;
   const standIn = isMeasured ? rowName : ` It was not measured; the closest row is ${object.name}.`;
   const costOf = isMeasured ? 'it' : object.name;
-  const cost = `${object.lead ?? `With ${counted(threads, 'thread')}`}, ${costClause(costOf, rivals[0], faster)}`;
+  const cost = `${object.lead ?? `With ${counted(threads, 'thread')}`}, ${costClause(costOf, rivals[0], faster, cellsOf(record))}`;
   const sentence = `In a program, use ${spec.name}: ${spec.reason}.${standIn} ${cost}.`;
   const choice = { sentence, cell: id, code, table: object.table };
   const over = rivals.find(({ row }) => row.cell.subject === spec.over);
@@ -80,10 +82,12 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
 }
 
 /** @param faster - the fastest of the rows that are clearly faster than the object. */
-function costClause(name: string, fastest: Rival, faster: Rival | undefined): string {
+function costClause(name: string, fastest: Rival, faster: Rival | undefined, cells: Cells): string {
   if (faster !== undefined)
     return `${name} takes ${statedValue(faster.gain)} as long as ${faster === fastest ? 'the fastest row, ' : ''}${faster.name}`;
   if (fastest.gain.estimate <= 1) return `${name} is the fastest row`;
+  const undecided = undecidedOf(fastest.gain, cells);
+  if (undecided) return `the fastest row, ${fastest.name}, measured ${undecided.factor} as fast${undecided.caveat}`;
   const verdict = fastest.row.cell.simulated ? 'leads by less than the simulation’s error' : 'is not clearly faster';
   return `the fastest row, ${fastest.name}, ${verdict}`;
 }

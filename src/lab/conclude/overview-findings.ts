@@ -4,6 +4,7 @@ import { IDLE_MACHINE, isDistorted, lostShareOf } from '../../results/caveats/di
 import { withCaveats } from '../../results/caveats/figure-caveats.ts';
 import type { Figure, Finding } from '../../results/format/schema.ts';
 import { statedClause, statedValue } from '../../results/text/figure-text.ts';
+import { undecidedOf } from '../../results/text/undecided.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import { type Direction, directionOf } from '../../results/values/contest.ts';
 import { lacksSecondCore } from '../plan/placement-needs.ts';
@@ -20,6 +21,8 @@ const MAX_FINDINGS = 3;
 interface Weighed extends Finding {
   /** A gain is what the lab expects. Every answer to a question ranks as one. */
   readonly direction: Direction;
+  /** It is unclear, but gives its measured factor. */
+  readonly hasFactor?: boolean;
 }
 
 /** Returns every finding whose two values the tables have: the confirmed ones, the reversed ones, then the unclear ones. */
@@ -36,11 +39,11 @@ export function weighFindings(
   return [...gain, ...loss, ...unclear];
 }
 
-/** Returns those that the screen states. If no comparison is decided, that is the first, whose sentence says so. */
+/** Returns those that the screen states. If none is decided or gives a factor, that is the first, whose sentence says so. */
 export function statedFindings(weighed: readonly Weighed[]): Finding[] {
-  const decided = weighed.filter(({ direction }) => direction !== 'unclear');
-  const stated = decided.length === 0 ? weighed.slice(0, 1) : decided.slice(0, MAX_FINDINGS);
-  return stated.map(({ direction: _, ...finding }) => finding);
+  const notable = weighed.filter(({ direction, hasFactor }) => direction !== 'unclear' || hasFactor);
+  const stated = notable.length === 0 ? weighed.slice(0, 1) : notable.slice(0, MAX_FINDINGS);
+  return stated.map(({ direction: _direction, hasFactor: _hasFactor, ...finding }) => finding);
 }
 
 /** Returns those that the screen states for a user's experiment. Its findings get the lab's cause for the same two cases. */
@@ -84,7 +87,9 @@ function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weig
   const clause = statedClause(stated, cellsOf(record), floor);
   const { name } = grids[table].spec;
   const sentence = finish(direction === 'loss' ? `Unexpectedly, ${clause} (${name})` : `${name}: ${clause}`);
-  return { sentence, figure: stated, table, direction };
+  const hasFactor =
+    direction === 'unclear' && figure.cells.length > 1 && undecidedOf(figure, cellsOf(record)) !== undefined;
+  return { sentence, figure: stated, table, direction, hasFactor };
 }
 
 function ask(found: Findings, grids: readonly Grid[], spec: QuestionSpec): Weighed | undefined {
@@ -93,7 +98,8 @@ function ask(found: Findings, grids: readonly Grid[], spec: QuestionSpec): Weigh
   if (pair === undefined || figure === undefined) return undefined;
   const [of, than] = pair;
   const direction = directionOf(found.record, figure);
-  const statement = spec.answer({ figure, direction, of: named(of), than: named(than) }, found);
+  const undecided = direction === 'unclear' ? undecidedOf(figure, cellsOf(found.record)) : undefined;
+  const statement = spec.answer({ figure, direction, undecided, of: named(of), than: named(than) }, found);
   if (statement === undefined) return undefined;
   if (mayBeDisturbance(found, pair, figure, spec)) return withheld(grids, pair, figure);
 

@@ -4,6 +4,8 @@ import type { Backend } from '../../contract.ts';
 import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Figure } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
+import { type Undecided, undecidedOf, undecidedPredicate } from '../../results/text/undecided.ts';
+import { cellsOf } from '../../results/text/words.ts';
 import { directionOf, MAX_TIE_RATIO } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings, Rows } from './findings.ts';
@@ -41,8 +43,8 @@ export function pick(found: Findings, filter: Filter): SummaryRow | undefined {
 
 /** `tie`: the difference is within the noise, or the error of a simulation. A `figure` is that of the faster case over the slower. */
 export type Outcome =
-  | { readonly kind: 'gain' | 'loss' | 'tie'; readonly figure: Figure }
-  | { readonly kind: 'not measured'; readonly figure?: undefined };
+  | { readonly kind: 'gain' | 'loss' | 'tie'; readonly figure: Figure; readonly undecided?: Undecided }
+  | { readonly kind: 'not measured'; readonly figure?: undefined; readonly undecided?: undefined };
 
 /** What using `row` instead of `than` does. */
 export function versus(found: Findings, row: SummaryRow | undefined, than: SummaryRow | undefined): Outcome {
@@ -51,14 +53,16 @@ export function versus(found: Findings, row: SummaryRow | undefined, than: Summa
   if (!gain || !loss) return { kind: 'not measured' };
   const kind = directionOf(found.record, gain);
   if (kind !== 'unclear') return { kind, figure: kind === 'gain' ? gain : loss };
-  return { kind: 'tie', figure: gain.estimate >= 1 ? gain : loss };
+  const undecided = undecidedOf(gain, cellsOf(found.record));
+  return { kind: 'tie', figure: gain.estimate >= 1 ? gain : loss, ...(undecided && { undecided }) };
 }
 
 /** The predicate of a sentence: `takes 3.0x as long as postMessage`. */
-export function outcomeText({ kind, figure }: Outcome, than: string): string {
+export function outcomeText({ kind, figure, undecided }: Outcome, than: string): string {
   if (kind === 'not measured') return `was not compared with ${than}`;
   if (kind === 'gain') return `is ${statedValue(figure)} as fast as ${than}`;
   if (kind === 'loss') return `takes ${statedValue(figure)} as long as ${than}`;
+  if (undecided) return undecidedPredicate(undecided, than);
   const isClose = (figure.high ?? Infinity) <= MAX_TIE_RATIO;
   return isClose ? `is about as fast as ${than}` : `is not clearly faster or slower than ${than}`;
 }

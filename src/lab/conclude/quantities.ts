@@ -1,5 +1,5 @@
 /** What can be compared: each is a figure of one row, or of one row in terms of another. */
-import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
+import { FEWEST_BLOCKS, minBlocksOf } from '../../results/caveats/doubts.ts';
 import { isDecidedByStalls, typicalP99 } from '../../results/caveats/tail.ts';
 import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
 import { readLatency } from '../../results/values/latency.ts';
@@ -8,6 +8,8 @@ import { isTooShortForFairness, MIN_OPERATIONS_PER_THREAD, threadOps } from '../
 import { type BootstrapOptions, bootstrapMedian } from '../../stats/bootstrap.ts';
 import { jainIndex } from '../../stats/jain.ts';
 import { median } from '../../stats/median.ts';
+import { studentQuantile } from '../../stats/student-t.ts';
+import { sum } from '../../stats/sum.ts';
 import { wilsonInterval } from '../../stats/wilson.ts';
 
 /** What a quantity needs to know besides the rows. */
@@ -101,7 +103,7 @@ function tailOf({ cell }: SummaryRow): Ratio | null {
   const latency = readLatency(cell);
   const estimate = latency?.supported(0.99) ?? null;
   if (latency === null || estimate === null) return null;
-  if (blocksOf(cell).length < FEWEST_BLOCKS) return { estimate, low: null, high: null };
+  if (blocksOf(cell).length < minBlocksOf(cell)) return { estimate, low: null, high: null };
   const { low, high } = wilsonInterval(Math.round(0.99 * latency.samples), latency.samples);
   const typicalNs = isDecidedByStalls(cell, estimate) ? typicalP99(cell) : null;
   return { estimate, low: Math.min(latency.at(low), typicalNs ?? estimate), high: latency.at(high) };
@@ -119,7 +121,7 @@ export const LEAST_SERVED: Quantity = fairnessOf('smallest-share', 'share', (tri
 });
 
 function fairnessOf(id: string, unit: string, value: (trial: Trial) => number): Quantity {
-  const quantity = medianOf(id, unit, value);
+  const quantity = medianOf(id, unit, value, 1);
   return {
     ...quantity,
     whyUnknown: `fairness needs ${MIN_OPERATIONS_PER_THREAD} operations per thread in a trial, and this run has fewer`,
@@ -146,8 +148,13 @@ export function countOf(figure: string, id: string): Quantity {
   };
 }
 
-/** The median over trials of what `value` finds in each; NaN: nothing. */
-export function medianOf(id: string, unit: string, value: (trial: Trial) => number): Quantity {
+/** The median over trials of what `value` finds in each; NaN: nothing. @param max - the largest possible value. */
+export function medianOf(
+  id: string,
+  unit: string,
+  value: (trial: Trial) => number,
+  max: number = unit === 'share' ? 1 : Infinity,
+): Quantity {
   return {
     id,
     unit,
@@ -156,9 +163,24 @@ export function medianOf(id: string, unit: string, value: (trial: Trial) => numb
         .map((trials) => trials.map(value).filter(Number.isFinite))
         .filter((values) => values.length > 0);
       if (blocks.length === 0) return null;
-      if (blocks.length < FEWEST_BLOCKS) return { estimate: median(blocks.flat()), low: null, high: null };
-      return bootstrapMedian(blocks, resampling);
+      if (blocks.length < minBlocksOf(cell)) return { estimate: median(blocks.flat()), low: null, high: null };
+      return blocks.length < FEWEST_BLOCKS ? medianOfFewRuns(blocks, max) : bootstrapMedian(blocks, resampling);
     },
+  };
+}
+
+/** A bootstrap of so few runs would be too narrow, so the margin is Student's, from the runs' medians. */
+function medianOfFewRuns(runs: readonly (readonly number[])[], max: number): Ratio {
+  const estimate = median(runs.flat());
+  const medians = runs.map((values) => median(values));
+  const df = runs.length - 1;
+  const variance = sum(medians.map((value) => (value - estimate) ** 2)) / df;
+  const margin = studentQuantile(0.05, df) * Math.sqrt(variance / runs.length);
+  const min = medians.some((value) => value < 0) ? -Infinity : 0;
+  return {
+    estimate,
+    low: Math.max(min, estimate - margin),
+    high: Math.min(Math.max(max, ...medians), estimate + margin),
   };
 }
 

@@ -54,7 +54,7 @@ export function nameIn(found: Findings, section: string, stated: Params = {}): (
 function fastestSentence(contest: Contest, found: Findings, { section, lead, params }: FastestSpec): string {
   const { baseline, challenger, gain } = contest;
   const name = nameIn(found, section, lead === undefined ? {} : params);
-  return `${lead ?? `In ${backendName(baseline.cell)}`}, ${speedupClause(gain, name(challenger), name(baseline))}`;
+  return `${lead ?? `In ${backendName(baseline.cell)}`}, ${speedupClause(gain, name(challenger), name(baseline), cellsOf(found.record))}`;
 }
 
 /** One case against another. @param lead - what they have in common: `With one thread per CPU`. */

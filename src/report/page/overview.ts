@@ -2,7 +2,7 @@
 
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
-import { scopedInterval } from '../../results/text/interval-scope.ts';
+import { findingInterval } from '../../results/text/interval-scope.ts';
 import { algorithmColour } from '../../results/text/series-style.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import { barShares, captionWithNotes, shownTable } from '../../results/values/overview-table.ts';
@@ -66,8 +66,8 @@ export function renderChoice({ overview }: LabResult, first: FirstMention): Cont
   );
 }
 
-function interval({ figure }: Finding, record: LabResult): Content {
-  const text = scopedInterval(figure, record);
+function interval(finding: Finding, record: LabResult): Content {
+  const text = findingInterval(finding, record);
   return text !== '' && html`<span class="small">(${text})</span>`;
 }
 

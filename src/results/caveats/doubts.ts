@@ -9,7 +9,9 @@ import { bimodal } from '../../stats/bimodal.ts';
 import { coefficientOfVariation } from '../../stats/coefficient-of-variation.ts';
 import { detectDrift } from '../../stats/drift.ts';
 import { countOutliers } from '../../stats/outliers.ts';
+import { MIN_SERIES_RUNS } from '../../stats/series-ratio.ts';
 import type { Cell, LabResult, Trial } from '../format/schema.ts';
+import { isSeries } from '../format/series-trial.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { cellValues, isEmpty } from '../values/value.ts';
 import { lostShareOf } from './disturbance.ts';
@@ -51,6 +53,11 @@ const isSliced = (trial: Trial): boolean => trial.slices !== undefined;
  */
 export const FEWEST_BLOCKS = 6;
 
+/** Returns how many blocks a confidence interval needs. In a series, each block is a whole run. */
+export function minBlocksOf(cell: Cell): number {
+  return isSeries(cell) ? MIN_SERIES_RUNS : FEWEST_BLOCKS;
+}
+
 /** What a code means, for footnotes. */
 export function meaning(code: string): string {
   return Object.hasOwn(MEANINGS, code) ? MEANINGS[code] : 'recorded during the run';
@@ -74,7 +81,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'simulation/overlap': `the threads ran together for less than ${percent(MIN_SIMULATED_OVERLAP)} of the median trial; the time in which they start or stop one by one can distort the value`,
   'simulation/few-operations': `the median trial had fewer than ${MIN_SIMULATED_OPERATIONS} operations, so the value is coarse`,
   'tour/sampled': 'each trial visited other pairs of CPUs; spread and interval are those of the sample',
-  'stats/few-blocks': `fewer than ${FEWEST_BLOCKS} blocks, so no interval and no verdict`,
+  'stats/few-blocks': `fewer than ${FEWEST_BLOCKS} blocks, or ${MIN_SERIES_RUNS} runs of a series, so no interval and no verdict`,
   'stats/no-progress': 'a trial completed no operation or took no measurable time, so no ratio',
   'stats/no-figures': 'the scenario could not compute its further figures for a trial',
 };
@@ -88,7 +95,8 @@ export function findDoubts(cell: Cell, record: LabResult): Doubt[] {
   const values = cellValues(cell);
   const { trials } = cell;
   const blocks = new Set(trials.map((trial) => trial.block)).size;
-  add('stats/few-blocks', blocks < FEWEST_BLOCKS ? `${blocks} of ${FEWEST_BLOCKS} blocks` : null);
+  const needed = minBlocksOf(cell);
+  add('stats/few-blocks', blocks < needed ? `${blocks} of ${needed} ${isSeries(cell) ? 'runs' : 'blocks'}` : null);
   const stalled = trials.filter(isEmpty).length;
   add('stats/no-progress', stalled > 0 ? `${stalled} of ${trials.length} trials` : null);
   // Where the result is what happened, trials may differ in speed.

@@ -4,6 +4,7 @@ import type { Advice, Figure } from '../format/schema.ts';
 import { directionBeyond, MAX_TIE_RATIO } from '../values/contest.ts';
 import { type Cells, statedValue } from './figure-text.ts';
 import { subjectName } from './subject-name.ts';
+import { undecidedOf, undecidedPredicate } from './undecided.ts';
 
 /** The id of the case to use. */
 export function recommendedId({ gain, use }: Advice): string {
@@ -60,13 +61,17 @@ export function isUndecided(gain: Figure): boolean {
 function whyInconclusive(gain: Figure, cells: Cells, rival: string, baseline: string): string {
   if (cells.get(gain.cells[0])?.simulated)
     return `${rival} differs from ${baseline} by less than the simulation’s error`;
+  const undecided = undecidedOf(gain, cells);
+  if (undecided) return `${rival} ${undecidedPredicate(undecided, baseline)}`;
   return `this run is too ${gain.high === null ? 'short' : 'noisy'} to tell whether ${rival} is faster than ${baseline}`;
 }
 
 /** Returns a clause that states the verdict of a speedup, and advises nothing: `tas is 1.3x as fast as mutex()`. */
-export function speedupClause(gain: Figure, name: string, than: string): string {
+export function speedupClause(gain: Figure, name: string, than: string, cells: Cells): string {
   if (outcomeOf(gain) === 'faster') return `${name} is ${statedValue(gain)} as fast as ${than}`;
   if (outcomeOf(gain) === 'slower') return `${than} is ${shortTimes(1 / gain.estimate)} as fast as ${name}`;
+  const undecided = undecidedOf(gain, cells);
+  if (undecided) return `${name} ${undecidedPredicate(undecided, than)}`;
   return `${name} is not clearly faster or slower than ${than}`;
 }
 

@@ -7,6 +7,7 @@ import {
   OF_RATIO,
   percent,
   shortDuration,
+  shortRate,
   shortTimes,
   times,
   twoDigits,
@@ -19,6 +20,7 @@ import { paramText } from './param-text.ts';
 import { bracketed, labelOf } from './row-label.ts';
 import { backendName } from './series-style.ts';
 import { subjectName } from './subject-name.ts';
+import { undecidedOf } from './undecided.ts';
 
 export type Cells = ReadonlyMap<string, Cell>;
 
@@ -72,14 +74,13 @@ export function statedValue(figure: Figure): string {
   const { estimate, unit } = figure;
   if (unit === 'x') return shortTimes(estimate);
   if (unit === 'ns') return shortDuration(estimate);
-  // A user's function may take milliseconds.
-  if (unit === 'M/s' && estimate < 0.01) return `${twoDigits(1e6 * estimate)}/s`;
+  if (unit === 'M/s') return shortRate(1e6 * estimate);
   return unit.endsWith('/s') ? `${twoDigits(estimate)} ${unit}` : figureValue(figure);
 }
 
 /**
  * `figureClause` for prose: two digits, and the two cases in the order that makes the factor at least 1. A ratio that the
- * tables mark as inconclusive gets no factor.
+ * tables mark as inconclusive gets a factor only if that is large.
  *
  * @param floor - the run's noise floor.
  */
@@ -99,6 +100,11 @@ export function statedClause(figure: Figure, cells: Cells, floor: number = ASSUM
 function inconclusiveClause(figure: Figure, cells: Cells): string {
   const [cell, than] = figure.cells.map((id) => cells.get(id));
   if (cell === undefined || than === undefined) return `${figureName(figure, cells)}: inconclusive`;
+  const undecided = undecidedOf(figure, cells);
+  if (undecided) {
+    const ordered = undecided.isInverted ? { ...figure, cells: figure.cells.toReversed() } : figure;
+    return figureClause(ordered, cells, undecided.factor, 'past') + undecided.caveat;
+  }
   if (figure.low === null && figure.high === null)
     return `${figureName(figure, cells)}: too few trials for a confidence interval`;
   const predicate =
@@ -164,22 +170,30 @@ function quantityName({ quantity }: Figure): string {
   return QUANTITIES[quantity] ?? quantity.replaceAll('-', ' ');
 }
 
-const VERBS: Readonly<Record<string, readonly [verb: string, link: string]>> = {
-  speed: ['is', 'as fast'],
-  cost: ['takes', 'as long'],
+/** The present states a verdict, and the past only a measurement. */
+type Tense = 'present' | 'past';
+
+const VERBS: Readonly<Record<string, readonly [verb: Record<Tense, string>, link: string]>> = {
+  speed: [{ present: 'is', past: 'measured' }, 'as fast'],
+  cost: [{ present: 'takes', past: 'took' }, 'as long'],
 };
 
 /** As a clause: `spsc-cached is 4.02x as fast as ringbuf-js in JavaScript`, `futex is 0.95x as fast with 8 threads as with 2 threads`. */
-export function figureClause(figure: Figure, cells: Cells, value: string = figureValue(figure)): string {
+export function figureClause(
+  figure: Figure,
+  cells: Cells,
+  value: string = figureValue(figure),
+  tense: Tense = 'present',
+): string {
   const [cell, than] = figure.cells.map((id) => cells.get(id));
   const where = inBackend(figure, cells);
   if (figure.label !== undefined || cell === undefined || than === undefined) {
     const what = figure.label !== undefined || figure.quantity in VERBS ? '' : `, ${quantityName(figure)}`;
     return `${figureName(figure, cells)}${what}: ${value}`;
   }
-  const [verb, link] = VERBS[figure.quantity] ?? ['has', `the ${quantityName(figure)}`];
+  const [verb, link] = VERBS[figure.quantity] ?? [{ present: 'has', past: 'had' }, `the ${quantityName(figure)}`];
   const joints = { other: figure.quantity in VERBS ? 'as' : 'of', same: 'as' };
-  return comparisonClause([cell, than], `${verb} ${value} ${link}`, joints) + where;
+  return comparisonClause([cell, than], `${verb[tense]} ${value} ${link}`, joints) + where;
 }
 
 /** @param joints - the word before another algorithm, and before the same one in another case. */

@@ -1,7 +1,7 @@
 /** What a confidence interval covers. That of one run leaves out the variation between runs, which is often larger. */
 import { CI, formatInterval, shortTimes, twoDigits } from '../../io/quantity.ts';
 import { isSimulated } from '../caveats/model-error.ts';
-import type { Cell, Figure, LabResult } from '../format/schema.ts';
+import type { Cell, Figure, Finding, LabResult } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 
 export function intervalScope(cells: readonly Cell[]): string {
@@ -13,4 +13,9 @@ export function scopedInterval({ low, high, label }: Figure, record: LabResult):
   if (isSimulated(record) || low === null || high === null || twoDigits(low) === twoDigits(high)) return '';
   const ratio = label === undefined ? '' : `, for ${label}`;
   return `${formatInterval({ low, high }, { format: shortTimes, label: CI })} ${intervalScope(record.cells)}${ratio}`;
+}
+
+/** Returns the interval that follows a finding, unless its sentence has it already. */
+export function findingInterval({ sentence, figure }: Finding, record: LabResult): string {
+  return sentence.includes(CI) ? '' : scopedInterval(figure, record);
 }

@@ -1,15 +1,16 @@
 import type { Interval } from '../../stats/interval.ts';
 import type { IntervalOptions } from '../../stats/paired-blocks.ts';
 import { pairedRatio } from '../../stats/ratio.ts';
+import { seriesRatio } from '../../stats/series-ratio.ts';
 import { judge, moreRunsNeeded, type Verdict } from '../../stats/verdict.ts';
 import { distortionOf } from '../caveats/disturbance.ts';
-import { FEWEST_BLOCKS } from '../caveats/doubts.ts';
+import { minBlocksOf } from '../caveats/doubts.ts';
 import { noiseFloor } from '../caveats/noise-floor.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 import { isSeries, runsOf } from '../format/series-trial.ts';
 import { caseValue, clusteringsOf, quotientOf, type Value } from './case-value.ts';
 import { resamplingOf } from './resampling.ts';
-import { failureOf, isEmpty, valuesByBlock } from './value.ts';
+import { failureOf, isEmpty, nsPerOp, valuesByBlock } from './value.ts';
 
 /** The quotient of two cells' typical values in their common blocks. The ends are `null` with too few blocks for an interval. */
 export type Ratio = Value;
@@ -64,14 +65,23 @@ function measuredRatio(cell: Cell, other: Cell, options: IntervalOptions): Ratio
   if (common.length === 0) return null;
   const a = common.map((block) => ours.get(block) ?? []);
   const b = common.map((block) => theirs.get(block) ?? []);
-  const clusterings = clusteringsOf([cell, other], common);
-  const method = { ...options, clusterings, trims: !isSeries(cell) }; // as in `acrossRuns`
-  const better = cell.metric.better === 'higher' ? pairedRatio(a, b, method) : pairedRatio(b, a, method);
-  const ratio = common.length >= FEWEST_BLOCKS ? better : { estimate: better.estimate, low: null, high: null };
+  const [over, under] = cell.metric.better === 'higher' ? [a, b] : [b, a];
+  const better = isSeries(cell)
+    ? seriesRatio(over.flat(), under.flat(), options)
+    : pairedRatio(over, under, { ...options, clusterings: clusteringsOf([cell, other], common) });
+  const ratio = common.length >= minBlocksOf(cell) ? better : { estimate: better.estimate, low: null, high: null };
   if (cell.extraBlocks === other.extraBlocks || ours.size === theirs.size) return ratio;
   // Only one of them has extra blocks. The ratio must still be the quotient of the printed values.
   const [own, than] = [cell, other].map((one) => caseValue(one).estimate);
   return cell.metric.better === 'higher' ? quotientOf(own, than, ratio) : quotientOf(than, own, ratio);
+}
+
+/** Returns how many times better `cell` was in each run of a series that has both cases. */
+export function ratiosByRun(cell: Cell, other: Cell): number[] {
+  const theirs = unitsOf(other);
+  return [...unitsOf(cell)].flatMap(([run, [own]]) =>
+    (theirs.get(run) ?? []).map((than) => nsPerOp(other, than) / nsPerOp(cell, own)),
+  );
 }
 
 /** The independent units of a cell: the values of each block, or in a series the one value of each run. */

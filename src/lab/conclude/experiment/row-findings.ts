@@ -8,6 +8,7 @@ import { statedValue } from '../../../results/text/figure-text.ts';
 import { paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
 import { subjectName } from '../../../results/text/subject-name.ts';
+import { undecidedOf, undecidedPredicate } from '../../../results/text/undecided.ts';
 import { cellsOf } from '../../../results/text/words.ts';
 import { threadsOf } from '../../../results/values/case-roles.ts';
 import { isClearGain } from '../../../results/values/contest.ts';
@@ -113,12 +114,14 @@ function pairFinding(found: Findings, grids: readonly Grid[], pair: Pair, { adde
   const ratio = statedValue(pair.figure);
   const verdict = startsWithSlower ? `takes ${ratio} as long as` : `is ${ratio} as fast as`;
   const predicate = isClear ? verdict : 'is not clearly faster or slower than';
-  // Without a stated ratio, the interval must be that of the first row over the second.
+  // Without a verdict, the interval must be that of the first row over the second.
   const figure = isClear ? pair.figure : (speedup(found, first, second) ?? pair.figure);
   const isUnequal = isAdapter(found.subject(first.row)) && isObject(found.subject(second.row));
   const backend = isUnequal ? ', which runs WebAssembly' : '';
   const [name, other] = [first, second].map(({ row }) => subjectName(row.cell.subject));
-  const clause = `${name} ${predicate} ${other}${backend}`;
+  const than = `${other}${backend}`;
+  const undecided = isClear ? undefined : undecidedOf(figure, cellsOf(found.record));
+  const clause = `${name} ${undecided ? undecidedPredicate(undecided, than) : `${predicate} ${than}`}`;
   const sentence = `With ${settingOf(found, grids[first.table], pair)}, ${clause}${placeOf(grids, [first, second])}.`;
   return { sentence: withCaveats(sentence, [figure], cellsOf(found.record)), figure, table: first.table };
 }

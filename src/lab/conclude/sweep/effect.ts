@@ -2,6 +2,8 @@
 import { statedValue } from '../../../results/text/figure-text.ts';
 import { paramRange, paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
+import { undecidedOf, undecidedPredicate } from '../../../results/text/undecided.ts';
+import { cellsOf } from '../../../results/text/words.ts';
 import { speedup, ties } from '../experiment/rankings.ts';
 import type { Findings } from '../findings.ts';
 import { speedOf } from '../overview-tables.ts';
@@ -35,8 +37,11 @@ export function effectOf(
   const range = paramRange(axis, valueAt(ascending[0]), valueAt(ascending[ascending.length - 1]));
   const levelsOff = valueAt(best) > valueAt(slowest) && best !== ascending.at(-1);
   const effect = `${best.name} is ${statedValue(figure)} as fast with ${at} as with ${than}${fixed}`;
-  const text = beats(found, best, slowest)
-    ? `${effect}${levelsOff ? '; larger values gain nothing clear' : ''}`
+  if (beats(found, best, slowest))
+    return { text: `${effect}${levelsOff ? '; larger values gain nothing clear' : ''}`, figure };
+  const undecided = undecidedOf(figure, cellsOf(found.record));
+  const text = undecided
+    ? `With ${at}${fixed}, ${best.name} ${undecidedPredicate(undecided, `with ${than}`)}`
     : `With ${range}, the speed of ${best.name} does not clearly change${fixed}`;
   return { text, figure };
 }

@@ -2,6 +2,8 @@
 import type { Figure } from '../../../results/format/schema.ts';
 import { listed } from '../../../results/text/advice-text.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
+import { undecidedOf, undecidedPredicate } from '../../../results/text/undecided.ts';
+import { cellsOf } from '../../../results/text/words.ts';
 import { isClearGain } from '../../../results/values/contest.ts';
 import { speedup, ties } from '../experiment/rankings.ts';
 import type { Findings } from '../findings.ts';
@@ -15,34 +17,47 @@ interface Lead {
   readonly figure: Figure;
 }
 
+interface UndecidedLead extends Lead {
+  readonly predicate: string;
+}
+
 /**
- * The first statement names the two rows that win most often, or the only winner and the ties. Further winners follow.
+ * The first statement names the two rows that win most often, or the only winner and the ties. Further winners follow,
+ * and then large leads without a verdict.
  *
  * @param points - in ascending order.
  */
 export function whoWinsWhere(found: Findings, points: readonly Point[]): SweepStatement[] {
   const wins = points.flatMap((point) => winsAt(found, point));
   const [first, second, ...further] = byWinner(wins);
-  const tied = points.filter((point) => !wins.some((win) => win.point === point));
+  const withoutWinner = points.filter((point) => !wins.some((win) => win.point === point));
+  const undecided = withoutWinner.flatMap((point) => undecidedLead(found, point) ?? []);
+  const tied = withoutWinner.filter((point) => !undecided.some((lead) => lead.point === point));
   const where = (chosen: readonly Point[]): string => placeText(chosen, points, found.record);
   const clause = (own: readonly Lead[]): string => `${where(own.map(({ point }) => point))}, ${winText(own, wins)}`;
+  const measured = largestOfEachRow(undecided).map((lead) =>
+    statement(`${where([lead.point])}, ${lead.name} ${lead.predicate}`, [lead]),
+  );
 
   if (first === undefined) {
     const rebased = withLoserAsBaseline(found, points);
     if (rebased !== undefined) return whoWinsWhere(found, rebased);
-    const leads = points.flatMap((point) => unclearLead(found, point) ?? []);
-    return leads.length > 0 ? [statement(`${where(tied)}, ${tieText(found, tied)}`, leads)] : [];
+    const leads = tied.flatMap((point) => unclearLead(found, point) ?? []);
+    return leads.length > 0 ? [...measured, statement(`${where(tied)}, ${tieText(found, tied)}`, leads)] : measured;
   }
   if (second !== undefined) {
     const both = [first, second].sort((a, b) => points.indexOf(a[0].point) - points.indexOf(b[0].point));
     return [
       statement(both.map(clause).join('; with '), both.flat()),
       ...further.map((own) => statement(clause(own), own)),
+      ...measured,
     ];
   }
-  if (tied.length === 0) return [statement(`${clause(first)}${points.length > 1 ? ' at every point' : ''}`, first)];
-  const rest = rangesOf(tied, points).length > 1 ? 'elsewhere' : `with ${where(tied)}`;
-  return [statement(`${clause(first)}; ${rest}, ${tieText(found, tied)}`, first)];
+  if (withoutWinner.length === 0)
+    return [statement(`${clause(first)}${points.length > 1 ? ' at every point' : ''}`, first)];
+  if (tied.length === 0) return [statement(clause(first), first), ...measured];
+  const rest = undecided.length === 0 && rangesOf(tied, points).length > 1 ? 'elsewhere' : `with ${where(tied)}`;
+  return [statement(`${clause(first)}; ${rest}, ${tieText(found, tied)}`, first), ...measured];
 }
 
 /** Only one confidence interval follows a sentence, so a label says which of several ratios it belongs to. */
@@ -109,6 +124,21 @@ function unclearLead(found: Findings, point: Point): Lead | undefined {
   const [fastest, ...others] = point.ranking;
   const close = others.filter((other) => !beats(found, fastest, other));
   return close.flatMap((other) => leadOf(found, point, fastest, other)).at(0);
+}
+
+/** Returns the fastest row's lead over the baseline, or else over the runner-up, if its factor is worth stating. */
+function undecidedLead(found: Findings, point: Point): UndecidedLead | undefined {
+  const { ranking, baseline } = point;
+  const [fastest, runnerUp] = ranking;
+  const lead = leadOf(found, point, fastest, baseline && baseline !== fastest ? baseline : runnerUp).at(0);
+  if (lead === undefined || isClearGain(found.record, lead.figure)) return undefined;
+  const undecided = undecidedOf(lead.figure, cellsOf(found.record));
+  return undecided && { ...lead, predicate: undecidedPredicate(undecided, lead.rival) };
+}
+
+function largestOfEachRow(leads: readonly UndecidedLead[]): UndecidedLead[] {
+  const largestFirst = leads.toSorted((a, b) => b.figure.estimate - a.figure.estimate);
+  return [...Map.groupBy(largestFirst, ({ name }) => name).values()].map(([largest]) => largest);
 }
 
 function leadOf(found: Findings, point: Point, entrant: Entrant, rival: Entrant): Lead[] {
