@@ -9,7 +9,7 @@ import { ORIGINS } from '../../src/course/counterexample/origin.ts';
 import { programFrom } from '../../src/course/counterexample/plain-program.ts';
 import { playableOf } from '../../src/course/counterexample/playable.ts';
 import { storyText } from '../../src/course/story-text.ts';
-import { withWordNames } from '../../src/course/word-names.ts';
+import { withWordNames } from '../../src/kernel/word-names.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { exerciseOf, verdictOf, withFailure } from './variants.ts';
 

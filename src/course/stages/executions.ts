@@ -20,7 +20,7 @@ export function executionStage<S extends AnySubject>(stage: ExecutionStage<S>): 
     async try(submission, { effort }) {
       const { Counterexample, ThreadChecker } = await import('../executions/thread-checker.ts');
       const { failedWith } = await import('../subject-rungs.ts');
-      const { withWordNames } = await import('../word-names.ts');
+      const { withWordNames } = await import('../../kernel/word-names.ts');
       const { path, program: spec } = submission;
       try {
         const sentence = stage.check(new ThreadChecker(withWordNames({ path, spec }), effort, maxPolls), submission);

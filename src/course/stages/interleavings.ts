@@ -47,7 +47,7 @@ export function interleavingStage<S extends AnySubject>(stage: InterleavingStage
     property,
     async try(submission, trial) {
       const { everyOrder } = await import('../subject-rungs.ts');
-      const { withWordNames } = await import('../word-names.ts');
+      const { withWordNames } = await import('../../kernel/word-names.ts');
       const subject = withWordNames({ path: submission.path, spec: submission.program });
       const all = programs?.(subject).map((one) => planned(subject, one)) ?? (await quickPrograms(subject));
       return everyOrder<S>({ ...stage, untold: hidden, programs: () => all }).try(submission, trial);

@@ -1,5 +1,7 @@
 /** Simulates one case briefly, and counts its transfers and atomic writes per operation. */
 import type { Kind } from '../../contract.ts';
+import { isExerciseFile } from '../../kernel/exercise-files.ts';
+import { namesInCode } from '../../kernel/word-names.ts';
 import type { CellSetup } from '../../lab/harness/cell.ts';
 import { SimulatedCell } from '../cell.ts';
 import type { SimulatedMachine } from '../machine.ts';
@@ -57,7 +59,8 @@ export async function traceCase(
   machine: SimulatedMachine,
   roundEndsWith?: string,
 ): Promise<TracedCase> {
-  const { kind, layout } = setup.subject.spec;
+  const { subject } = setup;
+  const { kind } = subject.spec;
   let operation = OPERATIONS[kind];
   if (operation === undefined) throw new Error(`The operations of a ${kind} cannot be counted.`);
   if (roundEndsWith !== undefined) operation = { ...operation, milestone: { call: roundEndsWith, isInternal: true } };
@@ -77,6 +80,7 @@ export async function traceCase(
   const allNs = counting.flatMap(({ completedNs }) => completedNs.filter((ns) => ns > startNs)).sort((a, b) => a - b);
   const operationsNs = allNs.slice(Math.floor(WARMUP_SHARE * allNs.length), -Math.ceil(TAIL_SHARE * allNs.length));
   if (new Set(operationsNs).size < 2) throw new Error(`With ${threads} threads, too few operations completed.`);
+  const layout = isExerciseFile(subject.path) ? namesInCode(subject) : subject.spec.layout;
   const nameOf = variableNamer(trace, programOf(setup, operation), layout, machine.profile.lineBytes / 4);
   return {
     setup,

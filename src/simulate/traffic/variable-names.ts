@@ -14,7 +14,8 @@ export function variableNamer(
   const variables = Object.keys(layout).sort((a, b) => layout[a] - layout[b]);
   const variableAt = (address: number): string => {
     if (address < instance.at) return address === control.at + GUARDED ? 'data' : 'harness';
-    return variables.findLast((name) => instance.at + layout[name] <= address)?.toLowerCase() ?? 'unnamed';
+    const word = address - instance.at;
+    return variables.findLast((name) => layout[name] <= word)?.toLowerCase() ?? `line ${Math.floor(word / lineWords)}`;
   };
   return (line) => {
     const addresses = Array.from({ length: lineWords }, (_, word) => line * lineWords + word);

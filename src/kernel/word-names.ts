@@ -1,12 +1,14 @@
 /** Names the words of a learner's memory after the constants with which the file indexes it. */
 import { readFileSync } from 'node:fs';
-import type { AnyNode, FunctionDeclaration } from 'acorn';
+import { join } from 'node:path';
+import type { AnyNode, FunctionDeclaration, Program } from 'acorn';
 import type { AnySubject } from '../contract.ts';
-import { declaredConstants } from '../kernel/dialect/constant.ts';
-import { toDialect } from '../kernel/dialect/everyday.ts';
-import { nodesOf } from '../kernel/dialect/nodes.ts';
-import { parseKernel } from '../kernel/dialect/source.ts';
-import type { FoundSubject } from '../kernel/registry.ts';
+import { importedPath, PROJECT, pathWithin } from '../io/paths.mjs';
+import { declaredConstants, importedConstants } from './dialect/constant.ts';
+import { toDialect } from './dialect/everyday.ts';
+import { nodesOf } from './dialect/nodes.ts';
+import { parseKernel } from './dialect/source.ts';
+import type { FoundSubject } from './registry.ts';
 
 /** The terms of an index: the names of constants, and `null` for any other term. */
 type Sum = readonly (string | null)[];
@@ -23,13 +25,23 @@ export function withWordNames<S extends AnySubject>({ path, spec }: FoundSubject
   return { path, spec: { ...spec, layout } };
 }
 
+/** For a diagram: the only constant with which the code indexes a word also replaces a stub's name for it, such as `FIRST`. */
+export function namesInCode(subject: FoundSubject): AnySubject['layout'] {
+  const byAddress = Map.groupBy(addressesIn(subject.path), ([, at]) => at);
+  const names = Object.entries(withWordNames(subject).spec.layout).map((entry) => {
+    const used = byAddress.get(entry[1]);
+    return used?.length === 1 ? used[0] : entry;
+  });
+  return Object.fromEntries(names);
+}
+
 /**
  * The largest constant in an index is an address, and the others are offsets, as in `NODES + self * 32 + NEXT`. Constants
  * that are a whole index come first.
  */
 function addressesIn(path: string): (readonly [string, number])[] {
-  const constants = declaredConstants(path);
   const { program } = parseKernel(path, toDialect(path, readFileSync(path, 'utf8')));
+  const constants = new Map([...constantsOfOwnModules(path, program), ...declaredConstants(path)]);
   const functions = [...nodesOf(program)].flatMap(({ node }) =>
     node.type === 'FunctionDeclaration' && node.id ? [node as FunctionDeclaration] : [],
   );
@@ -44,6 +56,14 @@ function addressesIn(path: string): (readonly [string, number])[] {
   return [...new Set([...whole, ...bases])]
     .filter((name) => addressOf(name) >= 0)
     .map((name) => [name, addressOf(name)]);
+}
+
+/** A learner may keep the layout in another file. The constants of crosscore, such as `LINE_WORDS`, are no addresses. */
+function constantsOfOwnModules(path: string, { body }: Program): [string, number][] {
+  return body
+    .flatMap((node) => (node.type === 'ImportDeclaration' ? String(node.source.value) : []))
+    .filter((specifier) => pathWithin(join(PROJECT, 'src'), importedPath(specifier, path)) === null)
+    .flatMap((specifier) => [...importedConstants(path, specifier)]);
 }
 
 /** Where a function indexes the shared memory, which is its parameter `words` or else its first: `words[i]`, `Atomics.load(words, i)`. */
