@@ -63,10 +63,19 @@ describeInBrowser("a week's page", ({ folder, visit }) => {
     expect(new Set(rows)).toEqual(new Set(['Lab ladder, bo, blank']));
   });
 
+  test.for([
+    { userAgent: 'Mozilla/5.0 Gecko/20100101 Firefox/140.0', notices: 1 },
+    { userAgent: 'Mozilla/5.0 (KHTML, like Gecko) Chrome/140.0.0.0', notices: 0 },
+  ])('only Firefox is told about its storage: $userAgent', async ({ userAgent, notices }) => {
+    await visit(`${address}#0.1`, { userAgent }, async (page) => {
+      await page.getByLabel('Your name').waitFor();
+      expect(await page.getByRole('status').filter({ hasText: 'Firefox' }).count()).toBe(notices);
+    });
+  });
+
   test('written answers reach the teacher, can be cleared, and come back from unzipped files', LONG, async () => {
     const path = join(folder(), 'class', 'ada.zip');
     await visit(`${address}#0.1`, {}, async (page) => {
-      await page.getByText('Firefox saves by file path').waitFor();
       const [name, prediction] = [page.getByLabel('Your name'), page.getByLabel(/^Your prediction/).first()];
       await name.fill('Ada L.');
       await prediction.fill('Twelve hops');

@@ -14,7 +14,7 @@ import { fillFields, nameField } from './written-fields.ts';
 
 const NOT_SAVED =
   'This browser does not save your work: its storage is blocked or full. Press Download answers before you close or reload the page.';
-const EMPTY =
+const EMPTY_IN_FIREFOX =
   'Missing earlier work? Load its download. Firefox saves by file path: open this page under its old name and folder, and download there.';
 const CONFIRM_CLEARING =
   'Delete your name, code, written answers and progress from this browser, also those of other pages of this course? This cannot be undone. To keep a copy, cancel and press Download answers first.';
@@ -54,7 +54,8 @@ function start(course: CourseData): void {
     (heading ?? main).focus({ preventScroll: !heading });
   });
   update();
-  if (store.keys().length === 0 && !store.isFailing) setText(message, EMPTY);
+  const savesByPath = location.protocol === 'file:' && navigator.userAgent.includes('Firefox/');
+  if (savesByPath && store.keys().length === 0 && !store.isFailing) setText(message, EMPTY_IN_FIREFOX);
   show(course)?.focus();
 }
 
