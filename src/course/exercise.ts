@@ -4,7 +4,7 @@
  */
 import type { Failure } from '../check/explore/exploration.ts';
 import type { Replacement } from '../check/seeded-bug.ts';
-import type { AnySubject } from '../contract.ts';
+import type { AnySubject, Params } from '../contract.ts';
 import type { Fault } from '../net/faults.ts';
 import type { Trace } from '../net/trace.ts';
 import type { FoundPuzzle } from './puzzle.ts';
@@ -38,6 +38,8 @@ export interface Exercise<Program = unknown> {
   readonly tables?: readonly Table<Program>[];
   /** For a node program: how `--threads` runs it on real threads. */
   readonly threads?: OnThreads;
+  /** For an algorithm that a lab measures: the target of `--faster`. It never affects a score. */
+  readonly challenge?: Challenge;
   /** For a file with several algorithms: their descriptors, which `--mine` measures in place of the file's own. */
   variants?(program: Program): readonly AnySubject[];
 }
@@ -115,6 +117,23 @@ export interface Mistake {
   readonly rung: string;
   /** A part of the sentence that it must give. */
   readonly says: string;
+}
+
+/** With two threads, the answer is to reach two thirds of the speed of a built-in algorithm. */
+export interface Challenge {
+  readonly lab: string;
+  /** The id of the lab's section whose benchmark loop is measured. */
+  readonly section: string;
+  /** The name of the built-in algorithm. */
+  readonly target: string;
+  /** The tunables that select one of the file's algorithms. */
+  readonly tunables?: Params;
+  /** The table shows this count beside the times. */
+  readonly count?: 'handoffs' | 'sleeps';
+  /** It stands beside the diagram of the current answer. */
+  readonly caption?: string;
+  /** A second workload, in which the gain is lost. It gets a column, but no verdict. */
+  readonly contrast?: { readonly name: string; params(cpus: number): Params };
 }
 
 export interface OnThreads {

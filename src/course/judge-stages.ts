@@ -17,7 +17,7 @@ type Report = (message: JudgeReport) => void;
 /** Replaces the thread's `console`, so a thread calls it only once. */
 export async function judgeStages(
   found: FoundExercise,
-  { path, isGrading, ...options }: Omit<JudgeRequest, 'folder' | 'stages'>,
+  { path, isGrading, isVerdictOnly, ...options }: Omit<JudgeRequest, 'folder' | 'stages'>,
   report: Report,
 ): Promise<void> {
   const { exercise, solution } = found;
@@ -89,7 +89,7 @@ export async function judgeStages(
     if (playable) report({ kind: 'playable', playable });
   }
 
-  if (hasPassed && !isGrading) await measure(found, path, counting, options, report);
+  if (hasPassed && !isGrading && !isVerdictOnly) await measure(found, path, counting, options, report);
 }
 
 /** After a pass: the solution's costs at the stages that are `counting`, the chart and the tables. */

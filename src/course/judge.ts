@@ -15,6 +15,8 @@ export interface JudgeOptions extends Omit<Climb, 'onTrial'> {
   readonly signal?: AbortSignal | undefined;
   /** For a score, in a process that does nothing else: these limits apply, and nothing is compared with the solution. */
   readonly grading?: Limits;
+  /** After a pass, it skips the solution's costs, the chart and the tables. */
+  readonly isVerdictOnly?: boolean | undefined;
 }
 
 export interface Limits {
@@ -25,7 +27,7 @@ export interface Limits {
 }
 
 /** What the thread is told. */
-export interface JudgeRequest extends Omit<Climb, 'onTrial'> {
+export interface JudgeRequest extends Omit<Climb, 'onTrial'>, Pick<JudgeOptions, 'isVerdictOnly'> {
   /** That of the exercise. */
   readonly folder: string;
   /** The names of those to run. */
@@ -47,13 +49,13 @@ const POLL_MS = 100;
 export async function judge(
   { exercise, folder }: FoundExercise,
   path: string,
-  { signal, effort, seed, grading }: JudgeOptions,
+  { signal, effort, seed, grading, isVerdictOnly }: JudgeOptions,
   onRung: (result: RungResult) => void,
 ): Promise<Judgement> {
   const judgement: Judgement = { results: [], references: [] };
   const { seconds, memoryMb } = grading ?? { seconds: MAX_SECONDS[effort], memoryMb: MAX_MEMORY_MB };
   const stages = exercise.rungs.map(({ name }) => name);
-  const request: JudgeRequest = { folder, stages, path, effort, seed, isGrading: grading !== undefined };
+  const request: JudgeRequest = { folder, stages, path, effort, seed, isVerdictOnly, isGrading: grading !== undefined };
   // A thread at a breakpoint uses no CPU time, so only the limit on the clock is lifted.
   const mayPause = isDebugged();
   const worker = new Worker(moduleUrl(new URL('./judge-worker.ts', import.meta.url)), {

@@ -38,7 +38,7 @@ function filled({ path, text }: Solution, to: string | null, fill: (hole: Hole) 
 }
 
 /** How a file in the folder `from` imports a source: the package by its name, as its folder changes with each update. */
-function specifierOf(source: string, from: string | null): string {
+export function specifierOf(source: string, from: string | null): string {
   const path = IS_BUILT || from === null ? null : relativeImport(from, source);
   return path ?? `crosscore/${relative(join(PROJECT, 'src'), source).replaceAll(sep, '/').replace(/\.ts$/, '')}`;
 }

@@ -13,29 +13,34 @@ import { temporaryFolder } from '../temporary-folder.ts';
 const EVERYDAY_CODE = 'const next = (index: number) => index + 1;\n';
 
 test.for([
-  { id: '1.1', target: 'spsc-cached', params: {} },
-  { id: '5.1', target: 'cas-backoff', params: { sharded: 0 } },
-  { id: '5.4', target: 'ttas-backoff', params: { algorithm: 1 } },
-  { id: '2.3', target: 'parking', params: {} },
-])('the command of $id compares a plain copy of an answer with $target', async ({ id, target, params }) => {
-  const folder = exerciseFolders().find((path) => basename(path).startsWith(`${id}-`))!;
-  const path = join(folder, 'solution.ts');
-  const answer = EVERYDAY_CODE + solvedStub({ path, text: readFileSync(path, 'utf8') }, null);
-  const copy = join(temporaryFolder(), `${id}-first.ts`);
-  writeFileSync(copy, answer);
+  { id: '1.1', target: 'spsc-cached', params: {}, command: 'ringbuf --section one-at-a-time' },
+  { id: '5.1', target: 'cas-backoff', params: { sharded: 0 }, command: 'counters --threads 2 --param sharded=0' },
+  {
+    id: '5.4',
+    target: 'ttas-backoff',
+    params: { algorithm: 1 },
+    command: 'locks --section contended --threads 2 --param algorithm=1',
+  },
+  { id: '2.3', target: 'parking', params: {}, command: 'barriers --section own-cpu,oversubscribed' },
+])(
+  'the lab command of 0.11.0 for $id compares a plain copy of an answer with $target',
+  async ({ id, target, params, command }) => {
+    const folder = exerciseFolders().find((path) => basename(path).startsWith(`${id}-`))!;
+    const path = join(folder, 'solution.ts');
+    const answer = EVERYDAY_CODE + solvedStub({ path, text: readFileSync(path, 'utf8') }, null);
+    const copy = join(temporaryFolder(), `${id}-first.ts`);
+    writeFileSync(copy, answer);
 
-  const handout = readFileSync(join(folder, 'README.md'), 'utf8');
-  const [, name, typed] = /^npm run lab:(\w+) -- (.* --also .*)$/m.exec(handout)!;
-  // The checkout's workspace is not the test's, so the version of --mine, the first of --subjects, is left out.
-  const withoutMine = typed.replace(' --mine', '').replace(/(?<=--subjects )[^,]+,/, '');
-  const flags = withoutMine.split(' ').map((word) => (word === basename(copy) ? copy : word));
-  const lab = (await findLabs()).get(name)!;
-  const request = await readRunRequest(lab, readArguments([...flags, '--machine', 'core:4 pu:1'], FLAGS));
+    const [name, ...workload] = command.split(' ');
+    const flags = [...workload, '--quick', '--backend', 'wasm', '--also', copy, '--subjects', `${id}-first,${target}`];
+    const lab = (await findLabs()).get(name)!;
+    const request = await readRunRequest(lab, readArguments([...flags, '--machine', 'core:4 pu:1'], FLAGS));
 
-  const [{ cells }] = planLab(lab, request).plan.sections;
-  const cellsByName = Map.groupBy(cells, ({ subject }) => subject.spec.name);
-  expect(cellsByName.get(target)).toHaveLength(1);
-  expect(cellsByName.get(`${id}-first`)).toMatchObject([{ params }]);
-  const [{ subject }] = cellsByName.get(`${id}-first`)!;
-  expect(checkKernel(subject.path, answer).errors).toEqual([]);
-});
+    const [{ cells }] = planLab(lab, request).plan.sections;
+    const cellsByName = Map.groupBy(cells, ({ subject }) => subject.spec.name);
+    expect(cellsByName.get(target)).toHaveLength(1);
+    expect(cellsByName.get(`${id}-first`)).toMatchObject([{ params }]);
+    const [{ subject }] = cellsByName.get(`${id}-first`)!;
+    expect(checkKernel(subject.path, answer).errors).toEqual([]);
+  },
+);

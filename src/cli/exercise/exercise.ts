@@ -47,6 +47,10 @@ const FLAGS = {
     type: 'boolean',
     what: 'after a pass, run a node program with each node on a real thread, and measure it',
   },
+  faster: {
+    type: 'boolean',
+    what: 'after a pass, measure your file beside your first passing answer and the target of "Make it faster"',
+  },
   exercises: EXERCISES_FLAG,
 } as const satisfies Flags;
 
@@ -57,7 +61,7 @@ const NOTES = [
   `${commandLine('exercise', 'predict LAB')} asks what a lab will measure, and grades your answers after the run.`,
   `For teachers, ${commandLine('exercise', 'grade DIR')} grades a class, ${commandLine('exercise', 'page FILE.html')} writes the course as a web page, ${commandLine('exercise', 'starter DIR EXERCISE')} writes a template repository, and ${commandLine('exercise', 'gradescope FILE.zip EXERCISE')} an autograder.`,
   'To use a debugger, start this command with node --inspect-brk. The grader then waits at breakpoints.',
-  'Exit codes: 0 passed, 2 invalid command line, 4 failed, 5 inconclusive, 130 interrupted.',
+  'Exit codes: 0 passed, 1 missed the target of --faster, 2 invalid command line, 4 failed, 5 inconclusive, 130 interrupted.',
 ];
 
 const SELFCHECK = 'selfcheck';
@@ -109,6 +113,13 @@ async function run(args: Arguments, output: Output, workspace: Workspace): Promi
     throw new UsageError(`${given.map((flag) => `--${flag}`).join(' ')} cannot be combined. Use --${answer} alone.`);
   if (answer) return (await ANSWERS[answer](output, found, workspace)) ?? EXIT.done;
 
+  if (args.has('faster')) {
+    const other = given.find((flag) => flag !== 'faster' && flag !== 'full-trace');
+    if (other) throw new UsageError(`--faster and --${other} cannot be combined. Use one of them.`);
+    // Only this flag needs the labs.
+    const { runChallenge } = await import('./faster.ts');
+    return runChallenge(output, found, workspace, args.has('full-trace'));
+  }
   if (args.has('threads')) threadsOf(found);
   if (args.has('threads') && args.has('watch'))
     throw new UsageError('--threads and --watch cannot be combined. Use --watch until your file passes.');

@@ -3,6 +3,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { type Answer, isUnchanged, readAnswer } from '../../course/challenge/answer.ts';
+import { keepFirstAnswer } from '../../course/challenge/first-answer.ts';
 import { type Climb, replayOf } from '../../course/climb.ts';
 import { counterexamplePage } from '../../course/counterexample/page.ts';
 import { exerciseIn, type FoundExercise } from '../../course/find.ts';
@@ -44,6 +46,7 @@ export async function judgeExercise(output: Output, judged: Judged, options: Jud
   };
   showNext(0);
   let done = 0;
+  const answer = found.exercise.challenge && workspace ? readAnswer(found, path) : null;
   const judgement = await judge(found, path, options, (result) => {
     output.progress.end();
     printRung(output, result);
@@ -55,7 +58,13 @@ export async function judgeExercise(output: Output, judged: Judged, options: Jud
 
   const { outcome } = last;
   const hasPassed = outcome.verdict === 'pass';
+  // A quick run and a repeated trial try too little for a pass.
+  const isWhole = options.effort !== 'quick' && options.seed === undefined;
   output.line();
+  if (hasPassed && options.isVerdictOnly) {
+    if (isWhole) recordProgress(judged, judgement, answer);
+    return EXIT.done;
+  }
   if (outcome.verdict === 'pass') printPass(output, rungs, judgement);
   else printFailure(output, path, last, outcome, judged.isFullTrace);
   output.line();
@@ -66,15 +75,21 @@ export async function judgeExercise(output: Output, judged: Judged, options: Jud
   const play = await writePlayPage(found, judgement);
   if (last.trials > 0) output.line(`Page:     ${toCaller(writePage(judged, judgement, replay, play))}`);
   if (play) output.line(`Play:     ${toCaller(play)}`);
-  // A quick run and a repeated trial try too little for a pass.
-  const isWhole = options.effort !== 'quick' && options.seed === undefined;
   if (!hasPassed) output.line(`Hint:     ${exerciseCommand(found, '--hint')}`);
   else if (isWhole) output.line(`Explain:  ${toCaller(handoutOf(found))}`);
   else output.line(`Not all was tried. Go on with ${exerciseCommand(found, ...file)}`);
-  const passed = judgement.results.filter((result) => result.outcome.verdict === 'pass').length;
-  if (isWhole) workspace?.record(found, { rungs: passed, ...(hasPassed && { hasPassed }) });
+  if (isWhole) recordProgress(judged, judgement, answer);
   if (hasPassed && isWhole && judged.next) await printNext(output, judged.next, workspace);
   return CODES[outcome.verdict];
+}
+
+/** @param answer - the files as they were before grading, if a challenge needs them. */
+function recordProgress({ found, workspace }: Judged, { results }: Judgement, answer: Answer | null): void {
+  if (workspace === null) return;
+  const passed = results.filter(({ outcome }) => outcome.verdict === 'pass').length;
+  const hasPassed = passed === results.length;
+  workspace.record(found, { rungs: passed, ...(hasPassed && { hasPassed }) });
+  if (hasPassed && answer && isUnchanged(answer)) keepFirstAnswer(workspace, found, answer);
 }
 
 async function printNext(output: Output, folder: string, workspace: Workspace | null): Promise<void> {

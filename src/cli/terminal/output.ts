@@ -30,6 +30,11 @@ export class Output {
     process.stdout.on('error', () => stop.abort()); // runCommand reports the error, unless the pipe was closed
   }
 
+  /** It is aborted when the run is to end early. */
+  get signal(): AbortSignal {
+    return this.#stop.signal;
+  }
+
   /** The width in characters. Some terminals report 0. */
   get columns(): number {
     return Math.max(40, this.#text.columns || 80);

@@ -120,6 +120,13 @@ export default defineExercise<BarrierSpec>({
     },
     realThreadsStage('No thread leaves early or sleeps forever when several CPUs work at once.'),
   ],
+  challenge: {
+    lab: 'barriers',
+    section: 'own-cpu',
+    target: 'parking',
+    count: 'sleeps',
+    contrast: { name: 'oversubscribed', params: (cpus) => ({ threads: 2 * cpus }) },
+  },
   hints: [
     'Count the arrivals. The thread that arrives last has three jobs: it prepares the barrier for the next episode, releases the others, and wakes them. In which order? And how does a waiting thread tell this episode from the next?',
     'Waiting for the counter itself fails, because it is reset. Wait on a second word, the sense, which the last thread flips between 0 and 1. Read the sense before you arrive, and sleep while it still has that value. For the rounds: write, pass the barrier, read. Then make sure that your next write cannot overtake your neighbour’s read.',

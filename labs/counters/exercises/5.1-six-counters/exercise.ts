@@ -61,6 +61,13 @@ export default defineExercise<CounterSpec>({
     ['one word, one thread', 'one word, several threads', 'one word, many conflicts'],
     ['cells, one thread', 'cells, several threads'],
   ],
+  challenge: {
+    lab: 'counters',
+    section: 'adding',
+    target: 'cas-backoff',
+    tunables: { sharded: 0 },
+    caption: 'A simulated CAS right after its load never fails, so backoff shows only in the measured times.',
+  },
   hints: [
     'Reading the count and writing it back are two steps. What another thread adds in between is lost, unless you notice it before you write.',
     'Atomics.compareExchange(words, COUNT, seen, next) stores `next` only if COUNT is still `seen`. It returns what it found there: if that is not `seen`, nothing was stored.',

@@ -70,6 +70,13 @@ export default defineExercise<LockSpec>({
     ['ticket: mutual exclusion', 'ticket: FIFO order'],
     ['MCS: mutual exclusion', 'MCS: FIFO order', 'MCS: local spinning'],
   ],
+  challenge: {
+    lab: 'locks',
+    section: 'contended',
+    target: 'ttas-backoff',
+    tunables: { algorithm: TAS.algorithm },
+    count: 'handoffs',
+  },
   hints: [
     'Each lock needs one atomic read-modify-write that decides between competing threads. TAS: who changes the flag? Ticket: who draws which number? MCS: who is behind whom in a linked list?',
     'TAS: exchange 1 into a word until the old value is 0. Ticket: draw a number with Atomics.add, and spin until a second counter equals it. MCS: each thread owns a node with a flag and a pointer to its successor, LINE_WORDS from the next node. It swaps its node into TAIL, links it to the node that was there, and spins on its own flag. In unlock, a missing successor may mean that one has swapped TAIL but not yet linked its node.',

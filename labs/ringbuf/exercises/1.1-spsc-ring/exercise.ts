@@ -78,6 +78,12 @@ export default defineExercise<RingSpec>({
     }),
     realThreadsStage('No item is lost, repeated or reordered when two CPUs work at once.'),
   ],
+  challenge: {
+    lab: 'ringbuf',
+    section: 'one-at-a-time',
+    target: 'spsc-cached',
+    contrast: { name: '2 slots', params: () => ({ capacitySlots: 2 }) },
+  },
   hints: [
     'Give every word exactly one writer. What must the producer know about the consumer to tell that the ring is full, and what must the consumer know to tell that it is empty?',
     'Count the pushes in TAIL and the pops in HEAD, and never reset them. Item i is in slot i & (capacity - 1), and the ring holds (TAIL - HEAD) | 0 items. Each side uses its slot first and then publishes its counter with Atomics.store; the other side reads that counter with Atomics.load.',

@@ -1,0 +1,50 @@
+/** The table and the verdict of `exercise ID --faster`. */
+import { CURRENT, shareOfTarget } from '../../course/challenge/lab.ts';
+import { challengeVerdict, verdictSentence } from '../../course/challenge/verdict.ts';
+import { CI, formatInterval, percent, times } from '../../io/quantity.ts';
+import { renderOverviewTable } from '../../report/terminal/overview-table.ts';
+import { disturbedCases } from '../../results/caveats/disturbance.ts';
+import { noiseFloor } from '../../results/caveats/noise-floor.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { captionWithNotes, shownTables } from '../../results/values/overview-table.ts';
+import { failureOf } from '../../results/values/value.ts';
+import { EXIT } from '../terminal/failure.ts';
+import { paragraph, type TextOutput } from '../terminal/output-text.ts';
+
+const CODES = { met: EXIT.done, missed: EXIT.regression, inconclusive: EXIT.inconclusive } as const;
+
+/** @returns the exit code. */
+export function printChallenge(output: TextOutput, record: LabResult, target: string): number {
+  output.line();
+  const failed = record.cells.filter((cell) => failureOf(cell) !== null);
+  const wrong = failed.find(
+    ({ subject, checks, error }) => subject === CURRENT && (!checks.invariantsHeld || error !== undefined),
+  );
+  if (wrong) {
+    paragraph(output, `No speed is shown, because your answer failed in the benchmark: ${failureOf(wrong)}`, 'red');
+    return EXIT.incorrect;
+  }
+  for (const table of shownTables(record)) {
+    output.line(renderOverviewTable(table, output));
+    paragraph(output, `${captionWithNotes(table)}\n`, 'dim');
+  }
+  for (const cell of failed) paragraph(output, `${cell.subject} has no result: ${failureOf(cell)}`, 'yellow');
+
+  const share = shareOfTarget(record, target);
+  if (share === undefined) {
+    paragraph(output, `Your current answer could not be compared with ${target}. Run the command again.`, 'bold');
+    return EXIT.inconclusive;
+  }
+  const verdict = challengeVerdict(record, share);
+  paragraph(output, `${verdictSentence(record, share, target)}.`, 'bold');
+  if (share.low !== null) paragraph(output, `${CI} within this run: ${formatInterval(share, { format: times })}.`);
+  if (verdict === 'inconclusive') paragraph(output, remedyFor(record));
+  return CODES[verdict];
+}
+
+function remedyFor(record: LabResult): string {
+  if (disturbedCases(record).length > 0)
+    return 'The machine was busy. Close other programs, and run the command again.';
+  const floor = percent(noiseFloor(record).ratio);
+  return `The whole interval must clear the target by the noise floor of ${floor}. Run the command again, or make your answer faster.`;
+}
