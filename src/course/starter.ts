@@ -1,11 +1,11 @@
 /** The files of a template repository: stubs that git tracks, handouts without answers, and a workflow that grades each push. */
 import { readFileSync } from 'node:fs';
-import { basename, posix, resolve, sep } from 'node:path';
+import { basename, join, posix, resolve, sep } from 'node:path';
 import { PROJECT } from '../io/paths.mjs';
 import type { FoundExercise } from './find.ts';
 import { type Files, isOfCourse, json, ownExerciseFiles } from './handed-out.ts';
 import { stubOf } from './stub.ts';
-import { withoutAnswers } from './without-answers.ts';
+import { withHintsOnly, withoutAnswers } from './without-answers.ts';
 import { PACKAGE_TSCONFIG } from './workspace.ts';
 
 const WORKFLOW = `name: Grade
@@ -36,7 +36,11 @@ export function starterFiles(exercises: readonly FoundExercise[], dependency: st
   const manifest = {
     private: true,
     type: 'module',
-    scripts: { exercise: 'crosscore exercise', test: `crosscore exercise grade workspace ${ids} --single` },
+    scripts: {
+      exercise: 'crosscore exercise',
+      test: `crosscore exercise grade workspace ${ids} --single`,
+      ...scriptsFor(exercises.map(handoutText)),
+    },
     dependencies: { crosscore: dependency },
     crosscore: { solutions: false },
   };
@@ -49,17 +53,34 @@ export function starterFiles(exercises: readonly FoundExercise[], dependency: st
   ]);
   if (!dependency.startsWith('file:')) files.set('.npmrc', 'allow-git=root\n'); // npm 12 rejects git URLs by default
   for (const found of exercises) {
-    const { exercise, name, solution, handout } = found;
+    const { exercise, name, solution } = found;
     const stub = stubOf(exercise.id, { path: solution, text: readFileSync(solution, 'utf8') }, null);
     files.set(`workspace/${name}.ts`, stub);
     for (const [path, content] of ownExerciseFiles(found)) files.set(path, content);
-    const text = withoutAnswers(readFileSync(handout, 'utf8'));
+    const text = handoutText(found);
     files.set(handoutOf(found), isOfCourse(found) ? withLinks(text, found, exercises) : text);
     if (!isOfCourse(found)) continue;
     for (const target of figuresIn(text))
       files.set(`handouts/figures/${basename(target)}`, readFileSync(resolve(found.folder, target)));
   }
   return files;
+}
+
+/** A teacher may rely on any `details` element to hide an answer, whatever its summary says. */
+function handoutText(found: FoundExercise): string {
+  const text = readFileSync(found.handout, 'utf8');
+  return isOfCourse(found) ? withHintsOnly(text) : withoutAnswers(text);
+}
+
+/** Returns the scripts of a checkout that the handouts run, as calls of the installed command. */
+function scriptsFor(handouts: readonly string[]): Record<string, string> {
+  const { scripts, bin } = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8'));
+  const program = `node ${bin.crosscore}`;
+  const names = Array.from(handouts.join('\n').matchAll(/npm\s+run\s+([\w:-]*\w)/g), ([, name]) => name);
+  const used = Object.entries<string>(scripts).filter(
+    ([name, line]) => names.includes(name) && line.startsWith(program),
+  );
+  return Object.fromEntries(used.map(([name, line]) => [name, line.replace(program, 'crosscore')]));
 }
 
 function handoutOf(found: FoundExercise): string {
@@ -108,6 +129,6 @@ npm test
 
 crosscore is open source, so its reference solutions and answers are public. They are not part of this assignment, and \`--solution\` is off: hand in your own work.
 
-Write your predictions and explanations in \`workspace/answers.md\`. To submit, commit \`workspace/\` and push. GitHub runs \`npm test\` after each push. Where a handout says \`npm run NAME\` for another command, use \`npx --no-install crosscore NAME\`.
+Write your predictions and explanations in \`workspace/answers.md\`. To submit, commit \`workspace/\` and push. GitHub runs \`npm test\` after each push. Where a linked page names a script that this repository lacks, use \`npx --no-install crosscore NAME\`.
 `;
 }

@@ -2,9 +2,21 @@ import { marked } from 'marked';
 
 const TAG = /<(\/?)details\b[^>]*>/gi;
 const COMMENT = /<!--[\s\S]*?-->/g;
+const HINT = /^\s*<summary>Hint<\/summary>/;
 
 export function withoutAnswers(handout: string): string {
-  const parts = splitAnswers(handout).kept.map((part) => part.replace(/^\s*\n/, '').trimEnd());
+  return joinParts(splitAnswers(handout).kept);
+}
+
+/** Removes the answers, but keeps the `details` elements whose summary is "Hint". */
+export function withHintsOnly(handout: string): string {
+  const { kept, answers } = splitAnswers(handout);
+  const hints = answers.map((answer) => (HINT.test(answer) ? `<details>${withoutAnswers(answer)}\n</details>` : ''));
+  return joinParts(kept.flatMap((part, at) => [part, hints[at] ?? '']));
+}
+
+function joinParts(texts: readonly string[]): string {
+  const parts = texts.map((part) => part.replace(/^\s*\n/, '').trimEnd());
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
 

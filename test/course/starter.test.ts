@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exerciseFolders, exerciseIn } from '../../src/course/find.ts';
+import { exerciseFolders, exerciseIn, findExercises } from '../../src/course/find.ts';
 import { starterFiles } from '../../src/course/starter.ts';
 
 test('a template repository allows git dependencies only if crosscore is one', async () => {
@@ -14,4 +14,18 @@ test.for(['8.2-quorums', '11.3-paxos', '12.1-raft'])('a template repository has 
   const figures = [...String(files.get(`handouts/${name}.md`)).matchAll(/\]\(([^)]+\.svg)\)/g)];
   expect(figures).not.toEqual([]);
   for (const [, target] of figures) expect(String(files.get(`handouts/${target}`))).toMatch(/^<svg/);
+});
+
+const EXERCISES = await findExercises();
+
+test.for(EXERCISES)('the template of $name has the scripts and the hint of its handout', (found) => {
+  const files = starterFiles([found], 'file:vendor/crosscore.tgz');
+  const { scripts } = JSON.parse(String(files.get('package.json')));
+  const handout = String(files.get(`handouts/${found.name}.md`));
+  for (const [, name] of handout.matchAll(/npm\s+run\s+([^\s`]+)/g))
+    expect(scripts[name], name).toBe(`crosscore ${name.replace('lab:', 'lab ')}`);
+
+  const hasChallenge = found.exercise.challenge !== undefined;
+  expect(handout.includes(`${found.exercise.id} --faster`)).toBe(hasChallenge);
+  expect(handout.match(/(?<=<summary>)\w+/g)).toEqual(hasChallenge ? ['Hint'] : null);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutAnswers } from '../../src/course/without-answers.ts';
+import { withHintsOnly, withoutAnswers } from '../../src/course/without-answers.ts';
 
 test.for([
   ['plain', '<details><summary>Why</summary>\n\nSECRET\n\n</details>'],
@@ -25,4 +25,11 @@ test.for(['- ```js\n  code\n  ```', '```inline``` code'])('an answer after %j is
 test('a tag in code is no answer', () => {
   const handout = 'Write `<details>`:\n\n~~~\n<details>\n~~~\n\n<!-- a comment -->\nEnd\n';
   expect(withoutAnswers(handout)).toBe(handout);
+});
+
+test('a hint can be kept, without the answers in it and around it', () => {
+  const why = '<details><summary>Why</summary>SECRET</details>';
+  const hint = (inner: string): string => `<details><summary>Hint</summary>\n\nBack off.${inner}\n\n</details>`;
+  const handout = `Question?\n\n${hint(why)}\n\n${why}\n\n<details>${hint('')}</details>\n`;
+  expect(withHintsOnly(handout)).toBe(`Question?\n\n${hint('')}\n`);
 });
