@@ -69,7 +69,7 @@ export const overview: OverviewSpec = {
       of: HANDOFF,
       than: { section: 'own' },
       sentence: (ratio, handoff) =>
-        `A cache-line handoff (half a ping-pong round trip) takes ${handoff.value}, ${ratio} as long as a local compare-and-swap`,
+        `A cache-line handoff (half a ping-pong round trip) takes ${handoff.value && `${handoff.value}, `}${ratio} as long as a local compare-and-swap`,
       cause: 'The operation waits for its cache line to arrive from the other core.',
     },
     {

@@ -40,7 +40,7 @@ const SCREENSHOTS: readonly Screenshot[] = [
   {
     name: 'comparison',
     page: () => pageOfCommand((out) => ['compare', '--out', out, ...machineSuites()]),
-    parts: ['h1', '.opening figure.live'],
+    parts: ['h1', ':nth-match(.machines, 2)'],
   },
   {
     name: 'core-to-core',

@@ -33,6 +33,11 @@ export function functionSplitter(records: readonly LabResult[]): (record: LabRes
   };
 }
 
+/** Returns the id that the result file has for a case or a section of any function. */
+export function storedId(id: string): string {
+  return id.replace(/\/function-\d+$/, '');
+}
+
 /** The leading function keeps the stored ids. Each other one becomes a scenario of its own, so that it matches only itself. */
 function renamed({ group, record }: FunctionView, leading: FunctionGroup): Pick<LabResult, 'cells' | 'sections'> {
   const own = (id: string): string => (group === leading ? id : `${id}/function-${group.position}`);

@@ -4,16 +4,18 @@ import { times } from '../io/quantity.ts';
 import { verdictSentences } from './machine-verdict.ts';
 import { basisText, meanSentences } from './mean-words.ts';
 import { outcomesText } from './outcomes.ts';
-import type { LabComparison, Ranking } from './schema.ts';
+import type { LabComparison } from './schema.ts';
 
 type Compared = Pick<
   LabComparison,
   'sides' | 'means' | 'labs' | 'keyRows' | 'tables' | 'outcomes' | 'isSameMachine' | 'noiseFloor'
 >;
 
-/** The sentence above the summary table. */
-export function leadSentence(comparison: Compared): string {
-  return `${comparison.sides.some(({ isBusy }) => isBusy) ? 'Provisional: ' : ''}${answerOf(comparison)}`;
+/** The sentence above the summary table. @param findings - whether the lab's findings hold, which then leads. */
+export function leadSentence(comparison: Compared, findings?: string): string {
+  const hasCosts = comparison.keyRows.some(({ kind }) => kind === 'basic');
+  const sentences = [findings, (findings === undefined || hasCosts) && answerOf(comparison)].filter(Boolean);
+  return (comparison.sides.some(({ isBusy }) => isBusy) ? 'Provisional: ' : '') + sentences.join(' ');
 }
 
 function answerOf(comparison: Compared): string {
@@ -40,16 +42,6 @@ function differenceText({ keyRows, means }: Compared): string {
 const NOTHING_TIMED = 'No case has a result on two sides.';
 const OTHER_SCENARIO = 'The benchmark loop has changed, so these times do not show whether an algorithm has.';
 const NOTHING_IN_COMMON = 'No case can be compared on all sides.';
-
-/** The rows of a single lab's chart: the recommended algorithm, then the fastest on each side in the first side's order. */
-export function leadersOf({ labs, keyRows }: Compared, count: number): Ranking['rows'] {
-  const [{ rows }] = labs[0].rankings;
-  const main = keyRows.find(({ kind }) => kind === 'lab');
-  const recommended = rows.filter(({ subject }) => subject === main?.subject).slice(0, 1);
-  const others = rows.filter((row) => !recommended.includes(row)).slice(0, count - recommended.length);
-  const timeOf = ({ times }: Ranking['rows'][number]) => times[0]?.estimate ?? Number.MAX_VALUE;
-  return [...recommended, ...others.sort((a, b) => timeOf(a) - timeOf(b))];
-}
 
 /** `after against before, 20 cases: 3 slower, 17 same.`; with single runs, the mean ratio. */
 function changeText({ sides, tables, means }: Compared): string {

@@ -102,6 +102,11 @@ function mostThreads(byThreads: ReadonlyMap<number, unknown>): number {
   return Math.max(0, ...byThreads.keys());
 }
 
+/** Compares the machines in one case. @param occurrences - its runs on each side. */
+export function leadOfCase(occurrences: SampledCase['occurrences'], shifts: readonly PhaseShift[]): KeyRow {
+  return rowOf({ kind: 'lab' }, { lab: occurrences.flat()[0].record.lab.name, occurrences }, shifts)[0];
+}
+
 function rowOf(
   described: Pick<KeyRow, 'kind' | 'cost' | 'section' | 'subject' | 'label'>,
   sampled: SampledCase,
@@ -127,7 +132,7 @@ function restsOnModelConstant({ cell, record }: Occurrence): boolean {
   return similarCost(cell, record)?.isModelConstant ?? (threads === 1 || isIndependent);
 }
 
-function differenceIn(runs: readonly Occurrence[]): KeyRow['differs'] {
+export function differenceIn(runs: readonly Occurrence[]): KeyRow['differs'] {
   if (differInCode(runs)) return 'code';
   const sizedToMachine = runs.flatMap(({ cell, record }) =>
     casesOf(record).flatMap((one) => (one.cell === cell ? one.plan.sizedToMachine : [])),

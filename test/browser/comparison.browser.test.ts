@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { compareSides } from '../../src/compare/compare.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
+import { shownComparison } from '../compare/lab-screens.ts';
 import { hostileSides, smallAndLarge } from '../compare/series.ts';
 import { describeInBrowser, violationsOf } from './pages.ts';
 
@@ -34,15 +35,20 @@ describeInBrowser('a comparison in a browser', (pages) => {
     const path = join(pages.folder(), 'phone.html');
     const labs = new Set(['counters', 'numa']);
     const sides = ['epyc-kvm-2c', 'xeon-kvm-2c'].map((name) => referenceSide(name, labs)!);
-    writeFileSync(path, renderComparison(compareSides(sides, { reference: null, isSameMachine: false }), sides));
-    await pages.visit(pathToFileURL(path).href, { viewport: { width: 400, height: 800 } }, async (page) => {
-      const column = await page.locator('.summary thead th').last().boundingBox();
-      expect(column!.x + column!.width).toBeLessThanOrEqual(400);
-      expect(await page.locator('figure').filter({ visible: true }).count()).toBe(1);
-    });
+    writeFileSync(path, (await shownComparison(sides)).page());
+    await pages.visit(
+      pathToFileURL(path).href,
+      { viewport: { width: 400, height: 800 }, bypassCSP: true },
+      async (page) => {
+        const column = await page.locator('.machines').first().locator('thead th').last().boundingBox();
+        expect(column!.x + column!.width).toBeLessThanOrEqual(400);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(400);
+        expect(await violationsOf(page)).toEqual([]);
+      },
+    );
   });
 
-  test('the first screen has both machines, the answer and a drawn chart', async () => {
+  test('the first screen has both machines, the answer and its bars', async () => {
     const path = join(pages.folder(), 'two-machines.html');
     const sides = smallAndLarge();
     writeFileSync(path, renderComparison(compareSides(sides, { reference: null, isSameMachine: false }), sides));
@@ -51,8 +57,8 @@ describeInBrowser('a comparison in a browser', (pages) => {
       { viewport: { width: 1280, height: 800 } },
       async (page) => {
         expect(await page.locator('.opening .sides li').count()).toBe(2);
-        const chart = await page.locator('.opening figure.live canvas').boundingBox();
-        expect(chart?.height).toBeGreaterThan(100);
+        const chart = await page.locator('.opening .speed rect').first().boundingBox();
+        expect(chart?.width).toBeGreaterThan(100);
         expect((chart?.y ?? 0) + (chart?.height ?? 0)).toBeLessThanOrEqual(800);
       },
     );

@@ -320,3 +320,35 @@ describe('a suite’s own control', () => {
     expect(withRoundTrip('latency', 900, onlyLocks).comparison.warnings).toEqual([]);
   });
 });
+
+describe('handoffs on physical machines', () => {
+  const pinned = (cell: Cell): Cell => ({
+    ...cell,
+    placement: { ...cell.placement, pinned: true, verified: true },
+    trials: cell.trials.map((trial) => ({ ...trial, controlNs: 100 })),
+  });
+  const isDecided = (slowdown: number, edit = pinned, { virt = null as string | null, profile = 'x64|' } = {}) => {
+    const sides = [1, slowdown].map((factor) => {
+      const [run] = machine(`m${factor}`, { 'cas-one-line': factor }, edit);
+      const topology = { ...run.machine.topology, trust: 'bare' as const };
+      return [{ ...run, machine: { ...run.machine, profile, topology, os: { ...run.machine.os, virt } } }];
+    });
+    return Number(compare(...sides).keyRows.find(({ cost }) => cost === 'handoff')?.speed[0]?.low) > 1;
+  };
+
+  test('2x is decided, and 1.2x is not', () => {
+    expect([isDecided(2), isDecided(1.2)]).toEqual([true, false]);
+  });
+
+  test('2x stays open with a possible hypervisor, unpinned threads or an unsteady control', () => {
+    const unpinned = (cell: Cell) => ({ ...pinned(cell), placement: { ...cell.placement, pinned: false } });
+    const withControl = (controlNs: (block: number) => number | undefined) => (cell: Cell) => ({
+      ...pinned(cell),
+      trials: cell.trials.map((trial) => ({ ...trial, startNs: `${trial.block}`, controlNs: controlNs(trial.block) })),
+    });
+    expect(isDecided(2, pinned, { virt: 'kvm' })).toBe(false);
+    expect(isDecided(2, pinned, { profile: 'arm64|' })).toBe(false);
+    for (const edit of [unpinned, withControl((block) => (block === 0 ? 300 : 100)), withControl(() => undefined)])
+      expect(isDecided(2, edit)).toBe(false);
+  });
+});

@@ -13,7 +13,7 @@ import { costRows } from '../../src/compare/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
-import { chartsOf, withoutLibraries } from './page-text.ts';
+import { withoutLibraries } from './page-text.ts';
 import { runOn, series, sideOf } from './series.ts';
 
 const compare = (sides: readonly Side[]) => compareSides(sides, { reference: null, isSameMachine: false });
@@ -161,10 +161,10 @@ describe('two labs', () => {
     ]);
   });
 
-  test('headline, chart and cases give the ratio in the same direction', () => {
+  test('headline, bars and cases give the ratio in the same direction', () => {
     const comparison = compare(sides);
-    const [{ data }] = chartsOf(withoutLibraries(renderComparison(comparison, sides)));
-    expect(data.datasets[0]).toMatchObject({ label: 'm0', data: Array(2).fill({ x: expect.closeTo(4) }) });
+    const bars = renderComparison(comparison, sides).matchAll(/<rect width="([\d.]+)%/g);
+    expect([...bars].map(([, width]) => Number(width))).toEqual([100, 25, 100, 25]);
     expect(printed(comparison)).toMatch(/m0 is 4\.0x as fast as m1.*100 ns +400 ns +A 4\.0x.* m0 4\.00x/s);
   });
 });

@@ -13,12 +13,12 @@ import { syntheticRead, syntheticTopology } from '../machine/synthetic-machine.t
 
 const MACHINE = { coresPerL3: 4 };
 
-export async function plannedFor(words: string[]) {
+export async function plannedFor(words: string[], shape = MACHINE) {
   const args = readArguments([...words, '--quick', '--pin', 'cores'], FLAGS);
   const { lab } = await labFor(args);
   const request = await readRunRequest(lab, args);
-  const topology = syntheticTopology(MACHINE);
-  const describe = () => describeMachine(topology, {}, syntheticRead(MACHINE));
+  const topology = syntheticTopology(shape);
+  const describe = () => describeMachine(topology, {}, syntheticRead(shape));
   const host = { ...request.host, topology, describe, cannotPin: false };
   return planLab(lab, { ...request, host, choice: { ...request.choice, cpuQuota: null, maxWorkers: 64 } });
 }

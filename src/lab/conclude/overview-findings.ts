@@ -109,7 +109,7 @@ function ask(found: Findings, grids: readonly Grid[], spec: QuestionSpec): Weigh
 }
 
 /** The interval of a ratio of speeds allows for a disturbance. Nothing bounds its effect on other quantities, such as a p99. */
-function mayBeDisturbance(
+export function mayBeDisturbance(
   { record }: Findings,
   pair: readonly Placed[],
   figure: Figure,
@@ -125,7 +125,7 @@ function withheld(grids: readonly Grid[], [{ table }]: readonly Placed[], figure
   return { sentence, figure, table, direction: 'unclear' };
 }
 
-function pairOf(
+export function pairOf(
   found: Findings,
   grids: readonly Grid[],
   spec: FindingSpec | QuestionSpec,
@@ -143,7 +143,7 @@ function pairOf(
   });
 }
 
-function ratioOf(found: Findings, of: Placed, than: Placed, quantity: Quantity | undefined): Figure | undefined {
+export function ratioOf(found: Findings, of: Placed, than: Placed, quantity: Quantity | undefined): Figure | undefined {
   if (of.row.cell !== than.row.cell) return found.figure(of.row, than.row, {}, quantity).at(0);
   // Two values of one case, such as its median latencies at two distances.
   const ratio = unpaired(of.figure ?? null, than.figure ?? null);

@@ -2,6 +2,7 @@
  * Draws the conclusions of a stored run again. A lab's sentences describe the workload that it plans today, so they apply
  * only to sections that measured that workload.
  */
+import type { AnySubject } from '../../contract.ts';
 import { discover, type Registry } from '../../kernel/registry.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Cell, LabResult, Section } from '../../results/format/schema.ts';
@@ -17,34 +18,62 @@ let discovered: Promise<Registry> | undefined;
 /** The run in this version's words. Where it keeps conclusions of the version that wrote it, it `hasStoredText`. */
 export async function reconcluded(record: LabResult): Promise<LabResult> {
   if (record.request === undefined && hasConclusions(record)) return asStored(record);
-  const lab = await findLab(record.lab.name).catch(() => undefined);
-  if (lab === undefined) return asStored(record);
-  discovered ??= discover();
-  return reconcludedBy(lab, await discovered, record);
+  return concludedAgain(record, await replanned(record));
 }
 
 export function reconcludedBy(lab: LabSpec, registry: Registry, record: LabResult): LabResult {
+  return concludedAgain(record, replannedBy(lab, registry, record));
+}
+
+/** A stored run beside today's plan. `lab` and `unchanged` have only the sections whose workload is still the same. */
+interface Replanned {
+  readonly lab: LabSpec;
+  readonly unchanged: LabResult;
+  readonly subjects: readonly AnySubject[];
+  /** The whole run, with today's titles. */
+  readonly current: LabResult;
+  readonly changed: ReadonlySet<string>;
+}
+
+/** Returns nothing if this version cannot plan any section of the run. */
+export async function replanned(record: LabResult): Promise<Replanned | undefined> {
+  const lab = await findLab(record.lab.name).catch(() => undefined);
+  if (lab === undefined) return undefined;
+  discovered ??= discover();
+  return replannedBy(lab, await discovered, record);
+}
+
+function replannedBy(lab: LabSpec, registry: Registry, record: LabResult): Replanned | undefined {
   let plan: Plan;
   try {
     plan = planAgain(lab, registry, record);
   } catch {
-    return asStored(record); // such as a placement policy that this version lacks
+    return undefined; // such as a placement policy that this version lacks
   }
   const changed = changedSections(plan, record);
   const current = reworded(withSourceFiles(record, plan), plan, changed);
   const sections = current.sections.filter(({ id }) => !changed.has(id));
-  if (sections.length === 0) return asStored(record);
-  const drawn = concluded(
-    { ...plan.lab, sections: plan.lab.sections.filter(({ id }) => !changed.has(id)) },
-    { ...current, sections, cells: current.cells.filter(({ id }) => sections.some(({ cells }) => cells.includes(id))) },
-    registry.subjects.map(({ spec }) => spec),
-  );
+  if (sections.length === 0) return undefined;
+  const cells = current.cells.filter(({ id }) => sections.some((section) => section.cells.includes(id)));
+  return {
+    lab: { ...plan.lab, sections: plan.lab.sections.filter(({ id }) => !changed.has(id)) },
+    unchanged: { ...current, sections, cells },
+    subjects: registry.subjects.map(({ spec }) => spec),
+    current,
+    changed,
+  };
+}
+
+function concludedAgain(record: LabResult, planned: Replanned | undefined): LabResult {
+  if (planned === undefined) return asStored(record);
+  const { lab, unchanged, subjects, current, changed } = planned;
+  const drawn = concluded(lab, unchanged, subjects);
   const whole = { ...drawn, sections: current.sections, cells: current.cells };
   if (!hasConclusions(record)) return whole;
   if (hasFailedAnalysis(drawn)) return asStored(record);
   // Today's headline may need an algorithm or a section that the run did not have.
   const losesAnswer = record.highlight !== undefined && drawn.highlight === undefined;
-  if (sections.length === record.sections.length && !losesAnswer) return whole;
+  if (unchanged.sections.length === record.sections.length && !losesAnswer) return whole;
   // The headline, advice and hypotheses draw on several sections, so they stay together.
   const kept = (record.takeaways ?? []).filter(({ section }) => changed.has(section));
   return asStored({ ...current, takeaways: [...(drawn.takeaways ?? []), ...kept] });

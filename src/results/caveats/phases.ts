@@ -23,5 +23,11 @@ export function roundTripsOf(record: LabResult): ReadonlyMap<Trial, number> {
   return roundTrips;
 }
 
+/** Returns whether the run recorded its round trips, and they stayed in one phase. */
+export function hasSteadyControl(record: LabResult): boolean {
+  const ascending = [...roundTripsOf(record).values()].sort((a, b) => a - b);
+  return ascending.length > 0 && ascending[ascending.length - 1] <= ONE_PHASE * ascending[0];
+}
+
 /** Finished records do not change. */
 const remembered = new WeakMap<LabResult, ReadonlyMap<Trial, number>>();

@@ -28,7 +28,7 @@ export function rankingsIn(found: Findings, grids: readonly Grid[], grid: Grid):
   return [...order].flatMap((column) => rankingsOf(found, columns.get(column) ?? []));
 }
 
-function rankingsOf(found: Findings, column: readonly Placed[]): Ranking[] {
+export function rankingsOf(found: Findings, column: readonly Placed[]): Ranking[] {
   const isSameWork = sameWorkIn(column.map(({ row }) => row.cell));
   const keyOf = ({ row }: Placed): string => workloadKey(found.subject(row), row.cell.scenario, row.cell);
   const areComparable = (a: Placed, b: Placed): boolean => {

@@ -1,0 +1,43 @@
+/** A table with a column for each machine, for the terminal, the page and Markdown. */
+import type { Occurrence } from './cases.ts';
+
+export interface MachineValue {
+  readonly text: string;
+  /** Short lines below the text, such as a thread count. */
+  readonly details?: readonly string[];
+  /** The length of its bar, from 0 to 1. Longer is faster. */
+  readonly bar?: number | undefined;
+  /** Whether the runs decide this ratio. Other values lack it. */
+  readonly isClear?: boolean;
+}
+
+export interface MachineColumn {
+  /** Neighbours with the same head form a group. */
+  readonly head: string;
+  /** `null`: the column compares the machines. */
+  readonly side: number | null;
+  readonly values: readonly MachineValue[];
+  /** A narrow terminal may leave it out, with its note. */
+  readonly isOptional?: boolean;
+  readonly note?: string;
+}
+
+export interface MachineTable {
+  readonly title: string;
+  readonly rows: readonly { readonly name: string; readonly detail?: string | undefined }[];
+  readonly columns: readonly MachineColumn[];
+  readonly isLogarithmic?: boolean;
+  readonly notes: readonly string[];
+  readonly conclusion?: string | undefined;
+  /** The cases behind its values, which decide the notices that apply. */
+  readonly cases?: readonly Occurrence[];
+}
+
+export function columnGroups({ columns }: MachineTable): MachineColumn[][] {
+  const starts = [...columns.keys()].filter((at) => columns[at].head !== columns[at - 1]?.head);
+  return starts.map((start, at) => columns.slice(start, starts[at + 1]));
+}
+
+export function legendOf({ notes, columns }: MachineTable): string {
+  return [...new Set([...notes, ...columns.map(({ note }) => note)])].filter(Boolean).join(' ');
+}

@@ -1,0 +1,221 @@
+/** The findings of a lab on each machine. As on the lab's own screen, each is a ratio of two values in its tables. */
+
+import type { ComparedFinding, Factor } from '../../../compare/findings.ts';
+import { storedId } from '../../../compare/function-cases.ts';
+import { differenceIn } from '../../../compare/key-rows.ts';
+import { isInOtherPhase } from '../../../compare/suite-phases.ts';
+import type { Figure } from '../../../results/format/schema.ts';
+import { paramText } from '../../../results/text/param-text.ts';
+import { sweepValue } from '../../../results/text/row-label.ts';
+import { type Direction, directionOf } from '../../../results/values/contest.ts';
+import { Findings } from '../findings.ts';
+import { canAdvise } from '../interrupted.ts';
+import type { FindingSpec, QuestionSpec } from '../overview.ts';
+import { mayBeDisturbance, pairOf, ratioOf } from '../overview-findings.ts';
+import type { Placed } from '../overview-select.ts';
+import { COST } from '../quantities.ts';
+import { columnIdentity, isPlainSpeed, type JoinedColumn, type JoinedGrid } from './joined-grid.ts';
+import { type Context, runsOf } from './joined-table.ts';
+import { competes, type MachineScreen, rowWithId } from './machine-screen.ts';
+
+/** It stands for each machine's factor in a finding's sentence. */
+const FACTOR = 'N times';
+
+type Pair = readonly [of: Placed, than: Placed];
+
+/** Where a value stands in the joined tables. */
+interface Position {
+  readonly grid: JoinedGrid;
+  readonly row: string;
+  readonly column: JoinedColumn;
+}
+
+interface Claim {
+  /** Absent for a finding about a user's rows or parameters. */
+  readonly spec: FindingSpec | QuestionSpec | undefined;
+  readonly of: Position;
+  /** It equals `of` if that value is the ratio. */
+  readonly than: Position;
+  /** If the two values have one thread count where the finding was stated, they need one on every machine. */
+  readonly hasOneCount: boolean;
+}
+
+export interface JoinedFinding extends ComparedFinding {
+  readonly columns: readonly JoinedColumn[];
+}
+
+/** Returns the findings that any machine states. Those that more machines have measured come first. */
+export function joinedFindings(grids: readonly JoinedGrid[], context: Context): JoinedFinding[] {
+  const [smallest, ...others] = context.screens;
+  const claims = claimsOf(smallest, grids).map((claim) => atSharedCount(claim, context));
+  // What only a larger machine states may need its threads, so it keeps its own count.
+  for (const screen of others) {
+    const known = new Set(claims.map(claimKey));
+    claims.push(...claimsOf(screen, grids).filter((claim) => !known.has(claimKey(claim))));
+  }
+  const all = claims.flatMap((claim) => findingOf(claim, context) ?? []);
+  const findings = [...Map.groupBy(all, ({ sentence }) => sentence).values()].map(([first]) => first);
+  const machines = ({ factors }: ComparedFinding): number => factors.filter(Boolean).length;
+  return findings.sort((a, b) => machines(b) - machines(a));
+}
+
+/** Two machines may state one comparison in opposite directions, or at different points of a curve. */
+function claimKey(claim: Claim): unknown {
+  const isOnCurve = alongCurve(claim).length > 0;
+  const values = [claim.of, claim.than].map(({ grid, row, column }) => [grid.spec.name, row, isOnCurve || column.key]);
+  return claim.spec ?? values.sort().join();
+}
+
+function claimsOf(screen: MachineScreen, joined: readonly JoinedGrid[]): Claim[] {
+  const { grids, overview } = screen;
+  const declared = (overview?.findings ?? []).flatMap((spec) => {
+    const pair = declaredPair(screen, spec);
+    return pair ? { spec, pair } : [];
+  });
+  const positionOf = ({ table, line, column }: Placed): Position | undefined => {
+    const grid = joined.find(({ spec }) => spec.name === grids[table].spec.name);
+    const { key } = columnIdentity({ screen, grid: grids[table] }, column);
+    const own = grid?.columns.find((candidate) => candidate.key === key);
+    return grid && own && { grid, row: grids[table].rows[line].name, column: own };
+  };
+  return screen.findings.flatMap(({ figure, table }) => {
+    const ids = new Set(figure.cells);
+    const alike = declared.filter(({ pair }) => ids.symmetricDifference(new Set(pair.map(caseId))).size === 0);
+    const match = alike.find(({ pair }) => caseId(pair[0]) === figure.cells[0]) ?? alike.at(0);
+    const pair = match?.pair ?? undeclaredPair(screen, figure, table);
+    const [of, than] = pair.map(positionOf);
+    return of && than ? { spec: match?.spec, of, than, hasOneCount: hasOneCount(pair) } : [];
+  });
+}
+
+function declaredPair({ found, grids }: MachineScreen, spec: Claim['spec']): Pair | undefined {
+  return spec && spec.lacks?.(found) === undefined ? pairOf(found, grids, spec) : undefined;
+}
+
+function hasOneCount(entries: readonly Placed[]): boolean {
+  return new Set(entries.map(({ row }) => row.cell.threads)).size === 1;
+}
+
+function caseId({ row }: Placed): string {
+  return row.cell.id;
+}
+
+/** Returns the two speeds of a stored ratio, the faster one first. */
+function undeclaredPair({ grids }: MachineScreen, figure: Figure, table: number): Placed[] {
+  const entries = (grids[table]?.rows ?? []).flatMap(({ name, entries: own }, line) =>
+    own.flatMap((entry, column) => (entry && isPlainSpeed(entry.part) ? { ...entry, name, table, column, line } : [])),
+  );
+  const pair = figure.cells.flatMap((id) => entries.find((entry) => storedId(caseId(entry)) === id) ?? []);
+  return figure.unit === 'x' ? pair.sort((a, b) => Number(a.row.perOpNs) - Number(b.row.perOpNs)) : [];
+}
+
+/** Returns the claim at each thread count at which threads contend, the highest first; nothing unless it is on a curve. */
+function alongCurve(claim: Claim): Claim[] {
+  const { of, than } = claim;
+  const isParallel = ({ threads = 1 }: JoinedColumn): boolean => threads > 1;
+  if (of.column !== than.column || !isParallel(of.column)) return [];
+  const columns = of.grid.columns.filter(isParallel).toReversed();
+  return columns.map((column) => ({ ...claim, of: { ...of, column }, than: { ...than, column } }));
+}
+
+function atSharedCount(claim: Claim, { screens }: Context): Claim {
+  const isShared = (candidate: Claim): boolean => screens.every((screen) => pairOn(screen, candidate));
+  return [claim, ...alongCurve(claim)].find(isShared) ?? claim;
+}
+
+function pairOn(screen: MachineScreen, claim: Claim): Pair | undefined {
+  const [of, than] = [claim.of, claim.than].map(({ grid, row, column }): Placed | undefined => {
+    const line = grid.rows.indexOf(row);
+    const entry = column.entries.get(screen)?.[line];
+    const isUsable = entry && competes(screen, entry);
+    return isUsable ? { ...entry, name: row, table: 0, column: grid.columns.indexOf(column), line } : undefined;
+  });
+  if (of === undefined || than === undefined || claim.spec?.lacks?.(screen.found) !== undefined) return undefined;
+  if (!isRatioValue(claim)) return claim.hasOneCount && !hasOneCount([of, than]) ? undefined : [of, than];
+  return of.than && [of, { ...of, row: of.than, name: of.than.label, figure: undefined }];
+}
+
+function isRatioValue({ spec }: Claim): boolean {
+  return spec !== undefined && spec.than === undefined;
+}
+
+function findingOf(claim: Claim, context: Context): JoinedFinding | undefined {
+  const measured = context.screens.flatMap((screen) => {
+    const own = [claim, ...alongCurve(claim)].find((candidate) => pairOn(screen, candidate));
+    const pair = own ? pairOn(screen, own) : pairOutside(screen, claim);
+    const factor = pair && factorOf(screen, pair, claim, context);
+    return pair && factor ? { screen, pair, factor, columns: own ? [own.of.column, own.than.column] : [] } : [];
+  });
+  // A lab's own finding is shown even if only one machine has it.
+  if (measured.length < (claim.spec ? 1 : 2)) return undefined;
+  const differences = [0, 1].map((at) => differenceIn(measured.flatMap(({ factor }) => factor.cases[at])));
+  const sentences = new Set(measured.map(({ pair }) => declaredSentence(claim, pair)));
+  const isOneColumn = measured.every(({ columns }) => columns[0] === claim.of.column);
+  // A lab's question names its own rows, but a user's rows may stand in several tables.
+  const isAmbiguous = claim.spec === undefined && context.screens.some(({ grids }) => grids.length > 1);
+  const table = isAmbiguous ? `${claim.of.grid.spec.name}: ` : '';
+  return {
+    sentence:
+      (sentences.size === 1 && [...sentences][0]) || table + genericSentence(claim, measured[0].pair, isOneColumn),
+    differs: differences.find(Boolean),
+    factors: context.comparison.sides.map((_, side) => measured.find(({ screen }) => screen.side === side)?.factor),
+    columns: measured.flatMap(({ columns }) => columns),
+  };
+}
+
+/** Returns the same two rows from the machine's own screen, which may show another backend than the joined tables. */
+function pairOutside(screen: MachineScreen, { spec, of, than }: Claim): Pair | undefined {
+  const pair = declaredPair(screen, spec);
+  return pair?.[0].name === of.row && pair[1].name === than.row ? pair : undefined;
+}
+
+function factorOf(screen: MachineScreen, pair: Pair, { spec }: Claim, { shifts }: Context): Factor | undefined {
+  const { found, runs } = screen;
+  const figure = ratioOf(found, ...pair, spec?.quantity);
+  if (figure === undefined) return undefined;
+  // A lab computes two values of one case for the whole series.
+  const perRun = runs.length > 1 && figure.cells.length > 1 ? runs : [];
+  const figures = perRun.flatMap((record) => {
+    const run = new Findings(record, []);
+    const [of, than] = figure.cells.map((id) => rowWithId(run, id));
+    return than ? run.figure(of, than, {}, spec?.quantity) : [];
+  });
+  const isWithheld = !canAdvise(found.record, [figure]) || mayBeDisturbance(found, pair, figure, spec ?? {});
+  const cases = pair.map((entry) => runsOf(screen, entry));
+  return {
+    estimate: figure.estimate,
+    runs: figures.length > 0 ? figures : [figure],
+    direction: isWithheld ? 'unclear' : seriesDirection(found, figure, figures),
+    threads: Math.max(...pair.map(({ row }) => row.cell.threads)),
+    backend: pair[0].row.cell.backend,
+    isInOtherPhase: cases.some((own) => isInOtherPhase(own, shifts)),
+    cases,
+  };
+}
+
+/** A short series may have no narrow interval, but it says what each of its runs says. */
+function seriesDirection({ record }: Findings, series: Figure, runs: readonly Figure[]): Direction {
+  const direction = directionOf(record, series);
+  const agreed = new Set(runs.map((figure) => directionOf(record, figure)));
+  return direction === 'unclear' && agreed.size === 1 ? [...agreed][0] : direction;
+}
+
+function declaredSentence({ spec }: Claim, pair: Pair): string | undefined {
+  const [of, than] = pair.map(({ row, name }) => ({ ...row.cell, name, value: '' }));
+  return spec && 'sentence' in spec ? spec.sentence(FACTOR, of, than) : undefined;
+}
+
+/** Names the two values by their rows or columns, where the lab has no sentence that is true of every machine. */
+function genericSentence(claim: Claim, [of, than]: Pair, isOneColumn: boolean): string {
+  const predicate = claim.spec?.quantity === COST ? `takes ${FACTOR} as long` : `is ${FACTOR} as fast`;
+  const [head, otherHead] = [claim.of, claim.than].map(({ column }) => column.part.name);
+  const { spec, columns } = claim.of.grid;
+  if (of.name === than.name && !isRatioValue(claim)) {
+    const [own, other] = [of, than].map(({ row }) => row.cell.params);
+    const axis = Object.keys(own).find((name) => own[name] !== other[name]);
+    if (axis === undefined) return `${of.name}: ${head} ${predicate} as ${otherHead}`;
+    return `${of.name} ${predicate} with ${paramText(axis, own[axis])} as with ${paramText(axis, other[axis])}`;
+  }
+  const point = spec.sweeps ? paramText(spec.sweeps, sweepValue(of.row.cell, spec.sweeps) ?? 0) : head;
+  return `${of.name} ${predicate} as ${than.name}${isOneColumn && columns.length > 1 && point ? ` (${point})` : ''}`;
+}

@@ -1,0 +1,24 @@
+/** Every lab's tables can be joined, whatever the machines. */
+import { expect, test } from 'vitest';
+import { referenceSide } from '../../src/compare/reference-runs.ts';
+import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
+import { RECORDED_LABS, recordedRun } from '../results/recorded-runs.ts';
+import { onMachines } from './lab-screens.ts';
+import { withoutLibraries } from './page-text.ts';
+
+test.each(RECORDED_LABS)('%s has the values and factors of its own screen, beside an older run', async (lab) => {
+  const run = await reconcluded(referenceSide('xeon-kvm-2c', new Set([lab]))!.runs[0].record);
+  const shown = await onMachines(run, recordedRun(lab));
+  const [{ tables, findings }] = shown.labs;
+  const texts = tables.flatMap(({ columns }) =>
+    columns.filter(({ side }) => side === 0).flatMap(({ values }) => values),
+  );
+  const own = run.overview!.tables[0].rows.flatMap(({ values }) => values).filter((text) => text !== '–');
+  expect(texts.map(({ text }) => text)).toEqual(expect.arrayContaining(own));
+  const size = (ratio = Number.NaN) => Math.abs(Math.log(ratio)).toFixed(6);
+  expect(findings.map(({ factors }) => size(factors[0]?.estimate))).toEqual(
+    expect.arrayContaining(run.overview!.findings.map(({ figure }) => size(figure.estimate))),
+  );
+  expect(shown.screen().filter(({ length }) => length > 80)).toEqual([]);
+  expect(withoutLibraries(shown.page())).not.toMatch(/NaN|Infinity|undefined/);
+});
