@@ -176,3 +176,20 @@ test('a function that would never run is rejected, but a helper is not', async (
   await expect(verdictsOf(['{ main() {}, after() {} }'])).rejects.toThrow('has after()');
   expect(await verdictsOf(['{ make() {}, setup() { this.make(); }, threads: [() => {}] }'])).toEqual(['ok']);
 });
+
+test('the library’s objects arrive opened, unless they have the scenario’s own algorithm', async () => {
+  const head = `import { mutex, open } from 'crosscore'; import tas from 'crosscore/locks/tas';
+const broken = { ...tas, lock() {}, tryLock: () => true, unlock() {} };
+const count = (lock, words) => { lock.lock(); words[0]++; lock.unlock(); };`;
+  const scenario = (locks: string, body: string) =>
+    `{ setup: () => ({ locks: [${locks}], words: new Int32Array(new SharedArrayBuffer(4)) }),
+       threads: Array(2).fill(({ locks, words }, thread) => count(${body}, words)) }`;
+  const scenarios = [
+    scenario('mutex()', 'locks[0]'),
+    scenario('mutex()', 'open(locks[0])'),
+    scenario("mutex({ algorithm: 'clh' })", 'locks[0]'),
+    scenario('mutex(), mutex()', 'locks[thread]'),
+    scenario('mutex({ algorithm: broken })', 'open(locks[0], broken)'),
+  ];
+  expect(await verdictsOf(scenarios, head)).toEqual(['ok', 'ok', 'ok', 'race', 'race']);
+});

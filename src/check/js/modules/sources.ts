@@ -29,7 +29,7 @@ export interface Compiled extends Omit<Transformed, 'code'> {
   instantiate(globals: Globals, module: object): (...args: unknown[]) => unknown;
 }
 
-const LIBRARY_URL = pathToFileURL(LIBRARY).href;
+export const LIBRARY_URL = pathToFileURL(LIBRARY).href;
 
 export function isLibrary(url: string): boolean {
   return url.startsWith(LIBRARY_URL);
