@@ -15,9 +15,9 @@ import { cliBlocks } from './cli-reference.ts';
 import { renderCompiled } from './compiled.ts';
 import { readDeclarations } from './declarations.ts';
 import { jsonSchemas } from './json-schemas.ts';
-import { renderScreen } from './lab-screen.ts';
+import { renderFirstTable, renderScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
-import { machineSuites, renderMachineComparison } from './machine-comparison.ts';
+import { renderMachineComparison } from './machine-comparison.ts';
 import { medianRun, readHeadlineRuns } from './median-run.ts';
 import { renderModelErrors } from './model-errors.ts';
 import { protocolBlocks } from './protocol-tables.ts';
@@ -49,7 +49,8 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
   return Promise.all([
     whole('docs/catalogue.md', renderCatalogue(subjects)),
     withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated(), ringRuns) }),
-    withBlocks('README.md', { screen, machines: renderMachineComparison(machineSuites()) }),
+    withBlocks('README.md', { screen: renderFirstTable(headline.record), machines: await renderMachineComparison() }),
+    withBlocks('docs/guide/measuring.md', { screen }),
     withBlocks('docs/reference/simulated.md', { errors: renderModelErrors() }),
     withBlocks('docs/reference/replication.md', protocolBlocks(await findProtocols())),
     withBlocks('docs/reference/cli.md', await cliBlocks(COMMANDS)),

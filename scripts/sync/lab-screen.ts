@@ -1,14 +1,27 @@
 /** The screen of a gallery run, as the lab prints it, for the README and the manual. */
 import { printResult, screenOf } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
+import { wrapWidth } from '../../src/io/text-width.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLab } from '../../src/lab/find.ts';
+import { renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { captionWithNotes, shownTable } from '../../src/results/values/overview-table.ts';
+
+const OPTIONS = { columns: 80, colour: false };
 
 export async function renderScreen(record: LabResult): Promise<string> {
   const [lab, registry] = await Promise.all([findLab(record.lab.name), discover()]);
   const lines: string[] = [];
-  const output = { columns: 80, colour: false, isTerminal: true, line: (text = '') => lines.push(text) };
+  const output = { ...OPTIONS, isTerminal: true, line: (text = '') => lines.push(text) };
   printResult(output as unknown as Output, record, screenOf(lab, record, { verbose: false, registry }), {});
   return ['```text', ...lines, '```'].join('\n');
+}
+
+/** Returns the screen's first table and its first finding. */
+export function renderFirstTable(record: LabResult): string {
+  const table = shownTable(record, 0);
+  const { sentence = '', cause = '' } = record.overview?.findings.at(0) ?? {};
+  const caption = wrapWidth(captionWithNotes(table), OPTIONS.columns);
+  return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '', sentence, `  ${cause}`, '```'].join('\n');
 }

@@ -1,4 +1,4 @@
-/** The section of docs/results.md about `npm run bench:native`: one table for all machines. */
+/** The section of docs/results.md about `npm run bench:native`: one table for each machine. */
 
 import { reconclude } from '../../bench/native/reconclude.ts';
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
@@ -9,7 +9,7 @@ import { builtWith } from '../../src/report/terminal/native-text.ts';
 import type { Cost, NativeResult, Phase, RowResult } from '../../src/results/format/native-result.ts';
 import { recordLink } from './record-origin.ts';
 
-const MEANING = `The table has crosscore's speedup over the fastest C++ program on the same two CPUs, in JavaScript (JS) and WebAssembly (Wasm). These ratios depend on the processor.
+const MEANING = `The tables have crosscore's speedup over the fastest C++ program on the same two CPUs, in JavaScript and WebAssembly.
 A \`?\` means that the 95 % confidence interval includes 1x, and a \`†\` that there were too few rounds for an interval.
 
 The C++ programs include Boost's \`spsc_queue\`, with and without a buffer, and a translation of \`spsc-cached\`, "the same ring in C++". With JavaScript's sequentially consistent stores, the difference from it is the overhead of the backend. With
@@ -17,7 +17,7 @@ release stores, it also includes the cost of that stronger memory order. Each ta
 \`mailbox\` is a lower bound for rings: one shared word, without a queue.`;
 
 const PHASES =
-  'The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so the table has only the trials during which it was near its most common value:';
+  'The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so each table has only the trials during which it was near its most common value:';
 
 const ABSENT = '–';
 
@@ -26,18 +26,24 @@ export function renderNative(runs: readonly GalleryRecord<NativeResult>[]): stri
   const { rows: tasks } = longestPhase(runs[0].record.phases);
   const phases = runs.map(({ record }) => longestPhase(reconclude(record)));
   const machines = runs.map(({ record }) => shortModel(record.machine.cpu.model ?? 'unknown CPU'));
-  const head = [
-    'task',
-    'algorithm',
-    ...machines.flatMap((machine) => [`${machine}, JS`, 'Wasm']),
-    `fastest in C++, ns per operation (${machines.join(' / ')})`,
-  ];
-  const table = markdownTable(
-    head,
-    tasks.flatMap((task) => taskLines(task, phases)),
-  );
+  const head = ['task', 'algorithm', 'JavaScript', 'WebAssembly', 'fastest in C++', 'its ns per operation'];
+  const tables = phases.flatMap((phase, at) => [
+    `### ${machines[at]}`,
+    markdownTable(
+      head,
+      tasks.flatMap((task) => taskLines(task, phase)),
+    ),
+  ]);
   const origins = runs.map((run, at) => `- ${machines[at]}: ${phaseText(phases[at])}. ${recordLink(run)}.`);
-  return ['## Against C++', MEANING, table, renderNotes(tasks), PHASES, origins.join('\n'), renderTools(runs, machines)]
+  return [
+    '## Against C++',
+    MEANING,
+    ...tables,
+    renderNotes(tasks),
+    PHASES,
+    origins.join('\n'),
+    renderTools(runs, machines),
+  ]
     .filter(Boolean)
     .join('\n\n');
 }
@@ -51,14 +57,14 @@ function phaseText({ roundTripNs, share }: Phase): string {
 }
 
 /** The title and the C++ program stand in the first line only. */
-function taskLines({ title, subjects }: RowResult, phases: readonly Phase[]): string[][] {
-  const results = phases.map(({ rows }) => rows.find((row) => row.title === title));
+function taskLines({ title, subjects }: RowResult, { rows }: Phase): string[][] {
+  const result = rows.find((row) => row.title === title);
+  const peer = result?.peers.at(0);
+  const fastest = peer ? [peer.name, significant(peer.ns)] : [ABSENT, ABSENT];
   return subjects.map(({ name }, at) => {
-    const speedups = results.flatMap((result) => {
-      const costs = result?.subjects.find((subject) => subject.name === name)?.costs;
-      return [costs?.js, costs?.wasm].map(speedupText);
-    });
-    return at === 0 ? [title, name, ...speedups, fastestText(results)] : ['', name, ...speedups, ''];
+    const costs = result?.subjects.find((subject) => subject.name === name)?.costs;
+    const speedups = [costs?.js, costs?.wasm].map(speedupText);
+    return at === 0 ? [title, name, ...speedups, ...fastest] : ['', name, ...speedups, '', ''];
   });
 }
 
@@ -69,16 +75,6 @@ function speedupText(cost: Cost | undefined): string {
   const speedup = shortTimes(1 / estimate);
   if (low === null || high === null) return `${speedup}†`;
   return low <= 1 && high >= 1 ? `${speedup}?` : speedup;
-}
-
-/** A program that is the fastest on consecutive machines is named once. */
-function fastestText(results: readonly (RowResult | undefined)[]): string {
-  const fastest = results.map((result) => result?.peers.at(0));
-  const texts = fastest.map((peer, at) => {
-    if (peer === undefined) return ABSENT;
-    return peer.name === fastest[at - 1]?.name ? significant(peer.ns) : `${peer.name} ${significant(peer.ns)}`;
-  });
-  return texts.join(' / ');
 }
 
 /** What differs from the C++ programs. */
