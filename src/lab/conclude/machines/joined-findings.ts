@@ -53,7 +53,7 @@ export function joinedFindings(grids: readonly JoinedGrid[], context: Context): 
     const known = new Set(claims.map(claimKey));
     claims.push(...claimsOf(screen, grids).filter((claim) => !known.has(claimKey(claim))));
   }
-  const all = claims.flatMap((claim) => findingOf(claim, context) ?? []);
+  const all = claims.flatMap((claim) => findingOf(claim, grids[0], context) ?? []);
   const findings = [...Map.groupBy(all, ({ sentence }) => sentence).values()].map(([first]) => first);
   const machines = ({ factors }: ComparedFinding): number => factors.filter(Boolean).length;
   return findings.sort((a, b) => machines(b) - machines(a));
@@ -139,7 +139,7 @@ function isRatioValue({ spec }: Claim): boolean {
   return spec !== undefined && spec.than === undefined;
 }
 
-function findingOf(claim: Claim, context: Context): JoinedFinding | undefined {
+function findingOf(claim: Claim, first: JoinedGrid, context: Context): JoinedFinding | undefined {
   const measured = context.screens.flatMap((screen) => {
     const own = [claim, ...alongCurve(claim)].find((candidate) => pairOn(screen, candidate));
     const pair = own ? pairOn(screen, own) : pairOutside(screen, claim);
@@ -151,9 +151,8 @@ function findingOf(claim: Claim, context: Context): JoinedFinding | undefined {
   const differences = [0, 1].map((at) => differenceIn(measured.flatMap(({ factor }) => factor.cases[at])));
   const sentences = new Set(measured.map(({ pair }) => declaredSentence(claim, pair)));
   const isOneColumn = measured.every(({ columns }) => columns[0] === claim.of.column);
-  // A lab's question names its own rows, but a user's rows may stand in several tables.
-  const isAmbiguous = claim.spec === undefined && context.screens.some(({ grids }) => grids.length > 1);
-  const table = isAmbiguous ? `${claim.of.grid.spec.name}: ` : '';
+  // Without a title, a finding is about the first table.
+  const table = claim.of.grid === first ? '' : `${claim.of.grid.spec.name}: `;
   return {
     sentence:
       (sentences.size === 1 && [...sentences][0]) || table + genericSentence(claim, measured[0].pair, isOneColumn),
@@ -163,10 +162,11 @@ function findingOf(claim: Claim, context: Context): JoinedFinding | undefined {
   };
 }
 
-/** Returns the same two rows from the machine's own screen, which may show another backend than the joined tables. */
+/** The machine's own screen may show another backend than the joined tables, or name a row by its own thread count. */
 function pairOutside(screen: MachineScreen, { spec, of, than }: Claim): Pair | undefined {
   const pair = declaredPair(screen, spec);
-  return pair?.[0].name === of.row && pair[1].name === than.row ? pair : undefined;
+  const isWithinRow = of.row === than.row && pair?.[0].line === pair?.[1].line;
+  return isWithinRow || (pair?.[0].name === of.row && pair[1].name === than.row) ? pair : undefined;
 }
 
 function factorOf(screen: MachineScreen, pair: Pair, { spec }: Claim, { shifts }: Context): Factor | undefined {

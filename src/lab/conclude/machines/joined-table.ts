@@ -104,7 +104,7 @@ function textsIn({ rows }: OverviewTable, column: number, names: readonly string
   return names.map((name) => rows.find((row) => row.name === name)?.values[column] ?? '–');
 }
 
-/** A value names its thread count if another machine's differs, and the column's head does not say it. */
+/** Thread counts in which the machines differ are named: in the head if the column has only one, or else below each value. */
 function valueColumn(own: Printed, column: JoinedColumn, names: readonly string[]): MachineColumn | undefined {
   const at = own.columns.indexOf(column);
   if (at < 0) return undefined;
@@ -114,7 +114,10 @@ function valueColumn(own: Printed, column: JoinedColumn, names: readonly string[
     const isNamed = column.part.name === undefined ? threads === counts.find(Boolean) : hasEqualThreads(column, row);
     return { text, details: threads === undefined || isNamed ? [] : [counted(threads, 'thread')] };
   });
-  return { head: own.table.heads[at], side: own.screen.side, values };
+  const [head, { side }] = [own.table.heads[at], own.screen];
+  const count = values.flatMap(({ details }) => details).at(0);
+  if (count === undefined || new Set(counts.filter(Boolean)).size > 1) return { head, side, values };
+  return { head: head ? `${head} (${count})` : count, side, values: values.map(({ text }) => ({ text })) };
 }
 
 function hasEqualThreads({ entries }: JoinedColumn, row: number): boolean {
