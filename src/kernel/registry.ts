@@ -25,6 +25,8 @@ export interface Found<Spec> {
   readonly functions?: readonly { readonly name: string; readonly index: number }[];
   /** For a user's scenario: whether `setup` returns shared memory with its first parameters. */
   readonly sharesMemory?: boolean;
+  /** A likely cause and its remedy, for the message about a thread that hangs. */
+  readonly hangHint?: string;
 }
 
 export type FoundSubject<S extends AnySubject = AnySubject> = Found<S>;

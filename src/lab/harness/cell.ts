@@ -16,7 +16,7 @@ import { allocateCell, type CellMemory, type MemorySetup, placePeerMemory } from
 import { CellFailed, WorkersLost } from './errors.ts';
 import { hangTimeoutMs, MAX_START_MS } from './hang-timeout.ts';
 import { workerNames } from './isolation.ts';
-import { type Loss, LossMeter, type ThreadAccount } from './lost-time.ts';
+import { LossMeter, type ThreadAccount, type ThreadLoss } from './lost-time.ts';
 import { outcomeOf } from './outcome.ts';
 import { slotLine } from './page-slots.ts';
 import * as at from './protocol.ts';
@@ -37,7 +37,7 @@ export interface CellSetup extends MemorySetup {
 }
 
 /** What one thread did in one trial, and when, in nanoseconds of the monotonic clock. */
-export type ThreadTrial = ThreadOutcome & { readonly times: Times; readonly loss?: Loss };
+export type ThreadTrial = ThreadOutcome & { readonly times: Times; readonly loss?: ThreadLoss };
 
 /** The largest share of the timeout that a single check may use up. */
 const MOST_PER_LOOK = 0.1;
@@ -72,6 +72,7 @@ export class OpenCell {
   readonly #visit: number;
   readonly #workers: PooledWorker[] = [];
   readonly #scenario: ScenarioSpec;
+  readonly #hangHint: string | undefined;
   readonly #roles: readonly string[];
   readonly #control: Words;
   readonly #own: readonly Words[];
@@ -114,6 +115,7 @@ export class OpenCell {
 
     this.#words = arena.words(instances[0].offset, instanceWords);
     this.#scenario = scenario.spec;
+    this.#hangHint = subject.hangHint;
     this.#ownsPool = setup.pool === undefined;
     this.#pool = setup.pool ?? new WorkerPool();
     this.#visit = this.#pool.visits++;
@@ -359,7 +361,8 @@ export class OpenCell {
       const reached = Atomics.load(this.#own[rank], at.STAGE); // [relaxed] pairs with the thread's stores
       return reached < stage ? [`${rank} (${role})`] : [];
     });
-    return new CellFailed(`Expected all threads to ${what}, found thread ${late.join(' and ')} hanging.`);
+    const message = `Expected all threads to ${what}, found thread ${late.join(' and ')} hanging.`;
+    return new CellFailed(this.#hangHint ? `${message} ${this.#hangHint}` : message);
   }
 }
 

@@ -6,6 +6,8 @@ import type { Environment, Topology } from '../../machine/types.ts';
 import type { Cell, Trial } from '../../results/format/schema.ts';
 import { mean } from '../../stats/mean.ts';
 import { trimmedOfEstimate } from '../../stats/paired-blocks.ts';
+import { HiddenSteal } from './hidden-steal.ts';
+import type { MeasuredTrial } from './measured.ts';
 
 /** A CPU that was busier than this while the run slept is not free. */
 const MAX_FREE_LOAD = 0.15;
@@ -28,6 +30,7 @@ export class OtherPrograms {
   /** Only while the run sleeps can a single CPU's time be attributed to others. */
   readonly #sleeps: Window[] = [];
   readonly #blocks: Window[] = [];
+  readonly #hiddenSteal = new HiddenSteal();
   #blockStart: CpuReading | undefined;
 
   /**
@@ -46,6 +49,11 @@ export class OtherPrograms {
     await this.#counters.sleep();
     this.#blockStart = this.#counters.read();
     this.#sleeps.push([before, this.#blockStart]);
+  }
+
+  /** Call it with every attempt, including those that do not count. */
+  observe({ threads }: MeasuredTrial): void {
+    for (const { loss } of threads) if (loss?.steal) this.#hiddenSteal.add(loss.steal);
   }
 
   endBlock(): void {
@@ -71,6 +79,8 @@ export class OtherPrograms {
       const load = Math.max((otherLoadPct ?? 0) / 100, busiest / (1 + busiest)) + (after.stealPct ?? 0) / 100;
       share = Math.max(share, Math.min(load, trimmedMean(trials.map(offCpuShare))));
     }
+    // The trials may have counted some of that steal time already.
+    share = Math.max(share, this.#hiddenSteal.shareOn(placement.cpus));
     return { ...cell, lostShare: Number(Math.min(1, share).toFixed(3)) };
   }
 

@@ -1,5 +1,6 @@
 /** The one message about CPU time that a run lost to others. */
 import { counted, listed } from '../../io/counted.ts';
+import { NOTABLE_LOAD_PCT } from '../../machine/environment/warnings.ts';
 import { formatInOrder } from '../../machine/parse-list.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 import { subjectName } from '../text/subject-name.ts';
@@ -26,9 +27,13 @@ export function disturbanceNotice(record: LabResult): string | null {
   return `The machine was busy: ${cause}. ${effect}${remedy ?? ' Repeat the run on an idle machine.'}`;
 }
 
-function causeOf({ environment, machine }: LabResult): string {
-  const hasSteal = (environment.after.stealPct ?? 0) >= MIN_CAUSE_PCT;
+function causeOf({ environment, machine, config }: LabResult): string {
+  const stealPct = environment.after.stealPct ?? 0;
   const hasLoad = (environment.otherLoadPct ?? 0) >= MIN_CAUSE_PCT;
+  // Only busy CPUs have steal time, so the mean of a large machine dilutes it.
+  const hasSteal =
+    stealPct >= MIN_CAUSE_PCT ||
+    (stealPct > (environment.otherLoadPct ?? 0) && stealPct * (config.cpus ?? 1) > NOTABLE_LOAD_PCT);
   const causes = [...(hasLoad || !hasSteal ? ['other programs'] : []), ...(hasSteal ? ['the hypervisor'] : [])];
   return `${listed(causes)}${machine.allowed.cgroupCpuMax === null ? '' : ' or the CPU quota'}`;
 }

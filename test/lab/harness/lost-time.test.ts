@@ -20,13 +20,18 @@ function thread({ cpuMs = TRIAL_MS, delayMs = 0, sleeps = 0, startSleeps = 0, cp
 
 /** Returns a function that runs one trial of a visit, and gives the milliseconds that its first thread lost. */
 function visit() {
-  let [processNs, stealTicks] = [0, 0];
+  let [processNs, stealTicks, nowNs] = [0, 0, 0];
   const read = () => `cpu0 0 0 0 0 0 0 0 ${stealTicks}\ncpu1 0 0 0 0 0 0 0 0\n`;
-  const meter = new LossMeter(read, () => processNs);
+  const meter = new LossMeter(
+    read,
+    () => processNs,
+    () => nowNs,
+  );
   return (threads: ThreadAccount[], { helperMs = 0, stolenMs = 0 } = {}) => {
     meter.prepare(TRIAL_MS);
     meter.start();
     processNs += threads.reduce((sum, { spentNs }) => sum + spentNs, 1e6 * helperMs);
+    nowNs += 1e6 * TRIAL_MS;
     stealTicks += stolenMs / 10;
     const losses = meter.stop(threads);
     return losses && Math.round(losses[0].lostNs / 1e6);
@@ -62,6 +67,13 @@ test('steal time shows in the clock of a thread that never sleeps, and else in t
   expect(visit()([thread({ cpuMs: 43, sleeps: 1, startSleeps: 1 })], { helperMs: 60 })).toBe(7);
   expect(visit()([thread({ cpuMs: 10, sleeps: 3 })], { stolenMs: 20 })).toBe(20);
   expect(visit()([thread({ cpuMs: 10, sleeps: 3, cpu: 1 })], { stolenMs: 20 })).toBe(0);
+});
+
+test('steal time counts once, and if the clock runs on, all but the counter’s last step is certain', () => {
+  expect(visit()([thread({ cpuMs: 20 })], { stolenMs: 30 })).toBe(30);
+  expect(visit()([thread({})], { stolenMs: 30 })).toBe(20);
+  expect(visit()([thread({})], { stolenMs: 10 })).toBe(0);
+  expect(visit()([DELAYED], { stolenMs: 20 })).toBe(20);
 });
 
 test('without the run-queue delay or an exact clock, the loss is unknown', () => {
