@@ -36,7 +36,7 @@ export function concludedFrom(planned: PlannedLab, doing: (name: string, cell: P
   const stored = {
     lab: { ...trials.lab, name: lab.name },
     request: storedRequest(request, request.host.topology, plan),
-    warnings: [...(lab.warnings?.(trials.cells) ?? [])],
+    warnings: [...(lab.earlyWarnings ?? []), ...(lab.warnings?.(trials.cells) ?? [])],
   };
   const record = concluded(
     lab,

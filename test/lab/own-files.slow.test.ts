@@ -117,7 +117,7 @@ describe('scenarios', () => {
   test('a time that is divided among threads is not called the time of a call', async () => {
     const words = [...save({ 'readers.js': READERS }), '--subjects', 'a', '--threads', '3'];
     const { headline } = await experiment(words, (name) => (name === 'a' ? { ns: 100, shares: [0.5, 0.25, 0.25] } : 1));
-    expect(headline).toBe('a completes one call every 200 ns, over all threads (Calls of read)');
+    expect(headline).toBe('a completes one call every 200 ns, over all threads (Calls of each function)');
   });
 
   test('a single row is compared with itself on one thread, unless it costs nothing', async () => {

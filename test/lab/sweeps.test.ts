@@ -139,3 +139,13 @@ describe('the effect of a parameter', () => {
     expect([inside, outside]).toEqual(['tas 2.0x 0 1 0', 'tas 4.0x 0 3 0']);
   });
 });
+
+test('a sweep of an oversubscribed section names it and its threads', async () => {
+  const record = await run(
+    'barriers --section oversubscribed --param spins=0,200',
+    (_, { spins = 50 }) => 1000 * (1 + spins),
+  );
+  const [{ title, caption }] = record.overview!.tables;
+  expect(title).toMatch(/^Oversubscribed/);
+  for (const text of [caption, record.headline]) expect(text).toContain(`${record.cells[0].threads} threads on 4 CPUs`);
+});

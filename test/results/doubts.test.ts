@@ -26,8 +26,14 @@ test('each kind of noise is named', () => {
   expect(codes(change((_, i) => (i === 2 ? { overlap: 0.5 } : {})))).toContain('noise/overlap');
   expect(codes(change((trial, i) => ({ ops: trial.ops * (1 + 0.3 * Math.sin(2.4 * i)) })))).toContain('noise/spread');
   expect(codes(change((trial, i) => ({ ops: trial.ops * (1 + i / 20) })))).toContain('noise/drift');
-  expect(codes(change((trial, i) => (i === 5 ? { ops: trial.ops * 0.7 } : {})))).toContain('noise/outliers');
+  expect(codes(change((trial, i) => (i % 5 === 2 ? { ops: trial.ops * 0.7 } : {})))).toContain('noise/outliers');
   expect(codes(change(() => ({}), { warmup: { trials: 9, steady: false } }))).toEqual(['noise/warm-up']);
+});
+
+test('an outlier that the value leaves out is no noise, and nor are oversubscribed threads that take turns', () => {
+  expect(codes(change((trial, i) => (i === 5 ? { ops: trial.ops * 0.8 } : {})))).toEqual([]);
+  const placement = { ...quiet.placement, cpus: [0, 1, 0, 1] };
+  expect(codes(change(() => ({ overlap: 0.5 }), { threads: 4, placement }))).toEqual(['placement/oversubscribed']);
 });
 
 test('sliced trials may be shorter, and one of them may overlap less', () => {

@@ -26,7 +26,10 @@ export class Output {
     this.#stop = stop;
     this.#text = json ? process.stderr : process.stdout;
     this.progress = new Progress(process.stderr, json ? undefined : process.stdout);
-    for (const stream of [process.stdout, process.stderr]) stream.on('error', () => this.#closed.add(stream));
+    for (const stream of [process.stdout, process.stderr]) {
+      stream.setMaxListeners(0); // each open worker pipes its output here, and listens for errors
+      stream.on('error', () => this.#closed.add(stream));
+    }
     process.stdout.on('error', () => stop.abort()); // runCommand reports the error, unless the pipe was closed
   }
 

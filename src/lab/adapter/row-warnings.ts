@@ -22,6 +22,10 @@ const MAX_BLOCKED_CALLS = 2;
 const BATCH_FACTOR = 1.5;
 /** Cold code can explain a call that takes up to this many times as long as the others. */
 const STALL_FACTOR = 100;
+/** For each measured thread, the harness's own work takes up to about 0.15 CPUs. */
+const MAX_BACKGROUND_CPUS = 0.2;
+/** A thread that is awake for less of a trial waits for something. */
+const MIN_AWAKE_SHARE = 0.9;
 
 const ADD_ITEMS =
   'Give each export a function items(result) that returns how many items the call has handled, or 0 if it failed.';
@@ -31,13 +35,13 @@ export function rowWarnings(rows: readonly OpenedRow[], cells: readonly Cell[], 
   const functions = rows.flatMap((row) => measuredFunctions(row, cells));
   const parallel = rows.filter(({ name }) => casesOfRow(name, cells).some(({ threads }) => threads > 1));
   return [
-    ...rows.flatMap(ignoredKeys),
     ...parallel.flatMap(unsharedMemory),
     ...parallel.flatMap((row) => ownWorkers(row, cells)),
     ...unequalFunctions(rows),
     ...emptyResults(functions),
     ...unequalBatches(rows, cells),
     ...rows.flatMap((row) => rareStall(row, cells, cpus)),
+    ...backgroundWork(rows, cells, cpus),
     ...functions.flatMap((measured) => starvation(measured, cpus)),
     ...functions.flatMap((measured) => emptyFunctionWarnings(measured, cells, cpus)),
     ...uncheckedResults(rows),
@@ -49,9 +53,9 @@ function warning(code: string, message: string, cure: string, evidence: Warning[
 }
 
 /** They are no errors, because a scenario may have keys of its own. */
-function ignoredKeys({ name, shape }: OpenedRow): Warning[] {
+export function ignoredKeys({ name, shape }: OpenedRow): Warning[] {
   return shape.ignoredKeys.flatMap(({ key, remedy }) =>
-    warning('ignored-key', `The lab has ignored ${key} of ${name}.`, remedy, { subject: name, key }),
+    warning('ignored-key', `The lab ignores ${key} of ${name}.`, remedy, { subject: name, key }),
   );
 }
 
@@ -146,6 +150,28 @@ function rareStall({ name }: OpenedRow, cells: readonly Cell[], cpus: number): W
     );
   }
   return [];
+}
+
+/** V8 frees buffers on other threads, which go on after the row's slice has ended. */
+function backgroundWork(rows: readonly OpenedRow[], cells: readonly Cell[], cpus: number): Warning[] {
+  const isAffected = ({ threads, trials }: Cell): boolean =>
+    threads <= cpus && median(trials.map(backgroundCpus)) > MAX_BACKGROUND_CPUS * Math.max(2, threads);
+  const subjects = rows.map(({ name }) => name).filter((name) => casesOfRow(name, cells).some(isAffected));
+  if (subjects.length === 0) return [];
+  return warning(
+    'background-work',
+    `Background threads, such as V8’s garbage collector, do much work for ${listed(subjects)}. Some of it is not timed, so such a row can look too fast.`,
+    'Reuse buffers instead of allocating them in each call, or confirm the result in your own program.',
+    { subjects },
+  );
+}
+
+/** Work that a row awaits, from its own workers or from libuv's, is part of its time. */
+function backgroundCpus({ rivalNs = 0, durationNs, slices, figures, perThread }: Trial): number {
+  const isWaiting = perThread.every(
+    ({ cpuNs, runDelayNs }) => (cpuNs ?? 0) + (runDelayNs ?? 0) < MIN_AWAKE_SHARE * durationNs,
+  );
+  return slices === undefined || isWaiting || figures?.threadsWithWorkers ? 0 : rivalNs / durationNs;
 }
 
 /** With more threads than CPUs, the scheduler may not run a thread for a whole trial. */

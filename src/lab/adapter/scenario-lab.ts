@@ -11,7 +11,7 @@ import { ascending, MAX_THREADS } from '../plan/thread-counts.ts';
 import type { LabSpec, SectionSpec, SweepContext } from '../spec.ts';
 import { pointsOf, pointText, sweptNames, type Values } from '../workload/values.ts';
 import { emptyFunctionFor } from './empty-function.ts';
-import { rowWarnings } from './row-warnings.ts';
+import { ignoredKeys, rowWarnings } from './row-warnings.ts';
 import { emptySubject, type OpenedRow, openRow, type ScenarioRow, scenarioAt } from './subjects.ts';
 
 const SECTION = 'calls';
@@ -94,6 +94,7 @@ export async function scenarioLab(
       scenarios: [await repeatScenario(rowOf, operations)],
     },
     experiment: { added: rows.map(({ name }) => name), named: [] },
+    earlyWarnings: rows.flatMap(ignoredKeys),
     warnings: (cells, cpus = Number.POSITIVE_INFINITY) => rowWarnings(rows, cells, cpus),
     overview: { tables, findings: [] },
     sections: [calls, overhead],

@@ -40,6 +40,10 @@ const ASYNC_NAMES: Readonly<Partial<Record<MeasuredKind, string>>> = {
   queue: 'ring().pushAsync()+popAsync()',
 };
 
+const KEEP_LISTENING =
+  'Unlike a MessagePort, a BroadcastChannel or an emitter drops events between two calls of once(). If a thread awaits one, ' +
+  "keep listening with on() of node:events: messages ??= on(channel, 'message'), then await messages.next().";
+
 /** A user's file, with its path as they typed it. */
 export type ScenarioFile = FoundScenarios & { readonly typed: string };
 
@@ -70,7 +74,13 @@ export async function openRow(row: ScenarioRow, params: Params): Promise<OpenedR
   const create = await startCreator(source);
   const functions = shape.functions.map(({ isAsync: _, ...stored }) => stored);
   const found = await subjectOf(source, about, 'adapter', create);
-  const subject = { ...found, source: file.path, hash: hashOf(file.prepared), functions };
+  const subject = {
+    ...found,
+    source: file.path,
+    hash: hashOf(file.prepared),
+    functions,
+    ...(mayMissEvents(file.prepared) && { hangHint: KEEP_LISTENING }),
+  };
   try {
     const { shared, ports } = create({ ...params, threads: Math.max(shape.threads, params.threads ?? 1) });
     for (const port of portsAt(ports)) port.close();
@@ -105,6 +115,11 @@ export async function scenarioAt(file: string): Promise<FoundScenario> {
 
 function builtIn(file: string): Prepared {
   return { url: moduleUrl(pathToFileURL(join(ADAPTERS, file))).href, files: new Map() };
+}
+
+/** A thread turns its event loop between trials, when none of its calls is listening. */
+function mayMissEvents({ files }: Prepared): boolean {
+  return files.values().some(({ source }) => /\bonce\s*[(:]|\bBroadcastChannel\b/.test(source));
 }
 
 function hashOf({ files }: Prepared): string {

@@ -31,7 +31,7 @@ function unitText(entries: readonly Entry[]): string {
 function rateText(entries: readonly Entry[]): string {
   const cells = entries.map(({ row }) => row.cell);
   if (cells.some(({ functions = [] }) => distinctFunctions(functions).length > 1))
-    return `${operationsText(cells)}/s, summed over the threads that run this function`;
+    return `${operationsText(cells)}/s, summed over the threads that run the function`;
   const countsOperations = entries.every(({ part }) => part.quantity === RATE);
   const rate = countsOperations ? `${operationsText(cells)}/s` : 'throughput';
   return cells.some(sumsThreads) ? `all threads’ ${rate}` : rate;

@@ -82,13 +82,16 @@ function withValues(
   const fixed = Object.entries({ ...section.workload?.typical, ...pointsOf(values)[0] })
     .filter(([name]) => name !== x && name !== y)
     .map(([name, value]) => paramText(name, value));
+  const isOversubscribed = crowds && section.x !== 'threads';
   return {
     ...kept,
-    ...(crowds && section.x !== 'threads' && { crowds }),
+    ...(isOversubscribed && { crowds }),
     ...(x !== undefined && { x }),
     ...(y !== undefined && { y }),
     id,
-    title: ['Your workload', fixed.join(', ')].filter(Boolean).join(': '),
+    title: [isOversubscribed && !values.has('threads') ? section.title : 'Your workload', fixed.join(', ')]
+      .filter(Boolean)
+      .join(': '),
     question: section.workload?.takeaways ? section.question : questionOf(x, y),
     subjects: (subject) =>
       tuned.length > 0 ? tuned.includes(subject.name) || isCompared(subject) : section.subjects(subject),

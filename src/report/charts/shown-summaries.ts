@@ -7,7 +7,7 @@ import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { notModelledSentence } from '../../results/text/words.ts';
 import { type Ratio, ratioTo } from '../../results/values/compare-cells.ts';
 import { minGain } from '../../results/values/contest.ts';
-import { type FunctionView, functionViews } from '../../results/values/function-views.ts';
+import { type FunctionView, shownViews } from '../../results/values/function-views.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { type SectionSummary, type SummaryRow, summarize } from '../../results/values/summary.ts';
 
@@ -15,7 +15,7 @@ const NO_INTERVAL = { low: null, high: null } as const;
 const NO_VALUE = { ...NO_INTERVAL, median: null, perOpNs: null, ratio: null, moreTrials: null, values: [] } as const;
 
 export function shownSummaries(record: LabResult): SectionSummary[] {
-  const views = functionViews(record);
+  const views = shownViews(record);
   if (views.length > 0) return views.flatMap(functionSummaries);
   const summaries = summarize(record);
   if (!isSimulated(record)) return summaries;

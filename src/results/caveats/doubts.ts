@@ -3,16 +3,16 @@
  * Each has a code, a meaning that is the same wherever the code occurs, and what was seen here.
  */
 
-import { counted } from '../../io/counted.ts';
 import { duration, percent, times } from '../../io/quantity.ts';
 import { bimodal } from '../../stats/bimodal.ts';
 import { coefficientOfVariation } from '../../stats/coefficient-of-variation.ts';
 import { detectDrift } from '../../stats/drift.ts';
 import { countOutliers } from '../../stats/outliers.ts';
+import { trimmedOfEstimate } from '../../stats/paired-blocks.ts';
 import { MIN_SERIES_RUNS } from '../../stats/series-ratio.ts';
 import type { Cell, LabResult, Trial } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
-import { cpusOf } from '../values/usable-cpus.ts';
+import { oversubscriptionText } from '../text/oversubscription.ts';
 import { cellValues, isEmpty } from '../values/value.ts';
 import { lostShareOf } from './disturbance.ts';
 import {
@@ -73,7 +73,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'noise/overlap': 'the threads ran together for less than 95 % of a trial, or 90 % of the median sliced trial',
   'noise/short-trial': 'a trial was shorter than 40 ms, or a sliced one shorter than 20 ms',
   'noise/warm-up': 'the code had not reached a steady speed when measuring began',
-  'noise/outliers': 'some trials are far outside the rest; they stay in the result file, but a value is a trimmed mean',
+  'noise/outliers': 'more trials are far outside the rest than the trimmed mean leaves out at one end',
   'placement/oversubscribed': 'more threads than CPUs',
   'placement/unverified': 'pinning was not confirmed',
   'placement/memory-misplaced': 'the kernel reported memory on another NUMA node than the requested one',
@@ -107,12 +107,12 @@ export function findDoubts(cell: Cell, record: LabResult): Doubt[] {
   if (stalled === 0 && isTimed) shapeDoubts(values, add);
   add('noise/short-trial', shortest(trials));
   add('noise/preempted', cell.lostShare === undefined ? preempted(trials) : lostTime(cell, record));
-  add('noise/overlap', leastOverlap(cell));
+  add('noise/overlap', oversubscriptionText(cell, record) === null ? leastOverlap(cell) : null);
   add(
     'noise/warm-up',
     cell.warmup.steady || !isTimed ? null : `after ${cell.warmup.trials} warm-up trials in all blocks`,
   );
-  add('placement/oversubscribed', oversubscribed(cell, record));
+  add('placement/oversubscribed', oversubscriptionText(cell, record));
   add('placement/unverified', pinningDoubt(cell));
   add(isMisplaced(cell) ? 'placement/memory-misplaced' : 'placement/memory-unverified', memoryDoubt(cell, record));
   for (const [code, count] of recordedWarnings(trials)) {
@@ -129,7 +129,8 @@ function shapeDoubts(values: number[], add: (code: string, text: string | null) 
   const { drifting, rank } = detectDrift(values);
   if (drifting) add('noise/drift', `rank correlation with trial number ${rank.toFixed(2)}`);
   const { severe } = countOutliers(values);
-  add('noise/outliers', severe > 0 ? `${severe} of ${values.length} trials beyond 3 interquartile ranges` : null);
+  const mayCount = severe > trimmedOfEstimate(values.length);
+  add('noise/outliers', mayCount ? `${severe} of ${values.length} trials beyond 3 interquartile ranges` : null);
 }
 
 function shortest(trials: readonly Trial[]): string | null {
@@ -174,11 +175,6 @@ function leastOverlap(cell: Cell): string | null {
   }
   const least = Math.min(...cell.trials.map((trial) => trial.overlap ?? 1));
   return least < MIN_OVERLAP ? `${percent(least)} in the worst trial` : null;
-}
-
-function oversubscribed(cell: Cell, record: LabResult): string | null {
-  const available = cpusOf(cell, record);
-  return cell.threads > available ? `${cell.threads} threads on ${counted(available, 'CPU')}` : null;
 }
 
 function recordedWarnings(trials: readonly Trial[]): Map<string, number> {

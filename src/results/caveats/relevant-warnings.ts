@@ -15,8 +15,6 @@ const BIASES: ReadonlySet<string> = new Set([
 ]);
 /** A decided comparison is open to such a bias if its interval is within this factor of its bound. */
 const BIAS_MARGIN = 1.1;
-/** What sharing a CPU causes by design. */
-const OF_OVERSUBSCRIPTION: ReadonlySet<string> = new Set(['noise/preempted', 'noise/overlap']);
 
 /** Ids of the cases in inconclusive comparisons, and in narrowly decided ones. */
 interface Exposure {
@@ -32,7 +30,7 @@ export function caseWarnings(record: LabResult, { cell, doubts }: SummaryRow): D
   const isOversubscribed = doubts.some(({ code }) => code === 'placement/oversubscribed');
   return doubts.filter((doubt) => {
     if (!isNoise(doubt)) return true;
-    if (isOversubscribed && OF_OVERSUBSCRIPTION.has(doubt.code)) return false;
+    if (isOversubscribed && doubt.code === 'noise/preempted') return false; // its threads preempt each other by design
     return inconclusive.has(cell.id) || (narrow.has(cell.id) && BIASES.has(doubt.code));
   });
 }

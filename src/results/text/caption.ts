@@ -2,6 +2,7 @@
 import { singular } from '../../io/quantity.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 import { sumsThreads } from '../values/thread-shares.ts';
+import { oversubscriptionText } from './oversubscription.ts';
 import { BACKEND_NAMES } from './series-style.ts';
 import { workloadPhrases } from './workload-text.ts';
 
@@ -11,9 +12,16 @@ export function captionText(record: LabResult, title: string, cells: readonly Ce
   // A scenario without parameters has its thread counts above the columns.
   const declared = Object.keys(params).length > 1 ? params : {};
   const chosen = Object.keys(record.request?.workload?.values ?? declared);
-  const workload = workloadPhrases(cells, chosen, title);
+  const workload = [...sweptThreads(record, cells, chosen), ...workloadPhrases(cells, chosen, title)];
   const parts = [backendText(record, cells), workload.join(', '), unit];
   return `${parts.filter(Boolean).join('; ')}.`;
+}
+
+/** The columns of a user's sweep name other values, so its caption says if it is oversubscribed. */
+function sweptThreads(record: LabResult, cells: readonly Cell[], chosen: readonly string[]): string[] {
+  if (chosen.length === 0 || chosen.includes('threads')) return [];
+  const counts = new Set(cells.map((cell) => oversubscriptionText(cell, record)));
+  return counts.size === 1 ? [...counts].filter((text) => text !== null) : [];
 }
 
 function backendText(record: LabResult, cells: readonly Cell[]): string {

@@ -3,10 +3,15 @@
  * view of the run for each function, in which only the operations of its threads count.
  */
 
+import { sum } from '../../stats/sum.ts';
 import { isControl } from '../caveats/ranking-rule.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 
 export const SCENARIO_LAB = 'own-scenarios';
+
+const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh'];
+/** Rates that differ by less look alike in the two digits of a table. */
+const MAX_EQUAL_SHARE = 0.01;
 
 /** An element of a scenario's `threads`. */
 export type ThreadFunction = NonNullable<Cell['functions']>[number];
@@ -15,6 +20,8 @@ export type ThreadFunction = NonNullable<Cell['functions']>[number];
 export interface FunctionGroup {
   /** `null`: every row has a single function. */
   readonly name: string | null;
+  /** The other functions have the same rates, and no view of their own. */
+  readonly standsForAll?: boolean;
   /** Its place among the functions of a row. */
   readonly position: number;
   memberOf(threads: readonly ThreadFunction[]): ThreadFunction | undefined;
@@ -32,7 +39,7 @@ export function distinctFunctions<Shape extends ThreadFunction>(threads: readonl
 }
 
 export function functionName({ name, index }: ThreadFunction): string {
-  return name || `threads[${index}]`;
+  return name || (index < ORDINALS.length ? `the ${ORDINALS[index]} function` : `function ${index + 1}`);
 }
 
 export function functionTitle(operations: string, { name }: Pick<FunctionGroup, 'name'>): string {
@@ -100,11 +107,32 @@ export function functionViews(
   return counted.length > 0 ? counted : views.slice(0, 1);
 }
 
+/** Returns the views that readers see. If all functions keep step, as a request and its reply do, one view stands for them. */
+export function shownViews(record: LabResult): FunctionView[] {
+  const views = functionViews(record);
+  const [leading, ...others] = views;
+  if (others.length === 0 || !others.every((view) => repeats(view.record, leading.record))) return views;
+  const group = { ...leading.group, name: 'each function', standsForAll: true };
+  return [{ group, record: { ...withCases(record, leading.record.cells, group), warnings: record.warnings } }];
+}
+
+function repeats(view: LabResult, leading: LabResult): boolean {
+  const opsOf = ({ trials }: Cell): number => sum(trials.map(({ ops }) => ops));
+  return view.cells.every((cell) => {
+    const other = leading.cells.find(({ id }) => id === cell.id);
+    if (other === undefined) return false;
+    const minOps = Math.min(opsOf(cell), opsOf(other));
+    // The end of each slice may separate a request from its reply. With few calls, that cannot be told from another rate.
+    const cutOps = Math.min(sum(cell.trials.map(({ slices = 1 }) => slices)), minOps / 10);
+    return Math.abs(opsOf(cell) - opsOf(other)) <= MAX_EQUAL_SHARE * minOps + cutOps;
+  });
+}
+
 export function groupsIn(records: readonly LabResult[]): FunctionGroup[] {
   return functionGroups(records.flatMap(({ cells }) => cells.map(({ functions = [] }) => functions)));
 }
 
-function withCases(record: LabResult, cells: Cell[], group: FunctionGroup): LabResult {
+function withCases(record: LabResult, cells: readonly Cell[], group: FunctionGroup): LabResult {
   const ids = new Set(cells.map(({ id }) => id));
   const title = functionTitle(cells[0].metric.ops ?? 'calls', group);
   const sections = record.sections

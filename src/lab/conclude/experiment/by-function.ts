@@ -45,8 +45,11 @@ function isFailure({ figure }: Finding): boolean {
 function attributed(conclusion: Conclusion, { group, record }: FunctionView, firstTable: number): Conclusion {
   const { headline, answers, takeaways = [], overview } = conclusion;
   if (overview === undefined || answers.length === 0) return conclusion;
+  // A ratio holds for all functions that keep step, but a time is still that of one.
+  const holdsForAll = group.standsForAll && overview.findings.length > 0;
   // A caveat may follow the first sentence.
-  const named = (text: string): string => text.replace(/\. |\.?$/, (stop) => ` (${record.sections[0].title})${stop}`);
+  const named = (text: string): string =>
+    holdsForAll ? text : text.replace(/\. |\.?$/, (stop) => ` (${record.sections[0].title})${stop}`);
   const findings = overview.findings.map((finding): Finding => {
     if (isFailure(finding)) return finding;
     const { sentence, figure, table } = finding;

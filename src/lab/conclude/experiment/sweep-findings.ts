@@ -2,6 +2,7 @@
 import { withCaveats } from '../../../results/caveats/figure-caveats.ts';
 import { isControl } from '../../../results/caveats/ranking-rule.ts';
 import type { Figure, Finding } from '../../../results/format/schema.ts';
+import { oversubscriptionText } from '../../../results/text/oversubscription.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
 import { cellsOf } from '../../../results/text/words.ts';
 import { contestOf, isClearGain } from '../../../results/values/contest.ts';
@@ -86,8 +87,15 @@ export function effectFindings(
 }
 
 function findingOf({ record }: Findings, { text, figure }: SweepStatement, entries: readonly Placed[]): Finding {
-  const [{ table }] = entries.filter(({ row }) => row.cell.id === figure.cells[0]);
-  return { sentence: withCaveats(`${text}.`, [figure], cellsOf(record)), figure, table };
+  const [{ table, row }] = entries.filter(({ row }) => row.cell.id === figure.cells[0]);
+  // Where the thread count is swept, the statement names it already.
+  const isFixed = entries.every((entry) => entry.row.cell.threads === row.cell.threads);
+  const threads = isFixed ? oversubscriptionText(row.cell, record) : null;
+  return {
+    sentence: withCaveats(threads ? `${text} (${threads}).` : `${text}.`, [figure], cellsOf(record)),
+    figure,
+    table,
+  };
 }
 
 function withRowName(entry: Placed): Placed {
