@@ -170,7 +170,7 @@ test('a starter repository tracks the stubs, has the own exercise, and overwrite
   const text = (path: string): string => readFileSync(join(root, 'repo', path), 'utf8');
   expect(text('exercises/20.1-double/README.md')).toBe('# 20.1 Double\n');
   expect(text('handouts/5.1-six-counters.md')).toContain('## Explain');
-  expect(text('handouts/5.1-six-counters.md')).not.toMatch(/<\/?details|<summary/);
+  expect(text('handouts/5.1-six-counters.md').match(/(?<=<summary>)\w+/g)).toEqual(['Hint']);
   expect(await exercise(root, ...args)).toMatchObject({
     code: 2,
     text: expect.stringContaining('not an empty folder'),
