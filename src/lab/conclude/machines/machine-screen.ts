@@ -50,9 +50,7 @@ export async function machineScreen(side: number, runs: readonly LabResult[]): P
   const current = new Findings(unchanged, known);
   const { grids, main, further } = focusOf(current, lab, experimentOf(lab, record.request?.choice));
   const declared = weighFindings(current, grids, lab.overview.findings ?? []);
-  // A short series may decide none of the findings that each of its runs does.
-  const usual = [...statedFindings(declared), ...(runs.length > 1 ? (record.overview?.findings ?? []) : [])];
-  const findings = main.length > 0 ? leadingWith(main, declared, further) : usual;
+  const findings = main.length > 0 ? leadingWith(main, declared, further) : statedFindings(declared);
   return { side, runs, found: new Findings(record, [...stored, ...known]), grids, findings, overview: lab.overview };
 }
 
