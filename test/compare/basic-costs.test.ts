@@ -327,11 +327,15 @@ describe('handoffs on physical machines', () => {
     placement: { ...cell.placement, pinned: true, verified: true },
     trials: cell.trials.map((trial) => ({ ...trial, controlNs: 100 })),
   });
-  const isDecided = (slowdown: number, edit = pinned, { virt = null as string | null, profile = 'x64|' } = {}) => {
+  const isDecided = (
+    slowdown: number,
+    edit = pinned,
+    { virt = null as string | null, profile = 'x64|', platform = 'linux' } = {},
+  ) => {
     const sides = [1, slowdown].map((factor) => {
       const [run] = machine(`m${factor}`, { 'cas-one-line': factor }, edit);
       const topology = { ...run.machine.topology, trust: 'bare' as const };
-      return [{ ...run, machine: { ...run.machine, profile, topology, os: { ...run.machine.os, virt } } }];
+      return [{ ...run, machine: { ...run.machine, profile, topology, os: { ...run.machine.os, virt, platform } } }];
     });
     return Number(compare(...sides).keyRows.find(({ cost }) => cost === 'handoff')?.speed[0]?.low) > 1;
   };
@@ -347,6 +351,7 @@ describe('handoffs on physical machines', () => {
       trials: cell.trials.map((trial) => ({ ...trial, startNs: `${trial.block}`, controlNs: controlNs(trial.block) })),
     });
     expect(isDecided(2, pinned, { virt: 'kvm' })).toBe(false);
+    expect(isDecided(2, pinned, { platform: 'win32' })).toBe(false);
     expect(isDecided(2, pinned, { profile: 'arm64|' })).toBe(false);
     for (const edit of [unpinned, withControl((block) => (block === 0 ? 300 : 100)), withControl(() => undefined)])
       expect(isDecided(2, edit)).toBe(false);
