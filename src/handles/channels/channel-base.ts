@@ -4,12 +4,15 @@
  * It is a class of its own so that the initializers of `Channel`'s fields can read the options: see `Shared.chosen`.
  */
 
+import { threadId } from 'node:worker_threads';
 import type { i32, RecordRingSpec } from '../../contract.ts';
 import { codedError } from '../../memory/errors.ts';
 import { type Algorithm, algorithmOf } from '../algorithm.ts';
-import { Endpoints, PRODUCERS } from '../queues/endpoints.ts';
+import { CONSUMERS, Endpoints, PRODUCERS } from '../queues/endpoints.ts';
 import { type Fields, parseFields } from '../queues/fields.ts';
-import type { SharedData } from '../shared.ts';
+import { MEMBERS, type SharedData, usersOf } from '../shared.ts';
+import { departedThreads, seatedThreads } from '../threads/seats.ts';
+import { isRunning } from '../threads/threads.ts';
 import { abortMessage, storeReason } from './abort-reason.ts';
 import { sharedWordsOf } from './channel-layout.ts';
 
@@ -64,6 +67,21 @@ export abstract class ChannelBase extends Endpoints<RecordRingSpec> {
     const error = super.rejection();
     const message = abortMessage(this.#reason);
     return message === undefined ? error : Object.assign(error, { message });
+  }
+
+  /** Whether another thread receives, or may be about to: a worker that is still starting has no seat yet. */
+  protected mayOtherThreadReceive(): boolean {
+    const { seats, recipients } = this;
+    const receivers = seatedThreads(seats[CONSUMERS]).filter(isRunning);
+    if (receivers.some((thread) => thread !== threadId)) return true;
+    if (receivers.length === this.consumers) return false;
+    const formerReceivers = departedThreads(seats[CONSUMERS]);
+    if (formerReceivers.length === 0 && recipients.mayBeAnywhere) return true;
+    // The seats show that a worker has ended even while its parent, which records that, is blocked.
+    const excluded = [threadId, ...departedThreads(seats[MEMBERS]), ...seatedThreads(seats[PRODUCERS])];
+    // A receiver's replacement starts after it, and so has a higher id.
+    const minId = Math.max(0, ...formerReceivers);
+    return [...usersOf(this), ...recipients.running].some((thread) => thread >= minId && !excluded.includes(thread));
   }
 
   protected enter(role: number): i32 {

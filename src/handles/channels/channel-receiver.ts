@@ -21,7 +21,7 @@ export type Taken<R> = R | undefined | typeof LOCKED;
 /** Of the receivers' words: 0, or twice the holder's seat + 2, plus CONTENDED. */
 const LOCK: i32 = 0;
 const CONTENDED: i32 = 1;
-/** How many messages of the oldest record have been received. Plain: only one receiver at a time accesses it. */
+/** How many messages of the oldest record have been received. Plain: only one receiver at a time relies on it. */
 const RECEIVED: i32 = 1;
 
 export class Receiver {
@@ -45,6 +45,11 @@ export class Receiver {
     this.received = (this.shared.byteOffset - this.controlAt) / 4 + RECEIVED;
     this.backoff = backoff;
     this.#takeSeat = takeSeat;
+  }
+
+  /** How many messages of the oldest record any thread has received. It is only a sign of progress. */
+  get receivedOfOldest(): i32 {
+    return this.shared[RECEIVED]; // plain: it races with the receivers' writes, and only extends a timeout
   }
 
   takeOne(): Taken<unknown> {

@@ -1,13 +1,13 @@
 /** The ends of a channel as Node.js streams and web streams. */
 
-import { Readable, Writable } from 'node:stream';
+import { Readable, type Writable } from 'node:stream';
 import { typeError } from '../../memory/errors.ts';
 import { requireOptions } from '../options.ts';
 import { describe } from '../queues/fields.ts';
-import { nowMs } from '../threads/host.ts';
 import type { AwaitOptions } from '../waiting/limits.ts';
 import { isTurnDue, takeTurn } from '../waiting/turns.ts';
-import type { Cancel } from '../waiting/waiters.ts';
+import type { Sink } from './channel-sink.ts';
+import { ChannelWritable } from './channel-writable.ts';
 
 export interface WebStreamOptions {
   /**
@@ -32,16 +32,6 @@ interface Source<T> {
   readonly consumers: number;
   batches(max: number, options?: AwaitOptions): AsyncGenerator<T[], undefined, void>;
   abort(reason: unknown): void;
-}
-
-/** What a writable stream needs of its channel. */
-export interface Sink {
-  readonly maxBytes: number;
-  /** Returns a promise unless all messages are sent. Throws at once, and sends nothing, if a message is invalid. */
-  send(messages: readonly unknown[], cancel: Cancel): Promise<void> | undefined;
-  close(): void;
-  abort(reason: unknown): void;
-  throwIfAborted(): void;
 }
 
 /** The messages that a readable stream takes at once, if nobody else could receive them. */
@@ -88,71 +78,10 @@ export function nodeReadable(source: Source<unknown>, options: StreamOptions): R
   return stream;
 }
 
-/** How long a source may write without returning to the event loop. */
-const MAX_BURST_MS = 2;
-
-/** Writes that complete at once apply no backpressure, so a source that never waits would starve the event loop. */
-class YieldingWritable extends Writable {
-  #burstEndsMs: number | undefined;
-  #owesDrain = false;
-
-  override write(...args: unknown[]): boolean {
-    if (!super.write(...(args as Parameters<Writable['write']>))) return false;
-    if (this.#burstEndsMs === undefined) void this.#timeBurst();
-    else this.#owesDrain ||= nowMs() > this.#burstEndsMs;
-    return !this.#owesDrain;
-  }
-
-  async #timeBurst(): Promise<void> {
-    this.#burstEndsMs = nowMs() + MAX_BURST_MS;
-    await takeTurn();
-    const owesDrain = this.#owesDrain;
-    this.#burstEndsMs = undefined;
-    this.#owesDrain = false;
-    if (owesDrain && this.writable && !this.writableNeedDrain) this.emit('drain');
-  }
-}
-
 export function nodeWritable(sink: Sink, options: StreamOptions): Writable {
   requireStreamOptions('createWriteStream', options, 'objectMode', 'signal');
   const { objectMode = true, autoClose = true, signal } = options;
-  const stop = new AbortController();
-  const cancel = { signal, stop: stop.signal };
-
-  function send(messages: readonly unknown[]): Promise<void> | undefined {
-    try {
-      return sink.send(messages, cancel);
-    } catch {
-      return sendEach(messages);
-    }
-  }
-
-  /** The messages before an invalid one are delivered. */
-  async function sendEach(messages: readonly unknown[]): Promise<void> {
-    for (const message of messages) await sink.send([message], cancel);
-  }
-
-  return new YieldingWritable({
-    objectMode,
-    ...(signal && { signal }),
-    writev(writes, done) {
-      const chunks = writes.map(({ chunk }) => chunk);
-      const sending = send(objectMode ? chunks : chunks.flatMap((bytes) => split(bytes, sink.maxBytes)));
-      // At once if possible: the stream buffers later writes until then, and a process that exits would lose them.
-      if (sending) sending.then(() => done(), done);
-      else done();
-    },
-    final(done) {
-      sink.throwIfAborted(); // the stream passes it to `done`
-      if (autoClose) sink.close();
-      done();
-    },
-    destroy(error, done) {
-      stop.abort(error ?? undefined);
-      if (autoClose) sink.abort(error ?? 'its writable stream was destroyed before the end.');
-      done(error);
-    },
-  });
+  return new ChannelWritable(sink, objectMode, autoClose, signal);
 }
 
 export function webReadable<T>(source: Source<T>, options: WebStreamOptions): ReadableStream<T> {
@@ -187,7 +116,7 @@ export function webWritable<T>(sink: Sink, options: WebStreamOptions): WritableS
   return new WritableStream<T>({
     async write(message, controller) {
       try {
-        await sink.send([message], { signal: undefined, stop: controller.signal });
+        await sink.send({ records: sink.encode([message]), sent: 0 }, { signal: undefined, stop: controller.signal });
         if (isTurnDue()) await takeTurn();
       } catch (error) {
         abort(error); // the stream calls `abort` only if no write has failed
@@ -215,9 +144,4 @@ function nullMessage(): Error {
 
 function isEmpty(message: unknown): boolean {
   return message === '' || (ArrayBuffer.isView(message) && message.byteLength === 0);
-}
-
-function split(bytes: Uint8Array, maxBytes: number): Uint8Array[] {
-  const count = Math.ceil(bytes.length / maxBytes);
-  return Array.from({ length: count }, (_, i) => bytes.subarray(i * maxBytes, (i + 1) * maxBytes));
 }

@@ -26,10 +26,10 @@ import { algorithmFor, ChannelBase } from './channel-base.ts';
 import { type ChannelParts, channelLayout, controlCallsOf, recordCallsOf, sharedWordsOf } from './channel-layout.ts';
 import { LOCKED, Receiver, type Taken } from './channel-receiver.ts';
 import { Sender } from './channel-sender.ts';
+import type { Batch, SendOutcome, Sink } from './channel-sink.ts';
 import {
   nodeReadable,
   nodeWritable,
-  type Sink,
   type StreamOptions,
   type WebStreamOptions,
   webReadable,
@@ -245,7 +245,7 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
       const onProgress = progressOf(options);
       const records = this.#encodeMany(messages);
       const total = messages.length;
-      return this.#putAsync(records, { signal }, (sent) => onProgress(sent, total));
+      return this.#putAsync({ records, sent: 0 }, { signal }, (sent) => onProgress(sent, total));
     } catch (error) {
       return Promise.reject(error);
     }
@@ -299,7 +299,10 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
     return nodeReadable(this, options);
   }
 
-  /** A Node.js stream that sends its chunks as `sendMany` does, and applies backpressure while the channel is full. A chunk that fits is in the channel when `write` returns. */
+  /**
+   * A Node.js stream that sends its chunks as `sendMany` does, and applies backpressure while the channel is full. When the
+   * thread exits or crashes, it sends the chunks that it still holds. Stuck receivers delay that exit by at most 3 s in all.
+   */
   createWriteStream(options: StreamOptions = {}): Writable {
     return nodeWritable(this.#sink(), options);
   }
@@ -352,9 +355,9 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
   }
 
   /** Each record waits anew: a long batch neither keeps a reservation from other senders nor stops backing off. */
-  #putAsync(records: readonly Encoded[], cancel: Cancel, onProgress?: (sent: number) => void): Promise<void> {
+  #putAsync(batch: Batch, cancel: Cancel, onProgress?: (sent: number) => void): Promise<void> {
+    const { records } = batch;
     if (records.length === 0) return Promise.resolve();
-    let next = 0;
     let sent = 0;
     let sentBytes = 0;
     const capacityBytes = 8 * this.#records.maxBytes;
@@ -362,34 +365,50 @@ export class Channel<T = unknown> extends ChannelBase implements Iterable<T>, As
       // With a fast receiver, a batch of any length would find room and starve the event loop.
       if (isAtCall && sentBytes >= capacityBytes) return undefined;
       try {
-        return this.#sender.put(records[next]) || undefined;
+        if (!this.#sender.put(records[batch.sent])) return undefined;
+        batch.sent++;
+        return true;
       } catch (error) {
         throw Object.assign(error as Error, { pushed: sent });
       }
     };
     return this.#sends.put(putNext, cancel, () => {
-      sentBytes += this.#records.lengthFor(records[next]);
-      sent += messageCount(records[next++]);
+      const record = records[batch.sent - 1];
+      sentBytes += this.#records.lengthFor(record);
+      sent += messageCount(record);
       onProgress?.(sent);
-      return next < records.length;
+      return batch.sent < records.length;
     });
   }
 
   /** Sends what fits before it returns. Undefined: that was all. */
-  #putSoon(records: readonly Encoded[], cancel: Cancel): Promise<void> | undefined {
-    let sent = 0;
+  #putSoon(batch: Batch, cancel: Cancel): Promise<void> | undefined {
+    const { records } = batch;
     try {
-      while (sent < records.length && this.#sends.isIdle && this.#putFairly(records[sent])) sent++;
+      while (batch.sent < records.length && this.#sends.isIdle && this.#putFairly(records[batch.sent])) batch.sent++;
     } catch (error) {
       return Promise.reject(error);
     }
-    return sent === records.length ? undefined : this.#putAsync(records.slice(sent), cancel);
+    return batch.sent === records.length ? undefined : this.#putAsync(batch, cancel);
+  }
+
+  /** A receiver that ends wakes all waiters, so the attempt notices it. */
+  #putUnlessAbandoned(record: Encoded, timeoutMs: number): SendOutcome {
+    if (this.#putFairly(record)) return 'sent';
+    const attempt: Attempt<SendOutcome> = () => {
+      if (this.#sender.put(record)) return 'sent';
+      return this.mayOtherThreadReceive() ? undefined : 'abandoned';
+    };
+    return this.#sends.block(attempt, timeoutMs, 'write()') ?? 'timed-out';
   }
 
   #sink(): Sink {
     return {
       maxBytes: this.#records.maxBytes,
-      send: (messages, cancel) => this.#putSoon(this.#encodeMany(messages), cancel),
+      fill: () => this.size - this.#receiver.receivedOfOldest,
+      encode: (messages) => this.#encodeMany(messages),
+      send: (batch, cancel) => this.#putSoon(batch, cancel),
+      sendBlocking: (record, timeoutMs) => this.#putUnlessAbandoned(record, timeoutMs),
       close: () => this.close(),
       abort: (reason) => this.abort(reason),
       throwIfAborted: () => this.throwIfAborted(),

@@ -7,7 +7,7 @@ import { codedError, typeError } from '../../memory/errors.ts';
 import { quoted } from '../../memory/quoted.ts';
 import type { Algorithm } from '../algorithm.ts';
 import { BROKEN, CLOSED, HALF_EMPTY, PRODUCERS_LEFT, READY, ROOM } from '../control.ts';
-import { type Layout, MEMBERS, Shared, type SharedData } from '../shared.ts';
+import { type Layout, leaveLast, MEMBERS, Shared, type SharedData } from '../shared.ts';
 import { type Departure, holdsOf } from '../threads/seats.ts';
 import { hasFailed } from '../threads/threads.ts';
 import { signal } from '../waiting/event.ts';
@@ -31,12 +31,13 @@ export interface QueueOptions {
    *
    * With true, a thread is a producer from its first item until it calls `leave`. A thread that opens the queue and fails
    * before using it counts too. With `'strict'`, every thread that opens the queue is a producer, however it ends, unless it
-   * first takes an item or calls `leave`.
+   * first takes an item or calls `leave`. A `close()` in the thread's own `exit` listener is in time.
    */
   readonly requireClose?: boolean | 'strict' | undefined;
 }
 
 interface QueueData extends SharedData {
+  readonly requiresClose?: true;
   /** Only with `requireClose: 'strict'`: the thread that has created the queue. Every other one is presumed to be a producer. */
   readonly strictOwner?: number;
 }
@@ -49,8 +50,9 @@ export function withCloseRule<Data extends SharedData & { producers: number }>(
   const { requireClose = false } = options;
   if (typeof requireClose !== 'boolean' && requireClose !== 'strict')
     throw typeError(`Expected requireClose to be 'strict', true or false, found ${quoted(requireClose)}.`);
-  if (requireClose) data.control[PRODUCERS_LEFT] = data.producers; // plain: no other thread has the queue yet
-  return requireClose === 'strict' ? { ...data, strictOwner: threadId } : data;
+  if (!requireClose) return data;
+  data.control[PRODUCERS_LEFT] = data.producers; // plain: no other thread has the queue yet
+  return { ...data, requiresClose: true, ...(requireClose === 'strict' && { strictOwner: threadId }) };
 }
 
 /** Each thread has a cache line in the control block: see `lineOf`. */
@@ -60,10 +62,15 @@ export function endpointLayout(producers: number, consumers: number): Layout {
 
 export abstract class Endpoints<Spec extends SubjectSpec> extends Shared<Spec> {
   abstract readonly producers: number;
+  declare protected readonly requiresClose?: true;
   declare protected readonly strictOwner?: number;
 
   protected constructor(data: QueueData, chosen?: Algorithm<Spec>) {
     super(data, chosen);
+    if (data.requiresClose) {
+      this.requiresClose = true;
+      leaveLast(this);
+    }
     if (data.strictOwner === undefined) return;
     this.strictOwner = data.strictOwner;
     // plain: this thread's own, until it has ended

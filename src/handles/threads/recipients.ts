@@ -7,7 +7,7 @@
  */
 import { isMainThread, type Worker } from 'node:worker_threads';
 import { intercept } from './intercept.ts';
-import { isRunning, observeWorkers } from './threads.ts';
+import { hasWorkers, isRunning, observeWorkers } from './threads.ts';
 
 /** The objects that were copied since the last call that sends to a worker, in the current synchronous run. */
 const copied = new Set<Recipients>();
@@ -25,14 +25,24 @@ export class Recipients {
     return this.#untrackedCopies > 0 || this.#workers.some(isRunning);
   }
 
+  /** The ids of the known recipients that have not ended. */
+  get running(): number[] {
+    return this.#workers.filter(isRunning);
+  }
+
+  /** Whether a running thread may have a copy that was not tracked. */
+  get mayBeAnywhere(): boolean {
+    return this.#untrackedCopies > 0 && (!isMainThread || hasWorkers());
+  }
+
   /** The object has come from another thread, or is on its way to one. */
   addUntracked(): void {
     this.#untrackedCopies++;
   }
 
   noteCopy(): void {
-    if (!isMainThread) return;
     this.addUntracked();
+    if (!isMainThread) return;
     if (copied.size === 0) void Promise.resolve().then(() => copied.clear());
     copied.add(this);
   }
@@ -40,7 +50,7 @@ export class Recipients {
   /** The last copy went to this worker. */
   track(worker: number): void {
     this.#untrackedCopies--;
-    if (!this.#workers.includes(worker)) this.#workers = [...this.#workers.filter(isRunning), worker];
+    if (!this.#workers.includes(worker)) this.#workers = [...this.running, worker];
   }
 }
 

@@ -22,7 +22,6 @@ export class Lifetime {
   readonly #role: Role;
   #pendingBodies = 0;
   #hasEmittedBeforeExit = false;
-  #isExiting = false;
 
   constructor(execution: Execution, role: Role) {
     this.#execution = execution;
@@ -80,8 +79,8 @@ export class Lifetime {
   #emitExit(code: number | undefined): void {
     const process = threadProcess();
     process.exitCode = code ?? process.exitCode;
-    if (this.#isExiting) return;
-    this.#isExiting = true;
+    if (process._exiting) return;
+    process._exiting = true;
     process.emit('exit', process.exitCode ?? 0);
   }
 

@@ -50,6 +50,7 @@ class Process extends EventEmitter {
   argv: string[] = [process.execPath, ''];
   execArgv: string[] = [];
   exitCode: number | undefined = undefined;
+  _exiting = false;
   mainModule: object | undefined = undefined;
   exit = notModelled('process.exit outside main() and workers');
 }

@@ -1,0 +1,27 @@
+/** What a writable stream needs of its channel. */
+import type { Cancel } from '../waiting/waiters.ts';
+import type { Encoded } from './messages.ts';
+
+/** Records on their way into a channel. */
+export interface Batch {
+  readonly records: readonly Encoded[];
+  /** How many are in the channel. It is exact in every microtask, because the thread may exit in any. */
+  sent: number;
+}
+
+/** `abandoned`: there is no room, and no other thread could make any. */
+export type SendOutcome = 'sent' | 'timed-out' | 'abandoned';
+
+export interface Sink {
+  readonly maxBytes: number;
+  /** Roughly the bytes in use. It falls with every received message, even one that frees no room. */
+  fill(): number;
+  /** Throws if a message is invalid. */
+  encode(messages: readonly unknown[]): Encoded[];
+  /** Returns a promise unless all records are sent. */
+  send(batch: Batch, cancel: Cancel): Promise<void> | undefined;
+  sendBlocking(record: Encoded, timeoutMs: number): SendOutcome;
+  close(): void;
+  abort(reason: unknown): void;
+  throwIfAborted(): void;
+}
