@@ -1,12 +1,14 @@
 /** One `run` of a pool. */
 
+import type { MessagePort } from 'node:worker_threads';
 import type { i32 } from '../../contract.ts';
 import type { ErrorCode } from '../../memory/errors.ts';
 import { onAbort } from '../waiting/on-abort.ts';
 import type { Entry } from '../waiting/queue.ts';
 import { failure, type Packed, unpack } from './pool-errors.ts';
 import { CALL, FAILED, type Failure, RETURNED, type Target, type Task } from './pool-messages.ts';
-import { type Parcel, Posted } from './pool-values.ts';
+import { type Parcel, Parked, Posted } from './pool-values.ts';
+import { copyToWait } from './pool-waiting.ts';
 
 /** Settles a task of the kind CALL with the reply to it. */
 export function settle(call: Task & { resolve(result: unknown): void }, header: i32, value: unknown): void {
@@ -39,7 +41,7 @@ export class Call implements Task {
   constructor(target: Target, argument: Parcel, signal: AbortSignal | undefined, listener: CallListener) {
     this.target = target;
     this.#argument = argument;
-    this.#isBorrowed = argument instanceof Posted;
+    this.#isBorrowed = argument instanceof Posted && typeof argument.value !== 'string';
     this.#listener = listener;
     this.result = new Promise((resolve, reject) => {
       this.#resolve = resolve;
@@ -57,15 +59,23 @@ export class Call implements Task {
   }
 
   /** Copies a borrowed argument, for a call that has to wait. Returns whether it did. */
-  keepArgument(): boolean {
+  keepArgument(pendingCalls: number): boolean {
     if (!this.#isBorrowed) return false;
     try {
-      this.#argument = (this.#argument as Posted).snapshot();
+      this.#argument = copyToWait(this.#argument as Posted, this.target, pendingCalls);
       this.#isBorrowed = false;
+      if (this.isOver) this.#closePort(); // A getter of the argument has aborted the call.
     } catch (cause) {
       this.failToSend(cause);
     }
     return true;
+  }
+
+  recover(takePort: () => MessagePort | undefined): boolean {
+    if (!(this.#argument instanceof Parked) || this.isOver) return false;
+    const port = takePort();
+    if (port) this.#argument = this.#argument.withPort(port);
+    return port !== undefined;
   }
 
   parcel(): Parcel {
@@ -86,7 +96,9 @@ export class Call implements Task {
 
   /** Does nothing if the call has settled. */
   reject(reason: unknown): void {
-    if (this.#end()) this.#reject(reason);
+    if (!this.#end()) return;
+    this.#closePort();
+    this.#reject(reason);
   }
 
   resolve(result: unknown): void {
@@ -99,6 +111,11 @@ export class Call implements Task {
       this.reject(signal.reason);
       this.#listener.onAborted(wasSent);
     });
+  }
+
+  /** It does nothing once the port has moved to a thread, which then closes it. */
+  #closePort(): void {
+    if (this.#argument instanceof Parked) this.#argument.port.close();
   }
 
   #end(): boolean {

@@ -18,6 +18,10 @@ const CONSTANTS: readonly unknown[] = [undefined, null, false, true];
 
 /** Of tokens and keys together. Structured clone is faster for larger trees. */
 const MAX_WORDS = 128;
+/** The limit is higher for the argument of a call that waits, which would take two structured clones or a port. */
+export const MAX_WAITING_WORDS = 2048;
+/** In an array of this length, the first element predicts the size of the others, which ends a futile attempt early. */
+const MIN_LIST_LENGTH = 16;
 /** Of keys, strings and typed arrays together: 16 KiB, and some fields beside them. */
 const MAX_CONTENT_BYTES = 17 * 1024;
 export const MAX_ENCODED_BYTES = 4 * MAX_WORDS + MAX_CONTENT_BYTES;
@@ -26,11 +30,29 @@ const MAX_BIGINT = 2n ** 128n;
 /** A subclass or an own field may hide the built-in getters, which structured clone does not run either. */
 const builtIn = <T>(key: PropertyKey): (() => T) =>
   Object.getOwnPropertyDescriptor(Object.getPrototypeOf(Int8Array.prototype), key)!.get!;
-const getBuffer = /* @__PURE__ */ builtIn<ArrayBufferLike>('buffer');
-const getByteLength = /* @__PURE__ */ builtIn<number>('byteLength');
-const getName = /* @__PURE__ */ builtIn<string>(Symbol.toStringTag);
+export const getBuffer = /* @__PURE__ */ builtIn<ArrayBufferLike>('buffer');
+export const getByteLength = /* @__PURE__ */ builtIn<number>('byteLength');
+export const getName = /* @__PURE__ */ builtIn<string>(Symbol.toStringTag);
 /** For an array's element, three times as fast as `getOwnPropertyDescriptor`. */
-const lookUpGetter: (key: PropertyKey) => unknown = /* @__PURE__ */ Reflect.get(Object.prototype, '__lookupGetter__');
+export const lookUpGetter: (key: PropertyKey) => unknown = /* @__PURE__ */ Reflect.get(
+  Object.prototype,
+  '__lookupGetter__',
+);
+
+/** The buffer of a typed array that spans it, unless it is shared or resizable. */
+export function wholeBufferOf(view: ArrayBufferView, byteLength: number): ArrayBuffer | undefined {
+  if (byteLength === 0) return undefined; // It may be detached, which cloning reports.
+  const buffer = getBuffer.call(view);
+  return buffer instanceof ArrayBuffer && !buffer.resizable && buffer.byteLength === byteLength ? buffer : undefined;
+}
+
+/** Whether it is a plain object, or a plain array of at most `maxLength` elements. */
+export function isPlain(object: object, maxLength: number): boolean {
+  if (types.isProxy(object)) return false;
+  const prototype = Object.getPrototypeOf(object);
+  if (Array.isArray(object)) return prototype === Array.prototype && object.length <= maxLength;
+  return prototype === Object.prototype && Object.prototype.toString.call(object) === '[object Object]';
+}
 
 const float = new Float64Array(1);
 const floatWords = new Int32Array(float.buffer);
@@ -46,15 +68,23 @@ export class Encoded {
   isWide = false;
   /** The bytes of all its typed arrays, as Latin-1: a string is allocated in a tenth of an ArrayBuffer's time. */
   binary = '';
+  /** If `encode` has failed for too many words: an estimate of their number, which may be too low. */
+  wordsNeeded: number | undefined;
   #keyBytes = 0;
+  readonly #maxWords: i32;
 
-  constructor(keepsBuffers: boolean) {
+  constructor(keepsBuffers: boolean, maxWords: i32 = MAX_WORDS) {
+    this.#maxWords = maxWords;
     this.keepsBuffers = keepsBuffers;
   }
 
   /** With a word for each token and key, and two bytes for each character of a key. */
   get byteLength(): i32 {
-    return 4 * (this.tokens.length + this.keys.length) + this.#contentBytes;
+    return 4 * this.#words + this.#contentBytes;
+  }
+
+  get #words(): i32 {
+    return this.tokens.length + this.keys.length;
   }
 
   get #contentBytes(): i32 {
@@ -65,7 +95,7 @@ export class Encoded {
   encode(value: unknown): boolean {
     if (!this.#add(value, [])) return false;
     this.isWide = this.text !== '' && BEYOND_LATIN_1.test(this.text);
-    return this.#contentBytes <= MAX_CONTENT_BYTES;
+    return this.#contentBytes <= MAX_CONTENT_BYTES && this.byteLength <= MAX_ENCODED_BYTES;
   }
 
   decode(): unknown {
@@ -74,7 +104,7 @@ export class Encoded {
 
   /** `seen` has the objects so far, as a tree cannot refer to one twice. */
   #add(value: unknown, seen: object[]): boolean {
-    if (this.tokens.length + this.keys.length + 3 > MAX_WORDS) return false;
+    if (!this.#fits(this.#words + 3)) return false;
     switch (typeof value) {
       case 'number':
         float[0] = value;
@@ -95,6 +125,12 @@ export class Encoded {
     }
   }
 
+  #fits(words: number): boolean {
+    if (words <= this.#maxWords) return true;
+    this.wordsNeeded = words;
+    return false;
+  }
+
   #addText(tag: i32, text: string): boolean {
     if (this.text.length + text.length > MAX_CONTENT_BYTES) return false;
     this.tokens.push(tag | (text.length << TAG_BITS));
@@ -106,11 +142,9 @@ export class Encoded {
     const type = ARRAY_NAMES.indexOf(getName.call(view));
     if (type < 0) return false;
     const length = getByteLength.call(view);
-    // An empty one may be detached, which cloning reports.
-    if (length === 0 || this.binary.length + length > MAX_CONTENT_BYTES) return false;
-    const buffer = getBuffer.call(view);
-    const isWhole = buffer instanceof ArrayBuffer && !buffer.resizable && buffer.byteLength === length;
-    if (!isWhole || seen.includes(buffer)) return false;
+    if (this.binary.length + length > MAX_CONTENT_BYTES) return false;
+    const buffer = wholeBufferOf(view, length);
+    if (!buffer || seen.includes(buffer)) return false;
     seen.push(buffer);
     this.tokens.push((this.keepsBuffers && Buffer.isBuffer(view) ? BUFFER : TYPED_ARRAY) | (length << TAG_BITS), type);
     this.binary += Buffer.from(buffer).toString('latin1');
@@ -118,21 +152,22 @@ export class Encoded {
   }
 
   #addObject(object: object, seen: object[]): boolean {
-    if (types.isProxy(object) || seen.includes(object)) return false;
+    if (!isPlain(object, MAX_WORDS) || seen.includes(object)) return false;
     seen.push(object);
     const isArray = Array.isArray(object);
-    if (Object.getPrototypeOf(object) !== (isArray ? Array.prototype : Object.prototype)) return false;
-    if (isArray ? object.length > MAX_WORDS : Object.prototype.toString.call(object) !== '[object Object]')
-      return false;
     const keys = Object.keys(object);
+    if (keys.length > MAX_WORDS) return false;
     // Indices come first among the keys, so this excludes holes and named fields.
     if (isArray && (keys.length !== object.length || (keys.length > 0 && keys.at(-1) !== String(keys.length - 1))))
       return false;
     this.tokens.push((isArray ? ARRAY : OBJECT) | (keys.length << TAG_BITS));
+    const start = this.#words;
+    const isList = isArray && keys.length >= MIN_LIST_LENGTH;
     for (let i = 0; i < keys.length; i++) {
       if (!isArray && !this.#addKey(keys[i])) return false;
       const key = isArray ? i : keys[i];
       if (lookUpGetter.call(object, key) || !this.#add(object[key as never], seen)) return false;
+      if (isList && i === 0 && !this.#fits(start + keys.length * (this.#words - start))) return false;
     }
     return true;
   }

@@ -72,8 +72,8 @@ export class Link {
   header: i32 = 0;
   /** Whether the last message that was sent had to wake the other side. */
   hasWoken = false;
+  readonly port: ValuePort;
   readonly #end: LinkEnd;
-  readonly #port: ValuePort;
   readonly #reader: ValueReader;
   readonly #writer: ValueWriter;
   /** The first of the records that are held back, whose open claim hides the others, their number and their size. */
@@ -88,7 +88,7 @@ export class Link {
   /** @param onArrival - is called when a posted value has arrived through the event loop. */
   constructor(end: LinkEnd, port: MessagePort, onArrival: () => void) {
     this.#end = end;
-    this.#port = new ValuePort(port, onArrival);
+    this.port = new ValuePort(port, onArrival);
     this.#reader = new ValueReader(end.incoming);
     this.#writer = new ValueWriter(end.outgoing);
   }
@@ -97,7 +97,7 @@ export class Link {
     const { incoming } = this.#end;
     if (this.#found < 0) this.#found = peek(incoming, 0);
     const at = this.#found;
-    return at >= 0 && (lengthBytes(incoming, at) > HEADER_BYTES || this.#port.hasArrival);
+    return at >= 0 && (lengthBytes(incoming, at) > HEADER_BYTES || this.port.hasArrival);
   }
 
   /**
@@ -119,7 +119,7 @@ export class Link {
     else commit(outgoing, 0, at);
     if (posted) {
       this.#publish(); // no signal: the posted value, or VOID, wakes the other side
-      this.#port.post(posted);
+      this.port.post(posted);
     } else if (!mayHold || this.#held === MAX_HELD || this.#heldBytes > MAX_HELD_BYTES) this.#flush();
     else if (this.#held === 1) void Promise.resolve().then(this.#flush);
   }
@@ -136,7 +136,7 @@ export class Link {
     } finally {
       release(incoming, 0); // also if a typed array cannot be allocated
     }
-    const arrival = this.#port.take();
+    const arrival = this.port.take();
     if (arrival === 'void') {
       this.header = VOID;
       return undefined;

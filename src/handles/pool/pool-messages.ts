@@ -63,6 +63,8 @@ export interface Task {
   readonly isMovable: boolean;
   /** The same for chunks of one map that have a fixed length: how long the last ones took predicts the next. */
   readonly series?: number | undefined;
+  /** Its thread has ended before starting it. Returns whether it got a parked argument back, and so can be sent again. */
+  recover?(takePort: () => MessagePort | undefined): boolean;
   parcel(): Parcel;
   receive(header: i32, value: unknown): void;
   /** Its parcel could not be cloned. */

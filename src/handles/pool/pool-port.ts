@@ -8,7 +8,7 @@
  * A borrower holds the bare memory, whereas a lender watches its `SharedMemory`. Two sides that have lent each other the
  * same memory therefore do not keep it alive.
  */
-import { type MessagePort, receiveMessageOnPort, type Transferable } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, receiveMessageOnPort, type Transferable } from 'node:worker_threads';
 import { knownMemory } from '../../memory/memories.ts';
 import {
   attachMemory,
@@ -19,13 +19,15 @@ import {
 } from '../../memory/shared-memory.ts';
 import { WeakValues } from '../../memory/weak-values.ts';
 import { restoreBuffers } from './pool-buffers.ts';
-import type { Posted } from './pool-values.ts';
+import { Parked, type Posted } from './pool-values.ts';
 
 /** A loan delays freeing by one collection, which is not worth it for an object that serves only a task or two. */
 const POSTS_BEFORE_LOAN = 4;
 
 /** Cloning keeps identities, so the lists name parts of the value. An empty one stands for a value that could not be cloned. */
-type Envelope = [value: unknown, buffers: readonly Uint8Array[], memories: readonly SharedMemory[]] | [];
+type Envelope =
+  | [value: unknown, buffers: readonly Uint8Array[], memories: readonly SharedMemory[], isParked?: boolean]
+  | [];
 
 /** Without a memory, it ends the loan. */
 interface Loan {
@@ -33,16 +35,25 @@ interface Loan {
   readonly memory?: Memory | undefined;
 }
 
+/** The last message of a thread that exits. */
+interface Remains {
+  /** The ports of the parked values that it has received but not taken. */
+  readonly parked: MessagePort[];
+  /** Its one message is the thread's own port, which cannot be posted through itself. */
+  readonly carrier: MessagePort;
+}
+
 /** A posted value, or why it could not be deserialized. `void`: the sender could not clone it. */
 type Arrival = { readonly value: unknown } | { readonly error: unknown } | 'void';
 
 export class ValuePort {
   readonly #port: MessagePort;
-  readonly #arrivals: Arrival[] = [];
+  readonly #arrivals: (Arrival | Parked)[] = [];
   readonly #posts = new WeakMap<SharedMemory, number>();
   /** Both are by the memory's id. */
   readonly #lent = new WeakValues<number, SharedMemory>();
   readonly #borrowed = new Map<number, Memory>();
+  #remains: Remains | undefined;
 
   /** @param onArrival - is called when a value has arrived through the event loop. */
   constructor(port: MessagePort, onArrival: () => void) {
@@ -73,13 +84,15 @@ export class ValuePort {
 
   /** Removes what `hasArrival` has found. */
   take(): Arrival {
-    return this.#arrivals.shift()!;
+    const arrival = this.#arrivals.shift()!;
+    return arrival instanceof Parked ? unpark(arrival) : arrival;
   }
 
   /** If the value cannot be cloned, it throws, and `void` arrives. */
-  post({ value, transfer, buffers }: Posted): void {
+  post(posted: Posted): void {
+    const { value, transfer, buffers } = posted;
     const memories: SharedMemory[] = [];
-    const envelope: Envelope = [value, buffers, memories];
+    const envelope: Envelope = [value, buffers, memories, posted instanceof Parked];
     try {
       cloneOmitting(this.#isLent, memories, () => this.#port.postMessage(envelope, transfer as Transferable[]));
     } catch (error) {
@@ -87,6 +100,41 @@ export class ValuePort {
       throw error;
     }
     for (const shared of memories) if (!this.#isLent(shared)) this.#countPost(knownMemory(shared));
+  }
+
+  /**
+   * Gives the other side all that this exiting thread has not taken, because a parked value has no other copy. The port itself
+   * goes back too, so that includes what the other side posts before it learns of the exit.
+   */
+  handBack(): void {
+    const { port1, port2: carrier } = new MessageChannel();
+    const parked = this.#takeParkedPorts();
+    this.#port.postMessage({ parked, carrier } satisfies Remains, [...parked, carrier]);
+    port1.postMessage(this.#port, [this.#port]);
+  }
+
+  /** Returns the port of the last parked value that the other side, which has ended, has handed back. */
+  takeBackParked(): MessagePort | undefined {
+    while (this.hasArrival) this.take();
+    if (!this.#remains) return undefined;
+    const { parked, carrier } = this.#remains;
+    const received = receiveMessageOnPort(carrier);
+    if (!received) return undefined; // The thread was terminated in `handBack`.
+    const peer = new ValuePort(received.message, () => {});
+    while (peer.hasArrival) parked.push(...peer.#takeParkedPorts());
+    peer.close();
+    return parked.pop();
+  }
+
+  close(): void {
+    this.#port.close();
+    this.#remains?.carrier.close();
+    for (const port of this.#remains?.parked ?? []) port.close();
+  }
+
+  /** Discards all other arrivals. */
+  #takeParkedPorts(): MessagePort[] {
+    return this.#arrivals.splice(0).flatMap((arrival) => (arrival instanceof Parked ? [arrival.port] : []));
   }
 
   readonly #isLent = ({ id }: SharedMemory): boolean => this.#lent.get(id) !== undefined;
@@ -100,17 +148,31 @@ export class ValuePort {
     this.#lent.set(id, shared, () => this.#port.postMessage({ id } satisfies Loan));
   }
 
-  #accept(message: Envelope | Loan): void {
+  #accept(message: Envelope | Loan | Remains): void {
     if (Array.isArray(message)) this.#arrivals.push(this.#unpack(message));
+    else if ('carrier' in message) this.#remains = message;
     else if (message.memory) this.#borrowed.set(message.id, message.memory);
     else this.#borrowed.delete(message.id);
   }
 
-  #unpack(envelope: Envelope): Arrival {
+  #unpack(envelope: Envelope): Arrival | Parked {
     if (envelope.length === 0) return 'void';
-    const [value, buffers, memories] = envelope;
+    const [value, buffers, memories, isParked] = envelope;
     restoreBuffers(buffers);
     for (const shared of memories) attachMemory(shared, shared.memory ?? this.#borrowed.get(shared.id));
+    return isParked ? new Parked(...(value as Parked['value'])) : { value };
+  }
+}
+
+function unpark({ value: [port, memories] }: Parked): Arrival {
+  try {
+    const [value, buffers, omitted] = receiveMessageOnPort(port)!.message as Exclude<Envelope, []>;
+    restoreBuffers(buffers);
+    for (const [at, shared] of omitted.entries()) attachMemory(shared, unwrapMemory(memories[at]));
     return { value };
+  } catch (error) {
+    return { error };
+  } finally {
+    port.close();
   }
 }

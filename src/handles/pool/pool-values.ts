@@ -1,8 +1,8 @@
 /** The forms in which a value travels between a pool and its threads. Small ones lie in a ring; all others are posted. */
-import type { Transferable } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, type Transferable } from 'node:worker_threads';
 import { attachMemory, cloneOmitting, type SharedMemory, unwrapMemory } from '../../memory/shared-memory.ts';
 import { buffersIn } from './pool-buffers.ts';
-import { Encoded } from './pool-encoding.ts';
+import { Encoded, MAX_WAITING_WORDS } from './pool-encoding.ts';
 import { takeTransfer } from './transfer.ts';
 
 export type Parcel = number | Encoded | Posted;
@@ -13,6 +13,8 @@ export class Posted {
   readonly transfer: readonly Transferable[];
   /** The Buffers in the value that are to arrive as Buffers. */
   readonly buffers: readonly Uint8Array[];
+  /** Whether encoding it is worth another attempt, with the limit for a call that waits. */
+  mayFitInRing = false;
 
   constructor(value: unknown, transfer: readonly Transferable[] = [], buffers: readonly Uint8Array[] = []) {
     this.value = value;
@@ -23,11 +25,43 @@ export class Posted {
   /** The value as it is now, whatever its owner does with it later. */
   snapshot(): Posted {
     const memories: SharedMemory[] = [];
-    const clone = () => structuredClone({ ...this, memories }, { transfer: this.transfer as never });
+    const { value, transfer, buffers } = this;
+    const clone = () => structuredClone({ value, transfer, buffers, memories }, { transfer: transfer as never });
     // A clone of a memory would count toward a garbage collection: see pool-port.ts.
     const copy = cloneOmitting(() => true, memories, clone);
     for (const [at, shared] of copy.memories.entries()) attachMemory(shared, unwrapMemory(memories[at]));
     return new Posted(copy.value, copy.transfer, copy.buffers);
+  }
+}
+
+/** A serialized value that waits in a port of its own. Posting it moves that port, so only one thread can get it. */
+export class Parked extends Posted {
+  /** The value's memories travel beside the port, where a link can leave out those that it has lent. */
+  declare readonly value: readonly [port: MessagePort, memories: readonly SharedMemory[]];
+
+  constructor(port: MessagePort, memories: readonly SharedMemory[]) {
+    super([port, memories], [port]);
+  }
+
+  static from({ value, transfer, buffers }: Posted): Parked {
+    const { port1, port2 } = new MessageChannel();
+    const memories: SharedMemory[] = [];
+    const post = (): void => port1.postMessage([value, buffers, memories], transfer as Transferable[]);
+    try {
+      cloneOmitting(() => true, memories, post);
+    } finally {
+      port1.close(); // The other port stays open only while it has a message.
+    }
+    return new Parked(port2, memories);
+  }
+
+  get port(): MessagePort {
+    return this.value[0];
+  }
+
+  /** The same value, after a thread has handed its port back. */
+  withPort(port: MessagePort): Parked {
+    return new Parked(port, this.value[1]);
   }
 }
 
@@ -47,7 +81,10 @@ export function parcelOf(value: unknown, target: Encoding): Parcel {
   const moved = takeTransfer(value);
   if (moved) return postedFor(target, ...moved);
   const encoded = new Encoded(target.keepsBuffers);
-  return encoded.encode(value) ? encoded : postedFor(target, value);
+  if (encoded.encode(value)) return encoded;
+  const posted = postedFor(target, value);
+  posted.mayFitInRing = encoded.wordsNeeded !== undefined && encoded.wordsNeeded <= MAX_WAITING_WORDS;
+  return posted;
 }
 
 /** The value itself, for the port. */

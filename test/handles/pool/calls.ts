@@ -54,3 +54,11 @@ export function increment(bytes: Uint8Array): Uint8Array {
 }
 
 export const keptLength = (): number | undefined => kept?.length;
+
+/** Returns at once. The thread then ends without starting another call, as soon as the gate opens. */
+export function exitAfterReply(gate: Int32Array): void {
+  queueMicrotask(() => {
+    Atomics.wait(gate, 0, 0); // pairs with the test's store and notify
+    process.exit();
+  });
+}
