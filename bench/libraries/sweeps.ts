@@ -2,8 +2,9 @@
 import { type Batch, type Batches, matches } from './copies/batches.ts';
 import { IN_FLIGHT } from './echo/echo.ts';
 import { BATCH, type Messages } from './messages/payloads.ts';
-import { ARGUMENTS, MESSAGES, type Sized } from './messages/sized.ts';
+import { ARGUMENTS, LARGE_ARGUMENTS, MESSAGES, type Sized } from './messages/sized.ts';
 import { type Form, TASKS, type Task } from './tasks.ts';
+import { IN_FLIGHT as WAITING_IN_FLIGHT } from './waiting/length.ts';
 
 export interface Sweep {
   /** For `--only`. */
@@ -68,6 +69,15 @@ export const SWEEPS: readonly Sweep[] = [
     name: 'arguments',
     title: '100 calls in flight that return their argument',
     tasks: tasksFor(ARGUMENTS, 'echo', IN_FLIGHT, { crosscore: '`pool().run`', piscina: 'Piscina, tuned' }),
+  },
+  {
+    name: 'large-arguments',
+    title: '16 calls in flight on two threads, with large arguments',
+    tasks: tasksFor(LARGE_ARGUMENTS, 'waiting', WAITING_IN_FLIGHT, {
+      crosscore: '`pool().run`',
+      piscina: 'Piscina',
+      'piscina-tuned': 'Piscina, tuned',
+    }),
   },
 ];
 

@@ -70,3 +70,22 @@ export const ARGUMENTS: Readonly<Record<string, Sized>> = {
   'bytes, 1 KiB': bytes(1024),
   'bytes, 64 KiB': bytes(65_536),
 };
+
+const users = (length: number): Sized<unknown[]> =>
+  cycling<unknown[]>(
+    (nth) => Array.from({ length }, (_, id) => ({ id, name: `user ${id}`, score: nth + id / 3, tags: ['a', 'b'] })),
+    (a, b) => a.length === b.length,
+  );
+
+/** The reply to such a message is its length. */
+function answeredByLength({ make }: Sized<ArrayLike<unknown>>): Sized {
+  return { make, matches: (length, index) => length === make(index).length };
+}
+
+export const LARGE_ARGUMENTS: Readonly<Record<string, Sized>> = {
+  '20 rows': answeredByLength(users(20)),
+  '100 rows': answeredByLength(users(100)),
+  '1,000 rows': answeredByLength(users(1000)),
+  'a string, 64 KiB': answeredByLength(text(65_536)),
+  'bytes, 1 MiB': answeredByLength(bytes(2 ** 20)),
+};
