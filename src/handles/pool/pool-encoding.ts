@@ -80,14 +80,15 @@ export class Encoded {
 
   /** With a word for each token and key, and two bytes for each character of a key. */
   get byteLength(): i32 {
-    return 4 * this.#words + this.#contentBytes;
+    return 4 * this.#words() + this.#contentBytes();
   }
 
-  get #words(): i32 {
+  // These two are methods, because V8 does not inline private getters.
+  #words(): i32 {
     return this.tokens.length + this.keys.length;
   }
 
-  get #contentBytes(): i32 {
+  #contentBytes(): i32 {
     return this.#keyBytes + this.binary.length + (this.isWide ? 2 : 1) * this.text.length;
   }
 
@@ -95,7 +96,7 @@ export class Encoded {
   encode(value: unknown): boolean {
     if (!this.#add(value, [])) return false;
     this.isWide = this.text !== '' && BEYOND_LATIN_1.test(this.text);
-    return this.#contentBytes <= MAX_CONTENT_BYTES && this.byteLength <= MAX_ENCODED_BYTES;
+    return this.#contentBytes() <= MAX_CONTENT_BYTES && this.byteLength <= MAX_ENCODED_BYTES;
   }
 
   decode(): unknown {
@@ -104,7 +105,7 @@ export class Encoded {
 
   /** `seen` has the objects so far, as a tree cannot refer to one twice. */
   #add(value: unknown, seen: object[]): boolean {
-    if (!this.#fits(this.#words + 3)) return false;
+    if (!this.#fits(this.#words() + 3)) return false;
     switch (typeof value) {
       case 'number':
         float[0] = value;
@@ -161,13 +162,13 @@ export class Encoded {
     if (isArray && (keys.length !== object.length || (keys.length > 0 && keys.at(-1) !== String(keys.length - 1))))
       return false;
     this.tokens.push((isArray ? ARRAY : OBJECT) | (keys.length << TAG_BITS));
-    const start = this.#words;
+    const start = this.#words();
     const isList = isArray && keys.length >= MIN_LIST_LENGTH;
     for (let i = 0; i < keys.length; i++) {
       if (!isArray && !this.#addKey(keys[i])) return false;
       const key = isArray ? i : keys[i];
       if (lookUpGetter.call(object, key) || !this.#add(object[key as never], seen)) return false;
-      if (isList && i === 0 && !this.#fits(start + keys.length * (this.#words - start))) return false;
+      if (isList && i === 0 && !this.#fits(start + keys.length * (this.#words() - start))) return false;
     }
     return true;
   }
