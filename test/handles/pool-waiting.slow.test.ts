@@ -44,6 +44,7 @@ test('the size of an argument decides how it waits, wherever its bulk is', () =>
   const moved = megabyte();
   const cheap = [
     new Date(),
+    { id: 1, output: channel() },
     channel(),
     new Uint8Array(new SharedArrayBuffer(2 ** 20)),
     transfer(moved, [moved.buffer]),

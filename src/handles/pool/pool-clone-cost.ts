@@ -1,7 +1,7 @@
 /** Estimates the time that a structured clone of a value takes. It runs none of the value's code. */
 import { types } from 'node:util';
 import { Shared } from '../shared.ts';
-import { getBuffer, lookUpGetter } from './pool-encoding.ts';
+import { getBuffer, isPlain, lookUpGetter } from './pool-encoding.ts';
 
 /** These are rough times to serialize and deserialize a part. They only choose among copies that give the same value. */
 const OBJECT_NS = 300;
@@ -12,9 +12,33 @@ const BYTE_NS = 0.3;
 /** The elements of a longer array, Map or Set are presumed to be alike, so that a few stand for all. */
 const MAX_SEARCHED = 8;
 const SAMPLES = 3;
+const MAX_CHEAP_CHARACTERS = 4096;
 
 /** @param moved - the transfer list, whose buffers are not copied. */
 export function isCloneSlowerThan(maxNs: number, value: unknown, moved: readonly unknown[]): boolean {
+  return !hasOnlyCheapFields(value) && searchExceeds(maxNs, value, moved);
+}
+
+/** This spares the most common arguments, such as `{ id, lock }`, a search that would add a fifth to their call's time. */
+function hasOnlyCheapFields(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null || !isPlain(value, MAX_SEARCHED)) return false;
+  const keys = Object.keys(value);
+  if (keys.length > MAX_SEARCHED) return false;
+  for (const key of keys) if (!isCheap(dataOf(value, key))) return false;
+  return true;
+}
+
+function isCheap(part: unknown): boolean {
+  if (typeof part === 'string') return part.length <= MAX_CHEAP_CHARACTERS;
+  if (typeof part !== 'object' || part === null || types.isProxy(part)) return true;
+  return (
+    part instanceof Shared ||
+    types.isDate(part) ||
+    types.isSharedArrayBuffer(ArrayBuffer.isView(part) ? bufferOf(part) : part)
+  );
+}
+
+function searchExceeds(maxNs: number, value: unknown, moved: readonly unknown[]): boolean {
   /** The objects found so far, with the number of objects that each stands for. */
   const weights = new Map<object, number>();
   let costNs = 0;
@@ -56,7 +80,7 @@ export function isCloneSlowerThan(maxNs: number, value: unknown, moved: readonly
     else if (types.isProxy(object)) continue;
     else if (Array.isArray(object)) addElements(object, weight);
     else if (Object.getPrototypeOf(object) === Object.prototype) addFields(object, weight);
-    else if (object instanceof Shared || types.isSharedArrayBuffer(object) || types.isDate(object)) continue;
+    else if (isCheap(object)) continue;
     else if (types.isArrayBuffer(object)) costNs += moved.includes(object) ? 0 : weight * BYTE_NS * lengthOf(object);
     else if (types.isMap(object)) addEntries(object, Map.prototype, weight);
     else if (types.isSet(object)) addEntries(object, Set.prototype, weight);
