@@ -4,7 +4,7 @@
  * simulated machine and its suite, compressed, as records of hundreds of threads are large.
  */
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join, relative, sep } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { PROJECT } from '../../kernel/registry.ts';
 import { reconcluded } from '../../lab/conclude/reconclude.ts';
 import { type NativeResult, readNativeResult } from '../../results/format/native-result.ts';
@@ -52,12 +52,6 @@ function isSimulated(path: string): boolean {
 
 async function read(path: string): Promise<GalleryRecord> {
   return { path, record: await reconcluded(readResult(readResultFile(join(PROJECT, path)))) };
-}
-
-/** The runs for the index of a results folder, relative to it; none unless the gallery is in it. */
-export function samplesIn(results: string): string[] {
-  const isOurs = relative(join(PROJECT, dirname(FOLDER)), results) === '';
-  return isOurs ? runPaths().map((path) => path.slice(dirname(FOLDER).length + 1)) : [];
 }
 
 function runPaths(): string[] {

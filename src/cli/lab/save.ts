@@ -6,7 +6,6 @@ import { writeBeforeAnalysis, writeWhole } from '../../io/write.ts';
 import { ForeignPage } from '../../io/write-page.ts';
 import { slidePath, writeReport } from '../../report/page/write-report.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { samplesIn } from './gallery.ts';
 
 export interface Saved {
   readonly result?: string;
@@ -36,7 +35,7 @@ export async function saveRun(out: string, record: LabResult): Promise<Saved> {
     writeWhole(result, `${JSON.stringify(record)}\n`);
     saved.report = await writeReport(result, record);
     if (existsSync(slidePath(result))) saved.slide = slidePath(result);
-    writeIndex(dirname(out), samplesIn(dirname(out)));
+    writeIndex(dirname(out));
   } catch (error) {
     if (error instanceof ForeignPage) saved.notice = error.message;
     else saved.error = error as Error;

@@ -14,7 +14,6 @@ import { reconcluded } from '../../lab/conclude/reconclude.ts';
 import { writeReport } from '../../report/page/write-report.ts';
 import { type ResultFile, readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
-import { samplesIn } from '../lab/gallery.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -78,7 +77,7 @@ async function reportFolder(typed: string, folder: string): Promise<boolean> {
   const top = isListedAbove ? dirname(folder) : folder;
   if (results.length === 0 && !isOwnPage(join(top, 'index.html')))
     return complain(typed, 'This folder has no result files: name the folder that a lab has written to.');
-  const listed = [...samplesIn(top), ...results.map((path) => relative(top, path).split(sep).join('/'))];
+  const listed = results.map((path) => relative(top, path).split(sep).join('/'));
   written.push(await printPage(typed, async () => writeIndex(top, listed, headlines)));
   return !written.includes(false);
 }

@@ -5,7 +5,6 @@ import { writeIndex } from '../../compare/index-page/write-index.ts';
 import { ForeignPage } from '../../io/write-page.ts';
 import { writeReport } from '../../report/page/write-report.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
-import { samplesIn } from '../lab/gallery.ts';
 import { exitCode } from '../lab/run.ts';
 import type { Saved } from '../lab/save.ts';
 import { EXIT } from '../terminal/failure.ts';
@@ -19,7 +18,7 @@ export async function saveSuite(file: SuiteFile): Promise<Saved> {
   try {
     file.write();
     saved.report = await writeReport(file.path, file.content);
-    writeIndex(results, samplesIn(results));
+    writeIndex(results);
   } catch (error) {
     if (error instanceof ForeignPage) saved.notice = error.message;
     else saved.error = error as Error;

@@ -81,6 +81,14 @@ test('samples are listed with the runs', () => {
   expect(text).toContain('<a href="gallery/machine/locks.json">');
 });
 
+test('a run outside the labs’ folders stays listed only if it has a report', () => {
+  const paths = ['gallery/shown.json', 'gallery/bare.json'];
+  for (const path of [...paths, 'gallery/shown.html']) put(path, EMPTY_RUN);
+  writeIndex(folder, paths);
+  const text = readFileSync(writeIndex(folder), 'utf8');
+  expect(paths.filter((path) => text.includes(path))).toEqual(['gallery/shown.json']);
+});
+
 test.for(['own-scenarios', 'own-locks', 'function'])('a user’s experiment in %s is listed', (lab) => {
   put(`${lab}/run.json`, EMPTY_RUN);
   expect(readFileSync(writeIndex(folder), 'utf8')).toContain(`<a href="${lab}/run.json">`);
