@@ -1,0 +1,82 @@
+/** A table of chosen strategies must not hide one that is clearly faster than all of them on the same workload. */
+
+import { isRankable } from '../../results/caveats/ranking-rule.ts';
+import { subjectName } from '../../results/text/subject-name.ts';
+import { isClearGain, speedupOf } from '../../results/values/contest.ts';
+import { summarize } from '../../results/values/summary.ts';
+import { type Workload, workloadsOf } from '../../results/values/workloads.ts';
+import type { Findings } from './findings.ts';
+import type { Entry } from './overview.ts';
+
+export interface GridRow {
+  readonly name: string;
+  readonly entries: readonly (Entry | undefined)[];
+}
+
+/**
+ * Adds each missing winner below the rows that it beats.
+ *
+ * @param showsSpeed - tells the values by which rows win.
+ */
+export function withWinners(
+  found: Findings,
+  declared: readonly GridRow[],
+  showsSpeed: (entry: Entry) => boolean,
+): GridRow[] {
+  const { record } = found;
+  const workloads = workloadsOf(record, summarize(record));
+  const rows = [...declared];
+  for (const workload of workloads) {
+    const entryIn = ({ entries }: GridRow): Entry | undefined =>
+      entries.find((entry) => entry !== undefined && showsSpeed(entry) && hasEntry(workload, entry));
+    const rivals = rows.filter(entryIn);
+    // A table with one row for a workload compares something else, such as distances.
+    if (rivals.length < 2) continue;
+
+    const shown = rivals.flatMap((row) => entryIn(row) ?? []);
+    const added = hiddenWinners(found, workload, shown).flatMap((subject) => {
+      const models = rivals[0].entries.map((_, column) => rivals.map(({ entries }) => entries[column]).find(Boolean));
+      const entries = models.map((model) => model && counterpart(found, workloads, model, subject));
+      return entries.some(Boolean) ? { name: nameLike(rivals[0], shown[0], subject), entries } : [];
+    });
+    rows.splice(rows.findLastIndex(entryIn) + 1, 0, ...added);
+  }
+  return rows;
+}
+
+/** Returns the first strategy that clearly beats all entries. The fastest comes with it, even if its own lead is noisy. */
+function hiddenWinners({ record }: Findings, { ranked }: Workload, entries: readonly Entry[]): string[] {
+  // A table of speedups shows its baseline too.
+  const shown = entries.flatMap(({ row, than }) => (than ? [row, than] : [row]));
+  const shortestNs = Math.min(...shown.map(({ perOpNs }) => perOpNs ?? Infinity));
+  const faster = ranked.filter(
+    ({ cell, perOpNs }) => Number(perOpNs) < shortestNs && shown.every((row) => row.cell.subject !== cell.subject),
+  );
+  const rankable = shown.filter(({ cell }) => isRankable(cell, record));
+  const winner = faster.find((row) => rankable.every((than) => isClearGain(record, speedupOf(record, row, than))));
+  return winner === undefined ? [] : [...new Set([winner.cell.subject, faster[0].cell.subject])];
+}
+
+/** Where the rows also name their workload, so does the added one. */
+function nameLike({ name }: GridRow, { row }: Entry, subject: string): string {
+  const rival = subjectName(row.cell.subject);
+  return name.endsWith(rival) ? name.slice(0, -rival.length) + subjectName(subject) : subjectName(subject);
+}
+
+function hasEntry({ cases }: Workload, { row }: Entry): boolean {
+  return cases.some(({ cell }) => cell.id === row.cell.id);
+}
+
+/** Returns the same quantity of the same workload for another strategy. */
+function counterpart(
+  found: Findings,
+  workloads: readonly Workload[],
+  model: Entry,
+  subject: string,
+): Entry | undefined {
+  const rivals = workloads.filter((workload) => hasEntry(workload, model)).flatMap(({ ranked }) => ranked);
+  const row = rivals.find(({ cell }) => cell.subject === subject);
+  const { detail: _, ...part } = model.part;
+  const figure = found.figure(row, model.than, {}, part.quantity).at(0);
+  return row && figure && { row, than: model.than, part: { ...part, subject }, figure };
+}
