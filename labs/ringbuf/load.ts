@@ -162,7 +162,8 @@ function where({ row: { cell } }: LoadPoint, x: string): string {
 }
 
 function outcomeOf({ isSaturated, p50Ns, p99Ns, isDecidedByMachine, cpuShare }: LoadPoint): string {
-  if (isSaturated) return 'is saturated, so its latency is unbounded';
+  if (isSaturated)
+    return 'is saturated (unlike the throughput benchmark, this loop also schedules and timestamps every item)';
   const jitter = isDecidedByMachine ? ' (the machine’s jitter)' : '';
   const values = [
     `a median latency of ${shortDuration(p50Ns)}`,

@@ -33,6 +33,7 @@ const FOUNDATIONS = ['stats/', 'io/', 'machine/', 'machine.ts', 'kernel/', 'adap
 const RESULTS = [
   'results/',
   'report/charts/',
+  'report/scoreboard/',
   'report/views/',
   'report/traffic/',
   'report/page/',

@@ -197,12 +197,16 @@ export function screenText(record: LabResult) {
 /** Checks the page and the caption of the slide. */
 export async function expectPageAgreement(record: LabResult) {
   if (record.overview === undefined) return;
-  const { page, chart } = await renderReport(record, { fileName: 'run.json', sha256: '' });
+  const { page, chart, table } = await renderReport(record, { fileName: 'run.json', sha256: '' });
   const { tables, findings, choice } = record.overview;
   const cited = tables.filter((_, at) => [...findings, choice].some((statement) => statement?.table === at));
   const values = cited.flatMap(({ rows }) => rows.flatMap((row) => row.values));
   for (const text of [...statementsOf(record), choice?.alternative?.code ?? '', ...values])
     expect(page.includes(html`${text}`.text), text).toBe(true);
+  if (table && findings.length > 0) {
+    expect(table.headline).toContain(findings[0].sentence);
+    expect(table.table.rows.flatMap(({ cells }) => cells)).toContain(findings[0].figure.cells[0]);
+  }
   if (!chart || findings.length === 0) return;
   // A chart that lacks a case of the headline has its own section's takeaway instead.
   const lacking = record.sections.filter(({ cells }) => findings[0].figure.cells.some((id) => !cells.includes(id)));

@@ -110,7 +110,7 @@ function draw(
   const { heightPx } = chart;
   const devicePixelRatio = Math.min(pixelRatio, MAX_HEIGHT_PIXELS / heightPx);
   const spec = { ...chart, options: { ...chart.options, devicePixelRatio } };
-  const config = prepareChart(spec, (name) => COLOURS[name] ?? '#000000', false);
+  const config = prepareChart(spec, (name) => COLOURS[name] ?? '#000000');
   let picture: Buffer | undefined;
   // The renderer has a fixed height and no option for the quality.
   const taker: Plugin = {

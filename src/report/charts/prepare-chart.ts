@@ -30,11 +30,8 @@ interface Point {
 /** Wider charts have room for names on one line. */
 export const WIDE_PX = 700;
 
-/**
- * @param colourOf - gives the value of a CSS variable by name.
- * @param animate - false for pictures and for readers who prefer less motion.
- */
-export function prepareChart(spec: Json, colourOf: ColourOf, animate: boolean): Json {
+/** @param colourOf - gives the value of a CSS variable by name. */
+export function prepareChart(spec: Json, colourOf: ColourOf): Json {
   const config = withColours(spec, colourOf) as Config;
   const { options, data } = config;
   const stacked = data.datasets.some((dataset) => dataset.stacked === true);
@@ -44,7 +41,7 @@ export function prepareChart(spec: Json, colourOf: ColourOf, animate: boolean): 
   Object.assign(options, {
     responsive: true,
     maintainAspectRatio: false,
-    animation: animate && { duration: 250 },
+    animation: false,
     layout: {
       padding: ({ chart }: { chart: DrawnChart }) => ({
         ...(options.margins as Json),

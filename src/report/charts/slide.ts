@@ -7,7 +7,7 @@ import { SLIDE_MARK } from '../../io/write-page.ts';
 export type Context = SKRSContext2D;
 
 export const WIDTH = 1920;
-const HEIGHT = 1080;
+export const HEIGHT = 1080;
 
 const require = createRequire(import.meta.url);
 const FAMILY = 'Slide Sans';

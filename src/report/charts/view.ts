@@ -32,6 +32,8 @@ export interface ViewResult {
   readonly table: TextTwin | null;
   /** The view is a table by design, which a page shows as it would a chart. */
   readonly isTable?: true;
+  /** Stands below the chart, and explains the marks that its legend lacks. */
+  readonly chartNote?: string;
   /** Stands below the table in place of a sentence that would repeat it. */
   readonly tableNote?: string;
   /** The view has only the cases' times or rates, which a lab's page lists anyway. */

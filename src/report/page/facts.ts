@@ -5,6 +5,7 @@ import { moment } from '../../io/moment.ts';
 import { significant } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import type { PartBody } from './frame.ts';
 import { renderMethod } from './method.ts';
 import { facts, folded } from './section.ts';
 import { renderTopologyDrawing } from './topology-drawing.ts';
@@ -16,13 +17,14 @@ export interface PageSource {
   readonly sha256: string;
 }
 
-export function renderDetails(record: LabResult, source: PageSource): Html {
-  return html`<pre><code>${record.command}</code></pre>
-<p class="note">In crosscore’s folder, <code>docs/catalogue.md</code> has each algorithm’s properties, limitations and authors, and <code>docs/reference/method.md</code> the statistics.</p>
-<div class="folds">
-${folded('Machine', renderMachine(record))}
-${folded('Method and result file', [renderMethod(record), renderOrigin(record, source)])}
-</div>`;
+export function renderDetails(record: LabResult, source: PageSource): PartBody {
+  const content = html`<pre><code>${record.command}</code></pre>`;
+  const manual = html`<p class="note">In crosscore’s folder, <code>docs/catalogue.md</code> has each algorithm’s properties, limitations and authors, and <code>docs/reference/method.md</code> the statistics.</p>`;
+  const folds = [
+    folded('Machine', renderMachine(record)),
+    folded('Method and result file', [renderMethod(record), manual, renderOrigin(record, source)]),
+  ];
+  return { content, folds };
 }
 
 function renderOrigin(

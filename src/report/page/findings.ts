@@ -22,18 +22,19 @@ import type { TextTwin } from '../charts/view.ts';
 import { renderAdviceTable } from './advice-table.ts';
 import { factText } from './facts.ts';
 import type { FirstMention } from './first-mention.ts';
+import type { PartBody } from './frame.ts';
 import { isDecided, type Lead } from './lead.ts';
 import { facts, folded, renderTwin } from './section.ts';
 
 /** Of an answer's table; the other rows are folded. */
 const MAX_OPEN_ROWS = 4;
 
-export function renderFindings(record: LabResult, lead: Lead, first: FirstMention): Content {
+export function renderFindings(record: LabResult, lead: Lead, first: FirstMention): PartBody {
   const cells = cellsOf(record);
   // A lab with findings makes one choice. Its sections state the comparisons behind the file's other advice.
   const advice = isDecided(record) ? [] : (record.advice ?? []).filter((one) => one !== lead.advice);
   const answers = record.answers.filter((one) => one !== lead.answer);
-  if (advice.length + answers.length === 0) return false;
+  if (advice.length + answers.length === 0) return { content: false };
   const table = renderAdviceTable(advice, cells, first);
   const figures = [...advice.flatMap(({ gain }) => gain ?? []), ...answers.flatMap(({ figures = [] }) => figures)];
   const ids = [...advice.flatMap(({ use }) => use), ...figures.flatMap(({ cells }) => cells.slice(0, 2))];
@@ -44,8 +45,8 @@ export function renderFindings(record: LabResult, lead: Lead, first: FirstMentio
 ${cards.length > 0 && html`<div class="cards">${cards}</div>`}
 ${first.key(ids.flatMap((id) => cells.get(id)?.subject ?? []))}`;
   return isDecided(record)
-    ? html`<div class="folds">${folded(counted(answers.length, 'further question'), content)}</div>`
-    : content;
+    ? { content: false, folds: [folded(counted(answers.length, 'further question'), content)] }
+    : { content };
 }
 
 function renderAnswer(answer: Answer, record: LabResult, cells: Cells, first: FirstMention): Content {
@@ -104,15 +105,15 @@ function figureTable(figures: readonly Figure[], record: LabResult, cells: Cells
 const TONES = { held: 'good', 'did not hold': 'bad', undecided: 'quiet' } as const;
 
 /** Only refuted ones are in view. The evidence stays whole, even where two hypotheses share a caveat. */
-export function renderHypotheses(record: LabResult, first: FirstMention): Content {
+export function renderHypotheses(record: LabResult, first: FirstMention): PartBody {
   const cells = cellsOf(record);
   const tested = record.claims.filter(hasFinding);
-  if (tested.length === 0) return false;
   const list = (claims: readonly Claim[]): Html[] => claims.map((claim) => hypothesis(claim, record, cells, first));
   const refuted = tested.filter(({ verdict }) => verdict === 'did not hold');
   const others = tested.filter((claim) => !refuted.includes(claim));
   const counts = [...Map.groupBy(others, verdictWord)].map(([word, { length }]) => `${length} ${word}`);
-  return [refuted.length > 0 && list(refuted), others.length > 0 && folded(counts.join(', '), list(others))];
+  const content = refuted.length > 0 && list(refuted);
+  return { content, folds: others.length > 0 ? [folded(`Hypotheses: ${counts.join(', ')}`, list(others))] : [] };
 }
 
 /** The sentence gives the worst result, which is all that a confirmed hypothesis needs. */

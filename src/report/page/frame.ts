@@ -7,14 +7,20 @@ export interface Part {
   readonly id: string;
   readonly title: string;
   readonly content: Content;
+  /** They follow the content. Without any content, they join those of the last part, so that no heading stands over folds alone. */
+  readonly folds?: readonly Html[];
 }
+
+export type PartBody = Pick<Part, 'content' | 'folds'>;
 
 /**
  * `writePage` and `collect` recognize our pages by the kicker.
  *
  * @param opening - the first screen, with the page's `h1`.
  */
-export function renderFrame(name: string, opening: Content, parts: readonly Part[]): Html {
+export function renderFrame(name: string, opening: Content, all: readonly Part[]): Html {
+  const parts = all.filter(({ content }) => content !== false);
+  const strayFolds = all.flatMap(({ content, folds = [] }) => (content === false ? folds : []));
   const links = [{ id: 'content', title: 'Summary' }, ...parts];
   return html`<a class="skip" href="#content">Skip to the summary</a>
 <div class="frame">
@@ -22,11 +28,15 @@ export function renderFrame(name: string, opening: Content, parts: readonly Part
 <main id="content">
 <div class="opening">${opening}</div>
 ${parts.map(
-  ({ id, title, content }) => html`<section id="${id}" aria-labelledby="${id}-title">
+  ({ id, title, content, folds = [] }, at) => html`<section id="${id}" aria-labelledby="${id}-title">
 <h2 id="${id}-title">${title}</h2>
-${content}
+${content}${renderFolds(at === parts.length - 1 ? [...strayFolds, ...folds] : folds)}
 </section>
 `,
 )}</main>
 </div>`;
+}
+
+function renderFolds(folds: readonly Html[]): Content {
+  return folds.length > 0 && html`<div class="folds">${folds}</div>`;
 }

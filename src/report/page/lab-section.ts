@@ -9,6 +9,7 @@ import { countsOutcomes } from '../../results/values/outcomes.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import { hasBars, markCount, showsShape } from '../charts/marks.ts';
+import { hasSection, type Scoreboard } from '../scoreboard/scoreboard.ts';
 import { type FirstMention, sentencesOf } from './first-mention.ts';
 import type { Part } from './frame.ts';
 import { isDecided } from './lead.ts';
@@ -28,6 +29,7 @@ const FEW_MARKS = 4;
  *
  * @param views - for each summary.
  * @param main - the chart with which the page opens.
+ * @param board - the sections that add nothing to it are folded.
  */
 export function sectionParts(
   record: LabResult,
@@ -35,12 +37,21 @@ export function sectionParts(
   views: readonly (readonly Shown[])[],
   main: MainChart | null,
   first: FirstMention,
+  board: Scoreboard | null = null,
 ): Part[] {
   const sections = summaries.map((summary, at) => ({ summary, views: views[at] }));
   const isLongPage = summaries.length > FEW_SECTIONS;
-  const { full = [], brief = [] } = Object.groupBy(sections, ({ summary, views: own }) =>
-    isBrief(record, summary, own, isLongPage) ? 'brief' : 'full',
-  );
+  const {
+    full = [],
+    brief = [],
+    scored = [],
+  } = Object.groupBy(sections, ({ summary, views: own }) => {
+    const isShort = isBrief(record, summary, own, isLongPage);
+    const isScored = board !== null && hasSection(board, record, summary) && !hasFailure(summary);
+    if (isScored && (isShort || showsOnlyTimes(openView(own))))
+      return concludesFrom(board, figuresOf(record, summary)) ? 'scored' : 'brief';
+    return isShort ? 'brief' : 'full';
+  });
   const render = ({ summary, views: own }: (typeof sections)[number], hasChart: boolean): Part => ({
     id: anchor(summary.section.id),
     title: summary.section.title,
@@ -54,12 +65,38 @@ export function sectionParts(
   const { clear = [], unclear = [] } = Object.groupBy(brief, ({ summary }) =>
     isLongPage && isUndecided(record, summary) ? 'unclear' : 'clear',
   );
-  const briefs = [
-    clear.map(renderBrief),
-    unclear.length > 0 &&
-      folded(`${counted(unclear.length, 'section')} without a clear result`, unclear.map(renderBrief)),
-  ];
-  return [...parts, { id: 'shorter', title: 'Shorter results', content: brief.length > 0 && briefs }];
+  const fold = (own: typeof sections, what: string): Html[] =>
+    own.length > 0 ? [folded(`${counted(own.length, 'section')} ${what}`, own.map(renderBrief))] : [];
+  const content = clear.length > 0 && clear.map(renderBrief);
+  const folds = [...fold(scored, 'behind the table of workloads'), ...fold(unclear, 'without a clear result')];
+  return [...parts, { id: 'shorter', title: 'Shorter results', content, folds }];
+}
+
+/** A takeaway about a control or a count, such as torn reads, says more than the scoreboard. */
+function concludesFrom({ cases }: Scoreboard, figures: readonly Figure[]): boolean {
+  return figures.every(
+    ({ quantity, cells }) => ['speed', 'cost'].includes(quantity) && cells.every((id) => cases.has(id)),
+  );
+}
+
+function hasFailure({ rows }: SectionSummary): boolean {
+  return rows.some(({ failure }) => failure !== null);
+}
+
+/** Returns whether a table of the same cases says as much as the view. */
+function showsOnlyTimes(view: Shown | undefined): boolean {
+  if (view === undefined) return true;
+  const { chart, repeatsMeasurements = false } = view.result;
+  return chart === null
+    ? repeatsMeasurements
+    : (repeatsMeasurements || chart.showsTimes === true) && !showsShape(chart);
+}
+
+/** Returns whether a table of the overview follows this section's sweep, with a column for each value. */
+function hasSweepTable({ overview }: LabResult, { section, rows }: SectionSummary): boolean {
+  const { size } = new Set(rows.map(({ x }) => x));
+  const own = overview?.tables.filter(({ sections }) => sections?.length === 1 && sections[0] === section.id) ?? [];
+  return size > 1 && own.some(({ heads }) => heads.length >= size);
 }
 
 function isUndecided(record: LabResult, summary: SectionSummary): boolean {
@@ -75,12 +112,13 @@ function figuresOf({ takeaways }: LabResult, { section }: SectionSummary): reado
 /** A section has no open chart if a table above has its bars. On a long page, neither has a small or undecided one. */
 function isBrief(record: LabResult, summary: SectionSummary, views: readonly Shown[], isLongPage: boolean): boolean {
   const { section, rows } = summary;
-  if (rows.some(({ failure }) => failure !== null)) return false;
+  if (hasFailure(summary)) return false;
   const chart = openView(views)?.result.chart ?? null;
   const tabled = record.overview?.tables.flatMap((table) => table.rows.flatMap(({ cells }) => cells)) ?? [];
   const repeatsTable = (ids: readonly string[]): boolean =>
     chart !== null && !showsShape(chart) && isDecided(record) && ids.every((id) => tabled.includes(id));
   if (repeatsTable(section.cells)) return true;
+  if (isDecided(record) && hasSweepTable(record, summary) && showsOnlyTimes(openView(views))) return true;
   if (!isLongPage) return false;
 
   if (isUndecided(record, summary)) return true;
@@ -113,7 +151,7 @@ function renderSection(
   const isAbove = above !== undefined || isRanked;
   const open = isAbove || !hasChart ? undefined : openView(views);
   const isBare = open === undefined && hasChart && !isAbove && !countsOutcomes(summary);
-  const isTableOpen = isBare || rows.some(({ failure }) => failure !== null);
+  const isTableOpen = isBare || hasFailure(summary);
   const [opening = '', ...more] = takeawaysOf(record, section).flatMap(sentencesOf);
   const setup = first.unsaid(section.setup ?? section.question);
   const takeaway = first.unsaid(opening);

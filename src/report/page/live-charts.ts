@@ -16,10 +16,9 @@ const MIN_MAIN_CHART_PX = 400;
 let specs: Readonly<Record<string, Spec>> = {};
 const charts = new Map<string, ChartClass>();
 const dark = matchMedia('(prefers-color-scheme: dark)');
-const still = matchMedia('(prefers-reduced-motion: reduce)');
 
 /** A folded chart has no size, so it is drawn when it is unfolded. */
-export function drawMissing(animate: boolean): void {
+export function drawMissing(): void {
   const style = getComputedStyle(document.documentElement);
   const colourOf = (name: string) => style.getPropertyValue(name).trim();
   Chart.defaults.font.family = getComputedStyle(document.body).fontFamily;
@@ -31,7 +30,7 @@ export function drawMissing(animate: boolean): void {
     // A matrix stays about square where the page is narrow.
     const heightPx = Math.min(spec.heightPx, roomPx(figure));
     canvas.parentElement.style.height = spec.options.matrix ? `min(${heightPx}px, 115vw)` : `${heightPx}px`;
-    const chart = new Chart(canvas, prepareChart(spec, colourOf, animate) as never);
+    const chart = new Chart(canvas, prepareChart(spec, colourOf) as never);
     charts.set(id, chart);
     const furtherLines = (chart.legend?.height ?? 0) - LEGEND_LINE_PX;
     if (furtherLines > 0 && !spec.options.matrix) {
@@ -58,11 +57,11 @@ function eraseAll(): void {
 export function showCharts(shown: Readonly<Record<string, ChartSpec>>): void {
   eraseAll();
   specs = shown as unknown as typeof specs;
-  drawMissing(!still.matches);
+  drawMissing();
 }
 
-document.addEventListener('toggle', () => drawMissing(false), { capture: true });
+document.addEventListener('toggle', drawMissing, { capture: true });
 dark.addEventListener('change', () => {
   eraseAll();
-  drawMissing(false);
+  drawMissing();
 });

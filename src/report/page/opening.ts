@@ -12,11 +12,13 @@ import { recommendedId } from '../../results/text/advice-text.ts';
 import { cpuCountText } from '../../results/text/cpu-count.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { failureOf } from '../../results/values/value.ts';
+import { headlineCases, type Scoreboard } from '../scoreboard/scoreboard.ts';
 import { renderUsage } from './advice-table.ts';
 import type { FirstMention } from './first-mention.ts';
 import { isDecided, type Lead, leadsWithSpeedup, opensWithTables, sectionOf, titleOf } from './lead.ts';
-import { openingTables, renderHeadlineCause, renderOverviewTable } from './overview.ts';
+import { renderHeadlineCause, renderOverviewTable, renderTableFindings, tablePlaces } from './overview.ts';
 import { type Ranking, rankingOf, renderRanking } from './ranking.ts';
+import { renderScoreboard } from './scoreboard.ts';
 import { renderChartOrTable, type Shown } from './section.ts';
 import { shownWarnings, warningText } from './warnings.ts';
 
@@ -52,19 +54,38 @@ export function openingChart(record: LabResult, lead: Lead, main: MainChart | nu
   return isSpeedup || !opensWithTables(record, lead) ? main : null;
 }
 
-export function renderOpening(record: LabResult, lead: Lead, main: MainChart | null, first: FirstMention): Html {
+export function renderOpening(
+  record: LabResult,
+  lead: Lead,
+  main: MainChart | null,
+  board: Scoreboard | null,
+  first: FirstMention,
+): Html {
   return html`<h1>${titleOf(record)}</h1>
 <p class="meta">${origin(record)}</p>
 <p class="lead">${first.unsaid(lead.sentence)}</p>
 ${renderHeadlineCause(record, first)}
 ${notices(record).map((text) => html`<p class="notice">${text}</p>`)}
-${opensWithTables(record, lead) ? renderFirstTables(record, lead, main, first) : renderEvidence(record, lead, main, first)}`;
+${opensWithTables(record, lead) ? renderFirstTables(record, lead, main, board, first) : renderEvidence(record, lead, main, first)}`;
 }
 
 /** A headline in the lab's own words has its note here; findings and the choice stand with their tables. */
-function renderFirstTables(record: LabResult, lead: Lead, main: MainChart | null, first: FirstMention): Html {
+function renderFirstTables(
+  record: LabResult,
+  lead: Lead,
+  main: MainChart | null,
+  board: Scoreboard | null,
+  first: FirstMention,
+): Html {
   const chart = main !== null && renderMain(main, record, first);
-  const tables = openingTables(record).map((at) => renderOverviewTable(record, at, first));
+  const { opening, repeated } = tablePlaces(record, board);
+  const tables = opening.map((at) => renderOverviewTable(record, at, first));
+  if (board !== null) {
+    // The first table must have the headline's figures.
+    const hasHeadline = headlineCases(record).every((id) => board.cases.has(id));
+    const findings = repeated.map((at) => renderTableFindings(record, at, first));
+    tables.splice(hasHeadline ? 0 : 1, 0, html`${renderScoreboard(record, board)}${findings}`);
+  }
   const hasOwnCode = record.overview?.choice === undefined && lead.answer?.code !== undefined;
   return html`${chart}${tables}${(!isDecided(record) || hasOwnCode) && renderEvidence(record, lead, null, first)}`;
 }

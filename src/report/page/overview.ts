@@ -3,16 +3,22 @@
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { findingInterval } from '../../results/text/interval-scope.ts';
-import { algorithmColour } from '../../results/text/series-style.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
-import { barShares, captionWithNotes, shownTable } from '../../results/values/overview-table.ts';
+import { captionWithNotes, shownTable } from '../../results/values/overview-table.ts';
 import { summarize } from '../../results/values/summary.ts';
+import { barScaleText, type Compared, comparedBy, type TableBar, tableBars } from '../charts/table-bars.ts';
+import { hasTable, type Scoreboard } from '../scoreboard/scoreboard.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
-import { scrolling } from './section.ts';
+import { folded, scrolling } from './section.ts';
 import { renderTableSources } from './sources.ts';
 
 export const OVERVIEW_SHEET = new URL('overview.css', import.meta.url);
+
+/** About one pixel, so that the slowest row still has a bar. */
+const MIN_BAR_SHARE = 0.003;
+/** A wider table is read for its values, which the scoreboard has too, rather than for its bars. */
+const MAX_BAR_CHART_COLUMNS = 2;
 
 /** The interval and the cause of the headline, whose sentence the page has above. */
 export function renderHeadlineCause(record: LabResult, first: FirstMention): Content {
@@ -22,40 +28,76 @@ export function renderHeadlineCause(record: LabResult, first: FirstMention): Con
 
 /** A table with the findings that rest on it, other than the headline. */
 export function renderOverviewTable(record: LabResult, at: number, first: FirstMention): Html {
+  const table = renderTableAt(record, at, first);
+  return html`${table}${renderTableFindings(record, at, first)}${renderTableSources(record, shownTable(record, at), first)}`;
+}
+
+export function renderTableFindings(record: LabResult, at: number, first: FirstMention): Html[] {
   const findings = (record.overview?.findings ?? []).slice(1).filter(({ table }) => table === at);
-  const paragraphs = findings.map(
+  return findings.map(
     (finding) =>
       html`<p><b>${first.unsaid(finding.sentence)}</b> ${first.unsaid(finding.cause ?? '')} ${interval(finding, record)}</p>`,
   );
+}
+
+function renderTableAt(record: LabResult, at: number, first: FirstMention): Html {
   // The page has the tables in another order than the screen, so each note goes to its first table here.
   const table = shownTable(record, at);
   const notes = table.notes.map((note) => first.unsaid(note));
-  return html`${renderTable({ ...table, notes }, record, first)}${paragraphs}${renderTableSources(record, table, first)}`;
+  return renderTable({ ...table, notes }, tableBars(table, figuresOn(record, at)), record, first);
 }
 
-/** Returns the indexes of the tables under the headline: the one that it rests on, then the screen's first. */
-export function openingTables({ overview, lab }: LabResult): number[] {
+/** Returns what the page's sentences compare in a table: its findings, or else the choice. */
+function figuresOn(record: LabResult, at: number): Compared[] {
+  const { findings = [], choice } = record.overview ?? {};
+  const figures = findings.filter(({ table }) => table === at).map(({ figure }) => comparedBy(record, figure));
+  return figures.length === 0 && choice?.table === at ? [{ cells: [choice.cell], isClear: false }] : figures;
+}
+
+/** The indexes of the overview's tables, by their place on the page. */
+export interface TablePlaces {
+  /** The one that the headline rests on, then the screen's first. */
+  readonly opening: readonly number[];
+  readonly conditions: readonly number[];
+  /** They repeat the scoreboard, so they are folded. */
+  readonly repeated: readonly number[];
+}
+
+export function tablePlaces({ overview, lab }: LabResult, board: Scoreboard | null): TablePlaces {
+  const { tables = [], findings = [], choice } = overview ?? {};
+  const all = [...tables.keys()];
+  const illustrates = (at: number): boolean =>
+    at === choice?.table ||
+    (findings.some(({ table }) => table === at) && tables[at].heads.length <= MAX_BAR_CHART_COLUMNS);
+  const repeated = all.filter((at) => board !== null && hasTable(board, tables[at]) && !illustrates(at));
   // The tables of a scenario's functions show the same trials.
-  const further = lab.name === SCENARIO_LAB ? (overview?.tables.keys() ?? []) : [];
-  return [...new Set([overview?.findings.at(0)?.table ?? 0, 0, ...further])];
+  const leading = new Set([findings.at(0)?.table ?? 0, 0, ...(lab.name === SCENARIO_LAB ? all : [])]);
+  const opening = [...leading].filter((at) => !repeated.includes(at));
+  const conditions = all.filter((at) => ![...opening, ...repeated, choice?.table].includes(at));
+  return { opening, conditions, repeated };
 }
 
 /** The choice, after its table unless the page has opened with that. */
-export function choicePart(record: LabResult, first: FirstMention): Part {
+export function choicePart(record: LabResult, { opening }: TablePlaces, first: FirstMention): Part {
   const at = record.overview?.choice?.table;
   const content = at !== undefined && [
-    !openingTables(record).includes(at) && renderOverviewTable(record, at, first),
+    !opening.includes(at) && renderOverviewTable(record, at, first),
     renderChoice(record, first),
   ];
   return { id: 'choice', title: 'What to use', content };
 }
 
 /** The tables that neither the opening nor the choice shows. */
-export function conditionsPart(record: LabResult, first: FirstMention): Part {
-  const { tables = [], choice } = record.overview ?? {};
-  const others = [...tables.keys()].filter((at) => !openingTables(record).includes(at) && at !== choice?.table);
-  const content = others.length > 0 && others.map((at) => renderOverviewTable(record, at, first));
-  return { id: 'conditions', title: 'Under other conditions', content };
+export function conditionsPart(record: LabResult, places: TablePlaces, first: FirstMention): Part {
+  const content = places.conditions.length > 0 && places.conditions.map((at) => renderOverviewTable(record, at, first));
+  const folds = places.repeated.map((at) => {
+    const table = shownTable(record, at);
+    return folded(`Table: ${table.title}`, [
+      renderTableAt(record, at, first),
+      renderTableSources(record, table, first),
+    ]);
+  });
+  return { id: 'conditions', title: 'Under other conditions', content, folds };
 }
 
 export function renderChoice({ overview }: LabResult, first: FirstMention): Content {
@@ -71,31 +113,38 @@ function interval(finding: Finding, record: LabResult): Content {
   return text !== '' && html`<span class="small">(${text})</span>`;
 }
 
-function renderTable(table: OverviewTable, record: LabResult, first: FirstMention): Html {
+/** The page's policy forbids style attributes, so lengths are SVG attributes. */
+function renderBar({ share, figure, label }: TableBar): Html {
+  const end = `${(100 * (share > 0 ? Math.max(MIN_BAR_SHARE, share) : 0)).toFixed(2)}%`;
+  const emphasis = figure >= 0 && html` class="${figure === 0 ? 'compared' : 'also-compared'}"`;
+  const text = label !== '' && html`<text x="${end}" dx="6" y="85%">${label}</text>`;
+  return html`<td class="bar"><svg aria-hidden="true"><rect width="${end}" height="100%" rx="2"${emphasis}/>${text}</svg></td>`;
+}
+
+function renderTable(table: OverviewTable, bars: readonly TableBar[], record: LabResult, first: FirstMention): Html {
   const { title, heads, rows, barColumn } = table;
-  const shares = barShares(table);
   const measured = summarize(record).flatMap((summary) => summary.rows);
   const cases = rows.map(({ cells }) => measured.find(({ cell }) => cells.includes(cell.id)));
   // Rows that share an algorithm differ in something else, which their names say.
   const isByAlgorithm = new Set(cases.map((row) => row?.cell.subject)).size === rows.length;
   const isDescribed = isByAlgorithm && rows.every(({ detail }) => detail === undefined);
   // A bar follows the value that it shows, so that the value cannot be taken for the end of an interval.
-  const withBar = (cells: readonly Html[], bar: Html): readonly Html[] =>
-    shares.length > 0 ? cells.toSpliced(barColumn + 1, 0, bar) : cells;
-  const scale = table.bars === 'log' ? 'longer is faster (logarithmic)' : 'longer is faster';
+  const withBar = (cells: readonly Content[], bar: Content): readonly Content[] =>
+    bars.length > 0 ? cells.toSpliced(barColumn + 1, 0, bar) : cells;
   const head = withBar(
     heads.map((text) => (text === '' ? html`<td></td>` : html`<th scope="col" class="number">${text}</th>`)),
-    html`<th scope="col" class="bar">${scale}</th>`,
+    html`<th scope="col" class="bar">${barScaleText(table)}</th>`,
   );
   const body = rows.map(({ name, detail, values }, at) => {
     const description = detail ?? (isDescribed && first.description(cases[at]?.cell.subject ?? ''));
-    const colour = algorithmColour(cases[at]?.style ?? 0);
     const cells = withBar(
       values.map((value) => html`<td class="number">${value}</td>`),
-      html`<td class="bar"><svg aria-hidden="true"><rect width="${(100 * shares[at]).toFixed(2)}%" height="100%" rx="2" fill="${colour}"/></svg></td>`,
+      bars.length > 0 && renderBar(bars[at]),
     );
     return html`<tr><th scope="row"><b>${name}</b> <span>${description}</span></th>${cells}</tr>`;
   });
+  // On a phone the bars have no head, and do not stand beside their column.
+  const barred = heads.length > 1 && heads[barColumn] !== '' && ` for column “${heads[barColumn]}”`;
   const content = html`<table><thead><tr><th scope="col"><b>${title}</b></th>${head}</tr></thead><tbody>${body}</tbody></table>`;
-  return html`<figure class="screen">${scrolling(title, content)}<figcaption>${captionWithNotes(table)}</figcaption></figure>`;
+  return html`<figure class="screen">${scrolling(title, content)}<figcaption data-bars="Bars${barred}: ${barScaleText(table)}.">${captionWithNotes(table)}</figcaption></figure>`;
 }

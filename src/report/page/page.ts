@@ -3,8 +3,11 @@ import { renderDocument } from '../../io/html/document.ts';
 import { type Content, html } from '../../io/html/html.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { hasCounts } from '../../results/values/overview-table.ts';
+import { showsShape } from '../charts/marks.ts';
 import type { CaptionedChart } from '../charts/picture.ts';
 import { shownSummaries } from '../charts/shown-summaries.ts';
+import type { TableSlide } from '../charts/table-slide.ts';
+import { scoreboardOf } from '../scoreboard/scoreboard.ts';
 import { renderTraffic, TRAFFIC_SHEETS } from '../traffic/block.ts';
 import { buildViews } from './build-views.ts';
 import { pageScripts } from './chart-scripts.ts';
@@ -13,10 +16,12 @@ import { renderFindings, renderHypotheses } from './findings.ts';
 import { firstChartOf } from './first-chart.ts';
 import { FirstMention, namedSubjects } from './first-mention.ts';
 import { FRAME_SHEET, type Part, renderFrame } from './frame.ts';
+import { headlineTable } from './headline-table.ts';
 import { sectionParts } from './lab-section.ts';
-import { leadOf, opensWithTables, titleOf } from './lead.ts';
+import { isDecided, leadOf, opensWithTables, titleOf } from './lead.ts';
 import { mainChartOf, openingChart, renderOpening } from './opening.ts';
-import { choicePart, conditionsPart, OVERVIEW_SHEET, openingTables, renderOverviewTable } from './overview.ts';
+import { choicePart, conditionsPart, OVERVIEW_SHEET, renderOverviewTable, tablePlaces } from './overview.ts';
+import { SCOREBOARD_SHEET } from './scoreboard.ts';
 import { chartData, drawView } from './section.ts';
 import { shareable } from './shareable.ts';
 import { renderWarnings } from './warnings.ts';
@@ -28,11 +33,11 @@ export async function renderPage(record: LabResult, source: PageSource): Promise
   return (await renderReport(record, source)).page;
 }
 
-/** The page, and the first chart on it, if it has any. */
+/** Returns the page, and for its slide either the headline's table or a chart. */
 export async function renderReport(
   stored: LabResult,
   source: PageSource,
-): Promise<{ page: string; chart: CaptionedChart | null }> {
+): Promise<{ page: string; chart: CaptionedChart | null; table: TableSlide | null }> {
   const record = shareable(stored);
   const summaries = shownSummaries(record);
   const lead = leadOf(record);
@@ -41,28 +46,34 @@ export async function renderReport(
   const main = mainChartOf(record, lead, summaries, views);
   const first = new FirstMention(namedSubjects(record));
   const above = openingChart(record, lead, main);
-  const opening = renderOpening(record, lead, above, first);
   const hasTables = opensWithTables(record, lead);
-  const isChoiceFirst = openingTables(record).some((at) => at === record.overview?.choice?.table);
+  const board = isDecided(record) && above === null ? scoreboardOf(record, summaries) : null;
+  const opening = renderOpening(record, lead, above, board, first);
+  const places = tablePlaces(record, board);
+  const isChoiceFirst = places.opening.some((at) => at === record.overview?.choice?.table);
   const parts: Part[] = [
     // The choice follows its table, which may be one of the opening's.
-    ...(isChoiceFirst ? [choicePart(record, first)] : []),
+    ...(isChoiceFirst ? [choicePart(record, places, first)] : []),
     { id: 'traffic', title: 'Cache lines as messages', content: renderMessages(record, hasTables, first) },
-    ...(hasTables && !isChoiceFirst ? [choicePart(record, first)] : []),
-    ...(hasTables ? [conditionsPart(record, first)] : []),
-    ...sectionParts(record, summaries, views, above, first),
-    { id: 'findings', title: 'More findings', content: renderFindings(record, lead, first) },
-    { id: 'claims', title: 'Hypotheses', content: renderHypotheses(record, first) },
-    { id: 'warnings', title: 'Warnings', content: renderWarnings(record, summaries, first) },
-    { id: 'method', title: 'Machine and method', content: renderDetails(record, source) },
-  ].filter(({ content }) => content !== false);
+    ...(hasTables && !isChoiceFirst ? [choicePart(record, places, first)] : []),
+    ...(hasTables ? [conditionsPart(record, places, first)] : []),
+    ...sectionParts(record, summaries, views, above, first, board),
+    { id: 'findings', title: 'More findings', ...renderFindings(record, lead, first) },
+    { id: 'claims', title: 'Hypotheses', ...renderHypotheses(record, first) },
+    { id: 'warnings', title: 'Warnings', ...renderWarnings(record, summaries, first) },
+    { id: 'method', title: 'Details', ...renderDetails(record, source) },
+  ];
   const page = renderDocument({
     title: `${titleOf(record)}: ${record.headline}`,
-    sheets: [FRAME_SHEET, OVERVIEW_SHEET, ...TRAFFIC_SHEETS],
+    sheets: [FRAME_SHEET, OVERVIEW_SHEET, SCOREBOARD_SHEET, ...TRAFFIC_SHEETS],
     body: html`${renderFrame(record.lab.name, opening, parts)}\n${chartData(views.flat())}`,
     scripts: pageScripts(),
   });
-  return { page, chart: firstChartOf(record, main, summaries, views) };
+  const chart = firstChartOf(record, main, summaries, views);
+  // No table replaces a map of all pairs of CPUs, or the curve with which the page opens.
+  const keepsChart = chart !== null && (above === null ? 'matrix' in chart.chart.options : showsShape(chart.chart));
+  const table = hasTables && !keepsChart ? headlineTable(record) : null;
+  return { page, table, chart: table === null ? chart : null };
 }
 
 /** The diagrams, after the tables with the counts unless the page has those already. */

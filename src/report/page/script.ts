@@ -8,12 +8,19 @@ import { drawMissing, showCharts } from './live-charts.ts';
 showCharts(JSON.parse(document.getElementById('charts')?.textContent ?? '{}'));
 followScroll();
 
+// Not every browser opens the fold that holds the target of a link.
+document.addEventListener('click', ({ target }) => {
+  const link = (target as Element).closest<HTMLAnchorElement>('a[href^="#"]');
+  const fold = link && document.getElementById(link.hash.slice(1))?.closest('details');
+  if (fold) fold.open = true;
+});
+
 addEventListener('beforeprint', () => {
   for (const details of document.querySelectorAll<HTMLDetailsElement>('details:not([open])')) {
     details.dataset.closed = '';
     details.open = true;
   }
-  drawMissing(false); // the toggle events come after the page is printed
+  drawMissing(); // the toggle events come after the page is printed
 });
 addEventListener('afterprint', () => {
   for (const details of document.querySelectorAll<HTMLDetailsElement>('details[data-closed]')) {

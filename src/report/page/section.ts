@@ -66,12 +66,12 @@ ${renderFigure(shown)}
 ${result.table !== null && folded('The chart as a table', renderTwin(`${section}, ${title}`, result.table))}`;
 }
 
-export function renderFigure({ id, result: { sentence, chart }, image }: Shown): Content {
+export function renderFigure({ id, result: { sentence, chart, chartNote }, image }: Shown): Content {
   if (chart === null) return null;
   return html`<figure id="${id}">
 <div class="canvas"><canvas role="img" aria-label="${sentence}"></canvas></div>
 ${image !== null && html`<img src="${image}" alt="${sentence}" width="920" height="${chart.heightPx}">`}
-</figure>`;
+${chartNote !== undefined && html`<figcaption class="note">${chartNote}</figcaption>`}</figure>`;
 }
 
 export function renderChartOrTable(section: string, shown: Shown): Content {

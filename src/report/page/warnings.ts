@@ -1,7 +1,7 @@
 /** What limits a run's results: warnings about the machine and the trials, and what was not measured. */
 
 import { counted } from '../../io/counted.ts';
-import { type Content, html } from '../../io/html/html.ts';
+import { type Html, html } from '../../io/html/html.ts';
 import { meaning } from '../../results/caveats/doubts.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import { reasonText } from '../../results/caveats/not-measured.ts';
@@ -12,6 +12,7 @@ import { hasFinding } from '../../results/text/words.ts';
 import { coreKindsSentence } from '../../results/values/core-kinds.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import type { FirstMention } from './first-mention.ts';
+import type { PartBody } from './frame.ts';
 import { facts, folded } from './section.ts';
 
 type Diagnostic = readonly [code: string, text: string];
@@ -33,19 +34,19 @@ function relevant(record: LabResult): readonly Warning[] {
   return isSimulated(record) ? warnings.filter(({ code }) => code.startsWith('analysis/')) : warnings;
 }
 
-export function renderWarnings(record: LabResult, summaries: readonly SectionSummary[], first: FirstMention): Content {
+export function renderWarnings(record: LabResult, summaries: readonly SectionSummary[], first: FirstMention): PartBody {
   const shown = shownWarnings(record);
   // The page has opened with those about a user's rows.
   const general = shown.filter((warning) => !isScenarioWarning(warning));
   const items = [...general.map(warningText), coreKindsSentence(record)].filter((text) => text !== null);
   const lines = [...diagnostics(summaries), ...evidence(relevant(record), shown)];
   const folds = [notMeasured(record, first), lines.length > 0 && folded('Diagnostics', facts(lines))];
-  if (items.length === 0 && folds.every((fold) => fold === false)) return false;
-  return html`${items.length > 0 && html`<ul class="plain">${items.map((text) => html`<li>${text}</li>`)}</ul>`}<div class="folds">${folds}</div>`;
+  const content = items.length > 0 && html`<ul class="plain">${items.map((text) => html`<li>${text}</li>`)}</ul>`;
+  return { content, folds: folds.filter((fold) => fold !== false) };
 }
 
 /** Grouped by reason. */
-function notMeasured({ notMeasured: left, claims }: LabResult, first: FirstMention): Content {
+function notMeasured({ notMeasured: left, claims }: LabResult, first: FirstMention): Html | false {
   const untested = claims
     .filter((claim) => !hasFinding(claim))
     .map(({ title, needs }) => ({ what: `Hypothesis: ${title}`, reason: `needs ${needs ?? 'a full run'}` }));

@@ -7,12 +7,13 @@ import type { LabResult } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult } from '../../results/format/suite-result.ts';
 import { cellValues } from '../../results/values/value.ts';
 import { hasPictures, renderPng } from '../charts/picture.ts';
+import { drawTableSlide } from '../charts/table-slide.ts';
 import { type PageSource, renderReport } from './page.ts';
 import { renderSummary } from './suite/summary.ts';
 import { loadView } from './view-folder.ts';
 
 /**
- * Render a result file to the HTML beside it, and to a PNG: a view's own slide, or else the first chart. A suite's file gives
+ * Render a result file to the HTML beside it, and to a PNG: a view's own slide, the headline's table, or a chart. A suite's file gives
  * its summary, and a report for each lab.
  *
  * @param path - a `lab-result` or `suite-result` file.
@@ -51,13 +52,15 @@ function contentOf(bytes: Buffer): LabResult | SuiteResult {
 }
 
 async function writeRun(target: string, record: LabResult, source: PageSource): Promise<void> {
-  const { page, chart } = await orInvalid([record], renderReport(record, source));
+  const { page, chart, table } = await orInvalid([record], renderReport(record, source));
   writePage(target, page);
   const path = target.replace(/html$/, 'png');
   const slide = await slideOf(record);
   if (slide) writePage(path, slide, SLIDE_MARK);
   // The user's own picture of that name, such as a screenshot, must not fail the report.
-  else if (chart && hasPictures() && !isForeign(path, SLIDE_MARK)) writePage(path, renderPng(chart), SLIDE_MARK);
+  if (slide || !hasPictures() || isForeign(path, SLIDE_MARK)) return;
+  const picture = table ? drawTableSlide(table) : chart && renderPng(chart);
+  if (picture) writePage(path, picture, SLIDE_MARK);
 }
 
 /** @param lab - for a lab of a suite. Its name comes from the file, and must not lead out of the folder. */

@@ -50,19 +50,24 @@ export default {
     const sustained = points.filter(({ isSaturated }) => !isSaturated);
     const isCurve = xs.length >= MIN_CURVE_POINTS;
     const chart = sustained.length === 0 ? null : isCurve ? curves(sustained, xs, section) : rows(points, section);
+    const [{ floorNs }] = points;
     return {
-      sentence: caption(sustained.length < points.length, points[0].floorNs),
+      sentence: caption(sustained.length < points.length, floorNs),
       chart,
+      ...(floorNs !== null && { chartNote: jitterNote(floorNs, sustained) }),
       table: table(points, section),
     };
   },
 } satisfies View;
 
+function jitterNote(floorNs: number, drawn: readonly LoadPoint[]): string {
+  const line = `Grey dashed line: the machine’s jitter, the p99 of threads that only read the clock (${duration(floorNs)}).`;
+  const hasHollow = drawn.some(({ isDecidedByMachine }) => isDecidedByMachine);
+  return hasHollow ? `${line} Hollow points: jitter or preemption decided that p99, not the queue.` : line;
+}
+
 function caption(hasSaturated: boolean, floorNs: number | null): string {
-  const floor =
-    floorNs === null
-      ? ''
-      : ` The dashed line is the p99 of threads that only read the clock, ${duration(floorNs)}. A p99 with a hollow point, or a * in the table, is ${BY_MACHINE}, and ranks no queue.`;
+  const floor = floorNs === null ? '' : ` A p99 with a * is ${BY_MACHINE}, and ranks no queue.`;
   const saturated = ` A case whose median trial delivers less than ${percent(MIN_DELIVERED_SHARE)} of its load is saturated and has no point: its latency grows for as long as the load lasts, so its time in the table of measurements depends on the length of a trial.`;
   return `Latency runs from the time when an item was due until the consumer is done with it, and includes up to 2 clock reads. The chart has the p50 and p99 of the median trial, since a few stalls can decide those of all trials.${floor} CPU use is the consumer’s.${hasSaturated ? saturated : ''}`;
 }

@@ -64,7 +64,7 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls:
     },
     bars: [...byName.values()].map((own) => {
       const row = own.find(({ cell }) => cell.backend === backend);
-      return row === undefined ? null : { ...bar(row, cellName(row, summary)), isReference: isReference(row) };
+      return row === undefined ? null : bar(row, cellName(row, summary));
     }),
   }));
   const hasLine = baseline?.median != null && scored.length > 1 && !isReference(baseline);

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { html } from '../../../src/io/html/html.ts';
 import { reconcluded } from '../../../src/lab/conclude/reconclude.ts';
-import { groupedBars } from '../../../src/report/charts/grouped-bars.ts';
 import { buildViews } from '../../../src/report/page/build-views.ts';
 import { FirstMention, sentencesOf } from '../../../src/report/page/first-mention.ts';
 import { sectionParts } from '../../../src/report/page/lab-section.ts';
@@ -30,7 +29,7 @@ test('a section says what the threads do, shows its chart, gives its finding wit
 
 test('a section has no open chart if it has no finding, or if a table has shown its bars', () => {
   const parts = sectionParts(record, summaries, views, null, new FirstMention([]));
-  const [shorter, fold] = html`${parts.at(-1)?.content}`.text.split(/<summary>\d+ sections/);
+  const [shorter, fold] = [parts.at(-1)?.content, parts.at(-1)?.folds].map((part) => html`${part}`.text);
   const undecided = record.takeaways!.filter(({ answer }) => /not clearly faster/.test(answer));
   expect(undecided.length).toBeGreaterThan(0);
   for (const { section } of undecided) expect(fold).toContain(`<div id="s-${section}" class="brief">`);
@@ -82,23 +81,6 @@ test('variants share a colour but no style, and a colour is used again only outs
   expect([...second.values()].map((style) => algorithmColour(style) === colour)).toEqual([true, true, false]);
 });
 
-test('a reference is cut off before it shrinks the other bars, and keeps its figure', () => {
-  const drawn = (isReference: boolean) => {
-    const bars = [10, 900].map((value) => ({
-      name: `${value}`,
-      value,
-      low: null,
-      high: null,
-      isReference: isReference && value > 10,
-    }));
-    const series = [{ style: {}, bars }];
-    return groupedBars({ names: ['10', '900'], series, scale: { unit: 'ns', divisor: 1 }, title: [] }).data.datasets[0]
-      .data;
-  };
-  expect(drawn(true)).toMatchObject([{ x: 10 }, { x: 15, figure: '» 900' }]);
-  expect(drawn(false)).toMatchObject([{ x: 10 }, { x: 900 }]);
-});
-
 test('a section has one fold, which lists every case and repeats no table as bars', () => {
   for (const [at, summary] of summaries.entries()) {
     const parts = sectionParts(record, [summary], [views[at]], null, new FirstMention([]));
@@ -116,8 +98,10 @@ test('a single case gets no chart, whether its bar is whole or stacked', async (
   expect(built.flatMap(({ result }) => result.chart ?? [])).toEqual([]);
 });
 
-test('no bar exceeds 100 % of the fastest, even if that is a control', () => {
-  const [{ result }] = views[summaries.findIndex(({ section }) => section.id === 'uncontended')];
-  const lengths = result.chart!.data.datasets.flatMap(({ data }) => (data as { x: number }[]).map(({ x }) => x));
-  expect(Math.max(...lengths)).toBeLessThanOrEqual(100);
+test('the bars have the ratio of their times, even if the fastest is a control', () => {
+  const at = summaries.findIndex(({ section }) => section.id === 'uncontended');
+  const points = views[at][0].result.chart!.data.datasets.flatMap(({ data }) => data as { x: number | null }[]);
+  const times = summaries[at].rows.map(({ perOpNs }) => perOpNs!).sort((a, b) => a - b);
+  const lengths = points.flatMap(({ x }) => x ?? []).sort((a, b) => b - a);
+  expect(lengths).toEqual(times.map((ns) => expect.closeTo((100 * times[0]) / ns)));
 });

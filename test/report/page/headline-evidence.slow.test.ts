@@ -1,23 +1,36 @@
 import { expect, test } from 'vitest';
 import { readGallery } from '../../../src/cli/lab/gallery.ts';
+import { shortTimes } from '../../../src/io/quantity.ts';
+import { tableBars } from '../../../src/report/charts/table-bars.ts';
 import { renderReport } from '../../../src/report/page/page.ts';
-import type { LabResult } from '../../../src/results/format/schema.ts';
 
 const gallery = await readGallery();
 
-async function reportOf(lab: string, change = (record: LabResult) => record) {
+async function reportOf(lab: string) {
   const { record } = gallery.find((one) => one.record.lab.name === lab)!;
-  return { headline: record.headline, ...(await renderReport(change(record), { fileName: 'run.json', sha256: '' })) };
+  return { headline: record.headline, ...(await renderReport(record, { fileName: 'run.json', sha256: '' })) };
 }
 
-test('a chart that lacks a case of the headline does not carry the headline', async () => {
-  const { headline, chart } = await reportOf('counters', (record) => {
-    const [first, ...others] = record.sections;
-    const cells = first.cells.filter((id) => id !== record.highlight?.cells[1]);
-    return { ...record, sections: [{ ...first, cells }, ...others] };
-  });
-  expect(chart?.findings?.join()).not.toContain(headline);
-  expect((await reportOf('counters')).chart?.findings?.join()).toContain(headline);
+test.each([
+  ['ringbuf', ['spsc-padded', 'spsc-cached']],
+  ['latency', ['cas-one-line', 'compare-and-swap on a local line']],
+])('the slide of %s colours the two rows of the headline, whose bars have its ratio', async (lab, names) => {
+  const { headline, table: slide } = await reportOf(lab);
+  const bars = tableBars(slide!.table, [slide!.compared]);
+  expect(slide!.table.rows.filter((_, at) => bars[at].figure === 0).map(({ name }) => name)).toEqual(names);
+  const [slow, fast] = bars.filter(({ figure }) => figure === 0);
+  expect([slow.label, fast.label]).toEqual(['', shortTimes(fast.share / slow.share)]);
+  expect(headline).toContain(fast.label);
+});
+
+test('a sweep that a table of speedups shows has no chart of times', async () => {
+  const { page } = await reportOf('speedup');
+  expect(page).not.toMatch(/<figure id="s-(unit-length|loops)-/);
+});
+
+test('no heading stands over folds alone', async () => {
+  const { page } = await reportOf('locks');
+  expect(page).not.toMatch(/<\/h2>\s*(<div class="folds">)?<details/);
 });
 
 test('the table of the headline stands before the next section of the page', async () => {

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { html } from '../../../src/io/html/html.ts';
 import { renderDetails } from '../../../src/report/page/facts.ts';
 import type { Cell } from '../../../src/results/format/schema.ts';
 import { sampleRecord } from '../../results/sample.ts';
 
 const record = sampleRecord();
 const methodOf = (change: object) =>
-  renderDetails({ ...record, ...change }, { fileName: 'run.json', sha256: 'f00d' }).text;
+  html`${Object.values(renderDetails({ ...record, ...change }, { fileName: 'run.json', sha256: 'f00d' }))}`.text;
 
 function cellOf(trials: number, ms: number, warmupTrials: number): Cell {
   const [cell] = record.cells;

@@ -62,7 +62,7 @@ test('the template escapes text, keeps markup, and leaves nothing for what is ab
   expect(safeLink('https://example.org')).toBe('https://example.org');
 });
 
-test('the page keeps its order: title, sections, findings, hypotheses, warnings, machine', () => {
+test('the page keeps its order: title, sections, findings, hypotheses, details', () => {
   const headings = [...page.matchAll(/<h[12][^>]*>(.*?)<\/h[12]>/gs)].map(([, text]) => text);
   expect(headings).toEqual([
     'The ringbuf lab',
@@ -72,8 +72,7 @@ test('the page keeps its order: title, sections, findings, hypotheses, warnings,
     'How to wait',
     'More findings',
     'Hypotheses',
-    'Warnings',
-    'Machine and method',
+    'Details',
   ]);
   const links = [...page.matchAll(/<li><a href="#([^"]*)">([^<]*)/g)];
   expect(links.map(([, , text]) => text)).toEqual(['Summary', ...headings.slice(1)]);

@@ -11,7 +11,7 @@ import { discover } from '../../../src/kernel/registry.ts';
 import { reconcluded } from '../../../src/lab/conclude/reconclude.ts';
 import { findLab } from '../../../src/lab/find.ts';
 import { FirstMention } from '../../../src/report/page/first-mention.ts';
-import { openingTables, renderOverviewTable } from '../../../src/report/page/overview.ts';
+import { renderOverviewTable, tablePlaces } from '../../../src/report/page/overview.ts';
 import { shareable } from '../../../src/report/page/shareable.ts';
 import { copySteps, repeatCommand } from '../../../src/report/page/sources.ts';
 import { readResults } from '../../../src/results/format/read-result.ts';
@@ -23,7 +23,7 @@ const request = record.request!;
 
 test('a table keeps the labels of the screen, and names its files and its command', () => {
   const { text } = renderOverviewTable(record, 0, new FirstMention(record.subjects));
-  for (const { name, detail } of table.rows) {
+  for (const { name, detail = '' } of table.rows) {
     expect(text).toContain(`<b>${name}</b> <span>${detail}</span>`);
     expect(text).toContain(`<code>src/locks/${name}.ts</code>`);
   }
@@ -32,7 +32,7 @@ test('a table keeps the labels of the screen, and names its files and its comman
 });
 
 test('the headline’s table comes first', () => {
-  expect(openingTables(record)).toEqual([record.overview!.findings[0].table, 0]);
+  expect(tablePlaces(record, null).opening).toEqual([record.overview!.findings[0].table, 0]);
 });
 
 test.for([

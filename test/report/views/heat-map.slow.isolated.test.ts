@@ -220,7 +220,7 @@ test('plain JSON; prepared, each cell has its text, mirrored where there is one 
   const { chart } = await show([tourCell(SMALL, { subject: 'cas' })], machineWith(SMALL));
   if (chart === null) throw new Error('drew nothing');
   expect(JSON.parse(JSON.stringify(chart))).toEqual(chart);
-  const prepared = prepareChart({ ...chart }, () => '#000000', false) as {
+  const prepared = prepareChart({ ...chart }, () => '#000000') as {
     data: { datasets: { data: { x: number; y: number; text: string }[] }[] };
   };
   const points = prepared.data.datasets.flatMap(({ data }) => data);

@@ -1,0 +1,66 @@
+/** The table of a run's headline, prepared for a slide. */
+import { counted } from '../../io/counted.ts';
+import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
+import { shownTable } from '../../results/values/overview-table.ts';
+import { comparedBy } from '../charts/table-bars.ts';
+import type { TableSlide } from '../charts/table-slide.ts';
+import { slideOrigin } from './first-chart.ts';
+import { leadOf } from './lead.ts';
+
+/** More rows cannot be read from the back of a room. */
+const MAX_ROWS = 12;
+
+/** Returns `null` if no table has the headline's cases. */
+export function headlineTable(record: LabResult): TableSlide | null {
+  const { tables = [], findings = [], choice } = record.overview ?? {};
+  const finding = findings.at(0);
+  const compared = finding
+    ? comparedBy(record, finding.figure)
+    : { cells: record.highlight?.cells ?? [], isClear: false };
+  const at = (finding ?? choice)?.table ?? tables.findIndex((table) => compared.cells.every((id) => rowWith(table, id)));
+  if (tables[at] === undefined) return null;
+
+  const table = finding ? withBaseline(shownTable(record, at), finding, tables) : shownTable(record, at);
+  return {
+    headline: leadOf(record).sentence,
+    cause: finding?.cause ?? '',
+    table: shortened(table, compared.cells),
+    compared,
+    origin: slideOrigin(record),
+  };
+}
+
+function rowWith({ rows }: OverviewTable, id: string): OverviewTable['rows'][number] | undefined {
+  return rows.find(({ cells }) => cells.includes(id));
+}
+
+/** A headline may compare a row with one of another table, which is then added. */
+function withBaseline(table: OverviewTable, { figure }: Finding, tables: readonly OverviewTable[]): OverviewTable {
+  const [id, baselineId] = figure.cells;
+  const source = [table, ...tables].find((candidate) => rowWith(candidate, baselineId));
+  const row = rowWith(table, id);
+  const baseline = source && rowWith(source, baselineId);
+  if (source === undefined || source === table || row === undefined || baseline === undefined) return table;
+
+  const column = row.cells.indexOf(id);
+  const baselineSpeed = ['speed', 'bandwidth'].includes(figure.quantity) ? 1 / figure.estimate : figure.estimate;
+  const added = {
+    name: baseline.name,
+    detail: source.title,
+    // Each table has its own unit of size, so the figure gives the bar.
+    size: column === table.barColumn ? row.size * baselineSpeed : 0,
+    values: table.heads.map((_, at) => (at === column ? baseline.values[baseline.cells.indexOf(baselineId)] : '')),
+    cells: table.heads.map((_, at) => (at === column ? baselineId : null)),
+  };
+  return { ...table, rows: [...table.rows, added] };
+}
+
+/** Keeps the compared rows, and the fastest of the others. */
+function shortened(table: OverviewTable, compared: readonly string[]): OverviewTable {
+  const { rows, notes } = table;
+  if (rows.length <= MAX_ROWS) return table;
+  const cited = rows.filter(({ cells }) => compared.some((id) => cells.includes(id)));
+  const kept = [...new Set([...cited, ...rows.toSorted((a, b) => b.size - a.size)])].slice(0, MAX_ROWS);
+  const note = `The report has ${counted(rows.length - MAX_ROWS, 'more row')}.`;
+  return { ...table, rows: rows.filter((row) => kept.includes(row)), notes: [...notes, note] };
+}

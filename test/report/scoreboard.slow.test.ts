@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest';
+import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
+import { renderPage } from '../../src/report/page/page.ts';
+import { headlineCases, scoreboardOf, scoresIn } from '../../src/report/scoreboard/scoreboard.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { inventedScreen, type Timing } from '../labs/invented-screens.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
+
+const TWO_CPUS = { shape: { coresPerL3: 2 } };
+const NOISE = [0.3, 0.4, 1, 1, 2.5, 3.3];
+
+const boardOf = (record: LabResult) => scoreboardOf(record, shownSummaries(record))!;
+const runOf = (lab: string, timing: Timing) => inventedScreen(lab, TWO_CPUS, timing).record;
+const rowsOf = (record: LabResult) => boardOf(record).blocks.flatMap(({ rows }) => rows);
+
+function standings(record: LabResult, section: string) {
+  const { scores } = rowsOf(record).find(({ fastest }) => fastest.section.id === section)!;
+  return Object.fromEntries(scores.map(({ strategy, standing, text }) => [strategy, `${standing} ${text}`]));
+}
+
+const locks = runOf('locks', (subject, { params }) => {
+  if (subject === 'mutex()') return params.insideNs === 100 && params.outsideNs === 1000 ? 700 : 100;
+  if (subject === 'mcs') return { ns: 150, noise: (block) => NOISE[block] };
+  return { exchange: 1, adaptive: 100, 'mcs-park': 101, ticket: 900 }[subject] ?? 200;
+});
+
+test('a cell has its ratio to the fastest, and only a clear loss counts as one', () => {
+  expect(standings(locks, 'contended')).toMatchObject({
+    adaptive: 'best 1.0x',
+    'mcs-park': 'best 1.0x',
+    mcs: expect.stringMatching(/^unclear/),
+    futex: 'slower 2.0x',
+    ticket: 'slower 9.0x',
+  });
+});
+
+test('every case but the controls occurs once, beside cases of the same work', () => {
+  const ids = scoresIn(boardOf(locks).blocks).map(({ row }) => row.cell.id);
+  expect(ids.sort()).toEqual(locks.cells.flatMap(({ id, subject }) => (subject === 'exchange' ? [] : id)).sort());
+  for (const { scores } of rowsOf(locks)) {
+    const cells = scores.map(({ row }) => row.cell);
+    const works = cells.map(({ backend, threads, params }) => [backend, threads, params.insideNs, params.outsideNs]);
+    expect(new Set(works.map(String)).size).toBe(1);
+  }
+});
+
+test('the worst case of the recommended object is among the workloads that it ran', () => {
+  expect(boardOf(locks).worst).toMatchObject({
+    row: { name: '2 threads, 100 ns inside, 1 µs outside' },
+    score: { strategy: 'mutex()', ratio: expect.closeTo(7) },
+    workloads: locks.cells.filter(({ subject }) => subject === 'mutex()').length,
+  });
+});
+
+test('a broken case does not win', () => {
+  const checks = { invariantsHeld: false, details: ['Two threads held the lock.'] };
+  const cells = locks.cells.map((cell) => (cell.subject === 'adaptive' ? { ...cell, checks } : cell));
+  expect(standings({ ...locks, cells }, 'contended')).toMatchObject({
+    adaptive: 'invalid failed',
+    'mcs-park': 'best 1.0x',
+  });
+});
+
+test('a protocol with a weaker guarantee does not win', () => {
+  const scores = scoresIn(boardOf(recordedRun('replication')).blocks);
+  const weak = scores.filter(({ strategy }) => ['dynamo', 'zab'].includes(strategy));
+  expect(weak.some(({ ratio }) => ratio < 1)).toBe(true);
+  expect(scores.filter(({ standing }) => standing === 'unranked')).toEqual(weak);
+});
+
+test('a tunable makes another strategy, not another workload', () => {
+  const record = runOf('barriers', (_, { params }) => (params.spins === 0 ? 3000 : 100));
+  expect(rowsOf(record)[0].scores.at(-1)).toMatchObject({ strategy: 'parking (0 spins)', text: '30x' });
+});
+
+test.each(['ringbuf', 'pinning', 'false-sharing'])('%s has no scoreboard', (lab) => {
+  expect(boardOf(runOf(lab, () => 100))).toBeNull();
+});
+
+test('with 192 CPUs, sweeps are thinned, names are unique, and the headline stays', () => {
+  const machine = { shape: { packages: 4, coresPerL3: 24, threadsPerCore: 2 } };
+  const { record } = inventedScreen('locks', machine, (subject) => (subject === 'ticket' ? 900 : 100));
+  const names = rowsOf(record).map(({ name, fastest }) => `${fastest.cell.backend} ${name}`);
+  expect(names.length).toBeLessThanOrEqual(26);
+  expect(new Set(names).size).toBe(names.length);
+  expect(headlineCases(record).map((id) => boardOf(record).cases.has(id))).toEqual([true, true]);
+});
+
+test('the page opens with it, outlines the headline, and has the target of every link', async () => {
+  const page = await renderPage(locks, { fileName: 'run.json', sha256: '' });
+  const [first] = /<figure.*?<\/figure>/s.exec(page)!;
+  expect(first.match(/<td class="[^"]*cited"/g)).toHaveLength(2);
+  const targets = [...first.matchAll(/href="#(.*?)"/g)].map(([, id]) => id);
+  expect(targets.filter((id) => !page.includes(` id="${id}"`))).toEqual([]);
+});
