@@ -22,7 +22,7 @@ import { medianRun, readHeadlineRuns } from './median-run.ts';
 import { renderModelErrors } from './model-errors.ts';
 import { protocolBlocks } from './protocol-tables.ts';
 import { renderResults } from './results-page.ts';
-import { headlinePicture, trafficPictures } from './traffic-pictures.ts';
+import { trafficPictures } from './traffic-pictures.ts';
 
 export interface GeneratedFile {
   /** Relative to the project. */
@@ -56,7 +56,6 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     withBlocks('docs/reference/cli.md', await cliBlocks(COMMANDS)),
     withBlocks('docs/reference/api.md', apiBlocks(await readDeclarations())),
     ...jsonSchemas().map(([name, text]) => whole(`docs/reference/schemas/${name}`, text)),
-    whole('docs/images/headline.svg', headlinePicture(headline.record)),
     ...pictures.map(([name, text]) => whole(`docs/images/${name}`, text)),
     ...(await lessonFiles(gallery)).map(([path, text]) => whole(`labs/lessons/${path}`, text)),
     whole('package.json', withLabScripts(manifest, [...labs.keys(), FUNCTION_LAB.name].sort())),

@@ -1,4 +1,4 @@
-/** The manual's screenshots: parts of the pages that crosscore writes, as Chromium shows them. */
+/** The screenshots of the README and the manual: parts of the pages that crosscore writes, as Chromium shows them. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,4 +1,4 @@
-/** The diagrams of the reports as standalone SVG files, for the handouts and the README. */
+/** The diagrams of the reports as standalone SVG files, for the handouts and the lessons. */
 import { readFileSync } from 'node:fs';
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import { type Html, html, trusted } from '../../src/io/html/html.ts';
@@ -18,15 +18,6 @@ export function trafficPictures(gallery: readonly GalleryRecord[]): [name: strin
   return gallery.flatMap(({ record }) =>
     record.traffic ? [[`traffic-${record.lab.name}.svg`, drawPicture(record, record.traffic.diagrams)]] : [],
   );
-}
-
-/** Draws the run's own diagrams of the two cases that its headline compares, so their counts are those of its screen. */
-export function headlinePicture(record: LabResult): string {
-  const compared = record.overview?.findings.at(0)?.figure.cells ?? [];
-  const diagrams = record.traffic?.diagrams.filter(({ cell }) => compared.includes(cell)) ?? [];
-  if (diagrams.length < 2)
-    throw new Error(`The gallery's run of ${record.lab.name} lacks the diagrams of its headline. Record it again.`);
-  return drawPicture(record, diagrams);
 }
 
 /** Draws the run's own diagrams of some algorithms. A slide has room for two. */
