@@ -17,7 +17,8 @@ export function headlineTable(record: LabResult): TableSlide | null {
   const compared = finding
     ? comparedBy(record, finding.figure)
     : { cells: record.highlight?.cells ?? [], isClear: false };
-  const at = (finding ?? choice)?.table ?? tables.findIndex((table) => compared.cells.every((id) => rowWith(table, id)));
+  const at =
+    (finding ?? choice)?.table ?? tables.findIndex((table) => compared.cells.every((id) => rowWith(table, id)));
   if (tables[at] === undefined) return null;
 
   const table = finding ? withBaseline(shownTable(record, at), finding, tables) : shownTable(record, at);

@@ -111,7 +111,8 @@ function renderKey(record: LabResult, { blocks, omitted }: Scoreboard, { outline
 function worstSentence({ row, score, workloads }: WorstCase, { hasBothBackends }: Layout): Html {
   const { strategy, ratio, standing } = score;
   const scope = workloads === 1 ? 'In its one workload' : `In its ${workloads} workloads`;
-  if (score.row === row.fastest) return html`${scope}, the recommended strategy <b>${strategy} has the shortest time</b>.`;
+  if (score.row === row.fastest)
+    return html`${scope}, the recommended strategy <b>${strategy} has the shortest time</b>.`;
 
   const { backend } = row.fastest.cell;
   const winner = row.scores.find((other) => other.row === row.fastest)?.strategy;

@@ -112,7 +112,8 @@ test('two give a table of the winners', async () => {
   expect(record.headline).toBe(
     'With critical section 0 ns and think time 0 ns to 50 ns, ttas is 2.0x to 3.0x as fast as futex; with critical section 100 µs and think time 0 ns to 50 ns, no row is clearly faster than futex',
   );
-  expect(page).toContain('0 ns, 50 ns</th><td class="number">ttas<');
+  const [row] = /<th scope="row">50 ns outside<.*?<\/tr>/.exec(page)!;
+  expect(row.split(/<.*?>/).filter(Boolean)).toEqual(['50 ns outside', '100 ns', '* 1.0x', '4.5x', '2.0x']);
 });
 
 test('a tunable is swept for the algorithms that have it, beside the baseline', async () => {
