@@ -13,6 +13,9 @@ export interface GridRow {
   readonly entries: readonly (Entry | undefined)[];
 }
 
+/** An experiment builds a table for each section, and a thorough run has hundreds of cases to group. */
+const known = new WeakMap<Findings, Workload[]>();
+
 /**
  * Adds each missing winner below the rows that it beats.
  *
@@ -24,7 +27,8 @@ export function withWinners(
   showsSpeed: (entry: Entry) => boolean,
 ): GridRow[] {
   const { record } = found;
-  const workloads = workloadsOf(record, summarize(record));
+  const workloads = known.get(found) ?? workloadsOf(record, summarize(record));
+  known.set(found, workloads);
   const rows = [...declared];
   for (const workload of workloads) {
     const entryIn = ({ entries }: GridRow): Entry | undefined =>
