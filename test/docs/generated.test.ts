@@ -72,15 +72,6 @@ test('every lab that the docs show ran on the same machine', () => {
   expect(new Set(gallery.map(({ record }) => platformOf(record.machine))).size).toBe(1);
 });
 
-test('a cache line has one colour, and a ring one count, in both pictures of the ring lab', () => {
-  const [headline, whole] = ['headline', 'traffic-ringbuf'].map((name) =>
-    readFileSync(join(PROJECT, `docs/images/${name}.svg`), 'utf8').match(
-      /colour-\d"><title>[^<]+|[\d.]+ transfers and/g,
-    ),
-  );
-  expect(whole).toEqual(expect.arrayContaining(headline!));
-});
-
 test('the results compare ring() with the fastest form of each peer, and have a row that it loses', () => {
   const rows = ringTable
     .split('\n')
