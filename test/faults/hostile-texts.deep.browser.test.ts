@@ -101,6 +101,7 @@ describe('a terminal', () => {
         const plan = { lab: { title: text }, cells: [{ threads: 1, placement: { sentence: text } }] };
         const settings = { blocks: 1, trialsPerVisit: 1, trialMs: 1 };
         const planned = {
+          lab: { earlyWarnings: [{ message: text, cure: text }] },
           machine,
           plan,
           request: { seed: 1, runs: 1, host: { isSimulated: false } },

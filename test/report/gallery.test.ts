@@ -46,6 +46,9 @@ test.for(RECORDED_LABS)('%s', (lab) => {
     ),
   );
   for (const { estimate } of figures) known.add(shortTimes(Math.max(estimate, 1 / estimate)));
+  // An undecided ratio is stated with its interval.
+  for (const { estimate, low, high } of figures)
+    for (const end of [low, high]) if (end) known.add(shortTimes(estimate < 1 ? 1 / end : end));
   // A sentence with places for figures has two digits of each.
   for (const { estimate, unit } of answers.flatMap(({ template, figures = [] }) => (template ? figures : [])))
     known.add(`${Number(estimate.toPrecision(2)).toLocaleString('en-GB')} ${unit}`);
