@@ -118,7 +118,10 @@ export function differInSetup(sides: readonly (readonly Occurrence[])[]): boolea
 export function setupOf(cell: Cell, record: LabResult): string {
   const threads = counted(threadsOf(cell), 'thread');
   const cpus = isOversubscribed(cell, record) ? ` on ${counted(cpusOf(cell, record), 'CPU')}` : '';
-  const { policy, pinned } = cell.placement;
+  const { policy } = cell.placement;
+  // The threads of a failed case have not reported their pinning, so the run's other cases tell.
+  const witnesses = cell.error === undefined ? [cell] : record.cells;
+  const pinned = witnesses.some(({ placement }) => placement.pinned && placement.policy === policy);
   const pinning = policy === 'cores' ? 'pinned' : `pinned (${policy})`;
   return `${threads}${cpus}, ${pinned ? pinning : 'not pinned'}`;
 }

@@ -15,6 +15,8 @@ export interface ComparedLab {
   readonly lab: string;
   readonly tables: readonly MachineTable[];
   readonly findings: readonly ComparedFinding[];
+  /** A sentence for each machine on which an algorithm failed. */
+  readonly failures: readonly string[];
 }
 
 export interface Opening {
@@ -45,7 +47,8 @@ export function openingOf(comparison: LabComparison, sides: readonly Side[], lab
   const shown = { ...comparison, keyRows };
   const verdict = findings && (isOneLab || keyRows.length === 0) ? findingsVerdict(stated, comparison) : undefined;
   const notices = noticesAbout([table, findings], shown, sides);
-  return { lead: leadSentence(shown, verdict), labs, table, findings, keyRows, notices };
+  const lead = [...labs.flatMap(({ failures }) => failures), leadSentence(shown, verdict)].join(' ');
+  return { lead, labs, table, findings, keyRows, notices };
 }
 
 /** Returns the notices that concern these tables or the key rows. A table marks its rows with other code itself. */

@@ -80,8 +80,21 @@ describe('one lab', () => {
   test('a broken algorithm has no factor, and its failure is named', async () => {
     const broken = changed(cached(5), 'spsc-cached', { checks: { invariantsHeld: false, details: ['Lost an item.'] } });
     const shown = await onMachines(broken, cached(20));
-    expect(shown.table?.notes).toContain('m0: spsc-cached failed.');
+    expect(shown.lead).toMatch(/^spsc-cached failed on m0/);
     expect(shown.labs[0].findings.find(({ factors }) => factors[1]?.direction === 'gain')?.factors[0]).toBe(undefined);
+  });
+
+  test('an interrupted run does not undo what a complete one decides', async () => {
+    const run = cached(50);
+    const cells = run.cells.map((cell) => ({ ...cell, trials: cell.trials.slice(0, 1) }));
+    const shown = await onMachines([cached(10), { ...run, cells, complete: false }], cached(20));
+    expect(shown.labs[0].findings[0].factors[0]).toMatchObject({ estimate: expect.closeTo(10), direction: 'gain' });
+  });
+
+  test('a sweep names the winner on each side of a crossover', async () => {
+    const planned = await plannedFor(['locks', '--subjects', 'tas,ticket', '--param', 'insideNs=10,90']);
+    const run = concludedFrom(planned, (name, { params }) => (name === 'tas' ? 100 * params.insideNs : 3000));
+    expect((await onMachines(run, run)).table?.conclusion).toMatch(/10 ns: tas .* 90 ns: ticket /);
   });
 
   test('a disturbance gets a notice only if it hit a value that is shown', async () => {

@@ -4,7 +4,10 @@ import type { ComparedLab } from '../../../compare/opening.ts';
 import type { Side } from '../../../compare/read-sides.ts';
 import type { LabComparison } from '../../../compare/schema.ts';
 import { phaseShifts } from '../../../compare/suite-phases.ts';
+import { listed } from '../../../io/counted.ts';
 import { isSimulated } from '../../../results/caveats/model-error.ts';
+import { subjectName } from '../../../results/text/subject-name.ts';
+import { isFaulty } from '../experiment/failures.ts';
 import { fastestSentence } from './fastest-rows.ts';
 import { joinedFindings } from './joined-findings.ts';
 import { joinGrids, machineCount } from './joined-grid.ts';
@@ -19,8 +22,10 @@ export async function comparedLabs(sides: readonly Side[], comparison: LabCompar
   const compared: ComparedLab[] = [];
   for (const lab of new Set([...comparison.labs, ...comparison.outcomes].map(({ lab }) => lab))) {
     const pending = sides.flatMap((side, at) => {
-      const runs = recordsByLab(side).get(lab);
-      return runs ? machineScreen(at, runs) : [];
+      const runs = recordsByLab(side).get(lab) ?? [];
+      // An interrupted run would keep the complete ones from deciding anything.
+      const complete = runs.filter((run) => run.complete);
+      return runs.length > 0 ? machineScreen(at, complete.length > 0 ? complete : runs) : [];
     });
     const screens = (await Promise.all(pending)).sort(byPrecedence);
     const grids = joinGrids(
@@ -38,9 +43,15 @@ export async function comparedLabs(sides: readonly Side[], comparison: LabCompar
       ...joinedTable(grid, cited, context),
       conclusion: hasStrategies ? fastestSentence(grid, context) : undefined,
     }));
-    compared.push({ lab, tables, findings });
+    const failures = screens.flatMap((screen) => failureSentence(screen, comparison) ?? []);
+    compared.push({ lab, tables, findings, failures });
   }
   return compared;
+}
+
+function failureSentence({ found, side }: MachineScreen, { sides }: LabComparison): string | undefined {
+  const failed = new Set(found.record.cells.filter(isFaulty).map(({ subject }) => subjectName(subject)));
+  return failed.size > 0 ? `${listed([...failed])} failed on ${sides[side].title}.` : undefined;
 }
 
 /** The smallest machine leads, because the others may have its thread counts too. Then real and newer runs do. */

@@ -4,11 +4,12 @@ import { everyMachine } from '../../../compare/findings.ts';
 import { differenceIn } from '../../../compare/key-rows.ts';
 import { counted, listed } from '../../../io/counted.ts';
 import { isControl, withholdsItems } from '../../../results/caveats/ranking-rule.ts';
+import { paramName } from '../../../results/text/param-text.ts';
 import { isClearGain } from '../../../results/values/contest.ts';
 import { type Ranking, rankingsOf, speedup } from '../experiment/rankings.ts';
 import type { Placed } from '../overview-select.ts';
 import { speedOf } from '../overview-tables.ts';
-import { isPlainSpeed, type JoinedColumn, type JoinedGrid } from './joined-grid.ts';
+import { isPlainSpeed, type JoinedColumn, type JoinedGrid, sweptParam } from './joined-grid.ts';
 import { type Context, mainColumn, runsOf } from './joined-table.ts';
 import { competes, type MachineScreen } from './machine-screen.ts';
 
@@ -18,8 +19,19 @@ interface Ranked {
   readonly ranking: Ranking;
 }
 
+/** The winner of a sweep may change along it, so each point is judged, and the points with one outcome share a sentence. */
+export function fastestSentence(grid: JoinedGrid, context: Context): string | undefined {
+  const swept = sweptParam(grid, context.screens[0]);
+  if (swept === undefined) return sentenceFor(grid, context);
+  const byOutcome = Map.groupBy(grid.columns, (column) => sentenceFor({ ...grid, columns: [column] }, context));
+  const sentences = [...byOutcome].flatMap(([outcome, columns]) =>
+    outcome ? `With ${paramName(swept)} ${listed(columns.map(({ key }) => key))}: ${outcome}` : [],
+  );
+  return sentences.join(' ') || undefined;
+}
+
 /** Returns nothing unless one row clearly wins everywhere, or two machines' winners each clearly beat the other. */
-export function fastestSentence(grid: JoinedGrid, { comparison, screens }: Context): string | undefined {
+function sentenceFor(grid: JoinedGrid, { comparison, screens }: Context): string | undefined {
   const machines = screens.toSorted((a, b) => a.side - b.side).flatMap((screen) => rankOn(screen, grid) ?? []);
   if (machines.length < 2) return undefined;
 

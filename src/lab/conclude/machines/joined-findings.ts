@@ -14,7 +14,7 @@ import type { FindingSpec, QuestionSpec } from '../overview.ts';
 import { mayBeDisturbance, pairOf, ratioOf } from '../overview-findings.ts';
 import type { Placed } from '../overview-select.ts';
 import { COST } from '../quantities.ts';
-import { columnIdentity, isPlainSpeed, type JoinedColumn, type JoinedGrid } from './joined-grid.ts';
+import { columnIdentity, isPlainSpeed, type JoinedColumn, type JoinedGrid, sweptParam } from './joined-grid.ts';
 import { type Context, runsOf } from './joined-table.ts';
 import { competes, type MachineScreen, rowWithId } from './machine-screen.ts';
 
@@ -148,6 +148,9 @@ function findingOf(claim: Claim, first: JoinedGrid, context: Context): JoinedFin
   });
   // A lab's own finding is shown even if only one machine has it.
   if (measured.length < (claim.spec ? 1 : 2)) return undefined;
+  // If a parameter changes nothing, noise has picked the two values of its finding.
+  const isEffect = claim.spec === undefined && claim.of.row === claim.than.row;
+  if (isEffect && measured.every(({ factor }) => factor.direction === 'unclear')) return undefined;
   const differences = [0, 1].map((at) => differenceIn(measured.flatMap(({ factor }) => factor.cases[at])));
   const sentences = new Set(measured.map(({ pair }) => declaredSentence(claim, pair)));
   const isOneColumn = measured.every(({ columns }) => columns[0] === claim.of.column);
@@ -155,7 +158,8 @@ function findingOf(claim: Claim, first: JoinedGrid, context: Context): JoinedFin
   const table = claim.of.grid === first ? '' : `${claim.of.grid.spec.name}: `;
   return {
     sentence:
-      (sentences.size === 1 && [...sentences][0]) || table + genericSentence(claim, measured[0].pair, isOneColumn),
+      (sentences.size === 1 && [...sentences][0]) ||
+      table + genericSentence(claim, measured[0].screen, measured[0].pair, isOneColumn),
     differs: differences.find(Boolean),
     factors: context.comparison.sides.map((_, side) => measured.find(({ screen }) => screen.side === side)?.factor),
     columns: measured.flatMap(({ columns }) => columns),
@@ -206,16 +210,19 @@ function declaredSentence({ spec }: Claim, pair: Pair): string | undefined {
 }
 
 /** Names the two values by their rows or columns, where the lab has no sentence that is true of every machine. */
-function genericSentence(claim: Claim, [of, than]: Pair, isOneColumn: boolean): string {
+function genericSentence(claim: Claim, screen: MachineScreen, [of, than]: Pair, isOneColumn: boolean): string {
   const predicate = claim.spec?.quantity === COST ? `takes ${FACTOR} as long` : `is ${FACTOR} as fast`;
   const [head, otherHead] = [claim.of, claim.than].map(({ column }) => column.part.name);
-  const { spec, columns } = claim.of.grid;
+  const { columns } = claim.of.grid;
   if (of.name === than.name && !isRatioValue(claim)) {
     const [own, other] = [of, than].map(({ row }) => row.cell.params);
     const axis = Object.keys(own).find((name) => own[name] !== other[name]);
     if (axis === undefined) return `${of.name}: ${head} ${predicate} as ${otherHead}`;
     return `${of.name} ${predicate} with ${paramText(axis, own[axis])} as with ${paramText(axis, other[axis])}`;
   }
-  const point = spec.sweeps ? paramText(spec.sweeps, sweepValue(of.row.cell, spec.sweeps) ?? 0) : head;
+  const swept = sweptParam(claim.of.grid, screen);
+  // A row that ignores a swept parameter has its smallest value throughout.
+  const values = [of, than].map(({ row }) => sweepValue(row.cell, swept ?? null) ?? 0);
+  const point = swept ? paramText(swept, Math.max(...values)) : head;
   return `${of.name} ${predicate} as ${than.name}${isOneColumn && columns.length > 1 && point ? ` (${point})` : ''}`;
 }

@@ -67,6 +67,17 @@ export function machineCount({ columns }: Pick<JoinedGrid, 'columns'>): number {
   return new Set(columns.flatMap(({ entries }) => [...entries.keys()])).size;
 }
 
+/** Returns the parameter of which each column has another value, if there is one. */
+export function sweptParam({ columns }: JoinedGrid, { found: { record } }: MachineScreen): string | undefined {
+  const cells = columns.map(({ entries }) => [...entries.values()].flat().flatMap((entry) => entry?.row.cell ?? []));
+  const axes = record.sections.flatMap(({ x }) => (x === null || x === 'threads' ? [] : x));
+  const valuesOf = (axis: string): number[] =>
+    cells.map((own) => Math.max(...own.flatMap(({ params }) => params[axis] ?? [])));
+  return axes.find(
+    (axis) => columns.length > 1 && new Set(valuesOf(axis).filter(Number.isFinite)).size === columns.length,
+  );
+}
+
 /** Returns what identifies a column on every machine. */
 export function columnIdentity({ screen, grid }: Source, at: number): Pick<JoinedColumn, 'key' | 'part' | 'threads'> {
   const { spec, columns, rows } = grid;

@@ -9,10 +9,8 @@ import { DIFFERS_MARK, differenceLegend, leadColumn } from '../../../compare/sum
 import { counted, listed } from '../../../io/counted.ts';
 import { isRankable } from '../../../results/caveats/ranking-rule.ts';
 import type { OverviewTable } from '../../../results/format/schema.ts';
-import { subjectName } from '../../../results/text/subject-name.ts';
 import { barShares } from '../../../results/values/overview-table.ts';
 import { withDeadCodeLast } from '../experiment/dead-code.ts';
-import { isFaulty } from '../experiment/failures.ts';
 import type { Entry } from '../overview.ts';
 import { speedOf, tableOf } from '../overview-tables.ts';
 import { isPlainSpeed, type JoinedColumn, type JoinedGrid } from './joined-grid.ts';
@@ -40,7 +38,7 @@ export function joinedTable(joined: JoinedGrid, cited: ReadonlySet<JoinedColumn>
   const main = mainColumn(joined);
   const columns = joined.columns.flatMap((column) => {
     const values = printed.flatMap((own) => valueColumn(own, column, joined.rows) ?? []);
-    const counts = printed.filter((own) => own.columns[own.table.barColumn] === column);
+    const counts = column === joined.columns.findLast(({ hasBars }) => hasBars) ? printed : [];
     return [
       ...(column.hasBars ? withBars(values, column, printed[0].table) : values).map((own) => ({
         ...own,
@@ -159,16 +157,11 @@ function ratioColumn(column: JoinedColumn, names: readonly string[], context: Co
   return [{ ...ratios, note: `${interval ? `Ratios are judged by their ${interval}.` : ''} ${ratios.note}`.trim() }];
 }
 
-function failureNote({ found: { record } }: MachineScreen): string | undefined {
-  const failed = new Set(record.cells.filter(isFaulty).map(({ subject }) => subjectName(subject)));
-  return failed.size > 0 ? `${listed([...failed])} failed.` : undefined;
-}
-
 /** A note names its machines unless all have it. That of the counts goes with their column. */
 function notesOf(printed: readonly Printed[], { comparison }: Context): string[] {
   const notes = printed.flatMap(({ screen, table }) =>
-    [table.caption, ...table.notes.slice(table.countColumn === undefined ? 0 : 1), failureNote(screen)].flatMap(
-      (text) => (text ? { text, title: comparison.sides[screen.side].title } : []),
+    [table.caption, ...table.notes.slice(table.countColumn === undefined ? 0 : 1)].flatMap((text) =>
+      text ? { text, title: comparison.sides[screen.side].title } : [],
     ),
   );
   const byMachines = Map.groupBy(
