@@ -22,5 +22,5 @@ export function challengeVerdict(record: LabResult, share: Figure): ChallengeVer
 /** Returns the sentence of the terminal and the page, without its full stop. */
 export function verdictSentence(record: LabResult, share: Figure, target: string): string {
   const speed = `your current answer is ${times(share.estimate)} as fast as ${target}`;
-  return `${LEADS[challengeVerdict(record, share)]}: ${speed}, and needs ${times(REQUIRED_SHARE)}`;
+  return `${LEADS[challengeVerdict(record, share)]}: ${speed}; the target is ${times(REQUIRED_SHARE)}`;
 }
