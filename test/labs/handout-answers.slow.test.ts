@@ -13,13 +13,7 @@ import { handoutRounds } from './handout-text.ts';
 const UNMEASURED = ['latency 4 factor', 'numa 4', 'numa 5', 'speedup 6 length with port-per-worker'];
 
 /** Their confidence intervals are wider than the tolerance. */
-const TOO_NOISY = [
-  'false-sharing 5 more nanoseconds',
-  'pinning 4 ticket',
-  'ringbuf 5 pauses',
-  'speedup 3',
-  'tail 4 servers for half',
-];
+const TOO_NOISY = ['false-sharing 5 more nanoseconds', 'pinning 4 ticket', 'speedup 3', 'tail 4 servers for half'];
 
 const gallery = new Map((await readGallery()).map(({ record }) => [record.lab.name, record]));
 
