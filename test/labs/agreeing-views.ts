@@ -51,7 +51,10 @@ function expectFromTables(
   threads: number[],
 ) {
   for (const ratio of sentence.match(RATIO) ?? []) {
-    expect(figure && statedValue(figure), sentence).toBe(ratio);
+    // An undecided ratio below 1 is stated as its inverse.
+    const isInverted = sentence.includes('95 % CI') && figure!.estimate < 1;
+    const estimate = isInverted ? 1 / figure!.estimate : figure!.estimate;
+    expect(statedValue({ ...figure!, estimate }), sentence).toBe(ratio);
     const [first, second = first] = figure!.cells;
     const isPrinted = tables.some(({ rows }) =>
       rows.some(({ cells, values }) => values[cells.indexOf(first)]?.replace('~', '') === ratio),
@@ -74,6 +77,7 @@ function expectFromTables(
   const numbers =
     sentence
       .replaceAll(/[\d.,]+x/g, '')
+      .replaceAll('95 % CI', '')
       .replaceAll(CPU_COUNT, '')
       .match(/(?<![\w-])(?:\d[\d.,]*\d|\d)(?![x\d])/g) ?? [];
   expect(
