@@ -26,8 +26,8 @@ const MIN_NOTE_PAUSE_MS = 50;
 /** The pause between two notes grows with the thread's age, which keeps the log of a long run short. */
 const NOTE_PAUSE_SHARE = 0.05;
 
-/** The arrays on which this thread waits now. */
-const waits = { blocking: /** @type {unknown} */ (undefined), async: /** @type {unknown[]} */ ([]) };
+/** The arrays on which this thread waits now, and whether its last blocking wait ended without a notification. */
+const waits = { blocking: /** @type {unknown} */ (undefined), async: /** @type {unknown[]} */ ([]), mayRetry: false };
 
 const bornMs = nowMs();
 let posts = 0;
@@ -67,7 +67,9 @@ const ATOMICS = {
     waits.blocking = array;
     polling.polls = 0;
     try {
-      return wait(array, index, value, timeoutMs);
+      const outcome = wait(array, index, value, timeoutMs);
+      waits.mayRetry = outcome !== 'ok';
+      return outcome;
     } finally {
       waits.blocking = undefined;
       noteCall('blocked');

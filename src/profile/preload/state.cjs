@@ -30,6 +30,7 @@ function describe(round, signal) {
     round,
     frames,
     isInWait: waits.blocking !== undefined,
+    mayRetryWait: waits.blocking === undefined && waits.mayRetry,
     isAwaitingProcess: syncCall.isActive,
     objects: awaitedObjects(),
     pendingAsyncWaits: waits.async.length,

@@ -86,6 +86,8 @@ export interface StateEvent extends Origin {
   readonly frames: readonly CallFrame[];
   /** Whether the thread is blocked in `Atomics.wait`. */
   readonly isInWait: boolean;
+  /** Whether it may be between two waits of one blocking call. */
+  readonly mayRetryWait: boolean;
   /** Whether it is in `execSync` or its like. */
   readonly isAwaitingProcess: boolean;
   readonly objects: readonly AwaitedObject[];

@@ -27,6 +27,7 @@ export interface StopRequest {
 }
 
 const ANSWER_MS = 1500;
+const MAX_REPEATS = 3;
 /** Longer than the watchdog's pause. */
 const REQUEST_MS = 100;
 /** How long a program that handles the signal may take to shut down. */
@@ -113,32 +114,47 @@ async function describe(request: StopRequest): Promise<StoppedThread[]> {
     request,
   );
   const waits = threads.map(({ pid, kernel }) => kernel && kernelWait(pid, kernel.tid));
-  const stateOf = (thread: ThreadEvent, round: number): StateEvent | undefined =>
-    log.events.state.find((state) => state.round === round && threadKey(state) === threadKey(thread));
-  const silent = (asked: readonly ThreadEvent[], round: number): ThreadEvent[] => {
+  let round = 0;
+  const stateOf = (thread: ThreadEvent, inRound = round): StateEvent | undefined =>
+    log.events.state.find((state) => state.round === inRound && threadKey(state) === threadKey(thread));
+  const silent = (asked: readonly ThreadEvent[]): ThreadEvent[] => {
     log.update();
     return running(
-      asked.filter((thread) => !thread.isInternal && stateOf(thread, round) === undefined),
+      asked.filter((thread) => !thread.isInternal && stateOf(thread) === undefined),
       request,
     );
   };
+  const ask = async (asked: readonly ThreadEvent[]): Promise<void> => {
+    log.request({ everywhere: `describe(${++round}, '${signal}')` });
+    await until(() => silent(asked).length === 0, ANSWER_MS);
+  };
+  // A blocked call that waits with a timeout, as the library's do, runs briefly between two waits.
+  const settledStates = async (): Promise<Map<ThreadEvent, StateEvent | undefined>> => {
+    const states = new Map(threads.map((thread) => [thread, stateOf(thread)]));
+    for (let repeat = 0; repeat < MAX_REPEATS; repeat++) {
+      const unsettled = threads.filter((thread) => states.get(thread)?.mayRetryWait && stateOf(thread));
+      if (unsettled.length === 0) break;
+      await ask(threads.filter((thread) => stateOf(thread)));
+      for (const thread of unsettled) if (stateOf(thread)?.isInWait) states.set(thread, stateOf(thread));
+    }
+    return states;
+  };
 
-  log.request({ everywhere: `describe(1, '${signal}')` });
-  await until(() => silent(threads, 1).length === 0, ANSWER_MS);
+  await ask(threads);
   // A thread in `execSync` answers once its child has ended.
-  const interrupted = silent(threads, 1).filter((thread) => childProcessesOf(thread).length > 0);
+  const interrupted = silent(threads).filter((thread) => childProcessesOf(thread).length > 0);
   if (interrupted.length > 0) {
     for (const pid of interrupted.flatMap(childProcessesOf)) signalProcess(pid, 'SIGKILL');
-    await until(() => silent(threads, 1).length === 0, ANSWER_MS);
+    await until(() => silent(threads).length === 0, ANSWER_MS);
   }
+  const states = await settledStates();
 
-  const answering = threads.filter((thread) => stateOf(thread, 1) !== undefined);
-  log.request({ everywhere: `describe(2, '${signal}')` });
-  await until(() => silent(answering, 2).length === 0, ANSWER_MS);
+  await ask(threads.filter((thread) => states.get(thread)));
+  const laterStates = await settledStates();
   return threads.map((thread, index) => ({
     thread,
-    state: stateOf(thread, 1),
-    laterState: stateOf(thread, 2),
+    state: states.get(thread) ?? stateOf(thread, 1), // it may have answered late
+    laterState: laterStates.get(thread),
     kernelWait: waits[index],
   }));
 }
