@@ -9,6 +9,7 @@ import { createRandom } from '../../../src/stats/random.ts';
 import { moduleFile } from './modules.ts';
 
 const FIRST_SEED = Number(process.env.SEED ?? 1);
+/** After a change to the model of the event loop, run this file with EVENT_LOOP_PROGRAMS=1000. */
 const PROGRAMS = Number(process.env.EVENT_LOOP_PROGRAMS ?? 40);
 
 /** Ways to call `f` later. Node.js guarantees the order of these. */
