@@ -133,11 +133,13 @@ function expectOneChoice(record: LabResult) {
 
   const { rows: shown } = tables[choice.table];
   const column = shown.map(({ cells }) => cells.indexOf(choice.cell)).find((at) => at >= 0)!;
-  // The cost may be stated against an algorithm for teaching, which is never the alternative.
-  const rival = shown.find(({ name }) => choice.sentence.endsWith(` ${name}.`))?.cells[column];
+  // The cost may be stated against an algorithm for teaching or an undecided lead. Neither is the alternative.
+  const undecided = shown.find(({ name }) => choice.sentence.includes(` ${name}, measured `));
+  const rival = (undecided ?? shown.find(({ name }) => choice.sentence.endsWith(` ${name}.`)))?.cells[column];
   const measured = summarize(record).flatMap(({ rows }) => rows);
   const [fastest, object] = [rival, choice.cell].map((id) => measured.find(({ cell }) => cell.id === id));
-  const cost = fastest && isForTeaching(fastest.cell) ? speedupOf(record, fastest, object!) : advice[1]?.gain;
+  const cost =
+    fastest && (undecided || isForTeaching(fastest.cell)) ? speedupOf(record, fastest, object!) : advice[1]?.gain;
   expectFromTables(choice.sentence, cost ?? undefined, tables, [threads]);
 
   const faster = shownSummaries(record)
