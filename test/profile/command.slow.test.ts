@@ -154,29 +154,33 @@ describe.skipIf(!isLinux)('a hang (needs Linux, for signals and /proc)', () => {
     expect(screen).toContain('worker 2: blocked in lock(); waits for a mutex held by worker 1');
   });
 
-  test.each([0, 1])('finds a cycle although a thread is between two timed waits at answer %i', async (answer) => {
+  test.for([
+    { when: 'is between two timed waits at its first answer', stallsAt: 0, answersMs: [] },
+    { when: 'is between two timed waits at its second answer', stallsAt: 1, answersMs: [200] },
+    { when: 'gives its second answer late', stallsAt: -1, answersMs: [0, 2000] },
+  ])('finds a cycle although a thread $when', async ({ stallsAt, answersMs }) => {
     const app = `${THREADS}${LIBRARY}
       const { a, b, all } = isMainThread ? { a: mutex(), b: mutex(), all: barrier(3) } : open(workerData);
-      function stallBetweenWaits() {
+      function addDelays() {
         const answers = new Int32Array(1);
-        // Each answer calls this. It outlasts the timeout of the wait that it interrupts.
+        // Each answer calls this. A slow one outlasts the timeout of the wait that it interrupts.
         process.getActiveResourcesInfo = () => {
-          if (answers[0]++ < ${answer}) for (const end = Date.now() + 200; Date.now() < end; );
+          for (const end = Date.now() + ([${answersMs}][answers[0]++] ?? 0); Date.now() < end; );
           return [];
         };
         const { wait } = Atomics;
         Atomics.wait = (...args) => {
           const outcome = wait(...args);
-          while (outcome === 'timed-out' && Atomics.load(answers, 0) === ${answer});
+          while (outcome === 'timed-out' && Atomics.load(answers, 0) === ${stallsAt});
           return outcome;
         };
       }
       if (isMainThread) {
         for (let count = 0; count < 2; count++) new Worker(new URL(import.meta.url), { workerData: { a, b, all } });
         await all.waitAsync();
-        await new Promise((resolve) => setTimeout(resolve, 500));
+        await new Promise((resolve) => setTimeout(resolve, 1000));
         ${READY}
-      } else if (threadId === 1) a.run(() => (all.wait(), stallBetweenWaits(), b.lock()));
+      } else if (threadId === 1) a.run(() => (all.wait(), addDelays(), b.lock()));
       else b.run(() => (all.wait(), a.lock()));`;
     const { screen } = await interrupted({ 'app.mjs': app });
     expect(screen).toContain('Deadlock: worker 1 waits for a lock held by worker 2');

@@ -128,14 +128,14 @@ async function describe(request: StopRequest): Promise<StoppedThread[]> {
     log.request({ everywhere: `describe(${++round}, '${signal}')` });
     await until(() => silent(asked).length === 0, ANSWER_MS);
   };
-  // A blocked call that waits with a timeout, as the library's do, runs briefly between two waits.
-  const settledStates = async (): Promise<Map<ThreadEvent, StateEvent | undefined>> => {
+  // Asks again if an expected answer is late, or may have come between two timed waits of one blocked call.
+  const settledStates = async (expected: readonly ThreadEvent[]): Promise<Map<ThreadEvent, StateEvent | undefined>> => {
     const states = new Map(threads.map((thread) => [thread, stateOf(thread)]));
     for (let repeat = 0; repeat < MAX_REPEATS; repeat++) {
-      const unsettled = threads.filter((thread) => states.get(thread)?.mayRetryWait && stateOf(thread));
+      const unsettled = expected.filter((thread) => states.get(thread)?.mayRetryWait ?? true);
       if (unsettled.length === 0) break;
-      await ask(threads.filter((thread) => stateOf(thread)));
-      for (const thread of unsettled) if (stateOf(thread)?.isInWait) states.set(thread, stateOf(thread));
+      await ask(threads.filter((thread) => stateOf(thread) || unsettled.includes(thread)));
+      for (const thread of unsettled) states.set(thread, stateOf(thread) ?? states.get(thread));
     }
     return states;
   };
@@ -147,13 +147,15 @@ async function describe(request: StopRequest): Promise<StoppedThread[]> {
     for (const pid of interrupted.flatMap(childProcessesOf)) signalProcess(pid, 'SIGKILL');
     await until(() => silent(threads).length === 0, ANSWER_MS);
   }
-  const states = await settledStates();
+  const states = await settledStates(threads.filter((thread) => stateOf(thread)));
+  // A late answer to the first round counts too.
+  const firstStateOf = (thread: ThreadEvent): StateEvent | undefined => states.get(thread) ?? stateOf(thread, 1);
 
-  await ask(threads.filter((thread) => states.get(thread)));
-  const laterStates = await settledStates();
+  await ask(threads.filter(firstStateOf));
+  const laterStates = await settledStates(threads.filter((thread) => firstStateOf(thread)?.objects.length));
   return threads.map((thread, index) => ({
     thread,
-    state: states.get(thread) ?? stateOf(thread, 1), // it may have answered late
+    state: firstStateOf(thread),
     laterState: laterStates.get(thread),
     kernelWait: waits[index],
   }));
