@@ -9,6 +9,7 @@ import { publicPath } from '../../results/format/stored-command.ts';
 import { distinctFunctions } from '../../results/values/function-views.ts';
 import { medianTrialNs } from '../../results/values/value.ts';
 import { median } from '../../stats/median.ts';
+import { quantile } from '../../stats/quantile.ts';
 import { emptyFunctionWarnings } from './empty-function.ts';
 import { callsOf, casesOfRow, type MeasuredFunction, measuredFunctions, totalCalls } from './measured-functions.ts';
 import type { OpenedRow } from './subjects.ts';
@@ -24,6 +25,8 @@ const BATCH_FACTOR = 1.5;
 const STALL_FACTOR = 100;
 /** For each measured thread, the harness's own work takes up to about 0.15 CPUs. */
 const MAX_BACKGROUND_CPUS = 0.2;
+/** Garbage costs something in every trial, whereas a new visit adds background work to about half of them. */
+const STEADY_QUANTILE = 0.25;
 /** A thread that is awake for less of a trial waits for something. */
 const MIN_AWAKE_SHARE = 0.9;
 
@@ -155,7 +158,8 @@ function rareStall({ name }: OpenedRow, cells: readonly Cell[], cpus: number): W
 /** V8 frees buffers on other threads, which go on after the row's slice has ended. */
 function backgroundWork(rows: readonly OpenedRow[], cells: readonly Cell[], cpus: number): Warning[] {
   const isAffected = ({ threads, trials }: Cell): boolean =>
-    threads <= cpus && median(trials.map(backgroundCpus)) > MAX_BACKGROUND_CPUS * Math.max(2, threads);
+    threads <= cpus &&
+    quantile(trials.map(backgroundCpus), STEADY_QUANTILE) > MAX_BACKGROUND_CPUS * Math.max(2, threads);
   const subjects = rows.map(({ name }) => name).filter((name) => casesOfRow(name, cells).some(isAffected));
   if (subjects.length === 0) return [];
   return warning(

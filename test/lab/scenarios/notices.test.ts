@@ -34,17 +34,22 @@ test('an ignored parameter is named before the run, and not again', () => {
 });
 
 test('a row gets a warning if it keeps background threads busy without awaiting them', () => {
-  const warned = (backgroundCpus: number, busy: number): unknown => {
+  const warned = (backgroundCpus: number[], busy: number): unknown => {
     const cells = run([0.5, 0.5], busy).cells.map((cell) => {
-      const share = cell.subject === 'b' ? backgroundCpus : 0.2;
+      const shares = cell.subject === 'b' ? backgroundCpus : [0.2];
       return {
         ...cell,
-        trials: cell.trials.map((trial) => ({ ...trial, slices: 13, rivalNs: share * trial.durationNs })),
+        trials: cell.trials.map((trial, at) => ({
+          ...trial,
+          slices: 13,
+          rivalNs: shares[at % shares.length] * trial.durationNs,
+        })),
       };
     });
     return planned.lab.warnings?.(cells, 2).find(({ code }) => code === 'scenario/background-work')?.evidence.subjects;
   };
-  expect([warned(0.48, 1), warned(0.31, 1), warned(0.9, 0.3)]).toEqual([['b'], undefined, undefined]);
+  expect([warned([0.48], 1), warned([0.31], 1), warned([0.9], 0.3)]).toEqual([['b'], undefined, undefined]);
+  expect(warned([0.48, 0.14, 0.61, 0.14, 0.59, 0.48], 1)).toBeUndefined();
 });
 
 test('a row that hangs in once() is told to use on()', async () => {
