@@ -1,5 +1,6 @@
 /** What the labs conclude, held against their own tables. conclusions.deep.test.ts has all labs, machines and stored runs. */
 import { describe, expect, test } from 'vitest';
+import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { adviceByThreads, scalingSentence } from '../../src/lab.ts';
@@ -34,6 +35,18 @@ test('where mutex() is last of eight, screen and page say what it costs, and sti
     },
   });
   await expectPageAgreement(record);
+});
+
+test('a row that stands in for the object is named with its table, if others have it too', async () => {
+  const [{ record }] = referenceSide('xeon-2s.simulated', new Set(['locks']))!.runs;
+  const { overview } = await reconcluded(record);
+  expect(overview?.choice?.sentence).toContain('the closest row is futex in “200 ns inside and 1 µs outside”.');
+});
+
+test('a raw ring that beats ring() is offered with what it lacks', () => {
+  const machine = { ...LAPTOP, sections: ['one-at-a-time'] };
+  const { text } = inventedScreen('ringbuf', machine, (name) => (name === 'spsc-cached' ? 50 : 100));
+  expect(text).toContain('Consider spsc-cached only if you need no blocking or async calls');
 });
 
 test('the code on the screen is the object’s, even if a spin lock is far faster', () => {

@@ -54,7 +54,9 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
   // An object can be twice as fast or as slow as its algorithm, so only its own row says what it costs.
   const isMeasured = isObject(measured) || measured.name === spec.name;
   const rowName = object.name === spec.name ? '' : ` Its row here is ${object.name}.`;
-  const standIn = isMeasured ? rowName : ` It was not measured; the closest row is ${object.name}.`;
+  const isAmbiguous = grids.filter(({ rows }) => rows.some(({ name }) => name === object.name)).length > 1;
+  const place = isAmbiguous ? ` in “${grids[object.table].spec.name}”` : '';
+  const standIn = isMeasured ? rowName : ` It was not measured; the closest row is ${object.name}${place}.`;
   const costOf = isMeasured ? 'it' : object.name;
   const cost = `${object.lead ?? `With ${counted(threads, 'thread')}`}, ${costClause(costOf, rivals[0], faster, cellsOf(record))}`;
   const sentence = `In a program, use ${spec.name}: ${spec.reason}.${standIn} ${cost}.`;
