@@ -88,8 +88,8 @@ export class Condition extends Shared {
   }
 
   /**
-   * Wake all waiters, which test their predicates again. Call it after every change that they may wait for, with or
-   * without the mutex.
+   * Wake all waiters, which test their predicates again. Call it after every change that they may wait for. The
+   * change needs the mutex, but this call does not.
    */
   notifyAll(): void {
     publish();
