@@ -4,9 +4,9 @@ import type { Output } from '../../src/cli/terminal/output.ts';
 import { wrapWidth } from '../../src/io/text-width.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLab } from '../../src/lab/find.ts';
-import { renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
+import { overviewCaption, renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { captionWithNotes, shownTable } from '../../src/results/values/overview-table.ts';
+import { shownTable } from '../../src/results/values/overview-table.ts';
 
 const OPTIONS = { columns: 80, colour: false };
 
@@ -22,6 +22,6 @@ export async function renderScreen(record: LabResult): Promise<string> {
 export function renderFirstTable(record: LabResult): string {
   const table = shownTable(record, 0);
   const { sentence = '', cause = '' } = record.overview?.findings.at(0) ?? {};
-  const caption = wrapWidth(captionWithNotes(table), OPTIONS.columns);
+  const caption = wrapWidth(overviewCaption(table, OPTIONS.columns), OPTIONS.columns);
   return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '', sentence, `  ${cause}`, '```'].join('\n');
 }

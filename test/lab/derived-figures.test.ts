@@ -61,11 +61,22 @@ test.for<[string, Partial<TableSpec>, string[]]>([
   expect(tableOf(spec).rows.map(({ values }) => values.at(-1))).toEqual(expected);
 });
 
-test('bars grow with the speed, whatever the table shows', () => {
-  const than = { subject: 'mcs' };
-  for (const spec of [{}, { quantity: RATE }, { than }, { than, quantity: COST }])
-    expect(barShares(tableOf(spec))).toEqual([1, expect.closeTo(0.25)]);
-  expect(barShares(tableOf({ bars: 'log' }))).toEqual([1, expect.closeTo(Math.log(2) / Math.log(5))]);
+test.for<[string, Partial<TableSpec>, number[]]>([
+  ['time', {}, [0.25, 1]],
+  ['rate', { quantity: RATE }, [1, 0.25]],
+  ['speedup', { than: { subject: 'mcs' } }, [1, 0.25]],
+  ['relative time', { than: { subject: 'mcs' }, quantity: COST }, [0.25, 1]],
+  ['time on a logarithmic scale', { bars: 'log' }, [Math.log(2) / Math.log(5), 1]],
+])('a bar shows the printed %s, also in older files, while the size stays a speed', ([, spec, lengths]) => {
+  const table = tableOf(spec);
+  const expected = lengths.map((length) => expect.closeTo(length));
+  expect(barShares(table)).toEqual(expected);
+  expect(barShares({ ...table, barQuantity: undefined })).toEqual(expected);
+  expect(table.rows[0].size / table.rows[1].size).toBeCloseTo(4);
+});
+
+test('a column that mixes times and rates has no bars', () => {
+  expect(barShares(tableOf({ rows: [{ subject: 'tas', quantity: RATE }, { subject: 'mcs' }] }))).toEqual([]);
 });
 
 test('a section’s tables have the time, the rate and the speedup, in the terminal and on the page', () => {

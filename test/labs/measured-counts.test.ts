@@ -70,7 +70,7 @@ test.for(['quick', 'default'] as const)(
   (effort) => {
     const { text, tables } = locks({ effort });
     expect(tables[0].rows.map(({ name }) => name)).toEqual(['ticket', 'mcs', 'tas', 'ttas', 'ttas-backoff', 'futex']);
-    expect(text).toMatch(/ttas-backoff \+ backs off █+ 25 ns 1\.0 %/);
+    expect(text).toMatch(/ttas-backoff \+ backs off [█▌]+ 25 ns 1\.0 %/);
     expect(text).toMatch(/ticket FIFO order, spins, naps ▌ 500 µs 90 %/);
     expect(text).toContain('ticket takes 5,000x as long as tas');
     expect(text).toContain('backoff makes ttas 4.0x as fast. The lock changes hands less often');
@@ -90,7 +90,7 @@ test('an algorithm that the user names gets a row and its count', () => {
 
 test('the row of Atomics.wait is a barrier that sleeps', () => {
   const { text } = barriers(({ params }, ops) => (params.spins === 0 ? 15 * ops : 0));
-  expect(text).toMatch(/Atomics\.wait parking ▌ 9\.0 µs 15 60 µs spin, then wait parking █+ 300 ns <0\.001 60 µs/);
+  expect(text).toMatch(/Atomics\.wait parking █+ 9\.0 µs 15 60 µs spin, then wait parking ▌ 300 ns <0\.001 60 µs/);
   expect(text).toContain('at once takes 30x as long as one that spins first');
   expect(text).toContain('before a nap takes 20x as long');
 });

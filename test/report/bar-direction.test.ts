@@ -1,26 +1,80 @@
-/** A longer bar is faster in every chart of a page, also where the values are times. */
+/** Every bar has the length of the value beside it. */
 import { expect, test } from 'vitest';
+import { tableBars } from '../../src/report/charts/table-bars.ts';
 import type { ChartSpec } from '../../src/report/charts/view.ts';
-import { rankingChart, rankingOf } from '../../src/report/page/ranking.ts';
+import { FirstMention } from '../../src/report/page/first-mention.ts';
+import { renderOverviewTable } from '../../src/report/page/overview.ts';
+import { rankingChart, rankingOf, renderRanking } from '../../src/report/page/ranking.ts';
+import { renderOverviewTable as renderInTerminal } from '../../src/report/terminal/overview-table.ts';
 import strategies from '../../src/report/views/strategies.ts';
+import { needsLogScale } from '../../src/results/values/bar-scale.ts';
+import { barScale } from '../../src/results/values/overview-table.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { inventedScreen } from '../labs/invented-screens.ts';
 
-const { record } = inventedScreen('barriers', { shape: {}, sections: ['own-cpu'] }, (name) =>
-  name === 'dissemination' ? 100 : 400,
-);
-const [summary] = summarize(record);
-
-function firstLengths(chart: ChartSpec | null) {
-  const bars = chart!.data.datasets[0].data as { x: number }[];
-  return bars.slice(0, 2).map(({ x }) => Math.round(x));
+/** A run in which all other barriers take 400 ns. */
+function runWith(disseminationNs: number) {
+  const { record, tables } = inventedScreen('barriers', { shape: {}, sections: ['own-cpu'] }, (name) =>
+    name === 'dissemination' ? disseminationNs : 400,
+  );
+  const [summary] = summarize(record);
+  const at = tables.findIndex(({ rows }) => rows.some(({ name }) => name === 'dissemination'));
+  const ranking = rankingOf(record.advice![0], record, [summary])!;
+  const charts = [strategies.build(record, summary.section, summary).chart!, rankingChart(ranking, record).chart];
+  const first = new FirstMention([]);
+  const figures = [renderOverviewTable(record, at, first).text, renderRanking(ranking, record, first).text];
+  return { table: tables[at], charts, figures };
 }
 
-test('four times the time is a quarter of the bar in a section', () => {
-  expect(firstLengths(strategies.build(record, summary.section, summary).chart)).toEqual([100, 25]);
+const { table, charts, figures } = runWith(100);
+const pointsOf = ({ data }: ChartSpec) => data.datasets[0].data as { x: number; xMin: number; xMax: number }[];
+const widthsIn = (figure: string) => [...figure.matchAll(/<rect width="([\d.]+)%/g)].map(([, width]) => Number(width));
+
+test('a chart draws the times, each inside its whisker', () => {
+  for (const [fast, slow] of charts.map(pointsOf)) {
+    expect([fast.x, slow.x]).toEqual([expect.closeTo(100, -1), expect.closeTo(400, -1)]);
+    expect(fast.xMin).toBeLessThan(fast.x);
+    expect(fast.xMax).toBeGreaterThan(fast.x);
+  }
 });
 
-test('four times the time is a quarter of the bar in a ranking', () => {
-  const ranking = rankingOf(record.advice![0], record, [summary])!;
-  expect(firstLengths(rankingChart(ranking, record).chart)).toEqual([100, 25]);
+test('a quarter of the time is a quarter of the bar, on the page and in the terminal', () => {
+  for (const figure of figures) {
+    const [fast, slow] = widthsIn(figure);
+    expect(fast / slow).toBeCloseTo(0.25);
+    expect(figure).toContain('shorter is faster');
+  }
+  const [fast, slow] = renderInTerminal(table, { columns: 120, colour: false }).match(/█+/g)!;
+  expect([fast.length, slow.length]).toEqual([5, 20]);
+});
+
+test('a clear factor stands at the subject of its sentence', () => {
+  const [fast, slow] = table.rows.map(({ cells }) => cells[table.barColumn]!);
+  const labels = (cells: string[], isClear: boolean, barQuantity: 'time' | 'speed') =>
+    tableBars({ ...table, barQuantity, rows: table.rows.slice(0, 2) }, [{ cells, isClear }]).map(({ label }) => label);
+  expect(labels([slow, fast], true, 'time')).toEqual(['', '4.0x']);
+  expect(labels([fast, slow], true, 'time')).toEqual(['4.0x as fast', '']);
+  expect(labels([fast, slow], true, 'speed')).toEqual(['4.0x', '']);
+  expect(labels([slow, fast], true, 'speed')).toEqual(['', '4.0x as slow']);
+  expect(labels([slow, fast], false, 'time')).toEqual(['', '']);
+});
+
+test('an outlier gives every kind of bars a logarithmic scale', () => {
+  const run = runWith(400_000);
+  expect(barScale(run.table).isLogarithmic).toBe(true);
+  for (const { options } of run.charts) expect(options.scales).toMatchObject({ x: { type: 'logarithmic' } });
+  for (const figure of run.figures) {
+    expect(widthsIn(figure)[0]).toBeCloseTo((100 * Math.log(2)) / Math.log(1001), 1);
+    expect(figure).toContain('logarithmic');
+  }
+});
+
+test.for<[number[], boolean]>([
+  [[1, 2, 1000], true],
+  [[1, 2, 900, 1000], true],
+  [[1, 2, 30], false],
+  [[0, 1, 1000], false],
+  [[1, 2, 500, 900, 1000], false],
+])('%j needs a logarithmic scale: %s', ([values, expected]) => {
+  expect(needsLogScale(values)).toBe(expected);
 });

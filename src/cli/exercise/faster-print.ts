@@ -2,11 +2,11 @@
 import { CURRENT, shareOfTarget } from '../../course/challenge/lab.ts';
 import { challengeVerdict, verdictSentence } from '../../course/challenge/verdict.ts';
 import { CI, formatInterval, percent, times } from '../../io/quantity.ts';
-import { renderOverviewTable } from '../../report/terminal/overview-table.ts';
+import { overviewCaption, renderOverviewTable } from '../../report/terminal/overview-table.ts';
 import { disturbedCases } from '../../results/caveats/disturbance.ts';
 import { noiseFloor } from '../../results/caveats/noise-floor.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { captionWithNotes, shownTables } from '../../results/values/overview-table.ts';
+import { shownTables } from '../../results/values/overview-table.ts';
 import { failureOf } from '../../results/values/value.ts';
 import { EXIT } from '../terminal/failure.ts';
 import { paragraph, type TextOutput } from '../terminal/output-text.ts';
@@ -26,7 +26,7 @@ export function printChallenge(output: TextOutput, record: LabResult, target: st
   }
   for (const table of shownTables(record)) {
     output.line(renderOverviewTable(table, output));
-    paragraph(output, `${captionWithNotes(table)}\n`, 'dim');
+    paragraph(output, `${overviewCaption(table, output.columns)}\n`, 'dim');
   }
   for (const cell of failed) paragraph(output, `${cell.subject} has no result: ${failureOf(cell)}`, 'yellow');
 

@@ -1,5 +1,5 @@
 import type { RunProgress } from '../../lab/measure/run.ts';
-import { renderOverviewTable } from '../../report/terminal/overview-table.ts';
+import { barsNote, renderOverviewTable } from '../../report/terminal/overview-table.ts';
 import type { OverviewTable } from '../../results/format/schema.ts';
 import type { Output } from '../terminal/output.ts';
 import type { ExpectedDuration } from './expected-duration.ts';
@@ -12,6 +12,7 @@ export function runProgress(output: Output, shares?: ExpectedDuration['shares'])
     progress.showBelow((columns) => [
       'Provisional, from the trials so far:',
       ...renderOverviewTable(table, { columns, colour: output.colour }).split('\n'),
+      barsNote(table, columns),
     ]);
   return {
     visit(done, total, { id }, what, elapsedShare) {

@@ -2,6 +2,7 @@
 
 import { significant } from '../../io/quantity.ts';
 import { paramTitle } from '../../results/text/param-text.ts';
+import { needsLogScale } from '../../results/values/bar-scale.ts';
 
 type Json = Record<string, unknown>;
 
@@ -27,7 +28,7 @@ const MAX_LINES = 8;
 const LINE_PX = 15;
 
 /** From zero to `largest`, marked at round numbers. */
-export function linearAxis(largest: number, { title, divisor = 1 }: AxisOptions): Json {
+export function linearAxis(largest: number, { title, divisor = 1 }: AxisOptions): Axis {
   const step = roundStep(largest / divisor / 5) * divisor;
   const count = Math.floor(largest / step + 1e-9);
   const steps = Array.from({ length: count + 1 }, (_, i) => i * step);
@@ -44,6 +45,13 @@ export function logAxis(smallest: number, largest: number, { title, divisor = 1,
   const margin = 10 ** Math.max(0.03, decades * 0.04);
   const least = captioned ? smallest / 10 ** Math.max(0.05, decades * 0.12) : smallest;
   return axis('logarithmic', least / margin, largest * margin, title, values.map(markOf(divisor)));
+}
+
+/** The axis of horizontal bars. A logarithmic one says so, and begins early enough for the smallest value to have a bar. */
+export function barAxis(values: readonly number[], end: number, options: AxisOptions): Axis {
+  if (!needsLogScale(values)) return linearAxis(end, options);
+  const smallest = Math.min(...values.filter((value) => value > 0));
+  return logAxis(smallest / 2, end, { ...options, title: [options.title, 'logarithmic scale'].flat() });
 }
 
 /** Costs in nanoseconds, logarithmic; in microseconds where these would be long numbers. */

@@ -2,10 +2,11 @@
 import { shortTimes } from '../../io/quantity.ts';
 import type { Figure, LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { directionOf } from '../../results/values/contest.ts';
-import { barShares } from '../../results/values/overview-table.ts';
+import { barScale, barShares } from '../../results/values/overview-table.ts';
 
 /** The cases that a sentence is about. */
 export interface Compared {
+  /** The subject of the sentence comes first. */
   readonly cells: readonly string[];
   /** Only a clear difference gets its ratio. */
   readonly isClear: boolean;
@@ -20,22 +21,26 @@ export interface TableBar {
   readonly share: number;
   /** The index of the first figure that compares its case, or -1. */
   readonly figure: number;
-  /** The longer of the first figure's two bars has their ratio; the others have an empty string. */
+  /** The subject of the first figure has its factor; the others have an empty string. */
   readonly label: string;
 }
 
 /** Returns a bar for each row, or an empty list if the table has none. @param figures - the most important first. */
 export function tableBars(table: OverviewTable, figures: readonly Compared[]): TableBar[] {
   const { rows, barColumn } = table;
-  const pair = rows.filter(({ cells, size }) => size > 0 && figures.at(0)?.cells.includes(cells[barColumn] ?? ''));
-  const [longer, shorter] = pair.toSorted((a, b) => b.size - a.size);
+  const cited = figures.at(0)?.isClear ? figures[0].cells : [];
+  const [subject, baseline] = cited.map((id) => rows.find(({ cells, size }) => size > 0 && cells[barColumn] === id));
+  const label = subject && baseline ? factorText(subject.size / baseline.size, barScale(table).isTime) : '';
   return barShares(table).map((share, at) => ({
     share,
     figure: figures.findIndex(({ cells }) => cells.includes(rows[at].cells[barColumn] ?? '')),
-    label: pair.length === 2 && figures[0].isClear && rows[at] === longer ? shortTimes(longer.size / shorter.size) : '',
+    label: rows[at] === subject ? label : '',
   }));
 }
 
-export function barScaleText({ bars }: OverviewTable): string {
-  return bars === 'log' ? 'longer is faster (logarithmic)' : 'longer is faster';
+/** A bare factor reads as the bar's relative length, so the shorter bar also says what its factor means. */
+function factorText(speedup: number, isTime: boolean): string {
+  const relativeLength = isTime ? 1 / speedup : speedup;
+  if (relativeLength >= 1) return shortTimes(relativeLength);
+  return `${shortTimes(1 / relativeLength)} ${isTime ? 'as fast' : 'as slow'}`;
 }

@@ -2,9 +2,10 @@
 import { PAPER } from '../../io/html/page-colours.ts';
 import { printable } from '../../io/text-width.ts';
 import type { OverviewTable } from '../../results/format/schema.ts';
-import { captionWithNotes } from '../../results/values/overview-table.ts';
+import { barScaleText } from '../../results/values/bar-scale.ts';
+import { barScale, captionWithNotes } from '../../results/values/overview-table.ts';
 import { type Context, drawSlide, font, HEIGHT, WIDTH } from './slide.ts';
-import { barScaleText, type Compared, type TableBar, tableBars } from './table-bars.ts';
+import { type Compared, type TableBar, tableBars } from './table-bars.ts';
 
 export interface TableSlide {
   readonly headline: string;
@@ -80,7 +81,7 @@ function drawTable(context: Context, { table, compared }: TableSlide, top: numbe
 
   const headY = top - HEADS_PX / 2;
   for (const [at, head] of table.heads.entries()) write(context, head, ends[at], headY, { ...small, align: 'right' });
-  if (bars.length > 0) write(context, barScaleText(table), barsLeft, headY, small);
+  if (bars.length > 0) write(context, barScaleText(barScale(table)), barsLeft, headY, small);
 
   for (const [line, { name, detail = '', values, cells }] of table.rows.entries()) {
     const y = top + (line + 0.5) * rowPx;

@@ -3,10 +3,11 @@
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { findingInterval } from '../../results/text/interval-scope.ts';
+import { barScaleText } from '../../results/values/bar-scale.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
-import { captionWithNotes, shownTable } from '../../results/values/overview-table.ts';
+import { barScale, captionWithNotes, shownTable } from '../../results/values/overview-table.ts';
 import { summarize } from '../../results/values/summary.ts';
-import { barScaleText, type Compared, comparedBy, type TableBar, tableBars } from '../charts/table-bars.ts';
+import { type Compared, comparedBy, type TableBar, tableBars } from '../charts/table-bars.ts';
 import { hasTable, type Scoreboard } from '../scoreboard/scoreboard.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
@@ -15,7 +16,7 @@ import { renderTableSources } from './sources.ts';
 
 export const OVERVIEW_SHEET = new URL('overview.css', import.meta.url);
 
-/** About one pixel, so that the slowest row still has a bar. */
+/** About one pixel, so that the smallest value still has a bar. */
 const MIN_BAR_SHARE = 0.003;
 /** A wider table is read for its values, which the scoreboard has too, rather than for its bars. */
 const MAX_BAR_CHART_COLUMNS = 2;
@@ -133,7 +134,7 @@ function renderTable(table: OverviewTable, bars: readonly TableBar[], record: La
     bars.length > 0 ? cells.toSpliced(barColumn + 1, 0, bar) : cells;
   const head = withBar(
     heads.map((text) => (text === '' ? html`<td></td>` : html`<th scope="col" class="number">${text}</th>`)),
-    html`<th scope="col" class="bar">${barScaleText(table)}</th>`,
+    html`<th scope="col" class="bar">${barScaleText(barScale(table))}</th>`,
   );
   const body = rows.map(({ name, detail, values }, at) => {
     const description = detail ?? (isDescribed && first.description(cases[at]?.cell.subject ?? ''));
@@ -146,5 +147,5 @@ function renderTable(table: OverviewTable, bars: readonly TableBar[], record: La
   // On a phone the bars have no head, and do not stand beside their column.
   const barred = heads.length > 1 && heads[barColumn] !== '' && ` for column “${heads[barColumn]}”`;
   const content = html`<table><thead><tr><th scope="col"><b>${title}</b></th>${head}</tr></thead><tbody>${body}</tbody></table>`;
-  return html`<figure class="screen">${scrolling(title, content)}<figcaption data-bars="Bars${barred}: ${barScaleText(table)}.">${captionWithNotes(table)}</figcaption></figure>`;
+  return html`<figure class="screen">${scrolling(title, content)}<figcaption data-bars="Bars${barred}: ${barScaleText(barScale(table))}.">${captionWithNotes(table)}</figcaption></figure>`;
 }

@@ -20,8 +20,9 @@ import { withDetails } from '../../results/text/row-label.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
 import { algorithmColour, backendName } from '../../results/text/series-style.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
+import { type BarScale, barScaleText, needsLogScale, shareOnScale } from '../../results/values/bar-scale.ts';
 import type { Ratio, SectionSummary, SummaryRow } from '../../results/values/summary.ts';
-import { linearAxis } from '../charts/axis.ts';
+import { barAxis } from '../charts/axis.ts';
 import type { CaptionedChart } from '../charts/picture.ts';
 import { barRows } from '../charts/row-chart.ts';
 import { shownRatio } from '../charts/shown-summaries.ts';
@@ -43,8 +44,6 @@ export interface Ranking {
   /** Whether the section has nothing else but controls and the other backend. */
   readonly isWholeSection: boolean;
 }
-
-type Lengths = Pick<SummaryRow, 'median' | 'low' | 'high'>;
 
 const MAX_ROWS = 12;
 /** A confidence interval is cut off at this multiple of the longest bar, so that it does not shrink all bars. */
@@ -128,7 +127,9 @@ export function renderRanking(ranking: Ranking, record: LabResult, first: FirstM
   const { metric, backend } = best.cell;
   const recommended = recommendedId(advice);
   const scale = sectionScale({ rows });
-  const largest = axisEnd(rows);
+  const values = barValues(rows);
+  const barScale: BarScale = { isTime: metric.unit === 'ns', isLogarithmic: needsLogScale(values) };
+  const shareOf = shareOnScale([...values, axisEnd(rows)], barScale);
   const hasIntervals = rows.some(({ low }) => low !== null);
   const line = (row: SummaryRow) => {
     const { cell } = row;
@@ -137,7 +138,7 @@ export function renderRanking(ranking: Ranking, record: LabResult, first: FirstM
     const notes = [first.description(cell.subject) ?? [], notesOf(cell, backend, record)].flat();
     return html`<tr${cell.id === recommended && html` class="recommended"`}>
 <th scope="row"><b>${subjectName(cell.subject)}</b>${mark !== null && html` <mark>${mark}</mark>`} <span>${notes.join(', ')}</span></th>
-<td class="bar">${bar(row, lengthsOf(row, rows), largest, scale)}</td>
+<td class="bar">${bar(row, shareOf, scale)}</td>
 <td class="number">${valueText(row, scale)}</td>
 <td class="number">${ratio === null ? '–' : times(ratio.estimate)}</td>
 ${hasIntervals && html`<td class="number interval">${ratio && formatInterval(ratio, OF_RATIO)}</td>`}</tr>`;
@@ -145,7 +146,7 @@ ${hasIntervals && html`<td class="number interval">${ratio && formatInterval(rat
   const remarks = caption(ranking, record);
   return html`<figure class="ranking"><table>
 <thead><tr><th scope="col"><b>${summary.section.title}</b> <span>${settingText(ranking)}</span></th>
-<th scope="col" class="bar">longer is faster</th>
+<th scope="col" class="bar">${barScaleText(barScale)}</th>
 <th scope="col" class="number unit">${metric.unit === 'ns' ? `per ${singular(metric.ops)}` : scale.unit}</th>
 <th scope="col" class="number">speedup</th>${hasIntervals && html`<th scope="col" class="number interval">${CI} ${intervalScope(record.cells)}</th>`}</tr></thead>
 <tbody>${rows.map(line)}</tbody></table>
@@ -163,7 +164,7 @@ export function rankingChart(ranking: Ranking, record: LabResult): CaptionedChar
     return withDetails(subjectName(cell.subject), notes);
   });
   const data = rows.map((row) => {
-    const { median, low, high } = lengthsOf(row, rows);
+    const { median, low, high } = row;
     const ratio = speedupOf(row, ranking, record);
     const figure = `${valueText(row, scale)}${ratio === null ? '' : ` (${times(ratio.estimate)})`}`;
     if (low === null || high === null) return { x: median, figure };
@@ -171,15 +172,16 @@ export function rankingChart(ranking: Ranking, record: LabResult): CaptionedChar
   });
   const borderColor = rows.map(({ style }) => algorithmColour(style));
   const datasets = [{ data, borderColor, borderWidth: 1, isTinted: true, errorBarColor: 'var(--ink)' }];
-  const x =
+  const title =
     metric.unit === 'ns'
-      ? linearAxis(largest, { title: `speed, % of the fastest; labels: time per ${singular(metric.ops)}`, divisor: 1 })
-      : linearAxis(largest, { title: `${scale.unit}, higher is better`, divisor: scale.divisor });
+      ? `${scale.unit} per ${singular(metric.ops)}, lower is better`
+      : `${scale.unit}, higher is better`;
+  const x = barAxis(barValues(rows), largest, { title, divisor: scale.divisor });
   const key = [
     settingText(ranking),
     'speedup in parentheses',
     rows.some(({ low }) => low !== null) && `whiskers are 95 % confidence intervals ${intervalScope(record.cells)}`,
-    rows.some((row) => (lengthsOf(row, rows).high ?? 0) > largest) && '» marks one that is cut off',
+    rows.some((row) => (row.high ?? 0) > largest) && '» marks one that is cut off',
   ];
   return {
     chart: barRows({ names, datasets, x }),
@@ -188,18 +190,13 @@ export function rankingChart(ranking: Ranking, record: LabResult): CaptionedChar
   };
 }
 
-/** A longer bar is faster on the whole page, so a time is drawn as its speed in percent of the fastest row's. */
-function lengthsOf(row: SummaryRow, rows: readonly SummaryRow[]): Lengths {
-  if (row.cell.metric.unit !== 'ns') return row;
-  const shortestNs = Math.min(...rows.flatMap(({ median }) => median || []));
-  const speed = (ns: number | null): number | null => ns && (100 * shortestNs) / ns;
-  return { median: speed(row.median), low: speed(row.high), high: speed(row.low) };
+function barValues(rows: readonly SummaryRow[]): number[] {
+  return rows.map(({ median }) => median ?? 0);
 }
 
 function axisEnd(rows: readonly SummaryRow[]): number {
-  const bars = rows.map((row) => lengthsOf(row, rows));
-  const longest = Math.max(...bars.map(({ median }) => median ?? 0));
-  return Math.min(MAX_REACH * longest, Math.max(longest, ...bars.map(({ high }) => high ?? 0)));
+  const longest = Math.max(...barValues(rows));
+  return Math.min(MAX_REACH * longest, Math.max(longest, ...rows.map(({ high }) => high ?? 0)));
 }
 
 function valueText({ cell, median }: SummaryRow, { divisor }: Scale): string {
@@ -249,12 +246,13 @@ function markOf({ id }: Cell, { advice, best }: Ranking): string | null {
 }
 
 /** The page's policy forbids style attributes, so lengths are SVG attributes. */
-function bar(row: SummaryRow, { median, low, high }: Lengths, largest: number, { unit, divisor }: Scale): Content {
-  const at = (value: number | null) => `${(100 * Math.min(1, (value ?? 0) / largest)).toFixed(2)}%`;
+function bar(row: SummaryRow, shareOf: (value: number) => number, { unit, divisor }: Scale): Content {
+  const { median, low, high } = row;
+  const at = (value: number | null) => `${(100 * Math.min(1, shareOf(value ?? 0))).toFixed(2)}%`;
   const colour = algorithmColour(row.style);
   const rect = html`<rect width="${at(median)}" height="100%" rx="2" fill="${colour}" stroke="${colour}"/>`;
   if (low === null || high === null) return html`<svg aria-hidden="true">${rect}</svg>`;
   const cap = (value: number): Html => html`<line x1="${at(value)}" x2="${at(value)}" y1="25%" y2="75%"/>`;
-  const arrow = high > largest && html`<svg x="100%" y="50%"><path d="M1 0l-6-3v6z"/></svg>`;
+  const arrow = shareOf(high) > 1 && html`<svg x="100%" y="50%"><path d="M1 0l-6-3v6z"/></svg>`;
   return html`<svg role="img"><title>${CI} ${formatInterval(row, inScale({ divisor }))} ${unit}</title>${rect}<line x1="${at(low)}" x2="${at(high)}" y1="50%" y2="50%"/>${cap(low)}${arrow || cap(high)}</svg>`;
 }

@@ -2,7 +2,8 @@
 import { styleText } from 'node:util';
 import { table, tableWidth } from '../../io/table.ts';
 import { padWidth, printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
-import { barShares, type OverviewTable } from '../../results/values/overview-table.ts';
+import { barScaleSentence } from '../../results/values/bar-scale.ts';
+import { barScale, barShares, captionWithNotes, type OverviewTable } from '../../results/values/overview-table.ts';
 import type { TableOptions } from './table.ts';
 
 const GAP = '  ';
@@ -16,15 +17,15 @@ export function renderOverviewTable(overview: OverviewTable, options: TableOptio
   const { heads, rows, barColumn } = overview;
   const { columns, colour } = options;
   const values = [heads, ...rows.map((row) => row.values)];
-  const room = columns - tableWidth(values) - GAP.length;
-  if (room < MIN_NAME && heads.length > 1)
+  const room = roomBesideValues(overview, columns);
+  if (isSplit(overview, room))
     return halves(overview)
       .map((half) => renderOverviewTable(half, options))
       .join('\n');
 
   const names = namesOf(overview, room);
   const nameWidth = maxWidth(names);
-  const bars = barsOf(overview, Math.min(MAX_BAR, room - nameWidth - GAP.length));
+  const bars = barsOf(overview, columns);
   // A bar stands next to the value that it shows.
   const hasLeadingBars = bars.length > 0 && barColumn === 0;
   const hasInnerBars = bars.length > 0 && barColumn > 0;
@@ -33,7 +34,7 @@ export function renderOverviewTable(overview: OverviewTable, options: TableOptio
   const align = cells[0].map((_, at) => (hasInnerBars && at === barColumn + 1 ? 'left' : 'right'));
   const [headText, ...texts] = table(cells, { align });
 
-  const title = printable(overview.title) + (overview.bars === 'log' && bars.length > 0 ? ' (logarithmic bars)' : '');
+  const title = printable(overview.title);
   const startRoom = columns - tableWidth(cells) - GAP.length;
   const isInline = textWidth(title) <= Math.min(startRoom, maxWidth(starts) + MAX_TITLE_OVERHANG);
   const corner = isInline ? title : '';
@@ -45,6 +46,24 @@ export function renderOverviewTable(overview: OverviewTable, options: TableOptio
   const head = [...(isInline ? [] : wrapWidth(title, columns)), line(corner, headText)].filter(Boolean).join('\n');
   const body = texts.map((text, at) => line(starts[at], text));
   return [colour ? styleText('bold', head, { validateStream: false }) : head, ...body].join('\n');
+}
+
+/** Returns what stands below the table in a terminal of this width. */
+export function overviewCaption(overview: OverviewTable, columns: number): string {
+  return `${captionWithNotes(overview)} ${barsNote(overview, columns)}`.trim();
+}
+
+/** Says which bars are faster. Returns an empty string if the table has no bars at this width. */
+export function barsNote(overview: OverviewTable, columns: number): string {
+  return barsOf(overview, columns).length > 0 ? barScaleSentence(barScale(overview)) : '';
+}
+
+function roomBesideValues({ heads, rows }: OverviewTable, columns: number): number {
+  return columns - tableWidth([heads, ...rows.map((row) => row.values)]) - GAP.length;
+}
+
+function isSplit({ heads }: OverviewTable, room: number): boolean {
+  return room < MIN_NAME && heads.length > 1;
 }
 
 function namesOf({ rows }: OverviewTable, room: number): string[] {
@@ -71,8 +90,10 @@ function halves(overview: OverviewTable): OverviewTable[] {
 }
 
 /** Returns a bar for each row, or an empty list if the table has no bars at this width. */
-function barsOf(overview: OverviewTable, width: number): string[] {
-  if (width < MIN_BAR) return [];
+function barsOf(overview: OverviewTable, columns: number): string[] {
+  const room = roomBesideValues(overview, columns);
+  const width = Math.min(MAX_BAR, room - maxWidth(namesOf(overview, room)) - GAP.length);
+  if (width < MIN_BAR || isSplit(overview, room)) return [];
   return barShares(overview).map((share) => {
     const halfBlocks = share > 0 ? Math.max(1, Math.round(2 * width * share)) : 0;
     return '█'.repeat(halfBlocks >> 1) + '▌'.repeat(halfBlocks & 1);

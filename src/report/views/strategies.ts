@@ -1,4 +1,4 @@
-/** Which one is best: bars with intervals, both backends side by side, best first. A longer bar is faster, as in the tables. */
+/** Which one is best: bars with intervals, both backends side by side, best first. */
 
 import { singular } from '../../io/quantity.ts';
 import { wrapWidth } from '../../io/text-width.ts';
@@ -38,7 +38,7 @@ function caption({ rows }: SectionSummary, scored: readonly SummaryRow[]): strin
   const what = metric.unit === 'ns' ? `Time per ${singular(metric.ops)}` : 'Throughput';
   const failed = rows.length - scored.length;
   const missing = failed === 0 ? '' : ` ${failed} ${failed === 1 ? 'case has' : 'cases have'} no result.`;
-  return `${what}; a longer bar is faster.${missing}`;
+  return `${what}; a ${metric.unit === 'ns' ? 'shorter' : 'longer'} bar is faster.${missing}`;
 }
 
 function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls: ReadonlySet<string>): ChartSpec {
@@ -70,7 +70,7 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls:
   const hasLine = baseline?.median != null && scored.length > 1 && !isReference(baseline);
   const traits = sharedTraits(summary);
   const { metric } = rows[0].cell;
-  const unit = isTime ? `speed, % of the fastest; labels: ${scale.unit} per ${singular(metric.ops)}` : scale.unit;
+  const unit = isTime ? `${scale.unit} per ${singular(metric.ops)}` : scale.unit;
   const oneLine = [unit, ...traits].join(' · ');
   const title = [
     ...(oneLine.length <= MAX_TITLE_COLUMNS ? [oneLine] : [unit, traits.join(' · ')]),
@@ -82,7 +82,6 @@ function chart(summary: SectionSummary, scored: readonly SummaryRow[], controls:
     scale,
     title,
     baseline: hasLine ? baseline.median : null,
-    isInverse: isTime,
   });
 }
 

@@ -8,7 +8,7 @@ const row = z.looseObject({
   name: z.string(),
   /** What sets it apart from the other rows: `spins, FIFO`. */
   detail: z.string().optional(),
-  /** The speed that its bar shows, in a unit that only the rows of one table share; 0 without one. */
+  /** Its speed in `barColumn`, in a unit that only the rows of one table share; 0 without one. */
   size: z.number().nonnegative(),
   /** A text for each column. */
   values: z.array(z.string()),
@@ -29,6 +29,8 @@ const table = z.looseObject({
   bars: z.enum(['linear', 'log', 'none']),
   /** The column that the bars show. */
   barColumn: index,
+  /** What that column prints: a `speed` (a rate or a speedup) is the row's `size`, and a `time` its inverse. Since 1.11. */
+  barQuantity: z.enum(['time', 'speed']).optional(),
   /** The column that shows a measured count of the cases in `barColumn`. Since 1.8. */
   countColumn: index.optional(),
   /** The file's `traffic` has counts for its rows. They are shown only for rings. */

@@ -1,5 +1,5 @@
 /**
- * What `lab-result` stores about cases (1.3, 1.5) and the request (1.4), inferred for older files. Only this module may go by
+ * What `lab-result` stores about cases (1.3, 1.5), the request (1.4) and bars (1.11), inferred for older files. Only this module may go by
  * names, wording and the command line: it describes the labs of the versions that wrote those files, and never needs
  * to learn a new one.
  */
@@ -10,7 +10,7 @@ import { fixedParams, rolesOf, threadsOf } from '../values/case-roles.ts';
 import { siteOf } from '../values/case-site.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { crowdedId, ON_TWO_CPUS } from './crowded-section.ts';
-import type { Advice, Cell, LabResult, Section, SectionPlan } from './schema.ts';
+import type { Advice, Cell, LabResult, OverviewTable, Section, SectionPlan } from './schema.ts';
 
 const SIZED_TO_MACHINE: readonly string[] = [
   ...['threads', 'producers', 'consumers', 'waiters', 'seesAll'],
@@ -66,6 +66,17 @@ export function methodNumberOf({ config: { method = 1 }, lab, schemaVersion }: L
 
 export function statesInverseLaw({ fitsInverseLaw, law }: Section): boolean {
   return fitsInverseLaw ?? /b\s*\/\s*k/.test(law ?? '');
+}
+
+/** Returns whether the column with the bars has times, or ratios of times. */
+export function barsShowTimes({ barQuantity, barColumn, rows }: OverviewTable): boolean {
+  if (barQuantity !== undefined) return barQuantity === 'time';
+  return rows.some(({ values, size }) => {
+    const [, digits, unit] = /([\d.,]+)\s?(x|[nµm]?s)$/.exec(values[barColumn] ?? '') ?? [];
+    if (unit !== 'x') return unit !== undefined;
+    // A ratio of times and its speed lie on opposite sides of 1.
+    return size > 0 && (Number(digits.replaceAll(',', '')) - 1) * (size - 1) < 0;
+  });
 }
 
 export function inferNarrowingFlags({ command }: LabResult): string[] {

@@ -18,9 +18,9 @@ test.each([
   const { headline, table: slide } = await reportOf(lab);
   const bars = tableBars(slide!.table, [slide!.compared]);
   expect(slide!.table.rows.filter((_, at) => bars[at].figure === 0).map(({ name }) => name)).toEqual(names);
-  const [slow, fast] = bars.filter(({ figure }) => figure === 0);
-  expect([slow.label, fast.label]).toEqual(['', shortTimes(fast.share / slow.share)]);
-  expect(headline).toContain(fast.label);
+  const [short, long] = bars.filter(({ figure }) => figure === 0).sort((a, b) => a.share - b.share);
+  expect([short.label, long.label]).toEqual(['', shortTimes(long.share / short.share)]);
+  expect(headline).toContain(long.label);
 });
 
 test('a sweep that a table of speedups shows has no chart of times', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderOverviewTable } from '../../../src/report/terminal/overview-table.ts';
+import { overviewCaption, renderOverviewTable } from '../../../src/report/terminal/overview-table.ts';
 import type { OverviewTable } from '../../../src/results/values/overview-table.ts';
 
 const latency: OverviewTable = {
@@ -14,10 +14,12 @@ const latency: OverviewTable = {
   ],
 };
 
-test('the title names a logarithmic scale only if such bars are drawn', () => {
+test('the caption gives the direction and the scale only if bars are drawn', () => {
   const wide = renderOverviewTable(latency, { columns: 80, colour: false });
-  expect(wide).toContain('Latency (logarithmic bars)');
-  expect(wide).toMatch(/function call +█{20} +4 ns\n +new worker +█ +20 ms/);
-  expect(renderOverviewTable(latency, { columns: 24, colour: false })).not.toMatch(/logarithmic|█/);
-  expect(renderOverviewTable({ ...latency, bars: 'linear' }, { columns: 80, colour: false })).not.toContain('bars');
+  expect(wide).toMatch(/function call +█ +4 ns\n +new worker +█{20} +20 ms/);
+  expect(overviewCaption(latency, 80)).toMatch(/Shorter.*logarithmic/);
+  expect(overviewCaption({ ...latency, bars: 'linear' }, 80)).not.toContain('logarithmic');
+  expect(overviewCaption({ ...latency, barQuantity: 'speed' }, 80)).toContain('Longer');
+  expect(renderOverviewTable(latency, { columns: 24, colour: false })).not.toContain('█');
+  expect(overviewCaption(latency, 24)).toBe('');
 });

@@ -1,0 +1,36 @@
+/** The lengths of bars. A bar shows the value that is printed beside it, whether that is a time or a rate. */
+
+export interface BarScale {
+  /** The values are times, so a shorter bar is faster. */
+  readonly isTime: boolean;
+  readonly isLogarithmic: boolean;
+}
+
+/** Bars below this share of the longest look alike: they have less than half a character in a terminal. */
+const MIN_READABLE_SHARE = 1 / 50;
+
+/** Returns whether a linear scale would flatten several bars, and at least half of all. A value of 0 has no bar. */
+export function needsLogScale(values: readonly number[]): boolean {
+  const drawn = values.filter((value) => value > 0);
+  const largest = Math.max(...drawn);
+  const flat = drawn.filter((value) => value < MIN_READABLE_SHARE * largest);
+  return flat.length >= Math.max(2, drawn.length / 2);
+}
+
+/** Returns a function that gives the bar of a value as a share of the longest bar of `values`. */
+export function shareOnScale(values: readonly number[], { isLogarithmic }: BarScale): (value: number) => number {
+  const smallest = Math.min(...values.filter((value) => value > 0));
+  const lengthOf = (value: number): number => (isLogarithmic ? Math.log1p(value / smallest) : value);
+  const longest = lengthOf(Math.max(...values));
+  return (value) => (value > 0 ? lengthOf(value) / longest : 0);
+}
+
+/** Returns the head of a column of bars, such as `shorter is faster`. */
+export function barScaleText({ isTime, isLogarithmic }: BarScale): string {
+  return `${isTime ? 'shorter' : 'longer'} is faster${isLogarithmic ? ' (logarithmic)' : ''}`;
+}
+
+/** Returns the same as a sentence, for a caption. */
+export function barScaleSentence({ isTime, isLogarithmic }: BarScale): string {
+  return `${isTime ? 'Shorter' : 'Longer'} bars are faster${isLogarithmic ? ' (logarithmic)' : ''}.`;
+}
