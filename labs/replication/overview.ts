@@ -33,6 +33,8 @@ export const overview: OverviewSpec = {
       ],
     },
   ],
+  // Across continents, the leader's city decides a protocol's latency.
+  ranksByTime: false,
   findings: [
     {
       table: UPDATE,

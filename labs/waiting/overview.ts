@@ -41,6 +41,8 @@ const WAKE_ALL: TableSpec = {
 
 export const overview: OverviewSpec = {
   tables: [WAKE_UP, BY_WAIT, WAKE_ALL],
+  // Spinning buys its latency with CPU time.
+  ranksByTime: false,
   findings: [
     {
       table: WAKE_UP,

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { headlineCases, scoreboardOf, scoresIn } from '../../src/report/scoreboard/scoreboard.ts';
+import { scoresOf } from '../../src/report/scoreboard/scores.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { workloadsOf } from '../../src/results/values/workloads.ts';
 import { inventedScreen, type Timing } from '../labs/invented-screens.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 
@@ -24,13 +26,13 @@ const locks = runOf('locks', (subject, { params }) => {
   return { exchange: 1, adaptive: 100, 'mcs-park': 101, ticket: 900 }[subject] ?? 200;
 });
 
-test('a cell has its ratio to the fastest, and only a clear loss counts as one', () => {
+test('a cell has its time, with a mark if that is uncertain', () => {
   expect(standings(locks, 'contended')).toMatchObject({
-    adaptive: 'best 1.0x',
-    'mcs-park': 'best 1.0x',
-    mcs: expect.stringMatching(/^unclear/),
-    futex: 'slower 2.0x',
-    ticket: 'slower 9.0x',
+    adaptive: 'best 100 ns',
+    'mcs-park': 'best 100 ns',
+    mcs: 'slower ~150 ns',
+    futex: 'slower 200 ns',
+    ticket: 'slower 900 ns',
   });
 });
 
@@ -57,12 +59,13 @@ test('a broken case does not win', () => {
   const cells = locks.cells.map((cell) => (cell.subject === 'adaptive' ? { ...cell, checks } : cell));
   expect(standings({ ...locks, cells }, 'contended')).toMatchObject({
     adaptive: 'invalid failed',
-    'mcs-park': 'best 1.0x',
+    'mcs-park': 'best 100 ns',
   });
 });
 
 test('a protocol with a weaker guarantee does not win', () => {
-  const scores = scoresIn(boardOf(recordedRun('replication')).blocks);
+  const record = recordedRun('replication');
+  const scores = workloadsOf(record, shownSummaries(record)).flatMap((workload) => scoresOf(record, workload));
   const weak = scores.filter(({ strategy }) => ['dynamo', 'zab'].includes(strategy));
   expect(weak.some(({ ratio }) => ratio < 1)).toBe(true);
   expect(scores.filter(({ standing }) => standing === 'unranked')).toEqual(weak);
@@ -70,7 +73,7 @@ test('a protocol with a weaker guarantee does not win', () => {
 
 test('a tunable makes another strategy, not another workload', () => {
   const record = runOf('barriers', (_, { params }) => (params.spins === 0 ? 3000 : 100));
-  expect(rowsOf(record)[0].scores.at(-1)).toMatchObject({ strategy: 'parking (0 spins)', text: '30x' });
+  expect(rowsOf(record)[0].scores.at(-1)).toMatchObject({ strategy: 'parking (0 spins)', text: '3.0 µs' });
 });
 
 test.each(['ringbuf', 'pinning', 'false-sharing'])('%s has no scoreboard', (lab) => {

@@ -33,6 +33,13 @@ export const PAPER: Colours = {
   '--series-11': '#8a5636',
   '--series-12': '#009aa8',
   '--series-13': '#7d8590',
+  '--shade-0': '#e9f3f9',
+  '--shade-1': '#fcefe4',
+  '--shade-2': '#f9dcc2',
+  '--shade-3': '#f3bf92',
+  '--shade-4': '#e8964f',
+  '--shade-5': '#b04400',
+  '--shade-6': '#5f1c00',
 };
 
 export const NIGHT: Colours = {
@@ -62,6 +69,13 @@ export const NIGHT: Colours = {
   '--series-11': '#b98f70',
   '--series-12': '#45d3dc',
   '--series-13': '#8f98a3',
+  '--shade-0': '#1a2630',
+  '--shade-1': '#2d261c',
+  '--shade-2': '#45341a',
+  '--shade-3': '#634516',
+  '--shade-4': '#875610',
+  '--shade-5': '#e8952a',
+  '--shade-6': '#ffd9a0',
 };
 
 /** `--ink: #1b1f24; …` */

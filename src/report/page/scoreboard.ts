@@ -1,14 +1,15 @@
 /** The scoreboard as a shaded table. Weight, marks and lightness carry its meaning, so it needs no colour. */
-import { counted, listed } from '../../io/counted.ts';
+import { counted } from '../../io/counted.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
-import { shortDuration, shortTimes } from '../../io/quantity.ts';
+import { shortTimes } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { timeText } from '../../results/text/caption.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
+import { isClearGain, speedupOf } from '../../results/values/contest.ts';
 import { sumsThreads } from '../../results/values/thread-shares.ts';
-import { type WorkloadCase, whyUnranked } from '../../results/values/workloads.ts';
+import { whyUnranked } from '../../results/values/workloads.ts';
 import {
   type Block,
   type BoardRow,
@@ -18,12 +19,11 @@ import {
   type WorstCase,
 } from '../scoreboard/scoreboard.ts';
 import type { Score } from '../scoreboard/scores.ts';
+import { SHADE_LABELS, shadeOf } from '../scoreboard/shades.ts';
 import { anchor, scrolling } from './section.ts';
 
 export const SCOREBOARD_SHEET = new URL('scoreboard.css', import.meta.url);
 
-/** The ratios at which the next darker shade begins. */
-const SHADE_STEPS = [1.5, 3, 10, 100];
 const BACKEND_TAGS = { js: 'JS', wasm: 'Wasm' } as const;
 
 interface Layout {
@@ -43,7 +43,7 @@ export function renderScoreboard(record: LabResult, board: Scoreboard): Html {
   };
   const tables = html`${board.blocks.map((block) => renderBlock(record, block, layout))}`;
   return html`<figure class="board">${scrolling('Workloads by strategies', tables)}<figcaption>${renderKey(record, board, layout)}</figcaption></figure>
-${board.worst !== undefined && html`<p>${worstSentence(board.worst, layout)}</p>`}`;
+${board.worst !== undefined && html`<p>${worstSentence(record, board.worst, layout)}</p>`}`;
 }
 
 function renderBlock({ subjects }: LabResult, block: Block, layout: Layout): Html {
@@ -61,7 +61,7 @@ function renderBlock({ subjects }: LabResult, block: Block, layout: Layout): Htm
     const parts = strategy.split(/(?=\(\w)/).map((part) => html`${part}<wbr>`);
     return html`<th scope="col" title="${description}"><b>${parts}</b></th>`;
   });
-  return html`<table><thead><tr><th scope="col">Workload <span>${traits.filter(Boolean).join(', ')}</span></th><th scope="col" class="time">fastest</th>${heads}</tr></thead>
+  return html`<table><thead><tr><th scope="col">Workload <span>${traits.filter(Boolean).join(', ')}</span></th>${heads}</tr></thead>
 ${backends.map((own) => html`<tbody>${own.map((row) => renderRow(row, strategies, layout))}</tbody>`)}</table>`;
 }
 
@@ -71,20 +71,19 @@ function renderRow({ name, fastest, scores }: BoardRow, strategies: readonly str
     const score = scores.find((candidate) => candidate.strategy === strategy);
     return score === undefined ? html`<td></td>` : renderScore(score, layout);
   });
-  return html`<tr><th scope="row">${tag}<a href="#${anchor(scores[0].row.section.id)}">${name}</a></th><td class="time">${timeOf(fastest)}</td>${cells}</tr>\n`;
+  return html`<tr><th scope="row">${tag}<a href="#${anchor(scores[0].row.section.id)}">${name}</a></th>${cells}</tr>\n`;
 }
 
 /** The keyboard stops once in each row, at its name. */
 function renderScore(score: Score, { outlined }: Layout): Html {
   const { row, standing, ratio, text } = score;
-  const shade = standing === 'slower' && `shade-${SHADE_STEPS.filter((step) => ratio >= step).length}`;
+  const shade = (standing === 'best' || standing === 'slower') && `shade-${shadeOf(ratio)}`;
   const classes = [standing, shade, outlined.includes(score) && 'cited'].filter(Boolean).join(' ');
-  const tooltip = standing === 'invalid' ? (row.failure ?? text) : `${timeOf(row)} (${timeText([row.cell])})`;
+  const tooltip =
+    standing === 'invalid'
+      ? (row.failure ?? text)
+      : `${text} (${timeText([row.cell])}), ${shortTimes(ratio)} the fastest`;
   return html`<td class="${classes}"><a href="#${anchor(row.section.id)}" title="${tooltip}" tabindex="-1">${text}</a></td>`;
-}
-
-function timeOf({ perOpNs }: WorkloadCase): string {
-  return shortDuration(Number(perOpNs));
 }
 
 function renderKey(record: LabResult, { blocks, omitted }: Scoreboard, { outlined }: Layout): Content {
@@ -93,13 +92,13 @@ function renderKey(record: LabResult, { blocks, omitted }: Scoreboard, { outline
     .filter(({ standing }) => standing === 'unranked')
     .map(({ strategy, row }) => `${strategy} ${whyUnranked(row.cell, record)}`);
   const hasGaps = blocks.some(({ rows, strategies }) => rows.some((row) => row.scores.length < strategies.length));
-  const cited = outlined.filter(({ standing }) => standing !== 'invalid').map(({ row }) => timeOf(row));
+  const doubt = isSimulated(record) ? 'Within the simulation’s error of the fastest' : 'Noisy, or not clearly slower';
+  const darkest = Math.max(...scores.map(({ ratio }) => shadeOf(ratio)));
   const entries = [
-    'Time relative to the row’s fastest.',
-    html`<span class="best">Fastest, or ${isSimulated(record) ? 'within the simulation’s error' : 'tied'}.</span>`,
-    html`<span class="shade-1">Clearly slower.</span>`,
-    cited.length > 0 && html`<span class="cited">The headline: ${listed(cited)}.</span>`,
-    scores.some(({ standing }) => standing === 'unclear') && '~\u00a0Too uncertain to rank.',
+    'Time against the row’s fastest:',
+    ...SHADE_LABELS.slice(0, darkest + 1).map((label, shade) => html`<span class="shade-${shade}">${label}</span>`),
+    outlined.length > 0 && html`<span class="cited">headline</span>`,
+    scores.some(({ isUncertain }) => isUncertain) && `~\u00a0${doubt}.`,
     unranked.length > 0 && `In parentheses, not ranked: ${[...new Set(unranked)].join('; ')}.`,
     hasGaps && 'Blank: not measured.',
     scores.some(({ row }) => sumsThreads(row.cell)) && 'A throughput is shown as time ÷ all threads’ operations.',
@@ -108,15 +107,15 @@ function renderKey(record: LabResult, { blocks, omitted }: Scoreboard, { outline
   return entries.filter(Boolean).map((entry) => html`${entry} `);
 }
 
-function worstSentence({ row, score, workloads }: WorstCase, { hasBothBackends }: Layout): Html {
-  const { strategy, ratio, standing } = score;
-  const scope = workloads === 1 ? 'In its one workload' : `In its ${workloads} workloads`;
+function worstSentence(record: LabResult, { row, score, workloads }: WorstCase, { hasBothBackends }: Layout): Html {
+  const { strategy, ratio } = score;
+  const scope = `In its ${workloads} workloads`;
   if (score.row === row.fastest)
     return html`${scope}, the recommended strategy <b>${strategy} has the shortest time</b>.`;
 
   const { backend } = row.fastest.cell;
   const winner = row.scores.find((other) => other.row === row.fastest)?.strategy;
   const where = hasBothBackends ? `${BACKEND_TAGS[backend]}, ${row.name}` : row.name;
-  const doubt = standing !== 'slower' && ', whose lead is not clear';
+  const doubt = !isClearGain(record, speedupOf(record, row.fastest, score.row)) && ', whose lead is not clear';
   return html`${scope}, the recommended strategy <b>${strategy} takes at worst ${shortTimes(ratio)} as long as the fastest</b>, ${winner}${doubt}. <span class="small">(${where})</span>`;
 }

@@ -1,6 +1,7 @@
 /** The table of workloads by strategies with which a report opens. */
 import { isControl } from '../../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult, OverviewTable } from '../../results/format/schema.ts';
+import { ranksByTime } from '../../results/format/upgrade.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
 import { isOpenLoop } from '../../results/values/load.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
@@ -26,7 +27,7 @@ export interface Block {
 export interface WorstCase {
   readonly row: BoardRow;
   readonly score: Score;
-  /** On how many workloads the strategy was ranked. */
+  /** On how many workloads the strategy was ranked; at least two. */
   readonly workloads: number;
 }
 
@@ -49,6 +50,7 @@ const MAX_ROWS = 22;
 
 /** Returns `null` unless the run mainly compares several strategies on several workloads. */
 export function scoreboardOf(record: LabResult, summaries: readonly SectionSummary[]): Scoreboard | null {
+  if (!ranksByTime(record)) return null;
   // At a fixed load, a strategy buys latency with CPU time, so its time alone does not rank it.
   const closedLoops = summaries.filter((summary) => !isOpenLoop(summary));
   const rivalries = connected(workloadsOf(record, closedLoops), ({ cases }) => cases.map(({ cell }) => cell.subject));
@@ -146,8 +148,8 @@ function worstCase(record: LabResult, rows: readonly BoardRow[]): WorstCase | un
   const all = rows.flatMap((row) => row.scores.map((score) => ({ row, score })));
   const recommended = all.find(({ score }) => isChoice(record, score))?.score.strategy;
   const own = all.filter(({ score }) => score.strategy === recommended && score.standing !== 'invalid');
-  const worst = own.sort((a, b) => b.score.ratio - a.score.ratio).at(0);
-  return worst && { ...worst, workloads: own.length };
+  const [worst] = own.sort((a, b) => b.score.ratio - a.score.ratio);
+  return own.length > 1 ? { ...worst, workloads: own.length } : undefined;
 }
 
 /** Returns the rows of one-dimensional sweeps other than their first, middle and last. */

@@ -1,15 +1,17 @@
 /** How each strategy fares against the fastest on one workload. */
-import { shortTimes } from '../../io/quantity.ts';
+import { shortDuration } from '../../io/quantity.ts';
+import { hasWideInterval } from '../../results/caveats/noisy-value.ts';
 import { exclusionOf } from '../../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { withDetails } from '../../results/text/row-label.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
-import { isClearGain, MAX_TIE_RATIO, minGain, speedupOf } from '../../results/values/contest.ts';
+import { isClearGain, speedupOf } from '../../results/values/contest.ts';
 import { type Workload, type WorkloadCase, whyUnranked } from '../../results/values/workloads.ts';
+import { shadeOf } from './shades.ts';
 
-/** `best`: the fastest, or tied with it. `unclear`: too far behind for a tie, but too noisy to be called slower. */
-export type Standing = 'best' | 'slower' | 'unclear' | 'unranked' | 'invalid';
+/** `best`: the fastest, or close to it. */
+export type Standing = 'best' | 'slower' | 'unranked' | 'invalid';
 
 export interface Score {
   readonly row: WorkloadCase;
@@ -17,6 +19,9 @@ export interface Score {
   readonly standing: Standing;
   /** Its time divided by the fastest's; `NaN` for an invalid case. */
   readonly ratio: number;
+  /** Its time is noisy, or it is shaded as slower without being clearly so. */
+  readonly isUncertain: boolean;
+  /** Its time with any marks, or why it has none. */
   readonly text: string;
 }
 
@@ -39,13 +44,15 @@ export function strategyName(cell: Cell, { cases }: Workload): string {
 function against(record: LabResult, row: WorkloadCase, fastest: WorkloadCase): Omit<Score, 'row' | 'strategy'> {
   const exclusion = exclusionOf(row.cell, record);
   if (exclusion !== null || !row.perOpNs)
-    return { standing: 'invalid', ratio: Number.NaN, text: exclusion?.word ?? 'no result' };
+    return { standing: 'invalid', ratio: Number.NaN, isUncertain: false, text: exclusion?.word ?? 'no result' };
 
   const ratio = row.perOpNs / Number(fastest.perOpNs);
-  const text = shortTimes(ratio);
-  if (whyUnranked(row.cell, record) !== null) return { standing: 'unranked', ratio, text: `(${text})` };
-  if (row !== fastest && isClearGain(record, speedupOf(record, fastest, row)))
-    return { standing: 'slower', ratio, text };
-  const isTie = ratio <= Math.max(MAX_TIE_RATIO, minGain(record, row.cell));
-  return isTie ? { standing: 'best', ratio, text } : { standing: 'unclear', ratio, text: `~${text}` };
+  const time = shortDuration(row.perOpNs);
+  if (whyUnranked(row.cell, record) !== null)
+    return { standing: 'unranked', ratio, isUncertain: false, text: `(${time})` };
+
+  const standing = shadeOf(ratio) === 0 ? 'best' : 'slower';
+  const isNoisy = !row.cell.simulated && hasWideInterval(row);
+  const isUncertain = isNoisy || (standing === 'slower' && !isClearGain(record, speedupOf(record, fastest, row)));
+  return { standing, ratio, isUncertain, text: isUncertain ? `~${time}` : time };
 }

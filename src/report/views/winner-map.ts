@@ -1,5 +1,5 @@
 /** A section's rows of the scoreboard, for a page that opens without one. */
-import { percent, shortDuration } from '../../io/quantity.ts';
+import { percent } from '../../io/quantity.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
 import { workloadsOf } from '../../results/values/workloads.ts';
@@ -17,13 +17,12 @@ export default {
     const hasBothBackends = new Set(rows.map(({ fastest }) => fastest.cell.backend)).size > 1;
     const texts = rows.map(({ name, fastest, scores }) => [
       hasBothBackends ? `${name}, ${backendName(fastest.cell)}` : name,
-      shortDuration(Number(fastest.perOpNs)),
       ...strategies.map((strategy) => scoreText(scores.find((score) => score.strategy === strategy))),
     ]);
     return {
-      sentence: `Each time is relative to the winner of its row. A tie is within ${percent(MAX_TIE_RATIO - 1)} of the winner, and not clearly slower.`,
+      sentence: 'Each row is one workload. A time with ~ is noisy, or not clearly slower than the fastest.',
       chart: null,
-      table: { head: ['relative time (* fastest or tied)', 'fastest', ...strategies], rows: texts },
+      table: { head: [`time (* within ${percent(MAX_TIE_RATIO - 1)} of the fastest)`, ...strategies], rows: texts },
       isTable: true,
       repeatsMeasurements: true,
     };

@@ -62,4 +62,6 @@ export const overview = z.looseObject({
   /** The first is the headline. */
   findings: z.array(finding),
   choice: choice.optional(),
+  /** Whether time alone decides between the lab's strategies. Since 1.11. */
+  ranksByTime: z.boolean().optional(),
 });

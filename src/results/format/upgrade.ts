@@ -1,5 +1,5 @@
 /**
- * What `lab-result` stores about cases (1.3, 1.5), the request (1.4) and bars (1.11), inferred for older files. Only this module may go by
+ * What `lab-result` stores about cases (1.3, 1.5), the request (1.4) and the overview (1.11), inferred for older files. Only this module may go by
  * names, wording and the command line: it describes the labs of the versions that wrote those files, and never needs
  * to learn a new one.
  */
@@ -77,6 +77,10 @@ export function barsShowTimes({ barQuantity, barColumn, rows }: OverviewTable): 
     // A ratio of times and its speed lie on opposite sides of 1.
     return size > 0 && (Number(digits.replaceAll(',', '')) - 1) * (size - 1) < 0;
   });
+}
+
+export function ranksByTime({ overview, lab }: LabResult): boolean {
+  return overview?.ranksByTime ?? !['replication', 'waiting'].includes(lab.name);
 }
 
 export function inferNarrowingFlags({ command }: LabResult): string[] {
