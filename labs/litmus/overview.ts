@@ -10,8 +10,7 @@ export const overview: OverviewSpec = {
       notModelled: 'memory reordering',
       bars: 'none',
       text: reordered,
-      rows: (found) =>
-        found.record.subjects.map(({ name, title }) => ({ name: `${name}: ${title.toLowerCase()}`, subject: name })),
+      rows: (found) => found.record.subjects.map(({ name, title }) => ({ subject: name, detail: title.toLowerCase() })),
       columns: [
         { name: 'plain', section: 'plain' },
         { name: 'plain, Wasm', section: 'plain', backend: 'wasm' },

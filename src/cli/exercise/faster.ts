@@ -105,8 +105,8 @@ async function prepare(
 /** Like the grader, it shows progress only on a line that is redrawn. */
 function progressOf({ progress }: Output): RunProgress {
   return {
-    visit(done, total, _cell, _what, elapsedShare) {
-      if (progress.isRedrawn) progress.bar(done, total, 'measuring', elapsedShare);
+    visit(done, _total, _cell, _what, elapsedShare) {
+      if (progress.isRedrawn) progress.bar(done, 'measuring', elapsedShare);
     },
     trial() {},
   };

@@ -15,8 +15,8 @@ export function runProgress(output: Output, shares?: ExpectedDuration['shares'])
       barsNote(table, columns),
     ]);
   return {
-    visit(done, total, { id }, what, elapsedShare) {
-      progress.bar(done, total, progress.isRedrawn ? what : id, shares ? share : elapsedShare);
+    visit(done, _total, { id }, what, elapsedShare) {
+      progress.bar(done, progress.isRedrawn ? what : id, shares ? share : elapsedShare);
       share += shares?.get(id) ?? 0;
     },
     trial: ({ id }, { block, durationNs, ops }) => output.event('trial', { cell: id, block, durationNs, ops }),

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { counted } from '../../io/counted.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { cpuCountText } from '../../results/text/cpu-count.ts';
 import { machineIdentity } from '../machines.ts';
 
 export const digest = z.object({
@@ -23,7 +24,7 @@ export function digestOf({ lab, machine, startedAt, headline, complete, cells }:
   return {
     lab: lab.name,
     startedAt,
-    machine: [machine.label ?? machine.id, machine.cpu.model].filter((text) => text !== null).join(' · '),
+    machine: [machine.label, machine.cpu.model, cpuCountText(machine)].filter((text) => text !== null).join(' · '),
     identity: createHash('sha256').update(machineIdentity(machine, '')).digest('base64').slice(0, 12),
     headline,
     notes: [...(complete ? [] : ['interrupted']), ...(failed > 0 ? [counted(failed, 'broken cell')] : [])],

@@ -41,7 +41,7 @@ function renderIndex(folder: string, contents: Contents): string {
   const bad = contents.files.filter(({ run }) => run === null);
   const body = html`<header><p class="kicker">crosscore laboratory</p><h1>Reports</h1></header>
 <main data-compare="${commandLine('compare', 'FILES')}">
-${runs.length === 0 ? html`<p>No run yet: start one with <code>${commandLine('lab')}</code>.</p>` : renderRuns(folder, runs)}
+${runs.length === 0 ? html`<p>No run yet: start one with <code>${commandLine('lab')}</code>.</p>` : renderRuns(folder, withDistinctMachines(runs))}
 ${bad.length > 0 && html`<section><h2>Files that could not be read</h2><ul class="plain">${bad.map(({ path, problem }) => html`<li><code>${path}</code>: ${problem}</li>`)}</ul></section>`}
 </main>
 ${jsonScript(CONTENTS_ID, contents)}`;
@@ -53,6 +53,19 @@ interface Run {
   readonly path: string;
   readonly run: Digest;
   readonly isSuite: boolean;
+}
+
+/** Numbers the machines that have the same description, in the order of their first runs. */
+function withDistinctMachines(runs: readonly Run[]): Run[] {
+  const namesakes = new Map<string, Set<string>>();
+  for (const { run } of runs.toReversed())
+    namesakes.set(run.machine, (namesakes.get(run.machine) ?? new Set<string>()).add(run.identity));
+  return runs.map((entry) => {
+    const { machine, identity } = entry.run;
+    const identities = [...(namesakes.get(machine) ?? [])];
+    if (identities.length === 1) return entry;
+    return { ...entry, run: { ...entry.run, machine: `${machine} (machine ${identities.indexOf(identity) + 1})` } };
+  });
 }
 
 /** The filter and the marks need scripts, and are hidden without. */

@@ -37,8 +37,13 @@ const MIN_INDEPENDENT_UNIT_NS = 10_000;
 const CALIBRATED_WORK: readonly string[] = ['insideNs', 'outsideNs', 'thinkNs', 'unitNs', 'workNs', 'fastUs'];
 
 /** Whether a part of the case's time is the same on every machine. */
-export function hasCalibratedWork({ params }: Cell, { calibratedWork }: SectionPlan): boolean {
-  return (calibratedWork ?? CALIBRATED_WORK).some((name) => params[name] > 0);
+export function hasCalibratedWork({ params }: Cell, plan: SectionPlan): boolean {
+  return workParamsOf(plan).some((name) => params[name] > 0);
+}
+
+/** Returns the parameters that give a length of calibrated work. */
+export function workParamsOf({ calibratedWork }: SectionPlan): readonly string[] {
+  return calibratedWork ?? CALIBRATED_WORK;
 }
 
 /** Records never change. */

@@ -104,7 +104,7 @@ test('one swept parameter gives a curve that names the crossover, at the middle 
     'With critical section 0 ns to 50 ns, ttas is 1.5x to 1.7x as fast as futex; with critical section 10 µs to 100 µs, no row is clearly faster than futex',
   );
   expect(page).toContain('<figure id="s-curve-custom-curves">');
-  expect(page).toContain('as fast with critical section 0 ns as with critical section 100 µs');
+  expect(page).not.toContain('as fast with critical section');
 });
 
 test('two give a table of the winners', async () => {

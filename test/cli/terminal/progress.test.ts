@@ -48,7 +48,7 @@ describe('a bar', () => {
     const progress = new Progress({ isTTY: true, ...size, write } as NodeJS.WriteStream, stdout);
     onTestFinished(() => progress.end());
     progress.showBelow(() => ['head', 'row']);
-    progress.bar(1, 4, 'Locks: ticket, 2 threads, in WebAssembly');
+    progress.bar(1, 'Locks: ticket, 2 threads, in WebAssembly', 0.25);
     const lines = stripVTControlCharacters(written[0].replace(ERASE, '')).replaceAll('\r', '').split('\n');
     return { progress, stdout, written, lines };
   }
@@ -87,12 +87,18 @@ describe('a bar', () => {
     const { progress, written } = drawnIn({});
     progress.end();
     expect(written[1]).toBe(ERASE);
-    progress.bar(0, 4, 'Next');
+    progress.bar(0, 'Next', 0);
     expect(written.at(-1)).not.toContain('row');
   });
 
+  test('logs each tenth once, even if the estimate goes back', () => {
+    const { progress, written } = drawnIn({ isTTY: false });
+    for (const share of [0.31, 0.28, 0.33, 0.5]) progress.bar(2, 'case', share);
+    expect(written.map((line) => Number.parseInt(line, 10))).toEqual([25, 31, 50]);
+  });
+
   test('is one line in a log, and beside a pipe', () => {
-    const line = '1/4  Locks: ticket, 2 threads, in WebAssembly';
+    const line = '25 %  Locks: ticket, 2 threads, in WebAssembly';
     expect(drawnIn({ isTTY: false }).written).toEqual([`${line}\n`]);
     expect(drawnIn({}, true).lines).toEqual([line]);
   });

@@ -1,4 +1,5 @@
 /** What a swept parameter changes for one row. */
+import { planOf, workParamsOf } from '../../../results/format/upgrade.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
 import { paramRange, paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
@@ -12,6 +13,7 @@ import { beats } from './winners.ts';
 
 /**
  * Compares the smallest value at which the row is as fast as it gets with the value at which it is slowest.
+ * Returns nothing if that would only say that more work takes longer.
  *
  * @param otherAxis - a second swept parameter, which is constant along the curve.
  */
@@ -32,16 +34,23 @@ export function effectOf(
   // Without `required`, it is no contest between algorithms, and gives no advice.
   const { required: _, ...figure } = ratio;
 
+  const isClear = beats(found, best, slowest);
+  const undecided = undecidedOf(figure, cellsOf(found.record));
+  const hasLessWork = isWork(found, axis) && valueAt(best) < valueAt(slowest);
+  if (hasLessWork && (isClear || undecided)) return undefined;
+
   const [at, than] = [best, slowest].map((entry) => paramText(axis, valueAt(entry)));
   const fixed = otherAxis === null ? '' : ` (${paramText(otherAxis, valueAt(best, otherAxis))})`;
   const range = paramRange(axis, valueAt(ascending[0]), valueAt(ascending[ascending.length - 1]));
   const levelsOff = valueAt(best) > valueAt(slowest) && best !== ascending.at(-1);
   const effect = `${best.name} is ${statedValue(figure)} as fast with ${at} as with ${than}${fixed}`;
-  if (beats(found, best, slowest))
-    return { text: `${effect}${levelsOff ? '; larger values gain nothing clear' : ''}`, figure };
-  const undecided = undecidedOf(figure, cellsOf(found.record));
+  if (isClear) return { text: `${effect}${levelsOff ? '; larger values gain nothing clear' : ''}`, figure };
   const text = undecided
     ? `With ${at}${fixed}, ${best.name} ${undecidedPredicate(undecided, `with ${than}`)}`
     : `With ${range}, the speed of ${best.name} does not clearly change${fixed}`;
   return { text, figure };
+}
+
+function isWork({ record }: Findings, param: string): boolean {
+  return record.sections.some((section) => workParamsOf(planOf(section, record)).includes(param));
 }
