@@ -21,6 +21,23 @@ test('paired ratio: known answer, with the interval of the paired t-test on loga
   expect(2 - Math.log2(low)).toBeCloseTo(4.3027 / Math.sqrt(3), 3);
 });
 
+test('intervals of several levels and sizes in one process each have their own critical value', () => {
+  // The logarithms to base 2 have the mean 2, and the standard errors 1/√3 and 1.
+  const three = { sample: [[2], [4], [8]], error: 1 / Math.sqrt(3) };
+  const two = { sample: [[2], [8]], error: 1 };
+  for (const [{ sample, error }, level, t] of [
+    [three, 0.95, 4.3027],
+    [three, 0.99, 9.9248],
+    [two, 0.95, 12.7062],
+    [two, 0.9, 6.3138],
+    [three, 0.95, 4.3027],
+  ] as const) {
+    const ones = sample.map(() => [1]);
+    for (const { high } of [typicalValue(sample, { level }), pairedRatio(sample, ones, { level })])
+      expect((Math.log2(high) - 2) / error).toBeCloseTo(t, 3);
+  }
+});
+
 test('paired ratio: it is the quotient of the two typical values', () => {
   fc.assert(
     fc.property(pairedBlocks, (pairs) => {
