@@ -2,7 +2,7 @@
 import type { ChartSpec } from './view.ts';
 
 /** Fewer points show no shape. */
-const MIN_CURVE_POINTS = 3;
+export const MIN_CURVE_POINTS = 3;
 
 interface Scales {
   readonly y?: { readonly rows?: boolean };

@@ -13,7 +13,7 @@ import { buildViews } from './build-views.ts';
 import { pageScripts } from './chart-scripts.ts';
 import { type PageSource, renderDetails } from './facts.ts';
 import { renderFindings, renderHypotheses } from './findings.ts';
-import { firstChartOf } from './first-chart.ts';
+import { drawsSweepOf, firstChartOf } from './first-chart.ts';
 import { FirstMention, namedSubjects } from './first-mention.ts';
 import { FRAME_SHEET, type Part, renderFrame } from './frame.ts';
 import { headlineTable } from './headline-table.ts';
@@ -72,7 +72,8 @@ export async function renderReport(
   const chart = firstChartOf(record, main, summaries, views);
   // No table replaces a map of all pairs of CPUs, or the curve with which the page opens.
   const keepsChart = chart !== null && (above === null ? 'matrix' in chart.chart.options : showsShape(chart.chart));
-  const table = hasTables && !keepsChart ? headlineTable(record) : null;
+  const headline = hasTables && !keepsChart ? headlineTable(record) : null;
+  const table = headline !== null && drawsSweepOf(main, headline) ? null : headline;
   return { page, table, chart: table === null ? chart : null };
 }
 
