@@ -99,7 +99,7 @@ async function measure(
   const forecasts: { done: number; totalMs: number }[] = [];
   const progress: RunProgress = {
     ...quiet,
-    visit: (done, _total, _cell, _what, share) => void forecasts.push({ done, totalMs: nowMs / share }),
+    visit: (done, _cell, _what, share) => void forecasts.push({ done, totalMs: nowMs / share }),
   };
   const cells = rows.map(caseOf);
   const [headline, others] = [true, undefined].map((flag) => cells.filter((cell) => cell.hasExtraBlocks === flag));

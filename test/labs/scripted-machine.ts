@@ -74,7 +74,7 @@ export function scriptedRun(lab: LabSpec, script: Script = {}, options: Partial<
   const compiling = { step() {}, end() {} };
   const noiseFloor = null;
   const progress = {
-    visit(done: number, _total: number, { id }: { id: string }) {
+    visit(done: number, { id }: { id: string }) {
       visited = id;
       if (done >= visits) stop.abort();
     },

@@ -83,8 +83,8 @@ async function calibrate(args: Arguments): Promise<number> {
 }
 
 async function measureOnce(request: CalibrationRequest, output: Output, signal: AbortSignal): Promise<Cell[][]> {
-  const progress = {
-    visit: (done: number, total: number, cell: { id: string }) => output.progress.step(done, total, cell.id),
+  const progress: RunProgress = {
+    visit: (done, { id }, _what, share) => output.progress.bar(done, id, share),
     trial: () => {},
   };
   const cells = await measureCalibration(request, output.progress, progress, signal);

@@ -6,6 +6,7 @@ import { isJsonName } from '../../io/json.ts';
 import { writeWhole } from '../../io/write.ts';
 import { findLab } from '../../lab/find.ts';
 import { planLab } from '../../lab/measure/measure.ts';
+import type { RunProgress } from '../../lab/measure/run.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { simulatedMachine, USUAL } from '../../simulate/machine.ts';
 import { profileFrom } from '../../simulate/profile-from.ts';
@@ -29,8 +30,8 @@ export async function calibrateProfile(file: string): Promise<number> {
   writableFolder(dirname(path), 'profile');
   const stop = new AbortController();
   const output = new Output(false, stop);
-  const progress = {
-    visit: (done: number, total: number, { id }: { id: string }) => output.progress.step(done, total, id),
+  const progress: RunProgress = {
+    visit: (done, { id }, _what, share) => output.progress.bar(done, id, share),
     trial: () => {},
   };
   const records: LabResult[] = [];

@@ -105,7 +105,7 @@ async function prepare(
 /** Like the grader, it shows progress only on a line that is redrawn. */
 function progressOf({ progress }: Output): RunProgress {
   return {
-    visit(done, _total, _cell, _what, elapsedShare) {
+    visit(done, _cell, _what, elapsedShare) {
       if (progress.isRedrawn) progress.bar(done, 'measuring', elapsedShare);
     },
     trial() {},

@@ -15,7 +15,7 @@ export function runProgress(output: Output, shares?: ExpectedDuration['shares'])
       barsNote(table, columns),
     ]);
   return {
-    visit(done, _total, { id }, what, elapsedShare) {
+    visit(done, { id }, what, elapsedShare) {
       progress.bar(done, progress.isRedrawn ? what : id, shares ? share : elapsedShare);
       share += shares?.get(id) ?? 0;
     },

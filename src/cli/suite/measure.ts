@@ -71,7 +71,7 @@ function shortened(planned: PlannedLab): PlannedLab {
 function withinSuite(progress: RunProgress, at: number, labs: number): RunProgress {
   return {
     ...progress,
-    visit: (done, total, cell, what, share) => progress.visit(done, total, cell, what, (at + share) / labs),
+    visit: (done, cell, what, share) => progress.visit(done, cell, what, (at + share) / labs),
   };
 }
 

@@ -9,7 +9,7 @@ import { sum } from '../../stats/sum.ts';
 import type { RunProgress } from './run.ts';
 
 /** @param share - the elapsed share of the expected time. */
-type Step = (done: number, total: number, what: string, share: number) => void;
+type Step = (done: number, what: string, share: number) => void;
 
 /** From a run to the series: it waits for its turn, visits a cell, or has a result. */
 export type RunMessage<Result> =
@@ -22,7 +22,7 @@ export class Turn<Result> {
   /** Makes a measurement wait for its turn before each block, and report its visits to the series. */
   readonly progress: RunProgress = {
     block: () => this.wait(),
-    visit: (done, total, _cell, what, share) => this.step(done, total, what, share),
+    visit: (done, _cell, what, share) => this.step(done, what, share),
     trial: () => {},
   };
   readonly #stop: AbortController;
@@ -43,8 +43,8 @@ export class Turn<Result> {
     return typeof runs === 'number' ? runs : 1;
   }
 
-  step(done: number, total: number, what: string, share: number = done / total): void {
-    this.#send({ type: 'visit', step: [done, total, what, share] });
+  step(done: number, what: string, share: number): void {
+    this.#send({ type: 'visit', step: [done, what, share] });
   }
 
   /** Hands over the result and lets the process end. */
@@ -136,15 +136,10 @@ export async function takeTurns<Result>(
   const shares = runs.map(() => 0);
   for (const [i, args] of runs.entries()) {
     if (signal.aborted) break;
-    const step: Step = (done, total, what, share) => {
+    const step: Step = (done, what, share) => {
       visited[i] = done;
       shares[i] = share;
-      progress.step(
-        sum(visited),
-        total * runs.length,
-        `run ${i + 1} of ${runs.length}: ${what}`,
-        sum(shares) / runs.length,
-      );
+      progress.step(sum(visited), `run ${i + 1} of ${runs.length}: ${what}`, sum(shares) / runs.length);
     };
     const run = new RunProcess<Result>(entry, args, step, execPaths[i]);
     processes.push(run);

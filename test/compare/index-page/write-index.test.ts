@@ -138,3 +138,13 @@ test('pages of our own are replaced', async () => {
 test('an empty folder says how to begin', () => {
   expect(readFileSync(writeIndex(folder), 'utf8')).toContain('npm run lab');
 });
+
+test('machines are described without their ids, and numbered if they look alike', () => {
+  const record = sampleRecord();
+  const ids = ['0123456789ab', 'ba9876543210'];
+  for (const id of ids)
+    put(`ringbuf/${id[0]}.json`, JSON.stringify({ ...record, machine: { ...record.machine, label: null, id } }));
+  const text = readFileSync(writeIndex(folder), 'utf8');
+  for (const id of ids) expect(text).not.toContain(id);
+  expect(text.match(/machine \d(?=\)<\/option>)/g)).toEqual(['machine 1', 'machine 2']);
+});
