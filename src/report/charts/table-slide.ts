@@ -13,13 +13,26 @@ export interface TableSlide {
   readonly table: OverviewTable;
   readonly compared: Compared;
   readonly origin: string;
+  readonly shading?: Shading;
 }
+
+interface Shading {
+  /** By row and column, the n of the page's `--shade-n`. */
+  readonly shades: readonly (readonly (number | null)[])[];
+  /** Headings above neighbouring columns. */
+  readonly groups: readonly { readonly name: string; readonly span: number }[];
+  readonly keyTitle: string;
+  /** By shade. */
+  readonly keyLabels: readonly string[];
+}
+
+type Box = readonly [x: number, y: number, width: number, height: number];
 
 interface TextStyle {
   readonly sizePx: number;
   readonly colour: string;
   readonly weight?: 400 | 600;
-  readonly align?: 'left' | 'right';
+  readonly align?: 'left' | 'center' | 'right';
 }
 
 /** The horizontal layout of a table, in pixels. */
@@ -41,6 +54,9 @@ const MAX_ROW_PX = 112;
 const MIN_BAR_PX = 620;
 const MIN_TEXT_PX = 16;
 const MAX_TEXT_PX = 42;
+/** From this shade on, text has the colour of the paper. */
+const FIRST_DARK_SHADE = 5;
+const CELL_GAP_PX = 6;
 const LINE_HEIGHT = 1.25;
 /** The size of heads and details, relative to that of values. */
 const SMALL = 0.75;
@@ -61,7 +77,13 @@ export function drawTableSlide(slide: TableSlide): Buffer {
     const notesTop = HEIGHT - GAP_PX - notes.length * LINE_HEIGHT * FOOTNOTE.sizePx;
     writeLines(context, notes, notesTop, FOOTNOTE);
     const titleEnd = writeLines(context, [slide.table.title], causeEnd + GAP_PX, TITLE);
-    drawTable(context, slide, titleEnd + HEADS_PX, notesTop - GAP_PX);
+    const top = titleEnd + HEADS_PX;
+    if (slide.shading === undefined) {
+      drawTable(context, slide, top, notesTop - GAP_PX);
+      return;
+    }
+    drawShadedTable(context, slide, slide.shading, top, notesTop - HEADS_PX - GAP_PX / 2);
+    drawKey(context, slide.shading, notesTop - HEADS_PX);
   });
 }
 
@@ -99,6 +121,77 @@ function drawTable(context: Context, { table, compared }: TableSlide, top: numbe
       write(context, value, ends[at], y, { ...styleOf(cited.includes(at)), align: 'right' });
     if (bars.length > 0) drawBar(context, bars[line], barsLeft, y, sparePx - 1.5 * GAP_PX - labelPx, sizePx);
   }
+}
+
+/** The columns are equally wide, and their groups stand beside the title. */
+function drawShadedTable(
+  context: Context,
+  { table, compared }: TableSlide,
+  { shades, groups }: Shading,
+  top: number,
+  bottom: number,
+): void {
+  const { title, heads, rows } = table;
+  const rowPx = Math.min(MAX_ROW_PX, (bottom - top) / rows.length);
+  const style: TextStyle = { sizePx: Math.min(TITLE.sizePx, 0.6 * rowPx), colour: INK };
+  const namesPx =
+    GAP_PX + Math.max(widthOf(context, title, TITLE), ...rows.map(({ name }) => widthOf(context, name, style)));
+  const columnPx = (CONTENT_PX - namesPx) / heads.length;
+  const leftOf = (column: number): number => MARGIN_PX + namesPx + column * columnPx;
+  const head: TextStyle = { sizePx: 0.85 * style.sizePx, colour: INK, align: 'center' };
+
+  let first = 0;
+  for (const { name, span } of groups) {
+    write(context, name, leftOf(first + span / 2), top - 1.5 * HEADS_PX, { ...head, colour: MUTED }, span * columnPx);
+    context.fillStyle = GREY;
+    context.fillRect(leftOf(first) + CELL_GAP_PX, top - HEADS_PX, span * columnPx - 3 * CELL_GAP_PX, 2);
+    first += span;
+  }
+  for (const [at, name] of heads.entries())
+    write(context, name, leftOf(at + 0.5), top - HEADS_PX / 2, { ...head, weight: 600 }, columnPx - CELL_GAP_PX);
+
+  for (const [line, { name, values, cells }] of rows.entries()) {
+    const y = top + line * rowPx;
+    write(context, name, MARGIN_PX, y + (rowPx - CELL_GAP_PX) / 2, style);
+    for (const [at, value] of values.entries()) {
+      const box: Box = [leftOf(at), y, columnPx - CELL_GAP_PX, rowPx - CELL_GAP_PX];
+      drawCell(context, value, shades[line][at], box, style.sizePx);
+      if (compared.cells.includes(cells[at] ?? '')) drawOutline(context, box);
+    }
+  }
+}
+
+function drawKey(context: Context, { keyTitle, keyLabels }: Shading, top: number): void {
+  write(context, keyTitle, MARGIN_PX, top + GAP_PX / 2, FOOTNOTE);
+  let x = MARGIN_PX + widthOf(context, keyTitle, FOOTNOTE) + GAP_PX / 2;
+  for (const [shade, label] of keyLabels.entries()) {
+    const widthPx = widthOf(context, label, FOOTNOTE) + GAP_PX;
+    drawCell(context, label, shade, [x, top, widthPx, GAP_PX], FOOTNOTE.sizePx);
+    x += widthPx + CELL_GAP_PX;
+  }
+}
+
+function drawCell(context: Context, text: string, shade: number | null, box: Box, sizePx: number): void {
+  const [x, y, width, height] = box;
+  context.fillStyle = PAPER[shade === null ? '--paper' : `--shade-${shade}`];
+  context.fillRect(...box);
+  const colour = shade !== null && shade >= FIRST_DARK_SHADE ? PAPER['--paper'] : INK;
+  write(
+    context,
+    text,
+    x + width / 2,
+    y + height / 2,
+    { sizePx, colour, weight: shade === 0 ? 600 : 400, align: 'center' },
+    width,
+  );
+}
+
+/** The white line keeps the outline visible around a dark cell. */
+function drawOutline(context: Context, box: Box): void {
+  Object.assign(context, { strokeStyle: PAPER['--paper'], lineWidth: 2 * CELL_GAP_PX });
+  context.strokeRect(...box);
+  Object.assign(context, { strokeStyle: INK, lineWidth: CELL_GAP_PX });
+  context.strokeRect(...box);
 }
 
 function drawBar(context: Context, bar: TableBar, x: number, y: number, longestPx: number, sizePx: number): void {

@@ -4,6 +4,9 @@ import type { Finding, LabResult, OverviewTable } from '../../results/format/sch
 import { shownTable } from '../../results/values/overview-table.ts';
 import { comparedBy } from '../charts/table-bars.ts';
 import type { TableSlide } from '../charts/table-slide.ts';
+import { boardNotes, SHADES_TITLE, shadeLabels } from '../scoreboard/key.ts';
+import type { Scoreboard } from '../scoreboard/scoreboard.ts';
+import { shadeOfScore } from '../scoreboard/scores.ts';
 import { slideOrigin } from './first-chart.ts';
 import { leadOf } from './lead.ts';
 
@@ -11,7 +14,7 @@ import { leadOf } from './lead.ts';
 const MAX_ROWS = 12;
 
 /** Returns `null` if no table has the headline's cases. */
-export function headlineTable(record: LabResult): TableSlide | null {
+export function headlineTable(record: LabResult, board: Scoreboard | null): TableSlide | null {
   const { tables = [], findings = [], choice } = record.overview ?? {};
   const finding = findings.at(0);
   const compared = finding
@@ -25,9 +28,32 @@ export function headlineTable(record: LabResult): TableSlide | null {
   return {
     headline: leadOf(record).sentence,
     cause: finding?.cause ?? '',
-    table: shortened(table, compared.cells),
+    ...(board?.table === at ? shadedTable(record, table, board) : { table: shortened(table, compared.cells) }),
     compared,
     origin: slideOrigin(record),
+  };
+}
+
+/** Returns the table as the page shows it, with a row for each workload. */
+function shadedTable(
+  record: LabResult,
+  { title }: OverviewTable,
+  board: Scoreboard,
+): Pick<TableSlide, 'table' | 'shading'> {
+  const [{ strategies, groups = [], rows: workloads }] = board.blocks;
+  const grid = workloads.map(({ scores }) =>
+    strategies.map((name) => scores.find(({ strategy }) => strategy === name)),
+  );
+  const rows = grid.map((scores, at) => ({
+    name: workloads[at].name,
+    size: 0,
+    values: scores.map((score) => score?.text ?? ''),
+    cells: scores.map((score) => score?.row.cell.id ?? null),
+  }));
+  const shades = grid.map((scores) => scores.map((score) => (score ? shadeOfScore(score) : null)));
+  return {
+    table: { title, heads: [...strategies], rows, notes: boardNotes(record, board), bars: 'none', barColumn: 0 },
+    shading: { shades, groups, keyTitle: SHADES_TITLE, keyLabels: shadeLabels(board) },
   };
 }
 

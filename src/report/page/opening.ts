@@ -79,12 +79,12 @@ function renderFirstTables(
 ): Html {
   const chart = main !== null && renderMain(main, record, first);
   const { opening, repeated } = tablePlaces(record, board);
-  const tables = opening.map((at) => renderOverviewTable(record, at, first));
-  if (board !== null) {
+  const tables = opening.map((at) => renderOverviewTable(record, at, first, board));
+  if (board !== null && board.table === undefined) {
     // The first table must have the headline's figures.
     const hasHeadline = headlineCases(record).every((id) => board.cases.has(id));
     const findings = repeated.map((at) => renderTableFindings(record, at, first));
-    tables.splice(hasHeadline ? 0 : 1, 0, html`${renderScoreboard(record, board)}${findings}`);
+    tables.splice(hasHeadline ? 0 : 1, 0, html`${renderScoreboard(record, board, first)}${findings}`);
   }
   const hasOwnCode = record.overview?.choice === undefined && lead.answer?.code !== undefined;
   return html`${chart}${tables}${(!isDecided(record) || hasOwnCode) && renderEvidence(record, lead, null, first)}`;

@@ -11,6 +11,7 @@ import { type Compared, comparedBy, type TableBar, tableBars } from '../charts/t
 import { hasTable, type Scoreboard } from '../scoreboard/scoreboard.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
+import { renderScoreboard } from './scoreboard.ts';
 import { folded, scrolling } from './section.ts';
 import { renderTableSources } from './sources.ts';
 
@@ -27,9 +28,14 @@ export function renderHeadlineCause(record: LabResult, first: FirstMention): Con
   return headline !== undefined && html`<p>${first.unsaid(headline.cause ?? '')} ${interval(headline, record)}</p>`;
 }
 
-/** A table with the findings that rest on it, other than the headline. */
-export function renderOverviewTable(record: LabResult, at: number, first: FirstMention): Html {
-  const table = renderTableAt(record, at, first);
+/** A table with the findings that rest on it, other than the headline. @param board - it replaces the table that it shows. */
+export function renderOverviewTable(
+  record: LabResult,
+  at: number,
+  first: FirstMention,
+  board: Scoreboard | null = null,
+): Html {
+  const table = board?.table === at ? renderScoreboard(record, board, first) : renderTableAt(record, at, first);
   return html`${table}${renderTableFindings(record, at, first)}${renderTableSources(record, shownTable(record, at), first)}`;
 }
 
@@ -70,20 +76,29 @@ export function tablePlaces({ overview, lab }: LabResult, board: Scoreboard | nu
   const illustrates = (at: number): boolean =>
     at === choice?.table ||
     (findings.some(({ table }) => table === at) && tables[at].heads.length <= MAX_BAR_CHART_COLUMNS);
-  const repeated = all.filter((at) => board !== null && hasTable(board, tables[at]) && !illustrates(at));
+  const onBoard = all.filter((at) => board !== null && hasTable(board, tables[at]) && !illustrates(at));
+  // A lab that declares the scoreboard does not repeat it, so its other tables of these cases explain the times.
+  const declared = board?.table === undefined ? [] : [board.table, ...onBoard];
+  const repeated = onBoard.filter((at) => !declared.includes(at));
   // The tables of a scenario's functions show the same trials.
-  const leading = new Set([findings.at(0)?.table ?? 0, 0, ...(lab.name === SCENARIO_LAB ? all : [])]);
+  const leading = new Set([findings.at(0)?.table ?? 0, 0, ...declared, ...(lab.name === SCENARIO_LAB ? all : [])]);
   const opening = [...leading].filter((at) => !repeated.includes(at));
   const conditions = all.filter((at) => ![...opening, ...repeated, choice?.table].includes(at));
   return { opening, conditions, repeated };
 }
 
 /** The choice, after its table unless the page has opened with that. */
-export function choicePart(record: LabResult, { opening }: TablePlaces, first: FirstMention): Part {
+export function choicePart(
+  record: LabResult,
+  { opening }: TablePlaces,
+  board: Scoreboard | null,
+  first: FirstMention,
+): Part {
   const at = record.overview?.choice?.table;
   const content = at !== undefined && [
     !opening.includes(at) && renderOverviewTable(record, at, first),
     renderChoice(record, first),
+    board?.ofChoice && renderScoreboard(record, board.ofChoice, first),
   ];
   return { id: 'choice', title: 'What to use', content };
 }

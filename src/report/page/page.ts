@@ -53,9 +53,9 @@ export async function renderReport(
   const isChoiceFirst = places.opening.some((at) => at === record.overview?.choice?.table);
   const parts: Part[] = [
     // The choice follows its table, which may be one of the opening's.
-    ...(isChoiceFirst ? [choicePart(record, places, first)] : []),
+    ...(isChoiceFirst ? [choicePart(record, places, board, first)] : []),
     { id: 'traffic', title: 'Cache lines as messages', content: renderMessages(record, hasTables, first) },
-    ...(hasTables && !isChoiceFirst ? [choicePart(record, places, first)] : []),
+    ...(hasTables && !isChoiceFirst ? [choicePart(record, places, board, first)] : []),
     ...(hasTables ? [conditionsPart(record, places, first)] : []),
     ...sectionParts(record, summaries, views, above, first, board),
     { id: 'findings', title: 'More findings', ...renderFindings(record, lead, first) },
@@ -72,7 +72,7 @@ export async function renderReport(
   const chart = firstChartOf(record, main, summaries, views);
   // No table replaces a map of all pairs of CPUs, or the curve with which the page opens.
   const keepsChart = chart !== null && (above === null ? 'matrix' in chart.chart.options : showsShape(chart.chart));
-  const headline = hasTables && !keepsChart ? headlineTable(record) : null;
+  const headline = hasTables && !keepsChart ? headlineTable(record, board) : null;
   const table = headline !== null && drawsSweepOf(main, headline) ? null : headline;
   return { page, table, chart: table === null ? chart : null };
 }

@@ -5,23 +5,11 @@ import { ranksByTime } from '../../results/format/upgrade.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
 import { isOpenLoop } from '../../results/values/load.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
-import { connected, type Workload, type WorkloadCase, workloadsOf } from '../../results/values/workloads.ts';
+import { connected, type Workload, workloadsOf } from '../../results/values/workloads.ts';
+import type { Block, BoardRow } from './block.ts';
+import { declaredBlock } from './declared-block.ts';
 import { type Score, scoresOf, strategyName } from './scores.ts';
 import { workloadNames } from './workload-names.ts';
-
-export interface BoardRow {
-  readonly name: string;
-  readonly fastest: WorkloadCase;
-  readonly scores: readonly Score[];
-}
-
-/** Strategies that never meet, such as stacks and maps, are in separate blocks. */
-export interface Block {
-  /** What all its workloads have in common. */
-  readonly shared: readonly string[];
-  readonly strategies: readonly string[];
-  readonly rows: readonly BoardRow[];
-}
 
 /** The workload on which the recommended strategy is furthest behind. */
 export interface WorstCase {
@@ -29,6 +17,8 @@ export interface WorstCase {
   readonly score: Score;
   /** On how many workloads the strategy was ranked; at least two. */
   readonly workloads: number;
+  /** All of them called it from JavaScript, whose overhead hides part of a difference. */
+  readonly isFromJs: boolean;
 }
 
 export interface Scoreboard {
@@ -36,8 +26,12 @@ export interface Scoreboard {
   readonly worst: WorstCase | undefined;
   /** How many points of long sweeps are left to their charts. */
   readonly omitted: number;
-  /** The ids of the cases that it shows. */
+  /** The ids of the cases that it shows, with those of `ofChoice`. */
   readonly cases: ReadonlySet<string>;
+  /** The index of the overview's table that it shows, if the lab declares one. */
+  readonly table?: number;
+  /** The workloads of a recommended strategy that the declared table lacks. */
+  readonly ofChoice?: Scoreboard | undefined;
 }
 
 const MIN_WORKLOADS = 3;
@@ -53,10 +47,38 @@ export function scoreboardOf(record: LabResult, summaries: readonly SectionSumma
   if (!ranksByTime(record)) return null;
   // At a fixed load, a strategy buys latency with CPU time, so its time alone does not rank it.
   const closedLoops = summaries.filter((summary) => !isOpenLoop(summary));
-  const rivalries = connected(workloadsOf(record, closedLoops), ({ cases }) => cases.map(({ cell }) => cell.subject));
-  const groups = rivalries.filter(({ length }) => length > 1);
-  if (!isWorthShowing(record, groups)) return null;
+  const workloads = workloadsOf(record, closedLoops);
+  const declared = declaredBoard(record, summaries, workloads);
+  if (declared !== undefined) return declared;
 
+  const rivalries = connected(workloads, ({ cases }) => cases.map(({ cell }) => cell.subject));
+  const groups = rivalries.filter(({ length }) => length > 1);
+  return isWorthShowing(record, groups) ? boardOf(record, groups) : null;
+}
+
+function declaredBoard(
+  record: LabResult,
+  summaries: readonly SectionSummary[],
+  workloads: readonly Workload[],
+): Scoreboard | undefined {
+  const { tables = [], choice } = record.overview ?? {};
+  const table = tables.findIndex(({ shaded }) => shaded);
+  const block = table < 0 ? undefined : declaredBlock(record, tables[table], summaries, workloads);
+  if (block === undefined) return undefined;
+
+  const shown = new Set(scoresIn([block]).map(({ row }) => row.cell.id));
+  const recommended = record.cells.find(({ id }) => id === choice?.cell)?.subject;
+  const { inTable = [], others = [] } = Object.groupBy(
+    workloads.filter(({ cases }) => cases.some(({ cell }) => cell.subject === recommended)),
+    ({ cases }) => (cases.some(({ cell }) => shown.has(cell.id)) ? 'inTable' : 'others'),
+  );
+  // If the declared table has the recommended strategy, it already shows how that fares.
+  const ofChoice = inTable.length === 0 && others.length >= MIN_WORKLOADS ? boardOf(record, [others]) : undefined;
+  const cases = new Set([...shown, ...(ofChoice?.cases ?? [])]);
+  return { blocks: [block], worst: undefined, omitted: 0, cases, table, ofChoice };
+}
+
+function boardOf(record: LabResult, groups: readonly (readonly Workload[])[]): Scoreboard {
   const hasHeadline = (group: readonly Workload[]): boolean => group.some((workload) => isOfHeadline(record, workload));
   const whole = movedFirst(groups, hasHeadline).map((group) => blockOf(record, group));
   const rows = whole.flatMap((block) => block.rows);
@@ -149,7 +171,8 @@ function worstCase(record: LabResult, rows: readonly BoardRow[]): WorstCase | un
   const recommended = all.find(({ score }) => isChoice(record, score))?.score.strategy;
   const own = all.filter(({ score }) => score.strategy === recommended && score.standing !== 'invalid');
   const [worst] = own.sort((a, b) => b.score.ratio - a.score.ratio);
-  return own.length > 1 ? { ...worst, workloads: own.length } : undefined;
+  const isFromJs = own.every(({ score: { row } }) => row.cell.backend === 'js' && !row.cell.simulated);
+  return own.length > 1 ? { ...worst, workloads: own.length, isFromJs } : undefined;
 }
 
 /** Returns the rows of one-dimensional sweeps other than their first, middle and last. */

@@ -33,6 +33,11 @@ export function scoresOf(record: LabResult, workload: Workload): Score[] {
   }));
 }
 
+/** Returns the cell's shade, or `null` if its case is not ranked. */
+export function shadeOfScore({ standing, ratio }: Score): number | null {
+  return standing === 'best' || standing === 'slower' ? shadeOf(ratio) : null;
+}
+
 /** A further case of one algorithm is named by the tunables in which it differs from the first. */
 export function strategyName(cell: Cell, { cases }: Workload): string {
   const usual = cases.find((other) => other.cell.subject === cell.subject)?.cell.params;

@@ -1,4 +1,4 @@
-/** A table of a lab's one screen. Where it is too wide, it loses its bars, then its details, and then continues in a second table. */
+/** A table of a lab's one screen. Where it is too wide, it loses its bars and its details, wraps its heads, and then continues in a second table. */
 import { styleText } from 'node:util';
 import { table, tableWidth } from '../../io/table.ts';
 import { padWidth, printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
@@ -10,13 +10,15 @@ const GAP = '  ';
 const MIN_BAR = 4;
 const MAX_BAR = 20;
 const MIN_NAME = 12;
+const MAX_HEAD_LINES = 3;
 /** A title that is wider than the names by more than this gets a line of its own, so that the values stay near their names. */
 const MAX_TITLE_OVERHANG = 30;
 
 export function renderOverviewTable(overview: OverviewTable, options: TableOptions): string {
-  const { heads, rows, barColumn } = overview;
+  const { rows, barColumn } = overview;
   const { columns, colour } = options;
-  const values = [heads, ...rows.map((row) => row.values)];
+  const heads = headLines(overview, columns);
+  const values = [...heads, ...rows.map((row) => row.values)];
   const room = roomBesideValues(overview, columns);
   if (isSplit(overview, room))
     return halves(overview)
@@ -30,9 +32,11 @@ export function renderOverviewTable(overview: OverviewTable, options: TableOptio
   const hasLeadingBars = bars.length > 0 && barColumn === 0;
   const hasInnerBars = bars.length > 0 && barColumn > 0;
   const starts = names.map((name, at) => (hasLeadingBars ? padWidth(name, nameWidth, 'left') + GAP + bars[at] : name));
-  const cells = values.map((row, at) => (hasInnerBars ? row.toSpliced(barColumn + 1, 0, bars[at - 1] ?? '') : row));
+  const cells = values.map((row, at) =>
+    hasInnerBars ? row.toSpliced(barColumn + 1, 0, bars[at - heads.length] ?? '') : row,
+  );
   const align = cells[0].map((_, at) => (hasInnerBars && at === barColumn + 1 ? 'left' : 'right'));
-  const [headText, ...texts] = table(cells, { align });
+  const texts = table(cells, { align });
 
   const title = printable(overview.title);
   const startRoom = columns - tableWidth(cells) - GAP.length;
@@ -43,8 +47,12 @@ export function renderOverviewTable(overview: OverviewTable, options: TableOptio
     rowLines(start, GAP + end, width, columns)
       .join('\n')
       .trimEnd();
-  const head = [...(isInline ? [] : wrapWidth(title, columns)), line(corner, headText)].filter(Boolean).join('\n');
-  const body = texts.map((text, at) => line(starts[at], text));
+  const headTexts = heads.map((_, at) => line(at === heads.length - 1 ? corner : '', texts[at]));
+  const head = [...(isInline ? [] : wrapWidth(title, columns)), ...headTexts].filter(Boolean).join('\n');
+  const body = rows.flatMap(({ group }, at) => [
+    ...(group !== undefined && group !== rows[at - 1]?.group ? wrapWidth(printable(group), columns) : []),
+    line(starts[at], texts[heads.length + at]),
+  ]);
   return [colour ? styleText('bold', head, { validateStream: false }) : head, ...body].join('\n');
 }
 
@@ -58,8 +66,33 @@ export function barsNote(overview: OverviewTable, columns: number): string {
   return barsOf(overview, columns).length > 0 ? barScaleSentence(barScale(overview)) : '';
 }
 
-function roomBesideValues({ heads, rows }: OverviewTable, columns: number): number {
-  return columns - tableWidth([heads, ...rows.map((row) => row.values)]) - GAP.length;
+function roomBesideValues(
+  overview: OverviewTable,
+  columns: number,
+  heads: readonly string[][] = headLines(overview, columns),
+): number {
+  return columns - tableWidth([...heads, ...overview.rows.map((row) => row.values)]) - GAP.length;
+}
+
+/** Returns the heads on the fewest lines that leave room for the names, or on one line if no wrapping does. */
+function headLines(overview: OverviewTable, columns: number): string[][] {
+  const nameWidth = Math.max(MIN_NAME, maxWidth(namesOf(overview, 0)));
+  for (let count = 1; count <= MAX_HEAD_LINES; count++) {
+    const wrapped = overview.heads.map((head) => wrapHead(head, count));
+    const lines = Array.from({ length: count }, (_, at) => wrapped.map((parts) => parts.at(at - count) ?? ''));
+    if (roomBesideValues(overview, columns, lines) >= nameWidth) return lines;
+  }
+  return [overview.heads];
+}
+
+/** Makes a head as narrow as it can be on so many lines, without breaking a word. */
+function wrapHead(head: string, maxLines: number): string[] {
+  const text = printable(head);
+  for (let width = maxWidth(text.split(' ')); width < textWidth(text); width++) {
+    const lines = wrapWidth(text, width);
+    if (lines.length <= maxLines) return lines;
+  }
+  return [text];
 }
 
 function isSplit({ heads }: OverviewTable, room: number): boolean {

@@ -8,6 +8,8 @@ const row = z.looseObject({
   name: z.string(),
   /** What sets it apart from the other rows: `spins, FIFO`. */
   detail: z.string().optional(),
+  /** The heading that it shares with its neighbours: `FIFO`. Since 1.11. */
+  group: z.string().optional(),
   /** Its speed in `barColumn`, in a unit that only the rows of one table share; 0 without one. */
   size: z.number().nonnegative(),
   /** A text for each column. */
@@ -35,6 +37,8 @@ const table = z.looseObject({
   countColumn: index.optional(),
   /** The file's `traffic` has counts for its rows. They are shown only for rings. */
   countsTransfers: z.literal(true).optional(),
+  /** Its rows are strategies and its columns workloads, so the report shades it. Since 1.11. */
+  shaded: z.literal(true).optional(),
 });
 
 /** A ratio of two values that the tables show. */

@@ -24,12 +24,17 @@ export function workloadsOf(record: LabResult, summaries: readonly SectionSummar
   const groups = summaries.filter((summary) => !countsOutcomes(summary)).flatMap((summary) => byWork(record, summary));
   return connected(groups, joiningKeys).flatMap((overlapping) => {
     const cases = [...Map.groupBy(overlapping.flat(), ({ cell }) => cell).values()].map(([first]) => first);
-    const ranked = cases
-      .filter(({ cell, perOpNs }) => perOpNs && isRankable(cell, record) && whyUnranked(cell, record) === null)
-      .sort((a, b) => Number(a.perOpNs) - Number(b.perOpNs));
-    const strategies = new Set(cases.map(({ cell }) => cell.subject));
-    return strategies.size > 1 && ranked.length > 0 ? { cases, ranked } : [];
+    return workloadOf(record, cases) ?? [];
   });
+}
+
+/** Ranks cases that did the same work. Returns nothing unless they have several strategies, of which one may win. */
+export function workloadOf(record: LabResult, cases: readonly WorkloadCase[]): Workload | undefined {
+  const ranked = cases
+    .filter(({ cell, perOpNs }) => perOpNs && isRankable(cell, record) && whyUnranked(cell, record) === null)
+    .sort((a, b) => Number(a.perOpNs) - Number(b.perOpNs));
+  const strategies = new Set(cases.map(({ cell }) => cell.subject));
+  return strategies.size > 1 && ranked.length > 0 ? { cases, ranked } : undefined;
 }
 
 /** Returns a predicate that says why a case with a valid time cannot win, or `null` if it can. */

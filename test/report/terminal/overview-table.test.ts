@@ -23,3 +23,22 @@ test('the caption gives the direction and the scale only if bars are drawn', () 
   expect(renderOverviewTable(latency, { columns: 24, colour: false })).not.toContain('█');
   expect(overviewCaption(latency, 24)).toBe('');
 });
+
+test('long heads wrap so that the table stays whole, and each group has one heading', () => {
+  const row = { size: 1, values: ['1 ns', '2 ns'], cells: [null, null] };
+  const rows = [
+    { ...row, name: 'tas', group: 'unfair and spinning' },
+    { ...row, name: 'ticket', group: 'FIFO' },
+    { ...row, name: 'mcs', group: 'FIFO' },
+  ];
+  const table: OverviewTable = { ...latency, bars: 'none', heads: ['alone', 'long critical section'], rows };
+  expect(renderOverviewTable(table, { columns: 36, colour: false }).split('\n')).toEqual([
+    '                 long critical',
+    'Latency   alone        section',
+    'unfair and spinning',
+    '  tas      1 ns           2 ns',
+    'FIFO',
+    '  ticket   1 ns           2 ns',
+    '  mcs      1 ns           2 ns',
+  ]);
+});

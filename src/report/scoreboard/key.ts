@@ -1,0 +1,44 @@
+/** The key below the scoreboard, on the page and on the slide. */
+import { counted } from '../../io/counted.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
+import { noisyNote } from '../../results/caveats/noisy-value.ts';
+import type { LabResult } from '../../results/format/schema.ts';
+import { sumsThreads } from '../../results/values/thread-shares.ts';
+import { whyUnranked } from '../../results/values/workloads.ts';
+import { type Scoreboard, scoresIn } from './scoreboard.ts';
+import { SHADE_LABELS, shadeOf } from './shades.ts';
+
+export const SHADES_TITLE = 'Time against the row’s fastest:';
+
+/** Returns the label of each shade, up to the darkest that occurs. */
+export function shadeLabels({ blocks }: Scoreboard): string[] {
+  const darkest = Math.max(...scoresIn(blocks).map(({ ratio }) => shadeOf(ratio)));
+  return SHADE_LABELS.slice(0, darkest + 1);
+}
+
+/** Returns the sentences that explain the values and their marks. */
+export function boardNotes(record: LabResult, board: Scoreboard): string[] {
+  const { blocks, omitted } = board;
+  const scores = scoresIn(blocks);
+  const unranked = scores
+    .filter(({ standing }) => standing === 'unranked')
+    .map(({ strategy, row }) => `${strategy} ${whyUnranked(row.cell, record)}`);
+  const hasGaps = blocks.some(({ rows, strategies }) => rows.some((row) => row.scores.length < strategies.length));
+  const doubt = isSimulated(record) ? 'Within the simulation’s error of the fastest' : 'Noisy, or not clearly slower';
+  const notes = [
+    ...valueNotes(record, board),
+    scores.some(({ isUncertain }) => isUncertain) && `~\u00a0${doubt}.`,
+    unranked.length > 0 && `In parentheses, not ranked: ${[...new Set(unranked)].join('; ')}.`,
+    hasGaps && 'Blank: not measured.',
+    omitted > 0 && `The sections have ${counted(omitted, 'more workload')}.`,
+  ];
+  return notes.filter((note) => note !== false);
+}
+
+function valueNotes(record: LabResult, { blocks, table }: Scoreboard): string[] {
+  const declared = table === undefined ? undefined : record.overview?.tables[table];
+  // The scoreboard has its own note on noisy values.
+  if (declared) return [declared.caption ?? [], declared.notes].flat().filter((note) => note !== noisyNote(record));
+  const hasThroughput = scoresIn(blocks).some(({ row }) => sumsThreads(row.cell));
+  return hasThroughput ? ['A throughput is shown as time ÷ all threads’ operations.'] : [];
+}
