@@ -15,7 +15,7 @@ test('runs measure one at a time and all reach a block before any begins the nex
   const ended = await takeTurns<Told>(
     ENTRY,
     ['a', 'broken', 'b'].map((name) => [name]),
-    { step: (_, total, what) => void seen.push(`${total} ${what}`) },
+    { step: (_, what) => void seen.push(what) },
     createRandom(1),
     new AbortController().signal,
   );
@@ -25,7 +25,7 @@ test('runs measure one at a time and all reach a block before any begins the nex
     ['b', 0],
   ]);
   expect(ended[1].stderr).toContain('out of cheese');
-  expect(seen).toContain('9 run 3 of 3: b');
+  expect(seen).toContain('run 3 of 3: b');
   const blocks = ended.flatMap(({ result }) =>
     (result?.blocks ?? []).map(([from, to], block) => ({ from, to, block })),
   );

@@ -6,6 +6,7 @@ import { commandLine } from '../../io/command-line.ts';
 import { CalibrationFailed } from '../../lab/calibration/calibration.ts';
 import { measureCalibration } from '../../lab/calibration/measure.ts';
 import { compilePlan } from '../../lab/measure/compile-plan.ts';
+import type { RunProgress } from '../../lab/measure/run.ts';
 import { sampleOtherLoad } from '../../machine/environment/other-load.ts';
 import { machineWarnings } from '../../machine/environment/warnings.ts';
 import { describeEnvironment, takeSnapshot, withOtherLoad } from '../../machine/environment.ts';

@@ -12,8 +12,8 @@ test('the time left follows the share of the finished steps, and not the time of
   progress.end();
   clock.mockReturnValue(70_000);
   progress.step(10, 20, 'even');
-  progress.step(12, 20, 'uneven', '', 0.25);
-  expect(lines).toEqual(['10/20, about 10 s left  even\n', '12/20, about 30 s left  uneven\n']);
+  progress.bar(12, 'uneven', 0.25);
+  expect(lines).toEqual(['10/20, about 10 s left  even\n', '25 %, about 30 s left  uneven\n']);
 });
 
 test('a pause of the process does not lengthen the time left', () => {
