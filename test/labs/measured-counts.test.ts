@@ -71,7 +71,7 @@ test.for(['quick', 'default'] as const)(
     const { text, tables } = locks({ effort });
     expect(tables[0].rows.map(({ name }) => name)).toEqual(['ticket', 'mcs', 'tas', 'ttas', 'ttas-backoff', 'futex']);
     expect(text).toMatch(/ttas-backoff \+ backs off [█▌]+ 25 ns 1\.0 %/);
-    expect(text).toMatch(/ticket FIFO order, spins, naps ▌ 500 µs 90 %/);
+    expect(text).toMatch(/ticket FIFO order, spins, naps █+ 500 µs 90 %/);
     expect(text).toContain('ticket takes 5,000x as long as tas');
     expect(text).toContain('backoff makes ttas 4.0x as fast. The lock changes hands less often');
   },

@@ -18,7 +18,7 @@ function runWith(disseminationNs: number) {
     name === 'dissemination' ? disseminationNs : 400,
   );
   const [summary] = summarize(record);
-  const at = tables.findIndex(({ rows }) => rows.some(({ name }) => name === 'dissemination'));
+  const at = tables.findLastIndex(({ rows }) => rows.some(({ name }) => name === 'dissemination'));
   const ranking = rankingOf(record.advice![0], record, [summary])!;
   const charts = [strategies.build(record, summary.section, summary).chart!, rankingChart(ranking, record).chart];
   const first = new FirstMention([]);

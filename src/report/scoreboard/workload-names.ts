@@ -2,7 +2,7 @@
 import { counted } from '../../io/counted.ts';
 import { requestedNode } from '../../results/caveats/placement-doubts.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
-import { paramText } from '../../results/text/param-text.ts';
+import { hasUnit, isCount, paramText } from '../../results/text/param-text.ts';
 import { bracketed, partsOf } from '../../results/text/row-label.ts';
 import { workloadPhrases } from '../../results/text/workload-text.ts';
 import { threadsOf } from '../../results/values/case-roles.ts';
@@ -23,20 +23,31 @@ export function workloadNames(record: LabResult, workloads: readonly Workload[])
   const loops = workloads.map(loopOf);
   const isUsual = (loop: string): boolean =>
     loops.filter((other) => other === loop).length > MIN_USUAL_SHARE * loops.length;
-  const described = workloads.map((workload, at) => [
+  let phrases = workloads.map((workload, at) => [
     ...(isUsual(loops[at]) ? [] : [loops[at]]),
     ...commonTo(cellsIn(workload).map((cell) => threadsText(cell, record))),
     ...workText(cellsIn(workload)),
   ]);
 
-  const keys = workloads.map((workload, at) => `${cellsIn(workload)[0].backend} ${described[at]}`);
-  const phrases = workloads.map((workload, at) => {
-    const ofNamesakes = commonTo(workloads.filter((_, other) => keys[other] === keys[at]).map(settingsOf));
-    return [...described[at], ...settingsOf(workload).filter((setting) => !ofNamesakes.includes(setting))];
-  });
+  // Namesakes get the most readable difference. A parameter without a unit may only number a variant, so it comes last.
+  for (const traitsOf of [settingsOf, sweptValuesOf, sectionTitleOf, allParamsOf])
+    phrases = distinguish(workloads, phrases, traitsOf);
   const shared = commonTo(phrases);
   const names = phrases.map((own) => own.filter((phrase) => !shared.includes(phrase)).join(', '));
   return names.includes('') ? { shared: [], names: phrases.map((own) => own.join(', ')) } : { shared, names };
+}
+
+/** Adds to each workload's phrases the traits in which it differs from its namesakes. */
+function distinguish(
+  workloads: readonly Workload[],
+  phrases: readonly string[][],
+  traitsOf: (workload: Workload) => string[],
+): string[][] {
+  const keys = workloads.map((workload, at) => `${cellsIn(workload)[0].backend} ${phrases[at]}`);
+  return workloads.map((workload, at) => {
+    const ofNamesakes = commonTo(workloads.filter((_, other) => keys[other] === keys[at]).map(traitsOf));
+    return [...phrases[at], ...traitsOf(workload).filter((trait) => !ofNamesakes.includes(trait))];
+  });
 }
 
 function cellsIn({ cases }: Workload): Cell[] {
@@ -65,17 +76,36 @@ function workText(cells: readonly Cell[]): string[] {
   return labels.length > 0 ? labels : workloadPhrases(cells, []);
 }
 
-/** Returns everything that can tell two workloads of one loop apart. */
+function paramTexts(workload: Workload, isShown: (name: string) => boolean): string[] {
+  const texts = cellsIn(workload).map(({ params }) =>
+    Object.entries(params).flatMap(([name, value]) => (isShown(name) ? paramText(name, value) : [])),
+  );
+  return commonTo(texts);
+}
+
+function sweptValuesOf(workload: Workload): string[] {
+  const { x, y } = workload.cases[0].section;
+  return paramTexts(workload, (name) => name !== 'threads' && (name === x || name === y));
+}
+
+function sectionTitleOf({ cases }: Workload): string[] {
+  return [`“${cases[0].section.title}”`];
+}
+
+function allParamsOf(workload: Workload): string[] {
+  return paramTexts(workload, () => true);
+}
+
+/** Returns the parameters that explain themselves, and the placement. */
 function settingsOf(workload: Workload): string[] {
   const settings = cellsIn(workload).map((cell) => {
     const { policy, split } = cell.placement;
     const node = requestedNode(cell);
     return [
-      ...Object.entries(cell.params).map(([name, value]) => paramText(name, value)),
       policy === 'none' ? 'unpinned' : `placement ${policy}`,
       ...(split ? ['two sockets'] : []),
       ...(typeof node === 'number' ? [`memory on node ${node}`] : []),
     ];
   });
-  return commonTo(settings);
+  return [...paramTexts(workload, (name) => hasUnit(name) || isCount(name)), ...commonTo(settings)];
 }

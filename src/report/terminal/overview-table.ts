@@ -82,7 +82,7 @@ function headLines(overview: OverviewTable, columns: number): string[][] {
     const lines = Array.from({ length: count }, (_, at) => wrapped.map((parts) => parts.at(at - count) ?? ''));
     if (roomBesideValues(overview, columns, lines) >= nameWidth) return lines;
   }
-  return [overview.heads];
+  return [[...overview.heads]];
 }
 
 /** Makes a head as narrow as it can be on so many lines, without breaking a word. */

@@ -37,7 +37,7 @@ export function hasUnit(name: string): boolean {
   return partsOf(name).unit !== '';
 }
 
-function isCount(name: string): boolean {
+export function isCount(name: string): boolean {
   return /^[a-z]+s$/.test(name);
 }
 

@@ -1,0 +1,76 @@
+/** The shaded table and the slide, for invented times. */
+import { expect, test } from 'vitest';
+import { showsShape } from '../../src/report/charts/marks.ts';
+import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
+import { FirstMention } from '../../src/report/page/first-mention.ts';
+import { renderReport } from '../../src/report/page/page.ts';
+import { renderScoreboard } from '../../src/report/page/scoreboard.ts';
+import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { experiment, sentences } from '../lab/invented-experiments.ts';
+import { inventedScreen, type Timing } from '../labs/invented-screens.ts';
+
+const SOURCE = { fileName: 'run.json', sha256: '' };
+const noise = (block: number): number => [1 / 3, 0.4, 1, 1, 2.5, 3][block];
+const runOf = (lab: string, timing: Timing) => inventedScreen(lab, { shape: {} }, timing).record;
+const boardOf = (record: LabResult) => scoreboardOf(record, shownSummaries(record));
+
+const TIMES: Record<string, ReturnType<Timing>> = {
+  tas: 150,
+  ttas: { ns: 150, noise },
+  'ttas-backoff': 120,
+  ticket: 1_100_000,
+  mcs: 1200,
+  'mcs-park': { ns: 120, noise },
+};
+const locks = runOf('locks', (subject) => TIMES[subject] ?? 100);
+
+test('a cell has its time, and a shade that depends on the ratio but not on the noise', () => {
+  const { text } = renderScoreboard(locks, boardOf(locks)!, new FirstMention([]));
+  const row = text.split('<tr>').find((line) => line.includes('tight loop'))!;
+  const cells = [...row.matchAll(/<td class="\w+ shade-(\d).*?>([^<>]+)<\/a>/g)];
+  expect(Object.fromEntries(cells.map(([, shade, time]) => [time, Number(shade)]))).toEqual({
+    '100 ns': 0,
+    '120 ns': 0,
+    '~120 ns': 0,
+    '150 ns': 1,
+    '~150 ns': 1,
+    '1.2 µs': 4,
+    '1.1 ms': 6,
+  });
+});
+
+test.each(['waiting', 'replication'])('%s ranks nothing by time, also in older files', (lab) => {
+  const record = runOf(lab, () => 100);
+  const declaring = (ranksByTime?: boolean) => ({ ...record, overview: { ...record.overview!, ranksByTime } });
+  expect(boardOf(record)).toBeNull();
+  expect(boardOf(declaring(undefined))).toBeNull();
+  expect(boardOf(declaring(true))).not.toBeNull();
+});
+
+test('workloads have distinct names without the number of a variant, and a single one has no worst case', () => {
+  const { blocks } = boardOf(runOf('delegation', () => 100))!;
+  const names = blocks[0].rows.map(({ name, fastest }) => `${fastest.cell.backend} ${name}`);
+  expect(new Set(names).size).toBe(names.length);
+  expect(names.join()).not.toMatch(/operation \d/);
+  expect(boardOf(runOf('structures', () => 100))!.worst).toBeUndefined();
+});
+
+test('a sweep of work has its curve as the slide, and does not say that more work takes longer', async () => {
+  const record = await experiment(
+    'locks --subjects tas,mcs --param insideNs=0,1us,20us --backend js'.split(' '),
+    (name, { params }) => (100 + params.insideNs) * (name === 'tas' ? 1 : 2),
+  );
+  const { chart, table } = await renderReport(record, SOURCE);
+  expect(table).toBeNull();
+  expect(showsShape(chart!.chart)).toBe(true);
+  expect(record.overview!.findings.map(({ figure }) => figure.estimate)).toEqual([expect.closeTo(2)]);
+});
+
+test('more work that makes a lock faster is stated', async () => {
+  const record = await experiment(
+    'locks --subjects tas --param outsideNs=0,50 --backend js'.split(' '),
+    (_, { params }) => (params.outsideNs === 0 ? 900 : 300),
+  );
+  expect(sentences(record)[0]).toContain('3.0x');
+});
