@@ -1,8 +1,9 @@
 /** What a channel's write stream delivers when its thread exits. */
 import { execFile } from 'node:child_process';
+import { createRequire } from 'node:module';
 import { Worker } from 'node:worker_threads';
 import { describe, expect, test } from 'vitest';
-import { channel } from '../../src/handles/index.ts';
+import { type Channel, channel } from '../../src/handles/index.ts';
 import { inProcess } from './in-process.ts';
 import { inWorker } from './in-worker.ts';
 
@@ -18,8 +19,11 @@ const WRITER = `
   const fill = (into = stream) => { into.write(next(900)); for (let i = 0; i < 100; i++) into.write(next()); };
   const close = () => log.close();`;
 
+/** It lets a receiver start in time on any machine. */
+const SLOW_CLOCK = 'const { uptime } = process; process.uptime = () => uptime() / 20;';
+
 /** Runs a main thread, in which `receive` starts a worker that prints a channel's text. */
-function runMain(code: string): Promise<{ text: string; exitCode: number }> {
+function runMain(code: string, preamble = ''): Promise<{ text: string; exitCode: number }> {
   const reader = `const { log, done, max } = (await import('${INDEX}')).open((await import('node:worker_threads')).workerData);
     let text = '';
     process.on('exit', () => done.countDown());
@@ -29,7 +33,8 @@ function runMain(code: string): Promise<{ text: string; exitCode: number }> {
     }
     (await import('node:fs')).writeSync(1, text);`;
   const program = `import { Worker } from 'node:worker_threads';
-    import { channel, latch } from '${INDEX}';
+    ${preamble}
+    const { channel, latch } = await import('${INDEX}');
     const [log, done] = [channel({ capacity: 1024 }), latch(1)];
     const receive = (options) => new Worker(${JSON.stringify(reader)}, { eval: true, workerData: { log, done, ...options } }).unref();
     ${WRITER} ${code}`;
@@ -40,13 +45,20 @@ function runMain(code: string): Promise<{ text: string; exitCode: number }> {
   );
 }
 
-async function runWorker(code: string, requireClose: boolean): Promise<string> {
+/** `preamble` runs before the library is loaded. */
+function startWorker(code: string, requireClose: boolean, preamble = ''): Channel<Uint8Array> {
   const log = channel<Uint8Array>({ capacity: 1024, requireClose });
-  const program = `import('${INDEX}').then(({ open }) => {
+  const program = `(async () => {
+    ${preamble}
+    const { open } = await import('${INDEX}');
     const log = open(require('node:worker_threads').workerData);
-    ${WRITER} ${code} })`;
+    ${WRITER} ${code} })()`;
   new Worker(program, { eval: true, workerData: log }).on('error', () => {});
-  return Buffer.concat(await Array.fromAsync(log)).toString();
+  return log;
+}
+
+async function runWorker(code: string, requireClose: boolean, preamble = ''): Promise<string> {
+  return Buffer.concat(await Array.fromAsync(startWorker(code, requireClose, preamble))).toString();
 }
 
 describe.for([true, false])('a worker, with requireClose: %s', (requireClose) => {
@@ -65,6 +77,12 @@ describe.for([true, false])('a worker, with requireClose: %s', (requireClose) =>
     ],
     ['a stream that a listener creates', "process.on('exit', () => { fill(create()); close(); })", 1000],
     ['a stream that a listener ends', "process.on('exit', () => stream.end(next())); process.exit()", 1],
+    [
+      'a listener that is prepended between two backlogs, and exits',
+      `stream.cork(); stream.write(next()); stream.uncork();
+      process.prependListener('exit', () => process.exit()); fill(); stream.end(); process.exit()`,
+      1001,
+    ],
     [
       'a replaced process.emit',
       'const { emit } = process; fill(); stream.end(); process.emit = emit; process.exit()',
@@ -111,12 +129,45 @@ test('a destroyed stream sends nothing, and another stops at an invalid message'
 });
 
 test('a main thread that crashes waits for a receiver that is starting, and runs no callback', async () => {
-  // The clock is slowed, so that the worker starts in time on any machine.
-  const code = `const { uptime } = process; process.uptime = () => uptime() / 20;
+  const code = `${SLOW_CLOCK}
     receive(); fill(); stream.write(next(), () => process.exit(0));
     process.prependListener('exit', () => { close(); done.wait(); });
     throw new Error();`;
   expect(await runMain(code)).toEqual({ text: numbers(1001), exitCode: 1 });
+});
+
+const SIGNAL_EXIT = JSON.stringify(createRequire(import.meta.url).resolve('signal-exit'));
+const LOAD_SIGNAL_EXIT = `const { onExit } = (await import('node:module')).createRequire(${SIGNAL_EXIT})(${SIGNAL_EXIT});`;
+
+// signal-exit saves process.emit when it is loaded, and assigns it at its first handler and after its last.
+describe.for([
+  ['before', LOAD_SIGNAL_EXIT, 'fill();'],
+  ['after', '', `fill(); ${LOAD_SIGNAL_EXIT}`],
+])('with signal-exit loaded %s the library', ([, preamble, setUp]) => {
+  test.for(['onExit(() => {})', 'onExit(() => {})()'])('a crash loses nothing after %s', async (use) => {
+    const code = `${SLOW_CLOCK} process.on('exit', () => { close(); done.wait(); });
+      ${setUp} ${use}; receive(); throw new Error();`;
+    expect(await runMain(code, preamble)).toEqual({ text: numbers(1000), exitCode: 1 });
+  });
+
+  describe.for(['', 'throw new Error()', 'process.exit()'])('a worker that ends with { %s }', (ending) => {
+    test.for([
+      "onExit(() => {})(); process.on('exit', close)",
+      "onExit(() => {}); process.prependListener('exit', close)",
+      'onExit(close)',
+    ])('delivers all and closes in time with %s', async (use) => {
+      expect(await runWorker(`stream.cork(); ${setUp} ${use}; ${ending}`, true, preamble)).toBe(numbers(1000));
+    });
+
+    test('reports a missing close() to a parent that is blocked', () => {
+      const log = startWorker(`stream.cork(); ${setUp} onExit(() => {})(); ${ending}`, true, preamble);
+      let text = '';
+      expect(() => {
+        for (const bytes of log) text += Buffer.from(bytes);
+      }).toThrow(expect.objectContaining({ code: 'ERR_CROSSCORE_THREAD_ENDED' }));
+      expect(text).toBe(numbers(1000));
+    });
+  });
 });
 
 /** Each wait takes its timeout in virtual time, and then calls `onWait`. */

@@ -15,6 +15,7 @@ import { departedThreads, seatedThreads } from '../threads/seats.ts';
 import { isRunning } from '../threads/threads.ts';
 import { abortMessage, storeReason } from './abort-reason.ts';
 import { sharedWordsOf } from './channel-layout.ts';
+import { flushIfExiting } from './exit-flush.ts';
 
 export interface ChannelData extends SharedData {
   readonly producers: number;
@@ -48,11 +49,18 @@ export abstract class ChannelBase extends Endpoints<RecordRingSpec> {
     return this.chosen.spec.size(this.words);
   }
 
+  /** Reject further items, in all threads. Consumers still receive the items that were accepted. */
+  override close(): void {
+    flushIfExiting();
+    super.close();
+  }
+
   /**
    * Close the channel because of an error. Senders throw `Closed`, and receivers throw after the last accepted message, both
    * with the text of `reason`, up to 255 characters. It does nothing if the channel is closed already.
    */
   abort(reason?: unknown): void {
+    flushIfExiting();
     if (this.closed) return;
     storeReason(this.#reason, reason);
     this.close();

@@ -1,11 +1,10 @@
 /** The sending end of a channel as a Node.js stream. */
 import { addAbortSignal, Writable } from 'node:stream';
-import { isExiting } from '../threads/exit.ts';
 import { nowMs } from '../threads/host.ts';
 import { takeTurn } from '../waiting/turns.ts';
 import type { Cancel } from '../waiting/waiters.ts';
 import type { Batch, Sink } from './channel-sink.ts';
-import { Backlog, cancelFlushAtExit, flush, flushAtExit, flushHolders } from './exit-flush.ts';
+import { Backlog, cancelFlushAtExit, flush, flushAtExit, flushIfExiting } from './exit-flush.ts';
 import type { Encoded } from './messages.ts';
 
 type Done = (error?: Error | null) => void;
@@ -134,7 +133,7 @@ export class ChannelWritable extends YieldingWritable {
 
   #afterCall(): void {
     this.#updateHolding();
-    if (this.#isHolding && isExiting()) flushHolders();
+    if (this.#isHolding) flushIfExiting();
   }
 
   #updateHolding(): void {

@@ -1,5 +1,5 @@
 /** Sends what write streams still hold when their thread exits. It blocks, because the event loop will not turn again. */
-import { beforeExitListeners } from '../threads/exit.ts';
+import { isExiting } from '../threads/exit.ts';
 import { nowMs, perThread } from '../threads/host.ts';
 import type { Batch, Sink } from './channel-sink.ts';
 
@@ -65,14 +65,18 @@ export class Backlog {
 
 export function flushAtExit(takeBacklog: () => Backlog): void {
   state.holders.add(takeBacklog);
-  beforeExitListeners(flushHolders);
+  // The listener moves ahead of those that the program has prepended since.
+  process.removeListener('exit', flushIfExiting);
+  process.prependListener('exit', flushIfExiting);
 }
 
 export function cancelFlushAtExit(takeBacklog: () => Backlog): void {
   state.holders.delete(takeBacklog);
 }
 
-export function flushHolders(): void {
+/** Writing and closing call it too, because one of the program's `exit` listeners may still come first. */
+export function flushIfExiting(): void {
+  if (state.holders.size === 0 || !isExiting()) return;
   const holders = [...state.holders];
   state.holders.clear();
   flush(holders.map((takeBacklog) => takeBacklog()));

@@ -1,8 +1,8 @@
 /**
- * What the library does when this thread exits: before, among and after the program's `exit` listeners.
+ * What the library does when this thread exits: among and after the program's `exit` listeners.
  *
- * No listener can stay the first or the last, so those two phases intercept `process.emit`, once a thread needs them. If the
- * program has replaced that method since, the library's one listener runs all three.
+ * No method of `process` is wrapped before the exit has begun. Packages such as signal-exit restore their own copies of them,
+ * which would remove the wrapper. If a worker's hooks do not run, its parent cleans up, as after `terminate()`.
  */
 import { perThread } from './host.ts';
 import { intercept } from './intercept.ts';
@@ -10,73 +10,44 @@ import { intercept } from './intercept.ts';
 /** It runs once, however often it was added. */
 type Hook = (code: number) => void;
 
-const state = /* @__PURE__ */ perThread('exit', () => ({
-  before: new Set<Hook>(),
-  among: new Set<Hook>(),
-  after: new Set<Hook>(),
-  hasListener: false,
-  hasInterceptor: false,
-  isInInterceptor: false,
-}));
+/** Node.js keeps these undocumented members for packages that observe the exit. */
+interface ExitingProcess {
+  readonly _exiting?: boolean;
+  /** Ends the thread, as the last step of `process.exit()` and of a worker's crash. */
+  reallyExit?(code: number): void;
+}
+
+const hooks = /* @__PURE__ */ perThread('exit-hooks', () => ({ among: new Set<Hook>(), after: new Set<Hook>() }));
 
 /** Whether the event loop will not turn again. Only Node.js knows that in a listener that precedes all hooks. */
 export function isExiting(): boolean {
-  return (process as { _exiting?: boolean })._exiting === true;
-}
-
-export function beforeExitListeners(hook: Hook): void {
-  state.before.add(hook);
-  interceptExit();
-  listen();
+  return (process as ExitingProcess)._exiting === true;
 }
 
 export function amongExitListeners(hook: Hook): void {
-  state.among.add(hook);
-  listen();
+  if (hooks.among.size === 0) process.once('exit', (code) => run(hooks.among, code));
+  hooks.among.add(hook);
 }
 
-/** It adds no listener, which would move the hooks of `amongExitListeners` ahead of the program's. */
 export function afterExitListeners(hook: Hook): void {
-  state.after.add(hook);
-  interceptExit();
+  // It is prepended, because a listener that throws or calls process.exit() skips the later ones.
+  if (hooks.after.size === 0) process.prependListener('exit', scheduleLastHooks);
+  hooks.after.add(hook);
 }
 
-function listen(): void {
-  if (state.hasListener) return;
-  state.hasListener = true;
-  process.on('exit', (code) => {
-    if (isExiting()) run(state.before, code);
-    run(state.among, code);
-    if (isExiting() && !state.isInInterceptor) run(state.after, code);
+/** No listener can stay the last. After them, a thread calls `reallyExit`, or runs its microtasks if it has run out of work. */
+function scheduleLastHooks(code: number): void {
+  if (!isExiting()) return;
+  intercept(process as ExitingProcess, 'reallyExit', (reallyExit) => {
+    run(hooks.after, code);
+    return reallyExit();
   });
+  void Promise.resolve().then(() => run(hooks.after, code));
 }
 
-function interceptExit(): void {
-  if (state.hasInterceptor) return;
-  state.hasInterceptor = true;
-  intercept(process, 'emit', (emit, [event, code]) =>
-    event === 'exit' && isExiting() ? aroundListeners(emit, code as number) : emit(),
-  );
-}
-
-function aroundListeners(emit: () => unknown, code: number): unknown {
-  state.isInInterceptor = true;
-  // A listener that calls process.exit() ends the thread without returning.
-  intercept(process, 'exit', (exit) => {
-    run(state.after, code);
-    return exit();
-  });
-  try {
-    run(state.before, code);
-    return emit();
-  } finally {
-    run(state.after, code);
-  }
-}
-
-function run(hooks: Set<Hook>, code: number): void {
-  for (const hook of hooks) {
-    hooks.delete(hook);
+function run(pending: Set<Hook>, code: number): void {
+  for (const hook of pending) {
+    pending.delete(hook);
     hook(code);
   }
 }

@@ -73,7 +73,7 @@ export class Lifetime {
     const value = Number(threadProcess().exitCode ?? 0);
     if (this.endsAsInNode && this.#role !== 'worker' && value !== 0)
       this.#execution.perform({ kind: 'fail', detail: `exits with code ${value}.${lastLoggedError()}` });
-    return this.#execution.perform({ kind: 'exit', value }) as never;
+    return threadProcess().reallyExit(value);
   }
 
   #emitExit(code: number | undefined): void {

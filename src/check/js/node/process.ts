@@ -53,6 +53,12 @@ class Process extends EventEmitter {
   _exiting = false;
   mainModule: object | undefined = undefined;
   exit = notModelled('process.exit outside main() and workers');
+
+  /** The last step of an exit. Packages wrap it to act after all `exit` listeners. */
+  reallyExit(code: number): never {
+    if (!this._exiting) running().uses('process.reallyExit');
+    return running().perform({ kind: 'exit', value: code }) as never;
+  }
 }
 
 for (const [key, create] of Object.entries({
