@@ -49,6 +49,9 @@ export function recordWorkspace(checkout: string, release: string): void {
   mkdirSync(join(release, 'learner'));
   for (const name of readdirSync(workspace).filter((name) => /\.(ts|json|ndjson)$/.test(name)))
     copyFileSync(join(workspace, name), join(release, 'learner', `${name}.txt`));
+  mkdirSync(join(release, 'first-answers'));
+  for (const name of readdirSync(join(workspace, '.first')))
+    copyFileSync(join(workspace, '.first', name), join(release, 'first-answers', `${name}.txt`));
 }
 
 /** A lock that a user has copied to `own/mine.ts`, with its imports adjusted. */
