@@ -22,6 +22,7 @@ test.for([
   ['channel()', 'payloads', { payloadBytes: 1024 }],
   ['channel()', 'throughput', {}],
   ['mutex()', 'contended', {}],
+  ['mutex()', 'protected-data', {}],
   ['mutex()', 'sharded', { locks: 8 }],
   ['rwlock()', 'sharing', {}],
   ['mutex()', 'sharing', {}],

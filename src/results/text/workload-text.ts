@@ -23,6 +23,7 @@ const PHRASES: ReadonlyMap<string, Phrase> = new Map<string, Phrase>([
   ['batch', (size) => `batches of ${size}`],
   ['unitSteps', (steps) => steps > 0 && `${counted(steps, 'multiplication')} per unit`],
   ['valueWords', (words) => `${Int32Array.BYTES_PER_ELEMENT * words} bytes`],
+  ['dataLines', (lines) => counted(lines, 'cache line')],
   ['keys', (keys) => counted(keys, 'key')],
   ['chained', (isChained) => `${isChained ? 'dependent' : 'independent'} accesses`],
   ['gapUs', (us) => `wait of ${exactDuration(1000 * us)}`],

@@ -102,6 +102,7 @@ describe.for([
   ['fetch-add', 'mixed'],
   ['tas', 'contended'],
   ['tas', 'sharded'],
+  ['tas', 'protected-data'],
   ['rw-ticket', 'sharing'],
   ['seqlock', 'sharing'],
   ['open-addressing', 'mix'],
