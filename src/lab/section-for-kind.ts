@@ -20,7 +20,7 @@ type Asked =
   | 'claims';
 
 export type SectionFor<K extends Kind> = Omit<SectionSpec, 'kind' | Asked> & {
-  subjects(subject: OfKind<K>): MeasuredFrom;
+  subjects(subject: OfKind<K>, backend?: Backend): MeasuredFrom;
   sweep?(context: SweepContext, subject: OfKind<K>): readonly Params[];
   baseline?(subject: OfKind<K>, backend: Backend, params: Params, site: Site): boolean;
   readonly headline?: true | ((subject: OfKind<K>) => boolean);

@@ -58,7 +58,8 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
   const place = isAmbiguous ? ` in “${grids[object.table].spec.name}”` : '';
   const standIn = isMeasured ? rowName : ` It was not measured; the closest row is ${object.name}${place}.`;
   const costOf = isMeasured ? 'it' : object.name;
-  const cost = `${object.lead ?? `With ${counted(threads, 'thread')}`}, ${costClause(costOf, rivals[0], faster, cellsOf(record))}`;
+  const lead = typeof object.lead === 'function' ? object.lead(threads) : object.lead;
+  const cost = `${lead ?? `With ${counted(threads, 'thread')}`}, ${costClause(costOf, rivals[0], faster, cellsOf(record))}`;
   const sentence = `In a program, use ${spec.name}: ${spec.reason}.${standIn} ${cost}.`;
   const choice = { sentence, cell: id, code, table: object.table };
   const over = rivals.find(({ row }) => row.cell.subject === spec.over);

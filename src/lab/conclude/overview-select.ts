@@ -2,7 +2,7 @@
 import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Findings } from './findings.ts';
 import type { Entry, Selector, TableSpec } from './overview.ts';
-import { type Grid, merged, showsSpeed, speedOf } from './overview-tables.ts';
+import { entriesOf, type Grid, merged, showsSpeed, speedOf } from './overview-tables.ts';
 import { pickAll } from './pick.ts';
 import { COST, type Quantity } from './quantities.ts';
 
@@ -27,12 +27,16 @@ export function select(
   quantity: Quantity = COST,
 ): Placed[] {
   const { table: spec = home, take, fits, ...filter } = typeof selector === 'string' ? { subject: selector } : selector;
-  const table = grids.findIndex((grid) => grid.spec === spec);
+  const table = grids.findIndex((grid) => grid.spec === spec || grid.replaced?.some((other) => other.spec === spec));
+  // A selector for a replaced table finds only the cases that this table would have shown.
+  const replaced = grids[table]?.replaced?.find((grid) => grid.spec === spec);
+  const scope = replaced && new Set(entriesOf(replaced).map(({ row }) => row.cell.id));
   const entries = (grids[table]?.rows ?? []).flatMap(({ name, entries: own }, line) =>
     own.flatMap((entry, column) => (entry?.figure ? { ...entry, name, table, column, line } : [])),
   );
   const matches = (entry: Placed): boolean =>
     (quantity === COST ? showsSpeed(entry) : entry.part.quantity === quantity) &&
+    (scope?.has(entry.row.cell.id) ?? true) &&
     isRankable(entry.row.cell, found.record) &&
     (fits?.(entry) ?? true) &&
     pickAll(found, merged(entry.part, filter)).some(({ cell }) => cell.id === entry.row.cell.id);

@@ -98,7 +98,9 @@ export function costsOf(settings: Settings, cell: BenchmarkCase, cpus: number, e
     : [sleptMs(settings, trialMs), AROUND_TRIAL_MS + (slicesOf(settings) - 1) * AROUND_SLICE_MS];
   const isCheap = startMs + laterMs <= CHEAP_FACTOR * trialsPerVisit * trialMs;
   const variesByVisit = evidence.pace?.retainsObjects || (sharesMemory && dependsOnAddresses(cell));
-  const lifetime = isCheap ? 'short' : variesByVisit ? 'medium' : 'long';
+  const isTimeShort = (settings.blocksPerVisit ?? 1) > 1;
+  const usual = isCheap ? 'short' : variesByVisit ? 'medium' : 'long';
+  const lifetime = cell.isMostlyWork && isTimeShort ? 'long' : usual;
   return {
     cell,
     pilotMs: warmupMs(plan, pace) - laterMs,

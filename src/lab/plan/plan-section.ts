@@ -26,6 +26,8 @@ export interface PlannedCell extends Spot, Pick<SectionSpec, 'singleShot'> {
   readonly label?: string;
   /** See `headline` of its section. */
   readonly hasExtraBlocks?: true;
+  /** See `isMostlyWork` of its section. */
+  readonly isMostlyWork?: true;
 }
 
 export interface NotMeasured {
@@ -177,12 +179,14 @@ function entriesOf({ registry, spec, choice, stage }: Task): Entry[] {
   return all.filter(isChosen).map((subject) => {
     const own = subject.spec.backends ?? ['js', 'wasm'];
     const isOnly = choice.backends.length < 2 || own.length < 2;
+    const isNamed = choice.subjects !== null || choice.mine?.includes(subject.spec.name);
     return {
       subject,
       sweep: spec.sweep?.(stage.context, subject.spec) ?? [{}],
       backends: choice.backends.filter(
         (one) =>
           own.includes(one) &&
+          (isOnly || isNamed || measures(choice, spec.subjects(subject.spec, one))) &&
           measures(choice, spec.backends?.[one] ?? true, isOnly || (one === 'js' && needsJavaScript)),
       ),
     };
@@ -248,7 +252,7 @@ function spotsFor({ spec, stage, sites, choice, memory }: Task, threads: number)
 }
 
 function cellAt(
-  { lab, spec }: Task,
+  { lab, spec, stage }: Task,
   spot: Spot,
   what: Pick<PlannedCell, 'subject' | 'scenario' | 'backend' | 'params' | 'threads'>,
 ): PlannedCell {
@@ -260,6 +264,7 @@ function cellAt(
     ...spot,
     ...(spec.singleShot && { singleShot: spec.singleShot }),
     ...(spec.headline && { hasExtraBlocks: true }),
+    ...(spec.isMostlyWork?.(params, stage.context.cpus) && { isMostlyWork: true }),
     ...(spec.label ? { label: spec.label(params, subject.spec, spot.site) } : {}),
   };
 }

@@ -63,6 +63,7 @@ export type Timed = readonly {
   readonly params?: Params;
   readonly placement?: { readonly oversubscribed: boolean; readonly cpus: readonly (number | null)[] };
   readonly hasExtraBlocks?: true;
+  readonly isMostlyWork?: true;
   readonly singleShot?: { readonly maxBlocks: number } | undefined;
   readonly tour?: { readonly length: number } | null;
   /** Size of the subject's words: setting them up takes time. */
