@@ -7,6 +7,7 @@ import { USUAL_PAUSES } from './singles.ts';
 import { isRaw, takesLock } from './subjects.ts';
 
 const FOUR = ['spsc-lamport', 'spsc-padded', 'spsc-cached', 'spsc-adaptive'];
+const BOTH_RINGS = ['mpmc-mutex', 'spsc-lamport'];
 const ONE_AT_A_TIME = { section: 'one-at-a-time', backend: 'js' } as const;
 const CACHED = { subjects: named('spsc-cached'), backend: 'js' } as const;
 const hasNoLock = (ring: RingSpec) => isRaw(ring) && !takesLock(ring);
@@ -48,5 +49,10 @@ export default {
         than: { subjects: named('mpmc-mutex') },
       },
     },
+  ],
+  7: [
+    { part: 'throughput', asks: 'fastest', among: eachOf(BOTH_RINGS, { section: 'one-at-a-time', backend: 'wasm' }) },
+    { part: 'round trip', asks: 'fastest', among: eachOf(BOTH_RINGS, { section: 'lock-round-trip', backend: 'wasm' }) },
+    { part: 'JavaScript', asks: 'fastest', among: eachOf(BOTH_RINGS, ONE_AT_A_TIME) },
   ],
 } satisfies Predictions;

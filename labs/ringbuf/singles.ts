@@ -1,6 +1,6 @@
 /** The first section: one item per call, as fast as the threads can. */
 
-import type { RingSpec } from '../../src/contract.ts';
+import type { Backend, RingSpec } from '../../src/contract.ts';
 import { fewerCpusThan } from '../../src/lab/conclude/claims.ts';
 import { compared } from '../../src/lab/conclude/takeaways.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
@@ -19,9 +19,13 @@ import {
   ringLabel,
   withholds,
 } from './subjects.ts';
+import { LOCKED_RING } from './versus-lock.ts';
 
 /** The cached ring with both indices on one line. */
 const isPacked = named('spsc-cached-packed');
+const isLocked = named(LOCKED_RING);
+/** Each slot says whether it is filled, so neither side reads the other's index. */
+const hasSlotFlags = named('mpmc-vyukov', 'spsc-fastforward');
 const isRawAtOnce = (ring: RingSpec): boolean => isRawPair(ring) && !withholds(ring);
 const isRawWithholding = (ring: RingSpec): boolean => isRawPair(ring) && withholds(ring);
 
@@ -35,8 +39,10 @@ export function singlesScenario(ring: RingSpec): string {
   return isObject(ring) ? 'blocking' : 'throughput';
 }
 
-function measuredFrom(ring: RingSpec): MeasuredFrom {
+function measuredFrom(ring: RingSpec, backend: Backend = 'wasm'): MeasuredFrom {
   if (isChannel(ring)) return false;
+  if (isLocked(ring)) return backend === 'wasm' || 'default';
+  if (hasSlotFlags(ring)) return backend === 'wasm' || 'thorough';
   if (isThirdParty(ring) || isPlainObject(ring) || isPacked(ring) || (isAdaptive(ring) && !isObject(ring))) return true;
   if (isAdaptive(ring)) return 'default';
   return (isRawAtOnce(ring) && ring.otherSide !== 'slot') || (!isFloor(ring) && 'thorough');

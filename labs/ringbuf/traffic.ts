@@ -2,7 +2,16 @@ import type { TrafficSpec } from '../../src/lab/spec.ts';
 
 export const traffic: TrafficSpec = {
   sections: ['one-at-a-time'],
-  subjects: ['spsc-lamport', 'spsc-padded', 'spsc-cached-packed', 'spsc-cached', 'spsc-adaptive'],
+  // The counts of mpmc-mutex depend on who wins the race for its lock, which the model does not predict.
+  subjects: [
+    'spsc-lamport',
+    'spsc-padded',
+    'spsc-cached-packed',
+    'spsc-cached',
+    'spsc-adaptive',
+    'mpmc-vyukov',
+    'spsc-fastforward',
+  ],
   maxThreads: 2,
   diagramOperations: 7,
   diagrams: [

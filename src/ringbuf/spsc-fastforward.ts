@@ -14,8 +14,8 @@
  *              p + 1         holds item p; the consumer writes it next
  *              p + capacity  free for the next lap
  *
- * Item and turn are on the same line, so a handoff transfers one line: the lowest round-trip latency. The price is one
- * atomic store per item on each side.
+ * Item and turn are on the same line, so a handoff transfers one line. Each side pays an atomic load and an atomic store
+ * per item.
  * Both sides check turns in order of positions, and advance only after the earlier turn has changed. A batch therefore
  * writes its later turns with plain stores and its first turn last: the other side reaches the later ones through the
  * first.
@@ -142,7 +142,8 @@ export default {
   refusals: 'exact',
   batches: 'at-once',
   progress: 'wait-free',
-  useWhen: 'one thread writes, one reads, and round-trip latency matters more than throughput',
+  useWhen:
+    'one thread writes, one reads, and each item must be visible at once, in WebAssembly; inside ring(), it ties with spsc-cached',
   restrictions: ['two words per item'],
   sources: [{ who: 'Giacomoni, Moseley & Vachharajani', year: 2008, what: 'FastForward, PPoPP' }],
   layout: { HEAD, TAIL, MASK, SLOTS },

@@ -66,7 +66,8 @@ describe('one lab', () => {
   test('two runs give their geometric mean, and decide what each of them decides', async () => {
     const shown = await onMachines([5, 20].map(cached), cached(20));
     expect(textsOf(shown.table, 'spsc-cached').slice(0, 2).join()).toMatch(/^~?100 M\/s,50 M\/s$/);
-    expect(shown.labs[0].findings[0].factors[0]).toMatchObject({ estimate: expect.closeTo(10), direction: 'gain' });
+    const caching = shown.labs[0].findings.find(({ sentence }) => sentence.startsWith('Caching'));
+    expect(caching?.factors[0]).toMatchObject({ estimate: expect.closeTo(10), direction: 'gain' });
   });
 
   test('the fastest strategy differs only if each winner clearly beats the other', async () => {

@@ -27,7 +27,13 @@ test('the page has the headline’s table, then the ladder of rings, and calls p
   const page = await renderPage(singles, { fileName: 'run.json', sha256: '' });
   const tables = page.match(/<figure class="screen">.*?<\/figure>/gs) ?? [];
   const [programs, ladder] = tables.map((table) => [...table.matchAll(/"row"><b>(.*?)<\/b>/g)].map(([, name]) => name));
-  expect(ladder).toEqual(['spsc-lamport', 'spsc-padded', 'spsc-cached-packed', 'spsc-cached', 'spsc-adaptive']);
+  expect(ladder.slice(0, 5)).toEqual([
+    'spsc-lamport',
+    'spsc-padded',
+    'spsc-cached-packed',
+    'spsc-cached',
+    'spsc-adaptive',
+  ]);
   expect(programs).toEqual(['ring()', 'ring(spsc-adaptive)', 'ringbuf.js', 'postMessage']);
   expect(tables[1]).toContain('padding only');
   expect(page.slice(page.indexOf('<main'), page.indexOf('id="method"'))).not.toMatch(/post-message(?!\.ts)/);
@@ -39,7 +45,8 @@ test.each([
   [25, 'Unexpectedly, spsc-padded is 2.0x as fast as spsc-cached in WebAssembly (What makes a ring fast).', false],
 ])('with padding at %d ns against 50, only the expected effect gets its cause', (paddedNs, sentence, hasCause) => {
   const { overview } = runOf(['one-at-a-time'], ({ subject }) => (subject.spec.name === 'spsc-padded' ? paddedNs : 50));
-  expect(overview?.findings.map((finding) => [finding.sentence, 'cause' in finding])).toEqual([[sentence, hasCause]]);
+  const findings = overview?.findings.filter(({ figure }) => figure.cells.join().includes('spsc-padded'));
+  expect(findings?.map((finding) => [finding.sentence, 'cause' in finding])).toEqual([[sentence, hasCause]]);
 });
 
 test('a loss against postMessage is stated with its factor', () => {

@@ -1,0 +1,76 @@
+/** Is lock-free faster than a lock? The ring under a lock against the textbook ring, in throughput and in latency. */
+import {
+  type Backend,
+  COST,
+  compared,
+  type Findings,
+  lacksSecondCore,
+  named,
+  outcomeText,
+  pick,
+  type SectionSpec,
+  type Statement,
+  type SummaryRow,
+  sectionFor,
+  statedValue,
+  type Verdict,
+  versus,
+} from '../../src/lab.ts';
+import { BACKEND_NAMES } from '../../src/results/text/series-style.ts';
+
+export const LOCKED_RING = 'mpmc-mutex';
+export const TEXTBOOK_RING = 'spsc-lamport';
+
+const ROUND_TRIP = 'lock-round-trip';
+
+export const lockRoundTrip: SectionSpec = sectionFor('ring', {
+  id: ROUND_TRIP,
+  title: 'Round trips under a lock',
+  question: 'What does a lock do to the latency of a ring?',
+  setup: 'Two polling threads pass one integer back and forth, through two textbook rings or two rings under a lock.',
+  scenario: 'ping-pong',
+  subjects: named(LOCKED_RING, TEXTBOOK_RING),
+  backends: { js: 'thorough' },
+  baseline: named(TEXTBOOK_RING),
+  views: ['strategies'],
+  takeaways: [
+    compared('For a round trip', {
+      rows: { subjects: named(LOCKED_RING) },
+      than: { subjects: named(TEXTBOOK_RING) },
+      quantity: COST,
+    }),
+  ],
+});
+
+export function lockFinding({ of }: Verdict, found: Findings): Statement {
+  const throughput = versus(found, ...bothRings(found, 'one-at-a-time', of.backend));
+  const latency = versus(found, ...bothRings(found, ROUND_TRIP, of.backend));
+  const backend = of.simulated ? 'the simulation' : BACKEND_NAMES[of.backend];
+  const clauses = [`In ${backend}, the ring under a lock ${outcomeText(throughput, 'the textbook ring')}`];
+  if (latency.kind === 'loss')
+    clauses.push(
+      `${throughput.kind === 'loss' ? 'and' : 'but'} its round trip takes ${statedValue(latency.figure)} as long`,
+    );
+  else if (latency.kind !== 'not measured') clauses.push(`and its round trip ${outcomeText(latency, 'that ring’s')}`);
+  return {
+    sentence: clauses.join(', '),
+    cause: lacksSecondCore(found) ? undefined : 'While one side backs off from the lock, the other works in a batch.',
+  };
+}
+
+/** The table of throughputs has no room for a column of these two times. */
+export function roundTripNote(found: Findings): string | undefined {
+  const backend = pick(found, { section: ROUND_TRIP, backend: 'wasm' }) ? 'wasm' : 'js';
+  const [locked, textbook] = bothRings(found, ROUND_TRIP, backend).map((row) => found.figure(row).at(0));
+  if (locked === undefined || textbook === undefined) return undefined;
+  return `Round trips: textbook ${statedValue(textbook)}, lock ${statedValue(locked)}.`;
+}
+
+function bothRings(
+  found: Findings,
+  section: string,
+  backend: Backend,
+): [locked: SummaryRow | undefined, textbook: SummaryRow | undefined] {
+  const [locked, textbook] = [LOCKED_RING, TEXTBOOK_RING].map((subject) => pick(found, { section, subject, backend }));
+  return [locked, textbook];
+}
