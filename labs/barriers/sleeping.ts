@@ -1,7 +1,9 @@
 /** One barrier with and without its spin phase, so that only the way of waiting differs. */
+import { TWO_THREADS, twoThreads } from '../../src/lab/plan/two-threads.ts';
 import {
   atThreads,
   FOR_MODULES,
+  isObject,
   mostOversubscribed,
   mostPerCpu,
   named,
@@ -38,6 +40,15 @@ export const sleepingOversubscribed: SectionSpec = sectionFor('barrier', {
   effort: 'default',
   crowds: true,
   sweep: (context) => withAndWithoutSpinning(mostOversubscribed(context)),
+});
+
+export const waitingWithTwoThreads: SectionSpec = sectionFor('barrier', {
+  ...common,
+  ...TWO_THREADS,
+  setup: 'Two threads pass one barrier in a tight loop, and wait by spinning, by sleeping, or by both.',
+  subjects: (barrier) => isObject(barrier) || named('central', 'parking')(barrier),
+  sweep: (context, barrier) =>
+    common.subjects(barrier) ? withAndWithoutSpinning(twoThreads(context)) : atThreads(twoThreads(context)),
 });
 
 function withAndWithoutSpinning(threads: number | null): Params[] {

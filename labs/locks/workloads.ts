@@ -1,0 +1,82 @@
+/** The workloads of the lab's first table that no other section measures. */
+import {
+  atThreads,
+  fastestOf,
+  isObject,
+  type LockSpec,
+  type MeasuredFrom,
+  mostPerCpu,
+  onePerCpu,
+  type Params,
+  type SectionSpec,
+  sectionFor,
+} from '../../src/lab.ts';
+import { isAlgorithm, isFutex, isInMainTable, SHORT } from './subjects.ts';
+
+/** The benchmark loop calibrates no longer work. */
+const MAX_THINK_NS = 250_000;
+/** This is several cache-line transfers. */
+const DOMINANT_WORK_NS = 500;
+
+/** The time per acquisition is at least the critical section, and at least each CPU's share of all the work. */
+export function isMostlyWork({ threads, insideNs, outsideNs }: Params, cpus: number): boolean {
+  return Math.max(insideNs, (insideNs + outsideNs) / Math.min(threads, cpus)) >= DOMINANT_WORK_NS;
+}
+
+export function mainLocks(lock: LockSpec): MeasuredFrom {
+  return isInMainTable(lock) ? 'default' : isAlgorithm(lock) && 'thorough';
+}
+
+const common = {
+  scenario: 'contended',
+  effort: 'default',
+  subjects: mainLocks,
+  backends: { js: false },
+  baseline: isFutex,
+  views: ['strategies'],
+} as const;
+
+export const oneThread: SectionSpec = sectionFor('lock', {
+  ...common,
+  id: 'one-thread',
+  title: 'One thread',
+  question: 'What does each lock cost in the tight loop when no other thread wants it?',
+  setup: 'One thread acquires a lock, increments a counter and releases the lock, in a tight loop.',
+  sweep: () => atThreads(1),
+  takeaways: [fastestOf({ section: 'one-thread', over: isFutex })],
+});
+
+export const protectedData: SectionSpec = sectionFor('lock', {
+  ...common,
+  id: 'protected-data',
+  title: 'Much protected data',
+  question: 'Which lock is fastest when the data that it protects must move with it?',
+  setup:
+    'Threads with a CPU each acquire one lock, update 16 cache lines, release it, and compute for a random time of 200 ns on average.',
+  law: 'a handoff transfers the cache lines of the data as well as those of the lock',
+  scenario: 'protected-data',
+  subjects: (lock) => (isObject(lock) ? 'thorough' : mainLocks(lock)),
+  backends: { js: 'thorough' },
+  sweep: (context) => onePerCpu(context, [{}]),
+  baseline: (lock, backend) => isFutex(lock) && backend === 'wasm',
+  views: ['strategies', 'handoffs'],
+  workload: { over: isFutex, isPreferred: (typed) => typed.has('dataLines') },
+  takeaways: [fastestOf({ section: 'protected-data', over: isFutex })],
+});
+
+export const thinkTime: SectionSpec = sectionFor('lock', {
+  ...common,
+  id: 'think-time',
+  title: 'Mostly think time',
+  question: 'How much does the choice of lock matter when the lock is usually free?',
+  setup: 'Threads with a CPU each hold one lock for 200 ns, and then compute for 1 µs per other thread.',
+  // With a fixed think time, many threads would saturate the lock and mostly wait.
+  sweep: (context) =>
+    atThreads(mostPerCpu(context)).map(({ threads }) => ({
+      threads,
+      insideNs: SHORT.insideNs,
+      outsideNs: Math.min(MAX_THINK_NS, SHORT.outsideNs * (threads - 1)),
+    })),
+  isMostlyWork,
+  takeaways: [fastestOf({ section: 'think-time', over: isFutex })],
+});

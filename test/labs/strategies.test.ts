@@ -1,0 +1,126 @@
+/** The first tables of the ring and lock labs, from invented times. */
+import { describe, expect, test } from 'vitest';
+import { findLabs } from '../../src/lab/find.ts';
+import { settingsFor } from '../../src/lab/plan/budget.ts';
+import { costsOf } from '../../src/lab/plan/costs.ts';
+import { invent, withFigures } from './invented-runs.ts';
+import { inventedScreen, MACHINES } from './invented-screens.ts';
+
+const labs = await findLabs();
+
+describe('the ring lab', () => {
+  const sections = ['one-at-a-time', 'lock-round-trip', 'distance', 'distance-round-trip'];
+  const screenWith = (lockNs: number, unpinnedNs = 100, backends: ('js' | 'wasm')[] = ['js', 'wasm']) =>
+    inventedScreen('ringbuf', { shape: {}, sections, choice: { backends } }, (subject, { scenario, placement }) => {
+      if (placement.policy === 'none') return unpinnedNs;
+      if (subject === 'mpmc-mutex') return scenario.spec.name === 'ping-pong' ? 500 : lockNs;
+      return subject === 'spsc-cached' ? 25 : 100;
+    });
+  const aboutLock = ({ record }: ReturnType<typeof screenWith>) =>
+    record.overview?.findings.find(({ figure }) => figure.cells[0].includes('mpmc-mutex'));
+
+  test('adds three rows below the ladder, and keeps its headline', () => {
+    const { tables, record } = screenWith(50);
+    expect(tables[0].rows.slice(4).map(({ name, values }) => [name, values[0]])).toEqual([
+      ['spsc-adaptive', '10 M/s'],
+      ['mpmc-mutex', '20 M/s'],
+      ['mpmc-vyukov', '10 M/s'],
+      ['spsc-fastforward', '10 M/s'],
+    ]);
+    expect(tables[0].notes.join()).toMatch(/textbook 100 ns.*lock 500 ns/);
+    expect(record.headline).toMatch(/^Caching.* 4\.0x/);
+    expect(record.overview?.findings.flatMap(({ figure }) => figure.cells).join()).not.toContain('packed');
+  });
+
+  test.for([
+    [50, /2\.0x as fast/, true],
+    [300, /3\.0x as long/, false],
+    [100, /about as fast/, false],
+  ] as const)(
+    'states the outcome and the latency of a lock that takes %i ns against 100',
+    ([ns, outcome, hasCause]) => {
+      const finding = aboutLock(screenWith(ns));
+      expect(finding?.sentence).toMatch(outcome);
+      expect(finding?.sentence).toMatch(/WebAssembly.*round trip takes 5\.0x/);
+      expect(finding?.cause !== undefined).toBe(hasCause);
+    },
+  );
+
+  test('names the backend that it measured', () => {
+    expect(aboutLock(screenWith(50, 100, ['js']))?.sentence).toMatch(/JavaScript.*5\.0x/);
+  });
+
+  test('shows the placements only if they differ', () => {
+    const hasPlacements = (ns: number) =>
+      screenWith(50, ns).tables.some((table) => table.sections?.includes('distance'));
+    expect([100, 300].map(hasPlacements)).toEqual([false, true]);
+  });
+});
+
+describe('the locks lab', () => {
+  const { tables, record, lines } = inventedScreen(
+    'locks',
+    MACHINES['two CPUs'],
+    (subject, { threads, params }) => {
+      if (params.dataLines) return 400;
+      if (params.insideNs > 0) return params.insideNs + 600;
+      if (threads === 8) return subject === 'ticket' ? 9000 : 90;
+      return subject === 'ttas' ? 30 * threads : 20;
+    },
+    (run) => withFigures(run, ({ subject, threads }) => ({ changedHands: subject === 'ticket' ? 1 : threads / 20 })),
+  );
+  const valuesOf = (table: number, lock: string) => tables[table].rows.find(({ name }) => name === lock)?.values;
+
+  test('opens with eight locks on six workloads, in three groups', () => {
+    const { rows } = tables[0];
+    const groups = [...Map.groupBy(rows, ({ group }) => group).values()];
+    expect(groups.map((group) => group.map(({ name }) => name))).toEqual([
+      ['tas', 'ttas', 'ttas-backoff'],
+      ['ticket', 'mcs', 'mcs-park'],
+      ['futex', 'adaptive'],
+    ]);
+    expect(new Set(rows.flatMap(({ cells }) => cells).filter((id) => id?.includes('/wasm/'))).size).toBe(48);
+    expect(valuesOf(0, 'ttas')).toEqual(['30 ns', '60 ns', '400 ns', '800 ns', '21 µs', '90 ns']);
+    expect(lines.filter((line) => /ttas +30 ns .* 90 ns$/.test(line))).toHaveLength(1);
+  });
+
+  test('takes each finding from its own workload, and shows the handoffs', () => {
+    const findings = record.overview?.findings.map(({ table, figure }) => [table, Math.round(figure.estimate)]);
+    expect(findings).toEqual([
+      [0, 100],
+      [0, 3],
+    ]);
+    expect(tables).toHaveLength(3);
+    expect(valuesOf(1, 'tas')).toEqual(['10 %', '10 %', '40 %']);
+    expect(record.overview?.choice?.sentence).toContain('calls from JavaScript');
+  });
+
+  test('leaves the lock mostly free in the workload with think time, however many threads there are', () => {
+    const { plan } = invent(labs.get('locks')!, MACHINES['two sockets'].shape);
+    const [{ threads, params }] = plan.sections.find(({ spec }) => spec.id === 'think-time')!.cells;
+    expect(threads).toBe(96);
+    expect((threads * params.insideNs) / params.outsideNs).toBeLessThan(0.25);
+  });
+
+  test('saves visits only where work decides the time, and time is short', () => {
+    const lifetime = (machine: keyof typeof MACHINES, budgetS?: number) => {
+      const { cells, cpus, sections } = invent(labs.get('locks')!, MACHINES[machine].shape).plan;
+      const [cell] = sections.find(({ spec }) => spec.id === 'choosing')!.cells;
+      return costsOf(settingsFor('default', cells, cpus, budgetS), cell, cpus).lifetime;
+    };
+    expect([lifetime('two CPUs'), lifetime('two CPUs', 1000), lifetime('two sockets')]).toEqual([
+      'long',
+      'medium',
+      'medium',
+    ]);
+  });
+});
+
+describe.for(['quick', 'default'] as const)('a %s run on a larger machine', (effort) => {
+  test.for(['locks', 'counters', 'barriers'])('shares the main column of %s with two CPUs', (name) => {
+    const [{ rows, barColumn }] = inventedScreen(name, { shape: {}, choice: { effort } }, () => 100).tables;
+    const { cells } = invent(labs.get(name)!, MACHINES['two L3 caches'].shape, effort).plan;
+    expect(rows.length).toBeGreaterThan(3);
+    expect(cells.map(({ id }) => id)).toEqual(expect.arrayContaining(rows.map((row) => row.cells[barColumn])));
+  });
+});
