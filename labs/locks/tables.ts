@@ -55,6 +55,7 @@ const OVERSUBSCRIPTION: Part = { name: 'oversubscription', section: 'crowded' };
 export const WORKLOADS: TableSpec = {
   name: 'Locks by workload',
   replaces: [EMPTY, CROWDED],
+  shaded: true,
   prefersWasm: true,
   addsUserRows: true,
   bars: 'none',

@@ -25,5 +25,5 @@ test.for(answers)('$name of $release is found and compiled', async ({ path, name
   const { plan } = await planChallenge(found, found.exercise.challenge!, paths, host);
   const cells = plan.cells.filter(({ subject }) => subject.spec.name === FIRST);
   expect(cells).not.toEqual([]);
-  await compilePlan({ ...plan, cells }, { step() {}, end() {} } as never);
+  await compilePlan({ ...plan, cells }, { step() {}, end() {} });
 });
