@@ -24,7 +24,7 @@ export function isMostlyWork({ threads, insideNs, outsideNs }: Params, cpus: num
 }
 
 export function mainLocks(lock: LockSpec): MeasuredFrom {
-  return isInMainTable(lock) ? 'default' : isAlgorithm(lock) && 'thorough';
+  return isInMainTable(lock) || (isAlgorithm(lock) && 'thorough');
 }
 
 const common = {

@@ -22,8 +22,8 @@ const WORDS: ReadonlyMap<string, string> = new Map([
 
 /** `gapUs` 3 → `gap 3 µs`, `threads` 8 → `8 threads`, `batch` 16 → `batch 16`, `itemsPerSecond` 1e6 → `1 M items/s` */
 export function paramText(name: string, value: number): string {
-  if (isCount(name)) return `${value} ${value === 1 ? singular(name) : name}`;
   const { words, text } = partsOf(name);
+  if (isCount(name)) return `${value} ${value === 1 ? singular(words) : words}`;
   return name.endsWith(RATE) ? `${prefixed(value)}${words}/s` : `${words} ${text(value)}`;
 }
 
@@ -38,7 +38,7 @@ export function hasUnit(name: string): boolean {
 }
 
 export function isCount(name: string): boolean {
-  return /^[a-z]+s$/.test(name);
+  return /^[a-z]+(?:s|Lines)$/.test(name);
 }
 
 /** `gapUs` 3 → `3 µs`, under a head that has the name. */
@@ -53,7 +53,7 @@ export function paramName(name: string): string {
 
 /** `gapUs` → `gap`, `threads` → `number of threads` */
 export function paramWords(name: string): string {
-  return isCount(name) ? `number of ${name}` : partsOf(name).words;
+  return isCount(name) ? `number of ${paramName(name)}` : paramName(name);
 }
 
 /** `gapUs` → `gap, µs`, for a column or an axis. */
