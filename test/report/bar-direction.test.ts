@@ -59,6 +59,12 @@ test('a clear factor stands at the subject of its sentence', () => {
   expect(labels([slow, fast], false, 'time')).toEqual(['', '']);
 });
 
+test('of two values of one case, the slower has the factor', () => {
+  const rows = table.rows.slice(0, 2).map((row) => ({ ...row, cells: ['pairs'] }));
+  const bars = tableBars({ ...table, rows, barColumn: 0 }, [{ cells: ['pairs'], isClear: true }]);
+  expect(bars.map(({ label }) => label)).toEqual(['', '4.0x']);
+});
+
 test('an outlier gives every kind of bars a logarithmic scale', () => {
   const run = runWith(400_000);
   expect(barScale(run.table).isLogarithmic).toBe(true);
@@ -72,6 +78,7 @@ test('an outlier gives every kind of bars a logarithmic scale', () => {
 test.for<[number[], boolean]>([
   [[1, 2, 1000], true],
   [[1, 2, 900, 1000], true],
+  [[1, 50, 1000], true],
   [[1, 2, 30], false],
   [[0, 1, 1000], false],
   [[1, 2, 500, 900, 1000], false],

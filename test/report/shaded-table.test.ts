@@ -16,9 +16,10 @@ const runOf = (lab: string, timing: Timing) => inventedScreen(lab, { shape: {} }
 const boardOf = (record: LabResult) => scoreboardOf(record, shownSummaries(record));
 
 const TIMES: Record<string, ReturnType<Timing>> = {
+  adaptive: 98,
   tas: 150,
   ttas: { ns: 150, noise },
-  'ttas-backoff': 120,
+  'ttas-backoff': 124,
   ticket: 1_100_000,
   mcs: 1200,
   'mcs-park': { ns: 120, noise },
@@ -30,6 +31,7 @@ test('a cell has its time, and a shade that depends on the ratio but not on the 
   const row = text.split('<tr>').find((line) => line.includes('tight loop'))!;
   const cells = [...row.matchAll(/<td class="\w+ shade-(\d).*?>([^<>]+)<\/a>/g)];
   expect(Object.fromEntries(cells.map(([, shade, time]) => [time, Number(shade)]))).toEqual({
+    '98 ns': 0,
     '100 ns': 0,
     '120 ns': 0,
     '~120 ns': 0,

@@ -29,8 +29,11 @@ export interface TableBar {
 export function tableBars(table: OverviewTable, figures: readonly Compared[]): TableBar[] {
   const { rows, barColumn } = table;
   const cited = figures.at(0)?.isClear ? figures[0].cells : [];
-  const [subject, baseline] = cited.map((id) => rows.find(({ cells, size }) => size > 0 && cells[barColumn] === id));
-  const label = subject && baseline ? factorText(subject.size / baseline.size, barScale(table).isTime) : '';
+  // Two values of one case, such as its latencies at two distances, are stated as the slower against the faster.
+  const slowestFirst = rows.filter(({ size }) => size > 0).sort((a, b) => a.size - b.size);
+  const pair = cited.flatMap((id) => slowestFirst.filter(({ cells }) => cells[barColumn] === id));
+  const [subject, baseline] = pair;
+  const label = pair.length === 2 ? factorText(subject.size / baseline.size, barScale(table).isTime) : '';
   return barShares(table).map((share, at) => ({
     share,
     figure: figures.findIndex(({ cells }) => cells.includes(rows[at].cells[barColumn] ?? '')),

@@ -1,12 +1,11 @@
 /** The table of a run's headline, prepared for a slide. */
 import { counted } from '../../io/counted.ts';
-import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
-import { shownTable } from '../../results/values/overview-table.ts';
+import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { comparedBy } from '../charts/table-bars.ts';
 import type { TableSlide } from '../charts/table-slide.ts';
 import { boardNotes, SHADES_TITLE, shadeLabels } from '../scoreboard/key.ts';
 import type { Scoreboard } from '../scoreboard/scoreboard.ts';
-import { shadeOfScore } from '../scoreboard/scores.ts';
+import { drawnTable, rowWith } from './drawn-table.ts';
 import { slideOrigin } from './first-chart.ts';
 import { leadOf } from './lead.ts';
 
@@ -24,7 +23,7 @@ export function headlineTable(record: LabResult, board: Scoreboard | null): Tabl
     (finding ?? choice)?.table ?? tables.findIndex((table) => compared.cells.every((id) => rowWith(table, id)));
   if (tables[at] === undefined) return null;
 
-  const table = finding ? withBaseline(shownTable(record, at), finding, tables) : shownTable(record, at);
+  const table = drawnTable(record, at);
   return {
     headline: leadOf(record).sentence,
     cause: finding?.cause ?? '',
@@ -50,36 +49,11 @@ function shadedTable(
     values: scores.map((score) => score?.text ?? ''),
     cells: scores.map((score) => score?.row.cell.id ?? null),
   }));
-  const shades = grid.map((scores) => scores.map((score) => (score ? shadeOfScore(score) : null)));
+  const shades = grid.map((scores) => scores.map((score) => score?.shade ?? null));
   return {
     table: { title, heads: [...strategies], rows, notes: boardNotes(record, board), bars: 'none', barColumn: 0 },
     shading: { shades, groups, keyTitle: SHADES_TITLE, keyLabels: shadeLabels(board) },
   };
-}
-
-function rowWith({ rows }: OverviewTable, id: string): OverviewTable['rows'][number] | undefined {
-  return rows.find(({ cells }) => cells.includes(id));
-}
-
-/** A headline may compare a row with one of another table, which is then added. */
-function withBaseline(table: OverviewTable, { figure }: Finding, tables: readonly OverviewTable[]): OverviewTable {
-  const [id, baselineId] = figure.cells;
-  const source = [table, ...tables].find((candidate) => rowWith(candidate, baselineId));
-  const row = rowWith(table, id);
-  const baseline = source && rowWith(source, baselineId);
-  if (source === undefined || source === table || row === undefined || baseline === undefined) return table;
-
-  const column = row.cells.indexOf(id);
-  const baselineSpeed = ['speed', 'bandwidth'].includes(figure.quantity) ? 1 / figure.estimate : figure.estimate;
-  const added = {
-    name: baseline.name,
-    detail: source.title,
-    // Each table has its own unit of size, so the figure gives the bar.
-    size: column === table.barColumn ? row.size * baselineSpeed : 0,
-    values: table.heads.map((_, at) => (at === column ? baseline.values[baseline.cells.indexOf(baselineId)] : '')),
-    cells: table.heads.map((_, at) => (at === column ? baselineId : null)),
-  };
-  return { ...table, rows: [...table.rows, added] };
 }
 
 /** Keeps the compared rows, and the fastest of the others. */

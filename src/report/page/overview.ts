@@ -9,6 +9,7 @@ import { barScale, captionWithNotes, shownTable } from '../../results/values/ove
 import { summarize } from '../../results/values/summary.ts';
 import { type Compared, comparedBy, type TableBar, tableBars } from '../charts/table-bars.ts';
 import { hasTable, type Scoreboard } from '../scoreboard/scoreboard.ts';
+import { drawnTable } from './drawn-table.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
 import { renderScoreboard } from './scoreboard.ts';
@@ -49,7 +50,7 @@ export function renderTableFindings(record: LabResult, at: number, first: FirstM
 
 function renderTableAt(record: LabResult, at: number, first: FirstMention): Html {
   // The page has the tables in another order than the screen, so each note goes to its first table here.
-  const table = shownTable(record, at);
+  const table = drawnTable(record, at);
   const notes = table.notes.map((note) => first.unsaid(note));
   return renderTable({ ...table, notes }, tableBars(table, figuresOn(record, at)), record, first);
 }

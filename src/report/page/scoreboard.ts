@@ -9,7 +9,7 @@ import { isClearGain, speedupOf } from '../../results/values/contest.ts';
 import type { Block, BoardRow } from '../scoreboard/block.ts';
 import { boardNotes, SHADES_TITLE, shadeLabels } from '../scoreboard/key.ts';
 import { headlineCases, type Scoreboard, scoresIn, type WorstCase } from '../scoreboard/scoreboard.ts';
-import { type Score, shadeOfScore } from '../scoreboard/scores.ts';
+import type { Score } from '../scoreboard/scores.ts';
 import type { FirstMention } from './first-mention.ts';
 import { anchor, scrolling } from './section.ts';
 
@@ -69,8 +69,7 @@ function renderRow({ name, fastest, scores }: BoardRow, strategies: readonly str
 
 /** The keyboard stops once in each row, at its name. */
 function renderScore(score: Score, { outlined }: Layout): Html {
-  const { row, standing, ratio, text } = score;
-  const shade = shadeOfScore(score);
+  const { row, standing, ratio, shade, text } = score;
   const classes = [standing, shade !== null && `shade-${shade}`, outlined.includes(score) && 'cited']
     .filter(Boolean)
     .join(' ');

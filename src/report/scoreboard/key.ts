@@ -6,13 +6,13 @@ import type { LabResult } from '../../results/format/schema.ts';
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import { whyUnranked } from '../../results/values/workloads.ts';
 import { type Scoreboard, scoresIn } from './scoreboard.ts';
-import { SHADE_LABELS, shadeOf } from './shades.ts';
+import { SHADE_LABELS } from './shades.ts';
 
 export const SHADES_TITLE = 'Time against the row’s fastest:';
 
 /** Returns the label of each shade, up to the darkest that occurs. */
 export function shadeLabels({ blocks }: Scoreboard): string[] {
-  const darkest = Math.max(...scoresIn(blocks).map(({ ratio }) => shadeOf(ratio)));
+  const darkest = Math.max(...scoresIn(blocks).map(({ shade }) => shade ?? 0));
   return SHADE_LABELS.slice(0, darkest + 1);
 }
 

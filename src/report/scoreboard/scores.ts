@@ -19,6 +19,8 @@ export interface Score {
   readonly standing: Standing;
   /** Its time divided by the fastest's; `NaN` for an invalid case. */
   readonly ratio: number;
+  /** `null` if it is not ranked. */
+  readonly shade: number | null;
   /** Its time is noisy, or it is shaded as slower without being clearly so. */
   readonly isUncertain: boolean;
   /** Its time with any marks, or why it has none. */
@@ -33,11 +35,6 @@ export function scoresOf(record: LabResult, workload: Workload): Score[] {
   }));
 }
 
-/** Returns the cell's shade, or `null` if its case is not ranked. */
-export function shadeOfScore({ standing, ratio }: Score): number | null {
-  return standing === 'best' || standing === 'slower' ? shadeOf(ratio) : null;
-}
-
 /** A further case of one algorithm is named by the tunables in which it differs from the first. */
 export function strategyName(cell: Cell, { cases }: Workload): string {
   const usual = cases.find((other) => other.cell.subject === cell.subject)?.cell.params;
@@ -49,15 +46,22 @@ export function strategyName(cell: Cell, { cases }: Workload): string {
 function against(record: LabResult, row: WorkloadCase, fastest: WorkloadCase): Omit<Score, 'row' | 'strategy'> {
   const exclusion = exclusionOf(row.cell, record);
   if (exclusion !== null || !row.perOpNs)
-    return { standing: 'invalid', ratio: Number.NaN, isUncertain: false, text: exclusion?.word ?? 'no result' };
+    return {
+      standing: 'invalid',
+      ratio: Number.NaN,
+      shade: null,
+      isUncertain: false,
+      text: exclusion?.word ?? 'no result',
+    };
 
   const ratio = row.perOpNs / Number(fastest.perOpNs);
   const time = shortDuration(row.perOpNs);
   if (whyUnranked(row.cell, record) !== null)
-    return { standing: 'unranked', ratio, isUncertain: false, text: `(${time})` };
+    return { standing: 'unranked', ratio, shade: null, isUncertain: false, text: `(${time})` };
 
-  const standing = shadeOf(ratio) === 0 ? 'best' : 'slower';
+  const shade = shadeOf(row.perOpNs, Number(fastest.perOpNs));
+  const standing = shade === 0 ? 'best' : 'slower';
   const isNoisy = !row.cell.simulated && hasWideInterval(row);
   const isUncertain = isNoisy || (standing === 'slower' && !isClearGain(record, speedupOf(record, fastest, row)));
-  return { standing, ratio, isUncertain, text: isUncertain ? `~${time}` : time };
+  return { standing, ratio, shade, isUncertain, text: isUncertain ? `~${time}` : time };
 }

@@ -11,6 +11,8 @@ export const SHADE_LABELS: readonly string[] = [
 ];
 
 /** Returns 0 for the fastest and those close to it. */
-export function shadeOf(ratio: number): number {
+export function shadeOf(timeNs: number, fastestNs: number): number {
+  // The times are rounded as they are printed, so that equal numbers in a row have one shade.
+  const ratio = Number(timeNs.toPrecision(2)) / Number(fastestNs.toPrecision(2));
   return STEPS.filter((step) => ratio > step).length;
 }

@@ -8,13 +8,18 @@ export interface BarScale {
 
 /** Bars below this share of the longest look alike: they have less than half a character in a terminal. */
 const MIN_READABLE_SHARE = 1 / 50;
+/** A value is an outlier if all others are below this share of it. */
+const MAX_SHARE_OF_OUTLIER = 1 / 10;
 
-/** Returns whether a linear scale would flatten several bars, and at least half of all. A value of 0 has no bar. */
+/** Returns whether a linear scale would flatten half of the bars, or an outlier the rest. A value of 0 has no bar. */
 export function needsLogScale(values: readonly number[]): boolean {
-  const drawn = values.filter((value) => value > 0);
-  const largest = Math.max(...drawn);
-  const flat = drawn.filter((value) => value < MIN_READABLE_SHARE * largest);
-  return flat.length >= Math.max(2, drawn.length / 2);
+  const drawn = values.filter((value) => value > 0).sort((a, b) => b - a);
+  // A linear scale shows the ratio of two bars best, however large it is.
+  if (drawn.length < 3) return false;
+  const [largest, second] = drawn;
+  const flat = drawn.filter((value) => value < MIN_READABLE_SHARE * largest).length;
+  const hasOutlier = second < MAX_SHARE_OF_OUTLIER * largest;
+  return flat >= (hasOutlier ? 1 : drawn.length / 2);
 }
 
 /** Returns a function that gives the bar of a value as a share of the longest bar of `values`. */

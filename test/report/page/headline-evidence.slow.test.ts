@@ -15,12 +15,13 @@ test.each([
   ['ringbuf', ['spsc-padded', 'spsc-cached']],
   ['latency', ['cas-one-line', 'compare-and-swap on a local line']],
 ])('the slide of %s colours the two rows of the headline, whose bars have its ratio', async (lab, names) => {
-  const { headline, table: slide } = await reportOf(lab);
+  const { headline, page, table: slide } = await reportOf(lab);
   const bars = tableBars(slide!.table, [slide!.compared]);
   expect(slide!.table.rows.filter((_, at) => bars[at].figure === 0).map(({ name }) => name)).toEqual(names);
   const [short, long] = bars.filter(({ figure }) => figure === 0).sort((a, b) => a.share - b.share);
   expect([short.label, long.label]).toEqual(['', shortTimes(long.share / short.share)]);
   expect(headline).toContain(long.label);
+  expect(page).toContain(`>${long.label}</text>`);
 });
 
 test('a sweep that a table of speedups shows has no chart of times', async () => {
