@@ -113,7 +113,7 @@ test('two give a table of the winners', async () => {
     'With critical section 0 ns and think time 0 ns to 50 ns, ttas is 2.0x to 3.0x as fast as futex; with critical section 100 µs and think time 0 ns to 50 ns, no row is clearly faster than futex',
   );
   const [row] = /<th scope="row">50 ns outside<.*?<\/tr>/.exec(page)!;
-  expect(row.split(/<.*?>/).filter(Boolean)).toEqual(['50 ns outside', '100 ns', '* 1.0x', '4.5x', '2.0x']);
+  expect(row.split(/<.*?>/).filter(Boolean)).toEqual(['50 ns outside', '* 100 ns', '450 ns', '200 ns']);
 });
 
 test('a tunable is swept for the algorithms that have it, beside the baseline', async () => {
