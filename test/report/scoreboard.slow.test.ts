@@ -11,7 +11,12 @@ import { recordedRun } from '../results/recorded-runs.ts';
 const TWO_CPUS = { shape: { coresPerL3: 2 } };
 const NOISE = [0.3, 0.4, 1, 1, 2.5, 3.3];
 
-const boardOf = (record: LabResult) => scoreboardOf(record, shownSummaries(record))!;
+/** Returns the table of all workloads, which a run gets if its lab declares none. */
+function boardOf(record: LabResult) {
+  const overview = record.overview && { ...record.overview, tables: [] };
+  return scoreboardOf({ ...record, overview }, shownSummaries(record))!;
+}
+
 const runOf = (lab: string, timing: Timing) => inventedScreen(lab, TWO_CPUS, timing).record;
 const rowsOf = (record: LabResult) => boardOf(record).blocks.flatMap(({ rows }) => rows);
 
@@ -84,7 +89,8 @@ test('with 192 CPUs, sweeps are thinned, names are unique, and the headline stay
   const machine = { shape: { packages: 4, coresPerL3: 24, threadsPerCore: 2 } };
   const { record } = inventedScreen('locks', machine, (subject) => (subject === 'ticket' ? 900 : 100));
   const names = rowsOf(record).map(({ name, fastest }) => `${fastest.cell.backend} ${name}`);
-  expect(names.length).toBeLessThanOrEqual(26);
+  expect(boardOf(record).omitted).toBeGreaterThan(0);
+  expect(names.length).toBeLessThanOrEqual(28);
   expect(new Set(names).size).toBe(names.length);
   expect(headlineCases(record).map((id) => boardOf(record).cases.has(id))).toEqual([true, true]);
 });

@@ -42,6 +42,37 @@ test('a cell has its time, and a shade that depends on the ratio but not on the 
   });
 });
 
+test('the page and the slide open with the declared table, and the JavaScript workloads follow the advice', async () => {
+  const [declared, handoffs] = locks.overview!.tables;
+  const { page, table: slide } = await renderReport(locks, SOURCE);
+  const [opening] = /<h1.*?<h2/s.exec(page)!;
+  const [figure] = /<figure.*?<\/figure>/s.exec(opening)!;
+  const [groups, heads, ...rows] = figure.match(/<tr.*?<\/tr>/gs)!.map((row) => row.split(/<.*?>/).filter(Boolean));
+  const transposed = declared.heads.map((head, at) => [head, ...declared.rows.map(({ values }) => values[at])]);
+  expect(rows).toEqual(transposed);
+  expect(heads.slice(-8)).toEqual(declared.rows.map(({ name }) => name));
+  expect(groups).toEqual(['unfair spinning', 'FIFO', 'sleeping']);
+  expect(figure.match(/(?<=colspan=")\d/g)).toEqual(['3', '3', '2']);
+  expect(opening).toContain(`<b>${handoffs.title}</b>`);
+  expect(opening).not.toContain('mutex()');
+  expect(/id="choice".*?<\/section>/s.exec(page)![0]).toMatch(/class="board".*mutex\(\)/s);
+
+  expect(slide!.table.rows.map(({ name, values }) => [name, ...values])).toEqual(transposed);
+  expect(slide!.shading!.shades[0]).toEqual([1, 1, 0, 6, 4, 0, 0, 0]);
+});
+
+test('a broken lock is marked in the declared table, and does not win', () => {
+  const checks = { invariantsHeld: false, details: ['Two threads held the lock.'] };
+  const withBrokenTas = (run: LabResult): LabResult => ({
+    ...run,
+    cells: run.cells.map((cell) => (cell.subject === 'tas' && cell.threads > 1 ? { ...cell, checks } : cell)),
+  });
+  const { record } = inventedScreen('locks', { shape: {} }, (name) => (name === 'tas' ? 10 : 100), withBrokenTas);
+  const [{ rows }] = boardOf(record)!.blocks;
+  const standings = rows.map(({ scores }) => scores.find(({ strategy }) => strategy === 'tas')?.standing);
+  expect(standings).toEqual(['best', ...Array(5).fill('invalid')]);
+});
+
 test.each(['waiting', 'replication'])('%s ranks nothing by time, also in older files', (lab) => {
   const record = runOf(lab, () => 100);
   const declaring = (ranksByTime?: boolean) => ({ ...record, overview: { ...record.overview!, ranksByTime } });
@@ -67,6 +98,12 @@ test('a sweep of work has its curve as the slide, and does not say that more wor
   expect(table).toBeNull();
   expect(showsShape(chart!.chart)).toBe(true);
   expect(record.overview!.findings.map(({ figure }) => figure.estimate)).toEqual([expect.closeTo(2)]);
+});
+
+test('a sweep of threads has its curve as the slide, even if the table shows one count', async () => {
+  const words = 'locks --section threads --threads 1,2,3,4'.split(' ');
+  const { chart } = await renderReport(await experiment(words, (name) => (name === 'ticket' ? 900 : 100)), SOURCE);
+  expect(showsShape(chart!.chart)).toBe(true);
 });
 
 test('more work that makes a lock faster is stated', async () => {

@@ -73,7 +73,7 @@ export async function renderReport(
   // No table replaces a map of all pairs of CPUs, or the curve with which the page opens.
   const keepsChart = chart !== null && (above === null ? 'matrix' in chart.chart.options : showsShape(chart.chart));
   const headline = hasTables && !keepsChart ? headlineTable(record, board) : null;
-  const table = headline !== null && drawsSweepOf(main, headline) ? null : headline;
+  const table = headline !== null && drawsSweepOf(record, main, headline) ? null : headline;
   return { page, table, chart: table === null ? chart : null };
 }
 
