@@ -52,7 +52,8 @@ function renderTableAt(record: LabResult, at: number, first: FirstMention): Html
   // The page has the tables in another order than the screen, so each note goes to its first table here.
   const table = drawnTable(record, at);
   const notes = table.notes.map((note) => first.unsaid(note));
-  return renderTable({ ...table, notes }, tableBars(table, figuresOn(record, at)), record, first);
+  const hasDetails = shownTable(record, at).rows.some(({ detail }) => detail !== undefined);
+  return renderTable({ ...table, notes }, tableBars(table, figuresOn(record, at)), hasDetails, record, first);
 }
 
 /** Returns what the page's sentences compare in a table: its findings, or else the choice. */
@@ -138,13 +139,20 @@ function renderBar({ share, figure, label }: TableBar): Html {
   return html`<td class="bar"><svg aria-hidden="true"><rect width="${end}" height="100%" rx="2"${emphasis}/>${text}</svg></td>`;
 }
 
-function renderTable(table: OverviewTable, bars: readonly TableBar[], record: LabResult, first: FirstMention): Html {
+/** @param hasDetails - the lab describes the rows itself. */
+function renderTable(
+  table: OverviewTable,
+  bars: readonly TableBar[],
+  hasDetails: boolean,
+  record: LabResult,
+  first: FirstMention,
+): Html {
   const { title, heads, rows, barColumn } = table;
   const measured = summarize(record).flatMap((summary) => summary.rows);
   const cases = rows.map(({ cells }) => measured.find(({ cell }) => cells.includes(cell.id)));
   // Rows that share an algorithm differ in something else, which their names say.
   const isByAlgorithm = new Set(cases.map((row) => row?.cell.subject)).size === rows.length;
-  const isDescribed = isByAlgorithm && rows.every(({ detail }) => detail === undefined);
+  const isDescribed = isByAlgorithm && !hasDetails;
   // A bar follows the value that it shows, so that the value cannot be taken for the end of an interval.
   const withBar = (cells: readonly Content[], bar: Content): readonly Content[] =>
     bars.length > 0 ? cells.toSpliced(barColumn + 1, 0, bar) : cells;
