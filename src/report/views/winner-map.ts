@@ -20,7 +20,7 @@ export default {
       ...strategies.map((strategy) => scoreText(scores.find((score) => score.strategy === strategy))),
     ]);
     return {
-      sentence: 'Each row is one workload. A time with ~ is noisy, or not clearly slower than the fastest.',
+      sentence: 'Each row is one workload. A time with ~ is noisy, or not clearly behind the winner of its row.',
       chart: null,
       table: { head: [`time (* within ${percent(MAX_TIE_RATIO - 1)} of the fastest)`, ...strategies], rows: texts },
       isTable: true,
