@@ -6,6 +6,7 @@ import {
   type Findings,
   lacksSecondCore,
   named,
+  type Outcome,
   outcomeText,
   pick,
   type SectionSpec,
@@ -46,16 +47,18 @@ export function lockFinding({ of }: Verdict, found: Findings): Statement {
   const throughput = versus(found, ...bothRings(found, 'one-at-a-time', of.backend));
   const latency = versus(found, ...bothRings(found, ROUND_TRIP, of.backend));
   const backend = of.simulated ? 'the simulation' : BACKEND_NAMES[of.backend];
-  const clauses = [`In ${backend}, the ring under a lock ${outcomeText(throughput, 'the textbook ring')}`];
-  if (latency.kind === 'loss')
-    clauses.push(
-      `${throughput.kind === 'loss' ? 'and' : 'but'} its round trip takes ${statedValue(latency.figure)} as long`,
-    );
-  else if (latency.kind !== 'not measured') clauses.push(`and its round trip ${outcomeText(latency, 'that ring’s')}`);
+  const speed = outcomeText(throughput, 'the textbook ring');
   return {
-    sentence: clauses.join(', '),
+    sentence: `In ${backend}, the ring under a lock ${speed}${latencyClause(latency, throughput)}`,
     cause: lacksSecondCore(found) ? undefined : 'While one side backs off from the lock, the other works in a batch.',
   };
+}
+
+/** Round trips that do not clearly differ are left to the table's note. */
+function latencyClause({ kind, figure }: Outcome, throughput: Outcome): string {
+  const conjunction = kind === throughput.kind ? 'and' : 'but';
+  if (kind === 'loss') return `, ${conjunction} its round trip takes ${statedValue(figure)} as long`;
+  return kind === 'gain' ? `, ${conjunction} its round trip is ${statedValue(figure)} as fast` : '';
 }
 
 /** The table of throughputs has no room for a column of these two times. */
