@@ -19,18 +19,28 @@ export interface SimulatedCpu {
 export class Cores {
   readonly #cpus: readonly SimulatedCpu[];
   readonly #queues: RunQueues;
+  /** By CPU. Every event reads them, and they change only when a CPU becomes busy or idle. */
+  readonly #current: OwnCosts[];
 
   constructor(cpus: readonly SimulatedCpu[], queues: RunQueues) {
     this.#cpus = cpus;
     this.#queues = queues;
+    this.#current = cpus.map(({ costs }) => costs[0]);
+    queues.onSwitch = (cpu) => {
+      for (const sibling of cpus[cpu].siblings) this.#update(sibling);
+    };
   }
 
   /** What the CPU's own instructions cost at this moment. */
   costs(cpu: number): OwnCosts {
+    return this.#current[cpu];
+  }
+
+  #update(cpu: number): void {
     const { siblings, costs } = this.#cpus[cpu];
     let running = 0;
     for (const sibling of siblings) if (this.#queues.isBusy(sibling)) running++;
-    return costs[running];
+    this.#current[cpu] = costs[running];
   }
 }
 

@@ -41,6 +41,8 @@ export class Lines {
   readonly #atomic: number;
   /** Words of a set of CPUs. */
   readonly #width: number;
+  /** For each CPU, itself and those that share its last-level cache. */
+  readonly #near: Uint32Array;
   /** The CPUs with a copy: `width` words for each line. */
   readonly #copies: Uint32Array;
   /** The CPU whose copy is the only one, and may be changed without a message; NONE. */
@@ -67,6 +69,10 @@ export class Lines {
     this.#copyEvery = costs.copyEvery;
     this.#atomic = costs.atomic;
     this.#width = Math.ceil(rings.length / 32);
+    this.#near = new Uint32Array(rings.length * this.#width);
+    for (const cpu of rings.keys())
+      for (const other of rings.keys())
+        if (cpu === other || this.#ringOf(cpu, other)?.isNear) add(this.#near, cpu * this.#width, other);
     this.#copies = new Uint32Array(lines * this.#width);
     this.#owner = new Int16Array(lines).fill(NONE);
     this.#isChanged = new Uint8Array(lines);
@@ -165,7 +171,7 @@ export class Lines {
     const from = line * this.#width;
     this.#owner[line] = moves ? cpu : NONE;
     if (moves) this.#copies.fill(0, from, from + this.#width);
-    this.#copies[from + (cpu >> 5)] |= 1 << (cpu & 31);
+    add(this.#copies, from, cpu);
   }
 
   /** The CPUs that have a copy. */
@@ -187,7 +193,7 @@ export class Lines {
   }
 
   #isNear(cpu: number, other: number): boolean {
-    return cpu === other || this.#ringOf(cpu, other)?.isNear === true;
+    return has(this.#near, cpu * this.#width, other);
   }
 
   #isCached(line: number): boolean {
@@ -199,6 +205,10 @@ export class Lines {
     for (let i = 0; i < this.#width; i++) if ((this.#copies[from + i] & cpus[i]) !== 0) return true;
     return false;
   }
+}
+
+function add(set: Uint32Array, from: number, cpu: number): void {
+  set[from + (cpu >> 5)] |= 1 << (cpu & 31);
 }
 
 function has(set: Uint32Array, from: number, cpu: number): boolean {

@@ -30,7 +30,7 @@ export interface CellProgram {
 export const COMPLETED = OWN_WORDS;
 export const MILESTONES = COMPLETED + 1;
 
-/** Regions begin at multiples of a page, as in the arena. */
+/** Shared regions begin at multiples of a page, as in the arena. */
 const PAGE_WORDS = 1024;
 
 /** A run opens each cell several times. */
@@ -71,9 +71,15 @@ function build(
       compileRole(files, role, [...instances, control], MILESTONES + 1, spec, counted),
     ]),
   );
+  // Private words are packed. At multiples of a page, those of all threads would compete for one set of the host's cache.
+  const pack = (length: number): Region => {
+    const region = { at: end, length };
+    end += length;
+    return region;
+  };
   const threads = roles.map((role, rank): ThreadProgram => {
     const code = codes.get(role) as RoleCode;
-    return { code, role, self: selves[rank], slots: place(code.slots), own: place(MILESTONES + 1) };
+    return { code, role, self: selves[rank], slots: pack(code.slots), own: pack(MILESTONES + 1) };
   });
   return { control, instances, sharedWords, threads, stateWords: end };
 }

@@ -21,6 +21,8 @@ export interface Counts {
 }
 
 export class RunQueues {
+  /** Is called after a thread has taken or left a CPU. */
+  onSwitch: ((cpu: number) => void) | undefined;
   readonly #counts: Counts[];
   readonly #cpuOf: readonly number[];
   readonly #timeline: Timeline;
@@ -122,6 +124,7 @@ export class RunQueues {
     this.#counts[thread].ranNs += at - this.#since[cpu];
     this.#due[thread] += at - this.#since[cpu];
     this.#running[cpu] = NONE;
+    this.onSwitch?.(cpu);
     const queue = this.#queues[cpu];
     if (queue.length === 0) return;
     let first = 0;
@@ -133,6 +136,7 @@ export class RunQueues {
 
   #run(cpu: number, thread: number, at: number): void {
     this.#running[cpu] = thread;
+    this.onSwitch?.(cpu);
     this.#since[cpu] = at;
     this.#new.delete(thread);
     const isAwaited = this.#queues[cpu].some((other) => this.#new.has(other));

@@ -406,9 +406,10 @@ export class Simulation {
     if (!isLoad(state[slots.at + SLOT.OP])) this.#ahead.discardLoads(thread);
     state[slots.at + SLOT.RESULT] = result;
     code.advance(state, slots.at, own.at);
-    const leadInNs = state[own.at + LATE_NS];
-    if (leadInNs > 0 && !this.#steady && this.#timer.isInLeadIn(thread)) this.#endLeadIn(thread, leadInNs);
-    return this.#ahead.visible(thread, state[slots.at + SLOT.CALL] * this.#cores.costs(cpu).turn);
+    const leadInNs = this.#steady ? 0 : state[own.at + LATE_NS];
+    if (leadInNs > 0 && this.#timer.isInLeadIn(thread)) this.#endLeadIn(thread, leadInNs);
+    const turns = state[slots.at + SLOT.CALL];
+    return turns === 0 ? 0 : this.#ahead.visible(thread, turns * this.#cores.costs(cpu).turn);
   }
 
   /** Steps from `at` that no other thread can notice need no events of their own. */
