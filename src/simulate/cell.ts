@@ -119,8 +119,12 @@ export class SimulatedCell implements MeasuredCell {
     const home = this.#setup.memory?.node ?? known.get(used[0])?.numa;
     const places = used.flatMap((id) => known.get(id) ?? []);
     const { near, far } = profile.costs.memory;
+    const isFifoLock = subject.spec.kind === 'lock' && subject.spec.fairness === 'fifo';
     this.#simulation = new Simulation({
       steadyControlAt: scenario.spec.steadyState && control.at,
+      // Without a steady state, the spread of the starts may count as part of the job, so only a queue justifies it.
+      startsOneByOne: scenario.spec.steadyState || isFifoLock,
+      gateLineAt: isFifoLock ? control.at + at.GUARDED : undefined,
       freeLineAt: scenario.spec.rareChecks && control.at + at.GUARDED,
       profile,
       threads: threads.map(({ code, self, slots, own }, rank) => ({

@@ -14,6 +14,16 @@ export interface SimulatedThread extends Pick<ThreadProgram, 'code' | 'self' | '
 export interface SimulationSetup {
   /** Where the control words are, if only the steady state is measured. */
   readonly steadyControlAt?: number | undefined;
+  /**
+   * The threads start one by one, in random order. If they start together, the directory's preference for near requests
+   * sorts them by socket, and a FIFO queue keeps that order.
+   */
+  readonly startsOneByOne?: boolean;
+  /**
+   * A word of the protected data, at which the first holder of a lock waits for all threads to queue. A queue that already
+   * moved would get most newcomers during its slow handoffs, and so end up with too few of those.
+   */
+  readonly gateLineAt?: number | undefined;
   /** A word on whose cache line accesses take no time. */
   readonly freeLineAt?: number | undefined;
   readonly profile: MachineProfile;

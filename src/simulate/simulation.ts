@@ -41,8 +41,12 @@ const EVENTS_PER_TURN = 500_000;
 const EVENTS_PER_CHECK = 2000;
 /** How far a thread may be ahead of the others while it only pauses and reads the clock. */
 const AHEAD_NS = 2000;
-/** Threads begin within this time. */
+/** Threads that start together begin within this time. */
 const SKEW_NS = 200;
+/** The mean time between threads that start one by one. It exceeds a transfer, so their first requests do not compete. */
+const ARRIVAL_GAP_NS = 250;
+/** The last thread needs less than this for its cache misses on the way to the queue. */
+const JOINING_NS = 1000;
 /** What the store buffer holds: a thread waits for its older stores when they take longer. */
 const BUFFERED_NS = 200;
 /** What of a transfer remains if the line before it was fetched last. */
@@ -87,6 +91,9 @@ export class Simulation {
   readonly stalls: LineStalls;
   /** -1: none. */
   readonly #freeLine: number;
+  /** No access to this line begins before that time. -1: none. */
+  readonly #gateLine: number;
+  #gateOpensNs = 0;
   #steady: SteadyState | null = null;
   #timer!: TrialTimer;
   #isLeadIn = true;
@@ -100,7 +107,8 @@ export class Simulation {
     this.#lines = new Lines(lines, rings, { ...profile.costs, memory }, setup.random);
     this.stalls = new LineStalls(lines, threads.length);
     this.#freeLine = (setup.freeLineAt ?? -1) >> this.#lineShift;
-    this.#timeline = new Timeline(threads.length + 1);
+    this.#gateLine = (setup.gateLineAt ?? -1) >> this.#lineShift;
+    this.#timeline = new Timeline(threads.length + 2);
     this.#queues = new RunQueues(
       threads.map(({ cpu }) => cpu),
       this.#timeline,
@@ -120,37 +128,44 @@ export class Simulation {
   }
 
   /**
-   * Runs all threads from their start until they return; `stopAt` is set after `durationNs`, or from `leastNs` on as
-   * soon as there were enough events. A steady state with few operations lasts longer.
+   * Runs all threads from their start until they return; `stopAt` is set `durationNs` after all have started, or from
+   * `leastNs` on as soon as there were enough events. A steady state with few operations lasts longer.
    *
    * @throws if a thread fails or never returns.
    */
   async run(durationNs: number, leastNs: number, stopAt: number, isEnough?: IsEnough): Promise<ThreadTimes[]> {
-    const { threads, state, random, steadyControlAt } = this.#setup;
+    const { threads, state, random, steadyControlAt, startsOneByOne, trace } = this.#setup;
     const timeline = this.#timeline;
     this.#timer = new TrialTimer(this.#queues);
     this.#isLeadIn = true;
     const startNs = this.#now;
     this.stalls.open(startNs);
     const control = steadyControlAt === undefined ? null : state.subarray(steadyControlAt);
-    const steady =
-      control && new SteadyState(control, threads.length, { startNs, durationNs }, [this.#timer, this.stalls]);
+    const steady = control && new SteadyState(control, threads.length, durationNs, [this.#timer, this.stalls]);
     this.#steady = steady;
     const clock = threads.length; // an event of its own: the stop flag
-    if (steady) timeline.remove(clock);
-    else timeline.set(clock, startNs + durationNs);
-    for (const [thread, { slots }] of threads.entries()) {
-      state.fill(0, slots.at, slots.at + slots.length);
-      this.#advance(thread, 0);
-      this.#stage[thread] = STAGE.BEGINS;
-      const beganNs = startNs + SKEW_NS * random.next();
-      this.#timer.begin(thread, beganNs);
-      this.#queues.ready(thread, beganNs);
+    const arrival = clock + 1; // another: the start of the next thread
+    const startClock = (): void => {
+      this.#gateOpensNs = this.#now + JOINING_NS;
+      trace?.allStarted(this.#now);
+      if (steady) steady.allStarted(this.#now);
+      else timeline.set(clock, this.#now + durationNs);
+    };
+    timeline.remove(clock);
+    this.#gateOpensNs = Number.POSITIVE_INFINITY;
+    const unstarted = startsOneByOne ? random.shuffled([...threads.keys()]) : [];
+    if (startsOneByOne) timeline.set(arrival, startNs);
+    else {
+      startClock();
+      for (const thread of threads.keys()) this.#start(thread, startNs + SKEW_NS * random.next());
     }
     let running = threads.length;
     for (let events = 1; running > 0; events++) {
-      if (events % EVENTS_PER_CHECK === 0) {
-        if (this.#setup.trace?.isComplete(events)) break;
+      const isCheck = events % EVENTS_PER_CHECK === 0;
+      // Threads that never wait would use up the trial's events before the last one starts.
+      if (isCheck && unstarted.length > 0) timeline.set(arrival, this.#now);
+      else if (isCheck) {
+        if (trace?.isComplete(events)) break;
         const ns = this.#now - startNs;
         const isTurn = events % EVENTS_PER_TURN === 0;
         if (isTurn) await immediate();
@@ -169,11 +184,27 @@ export class Simulation {
         this.#lines.drop(stopAt >> this.#lineShift);
         continue;
       }
+      if (thread === arrival) {
+        this.#start(unstarted.pop() as number, this.#now);
+        if (unstarted.length === 0) startClock();
+        else timeline.set(arrival, this.#now + ARRIVAL_GAP_NS * (0.5 + random.next()));
+        continue;
+      }
       if (!this.#event(thread)) continue;
       this.#timer.end(thread, this.#now);
       running--;
     }
     return this.#timer.times();
+  }
+
+  #start(thread: number, at: number): void {
+    const { threads, state } = this.#setup;
+    const { slots } = threads[thread];
+    state.fill(0, slots.at, slots.at + slots.length);
+    this.#advance(thread, 0);
+    this.#stage[thread] = STAGE.BEGINS;
+    this.#timer.begin(thread, at);
+    this.#queues.ready(thread, at);
   }
 
   /** Lines are counted from when the first thread counts its operations. */
@@ -239,6 +270,10 @@ export class Simulation {
     }
     if (this.#tryFreeAccess(thread, op, slotsAt)) return false;
     const line = state[slotsAt + SLOT.AT] >> this.#lineShift;
+    if (line === this.#gateLine && now < this.#gateOpensNs) {
+      this.#timeline.set(thread, now + ARRIVAL_GAP_NS);
+      return false;
+    }
     const writes = isWrite(op);
     if (!isPlain(op) && this.#drained[thread] > now) {
       this.#awaitStores(thread, this.#drained[thread]);

@@ -25,28 +25,29 @@ export class SteadyState {
   readonly #control: Words;
   readonly #threads: number;
   readonly #observers: readonly WindowObserver[];
-  readonly #warmAtNs: number;
-  readonly #dueAtNs: number;
+  readonly #durationNs: number;
+  #warmAtNs = Number.POSITIVE_INFINITY;
+  #dueAtNs = Number.POSITIVE_INFINITY;
   #phase: 'warm-up' | 'open' | 'closed' = 'warm-up';
   #isWarm = false;
   #openedAtNs = Number.POSITIVE_INFINITY;
-  /** Polls of STOP in the whole trial, apart from each thread's first, which precedes its operations. */
-  #operations: number;
+  /** Polls of STOP since the last thread started. */
+  #operations = 0;
   #minOperations: number;
 
-  constructor(
-    control: Words,
-    threads: number,
-    { startNs, durationNs }: { readonly startNs: number; readonly durationNs: number },
-    observers: readonly WindowObserver[],
-  ) {
+  constructor(control: Words, threads: number, durationNs: number, observers: readonly WindowObserver[]) {
     this.#control = control;
     this.#threads = threads;
     this.#observers = observers;
-    this.#warmAtNs = startNs + WARMUP_SHARE * durationNs;
-    this.#dueAtNs = startNs + durationNs;
-    this.#operations = -threads;
+    this.#durationNs = durationNs;
     this.#minOperations = threads * (MIN_WARMUP_OPERATIONS + MIN_OPERATIONS);
+  }
+
+  /** The warm-up begins. */
+  allStarted(now: number): void {
+    this.#warmAtNs = now + WARMUP_SHARE * this.#durationNs;
+    this.#dueAtNs = now + this.#durationNs;
+    this.#operations = 0;
   }
 
   /** Infinity during the warm-up. */

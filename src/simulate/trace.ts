@@ -41,6 +41,8 @@ export class Trace {
   readonly transfers: TracedTransfer[] = [];
   /** By address. */
   readonly words = new Map<number, TracedWord>();
+  /** From this time on, all threads take part. */
+  countsFromNs = 0;
   readonly #length: TraceLength;
   /** By line: the last CPU that had the only copy. */
   readonly #owners = new Map<number, number>();
@@ -58,6 +60,11 @@ export class Trace {
     }));
     this.#length = length;
     this.#travelNs = new Float64Array(cpus);
+  }
+
+  allStarted(atNs: number): void {
+    this.countsFromNs = Math.max(atNs, this.#length.startNs);
+    this.#calls = 0;
   }
 
   isComplete(events: number): boolean {

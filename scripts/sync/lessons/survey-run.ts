@@ -8,6 +8,7 @@ import type { SimulatedMachine } from '../../../src/simulate/machine.ts';
 import { ringsOf } from '../../../src/simulate/rings.ts';
 import { compileRole } from '../../../src/simulate/role-code.ts';
 import { Simulation } from '../../../src/simulate/simulation.ts';
+import { mean } from '../../../src/stats/mean.ts';
 import { createRandom } from '../../../src/stats/random.ts';
 
 const PATH = join(LESSONS, 'programs/survey.ts');
@@ -32,6 +33,7 @@ export async function surveyThroughput(
   });
   const state = new Int32Array(SHARED_WORDS + cpus.length * code.slots);
   const simulation = new Simulation({
+    startsOneByOne: true,
     profile,
     threads,
     state,
@@ -45,5 +47,5 @@ export async function surveyThroughput(
   const samples = state[TOTAL.at + COUNT];
   if (samples !== cpus.length * SAMPLES)
     throw new Error(`${role} counted ${samples} samples on ${cpus.length} threads.`);
-  return (1000 * samples) / Math.max(...times.map(({ endNs }) => Number(endNs)));
+  return (1000 * samples) / mean(times.map(({ startNs, endNs }) => Number(endNs - startNs)));
 }

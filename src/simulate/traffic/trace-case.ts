@@ -77,7 +77,9 @@ export async function traceCase(
   await new SimulatedCell({ ...setup, kernel: null }, host, SEED, trace).trial(TRIAL_MS);
 
   const counting = operation.isCollective ? trace.cpus.slice(-1) : trace.cpus;
-  const allNs = counting.flatMap(({ completedNs }) => completedNs.filter((ns) => ns > startNs)).sort((a, b) => a - b);
+  const allNs = counting
+    .flatMap(({ completedNs }) => completedNs.filter((ns) => ns > trace.countsFromNs))
+    .sort((a, b) => a - b);
   const operationsNs = allNs.slice(Math.floor(WARMUP_SHARE * allNs.length), -Math.ceil(TAIL_SHARE * allNs.length));
   if (new Set(operationsNs).size < 2) throw new Error(`With ${threads} threads, too few operations completed.`);
   const layout = isExerciseFile(subject.path) ? namesInCode(subject) : subject.spec.layout;

@@ -1,0 +1,40 @@
+/** A FIFO lock keeps the order in which its threads arrive, so that order must not depend on their sockets. */
+import { expect, test } from 'vitest';
+import { discover } from '../../src/kernel/registry.ts';
+import { SimulatedCell } from '../../src/simulate/cell.ts';
+import { simulatedMachine } from '../../src/simulate/machine.ts';
+import { Trace } from '../../src/simulate/trace.ts';
+import { mean } from '../../src/stats/mean.ts';
+
+const registry = await discover();
+const scenario = registry.scenario('lock', 'contended');
+const SEEDS = Array.from({ length: 16 }, (_, seed) => seed);
+
+/** Returns the share of handoffs between sockets in one round of the queue, after all threads have joined it. */
+async function crossingShare(name: string, sockets: number, threads: number, seed: number): Promise<number> {
+  const machine = simulatedMachine(`package:${sockets} node:1 core:${threads / sockets}`);
+  const { cpus } = machine.topology;
+  const subject = registry.ofKind('lock').find(({ spec }) => spec.name === name)!;
+  const params = { threads, insideNs: 0, outsideNs: 0, longEvery: 0, longUs: 0 };
+  const length = { startNs: 0, minEvents: 0, maxEvents: 1e6, minCalls: 2 * threads };
+  const trace = new Trace({ calls: ['unlock'], milestone: { call: 'lock' } }, threads, length);
+  const setup = { subject, scenario, params, cpus: cpus.map(({ id }) => id), kernel: null };
+  await new SimulatedCell(setup, machine, seed, trace).trial(1);
+
+  const turns = trace.cpus.flatMap(({ milestonesNs }, at) => milestonesNs.map((ns) => ({ ns, node: cpus[at].numa })));
+  const round = turns.sort((a, b) => a.ns - b.ns).slice(-threads - 1);
+  return round.slice(1).filter(({ node }, previous) => node !== round[previous].node).length / threads;
+}
+
+test.for([
+  ['mcs', 2, 8],
+  ['mcs', 2, 32],
+  ['mcs', 4, 32],
+  ['clh', 4, 16],
+  ['ticket', 2, 32],
+] as const)('%s on %i sockets with %i threads crosses as often as a random order', async ([name, sockets, threads]) => {
+  const shares = await Promise.all(SEEDS.map((seed) => crossingShare(name, sockets, threads, seed)));
+  const remoteShare = (threads - threads / sockets) / (threads - 1);
+  expect(Math.abs(mean(shares) - remoteShare)).toBeLessThan(0.08);
+  expect(new Set(shares).size).toBeGreaterThan(1);
+});
