@@ -22,7 +22,7 @@ export const CPU_TIME: Quantity = {
     const [own, other] = [row, than].map(({ cell }) => cpuNsByBlock(cell));
     if (own === null || other === null) return null;
     const common = [...own.keys()].filter((block) => other.has(block));
-    if (common.length < minBlocksOf(row.cell)) return null;
+    if (common.length < Math.min(minBlocksOf(row.cell), minBlocksOf(than.cell))) return null;
     const [a, b] = [own, other].map((of) => common.map((block) => of.get(block) ?? []));
     return pairedRatio(a, b, resampling);
   },

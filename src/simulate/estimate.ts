@@ -6,7 +6,7 @@ import type { CompileProgress } from '../lab/measure/compile-plan.ts';
 import { measured } from '../lab/measure/measured.ts';
 import type { CpuPair } from '../lab/measure/tour.ts';
 import type { PlannedCell } from '../lab/plan/plan.ts';
-import { type Settings, STOP_MS, stopsOf } from '../lab/plan/settings.ts';
+import { likelyVisits, type Settings, STOP_MS, stopsOf } from '../lab/plan/settings.ts';
 import { createRandom } from '../stats/random.ts';
 import { SimulatedCell } from './cell.ts';
 import type { SimulatedMachine } from './machine.ts';
@@ -17,7 +17,7 @@ import { MOST_EVENTS, type TrialProgress } from './simulation.ts';
 const FIRST_PILOT_MS = 20;
 /** The second one runs for this share of a trial, within a limit for all cases together. */
 const SECOND_PILOT_SHARE = 0.15;
-const MAX_SECOND_PILOTS_MS = 4000;
+const MAX_SECOND_PILOTS_MS = 2000;
 /** A pilot whose threads took this long to stop, as those with a fixed job do, is not repeated. */
 const MAX_REPEATED_MS = 150;
 
@@ -53,8 +53,12 @@ export async function estimateCells(
     if (spentMs < Math.max(MAX_REPEATED_MS, share * trialMs))
       pilots[i] = await run(cells[i], Math.max(2 * FIRST_PILOT_MS, share * trialMs), cells.length + i);
   progress.end();
-  const trials = settings.blocks * settings.trialsPerVisit;
-  return new Map(pilots.map(({ trialMs, fails }, i) => [cells[i], trialMs * (fails ? 1 : trials)]));
+  return new Map(
+    pilots.map(({ trialMs, fails }, i) => [
+      cells[i],
+      trialMs * (fails ? 1 : likelyVisits(settings, cells[i]) * settings.trialsPerVisit),
+    ]),
+  );
 }
 
 async function pilot(

@@ -1,6 +1,6 @@
 /** A simulated machine as the host of a lab. */
 import type { Host } from '../lab/measure/host.ts';
-import { SETTINGS } from '../lab/plan/settings.ts';
+import { SETTINGS, type Settings } from '../lab/plan/settings.ts';
 import { maxSampledPairs } from '../lab/plan/tour-cpus.ts';
 import { SimulatedCell } from './cell.ts';
 import { describeSimulated, SIMULATED_WARNING } from './describe.ts';
@@ -21,7 +21,11 @@ export function simulatedHost(machine: SimulatedMachine, seed: number): Host {
     isSimulated: true,
     describe: (label) => describeSimulated(machine, label),
     settings(effort, { cells }) {
-      const settings = { ...SETTINGS[effort], ...VIRTUAL };
+      const settings: Settings = {
+        ...SETTINGS[effort],
+        ...VIRTUAL,
+        ...(effort !== 'thorough' && { skipsSettled: true }),
+      };
       const planned = Math.max(0, ...cells.map(({ tour }) => tour?.length ?? 0));
       const pairs = Math.min(planned, maxSampledPairs(effort));
       // The trials share the pairs, so that each is simulated about once.

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { type PlannedCell, planRun } from '../../src/lab/plan/plan.ts';
+import { SETTLING_TRIALS } from '../../src/results/values/settled.ts';
 import { SimulatedCell } from '../../src/simulate/cell.ts';
 import { estimateCells } from '../../src/simulate/estimate.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
@@ -40,7 +41,7 @@ test.for([
     const costs = await estimateCells([cell], machine, longer, SILENT, () => 2 * ticks++);
     const trialTicks = await ticksOf(cell, longer.trialMs);
     expect(ticks).toBeLessThan(trialTicks);
-    const ratio = costs.get(cell)! / (2 * trialTicks * settings.blocks);
+    const ratio = costs.get(cell)! / (2 * trialTicks * SETTLING_TRIALS);
     expect(ratio).toBeGreaterThan(0.9);
     expect(ratio).toBeLessThan(1.1);
   },

@@ -3,6 +3,7 @@
 import type { PlannedLab } from '../../lab/measure/measure.ts';
 import { expectedS } from '../../lab/plan/costs.ts';
 import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
+import { likelyVisits } from '../../lab/plan/settings.ts';
 import { isAdapter } from '../../lab/subject-predicates.ts';
 import { UsageError } from '../terminal/failure.ts';
 import type { Progress } from '../terminal/progress.ts';
@@ -20,8 +21,8 @@ export interface ExpectedDuration {
   readonly seconds: number;
   /** The time if the calls of a user's code turn out to be slow, and need the longest warm-up. */
   readonly slowSeconds?: number;
-  /** By the id of a case: the share of a run's time that one visit takes. Absent: all take about as long. */
-  readonly shares?: ReadonlyMap<string, number>;
+  /** By the id of a case: the share of a run's time that each of its likely visits takes. Absent: all take about as long. */
+  readonly shares?: ReadonlyMap<string, readonly number[]>;
 }
 
 /** Takes a few seconds for a simulated run. @throws UsageError for a sweep that would take hours. */
@@ -55,6 +56,11 @@ async function estimate({ request, plan, settings }: PlannedLab, progress: Progr
   const totalMs = costs.values().reduce((sum, ms) => sum + ms, 0);
   return {
     seconds: process.uptime() + request.runs * (totalMs / 1000 + REPORT_S),
-    shares: new Map([...costs].map(([{ id }, ms]) => [id, ms / totalMs / settings.blocks])),
+    shares: new Map(
+      [...costs].map(([cell, ms]) => {
+        const visits = likelyVisits(settings, cell);
+        return [cell.id, Array<number>(visits).fill(ms / totalMs / visits)];
+      }),
+    ),
   };
 }

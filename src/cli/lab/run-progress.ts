@@ -8,6 +8,7 @@ import type { ExpectedDuration } from './expected-duration.ts';
 export function runProgress(output: Output, shares?: ExpectedDuration['shares']): RunProgress {
   const { progress } = output;
   let share = 0;
+  const visits = new Map<string, number>();
   const showTable = (table: OverviewTable): void =>
     progress.showBelow((columns) => [
       'Provisional, from the trials so far:',
@@ -17,7 +18,9 @@ export function runProgress(output: Output, shares?: ExpectedDuration['shares'])
   return {
     visit(done, { id }, what, elapsedShare) {
       progress.bar(done, progress.isRedrawn ? what : id, shares ? share : elapsedShare);
-      share += shares?.get(id) ?? 0;
+      const visit = visits.get(id) ?? 0;
+      visits.set(id, visit + 1);
+      share += shares?.get(id)?.at(visit) ?? 0;
     },
     trial: ({ id }, { block, durationNs, ops }) => output.event('trial', { cell: id, block, durationNs, ops }),
     ...(progress.hasTerminal && { table: showTable }),

@@ -6,6 +6,7 @@ import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { Figure, LabResult } from '../../results/format/schema.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
+import { valuesBeside } from '../../results/values/settled.ts';
 import {
   noiseFloor,
   type Ratio,
@@ -15,7 +16,7 @@ import {
   summarize,
 } from '../../results/values/summary.ts';
 import { cpusOf, usableCpus } from '../../results/values/usable-cpus.ts';
-import { isEmpty, valuesByBlock } from '../../results/values/value.ts';
+import { isEmpty } from '../../results/values/value.ts';
 import type { BootstrapOptions } from '../../stats/bootstrap.ts';
 import { ratioOfRatios } from '../../stats/ratio-of-ratios.ts';
 import { COST, type Quantity, SPEED } from './quantities.ts';
@@ -141,7 +142,7 @@ export class Findings {
   relativeGain(pair: Pair, control: Pair): Ratio | null {
     const cells = [...pair, ...control].map(({ cell }) => cell);
     if (cells.some((cell) => cell.trials.some(isEmpty))) return null;
-    const values = cells.map(valuesByBlock);
+    const values = cells.map((cell) => valuesBeside(cell, cells));
     const common = [...values[0].keys()].filter((block) => values.every((of) => of.has(block)));
     if (common.length === 0) return null;
     const [a, b, c, d] = values.map((of) => common.map((block) => of.get(block) ?? []));
@@ -149,7 +150,9 @@ export class Findings {
     const ratio = isRate
       ? ratioOfRatios([a, b], [c, d], this.resampling)
       : ratioOfRatios([b, a], [d, c], this.resampling);
-    return common.length >= minBlocksOf(cells[0]) ? ratio : { estimate: ratio.estimate, low: null, high: null };
+    return common.length >= Math.max(...cells.map(minBlocksOf))
+      ? ratio
+      : { estimate: ratio.estimate, low: null, high: null };
   }
 
   /** One row, or one in terms of another, as a figure; none where it is not known. */

@@ -10,6 +10,7 @@ import type { Found, FoundSubject } from '../../kernel/registry.ts';
 import { isOnNode } from '../../machine/pages.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import type { Cell, LabResult, Section, Subject, Trial } from '../../results/format/schema.ts';
+import { haveSettled } from '../../results/values/settled.ts';
 import { median } from '../../stats/median.ts';
 import type { Plan, PlannedCell, PlannedSection } from '../plan/plan.ts';
 import { isObject } from '../subject-predicates.ts';
@@ -188,6 +189,12 @@ function pairRecord({ cpus: [a, b], ns }: PairCosts): NonNullable<Cell['pairs']>
 
 /** A run is recorded after every block, and sorting a trial's samples takes milliseconds. */
 const recorded = new WeakMap<MeasuredTrial, Trial>();
+
+/** Judges the values that the result file will have, so that its readers come to the same answer. */
+export function hasSettled({ cell, trials }: CellRun): boolean {
+  const stored = trials.map((trial, i) => recorded.get(trial) ?? recordTrial(cell, trial, i));
+  return haveSettled(stored.map(({ value, durationNs, ops }) => value ?? durationNs / ops));
+}
 
 function recordTrial(cell: PlannedCell, trial: MeasuredTrial, i: number): Trial {
   const samples = trial.threads.flatMap((thread) => [...thread.samples]).filter((ns) => ns >= 0); // as in the histogram

@@ -1,5 +1,6 @@
 import type { Backend, Params, ScenarioSpec } from '../../contract.ts';
 import type { FoundSubject } from '../../kernel/registry.ts';
+import { SETTLING_TRIALS } from '../../results/values/settled.ts';
 import type { Driver } from '../measure/driver.ts';
 import type { Effort } from '../spec.ts';
 
@@ -30,6 +31,8 @@ export interface Settings {
   readonly pilotMs?: number;
   /** `lab function` keeps its pools for the whole run. */
   readonly keepsThreads?: true;
+  /** A case skips the remaining blocks once its trials agree (src/results/values/settled.ts). Only for simulations. */
+  readonly skipsSettled?: true;
   /** In place of FEWEST_WARMUP_TRIALS. */
   readonly fewestWarmupTrials?: number;
   /** Pairs of CPUs that a trial of a touring cell visits at most; absent: all. */
@@ -86,6 +89,11 @@ export function tourRounds(settings: Pick<Settings, 'trialMs' | 'tickMs'>, pairs
 /** How long the main thread's sleep of `ms` lasts. */
 export function sleptMs({ tickMs }: Pick<Settings, 'tickMs'>, ms: number): number {
   return tickMs ? tickMs * Math.ceil(ms / tickMs) : ms;
+}
+
+/** Returns in how many blocks a simulated case will probably run. Most settle, except those whose threads share a CPU. */
+export function likelyVisits({ blocks, skipsSettled }: Settings, { tour, placement }: Timed[number]): number {
+  return skipsSettled && !tour && !placement?.oversubscribed ? SETTLING_TRIALS : blocks;
 }
 
 /** How many slices make a trial. */

@@ -13,6 +13,7 @@ import { MIN_SERIES_RUNS } from '../../stats/series-ratio.ts';
 import type { Cell, LabResult, Trial } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 import { oversubscriptionText } from '../text/oversubscription.ts';
+import { isSettled, SETTLING_TRIALS } from '../values/settled.ts';
 import { cellValues, isEmpty } from '../values/value.ts';
 import { lostShareOf } from './disturbance.ts';
 import {
@@ -55,7 +56,8 @@ export const FEWEST_BLOCKS = 6;
 
 /** Returns how many blocks a confidence interval needs. In a series, each block is a whole run. */
 export function minBlocksOf(cell: Cell): number {
-  return isSeries(cell) ? MIN_SERIES_RUNS : FEWEST_BLOCKS;
+  if (isSeries(cell)) return MIN_SERIES_RUNS;
+  return isSettled(cell) ? SETTLING_TRIALS : FEWEST_BLOCKS;
 }
 
 /** What a code means, for footnotes. */

@@ -5,7 +5,7 @@
 import { median } from '../../stats/median.ts';
 import { type IntervalOptions, typicalValue } from '../../stats/paired-blocks.ts';
 import { geometricMean } from '../../stats/welch.ts';
-import { FEWEST_BLOCKS } from '../caveats/doubts.ts';
+import { minBlocksOf } from '../caveats/doubts.ts';
 import type { Cell } from '../format/schema.ts';
 import { isSeries, runsOf } from '../format/series-trial.ts';
 import { cellValues, isEmpty, valuesByBlock } from './value.ts';
@@ -39,7 +39,7 @@ export function caseValue(cell: Cell, options: IntervalOptions = {}): Value {
     ...options,
     clusterings: clusteringsOf([cell], [...blocks.keys()]),
   });
-  return blocks.size < FEWEST_BLOCKS ? { estimate: value.estimate, low: null, high: null } : value;
+  return blocks.size < minBlocksOf(cell) ? { estimate: value.estimate, low: null, high: null } : value;
 }
 
 /** A run is divided into so many periods, because a machine can stay in one state for many blocks. */

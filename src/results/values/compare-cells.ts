@@ -10,7 +10,8 @@ import type { Cell, LabResult } from '../format/schema.ts';
 import { isSeries, runsOf } from '../format/series-trial.ts';
 import { caseValue, clusteringsOf, quotientOf, type Value } from './case-value.ts';
 import { resamplingOf } from './resampling.ts';
-import { failureOf, isEmpty, nsPerOp, valuesByBlock } from './value.ts';
+import { isSettled, valuesBeside } from './settled.ts';
+import { failureOf, isEmpty, nsPerOp } from './value.ts';
 
 /** The quotient of two cells' typical values in their common blocks. The ends are `null` with too few blocks for an interval. */
 export type Ratio = Value;
@@ -59,8 +60,8 @@ function falseSpeedupOf(cell: Cell): number {
 function measuredRatio(cell: Cell, other: Cell, options: IntervalOptions): Ratio | null {
   if (failureOf(cell) !== null || failureOf(other) !== null) return null;
   if ([...cell.trials, ...other.trials].some(isEmpty)) return null;
-  const ours = unitsOf(cell);
-  const theirs = unitsOf(other);
+  const ours = unitsOf(cell, [other]);
+  const theirs = unitsOf(other, [cell]);
   const common = [...ours.keys()].filter((block) => theirs.has(block));
   if (common.length === 0) return null;
   const a = common.map((block) => ours.get(block) ?? []);
@@ -69,9 +70,11 @@ function measuredRatio(cell: Cell, other: Cell, options: IntervalOptions): Ratio
   const better = isSeries(cell)
     ? seriesRatio(over.flat(), under.flat(), options)
     : pairedRatio(over, under, { ...options, clusterings: clusteringsOf([cell, other], common) });
-  const ratio = common.length >= minBlocksOf(cell) ? better : { estimate: better.estimate, low: null, high: null };
-  if (cell.extraBlocks === other.extraBlocks || ours.size === theirs.size) return ratio;
-  // Only one of them has extra blocks. The ratio must still be the quotient of the printed values.
+  const minBlocks = Math.max(minBlocksOf(cell), minBlocksOf(other));
+  const ratio = common.length >= minBlocks ? better : { estimate: better.estimate, low: null, high: null };
+  const hasExtraBlocks = cell.extraBlocks !== other.extraBlocks && ours.size !== theirs.size;
+  if (!hasExtraBlocks && isSettled(cell) === isSettled(other)) return ratio;
+  // One of them has more blocks. The ratio must still be the quotient of the printed values.
   const [own, than] = [cell, other].map((one) => caseValue(one).estimate);
   return cell.metric.better === 'higher' ? quotientOf(own, than, ratio) : quotientOf(than, own, ratio);
 }
@@ -85,8 +88,8 @@ export function ratiosByRun(cell: Cell, other: Cell): number[] {
 }
 
 /** The independent units of a cell: the values of each block, or in a series the one value of each run. */
-function unitsOf(cell: Cell): Map<number, number[]> {
-  const blocks = valuesByBlock(cell);
+function unitsOf(cell: Cell, others: readonly Cell[] = []): Map<number, number[]> {
+  const blocks = valuesBeside(cell, others);
   const runs = runsOf(cell);
   return runs === null ? blocks : new Map([...blocks.keys()].map((run, at) => [run, [caseValue(runs[at]).estimate]]));
 }
