@@ -147,6 +147,7 @@ export default {
     return subject.sizeWords(threads) > maxWords ? `the lock must fit into ${maxWords} words` : null;
   },
   sizeWords: (_subject, { threads, dataLines }) => dataOffset(threads) + dataLines * LINE_WORDS,
+  protectedWord: ({ threads }) => dataOffset(threads),
   init: (subject, words, { threads }) => subject.init?.(words, threads),
   figures: (threads) => {
     const ops = threads.reduce((sum, thread) => sum + thread.ops, 0);

@@ -107,6 +107,8 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
   readonly steadyState?: true;
   /** The GUARDED line serves only checks that are rare in a real trial, so accesses to it take no simulated time. */
   readonly rareChecks?: true;
+  /** The word of the first instance that a lock's holder accesses first. Absent: the control word GUARDED. */
+  protectedWord?(params: Params): number;
   /** Its latency samples count from when an operation was due, not from when it began. */
   readonly isOpenLoop?: true;
   /** The roles end after DURATION_US instead of at STOP, so the main thread sleeps through the whole trial. */

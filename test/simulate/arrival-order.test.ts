@@ -7,15 +7,21 @@ import { Trace } from '../../src/simulate/trace.ts';
 import { mean } from '../../src/stats/mean.ts';
 
 const registry = await discover();
-const scenario = registry.scenario('lock', 'contended');
 const SEEDS = Array.from({ length: 16 }, (_, seed) => seed);
 
 /** Returns the share of handoffs between sockets in one round of the queue, after all threads have joined it. */
-async function crossingShare(name: string, sockets: number, threads: number, seed: number): Promise<number> {
+async function crossingShare(
+  name: string,
+  loop: string,
+  sockets: number,
+  threads: number,
+  seed: number,
+): Promise<number> {
   const machine = simulatedMachine(`package:${sockets} node:1 core:${threads / sockets}`);
   const { cpus } = machine.topology;
   const subject = registry.ofKind('lock').find(({ spec }) => spec.name === name)!;
-  const params = { threads, insideNs: 0, outsideNs: 0, longEvery: 0, longUs: 0 };
+  const scenario = registry.scenario('lock', loop);
+  const params = { threads, dataLines: 1, insideNs: 0, outsideNs: 0, longEvery: 0, longUs: 0 };
   const length = { startNs: 0, minEvents: 0, maxEvents: 1e6, minCalls: 2 * threads };
   const trace = new Trace({ calls: ['unlock'], milestone: { call: 'lock' } }, threads, length);
   const setup = { subject, scenario, params, cpus: cpus.map(({ id }) => id), kernel: null };
@@ -27,14 +33,18 @@ async function crossingShare(name: string, sockets: number, threads: number, see
 }
 
 test.for([
-  ['mcs', 2, 8],
-  ['mcs', 2, 32],
-  ['mcs', 4, 32],
-  ['clh', 4, 16],
-  ['ticket', 2, 32],
-] as const)('%s on %i sockets with %i threads crosses as often as a random order', async ([name, sockets, threads]) => {
-  const shares = await Promise.all(SEEDS.map((seed) => crossingShare(name, sockets, threads, seed)));
-  const remoteShare = (threads - threads / sockets) / (threads - 1);
-  expect(Math.abs(mean(shares) - remoteShare)).toBeLessThan(0.08);
-  expect(new Set(shares).size).toBeGreaterThan(1);
-});
+  ['mcs', 'contended', 2, 8],
+  ['mcs', 'contended', 2, 32],
+  ['mcs', 'protected-data', 2, 32],
+  ['mcs', 'contended', 4, 32],
+  ['clh', 'contended', 4, 16],
+  ['ticket', 'contended', 2, 32],
+] as const)(
+  '%s, %s, on %i sockets with %i threads crosses as often as a random order',
+  async ([name, loop, sockets, threads]) => {
+    const shares = await Promise.all(SEEDS.map((seed) => crossingShare(name, loop, sockets, threads, seed)));
+    const remoteShare = (threads - threads / sockets) / (threads - 1);
+    expect(Math.abs(mean(shares) - remoteShare)).toBeLessThan(0.06);
+    expect(new Set(shares).size).toBeGreaterThan(1);
+  },
+);
