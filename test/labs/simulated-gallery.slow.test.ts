@@ -67,7 +67,7 @@ test('cases that short trials distort are marked', () => {
   expect(codes(speedup)).toContain('simulation/overlap');
   expect(codes(runOf('xeon-4s', 'counters'))).toEqual(['simulation/few-operations']);
   expect(codes(runOf('xeon-4s', 'suite', 'locks'))).toEqual([]);
-  expect(simulationNotice([speedup])).toMatch(/barely validated. Short trials can distort \d+ of.*median trial/);
+  expect(simulationNotice([speedup])).toMatch(/across sockets.*Short trials can distort \d+ of.*median trial/);
   expect(simulationNotice([runOf('desktop', 'suite', 'locks')])).toBe(MODEL_ERROR_SENTENCE);
 });
 

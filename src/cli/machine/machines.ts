@@ -11,6 +11,7 @@ import { isSimulated } from '../../results/caveats/model-error.ts';
 import { agreementOf, factorOf, geometricMean } from '../../simulate/check/agreement.ts';
 import { type Counts, countError, MIN_COUNT } from '../../simulate/check/counts.ts';
 import { type ComparedCell, comparePublished, PUBLISHED, PUBLISHED_CELLS } from '../../simulate/check/published.ts';
+import { PUBLISHED_RATIOS, simulateRatio } from '../../simulate/check/published-ratios.ts';
 import { comparableCells, compareRecord, type RecordedCell } from '../../simulate/check/records.ts';
 import { presetNames, simulatedMachine } from '../../simulate/machine.ts';
 import { transferAt } from '../../simulate/rings.ts';
@@ -26,7 +27,7 @@ import { paragraph } from '../terminal/output-text.ts';
 const CLOSE = 1.5;
 
 const FLAGS = {
-  check: { type: 'boolean', what: 'simulate published measurements of locks, or result files, and compare' },
+  check: { type: 'boolean', what: 'simulate published measurements, or result files, and compare' },
 } as const satisfies Flags;
 
 export default {
@@ -44,8 +45,10 @@ async function run(args: Arguments): Promise<number> {
   const [name, ...files] = args.words;
   const output = new Output(false, new AbortController());
   if (args.has('check')) {
-    if (name === undefined) await checkPublished(output);
-    else await checkRecords(output, name, files);
+    if (name === undefined) {
+      await checkPublished(output);
+      await checkRatios(output);
+    } else await checkRecords(output, name, files);
   } else {
     if (files.length > 0) throw new UsageError(`Expected one machine, found '${files[0]}' after ${name}: drop one.`);
     if (name === undefined) list(output);
@@ -127,6 +130,29 @@ async function checkPublished(output: Output): Promise<void> {
     'Factor: how far the two figures are apart, geometric mean. In order: of pairs of algorithms that differ by more than 20 %.',
   );
   paragraph(output, `Published: ${PUBLISHED.source}.`);
+}
+
+async function checkRatios(output: Output): Promise<void> {
+  const registry = await discover();
+  const rows: string[][] = [];
+  const factors: number[] = [];
+  for (const ratio of PUBLISHED_RATIOS) {
+    const { what, machine, published } = ratio;
+    output.progress.step(rows.length, PUBLISHED_RATIOS.length, what);
+    const simulated = await simulateRatio(registry, ratio);
+    rows.push([what, machine, `${simulated.toFixed(2)}/${published.toFixed(2)}`]);
+    factors.push(factorOf(simulated, published));
+  }
+  output.progress.end();
+  output.line();
+  paragraph(output, 'Simulated / published, ratios across sockets', 'bold');
+  printTable(output, rows);
+  output.line();
+  const [typical, largest] = [geometricMean(factors), Math.max(...factors)].map((factor) => factor.toFixed(2));
+  paragraph(
+    output,
+    `Factor ${typical}, at most ${largest}. docs/reference/simulated.md has the sources and their workloads.`,
+  );
 }
 
 async function checkRecords(output: Output, name: string, files: readonly string[]): Promise<void> {

@@ -6,7 +6,7 @@ import type { Figure, Finding } from '../../results/format/schema.ts';
 import { statedClause, statedValue } from '../../results/text/figure-text.ts';
 import { undecidedOf } from '../../results/text/undecided.ts';
 import { cellsOf } from '../../results/text/words.ts';
-import { type Direction, directionOf } from '../../results/values/contest.ts';
+import { type Direction, directionOf, marginOf } from '../../results/values/contest.ts';
 import { lacksSecondCore } from '../plan/placement-needs.ts';
 import { contradicts } from './counts.ts';
 import type { Findings } from './findings.ts';
@@ -84,7 +84,7 @@ function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weig
     return { sentence, ...(hasCause && { cause: spec.cause }), figure, table, direction };
   }
   const stated = direction === 'loss' ? (inverse ?? figure) : figure;
-  const clause = statedClause(stated, cellsOf(record), floor);
+  const clause = statedClause(stated, cellsOf(record), floor, marginOf(record, stated));
   const { name } = grids[table].spec;
   const sentence = finish(direction === 'loss' ? `Unexpectedly, ${clause} (${name})` : `${name}: ${clause}`);
   const hasFactor =

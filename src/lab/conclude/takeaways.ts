@@ -8,6 +8,7 @@ import { backendName } from '../../results/text/series-style.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import type { Contest } from '../../results/values/contest.ts';
+import { marginOf } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import { type Candidates, contestIn } from './advise.ts';
 import type { Comparison, TakeawaySpec } from './claims.ts';
@@ -61,6 +62,7 @@ function fastestSentence(contest: Contest, found: Findings, { section, lead, par
 export function compared<S extends AnySubject>(lead: string, comparison: Comparison<S>): TakeawaySpec<S> {
   return {
     figures: [comparison],
-    sentence: ([ratio], { record, floor }) => `${lead}, ${statedClause(ratio, cellsOf(record), floor)}`,
+    sentence: ([ratio], { record, floor }) =>
+      `${lead}, ${statedClause(ratio, cellsOf(record), floor, marginOf(record, ratio))}`,
   };
 }

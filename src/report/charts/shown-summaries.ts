@@ -20,7 +20,7 @@ export function shownSummaries(record: LabResult): SectionSummary[] {
   const summaries = summarize(record);
   if (!isSimulated(record)) return summaries;
   return summaries.map((summary) => {
-    const rows = summary.rows.map((row) => simulatedRow(row, record));
+    const rows = summary.rows.map((row) => simulatedRow(row, record, summary.baseline?.cell));
     return { ...summary, rows, baseline: rows.find(({ cell }) => cell === summary.baseline?.cell) ?? null };
   });
 }
@@ -33,21 +33,25 @@ function functionSummaries({ record, group }: FunctionView, at: number): Section
   }));
 }
 
-function simulatedRow(row: SummaryRow, record: LabResult): SummaryRow {
+function simulatedRow(row: SummaryRow, record: LabResult, baseline?: Cell): SummaryRow {
   if (row.failure === null && lacksCasRetries(row.cell, record))
     return { ...row, ...NO_VALUE, verdict: 'not modelled', failure: notModelledSentence(CAS_RETRIES) };
   return {
     ...row,
     ...NO_INTERVAL,
     ratio: row.ratio && { ...row.ratio, ...NO_INTERVAL },
-    verdict: simulatedVerdict(row, record),
+    verdict: simulatedVerdict(row, record, baseline),
   };
 }
 
 /** A simulation decides only a comparison that exceeds its error, as the findings and the advice do. */
-function simulatedVerdict({ cell, ratio, verdict }: SummaryRow, record: LabResult): SummaryRow['verdict'] {
+function simulatedVerdict(
+  { cell, ratio, verdict }: SummaryRow,
+  record: LabResult,
+  baseline?: Cell,
+): SummaryRow['verdict'] {
   if (verdict !== 'faster' && verdict !== 'slower') return verdict;
-  const margin = minGain(record, cell);
+  const margin = minGain(record, cell, baseline);
   return (ratio?.low ?? 0) > margin || (ratio?.high ?? Infinity) < 1 / margin ? verdict : 'inconclusive';
 }
 

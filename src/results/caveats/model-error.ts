@@ -33,8 +33,8 @@ export const MODEL_ERRORS = {
   },
 } as const satisfies Record<string, ModelError>;
 
-/** The lead that counts as a win. It exceeds the typical error of times. */
-export const MODEL_MARGIN = { usual: 1.6, rings: 2.9 } as const;
+/** The lead that counts as a win. It exceeds the typical error of times, or for `distance` that of published ratios across sockets. */
+export const MODEL_MARGIN = { usual: 1.6, rings: 2.9, distance: 1.3 } as const;
 
 export function modelMargin({ kind }: Cell): number {
   return kind === 'ring' ? MODEL_MARGIN.rings : MODEL_MARGIN.usual;
@@ -88,7 +88,8 @@ export function simulationNotice(runs: readonly LabResult[]): string {
   const overlaps = cells.filter(hasLowOverlap).map(medianOverlap);
   return [
     MODEL_ERROR_SENTENCE,
-    runs.some(({ machine }) => (machine.topology.packages ?? 1) > 1) && 'Costs between sockets are barely validated.',
+    runs.some(({ machine }) => (machine.topology.packages ?? 1) > 1) &&
+      'Ratios across sockets were checked against only a few published ones.',
     overlaps.length > 0 &&
       `Short trials can distort ${overlaps.length} of ${counted(cells.length, 'case')} further: the time from the last thread’s start to the first one’s end is as little as ${percent(Math.min(...overlaps))} of a case’s median trial.`,
   ]

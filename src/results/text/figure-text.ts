@@ -83,8 +83,9 @@ export function statedValue(figure: Figure): string {
  * tables mark as inconclusive gets a factor only if that is large.
  *
  * @param floor - the run's noise floor.
+ * @param margin - a simulation's margin for this ratio. Absent: the usual one for its first case.
  */
-export function statedClause(figure: Figure, cells: Cells, floor: number = ASSUMED_FLOOR): string {
+export function statedClause(figure: Figure, cells: Cells, floor: number = ASSUMED_FLOOR, margin?: number): string {
   const { estimate, low, high, label, cells: ids } = figure;
   if (label !== undefined || ids.length !== 2) return figureClause(figure, cells, statedValue(figure));
   const verdict = judge({ estimate, low: low ?? 0, high: high ?? Number.POSITIVE_INFINITY }, floor);
@@ -93,7 +94,7 @@ export function statedClause(figure: Figure, cells: Cells, floor: number = ASSUM
   const ordered = estimate < 1 ? { ...figure, cells: ids.toReversed(), estimate: 1 / estimate } : figure;
   if (statedValue(ordered) === shortTimes(1)) return figureClause(ordered, cells, 'about');
   const cell = cells.get(ids[0]);
-  const isWithinError = cell?.simulated && Math.max(low ?? 0, 1 / (high ?? Infinity)) <= modelMargin(cell);
+  const isWithinError = cell?.simulated && Math.max(low ?? 0, 1 / (high ?? Infinity)) <= (margin ?? modelMargin(cell));
   return `${figureClause(ordered, cells, statedValue(ordered))}${isWithinError ? ', which is within the model’s error' : ''}`;
 }
 

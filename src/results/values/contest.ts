@@ -3,10 +3,11 @@
  * Bonferroni's correction. The interval that readers see is that of the pair, as in every table.
  */
 
-import { modelMargin } from '../caveats/model-error.ts';
+import { MODEL_MARGIN, modelMargin } from '../caveats/model-error.ts';
 import { noiseFloor } from '../caveats/noise-floor.ts';
 import { isRankable } from '../caveats/ranking-rule.ts';
 import type { Cell, Figure, LabResult } from '../format/schema.ts';
+import { differOnlyInDistance } from './boundary.ts';
 import { type Ratio, ratioTo } from './compare-cells.ts';
 import { resamplingOf } from './resampling.ts';
 import type { SummaryRow } from './summary.ts';
@@ -14,9 +15,16 @@ import type { SummaryRow } from './summary.ts';
 /** A case whose estimate is further than this behind another is no tie, even if its interval allows one. */
 export const MAX_TIE_RATIO = 1.25;
 
-/** A smaller speedup is noise, or within the error of a simulation. */
-export function minGain(record: LabResult, cell: Cell): number {
-  return cell.simulated ? modelMargin(cell) : 1 + noiseFloor(record).ratio;
+/** A smaller speedup is noise, or within the error of a simulation. Most of that error cancels in a ratio of far over near. */
+export function minGain(record: LabResult, cell: Cell, than?: Cell): number {
+  if (!cell.simulated) return 1 + noiseFloor(record).ratio;
+  return than && differOnlyInDistance(cell, than, record) ? MODEL_MARGIN.distance : modelMargin(cell);
+}
+
+/** Returns the `minGain` of a figure's cases, or `undefined` if the run lacks them. */
+export function marginOf(record: LabResult, figure: Figure): number | undefined {
+  const [cell, than] = figure.cells.map((cellId) => record.cells.find(({ id }) => id === cellId));
+  return cell && minGain(record, cell, than);
 }
 
 export type Direction = 'gain' | 'loss' | 'unclear';
@@ -29,8 +37,8 @@ export function directionBeyond({ low, high }: Pick<Ratio, 'low' | 'high'>, marg
 
 /** Applies the run's own margin: its noise floor, or the error of a simulation. */
 export function directionOf(record: LabResult, figure: Figure): Direction {
-  const cell = record.cells.find(({ id }) => id === figure.cells[0]);
-  return cell === undefined ? 'unclear' : directionBeyond(figure, minGain(record, cell));
+  const margin = marginOf(record, figure);
+  return margin === undefined ? 'unclear' : directionBeyond(figure, margin);
 }
 
 export interface Contest {
@@ -97,7 +105,7 @@ export function contestOf(
 /** Returns the figure that all views show for this pair; nothing unless both may be ranked. */
 export function speedupOf(record: LabResult, row: SummaryRow, than: SummaryRow): Figure | undefined {
   const ratio = correctedRatio(record, row, than, 1);
-  const required = { above: minGain(record, than.cell) };
+  const required = { above: minGain(record, than.cell, row.cell) };
   return ratio ? { cells: [row.cell.id, than.cell.id], quantity: 'speed', unit: 'x', ...ratio, required } : undefined;
 }
 
