@@ -162,7 +162,7 @@ export function locksOn(found: Findings, section: string, nodes: number, family?
 }
 
 /** WebAssembly, unless the run left it out. */
-function backendOf({ record }: Findings): Backend {
+export function backendOf({ record }: Findings): Backend {
   return record.cells.some(({ backend }) => backend === 'wasm') ? 'wasm' : 'js';
 }
 

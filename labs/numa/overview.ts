@@ -13,6 +13,8 @@ import {
 } from '../../src/lab.ts';
 import { hasBuiltInCosts } from '../../src/results/caveats/model-error.ts';
 import { undecidedPredicate } from '../../src/results/text/undecided.ts';
+import { DISTANCE_FINDINGS, timeAt } from './distance-findings.ts';
+import { DISTANCE, FAR, NEAR } from './distance-table.ts';
 import { BANDWIDTH, isLocal, memoryRows } from './memories.ts';
 import { handoffContrast, handoffsOn, locksOn, numaLocksOverQueue } from './nodes.ts';
 
@@ -47,9 +49,17 @@ const REMOTE: Part = { where: (row, found) => isLocal(found, row) === false };
 const SLOWEST_REMOTE = { ...REMOTE, take: 'worst' } as const;
 
 export const overview: OverviewSpec = {
-  tables: [LOADS, STREAMS, LOCKS],
+  tables: [DISTANCE, LOADS, STREAMS, LOCKS],
   findings: [
+    ...DISTANCE_FINDINGS,
     { table: LOADS, of: SLOWEST_REMOTE, than: LOCAL, quantity: COST, answer: remoteLatency },
+    {
+      table: DISTANCE,
+      of: timeAt(FAR, { section: 'latency' }),
+      than: timeAt(NEAR, { section: 'latency' }),
+      quantity: COST,
+      answer: remoteLatency,
+    },
     { table: STREAMS, of: LOCAL, than: SLOWEST_REMOTE, quantity: BANDWIDTH, answer: localBandwidth },
     {
       table: LOCKS,

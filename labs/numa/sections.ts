@@ -94,6 +94,7 @@ export const SECTIONS: readonly SectionSpec[] = [
     scenario: 'bandwidth',
     isIndependent: () => true,
     notModelled: 'memory bandwidth',
+    isSimulatedOnRequest: true,
     subjects: (walk) => walk.does === 'read' || (walk.does !== 'chase' && 'default'),
     backends: { js: 'thorough' },
     sites: bandwidthSites,

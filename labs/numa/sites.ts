@@ -14,7 +14,7 @@ export const USUAL_L3_MB = 32;
 export const MAX_BUFFER_MB = 1024;
 export const LINES_PER_MB = 2 ** 14;
 /** On a lock; the threads of two nodes together. */
-const MOST_RIVALS = 8;
+export const MOST_RIVALS = 8;
 
 /** Pairs of a CPU's node and a memory's node for which there is time. */
 const MOST_PAIRS: Readonly<Record<SweepContext['effort'], number>> = { quick: 3, default: 16, thorough: 64 };
@@ -166,7 +166,7 @@ function memoriesFrom(topology: Topology, node: number): number[] {
 }
 
 /** The machine's distances; where it does not tell them, every other node is equally far. The own node is always nearest. */
-function distancesFrom({ numa }: Topology, from: number): (to: number) => number {
+export function distancesFrom({ numa }: Topology, from: number): (to: number) => number {
   const { distances = [] } = numa.find(({ id }) => id === from) ?? {};
   return (to) => {
     if (to === from) return 0;
@@ -174,6 +174,6 @@ function distancesFrom({ numa }: Topology, from: number): (to: number) => number
   };
 }
 
-function list(cpus: readonly number[], name: string): Site {
+export function list(cpus: readonly number[], name: string): Site {
   return { policy: cpus.join(','), name };
 }

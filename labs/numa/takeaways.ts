@@ -1,5 +1,6 @@
 /** What the memory sections say in a run that cannot compare local with remote memory. */
 
+import { commandLine } from '../../src/io/command-line.ts';
 import { counted, type Findings, lacksPinning, pickAll, statedValue, type TakeawaySpec } from '../../src/lab.ts';
 import { isSimulated } from '../../src/results/caveats/model-error.ts';
 import { BANDWIDTH } from './memories.ts';
@@ -17,7 +18,7 @@ export const ONE_MEMORY: TakeawaySpec = {
   // The factor is that of src/simulate/machines/xeon-2s.json, which names its source.
   note: (found) =>
     lacksNodes(found) &&
-    'In Intel’s published measurements of a Xeon, a remote load takes 1.4x as long. To simulate locks on two nodes, add --machine xeon-2s.',
+    `In Intel’s published measurements of a Xeon, a remote load takes 1.4x as long.\nTo simulate two sockets: ${commandLine('lab:numa', '--machine xeon-2s')}`,
 };
 
 /** The model's error does not apply to its inputs, so these are stated as times and get no verdict. */

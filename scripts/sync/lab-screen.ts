@@ -23,5 +23,6 @@ export function renderFirstTable(record: LabResult): string {
   const table = shownTable(record, 0);
   const { sentence = '', cause = '' } = record.overview?.findings.at(0) ?? {};
   const caption = wrapWidth(overviewCaption(table, OPTIONS.columns), OPTIONS.columns);
-  return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '', sentence, `  ${cause}`, '```'].join('\n');
+  const reason = wrapWidth(cause, OPTIONS.columns - 2).map((line) => `  ${line}`);
+  return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '', sentence, ...reason, '```'].join('\n');
 }

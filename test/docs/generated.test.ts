@@ -146,9 +146,9 @@ test('simulated results have a section of their own, and say so in each table', 
 });
 
 test('the simulated NUMA lab compares two nodes with one, and the page counts the simulated CPUs', () => {
-  const [opening, ...runs] = results.split('\n## Simulated machines\n')[1].split('\n### ');
+  const [opening, table] = results.split('\n## Simulated machines\n')[1].split('```');
   expect(opening).toContain('192 CPUs');
-  expect(runs.find((run) => run.startsWith('numa'))).toContain('two nodes');
+  expect(table).toMatch(/near +other socket +ratio/);
   expect(results).not.toContain('row “');
 });
 

@@ -10,7 +10,14 @@ import { temporaryFolder } from '../temporary-folder.ts';
 import { handoutRounds } from './handout-text.ts';
 
 /** The recorded machine has two CPUs. With it, `postMessage` pays even for the shortest measured unit. */
-const UNMEASURED = ['latency 4 factor', 'numa 4', 'numa 5', 'speedup 6 length with port-per-worker'];
+const UNMEASURED = [
+  'latency 4 factor',
+  'numa 4',
+  'numa 5',
+  'numa 6 round trip',
+  'numa 6 stream',
+  'speedup 6 length with port-per-worker',
+];
 
 /** Their confidence intervals are wider than the tolerance. */
 const TOO_NOISY = ['false-sharing 5 more nanoseconds', 'pinning 4 ticket', 'speedup 3', 'tail 4 servers for half'];

@@ -138,8 +138,9 @@ describe('pinning', () => {
 });
 
 describe('numa', () => {
-  test('leads with latency and bandwidth on two sockets', () => {
-    const { record, text } = inventedScreen('numa', USUAL.sockets, numaTiming);
+  test('leads with latency and bandwidth on two sockets, in a run without near and far threads', () => {
+    const sections = ['latency', 'bandwidth', 'handover', 'contended'];
+    const { record, text } = inventedScreen('numa', { ...USUAL.sockets, sections }, numaTiming);
     expect(text).toMatch(
       /^Random load .* local memory 10 GB\/s 40 GB\/s remote memory, node 1 10 GB\/s 20 GB\/s WebAssembly; [^.]*throughput\. Locks/,
     );

@@ -3,7 +3,7 @@
 import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import { isClearGain, speedupOf } from '../../results/values/contest.ts';
-import { summarize } from '../../results/values/summary.ts';
+import { type SummaryRow, summarize } from '../../results/values/summary.ts';
 import { type Workload, workloadsOf } from '../../results/values/workloads.ts';
 import type { Findings } from './findings.ts';
 import type { Entry } from './overview.ts';
@@ -67,7 +67,7 @@ function nameLike({ name }: GridRow, { row }: Entry, subject: string): string {
   return name.endsWith(rival) ? name.slice(0, -rival.length) + subjectName(subject) : subjectName(subject);
 }
 
-function hasEntry({ cases }: Workload, { row }: Entry): boolean {
+function hasEntry({ cases }: Workload, { row }: Pick<Entry, 'row'>): boolean {
   return cases.some(({ cell }) => cell.id === row.cell.id);
 }
 
@@ -78,9 +78,17 @@ function counterpart(
   model: Entry,
   subject: string,
 ): Entry | undefined {
-  const rivals = workloads.filter((workload) => hasEntry(workload, model)).flatMap(({ ranked }) => ranked);
-  const row = rivals.find(({ cell }) => cell.subject === subject);
+  const inPlaceOf = (row: SummaryRow): SummaryRow | undefined =>
+    workloads
+      .filter((workload) => hasEntry(workload, { row }))
+      .flatMap(({ ranked }) => ranked)
+      .find(({ cell }) => cell.subject === subject);
+  const row = inPlaceOf(model.row);
+  // A column may compare each strategy with itself, such as in another placement.
+  const hasOwnBaseline = model.than?.cell.subject === model.row.cell.subject && model.part.than?.subject === undefined;
+  const than = model.than && hasOwnBaseline ? inPlaceOf(model.than) : model.than;
+  if (model.than && !than) return undefined;
   const { detail: _, ...part } = model.part;
-  const figure = found.figure(row, model.than, {}, part.quantity).at(0);
-  return row && figure && { row, than: model.than, part: { ...part, subject }, figure };
+  const figure = found.figure(row, than, {}, part.quantity).at(0);
+  return row && figure && { row, than, part: { ...part, subject }, figure };
 }

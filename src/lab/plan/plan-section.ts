@@ -92,7 +92,10 @@ interface Entry {
 /** @param minThreads - parameter sets with fewer threads are left out. */
 export function planSection(planning: Planning, spec: SectionSpec, stage: Stage, minThreads: number = 1): SectionCells {
   const { choice } = planning;
-  const lacking = spec.lacks?.(stage.context);
+  const isSkipped = spec.isSimulatedOnRequest && choice.isSimulated && choice.subjects === null;
+  const lacking = isSkipped
+    ? `a real machine, because ${spec.notModelled ?? 'it'} is not modelled`
+    : spec.lacks?.(stage.context);
   if (lacking !== undefined)
     return {
       cells: [],

@@ -14,6 +14,8 @@ type Span = TrafficDiagram['lanes'][number]['stalls'][number];
 const COLOURS = 6;
 const MARGIN_PX = 11;
 const LANE_PX = { pair: 48, many: 24, silent: 18 };
+/** The room for the name of a NUMA node, above its first lane. */
+const NODE_HEAD_PX = 28;
 const STALL_PX = 10;
 const HOLD_PX = 5;
 /** Labels do not overlap from this width on. */
@@ -56,16 +58,31 @@ export function drawDiagram(diagram: TrafficDiagram, all: readonly TrafficDiagra
   });
   const inTime = (paths: Content): Html =>
     html`<svg viewBox="0 0 ${diagram.durationNs} ${heightPx}" preserveAspectRatio="none" overflow="visible">${paths}</svg>`;
-  return html`${diagram.lanes.map(({ name }, lane) => html`<text class="name" x="-8" y="${laneY(diagram, lane) + 4}">${name}</text>`)}
+  return html`${diagram.lanes.map(({ name }, lane) => html`<text class="name" x="-8" y="${laneY(diagram, lane) + 4}">${name}</text>`)}${drawNodes(diagram)}
 ${inTime(diagram.lanes.map((_, lane) => drawLane(diagram, lane)))}
 <svg>${arrows}${drawEpisodeEnds(diagram)}</svg>
 ${inTime(diagram.lanes.map((_, lane) => drawMarks(diagram, lane)))}
 ${labels}${diagram.lanes.map((_, lane) => drawRoundNumbers(diagram, lane))}`;
 }
 
-function laneY({ lanes, messages }: TrafficDiagram, lane: number): number {
-  if (messages.length === 0) return MARGIN_PX + lane * LANE_PX.silent;
-  return MARGIN_PX + lane * (lanes.length === 2 ? LANE_PX.pair : LANE_PX.many);
+function laneY(diagram: TrafficDiagram, lane: number): number {
+  const { lanes, messages } = diagram;
+  const topPx = MARGIN_PX + NODE_HEAD_PX * firstLanesOfNodes(diagram).filter((first) => first <= lane).length;
+  if (messages.length === 0) return topPx + lane * LANE_PX.silent;
+  return topPx + lane * (lanes.length === 2 ? LANE_PX.pair : LANE_PX.many);
+}
+
+function firstLanesOfNodes({ lanes }: TrafficDiagram): number[] {
+  return [...lanes.keys()].filter((lane) => lanes[lane].node !== lanes[lane - 1]?.node);
+}
+
+/** Names each NUMA node, and draws the boundary to the one above it. */
+function drawNodes(diagram: TrafficDiagram): Html[] {
+  return firstLanesOfNodes(diagram).map((lane) => {
+    const y = laneY(diagram, lane) - NODE_HEAD_PX;
+    const boundary = lane > 0 && html`<line class="boundary" x1="0" y1="${y}" x2="100%" y2="${y}"/>`;
+    return html`${boundary}<text class="name node" x="-8" y="${y + 14}">node ${diagram.lanes[lane].node}</text>`;
+  });
 }
 
 function timeX({ durationNs }: TrafficDiagram, ns: number): string {
@@ -131,8 +148,10 @@ function drawArrow(diagram: TrafficDiagram, { from, to, sentNs, arrivedNs, inval
 
 /** A label stands on its arrow, between the first two lanes that the arrow touches. */
 function labelPosition(diagram: TrafficDiagram, { from, to, sentNs, arrivedNs }: Message): { ns: number; y: number } {
-  const share = 0.5 / Math.max(1, Math.abs(to - from));
-  return { ns: sentNs + share * (arrivedNs - sentNs), y: laneY(diagram, from + Math.sign(to - from) / 2) };
+  const [fromY, nextY, toY] = [from, from + Math.sign(to - from), to].map((lane) => laneY(diagram, lane));
+  const y = (fromY + nextY) / 2;
+  const share = from === to ? 0.5 : (y - fromY) / (toY - fromY);
+  return { ns: sentNs + share * (arrivedNs - sentNs), y };
 }
 
 /** Returns the first arrows of each cache line that have room for a label. */

@@ -32,6 +32,7 @@ export function legend(record: LabResult, diagrams: readonly TrafficDiagram[]): 
   if (lanes.some(({ holds }) => holds !== undefined)) add('▬', 'holds the lock');
   else add('●', dotMeaning(record, diagrams[0]));
   if (diagrams.some(({ episodeEndsNs }) => episodeEndsNs !== undefined)) add('╎', 'episode ends');
+  if (diagrams.some(hasNodes)) add('╌', 'boundary between NUMA nodes');
   if (lanes.some(({ rounds = [] }) => rounds.length > 0)) add('1, 2', 'rounds');
   if (diagrams.some(({ messages }) => messages.some(({ invalidated }) => invalidated.length > 0)))
     add('×', 'copy invalidated');
@@ -54,14 +55,23 @@ function kindOf({ cells }: LabResult, diagram: TrafficDiagram): string | undefin
 }
 
 /**
- * Only a ring's heading has counts. Elsewhere they depend on which core wins a contended cache line, which the model
- * predicts poorly (docs/reference/simulated.md, "Accuracy").
+ * Only a ring's heading has counts per operation. Elsewhere they depend on which core wins a contended cache line, which
+ * the model predicts poorly (docs/reference/simulated.md, "Accuracy").
  */
 export function countsText(record: LabResult, diagram: TrafficDiagram): string | undefined {
-  if (kindOf(record, diagram) !== 'ring') return undefined;
+  if (kindOf(record, diagram) !== 'ring') return hasNodes(diagram) ? crossingsText(diagram) : undefined;
   const { transfers, atomicWrites } = diagram;
   const operation = operationName(record, diagram);
   return `${twoDigits(transfers)} transfers and ${twoDigits(atomicWrites)} atomic writes per ${operation}`;
+}
+
+function hasNodes({ lanes }: TrafficDiagram): boolean {
+  return lanes.some(({ node }) => node !== undefined);
+}
+
+function crossingsText({ lanes, messages }: TrafficDiagram): string {
+  const crossings = messages.filter(({ from, to }) => lanes[from].node !== lanes[to].node);
+  return `between nodes: ${crossings.length} of ${counted(messages.length, 'transfer')} shown`;
 }
 
 export function textAlternative(diagram: TrafficDiagram, operation: string): string {

@@ -15,6 +15,8 @@ const span = { fromNs: z.number(), toNs: z.number() };
 /** What one core did. Times are nanoseconds from the start of the diagram. */
 const lane = z.looseObject({
   name: z.string(),
+  /** The core's NUMA node, if the diagram has several. Since 1.11. */
+  node: z.number().int().nonnegative().optional(),
   /** When its calls returned. For a lock, these are the calls of `unlock`. */
   completedNs: z.array(z.number()),
   atomicWritesNs: z.array(z.number()),

@@ -28,6 +28,7 @@ export function chooseCases(
   const sections = plan.sections.filter((section) => spec.sections.includes(section.spec.id));
   const eligible = [...new Set(sections.flatMap(({ cells }) => cells))]
     .filter(({ subject }) => subjects?.includes(subject.spec.name) ?? true)
+    .filter(({ nodes }) => !spec.acrossNodes || new Set(nodes).size > 1)
     .filter(({ id }) => isComparable(record, id));
   const threads = commonThreads(eligible.filter((cell) => cell.threads <= spec.maxThreads));
   const counted = eligible.filter((cell) => cell.threads === threads);

@@ -45,8 +45,10 @@ export function excerpt(
       }));
 
   const ends = setup.scenario.spec.ends?.(setup.params, 0);
+  const nodes = new Set(setup.nodes).size > 1 ? setup.nodes : undefined;
   const lanes = trace.cpus.map((cpu, nth) => ({
     name: ends?.[nth] ?? `core ${nth}`,
+    ...(nodes?.[nth] != null && { node: nodes[nth] }),
     completedNs: inside(cpu.completedNs),
     atomicWritesNs: inside(cpu.atomicWritesNs),
     stalls: clip(cpu.stalls).filter(({ fromNs, toNs }) => fromNs < toNs),
