@@ -65,6 +65,12 @@ test('of two values of one case, the slower has the factor', () => {
   expect(bars.map(({ label }) => label)).toEqual(['', '4.0x']);
 });
 
+test('bars of a derived column do not get the factor of the times', () => {
+  const rows = table.rows.slice(0, 2).map((row) => ({ ...row, cells: [row.name, row.name] }));
+  const bars = tableBars({ ...table, rows, barColumn: 1 }, [{ cells: rows.map(({ name }) => name), isClear: true }]);
+  expect(bars.map(({ label }) => label)).toEqual(['', '']);
+});
+
 test('an outlier gives every kind of bars a logarithmic scale', () => {
   const run = runWith(400_000);
   expect(barScale(run.table).isLogarithmic).toBe(true);

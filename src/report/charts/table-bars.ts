@@ -31,7 +31,8 @@ export function tableBars(table: OverviewTable, figures: readonly Compared[]): T
   const cited = figures.at(0)?.isClear ? figures[0].cells : [];
   // Two values of one case, such as its latencies at two distances, are stated as the slower against the faster.
   const slowestFirst = rows.filter(({ size }) => size > 0).sort((a, b) => a.size - b.size);
-  const pair = cited.flatMap((id) => slowestFirst.filter(({ cells }) => cells[barColumn] === id));
+  // A later column of the same case has another quantity, whose factor is not the sentence's.
+  const pair = cited.flatMap((id) => slowestFirst.filter(({ cells }) => cells.indexOf(id) === barColumn));
   const [subject, baseline] = pair;
   const label = pair.length === 2 ? factorText(subject.size / baseline.size, barScale(table).isTime) : '';
   return barShares(table).map((share, at) => ({
