@@ -32,3 +32,12 @@ test('on a large machine, the limit on mappings bounds the heaps of the kept wor
   expect(maxKeptHeapBytes(2 ** 40, read) / 2 ** 18).toBeLessThan(40_000);
   expect(maxKeptHeapBytes(2 ** 40, readFrom({}))).toBe(2 ** 37);
 });
+
+test.for([
+  { gib: 0.5, runs: 1, heapMiB: 64 },
+  { gib: 1, runs: 1, heapMiB: 256 },
+  { gib: 2, runs: 1, heapMiB: 768 },
+  { gib: 2, runs: 3, heapMiB: 256 },
+])('kept heaps take what a small container can spare: %j', ({ gib, runs, heapMiB }) => {
+  expect(maxKeptHeapBytes(gib * 2 ** 30, readFrom({}), runs) / 2 ** 20).toBe(heapMiB);
+});

@@ -1,9 +1,11 @@
 /** The visits that stay open between blocks, and the run's pool. V8 never collects a module instance, so the pool is replaced now and then. */
+import { liveRead } from '../../machine/read.ts';
 import {
   KEPT_HEAP_MIB,
   maxKeptHeapBytes,
   maxKeptMemories,
   maxParkedWorkers,
+  usableBytes,
   WORKER_MIB,
 } from '../../machine/threads/worker-memory.ts';
 import { sum } from '../../stats/sum.ts';
@@ -23,9 +25,8 @@ export interface PoolLimits {
 export class KeptWorkers {
   pool = new WorkerPool();
   readonly parked = new Map<PlannedCell, MeasuredCell>();
-  /** The runs of a series share the limits on the visits that they keep. */
-  runs = 1;
-  readonly #limits: PoolLimits;
+  #runs = 1;
+  #limits: PoolLimits;
   /** The memory that each visit used after its first trial. */
   readonly #firstBytes = new WeakMap<MeasuredCell, number>();
 
@@ -33,6 +34,18 @@ export class KeptWorkers {
     limits: PoolLimits = { workers: maxParkedWorkers(), visits: maxKeptMemories(), heapBytes: maxKeptHeapBytes() },
   ) {
     this.#limits = limits;
+  }
+
+  /** The runs of a series share the limits on the visits that they keep. */
+  set runs(runs: number) {
+    if (runs === this.#runs) return;
+    this.#runs = runs;
+    const heapBytes = Math.min(this.#limits.heapBytes, maxKeptHeapBytes(usableBytes(), liveRead, runs));
+    this.#limits = { ...this.#limits, heapBytes };
+  }
+
+  get runs(): number {
+    return this.#runs;
   }
 
   /** Keeps a visit open and returns true, unless there is no room, it leaks, or its own workers could disturb other cases. */

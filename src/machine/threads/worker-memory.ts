@@ -8,6 +8,11 @@ export const WORKER_MIB = 11;
 /** The mean heap at which the kept workers of a run are replaced. */
 export const KEPT_HEAP_MIB = 96;
 
+/** A lab needs this much beside its kept heaps. */
+const RUN_BYTES = 2 ** 29;
+/** Kept heaps up to this size may take more than their usual share of a small memory. */
+const SMALL_HEAPS_BYTES = 2 ** 30;
+
 /** V8 maps each page of a heap separately. The other mappings are for stacks, code and the growth of one visit. */
 const HEAP_MAPPING_BYTES = 2 ** 18;
 const MAPPINGS_SHARE = 0.5;
@@ -43,11 +48,18 @@ export function maxParkedWorkers(
   return Math.min(Math.max(MAX_PARKED_WORKERS, PARKED_WORKERS_PER_CPU * cpus), maxCaseWorkers(memoryBytes, read));
 }
 
-/** Of all kept workers together. Linux limits the mappings of a process, and V8 aborts if it gets no more. */
-export function maxKeptHeapBytes(memoryBytes: number = usableBytes(), read: Read = liveRead): number {
+/**
+ * Of all kept workers together. Linux limits the mappings of a process, and V8 aborts if it gets no more.
+ *
+ * @param runs - the processes of a series, which share the memory.
+ */
+export function maxKeptHeapBytes(memoryBytes: number = usableBytes(), read: Read = liveRead, runs: number = 1): number {
+  // A heap may double before it is next checked.
+  const affordableBytes = (memoryBytes / runs - RUN_BYTES) / 2;
+  const byMemory = Math.max((SHARE * memoryBytes) / 2, Math.min(SMALL_HEAPS_BYTES, affordableBytes));
   const used = (read('/proc/self/maps') ?? '').split('\n').length;
   const spare = Number(read('/proc/sys/vm/max_map_count') ?? Infinity) - used;
-  return Math.min((SHARE * memoryBytes) / 2, MAPPINGS_SHARE * spare * HEAP_MAPPING_BYTES);
+  return Math.min(byMemory, MAPPINGS_SHARE * spare * HEAP_MAPPING_BYTES);
 }
 
 /** How many cases' memories may stay reserved. The stack is at the top of the address space, which has 39 bits on some Arm boards. */
