@@ -8,11 +8,10 @@
 
 import { inspect } from 'node:util';
 import type { i32, Words } from '../../src/contract.ts';
-import { optimizeOnNextCall } from '../../src/lab/harness/final-tier.ts';
 import { calls } from './thread-function.ts';
 
 /** Returns the number of items that a call has handled. */
-type Counter = (result: unknown, shared: unknown) => number;
+export type Counter = (result: unknown, shared: unknown) => number;
 
 type Loop = (control: Words, word: i32, end: i32, limit: i32, counter: Counter | undefined) => number | Promise<number>;
 
@@ -32,8 +31,8 @@ export const callUntil: Loop = (control, word, end, limit, counter) => {
   return SYNC_LOOPS[counter ? 1 : 0](control, word, end, limit, counter);
 };
 
-export function optimizeLoop(): void {
-  optimizeOnNextCall(callAsync ?? (calls.last.items ? callCounting : callSync));
+export function timedLoop(): object {
+  return callAsync ?? (calls.last.items ? callCounting : callSync);
 }
 
 export function isAsync(): boolean {
@@ -63,13 +62,15 @@ function callSync(control: Words, word: i32, end: i32, limit: i32): number | Pro
 function callCounting(control: Words, word: i32, end: i32, limit: i32, counter: Counter): number | Promise<number> {
   const { run, shared, thread } = calls.last;
   let count = 0;
+  let result: unknown;
   do {
-    const result = run(shared, thread);
+    result = run(shared, thread);
     count++;
     if (result instanceof Promise) return turnAsync(result, count, counter);
     consume(result);
     addItems(counter(result, shared));
   } while (count < limit && control[word] !== end); // plain: see above
+  progress.lastResult = result;
   return count;
 }
 

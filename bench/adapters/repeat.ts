@@ -9,10 +9,12 @@ import { relax, STAY_CLOSE } from '../../src/atomics/backoff.ts';
 import { nowNs } from '../../src/atomics/clock.ts';
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import { parkFor } from '../../src/atomics/wait.ts';
-import type { i32, ScenarioSpec, Words } from '../../src/contract.ts';
+import type { i32, ScenarioSpec, ThreadOutcome, Words } from '../../src/contract.ts';
 import { begin, isGathered, leave } from '../../src/lab/harness/gather.ts';
 import { writeItemCount } from '../../src/lab/harness/item-count.ts';
 import {
+  COUNTS,
+  COUNTS_KEPT,
   EXIT,
   FAILED_TRIES,
   GUARDED,
@@ -26,7 +28,9 @@ import {
   SUM,
   TRIAL,
 } from '../../src/lab/harness/protocol.ts';
-import { callUntil, isAsync, optimizeLoop, progress } from './call-loops.ts';
+import { AllocatedBuffers } from './allocated-buffers.ts';
+import { type Counter, callUntil, isAsync, progress, timedLoop } from './call-loops.ts';
+import { LoopOptimizer, OPTIMIZING_TRIAL } from './loop-optimizer.ts';
 import { calls, hasWorkers } from './thread-function.ts';
 
 const THREADS = PARAM;
@@ -34,6 +38,11 @@ const THREADS = PARAM;
 const HAS_WORKERS = SUM;
 /** Without `items`: the length of the thread's last result. It reaches `figures` as `items`, summed over the slices. */
 const RESULT_LENGTH = ITEMS;
+/** A thread's `counts`: whether its next trial compiles the loop, whether that has been repeated, and the buffers that it has allocated. */
+const WILL_COMPILE = 0;
+const IS_REOPTIMIZED = 1;
+const BUFFERS = 2;
+const BUFFER_KIB = 3;
 /** The threads that have stopped calling, summed over the visit's trials. */
 const IDLE = GUARDED;
 /** The scenario has a word for each thread, with the id of its current call. The calls of the trial itself share one id. */
@@ -46,10 +55,6 @@ const BATCH_CALLS = 1021;
 const PROBE_TRIALS = 3;
 /** A loop's first batches are this short, so that V8 has seen its exit before compiling it. */
 const FIRST_BATCH_CALLS = 8;
-/** By this trial, even a function with one call per trial has type feedback. */
-const OPTIMIZING_TRIAL = 16;
-/** With longer calls, the warm-up makes too few for V8 to optimize the loop by itself. */
-const MAX_HOT_CALL_MS = 0.002;
 /** After a trial, a thread keeps calling for at most so long, in case its calls starve the others. */
 const MAX_OVERTIME_MS = 250;
 /** A thread with longer calls does not keep calling, because that would double the length of the run. */
@@ -63,6 +68,8 @@ const PAUSE_FACTOR = 2;
 
 /** The mean length of a call in the last trial. */
 let callMs = 0;
+const optimizer = new LoopOptimizer();
+const buffers = new AllocatedBuffers();
 
 function probe(result: unknown): number {
   calls.last.emptyResults.probe(result);
@@ -74,7 +81,6 @@ export async function repeat(callIds: Words, control: Words, mine: Words, self: 
   const { items, emptyResults } = calls.last;
   const trial = Atomics.load(control, TRIAL); // [relaxed] pairs with the main thread's store
   const counter = items ?? (trial <= PROBE_TRIALS ? probe : undefined);
-  if (trial === OPTIMIZING_TRIAL && callMs > MAX_HOT_CALL_MS) optimizeLoop();
   const limit = trial <= PROBE_TRIALS + 1 ? FIRST_BATCH_CALLS : BATCH_CALLS;
   progress.items = 0;
   Atomics.store(callIds, self, TIMED_CALLS); // [relaxed] pairs with the load in releaseOthers
@@ -84,7 +90,9 @@ export async function repeat(callIds: Words, control: Words, mine: Words, self: 
   const startMs = performance.now();
   let count = 0;
   do {
-    const batch = callUntil(control, STOP, 1, limit, counter);
+    // The first call may set something up.
+    const isSampled = trial > 1 && trial <= PROBE_TRIALS && buffers.needsSample;
+    const batch = isSampled ? sampleBuffers(control, counter) : callUntil(control, STOP, 1, limit, counter);
     const made = typeof batch === 'number' ? batch : await batch;
     count += made;
     // The end of the trial is more likely to fall into a long call, so a shorter batch is no fair sample.
@@ -93,6 +101,14 @@ export async function repeat(callIds: Words, control: Words, mine: Words, self: 
   callMs = (performance.now() - startMs) / count;
   mine[OPS] = count; // plain: own words, published by the worker's add to FINISHED
   leave(control);
+}
+
+/** Makes a single call. */
+async function sampleBuffers(control: Words, counter: Counter | undefined): Promise<number> {
+  buffers.beforeCall();
+  const made = await callUntil(control, STOP, 1, 1, counter);
+  buffers.afterCall(progress.lastResult);
+  return made;
 }
 
 /** The harness calls it after this thread's timed part. */
@@ -104,6 +120,12 @@ export async function afterTrial(callIds: Words, control: Words, mine: Words, se
   mine[FAILED_TRIES] = mine[OPS] * emptyResults.share;
   mine[HAS_WORKERS] = Number(hasWorkers);
   await releaseOthers(callIds, control, mine, self);
+  const trial = Atomics.load(control, TRIAL); // [relaxed] pairs with the main thread's store
+  mine[COUNTS + WILL_COMPILE] = Number(optimizer.prepare(timedLoop(), trial + 1, callMs));
+  mine[COUNTS + IS_REOPTIMIZED] = Number(optimizer.hasRepeated);
+  mine[COUNTS + BUFFERS] = mine[OPS] * buffers.countPerCall;
+  mine[COUNTS + BUFFER_KIB] = Math.ceil((mine[OPS] * buffers.bytesPerCall) / 1024);
+  mine[COUNTS_KEPT] = BUFFER_KIB + 1;
 }
 
 /** Bytes are more often one encoded value than a batch. */
@@ -178,6 +200,10 @@ function rejoin(control: Words, allIdle: i32): boolean {
   }
 }
 
+function totalCount(threads: readonly ThreadOutcome[], index: number): number {
+  return threads.reduce((total, { counts }) => total + (counts?.[index] ?? 0), 0);
+}
+
 export default {
   name: 'repeat',
   kind: 'call',
@@ -190,6 +216,7 @@ export default {
   minSliceOps: 20,
   warmupFactor: 2 / 3, // a few lines get the minimum of an algorithm, and the pilot extends it for more code
   minWarmupTrials: OPTIMIZING_TRIAL,
+  needsWarmup: (threads) => totalCount(threads, WILL_COMPILE) > 0,
   instances: 1,
   params: { threads: { default: 2, what: 'threads that call a function', word: THREADS } },
   roles: ({ threads }) => Array<string>(threads).fill('repeat'),
@@ -201,5 +228,8 @@ export default {
   figures: (threads) => ({
     threadsWithWorkers: threads.filter(({ sum }) => sum > 0).length,
     resultLengths: Math.max(...threads.map(({ items }) => items)),
+    reoptimized: Number(totalCount(threads, IS_REOPTIMIZED) > 0),
+    buffers: totalCount(threads, BUFFERS),
+    bufferBytes: 1024 * totalCount(threads, BUFFER_KIB),
   }),
 } satisfies ScenarioSpec;

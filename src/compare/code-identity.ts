@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Occurrence } from './cases.ts';
+import { equivalentLoop } from './reoptimized-rows.ts';
 
 /** The hashes of a subject or a scenario. */
 interface PartCode {
@@ -41,7 +42,7 @@ export function caseCode({ cell, record }: Occurrence): CaseCode | null {
   };
   return {
     subject: { imported: subjectCodeHash, used: usedCode?.subject ?? lookUp(subjectCodeHash) },
-    scenario: { imported: scenarioCodeHash, used: usedCode?.scenario ?? lookUp(scenarioCodeHash) },
+    scenario: { imported: scenarioCodeHash, used: equivalentLoop(usedCode?.scenario) ?? lookUp(scenarioCodeHash) },
     kernel: usedCode?.kernel,
   };
 }

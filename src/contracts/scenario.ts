@@ -117,6 +117,8 @@ export interface ScenarioSpec<S extends AnySubject = AnySubject> {
   readonly warmupFactor?: number;
   /** Long operations do not reduce the warm-up below so many trials, unless it reaches its maximum time. */
   readonly minWarmupTrials?: number;
+  /** Returns whether this warm-up trial must be followed by another, unless the warm-up has reached its maximum time. */
+  needsWarmup?(threads: readonly ThreadOutcome[]): boolean;
   /**
    * Values for the first warm-up trials, if the case's own make too few calls for V8 to optimize. Each needs a `word`.
    * Absent: in JavaScript, the parameters with `isWork` are shortened.

@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { CellSetup, MeasuredCell, ThreadTrial } from '../../src/lab/harness/cell.ts';
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
+import { driftWarnings } from '../../src/lab/measure/drift-warnings.ts';
 import { KeptWorkers } from '../../src/lab/measure/kept-workers.ts';
 import { garbageWarnings } from '../../src/lab/measure/memory-warnings.ts';
 import { type RunProgress, runPlan } from '../../src/lab/measure/run.ts';
@@ -28,17 +29,20 @@ interface Row {
   readonly leakedMiB?: number;
   readonly promotedBytes?: number;
   readonly hangs?: true;
+  /** How many times as long a call takes after so many milliseconds of calls. */
+  readonly slowdownAfter?: (ms: number) => number;
+  readonly needsWarmup?: () => boolean;
   readonly hasChildren?: true;
 }
 
 function caseOf(row: Row, at = 0): PlannedCell {
-  const { threads = 1, kind } = row;
+  const { threads = 1, kind, needsWarmup = () => false } = row;
   const cell = planned('work');
   const peer = { wraps: 'adapter', isolation: 'visit' };
   const subject = kind
     ? { spec: { name: 'own', kind } }
     : { spec: { name: 'user', kind: 'call', peer }, functions: [] };
-  const loop = kind ? {} : { minSliceOps: 20, minWarmupTrials: 16, warmupFactor: 2 / 3 };
+  const loop = kind ? {} : { minSliceOps: 20, minWarmupTrials: 16, warmupFactor: 2 / 3, needsWarmup };
   return {
     ...cell,
     ...row,
@@ -73,12 +77,14 @@ async function measure(
     nowMs += openMs;
     open++;
     let attempts = 0;
+    let ranMs = 0;
     const trial = async (ms: number): Promise<ThreadTrial[]> => {
       if (rows[params.at].hangs && attempts++ === 5) {
         nowMs += 1000;
         throw new Error('It hangs.');
       }
-      const eachMs = callMs * slowdownAt(nowMs);
+      const eachMs = callMs * slowdownAt(nowMs) * (rows[params.at].slowdownAfter?.(ranMs) ?? 1);
+      ranMs += ms;
       const ops = Math.ceil(ms / eachMs);
       const endNs = BigInt(Math.round(1e6 * ops * eachMs));
       nowMs += ops * eachMs + 1;
@@ -135,6 +141,25 @@ test('a row whose objects survive collections gets new visits, each with a full 
   // Each visit has a first call, and then twelve more fill 1.5 s.
   expect(runs).toMatchObject([{ visits: 3, warmupTrials: 3 * 13 }, { visits: 1 }]);
   expect(runs.map((run) => garbageWarnings([run]).length)).toEqual([1, 0]);
+});
+
+test.for<[string, boolean, (ms: number) => number]>([
+  ['an array that grows with each call', true, (ms) => Math.sqrt(1 + ms)],
+  ['the same in code that starts cold', true, (ms) => Math.sqrt(1 + ms) + (ms < 20 ? 100 : 0)],
+  ['cold code', false, (ms) => (ms < 100 ? 10 : 1)],
+  ['a cache that is soon full', false, (ms) => (ms < 50 ? 1 : 5)],
+  ['a machine that becomes slower', false, (ms) => (ms < 500 ? 1 : 1.7)],
+])('%s gets the warning on drift: %s', async ([, isWarned, slowdownAfter]) => {
+  const { runs } = await measure([{ callMs: 0.005, slowdownAfter }, {}]);
+  expect(runs.map((run) => driftWarnings([run]).length)).toEqual([Number(isWarned), 0]);
+});
+
+test('a warm-up goes on while the loop is compiled again, but not beyond its maximum', async () => {
+  let trials = 0;
+  const { runs } = await measure([{ needsWarmup: () => ++trials < 100 }, { needsWarmup: () => true }]);
+  // Each of the six blocks begins with one more trial, and 250 trials fill 1.5 s.
+  expect(runs[0].warmupTrials).toBe(106);
+  expect(runs[1].warmupTrials).toBeCloseTo(256, -1);
 });
 
 test('cheap cases keep three visits if a slow machine would exceed the budget', async () => {

@@ -9,7 +9,6 @@ import { publicPath } from '../../results/format/stored-command.ts';
 import { distinctFunctions } from '../../results/values/function-views.ts';
 import { medianTrialNs } from '../../results/values/value.ts';
 import { median } from '../../stats/median.ts';
-import { quantile } from '../../stats/quantile.ts';
 import { emptyFunctionWarnings } from './empty-function.ts';
 import { callsOf, casesOfRow, type MeasuredFunction, measuredFunctions, totalCalls } from './measured-functions.ts';
 import type { OpenedRow } from './subjects.ts';
@@ -23,12 +22,11 @@ const MAX_BLOCKED_CALLS = 2;
 const BATCH_FACTOR = 1.5;
 /** Cold code can explain a call that takes up to this many times as long as the others. */
 const STALL_FACTOR = 100;
-/** For each measured thread, the harness's own work takes up to about 0.15 CPUs. */
-const MAX_BACKGROUND_CPUS = 0.2;
-/** Garbage costs something in every trial, whereas a new visit adds background work to about half of them. */
-const STEADY_QUANTILE = 0.25;
-/** A thread that is awake for less of a trial waits for something. */
-const MIN_AWAKE_SHARE = 0.9;
+/** From this size on, a buffer's bytes cost much more than freeing it does. */
+const LARGE_BUFFER_BYTES = 8192;
+/** A row does little besides allocating if it spends less than this on each buffer and each of its bytes. */
+const ALLOCATION_NS = 3000;
+const ALLOCATION_NS_PER_BYTE = 0.5;
 
 const ADD_ITEMS =
   'Give each export a function items(result) that returns how many items the call has handled, or 0 if it failed.';
@@ -44,7 +42,7 @@ export function rowWarnings(rows: readonly OpenedRow[], cells: readonly Cell[], 
     ...emptyResults(functions),
     ...unequalBatches(rows, cells),
     ...rows.flatMap((row) => rareStall(row, cells, cpus)),
-    ...backgroundWork(rows, cells, cpus),
+    ...smallBuffers(rows, cells),
     ...functions.flatMap((measured) => starvation(measured, cpus)),
     ...functions.flatMap((measured) => emptyFunctionWarnings(measured, cells, cpus)),
     ...uncheckedResults(rows),
@@ -56,10 +54,13 @@ function warning(code: string, message: string, cure: string, evidence: Warning[
 }
 
 /** They are no errors, because a scenario may have keys of its own. */
-export function ignoredKeys({ name, shape }: OpenedRow): Warning[] {
-  return shape.ignoredKeys.flatMap(({ key, remedy }) =>
-    warning('ignored-key', `The lab ignores ${key} of ${name}.`, remedy, { subject: name, key }),
-  );
+export function ignoredKeys(rows: readonly OpenedRow[]): Warning[] {
+  const ignored = rows.flatMap(({ name, shape }) => shape.ignoredKeys.map((entry) => ({ ...entry, subject: name })));
+  return [...Map.groupBy(ignored, ({ key }) => key)].flatMap(([key, entries]) => {
+    const [{ subject, remedy }] = entries;
+    const subjects = entries.map((entry) => entry.subject);
+    return warning('ignored-key', `The lab ignores ${key} of ${listed(subjects)}.`, remedy, { subject, subjects, key });
+  });
 }
 
 function unsharedMemory({ name, shape, subject: { sharesMemory = true } }: OpenedRow): Warning[] {
@@ -156,26 +157,22 @@ function rareStall({ name }: OpenedRow, cells: readonly Cell[], cpus: number): W
 }
 
 /** V8 frees buffers on other threads, which go on after the row's slice has ended. */
-function backgroundWork(rows: readonly OpenedRow[], cells: readonly Cell[], cpus: number): Warning[] {
-  const isAffected = ({ threads, trials }: Cell): boolean =>
-    threads <= cpus &&
-    quantile(trials.map(backgroundCpus), STEADY_QUANTILE) > MAX_BACKGROUND_CPUS * Math.max(2, threads);
+function smallBuffers(rows: readonly OpenedRow[], cells: readonly Cell[]): Warning[] {
+  const isAffected = ({ trials }: Cell): boolean => 2 * trials.filter(mostlyAllocates).length > trials.length;
   const subjects = rows.map(({ name }) => name).filter((name) => casesOfRow(name, cells).some(isAffected));
   if (subjects.length === 0) return [];
   return warning(
     'background-work',
-    `Background threads, such as V8’s garbage collector, do much work for ${listed(subjects)}. Some of it is not timed, so such a row can look too fast.`,
-    'Reuse buffers instead of allocating them in each call, or confirm the result in your own program.',
+    `The calls of ${listed(subjects)} look too fast: they allocate small ArrayBuffers, and V8 frees those in the background, partly outside the timed trials.`,
+    'Confirm the result in your own program, where such a call can take over twice as long.',
     { subjects },
   );
 }
 
-/** Work that a row awaits, from its own workers or from libuv's, is part of its time. */
-function backgroundCpus({ rivalNs = 0, durationNs, slices, figures, perThread }: Trial): number {
-  const isWaiting = perThread.every(
-    ({ cpuNs, runDelayNs }) => (cpuNs ?? 0) + (runDelayNs ?? 0) < MIN_AWAKE_SHARE * durationNs,
-  );
-  return slices === undefined || isWaiting || figures?.threadsWithWorkers ? 0 : rivalNs / durationNs;
+function mostlyAllocates({ figures, durationNs, perThread }: Trial): boolean {
+  const { buffers = 0, bufferBytes = 0 } = figures ?? {};
+  const areSmall = bufferBytes < LARGE_BUFFER_BYTES * buffers;
+  return areSmall && perThread.length * durationNs < ALLOCATION_NS * buffers + ALLOCATION_NS_PER_BYTE * bufferBytes;
 }
 
 /** With more threads than CPUs, the scheduler may not run a thread for a whole trial. */

@@ -94,7 +94,7 @@ export async function scenarioLab(
       scenarios: [await repeatScenario(rowOf, operations)],
     },
     experiment: { added: rows.map(({ name }) => name), named: [] },
-    earlyWarnings: rows.flatMap(ignoredKeys),
+    earlyWarnings: ignoredKeys(rows),
     warnings: (cells, cpus = Number.POSITIVE_INFINITY) => rowWarnings(rows, cells, cpus),
     overview: { tables, findings: [] },
     sections: [calls, overhead],

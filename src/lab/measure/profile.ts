@@ -5,13 +5,15 @@ import { type Settings, slicesOf } from '../plan/settings.ts';
 import { isAdapter } from '../subject-predicates.ts';
 import type { Attempt } from './attempt.ts';
 import { maxCpuNs } from './measured.ts';
-import { callCounts } from './warm-up.ts';
+import { callCounts, costOf } from './warm-up.ts';
 
 /** An attempt has stalled if it took this many times its length, without the time that it lost. */
 const STALL_FACTOR = 3;
 /** Long calls extend a trial to this many times its length, or to one call for each round, but not beyond this time. */
 const TRIAL_EXTENSION = 2;
 const MAX_EXTENDED_MS = 400;
+/** An attempt that has lost so much of its time says nothing about the code. */
+const MAX_LOST_SHARE = 0.5;
 
 export class Profile {
   readonly cell: PlannedCell;
@@ -23,6 +25,8 @@ export class Profile {
   callMs = 0;
   /** An attempt is extended to this length. */
   minAttemptMs = 0;
+  /** For a user's scenario: the nanoseconds per operation in each attempt, from the start of each visit's warm-up. */
+  readonly costsByVisit = new Map<number, number[]>();
   readonly #settings: Settings;
   readonly #pilot: { readonly callMs: number; readonly cpuShare: number }[] = [];
 
@@ -35,6 +39,7 @@ export class Profile {
     const { subject, scenario, placement, threads } = this.cell;
     const cpuNs = maxCpuNs(attempt);
     if (subject.functions) this.maxOverrunMs = Math.max(this.maxOverrunMs ?? 0, cpuNs / 1e6 - plannedMs);
+    if (subject.functions && !placement.oversubscribed) this.#addCost(attempt);
     if (isPilot && isAdapter(subject.spec)) this.hasStalls ||= this.hasStalled(attempt, plannedMs);
     if (!isPilot || scenario.spec.minSliceOps === undefined) return;
     // A thread without a CPU makes few calls, however short they are.
@@ -48,9 +53,17 @@ export class Profile {
     else this.minAttemptMs = isWaiting ? Math.min(this.#settings.trialMs, enoughCallsMs) : 0;
   }
 
+  #addCost(attempt: Attempt): void {
+    const { block, visit = block, lostShare } = attempt;
+    if (lostShare >= MAX_LOST_SHARE) return;
+    const costs = this.costsByVisit.get(visit) ?? [];
+    this.costsByVisit.set(visit, costs);
+    costs.push((1 - lostShare) * costOf(attempt));
+  }
+
   /** Unlike a kernel, ordinary JavaScript can overrun an attempt by itself, as in a full garbage collection. */
   hasStalled({ lostShare, durationNs }: Attempt, plannedMs: number): boolean {
-    if (this.cell.subject.spec.peer === undefined || lostShare >= 0.5) return false;
+    if (this.cell.subject.spec.peer === undefined || lostShare >= MAX_LOST_SHARE) return false;
     return (1 - lostShare) * durationNs > STALL_FACTOR * 1e6 * Math.max(plannedMs, this.minAttemptMs, this.callMs);
   }
 

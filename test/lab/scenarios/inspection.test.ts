@@ -4,6 +4,7 @@ import { EmptyResults } from '../../../bench/adapters/empty-results.ts';
 import { type FoundScenarios, findRunnable } from '../../../src/adapter/inspect.ts';
 import type { Scenario } from '../../../src/adapter/scenario.ts';
 import { optionsUse } from '../../../src/adapter/setup-options.ts';
+import { inspectScenarios } from '../../../src/adapter/shape.ts';
 import { ignoredKeysOf } from '../../../src/adapter/unknown-keys.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 
@@ -29,6 +30,19 @@ test('keys that a lab cannot use are reported', () => {
   const keysOf = (changes: object) => ignoredKeysOf({ ...typed, threads: [], ...changes }).map(({ key }) => key);
   expect(keysOf({})).toEqual([]);
   expect(keysOf({ params: { mode: ['fast'] }, items: 64 })).toEqual(['params.mode', 'items']);
+});
+
+const reset = (): void => {};
+
+test.for<[string, object, object, string[]]>([
+  ['on the row', { beforeEach() {}, tearDown() {}, before_all() {} }, {}, ['beforeEach', 'tearDown', 'before_all']],
+  ['among its options', { options: { afterEach() {} } }, {}, ['afterEach']],
+  ['among the exports', {}, { beforeAll() {}, reset }, ['beforeAll']],
+  ['unless the row calls them', { reset, setup: () => reset() }, {}, []],
+  ['unless they are a thread, data or a helper', { cleanup: reset, threads: [reset], warmup: 3, sum() {} }, {}, []],
+])('hooks of other tools are reported %s', ([, keys, exports, ignored]) => {
+  const inspected = inspectScenarios({ ...exports, row: { setup() {}, threads: [() => 1], ...keys } });
+  expect(inspected).toMatchObject({ scenarios: [{ ignoredKeys: ignored.map((key) => ({ key })) }] });
 });
 
 test('only the rows that reach shared memory through a variable have captured it', async () => {

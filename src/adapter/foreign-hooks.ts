@@ -1,0 +1,39 @@
+/** Finds the hooks of test runners and other benchmark tools, which a lab does not call. */
+import type { Scenario } from './scenario.ts';
+import type { Helper } from './unknown-keys.ts';
+
+/** The names are in lower case, without underscores. */
+const HOOKS: readonly { readonly names: RegExp; readonly remedy: string }[] = [
+  {
+    names: /^(?:(?:before|after|setup|teardown)(?:each|call|iteration)|iteration(?:setup|cleanup)|oncycle|reset)$/,
+    remedy: 'If a call changes its data, let it work on a copy, because nothing resets the data between calls.',
+  },
+  {
+    names: /^(?:before(?:all)?|globalsetup|onstart|init|prepare|warmup)$/,
+    remedy: 'Move that code into setup().',
+  },
+  {
+    names: /^(?:afterall|(?:global)?(?:teardown|cleanup)|oncomplete|dispose)$/,
+    remedy: 'Clean up after the run. A thread’s files and sockets are closed when it ends.',
+  },
+];
+
+/** Other tools take their hooks in such an object. */
+const CONTAINERS = ['options', 'opts', 'hooks'];
+/** An export with another name, such as `reset`, is more likely a helper. */
+const EXPORTED_HOOK = /^(?:before|after|teardown)/i;
+
+/** Returns the hooks of a scenario, and those that its module exports, unless the scenario uses them itself. */
+export function ignoredHooksOf(scenario: Scenario, exports: object): Required<Helper>[] {
+  const called: unknown[] = [scenario.setup, ...scenario.threads, scenario.items, scenario.after];
+  const usedNames = new Set(called.join('\n').match(/[\w$]+/g));
+  const owners = [scenario, ...CONTAINERS.map((key) => Reflect.get(scenario, key) ?? {})];
+  const exported = Object.entries(exports).filter(([key]) => EXPORTED_HOOK.test(key));
+  const unused = [...owners.flatMap((owner) => Object.entries(owner)), ...exported].filter(
+    ([key, value]) => typeof value === 'function' && !called.includes(value) && !usedNames.has(key),
+  );
+  return [...new Map(unused).keys()].flatMap((key) => {
+    const hook = HOOKS.find(({ names }) => names.test(key.toLowerCase().replaceAll('_', '')));
+    return hook ? { key, remedy: hook.remedy } : [];
+  });
+}
