@@ -6,6 +6,7 @@ import { load } from './load.ts';
 import type { AssignedPort } from './ports.ts';
 import type { Prepared } from './prepare.ts';
 import { type Scenario, scenariosIn } from './scenario.ts';
+import { loadFailure } from './thread-failure.ts';
 
 export interface AdapterSource {
   readonly prepared: Prepared;
@@ -24,15 +25,22 @@ export interface Connection extends AdapterSource {
 
 /** Call it in a worker. */
 export async function loadAdapter({ prepared, exportName }: AdapterSource): Promise<Adapter> {
-  writeOutputDirectly(STDERR); // stdout is for results
-  const exports = (await load(prepared)) as Record<string, Adapter>;
+  const exports = (await loadInWorker(prepared)) as Record<string, Adapter>;
   return exportName === undefined ? adapterIn(exports) : exports[exportName];
 }
 
 /** Call it in a worker. */
 export async function loadScenario({ prepared, exportName = 'default' }: AdapterSource): Promise<Scenario> {
+  return scenariosIn(await loadInWorker(prepared)).get(exportName) as Scenario;
+}
+
+async function loadInWorker(prepared: Prepared): Promise<unknown> {
   writeOutputDirectly(STDERR); // stdout is for results
-  return scenariosIn(await load(prepared)).get(exportName) as Scenario;
+  try {
+    return await load(prepared);
+  } catch (error) {
+    throw loadFailure(error, prepared);
+  }
 }
 
 export async function openConnection(connection: Connection): Promise<{ kind: AdapterKind; opened: Methods }> {

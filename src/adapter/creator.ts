@@ -1,14 +1,15 @@
 /** Calls an adapter's `create` in a worker, so that the module's timers, output and globals stay out of the main thread. */
 
-import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { moduleUrl } from '../io/paths.mjs';
+import { ContractError } from '../kernel/registry.ts';
 import { runningTime } from '../machine/threads/running-time.ts';
 import type { CreateOptions } from './adapter.ts';
 import type { AdapterSource } from './connection.ts';
-import { withPlace } from './error-place.ts';
 import type { PortPlace } from './ports.ts';
 import type { SetupOptions } from './scenario.ts';
+import { loadFailure, threadFailure } from './thread-failure.ts';
 
 export interface Created {
   readonly shared: unknown;
@@ -21,7 +22,11 @@ export type Creator = (options: CreateOptions | SetupOptions) => Created;
 const TIMEOUT_MS = 20_000;
 const POLL_MS = 100;
 
-/** The function blocks, and returns a structured clone. The worker does not keep the process alive. */
+/**
+ * The function blocks, and returns a structured clone. The worker does not keep the process alive.
+ *
+ * @throws ContractError if the module does not load.
+ */
 export async function startCreator(source: AdapterSource): Promise<Creator> {
   const { port1, port2: port } = new MessageChannel();
   const replies = new Int32Array(new SharedArrayBuffer(4));
@@ -30,12 +35,17 @@ export async function startCreator(source: AdapterSource): Promise<Creator> {
     transferList: [port],
     execArgv: ['--no-warnings'],
   });
-  await once(worker, 'message');
   let failure: string | undefined;
-  worker.unref();
-  worker.on('error', (error) => {
-    failure = withPlace(error);
+  await new Promise((resolve, reject) => {
+    const fail = (reason: string): void => {
+      failure ??= reason;
+      reject(new ContractError(`${fileURLToPath(source.prepared.url)} cannot be used: ${failure}`));
+    };
+    worker.once('message', resolve);
+    worker.on('error', (error) => fail(threadFailure(error)));
+    worker.on('exit', () => fail(loadFailure('It ends the thread that loads it', source.prepared).message));
   });
+  worker.unref();
   const method = source.isScenario ? 'setup()' : 'create()';
   return (options) => {
     port1.postMessage(options);

@@ -1,10 +1,11 @@
 /** How long a lab's command takes on this host. */
 
 import type { PlannedLab } from '../../lab/measure/measure.ts';
-import { expectedS } from '../../lab/plan/costs.ts';
+import { expectedS, turnsPerBlock } from '../../lab/plan/costs.ts';
 import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
 import { likelyVisits } from '../../lab/plan/settings.ts';
 import { isAdapter } from '../../lab/subject-predicates.ts';
+import { sum } from '../../stats/sum.ts';
 import { UsageError } from '../terminal/failure.ts';
 import type { Progress } from '../terminal/progress.ts';
 
@@ -14,15 +15,14 @@ const REPORT_S = 1;
 const MAX_SWEEP_S = 3600;
 /** By how much the estimate on this machine may exceed that budget. */
 const BUDGET_MARGIN = 2;
-const SLOW_CALL_MS = 2;
 
 export interface ExpectedDuration {
   /** Of the whole command, with all its runs. */
   readonly seconds: number;
-  /** The time if the calls of a user's code turn out to be slow, and need the longest warm-up. */
-  readonly slowSeconds?: number;
   /** By the id of a case: the share of a run's time that each of its likely visits takes. Absent: all take about as long. */
   readonly shares?: ReadonlyMap<string, readonly number[]>;
+  /** A user's code decides how long its warm-ups take, so the time is only a lower bound. */
+  readonly isUnknown?: boolean;
 }
 
 /** Takes a few seconds for a simulated run. @throws UsageError for a sweep that would take hours. */
@@ -50,8 +50,9 @@ async function estimate({ request, plan, settings }: PlannedLab, progress: Progr
     const slowdown = await measureSlowdown();
     const seconds = request.runs * durationS(plan, settings, slowdown);
     if (!plan.cells.some(({ subject }) => isAdapter(subject.spec))) return { seconds };
-    const pace = { trialMs: settings.warmupTrialMs + SLOW_CALL_MS, callMs: SLOW_CALL_MS };
-    return { seconds, slowSeconds: request.runs * durationS(plan, settings, slowdown, pace) };
+    const firstBlockSteps = sum(plan.cells.map((cell) => turnsPerBlock(settings, cell)));
+    progress.hideTimeLeftFor(request.runs * firstBlockSteps);
+    return { seconds, isUnknown: true };
   }
   const totalMs = costs.values().reduce((sum, ms) => sum + ms, 0);
   return {

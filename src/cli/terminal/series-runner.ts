@@ -37,6 +37,7 @@ export async function runInTurns<Result>(
 }
 
 export function printLostRuns(lost: readonly EndedRun<unknown>[]): void {
-  for (const { exitCode, stderr } of lost)
-    process.stderr.write(`A run ended without a result (exit code ${exitCode ?? 'none'}). ${stderr}`);
+  const byCause = Map.groupBy(lost, ({ exitCode, stderr }) => `(exit code ${exitCode ?? 'none'}). ${stderr}`);
+  for (const [cause, { length }] of byCause)
+    process.stderr.write(`${length === 1 ? 'A run' : `${length} runs`} ended without a result ${cause}`);
 }

@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { setImmediate as immediate, setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { withPlace } from '../../adapter/error-place.ts';
+import { threadFailure } from '../../adapter/thread-failure.ts';
 import type { Params, ScenarioSpec, ThreadOutcome, Words } from '../../contract.ts';
 import { threadSources } from '../../kernel/loader/sources.ts';
 import { napNs } from '../../machine/environment/nap.ts';
@@ -186,9 +186,10 @@ export class OpenCell {
 
   #failure(): CellFailed | null {
     for (const [rank, { error: cause }] of this.#workers.entries())
-      if (cause) return new CellFailed(`Thread ${rank} (${this.#roles[rank]}) failed: ${withPlace(cause)}`, { cause });
+      if (cause)
+        return new CellFailed(`Thread ${rank} (${this.#roles[rank]}) failed: ${threadFailure(cause)}`, { cause });
     const cause = this.#pool.error;
-    return cause && new CellFailed(`A thread crashed: ${withPlace(cause)}`, { cause });
+    return cause && new CellFailed(`A thread crashed: ${threadFailure(cause)}`, { cause });
   }
 
   get threads(): number {
@@ -316,7 +317,7 @@ export class OpenCell {
     return reports;
   }
 
-  /** As `close`, but the visit goes on. */
+  /** As `close`, but the visit goes on. @throws CellFailed if a thread's event loop, which turns only now, has thrown. */
   report(): Promise<readonly (ThreadReport | null)[]> {
     return this.#ask('report');
   }
@@ -334,7 +335,10 @@ export class OpenCell {
     const ranMs = runningTime(MOST_PER_LOOK * timeoutMs);
     const replied = Promise.all(replies);
     while (!(await Promise.race([replied, sleep(TRIAL_POLL_MS)])) && ranMs() < timeoutMs);
-    if (reports.includes(null)) await this.#pool.destroy();
+    if (!reports.includes(null)) return reports;
+    const failure = this.#failure(); // destroying the pool fails all its workers
+    await this.#pool.destroy();
+    if (failure && type === 'report') throw failure;
     return reports;
   }
 

@@ -6,7 +6,6 @@ import { Schedule } from '../measure/schedule.ts';
 import { costsOf } from './costs.ts';
 import type { Plan } from './plan.ts';
 import type { Settings } from './settings.ts';
-import type { Pace } from './warm-up-plan.ts';
 
 /** What `startTwoWorkersMs` takes on the machine for which the costs in costs.ts hold. */
 const REFERENCE_MS = 20;
@@ -17,13 +16,8 @@ const START_MS = 1000;
 const REPORT_MS_PER_CASE = 15;
 
 /** In seconds. @param slowdown - from `measureSlowdown`. */
-export function durationS(
-  { cells, cpus }: Pick<Plan, 'cells' | 'cpus'>,
-  settings: Settings,
-  slowdown: number,
-  pace?: Pace,
-): number {
-  const costs = cells.map((cell) => costsOf(settings, cell, cpus, { slowdown, pace }));
+export function durationS({ cells, cpus }: Pick<Plan, 'cells' | 'cpus'>, settings: Settings, slowdown: number): number {
+  const costs = cells.map((cell) => costsOf(settings, cell, cpus, { slowdown }));
   const aroundMs = slowdown * (START_MS + REPORT_MS_PER_CASE * cells.length);
   return (aroundMs + new Schedule(settings, costs, false).totalMs()) / 1000;
 }

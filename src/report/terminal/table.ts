@@ -14,6 +14,7 @@ import { isOpenLoop } from '../../results/values/load.ts';
 import { countsOutcomes } from '../../results/values/outcomes.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { emptyTrialsText } from '../../results/values/value.ts';
+import { failureLines } from './failure-lines.ts';
 import { renderLoadTable } from './load-table.ts';
 import { renderOutcomeTable } from './outcome-table.ts';
 
@@ -45,18 +46,22 @@ const FEW_COLUMNS = 4;
 const BACKENDS = ['js', 'wasm'] as const;
 
 /** Where it is too wide it loses the throughput, then the ratios, and then continues in further tables. */
-export function renderTable(summary: SectionSummary, { columns, colour }: TableOptions): string {
+export function renderTable(
+  summary: SectionSummary,
+  { columns, colour }: TableOptions,
+  statedFailures?: ReadonlySet<string>,
+): string {
   if (countsOutcomes(summary)) return renderOutcomeTable(summary, { columns, colour });
   if (isOpenLoop(summary)) return renderLoadTable(summary, { columns, colour });
   const { section, rows } = summary;
   const whole = section.x === null ? byBackend(rows) : bySweep(rows, section);
   const allParts = partsOf(summary);
   const parts = allParts.filter((_, at) => at === 0 || fits(whole, allParts.slice(0, at + 1), columns));
-  const failures = rows.flatMap(({ label, failure }) => (failure === null ? [] : [`${label}: ${failure}`]));
+  const failures = failureLines(rows, statedFailures);
   const hidden = allParts.slice(parts.length).map((part) => (part === rateText ? 'throughput' : 'speedups'));
   return [
     ...split(whole, parts, columns).flatMap((grid) => gridLines(section, grid, parts, { columns, colour })),
-    ...[...new Set(failures), ...missingRatios(summary)].flatMap((text) => indented(text, columns)),
+    ...[...failures, ...missingRatios(summary)].flatMap((text) => indented(text, columns)),
     ...indented(noteOf(summary, parts), columns).map((text) => paint(colour, 'dim', text)),
     ...(hidden.length === 0
       ? []

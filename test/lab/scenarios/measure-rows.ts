@@ -4,11 +4,15 @@ import { readArguments } from '../../../src/cli/terminal/arguments.ts';
 import { planLab } from '../../../src/lab/measure/measure.ts';
 import { runPlan } from '../../../src/lab/measure/run.ts';
 
-/** Measures one block, and returns the cases by row. */
-export async function measureRows(...words: string[]) {
+export async function planRows(...words: string[]) {
   const args = readArguments([...words, '--quick'], FLAGS);
   const { lab } = await labFor(args);
-  const { plan, settings } = planLab(lab, await readRunRequest(lab, args));
+  return planLab(lab, await readRunRequest(lab, args));
+}
+
+/** Measures one block, and returns the cases by row. */
+export async function measureRows(...words: string[]) {
+  const { plan, settings } = await planRows(...words);
   const brief = { ...settings, blocks: 1, mostWarmupTrials: 6 };
   const runs = await runPlan(plan, new Map(), brief, 1, { visit() {}, trial() {} }, new AbortController().signal);
   return Object.fromEntries(runs.map((run) => [run.cell.subject.spec.name, run]));

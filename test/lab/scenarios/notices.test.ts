@@ -1,15 +1,21 @@
 /** What a run says once, early, or only about some of a user's rows. The trials are invented. */
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { printEvidence, printMachine, screenOf } from '../../../src/cli/lab/print.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { expectedDuration } from '../../../src/cli/lab/expected-duration.ts';
+import { printEvidence, printMachine, printResult, screenOf } from '../../../src/cli/lab/print.ts';
+import type { Saved } from '../../../src/cli/lab/save.ts';
 import type { Output } from '../../../src/cli/terminal/output.ts';
+import { Progress } from '../../../src/cli/terminal/progress.ts';
+import { concluded } from '../../../src/lab/conclude/concluded.ts';
 import { OpenCell } from '../../../src/lab/harness/cell.ts';
 import { shownSummaries } from '../../../src/report/charts/shown-summaries.ts';
 import { concludedFrom, plannedFor, sentences } from '../invented-experiments.ts';
 
 const planned = await plannedFor([join(import.meta.dirname, 'missed-event.mjs'), '--threads', '2']);
-const run = (shares: number[], busy: number = 1) =>
-  concludedFrom(planned, (name) => ({ a: { ns: 1000 }, b: { ns: 2000, shares, busy: () => busy } })[name] ?? 1);
+const swept = await plannedFor([join(import.meta.dirname, 'missed-event.mjs'), '--threads', '2,3,4']);
+const outputTo = (lines: string[]) => ({ columns: 200, line: (text: string = '') => void lines.push(text) }) as Output;
+const run = (shares: number[]) =>
+  concludedFrom(planned, (name) => ({ a: { ns: 1000 }, b: { ns: 2000, shares } })[name] ?? 1);
 
 test('functions share a table and a finding only if they keep step in every row', () => {
   const counts = [run([0.5, 0.501]), run([0.5, 0.6])].map((record) =>
@@ -24,7 +30,7 @@ test('functions share a table and a finding only if they keep step in every row'
 
 test('an ignored parameter is named before the run, and not again', () => {
   const lines: string[] = [];
-  const output = { columns: 200, line: (text: string = '') => void lines.push(text) } as Output;
+  const output = outputTo(lines);
   const mentions = (): number => lines.filter((line) => line.includes('params.mode')).length;
   printMachine(output, planned, { seconds: 1 });
   expect(mentions()).toBe(1);
@@ -33,23 +39,51 @@ test('an ignored parameter is named before the run, and not again', () => {
   expect(mentions()).toBe(1);
 });
 
-test('a row gets a warning if it keeps background threads busy without awaiting them', () => {
-  const warned = (backgroundCpus: number[], busy: number): unknown => {
-    const cells = run([0.5, 0.5], busy).cells.map((cell) => {
-      const shares = cell.subject === 'b' ? backgroundCpus : [0.2];
-      return {
-        ...cell,
-        trials: cell.trials.map((trial, at) => ({
-          ...trial,
-          slices: 13,
-          rivalNs: shares[at % shares.length] * trial.durationNs,
-        })),
-      };
+test.for([
+  { bytes: 200, nsPerBuffer: 1500, isWarned: true },
+  { bytes: 4096, nsPerBuffer: 3400, isWarned: true },
+  { bytes: 16, nsPerBuffer: 5600, isWarned: false },
+  { bytes: 65_536, nsPerBuffer: 2000, isWarned: false },
+])('a row looks too fast if it mostly allocates small buffers: %j', ({ bytes, nsPerBuffer, isWarned }) => {
+  const cells = run([0.5, 0.5]).cells.map((cell) => {
+    const trials = cell.trials.map((trial) => {
+      const buffers = cell.subject === 'b' ? (cell.threads * trial.durationNs) / nsPerBuffer : 0;
+      return { ...trial, slices: 13, rivalNs: trial.durationNs, figures: { buffers, bufferBytes: bytes * buffers } };
     });
-    return planned.lab.warnings?.(cells, 2).find(({ code }) => code === 'scenario/background-work')?.evidence.subjects;
-  };
-  expect([warned([0.48], 1), warned([0.31], 1), warned([0.9], 0.3)]).toEqual([['b'], undefined, undefined]);
-  expect(warned([0.48, 0.14, 0.61, 0.14, 0.59, 0.48], 1)).toBeUndefined();
+    return { ...cell, trials };
+  });
+  const warning = planned.lab.warnings?.(cells, 2).find(({ code }) => code === 'scenario/background-work');
+  expect(warning?.evidence.subjects).toEqual(isWarned ? ['b'] : undefined);
+});
+
+test.for([
+  { failed: ['a'], verbose: false },
+  { failed: ['a'], verbose: true },
+  { failed: ['a', 'b'], verbose: false },
+])('each failure is printed once: %j', ({ failed, verbose }) => {
+  const { overview: _, ...measured } = concludedFrom(swept, () => 1000);
+  const cells = measured.cells.map((cell) =>
+    failed.includes(cell.subject) ? { ...cell, trials: [], error: cell.threads === 2 ? 'EFIRST' : 'ELATER' } : cell,
+  );
+  const record = concluded(swept.lab, { ...measured, cells }, []);
+  const lines: string[] = [];
+  printResult(outputTo(lines), record, screenOf(swept.lab, record, { ...swept.request, verbose }), {} as Saved);
+  expect(
+    lines
+      .join()
+      .match(/EFIRST|ELATER/g)
+      ?.sort(),
+  ).toEqual(['EFIRST', 'ELATER']);
+});
+
+test('no time is announced before every case has warmed up', async () => {
+  const lines: string[] = [];
+  const progress = new Progress({ write: (text: string) => lines.push(text) } as never);
+  onTestFinished(() => progress.end());
+  printMachine(outputTo(lines), swept, await expectedDuration(swept, progress));
+  progress.bar(swept.plan.cells.length - 1, 'first block', 0.2);
+  progress.bar(swept.plan.cells.length, 'second block', 0.4);
+  expect(lines.filter((line) => /\d (?:s|min)\b/.test(line))).toEqual([expect.stringContaining('second block')]);
 });
 
 test('a row that hangs in once() is told to use on()', async () => {

@@ -1,5 +1,6 @@
 /** The findings about a user's rows that have no result. */
-import type { Cell, Finding } from '../../../results/format/schema.ts';
+import { listed } from '../../../io/counted.ts';
+import type { Cell, Finding, LabResult } from '../../../results/format/schema.ts';
 import { paramText } from '../../../results/text/param-text.ts';
 import { subjectName } from '../../../results/text/subject-name.ts';
 import { failureOf } from '../../../results/values/value.ts';
@@ -19,18 +20,32 @@ export function failureFindings({ record }: Findings, experiment: Experiment): F
   const hasFailed = (cell: Cell): boolean =>
     isFaulty(cell) || (record.complete && experiment.added.includes(cell.subject) && failureOf(cell) !== null);
 
-  return askedRows(experiment).flatMap((subject) => {
-    const cases = record.cells.filter((cell) => cell.subject === subject);
-    const failed = cases.filter(hasFailed);
-    const first = failed.find(isFaulty) ?? failed.at(0);
-    if (first === undefined) return [];
-    const count = failed.length;
+  const casesOf = (subjects: readonly string[]): Cell[] =>
+    record.cells.filter((cell) => subjects.includes(cell.subject));
+  const firstFailures = askedRows(experiment).flatMap((subject) => {
+    const failed = casesOf([subject]).filter(hasFailed);
+    return failed.find(isFaulty) ?? failed.slice(0, 1);
+  });
+
+  // Rows that fail for the same reason share a finding.
+  return [...Map.groupBy(firstFailures, failureOf)].map(([failure, alike]) => {
+    const [first] = alike;
+    const subjects = alike.map(({ subject }) => subject);
+    const cases = casesOf(subjects);
+    const count = cases.filter(hasFailed).length;
     const extent = count > 1 ? ` in ${count} of ${cases.length} cases, first` : '';
-    const reason = failureOf(first)?.replace(/\.$/, '');
+    const reason = failure?.replace(/\.$/, '');
     return {
-      sentence: `${subjectName(subject)} failed${extent} with ${paramText('threads', first.threads)}: ${reason}.`,
+      sentence: `${listed(subjects.map(subjectName))} failed${extent} with ${paramText('threads', first.threads)}: ${reason}.`,
       figure: { cells: [first.id], quantity: FAILED_CASES, unit: '', estimate: count, low: count, high: count },
       table: 0,
     };
   });
+}
+
+/** Returns the reasons that the headline and the findings give, so that a screen need not repeat them. */
+export function statedFailures({ answers, overview, cells }: LabResult): Set<string> {
+  const figures = [...(answers[0]?.figures ?? []), ...(overview?.findings ?? []).map(({ figure }) => figure)];
+  const ids = figures.filter(({ quantity }) => quantity === FAILED_CASES).flatMap((figure) => figure.cells);
+  return new Set(cells.filter(({ id }) => ids.includes(id)).flatMap((cell) => failureOf(cell) ?? []));
 }
