@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline';
 import type { RunOfSeries } from '../src/cli/lab/turn.ts';
 import { createRunId } from '../src/lab/measure/run-id.ts';
 import { RunProcess } from '../src/lab/measure/turns.ts';
+import type { Warning } from '../src/results/format/schema.ts';
 import { summarize } from '../src/results/values/summary.ts';
 import { typicalOf } from './interleave.ts';
 
@@ -14,6 +15,11 @@ import { typicalOf } from './interleave.ts';
 export interface Installation {
   readonly node: string;
   readonly launcher: string;
+}
+
+export interface CheckOptions extends Installation {
+  readonly isQuick: boolean;
+  readonly seed: number;
 }
 
 interface Comparison {
@@ -38,6 +44,7 @@ export interface ProgramSpec {
 export interface Times {
   readonly labNs: readonly number[];
   readonly plainNs: readonly number[];
+  readonly warnings: readonly Warning[];
 }
 
 interface Program extends Disposable {
@@ -81,7 +88,8 @@ export async function alternate(
     if (!ns) throw new Error(`The lab ${words[0]} has no result for ${subject}. ${stderr}`);
     return ns;
   });
-  return { labNs, plainNs: samples[0].map((_, at) => typicalOf(samples.map((sample) => sample[at]))) };
+  const plainNs = samples[0].map((_, at) => typicalOf(samples.map((sample) => sample[at])));
+  return { labNs, plainNs, warnings: result?.record.warnings ?? [] };
 }
 
 /** Resolves when the program is warm. It is suspended between samples. */

@@ -1,7 +1,7 @@
 /** Checks that `lab ./file.js` finds the ratios 1, 2 and 10 between rows with so much work. A plain program's are shown beside them. */
 import { join } from 'node:path';
 import { duration } from '../src/io/quantity.ts';
-import { alternate, type Installation } from './alternate.ts';
+import { alternate, type CheckOptions } from './alternate.ts';
 
 export const MAX_ERROR = 1.15;
 
@@ -21,17 +21,12 @@ const CASES: readonly (readonly [work: string, steps: number])[] = [
   ['allocate', 2000],
 ];
 
-interface Options extends Installation {
-  readonly isQuick: boolean;
-  readonly seed: number;
-}
-
 /** Returns a table, and the largest factor by which a ratio is off. */
 export async function knownAnswers({
   isQuick,
   seed,
   ...installation
-}: Options): Promise<{ rows: string[][]; error: number }> {
+}: CheckOptions): Promise<{ rows: string[][]; error: number }> {
   const rows = [['lab (plain)', ...ROWS]];
   let error = 1;
   for (const [work, steps] of CASES) {

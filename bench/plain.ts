@@ -7,12 +7,14 @@ import { runTool } from '../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../src/cli/terminal/failure.ts';
 import { LAUNCHER } from '../src/cli/terminal/launcher.ts';
 import type { Backend, Kind } from '../src/contract.ts';
+import { listed } from '../src/io/counted.ts';
 import { duration, percent } from '../src/io/quantity.ts';
 import { table } from '../src/io/table.ts';
 import { discover } from '../src/kernel/registry.ts';
 import { place } from '../src/machine/placement.ts';
 import { readTopology } from '../src/machine/topology.ts';
-import { alternate, type Installation, type ProgramSpec, type Times } from './alternate.ts';
+import { alternate, type CheckOptions, type Installation, type ProgramSpec, type Times } from './alternate.ts';
+import { idiomTable, isAcceptable, MAX_IDIOM_ERROR, measureIdioms } from './idioms.ts';
 import { pairedRatioText, SEED_FLAG, typicalOf } from './interleave.ts';
 import { knownAnswers, MAX_ERROR } from './known-answers.ts';
 
@@ -45,7 +47,9 @@ const RUNS: readonly LabRun[] = [
   withBareLoops('structures', 'stack', 'stack', ['stack-futex', 'treiber-backoff'], 'wasm'),
   withScenarios(['padded', 'shared', 'hash', 'awaited']),
 ];
-const KNOWN = 'known-answers';
+/** Each returns whether it has passed. */
+const CHECKS = { 'known-answers': checkKnownAnswers, idioms: checkIdioms };
+const CHECK_NAMES = Object.keys(CHECKS);
 const LABS = [...new Set(RUNS.map(({ lab }) => lab))];
 const ROUNDS = 10;
 
@@ -54,9 +58,9 @@ await runTool('bench:plain', 'compare the labs with plain, long-running programs
   flags: {
     only: {
       type: 'list',
-      what: `only these labs: ${LABS.join(', ')}; or ${KNOWN}, which exits with 1 if a ratio is wrong`,
+      what: `only these labs: ${LABS.join(', ')}; or the checks ${listed(CHECK_NAMES)}, which exit with 1 if a ratio is wrong`,
     },
-    quick: { type: 'boolean', what: `use the quick preset for ${KNOWN}` },
+    quick: { type: 'boolean', what: 'use the quick preset for those checks' },
     node: { type: 'string', what: 'the path of another Node.js executable' },
     project: {
       type: 'string',
@@ -102,16 +106,31 @@ async function run(args: Arguments): Promise<number> {
   if (args.words.length > 0) throw new UsageError(`Expected only flags, found '${args.words[0]}': use --only.`);
   if (process.platform === 'win32') throw new UsageError('bench:plain needs SIGSTOP, which Windows lacks.');
   const seed = seedOf(args);
-  const names = nameList('only', args.text('only') ?? LABS.join(), [...LABS, KNOWN]);
+  const names = nameList('only', args.text('only') ?? LABS.join(), [...LABS, ...CHECK_NAMES]);
   const installation = installationOf(args);
   const runs = RUNS.filter(({ lab }) => names.includes(lab));
   if (runs.length > 0) await compareTimes(runs, seed, installation);
-  if (!names.includes(KNOWN)) return EXIT.done;
-  process.stdout.write(`Seed ${seed}. The known answers take a few minutes.\n`);
-  const { rows, error } = await knownAnswers({ ...installation, seed, isQuick: args.has('quick') });
+  const options = { ...installation, seed, isQuick: args.has('quick') };
+  const verdicts: boolean[] = [];
+  for (const [name, check] of Object.entries(CHECKS)) if (names.includes(name)) verdicts.push(await check(options));
+  return verdicts.includes(false) ? EXIT.regression : EXIT.done;
+}
+
+async function checkKnownAnswers(options: CheckOptions): Promise<boolean> {
+  process.stdout.write(`Seed ${options.seed}. The known answers take a few minutes.\n`);
+  const { rows, error } = await knownAnswers(options);
   printTable(rows);
   process.stdout.write(`The worst ratio is off by ${percent(error - 1)}; the limit is ${percent(MAX_ERROR - 1)}.\n`);
-  return error <= MAX_ERROR ? EXIT.done : EXIT.regression;
+  return error <= MAX_ERROR;
+}
+
+async function checkIdioms(options: CheckOptions): Promise<boolean> {
+  process.stdout.write(`Seed ${options.seed}. The idioms take about two minutes.\n`);
+  const results = await measureIdioms(options, pinnedCpus(1));
+  printTable(idiomTable(results));
+  const wrong = results.filter((result) => !isAcceptable(result)).map(({ name }) => name);
+  process.stdout.write(`Off by over ${MAX_IDIOM_ERROR}x without a warning: ${wrong.join(', ') || 'none'}.\n`);
+  return wrong.length === 0;
 }
 
 function installationOf(args: Arguments): Installation {
@@ -126,8 +145,7 @@ function installationOf(args: Arguments): Installation {
 
 /** Each round runs the lab's default preset with the smallest budget. */
 async function compareTimes(runs: readonly LabRun[], seed: number, installation: Installation): Promise<void> {
-  // The programs can pin their threads only on Linux.
-  const cpus = process.platform === 'linux' ? place(readTopology(), 'cores', 2).cpus.map(String) : [];
+  const cpus = pinnedCpus(2);
   process.stdout.write(`Seed ${seed}. Time per operation in ${ROUNDS} rounds, about a minute per program.\n`);
   const rows = [['', 'lab', 'plain', 'lab / plain (95 % CI)']];
   for (const { lab: labName, file = labName, section, subjects, backend, programs } of runs) {
@@ -144,6 +162,11 @@ async function compareTimes(runs: readonly LabRun[], seed: number, installation:
     }
   }
   printTable(rows);
+}
+
+/** The programs can pin their threads only on Linux. */
+function pinnedCpus(threads: number): string[] {
+  return process.platform === 'linux' ? place(readTopology(), 'cores', threads).cpus.map(String) : [];
 }
 
 function printTable(rows: readonly (readonly string[])[]): void {

@@ -146,8 +146,9 @@ const LAYERS: Readonly<Record<string, Layer>> = {
   'bench/links': { imports: ['bench/interleave.ts', 'src/'], outside: true },
   'bench/alternate.ts': { imports: ['bench/interleave.ts', 'src/'], outside: true },
   'bench/known-answers.ts': { imports: ['bench/alternate.ts', 'src/'], outside: true },
+  'bench/idioms.ts': { imports: ['bench/alternate.ts', 'bench/plain/', 'src/'], outside: true },
   'bench/plain.ts': {
-    imports: ['bench/alternate.ts', 'bench/interleave.ts', 'bench/known-answers.ts', 'src/'],
+    imports: ['bench/alternate.ts', 'bench/idioms.ts', 'bench/interleave.ts', 'bench/known-answers.ts', 'src/'],
     outside: true,
   },
   'bench/plain/': { imports: ['src/handles/index.ts', 'src/atomics/', 'src/kernel/', '#subject'], outside: true },
