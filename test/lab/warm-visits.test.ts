@@ -148,6 +148,7 @@ test.for<[string, boolean, (ms: number) => number]>([
   ['the same in code that starts cold', true, (ms) => Math.sqrt(1 + ms) + (ms < 20 ? 100 : 0)],
   ['cold code', false, (ms) => (ms < 100 ? 10 : 1)],
   ['a cache that is soon full', false, (ms) => (ms < 50 ? 1 : 5)],
+  ['a single later step', false, (ms) => (ms < 300 ? 1 : 3)],
   ['a machine that becomes slower', false, (ms) => (ms < 500 ? 1 : 1.7)],
 ])('%s gets the warning on drift: %s', async ([, isWarned, slowdownAfter]) => {
   const { runs } = await measure([{ callMs: 0.005, slowdownAfter }, {}]);

@@ -10,13 +10,11 @@ import type { CellRun } from './visit.ts';
 
 /** A shared machine can change its own speed by almost this factor. */
 const MIN_SLOWDOWN = 2;
-/** A row that has slowed down by less since the middle stage has reached a steady state. */
-const MIN_LATE_SLOWDOWN = 1.2;
-/** The early and the middle stage end after these shares of a visit, and the late one begins. */
-const EARLY_END = 1 / 16;
-const MIDDLE_END = 1 / 4;
-const LATE_START = 3 / 4;
-/** The early stage then has two. */
+/** A stage of a visit is slower than the one before if it takes this many times as long. */
+const MIN_RISE = 1.2;
+/** A single rise leads to another steady state, as when a cache is full. */
+const MIN_RISES = 2;
+/** The first stage then has two. */
 const MIN_ATTEMPTS = 24;
 
 export function driftWarnings(runs: readonly CellRun[]): Warning[] {
@@ -34,9 +32,10 @@ export function driftWarnings(runs: readonly CellRun[]): Warning[] {
 function keepsSlowingDown(costs: readonly number[]): boolean {
   const stage = (from: number, to: number): number[] =>
     costs.slice(Math.round(from * costs.length), Math.round(to * costs.length));
-  const early = median(stage(0, EARLY_END));
-  const middle = median(stage(EARLY_END, MIDDLE_END));
-  const late = quantile(stage(LATE_START, 1), 0.25); // not the median, so that a noisy period does not count
-  // Cold code can make the early stage the slower one.
-  return late > MIN_SLOWDOWN * Math.min(early, middle) && late > MIN_LATE_SLOWDOWN * middle;
+  // The stages get longer, because growth slows down with the calls that cause it.
+  const earlier = [stage(0, 1 / 16), stage(1 / 16, 1 / 4), stage(1 / 4, 1 / 2)].map((some) => median(some));
+  const last = quantile(stage(3 / 4, 1), 0.25); // not the median, so that a noisy period does not count
+  const rises = earlier.filter((cost, at) => (earlier[at + 1] ?? last) > MIN_RISE * cost);
+  // Cold code can make the first stage slower than the second.
+  return last > MIN_SLOWDOWN * Math.min(...earlier) && rises.length >= MIN_RISES;
 }
