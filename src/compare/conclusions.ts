@@ -1,12 +1,10 @@
 /** What the labs concluded on one side and not on the other. */
 import { listed } from '../io/counted.ts';
 import type { Cell, LabResult } from '../results/format/schema.ts';
-import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { worded } from '../results/text/thread-wording.ts';
 import { cellsOf, claimSentence, VERDICT_WORDS, verdictWord } from '../results/text/words.ts';
 import { threadsOf } from '../results/values/case-roles.ts';
 import { cpuUseOf } from './cases.ts';
-import { pairAdvice, whenOf } from './pair-advice.ts';
 import type { Side } from './read-sides.ts';
 import type { Conclusion } from './schema.ts';
 
@@ -16,8 +14,7 @@ type Records = readonly (readonly LabResult[])[];
 type IsChanged = (cell: Cell) => boolean;
 
 /**
- * Recommendations without a subject in common, and claims that one side confirms and another refutes. Interrupted runs
- * have too few trials for either.
+ * Returns the claims that one side confirms and another refutes. Interrupted runs have too few trials for that.
  *
  * @param isChanged - whether machines ran different code of a cell's algorithm, which may be why they disagree.
  */
@@ -27,29 +24,8 @@ export function differingConclusions(sides: readonly Side[], isChanged: IsChange
     const records = sides.map(({ runs }) =>
       runs.map(({ record }) => record).filter((one) => one.complete && one.lab.name === lab),
     );
-    return [...differingAdvice(lab, records, isChanged), ...differingClaims(lab, records, isChanged)];
+    return differingClaims(lab, records, isChanged);
   });
-}
-
-/** With several runs on a side, all that any of them would use: the runs do not tell them apart. */
-function differingAdvice(lab: string, sides: Records, isChanged: IsChanged): Conclusion[] {
-  return pairAdvice(sides.flat()).flatMap((paired) => {
-    const usedBy = (record: LabResult) =>
-      cellsNamed(record.cells, paired.find((one) => one.record === record)?.use ?? []);
-    const used = sides.map((records) => records.flatMap(usedBy));
-    // Versions advise from different backends.
-    const subjects = used.map((cells) => new Set(cells.map(({ subject }) => subject)));
-    const differ = (a: number, b: number) =>
-      subjects[a].size > 0 && subjects[b].size > 0 && subjects[a].isDisjointFrom(subjects[b]);
-    if (used.flat().some(isChanged) || !isContradicted(sides, usedBy, differ)) return [];
-    const answers = used.map((cells) => [...new Set(cells.map(nameOf))].join(' or ') || null);
-    const when = whenOf(paired);
-    return [{ lab, question: `What to use${when === '' ? '' : ` ${when}`}`, answers }];
-  });
-}
-
-function nameOf({ subject, backend }: Cell): string {
-  return `${subject} in ${BACKEND_NAMES[backend]}`;
 }
 
 /** A side has decided a claim if some of its runs have and no two contradict each other. */

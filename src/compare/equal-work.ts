@@ -1,8 +1,7 @@
-import type { Occurrence } from './cases.ts';
+import { modelMargin } from '../results/caveats/model-error.ts';
 import { labCases, mainCases } from './lab-cases.ts';
 import { meanCases, threadRanges } from './means.ts';
 import { meanNs, type SampledCase, speedsOver } from './run-variation.ts';
-import { rankedTime } from './samples.ts';
 import type { LabOverview, Speeds } from './schema.ts';
 import type { ComparedCase } from './sections.ts';
 import { SWEPT_WORKLOADS, sweptRows, type ThreadSweep } from './thread-sweeps.ts';
@@ -37,7 +36,9 @@ export function equalWork(
       const own = shared.filter((one) => workloadOf(worksOf(one)) === workload);
       return speedsOf({ kind: 'workload', workload }, own);
     }),
-    ...sweptWorkloads(sweeps),
+    ...SWEPT_WORKLOADS.flatMap((workload) =>
+      sweptRows(workload, sweeps).flatMap(({ kind, cases }) => speedsOf({ kind, workload }, cases)),
+    ),
   ];
 }
 
@@ -62,16 +63,6 @@ function mainCasesOf(
   return cases.length === 0 ? [] : [{ described: { kind: 'lab', lab }, cases }];
 }
 
-function sweptWorkloads(sweeps: readonly ThreadSweep[]): Speeds[] {
-  const estimateOf = (runs: readonly Occurrence[]): number => rankedTime(runs)?.estimate ?? Number.NaN;
-  return SWEPT_WORKLOADS.flatMap((workload) =>
-    sweptRows(workload, sweeps, estimateOf).flatMap(({ kind, cases }) => {
-      const sampled = cases.map(({ lab, points }) => ({ lab, occurrences: points.map((runs) => runs ?? []) }));
-      return speedsOf({ kind, workload }, sampled);
-    }),
-  );
-}
-
 /** Returns nothing without cases. */
 export function speedsOf<const Row>(
   described: Row,
@@ -79,7 +70,16 @@ export function speedsOf<const Row>(
 ): (Row & Omit<Speeds, keyof Described>)[] {
   if (cases.length === 0) return [];
   const labs = new Set(cases.map(({ lab }) => lab)).size;
-  const speeds = { ...described, cases: cases.length, labs, threads: threadRanges(cases), ...speedsOver(cases) };
+  const simulated = cases.flatMap(({ occurrences }) => occurrences.flat()).filter(({ cell }) => cell.simulated);
+  const margin = simulated.length > 0 && { modelMargin: Math.max(...simulated.map(({ cell }) => modelMargin(cell))) };
+  const speeds = {
+    ...described,
+    cases: cases.length,
+    labs,
+    threads: threadRanges(cases),
+    ...speedsOver(cases),
+    ...margin,
+  };
   // A mean of different operations has a ratio, but is not the time of anything.
   return [cases.length === 1 ? { ...speeds, time: timeOf(cases[0]) } : speeds];
 }

@@ -5,11 +5,13 @@ import type { Candidate, Place } from './plan-tables.ts';
 import { rankedTime } from './samples.ts';
 import type { FigureWithin } from './schema.ts';
 import { nameIn, sharedSituation } from './sections.ts';
+import { type Standing, standingIn } from './standing.ts';
 
 /** An algorithm on one side. */
 export interface Contender {
   readonly label: string;
   readonly cell: Cell;
+  readonly runs: readonly Occurrence[];
   readonly time: FigureWithin;
   /** The title of the section that has it, if that is another one. */
   readonly from: string | null;
@@ -29,10 +31,14 @@ export function contendersOf(row: Candidate, place: Place): Contender[][] {
     return [...measured, ...elsewhere]
       .flatMap(({ label, runs, from }) => {
         const figure = rankedTime(runs);
-        return figure ? [{ label, cell: runs[0].cell, time: figure, from }] : [];
+        return figure ? [{ label, cell: runs[0].cell, runs, time: figure, from }] : [];
       })
       .sort((a, b) => a.time.estimate - b.time.estimate);
   });
+}
+
+export function standingAmong(contenders: readonly Contender[], floor: number): Standing {
+  return standingIn(new Map(contenders.map(({ label, runs }) => [label, runs])), floor);
 }
 
 function sectionTitleOf({ cell, record }: Occurrence): string | null {

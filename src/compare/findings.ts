@@ -1,13 +1,19 @@
 /** Whether a lab's findings hold on each machine, and whether their factors differ. */
+
 import type { Backend } from '../contract.ts';
-import { listed } from '../io/counted.ts';
+import { counted, listed } from '../io/counted.ts';
 import { shortTimes } from '../io/quantity.ts';
 import { type Direction, directionBeyond } from '../results/values/contest.ts';
 import { ratioOfMeans } from '../stats/welch.ts';
+import { spanOf } from './collect/shared-case.ts';
 import type { MachineTable, MachineValue } from './machine-table.ts';
+import { sideColumns } from './machine-table.ts';
 import { meanFactor, type SampledFactor } from './run-variation.ts';
 import type { KeyRow, LabComparison } from './schema.ts';
 import { DIFFERS_MARK, differenceLegend } from './summary.ts';
+
+/** It stands for each machine's factor in a finding's sentence. */
+export const FACTOR = 'N times';
 
 export interface Factor extends SampledFactor {
   /** A gain confirms the finding on this machine. */
@@ -26,26 +32,30 @@ export interface ComparedFinding {
 }
 
 /** The most important exception comes first. */
-const EXCEPTIONS = [
-  ['loss', 'reversed'],
-  ['unclear', 'inconclusive'],
-  [undefined, 'not measured'],
-] as const;
+const EXCEPTIONS = ['reversed', 'below 1x at another thread count', 'inconclusive', 'not measured'] as const;
+
+const MAX_NAMED_MACHINES = 3;
+
+/** A factor changes with the threads, so only an equal count can reverse a finding. */
+function exceptionOn({ factors }: ComparedFinding, side: number): (typeof EXCEPTIONS)[number] | undefined {
+  const factor = factors[side];
+  if (factor === undefined) return 'not measured';
+  if (factor.direction !== 'loss') return factor.direction === 'gain' ? undefined : 'inconclusive';
+  const alike = factors.filter((other) => other === undefined || other.threads === factor.threads);
+  const isReversed = alike.length === factors.length || alike.some((other) => other?.direction === 'gain');
+  return isReversed ? 'reversed' : 'below 1x at another thread count';
+}
 
 export function findingsTable(findings: readonly ComparedFinding[], comparison: LabComparison): MachineTable {
   const factors = findings.flatMap((finding) => finding.factors);
-  const largest = findings.map((finding) => comparison.sides[clearlyLargest(finding, comparison) ?? -1]?.name ?? '');
+  const largest = findings.map((finding) => clearlyLargest(finding, comparison));
   const verdicts = {
     head: 'larger on',
     side: null,
-    values: largest.map((text) => ({ text, isClear: true })),
+    values: largest.map((side) => ({ text: '', winners: side === null ? [] : [side], isClear: true })),
     note: 'Larger on: the factors differ by more than runs vary.',
   };
-  const columns = comparison.sides.map((_, side) => ({
-    head: '',
-    side,
-    values: findings.map((finding) => factorValue(finding.factors[side])),
-  }));
+  const columns = sideColumns(comparison.sides, findings, factorValue);
   const marks = [
     factors.some((factor) => factor?.direction === 'unclear') && '?: no clear difference on that machine.',
     factors.includes(undefined) && '–: not measured.',
@@ -53,7 +63,7 @@ export function findingsTable(findings: readonly ComparedFinding[], comparison: 
   return {
     title: 'Findings, with N on each machine',
     rows: findings.map((finding) => ({ name: findingName(finding, comparison) })),
-    columns: largest.some(Boolean) ? [...columns, verdicts] : columns,
+    columns: largest.some((side) => side !== null) ? [...columns, verdicts] : columns,
     notes: [...marks.filter((mark) => mark !== false), ...differenceLegend(findings.map(({ differs }) => differs))],
     cases: factors.flatMap((factor) => factor?.cases.flat() ?? []),
   };
@@ -62,7 +72,7 @@ export function findingsTable(findings: readonly ComparedFinding[], comparison: 
 /** It gives the thread counts and backends if the machines differ in them. */
 function findingName({ sentence, differs, factors }: ComparedFinding, { sides }: LabComparison): string {
   const varies = (key: keyof Factor): boolean => new Set(factors.filter(Boolean).map((own) => own?.[key])).size > 1;
-  const inJs = sides.filter((_, side) => factors[side]?.backend === 'js').map(({ name }) => name);
+  const inJs = sides.filter((_, side) => factors[side]?.backend === 'js').map(({ title }) => title);
   const parts = [
     sentence,
     varies('threads') && `(${factors.map((factor) => factor?.threads ?? '–').join(' vs. ')} threads)`,
@@ -72,11 +82,12 @@ function findingName({ sentence, differs, factors }: ComparedFinding, { sides }:
   return parts.filter(Boolean).join(' ');
 }
 
-function factorValue(factor: Factor | undefined): MachineValue {
+function factorValue(finding: ComparedFinding, side: number): MachineValue {
+  const factor = finding.factors[side];
   if (factor === undefined) return { text: '–' };
   const isClear = factor.direction !== 'unclear';
   const text = shortTimes(factor.estimate) + (isClear ? '' : '?');
-  return { text, isClear, details: factor.direction === 'loss' ? ['reversed'] : [] };
+  return { text, isClear, details: exceptionOn(finding, side) === 'reversed' ? ['reversed'] : [] };
 }
 
 /** Returns the side whose factor exceeds all the others by more than the variation between runs, on equal work. */
@@ -94,31 +105,47 @@ export function clearlyLargest({ factors, differs }: ComparedFinding, { noiseFlo
   return isClear ? factors.indexOf(largest) : null;
 }
 
-export function everyMachine({ sides }: LabComparison): string {
-  return sides.length > 2 ? `all ${sides.length} machines` : 'both machines';
+/** `both machines`, `laptop and server`, `24 of 28 machines` */
+export function machinesText(sides: readonly number[], titles: readonly string[]): string {
+  if (sides.length === titles.length) return sides.length > 2 ? `all ${sides.length} machines` : 'both machines';
+  if (sides.length > MAX_NAMED_MACHINES) return `${sides.length} of ${titles.length} machines`;
+  return listed(sides.map((side) => titles[side]));
 }
 
 /** `Of 3 findings, 2 hold on both machines and 1 is reversed on laptop.` */
 export function findingsVerdict(findings: readonly ComparedFinding[], comparison: LabComparison): string {
-  const byException = Map.groupBy(findings, (finding) => exceptionIn(finding, comparison));
+  const titles = comparison.sides.map(({ title }) => title);
+  const byException = Map.groupBy(findings, (finding) => exceptionsIn(finding, titles).at(0));
   const clauses = [...byException]
     .sort(([a], [b]) => Number(b === undefined) - Number(a === undefined))
     .map(([exception, { length }]) => {
       const [holds, is] = length > 1 ? ['hold', 'are'] : ['holds', 'is'];
-      return { length, text: exception ? `${is} ${exception}` : `${holds} on ${everyMachine(comparison)}` };
+      return {
+        length,
+        text: exception ? `${is} ${exception}` : `${holds} on ${machinesText([...titles.keys()], titles)}`,
+      };
     });
   const subject = findings.length > 1 ? `${findings.length} findings` : 'finding';
   if (clauses.length === 1) return `The ${subject} ${clauses[0].text}.`;
   return `Of the ${subject}, ${listed(clauses.map(({ length, text }) => `${length} ${text}`))}.`;
 }
 
-function exceptionIn({ factors }: ComparedFinding, comparison: LabComparison): string | undefined {
-  for (const [direction, word] of EXCEPTIONS) {
-    const titles = comparison.sides
-      .filter((_, side) => factors[side]?.direction === direction)
-      .map(({ title }) => title);
-    if (titles.length > 0)
-      return `${word} on ${titles.length < factors.length ? listed(titles) : everyMachine(comparison)}`;
-  }
-  return undefined;
+function exceptionsIn(finding: ComparedFinding, titles: readonly string[]): string[] {
+  const sides = Map.groupBy(titles.keys(), (side) => exceptionOn(finding, side));
+  return EXCEPTIONS.flatMap((word) =>
+    sides.has(word) ? `${word} on ${machinesText(sides.get(word) ?? [], titles)}` : [],
+  );
+}
+
+/** `Caching makes the ring 3.1x to 8.5x as fast (28 machines; inconclusive on laptop).` */
+export function findingSummary(finding: ComparedFinding, titles: readonly string[]): string {
+  const factors = finding.factors.filter((factor) => factor !== undefined).sort((a, b) => a.estimate - b.estimate);
+  const range = new Set([factors[0], ...factors.slice(-1)].map(({ estimate }) => shortTimes(estimate)));
+  const counts = new Set(factors.map(({ threads }) => threads));
+  const details = [
+    counted(factors.length, 'machine') + (counts.size > 1 ? ` with ${spanOf(counts, 'thread')}` : ''),
+    ...(finding.differs ? [`different ${finding.differs}`] : []),
+    ...exceptionsIn(finding, titles),
+  ];
+  return `${finding.sentence.replace(FACTOR, [...range].join(' to '))} (${details.join('; ')}).`;
 }

@@ -2,7 +2,7 @@
 import { counted } from '../io/counted.ts';
 import { times } from '../io/quantity.ts';
 import { verdictSentences } from './machine-verdict.ts';
-import { basisText, meanSentences } from './mean-words.ts';
+import { basisText } from './mean-words.ts';
 import { outcomesText } from './outcomes.ts';
 import type { LabComparison } from './schema.ts';
 
@@ -25,10 +25,9 @@ function answerOf(comparison: Compared): string {
   const isOfSuites = labs.length > 1 && keyRows.some(({ kind }) => kind === 'basic');
   if (isSameMachine) return (isOfSuites ? 'These runs are of one machine: ' : '') + changeText(comparison);
   const verdict = verdictSentences(comparison);
-  if (verdict.length === 0 && means.cases === 0) return NOTHING_IN_COMMON;
-  const sentences = verdict.length > 0 ? verdict : meanSentences(means, comparison);
+  if (verdict.length === 0) return means.cases === 0 ? NOTHING_IN_COMMON : NO_EQUAL_WORK;
   const scope = sides.length > 2 ? ` Ratios compare the fastest of the ${sides.length} machines with the slowest.` : '';
-  return differenceText(comparison) + sentences.join(' ') + scope;
+  return differenceText(comparison) + verdict.join(' ') + scope;
 }
 
 /** Empty unless the answer has to rest on rows in which more than the machines differ. */
@@ -41,6 +40,7 @@ function differenceText({ keyRows, means }: Compared): string {
 
 const NOTHING_TIMED = 'No case has a result on two sides.';
 const OTHER_SCENARIO = 'The benchmark loop has changed, so these times do not show whether an algorithm has.';
+const NO_EQUAL_WORK = 'These runs do not show which machine is faster, since they share no thread count.';
 const NOTHING_IN_COMMON = 'No case can be compared on all sides.';
 
 /** `after against before, 20 cases: 3 slower, 17 same.`; with single runs, the mean ratio. */

@@ -1,4 +1,3 @@
-/** The rows with which a comparison opens: the basic costs, a case of each lab, and independent work on all CPUs. */
 import { hasBuiltInCosts } from '../results/caveats/model-error.ts';
 import {
   BASIC_COST_IDS,
@@ -72,8 +71,8 @@ export function labRows(
 
 /** A single lab has room for its latency, for its uncontended cost, and for a case with the same code if these have none. */
 function shownCases(overview: LabOverview, cases: readonly LabCase[], isOnlyLab: boolean): LabCase[] {
-  if (!isOnlyLab) return mainCases(overview, cases, false);
   const candidates = cases.filter(({ isBasicCost }) => !isBasicCost);
+  if (!isOnlyLab) return mainCases(overview, candidates, false);
   const mains = mainCases(overview, candidates, true);
   const withSameCode = candidates.filter(({ hasOtherCode }) => !hasOtherCode);
   const substitute = mains.every(({ hasOtherCode }) => hasOtherCode) ? mostSuitable(withSameCode) : undefined;
@@ -102,8 +101,10 @@ function mostThreads(byThreads: ReadonlyMap<number, unknown>): number {
   return Math.max(0, ...byThreads.keys());
 }
 
-/** Compares the machines in one case. @param occurrences - its runs on each side. */
-export function leadOfCase(occurrences: SampledCase['occurrences'], shifts: readonly PhaseShift[]): KeyRow {
+/** Compares the machines in one case, if two have a time for it. @param sides - its runs on each. */
+export function leadOfCase(sides: SampledCase['occurrences'], shifts: readonly PhaseShift[]): KeyRow | undefined {
+  const occurrences = sides.map((runs) => (rankedTime(runs) === null || runs[0].cell.simulatedNetwork ? [] : runs));
+  if (occurrences.filter(({ length }) => length > 0).length < 2) return undefined;
   return rowOf({ kind: 'lab' }, { lab: occurrences.flat()[0].record.lab.name, occurrences }, shifts)[0];
 }
 

@@ -1,11 +1,14 @@
 /** A table with a column for each machine, for the terminal, the page and Markdown. */
+import type { BarScale } from '../results/values/bar-scale.ts';
 import type { Occurrence } from './cases.ts';
 
 export interface MachineValue {
   readonly text: string;
+  /** The sides whose names precede the text. */
+  readonly winners?: readonly number[];
   /** Short lines below the text, such as a thread count. */
   readonly details?: readonly string[];
-  /** The length of its bar, from 0 to 1. Longer is faster. */
+  /** The length of its bar, from 0 to 1. */
   readonly bar?: number | undefined;
   /** Whether the runs decide this ratio. Other values lack it. */
   readonly isClear?: boolean;
@@ -26,11 +29,24 @@ export interface MachineTable {
   readonly title: string;
   readonly rows: readonly { readonly name: string; readonly detail?: string | undefined }[];
   readonly columns: readonly MachineColumn[];
-  readonly isLogarithmic?: boolean;
+  readonly barScale?: BarScale;
   readonly notes: readonly string[];
   readonly conclusion?: string | undefined;
   /** The cases behind its values, which decide the notices that apply. */
   readonly cases?: readonly Occurrence[];
+}
+
+/** `laptop 2.2x`. @param names - of all sides. */
+export function valueText({ text, winners = [] }: MachineValue, names: readonly string[]): string {
+  return `${winners.map((side) => names[side]).join(', ')} ${text}`.trim();
+}
+
+export function sideColumns<Row>(
+  sides: readonly unknown[],
+  rows: readonly Row[],
+  valueIn: (row: Row, side: number) => MachineValue,
+): MachineColumn[] {
+  return sides.map((_, side) => ({ head: '', side, values: rows.map((row) => valueIn(row, side)) }));
 }
 
 export function columnGroups({ columns }: MachineTable): MachineColumn[][] {

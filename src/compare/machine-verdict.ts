@@ -1,29 +1,21 @@
 /** Which machine is faster, and at what. */
+
 import { listed } from '../io/counted.ts';
 import { shortTimes, twoDigits, withInterval } from '../io/quantity.ts';
 import { BASIC_COSTS } from '../results/values/basic-costs.ts';
 import {
   differInThreads,
-  doubtOf,
-  extremesIn,
   intervalLabel,
   isModelConstant,
-  printedSpeeds,
+  type Lead,
+  leadIn,
   speedClause,
   threadsText,
 } from './mean-words.ts';
-import type { FigureWithin, KeyRow, LabComparison } from './schema.ts';
+import type { KeyRow, LabComparison } from './schema.ts';
 import { fillsMachines } from './summary.ts';
 
 type Compared = Pick<LabComparison, 'sides' | 'labs' | 'keyRows' | 'isSameMachine' | 'noiseFloor'>;
-
-/** The lead of a row's fastest side over its slowest one. */
-interface Lead extends FigureWithin {
-  readonly row: KeyRow;
-  readonly fast: number;
-  readonly slow: number;
-  readonly isClear: boolean;
-}
 
 const MAX_NAMED_COSTS = 2;
 
@@ -49,13 +41,6 @@ export function verdictSentences(comparison: Compared): string[] {
   if (costs.length > 0) return costSentences(largestFirst(costs), allCpus, labs, comparison);
   const named = comparison.labs.length === 1 ? firstAndException(labs) : decisive(labs);
   return [...named, ...allCpus.filter(({ row }) => differInThreads(row))].map((lead) => sentenceOf(lead, comparison));
-}
-
-function leadIn(row: KeyRow, comparison: Compared): Lead {
-  const [fast, slow] = extremesIn(row);
-  const speed = printedSpeeds(row)[fast] as FigureWithin;
-  const isClear = speed.estimate > 1 + comparison.noiseFloor.ratio && doubtOf(row, fast, comparison) === null;
-  return { ...speed, row, fast, slow, isClear };
 }
 
 function largestFirst(leads: readonly Lead[]): Lead[] {

@@ -1,8 +1,6 @@
 import { CI, formatInterval, IN_PROSE, shortTimes, times, withInterval } from '../io/quantity.ts';
-import { MODEL_MARGIN } from '../results/caveats/model-error.ts';
 import { MIN_RUNS_FOR_VARIANCE } from './run-variation.ts';
-import type { KeyRow, LabComparison, Mean, Means, Speeds, WorkloadMean } from './schema.ts';
-import { overSlowest, usesAllCpus, WORKLOAD_NAMES } from './workloads.ts';
+import type { FigureWithin, KeyRow, LabComparison, Mean, Means, Speeds, WorkloadMean } from './schema.ts';
 
 type Context = Pick<LabComparison, 'sides' | 'isSameMachine' | 'noiseFloor'>;
 
@@ -15,47 +13,22 @@ const PRINTED_DIGITS = 3;
 export const MEANS_NOTE =
   'Means are geometric, over the cases that every side measured, and each lab has the same weight. Independent work: the threads have data of their own. Contending: they share a lock, a counter, a barrier or a queue, and the speed is their total throughput.';
 
-/** The sides with the highest and the lowest value; `null` unless two have one. */
-function extremes(values: readonly (number | null)[]): SidePair | null {
-  const ranked = values.flatMap((value, side) => (value === null ? [] : [{ value, side }]));
-  ranked.sort((a, b) => b.value - a.value);
-  return ranked.length < 2 ? null : [ranked[0].side, ranked[ranked.length - 1].side];
-}
-
 /** `geometric mean of 12 cases in 3 labs` */
 export function basisText({ cases, labs }: Pick<Mean, 'cases' | 'labs'>): string {
   return cases === 1 ? '1 case' : `geometric mean of ${cases} cases${labs > 1 ? ` in ${labs} labs` : ''}`;
 }
 
-/** `epyc is 1.3x as fast as laptop (geometric mean of 12 cases).` With different thread counts, one for each workload. */
-export function meanSentences(means: Means, context: Context): string[] {
-  if (!means.hasEqualThreads) return means.workloads.flatMap((mean) => workloadSentences(mean, context));
-  return speedTexts(means.speed, context).map((text) => `${text} (${basisText(means)}).`);
-}
-
-/** `All CPUs, independent work, 16 vs. 88 threads: server is 5.5x as fast as laptop (1 case).` */
-function workloadSentences(mean: Means['workloads'][number], context: Context): string[] {
-  const threads = usesAllCpus(mean.workload) ? `, ${threadsText(mean)}` : '';
-  return speedTexts(mean.speed, context).map(
-    (text) => `${WORKLOAD_NAMES[mean.workload]}${threads}: ${text} (${basisText(mean)}).`,
+/** `after is 1.3x as fast as before (geometric mean of 12 cases).` A mean is no verdict, so machines get none. */
+export function meanSentences(means: Means, { sides, isSameMachine }: Context): string[] {
+  if (!isSameMachine || !means.hasEqualThreads) return [];
+  return means.speed.flatMap((own, side) =>
+    side > 0 && own ? `${sides[side].title} is ${times(own)} as fast as ${sides[0].title} (${basisText(means)}).` : [],
   );
 }
 
-/** The fastest machine against the slowest; on one machine, each side against the first. */
-function speedTexts(speed: Mean['speed'], context: Context): string[] {
-  const names = context.sides.map(({ title }) => title);
-  if (context.isSameMachine)
-    return speed.flatMap((own, side) =>
-      side === 0 || own === null ? [] : `${names[side]} is ${times(own)} as fast as ${names[0]}`,
-    );
-  const exact = overSlowest(speed).map((estimate) => (estimate === null ? null : { estimate, low: null, high: null }));
-  return extremes(speed) === null ? [] : [speedClause({ speed: exact, runs: [] }, context)];
-}
-
 /** `epyc is 1.3x as fast as laptop (95 % CI 0.90–1.9, so either may be faster)`: the fastest side against the slowest. */
-export function speedClause(row: Pick<Speeds, 'speed' | 'time' | 'runs'>, context: Context): string {
-  const [fast, slow] = extremesIn(row);
-  const lead = printedSpeeds(row)[fast] ?? { estimate: 1, low: null, high: null };
+export function speedClause(row: KeyRow, context: Context): string {
+  const { fast, slow, ...lead } = leadIn(row, context);
   const factor = lead.estimate <= 1 + context.noiseFloor.ratio ? 'about' : shortTimes(lead.estimate);
   const clause = `${context.sides[fast].title} is ${factor} as fast as ${context.sides[slow].title}`;
   const doubt = doubtOf(row, fast, context);
@@ -74,14 +47,14 @@ export function printedSpeeds({ speed, time }: Pick<Speeds, 'speed' | 'time'>): 
 
 /** Returns the fastest and the slowest side. */
 export function extremesIn({ speed }: Pick<Speeds, 'speed'>): SidePair {
-  return extremes(speed.map((own) => own?.estimate ?? null)) ?? [0, 0];
+  const ranked = speed.flatMap((own, side) => (own === null ? [] : { value: own.estimate, side }));
+  ranked.sort((a, b) => b.value - a.value);
+  return ranked.length < 2 ? [0, 0] : [ranked[0].side, ranked[ranked.length - 1].side];
 }
-
-type DoubtedRow = Pick<Speeds, 'speed'> & Partial<Pick<KeyRow, 'kind' | 'restsOnModelConstant'>>;
 
 /** Whether the ratio of two sides rests on a value that all built-in simulated machines share. */
 export function isModelConstant(
-  { kind, restsOnModelConstant = false }: DoubtedRow,
+  { kind, restsOnModelConstant = false }: KeyRow,
   pair: SidePair,
   { sides }: Pick<Context, 'sides'>,
 ): boolean {
@@ -91,14 +64,29 @@ export function isModelConstant(
 }
 
 /** Returns why a side's lead over the slowest one may not be real, or `null` if it is real or there is none. */
-export function doubtOf(row: DoubtedRow, side: number, { sides, noiseFloor }: Context): string | null {
+export function doubtOf(row: KeyRow, side: number, { sides, noiseFloor }: Context): string | null {
   const lead = row.speed[side];
   if (lead === null || (lead.high ?? lead.estimate) <= 1 + noiseFloor.ratio) return null;
   if (lead.low !== null) return lead.low <= 1 ? 'either may be faster' : null;
   const pair: SidePair = [side, extremesIn(row)[1]];
   if (isModelConstant(row, pair, { sides })) return 'rests on a constant of the simulation';
   const isSimulated = pair.some((at) => sides[at].machine.isSimulated);
-  return isSimulated && lead.estimate < MODEL_MARGIN.usual ? 'within the simulation’s error' : null;
+  return isSimulated && lead.estimate < (row.modelMargin ?? 1) ? 'within the simulation’s error' : null;
+}
+
+/** The lead of a row's fastest side over its slowest one. */
+export interface Lead extends FigureWithin {
+  readonly row: KeyRow;
+  readonly fast: number;
+  readonly slow: number;
+  readonly isClear: boolean;
+}
+
+export function leadIn(row: KeyRow, comparison: Context): Lead {
+  const [fast, slow] = extremesIn(row);
+  const speed = printedSpeeds(row)[fast] as FigureWithin;
+  const isClear = speed.estimate > 1 + comparison.noiseFloor.ratio && doubtOf(row, fast, comparison) === null;
+  return { ...speed, row, fast, slow, isClear };
 }
 
 /** `1 thread`, `2–16 threads`, `16 vs. 64–88 threads` */
@@ -111,10 +99,6 @@ export function threadsText({ threads }: Pick<WorkloadMean, 'threads'>): string 
 
 export function differInThreads({ threads }: Pick<WorkloadMean, 'threads'>): boolean {
   return new Set(threads.flatMap((own) => own?.max ?? [])).size > 1;
-}
-
-export function hasInterval({ speed }: Pick<Speeds, 'speed'>): boolean {
-  return speed.some((own) => own?.low != null);
 }
 
 /** Returns what the interval of a side's lead over the slowest side is called. */

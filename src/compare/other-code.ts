@@ -59,7 +59,7 @@ export function withCodeMarks(
 export function otherCodeWarning({ cases, subjects, isLeftOut }: OtherCode, isOneMachine: boolean): string {
   const named = subjects.length > MAX_NAMED ? [...subjects.slice(0, MAX_NAMED - 1), 'others'] : subjects;
   const effect = isLeftOut
-    ? `The ${isOneMachine ? 'summary' : 'verdict'} leaves ${cases === 1 ? 'it' : 'them'} out.`
+    ? `The ${isOneMachine ? 'summary leaves' : 'means leave'} ${cases === 1 ? 'it' : 'them'} out.`
     : 'That alone can explain the differences.';
   const where = `${counted(cases, 'case')}, of ${listed(named)}`;
   if (isOneMachine) return `The benchmark loop has changed in ${where}. ${effect} Record a new baseline.`;

@@ -1,6 +1,6 @@
 /** The runs that come with crosscore: a folder for each machine in reports/gallery, with its suite or a file named after each lab. */
 import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { PROJECT } from '../io/paths.mjs';
 import { SUITE_FOLDER } from '../results/format/suite-result.ts';
 import { readNamed, type Side } from './read-sides.ts';
@@ -8,6 +8,10 @@ import { readNamed, type Side } from './read-sides.ts';
 const GALLERY = join(PROJECT, 'reports/gallery');
 /** A lab's file, or a further run in the folder of its name. */
 const RESULT_FILE = /^([^/\\]+?)(?:[/\\].+)?\.json(?:\.gz)?$/;
+
+export function isReference({ runs }: Side): boolean {
+  return runs.every(({ path }) => path.startsWith(GALLERY + sep));
+}
 
 export function referenceNames(): string[] {
   if (!existsSync(GALLERY)) return [];

@@ -1,4 +1,5 @@
 /** Finds the labs of a suite during which its control, the core-to-core round trip, was unlike that of its other labs. */
+
 import { listed } from '../io/counted.ts';
 import { duration, shortDuration } from '../io/quantity.ts';
 import { ONE_PHASE } from '../results/caveats/phases.ts';
@@ -7,6 +8,7 @@ import { similarCost } from '../results/values/basic-costs.ts';
 import { median } from '../stats/median.ts';
 import type { Occurrence } from './cases.ts';
 import type { Side } from './read-sides.ts';
+import type { ComparedSide } from './schema.ts';
 import { workOf } from './workloads.ts';
 
 export interface PhaseShift {
@@ -49,16 +51,17 @@ function dependsOnTransfers(run: Occurrence): boolean {
 /** Returns a warning for each suite with a shift. @param sides - the compared runs of each. */
 export function phaseWarnings(
   sides: readonly (readonly LabResult[])[],
-  titles: readonly string[],
+  described: readonly ComparedSide[],
   shifts: readonly PhaseShift[],
 ): string[] {
   return sides.flatMap((runs, side) => {
+    const remedy = described[side].isReference ? '' : ', so record the suite again';
     const own = shifts.filter(({ record }) => runs.includes(record));
     return [...Map.groupBy(own, ({ usualNs }) => usualNs)].map(([usualNs, labs]) => {
       const readings = labs.map(
         ({ record, roundTripNs }) => `${duration(roundTripNs)} during the ${record.lab.name} lab`,
       );
-      return `${titles[side]}: the core-to-core round trip took ${listed(readings)}, but about ${shortDuration(usualNs)} otherwise. Times that depend on it may not repeat, so record the suite again.`;
+      return `${described[side].title}: the core-to-core round trip took ${listed(readings)}, but about ${shortDuration(usualNs)} otherwise. Times that depend on it may not repeat${remedy}.`;
     });
   });
 }

@@ -16,17 +16,17 @@ export const SWEPT_NAMES: Readonly<Record<SweptWorkload, string>> = {
   contended: 'Contending',
 };
 
-/** A case at several thread counts. `Point` is what one side has at one count. */
-export interface Sweep<Point> {
+/** The runs of one side at one thread count. */
+type Point = readonly Occurrence[];
+
+/** A case at several thread counts. */
+export interface ThreadSweep {
   readonly lab: string;
   /** For each side, by thread count; empty on a side that takes no part. None is oversubscribed. */
   readonly points: readonly ReadonlyMap<number, Point>[];
   readonly works: readonly Work[];
   /** The thread counts at which all sides did the same work, in ascending order. */
   readonly sharedCounts: readonly number[];
-}
-
-export interface ThreadSweep extends Sweep<readonly Occurrence[]> {
   readonly matches: readonly Match[];
 }
 
@@ -68,17 +68,14 @@ function threadSweep(matches: readonly Match[], takesPart: readonly boolean[]): 
     const usable = matches.map(({ occurrences }) => occurrences[side]).filter((runs) => isIn && isUsable(runs));
     return new Map(usable.map((runs) => [threadsOf(runs[0].cell), runs]));
   });
-  return { ...sweepOf(matches[0].record.lab.name, points, ([first]) => workOf(first)), matches };
-}
-
-function sweepOf<Point>(lab: string, points: Sweep<Point>['points'], workAt: (point: Point) => Work): Sweep<Point> {
+  const workAt = ([first]: Point): Work => workOf(first);
   const present = points.filter(({ size }) => size > 0);
   const sharedCounts = [...(present.at(0)?.keys() ?? [])].filter((threads) => {
     const shared = present.map((own) => own.get(threads)).filter((point) => point !== undefined);
     return shared.length === present.length && unequalWorkIn(shared.map(workAt)) === undefined;
   });
   const works = present.flatMap((own) => [...own.values()].map(workAt));
-  return { lab, points, works, sharedCounts: sharedCounts.sort((a, b) => a - b) };
+  return { lab: matches[0].record.lab.name, points, works, sharedCounts: sharedCounts.sort((a, b) => a - b), matches };
 }
 
 function isUsable(runs: readonly Occurrence[]): boolean {
@@ -90,29 +87,22 @@ export function caseAt({ lab, points }: ThreadSweep, threads: number): SampledCa
 }
 
 /** A row of `equalWork` for a swept workload. */
-export interface SweptRow<Point> {
+export interface SweptRow {
   readonly kind: 'workload' | 'best';
-  /** Each has a point for every side that takes part. */
-  readonly cases: readonly { readonly lab: string; readonly points: readonly (Point | undefined)[] }[];
+  readonly cases: readonly SampledCase[];
 }
 
 /**
  * Returns a row for each thread count that all sides share, in ascending order, and then one in which each side has the
  * count of two or more threads at which it is fastest.
  */
-export function sweptRows<Point>(
-  workload: SweptWorkload,
-  sweeps: readonly Sweep<Point>[],
-  timeAt: (point: Point) => number,
-): SweptRow<Point>[] {
+export function sweptRows(workload: SweptWorkload, sweeps: readonly ThreadSweep[]): SweptRow[] {
   const own = sweepsFor(workload, sweeps);
   const counts = parallelCounts(own.flatMap(({ sharedCounts }) => sharedCounts));
   const rows = counts.map(
-    (threads): SweptRow<Point> => ({
+    (threads): SweptRow => ({
       kind: 'workload',
-      cases: own
-        .filter(({ sharedCounts }) => sharedCounts.includes(threads))
-        .map(({ lab, points }) => ({ lab, points: points.map((side) => side.get(threads)) })),
+      cases: own.filter(({ sharedCounts }) => sharedCounts.includes(threads)).map((sweep) => caseAt(sweep, threads)),
     }),
   );
   const measuredCounts = parallelCounts(own.flatMap(({ works }) => works.map(({ threads }) => threads)));
@@ -120,12 +110,16 @@ export function sweptRows<Point>(
   const hasBest = measuredCounts.length > 1 && (counts.length > 0 || workload === 'independent');
   if (!hasBest) return rows;
 
-  const fastestOf = (side: ReadonlyMap<number, Point>): Point | undefined =>
+  const timeAt = (runs: Point): number => rankedTime(runs)?.estimate ?? Number.NaN;
+  const fastestOf = (side: ReadonlyMap<number, Point>): Point =>
     parallelCounts(side.keys())
       .map((threads) => side.get(threads) as Point)
       .sort((a, b) => timeAt(a) - timeAt(b))
-      .at(0);
-  return [...rows, { kind: 'best', cases: own.map(({ lab, points }) => ({ lab, points: points.map(fastestOf) })) }];
+      .at(0) ?? [];
+  return [
+    ...rows,
+    { kind: 'best', cases: own.map(({ lab, points }) => ({ lab, occurrences: points.map(fastestOf) })) },
+  ];
 }
 
 /** Returns the mean time of the sweeps on one side, at each count of two or more threads that all of them have there. */
@@ -148,18 +142,18 @@ function parallelCounts(counts: Iterable<number>): number[] {
  * Returns the sweeps that stand for a workload. So that the means of all thread counts are of the same algorithms, these
  * are each lab's longest sweeps, and none with a single shared count if others have several.
  */
-export function sweepsFor<Own extends Sweep<unknown>>(workload: SweptWorkload, sweeps: readonly Own[]): Own[] {
+export function sweepsFor(workload: SweptWorkload, sweeps: readonly ThreadSweep[]): ThreadSweep[] {
   const all = sweeps.filter((sweep) => sweptWorkloadOf(sweep) === workload);
-  const sharedIn = ({ sharedCounts }: Own): number => parallelCounts(sharedCounts).length;
+  const sharedIn = ({ sharedCounts }: ThreadSweep): number => parallelCounts(sharedCounts).length;
   const minShared = Math.min(2, Math.max(...all.map(sharedIn)));
   const comparable = all.filter((sweep) => sharedIn(sweep) >= minShared);
-  const lengthOf = ({ works }: Own): number => works.filter(({ threads }) => threads > 1).length;
+  const lengthOf = ({ works }: ThreadSweep): number => works.filter(({ threads }) => threads > 1).length;
   return comparable.filter((sweep) =>
     comparable.every((other) => other.lab !== sweep.lab || lengthOf(other) <= lengthOf(sweep)),
   );
 }
 
-export function sweptWorkloadOf({ points, works }: Sweep<unknown>): SweptWorkload | null {
+export function sweptWorkloadOf({ points, works }: ThreadSweep): SweptWorkload | null {
   const isParallel = points.every((own) => own.size === 0 || parallelCounts(own.keys()).length > 0);
   if (!isParallel || works.every(({ isPair }) => isPair)) return null;
   return works.some(({ isIndependent }) => isIndependent) ? 'independent' : 'contended';

@@ -6,19 +6,6 @@ import { cpusOf, usableCpus } from '../results/values/usable-cpus.ts';
 import { casesOf, type Occurrence } from './cases.ts';
 import type { MainWorkload, Workload } from './schema.ts';
 
-export const WORKLOAD_NAMES: Readonly<Record<Workload | MainWorkload, string>> = {
-  'one-thread': 'One thread',
-  communicating: 'Two threads communicating',
-  'equal-threads': 'Equal thread counts',
-  independent: 'All CPUs, independent work',
-  contended: 'All CPUs, contending',
-  oversubscribed: 'Oversubscribed',
-};
-
-export function usesAllCpus(workload: Workload | MainWorkload): boolean {
-  return workload === 'independent' || workload === 'contended';
-}
-
 /** A case on one machine. It does not refer to its record, which a collection cannot keep. */
 export interface Work {
   readonly threads: number;
@@ -98,11 +85,4 @@ export function meanOfLabs(cases: readonly { readonly lab: string; readonly valu
 
 function average(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
-}
-
-/** Between machines, texts and charts give every speed this way: none is below 1, and none depends on their order. */
-export function overSlowest(speeds: readonly (number | null)[]): (number | null)[] {
-  const known = speeds.filter((speed) => speed !== null);
-  const slowest = Math.min(...known);
-  return speeds.map((speed) => (speed === null || known.length < 2 ? null : speed / slowest));
 }

@@ -6,7 +6,6 @@ import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { renderSummary } from '../../src/compare/collect/summary-page.ts';
 import { markedName, outlierText } from '../../src/compare/collect/words.ts';
 import { compareSides } from '../../src/compare/compare.ts';
-import { summaryRows } from '../../src/compare/summary.ts';
 import { caveats } from '../../src/compare/words.ts';
 import { html } from '../../src/io/html/html.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
@@ -142,7 +141,7 @@ describe('each lab has a row with times', () => {
   test('and no average stands beside them', () => {
     const comparison = compare(usual, slowAtomics);
     expect(comparison.keyRows.flatMap(({ kind, lab }) => (kind === 'lab' ? lab : []))).toEqual(LABS);
-    expect(summaryRows(comparison).filter(({ times }) => times === null)).toEqual([]);
+    expect(comparison.keyRows.filter(({ time }) => time === undefined)).toEqual([]);
   });
 
   test('of contended locks, even if only the uncontended ones ran the same code', () => {
@@ -157,16 +156,6 @@ describe('each lab has a row with times', () => {
     const times = locksIn(...[usual, slowAtomics].toSpliced(position, 0, partial))?.time?.ns;
     expect(times).toEqual([expect.any(Number), expect.any(Number)].toSpliced(position, 0, null));
   });
-});
-
-test('a full screen still says where the best strategy differs', () => {
-  const withRival = (runs: LabResult[], mcsNs: number): LabResult[] => {
-    const own = runOn({ cpus: 16, contended: [16], costNs: (subject) => (subject === 'mcs' ? mcsNs : 100) });
-    return [...runs, { ...own, machine: runs[0].machine, lab: { ...own.lab, name: 'own' } }];
-  };
-  const comparison = compare(withRival(usual, 50), withRival(slowAtomics, 200));
-  const screen = screenOf({ ...comparison, warnings: Array(40).fill('A warning.') });
-  expect(screen).toMatch(/Where the best strategy differs.* a +mcs: 2\.00x.* b +ticket: 2\.00x/s);
 });
 
 test('battery power, Rosetta and SMT are named', () => {
@@ -217,7 +206,7 @@ describe('one suite of each machine', () => {
 
   test('decides 1.2x in computing, but neither 1.2x in atomic operations nor 2x in handoffs', () => {
     expect(clearRows(slower)).toEqual(['basic speedup', 'lab speedup', 'all-cpus speedup']);
-    expect(screenOf(compare(usual, slower))).toContain('In brackets: assumed 95 % CI.');
+    expect(screenOf(compare(usual, slower))).toContain('their assumed 95 % CI.');
   });
 
   test.each([{ otherLoadPct: 15 }, { otherLoadPct: null }, { power: 'battery' }, { lowPowerMode: true }])(

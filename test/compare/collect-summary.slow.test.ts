@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { tablesOf } from '../../src/compare/collect/table.ts';
-import { winnerText } from '../../src/compare/collect/winner.ts';
 import { markedName, summaryNotes, timeText } from '../../src/compare/collect/words.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
@@ -85,29 +84,6 @@ test('a partial run has a dash and a busy one a mark, in any order of the files'
       ['partial', '–'],
       ['slow (busy)', '400 ns'],
     ]);
-});
-
-test('an algorithm that only one machine measured can be its fastest', () => {
-  const runs = ['laptop', 'desktop', 'xeon-2s'].map((name) => recordedRun(`${name}.suite`, 'barriers'));
-  const [table] = tablesOf(collectionOf([...runs, recordedRun('xeon-4s.barriers')]));
-  expect(winnerText(table)).toBe('dissemination in WebAssembly is fastest on 3 of 4 machines.');
-});
-
-test.for([
-  [[4], 200, 'ticket in JavaScript is fastest on 2 of 2 machines.'],
-  [[4], 103, 'mcs and ticket in JavaScript are each fastest or tied on 2 of 2 machines.'],
-  [[2, 4], 200, ''],
-] as const)('with %j threads, a baseline of 100 ns and a rival of %i ns: “%s”', ([contended, ns, text]) => {
-  const runs = ['a', 'b'].map((label) =>
-    runOn({ label, cpus: 4, contended, costNs: (subject) => (subject === 'mcs' ? ns : 100) }),
-  );
-  expect(winnerText(tablesOf(collectionOf(runs))[0])).toBe(text);
-});
-
-test('a fastest ring that withholds items is said to', () => {
-  const run = recordedRun('ringbuf');
-  const copies = ['a', 'b'].map((label) => ({ ...run, runId: label, machine: { ...run.machine, label } }));
-  expect(winnerText(tablesOf(collectionOf(copies))[0])).toMatch(/^spsc-\w+ \(withholds items\)/);
 });
 
 test('what the simulation does not model has no dot, and a note says so', () => {

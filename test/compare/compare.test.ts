@@ -154,34 +154,13 @@ test('conclusions differ only if each side has measured what the other one concl
       const verdict = side === 0 ? 'held' : 'did not hold';
       const claim = { id: 'a', title: 'A claim', law: null, sentence: '', evidence: {}, figures: [figure] };
       const sections = run.record.sections.map((one) => ({ ...one, cells: cells.map(({ id }) => id), baseline: null }));
-      const advice = [{ use: ids, gain: null }];
-      const record = { ...run.record, cells, sections, advice, claims: [{ ...claim, verdict } as const] };
+      const record = { ...run.record, cells, sections, claims: [{ ...claim, verdict } as const] };
       return { from, runs: [{ ...run, record }] };
     });
     return compareSides(sides, OPTIONS).conclusions.map(({ question, answers }) => [question, ...answers]);
   };
-  expect(conclusionsOf(['spsc-lamport'])).toEqual([
-    ['What to use', 'spsc-cached in JavaScript', 'spsc-batch in JavaScript'],
-    ['A claim', 'confirmed', 'refuted'],
-  ]);
+  expect(conclusionsOf(['spsc-lamport'])).toEqual([['A claim', 'confirmed', 'refuted']]);
   expect(conclusionsOf(['spsc-cached'])).toEqual([]);
-});
-
-test('a run that is too noisy to leave the baseline agrees with one that keeps it', () => {
-  const conclusionsWith = (low: number) => {
-    const sides = [true, false].map((hasChallenger, side) => {
-      const { from, runs } = series({ name: `side ${side}`, runs: 1 });
-      const [run] = runs;
-      const [baseline, challenger] = ['spsc-cached', 'spsc-batch'].map(
-        (name) => run.record.cells.find(({ subject }) => subject === name)!.id,
-      );
-      const gain = { cells: [challenger, baseline], quantity: 'speed', unit: 'x', estimate: 3, low, high: 15 };
-      const advice = [hasChallenger ? { use: [challenger], gain } : { use: [baseline], gain: null }];
-      return { from, runs: [{ ...run, record: { ...run.record, advice } }] };
-    });
-    return compareSides(sides, OPTIONS).conclusions.length;
-  };
-  expect([0.7, 2].map(conclusionsWith)).toEqual([0, 1]);
 });
 
 test('a claim that a simulation does not model contradicts no other side, and is named beside a contradiction', () => {

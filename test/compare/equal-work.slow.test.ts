@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { readGallery } from '../../src/cli/lab/gallery.ts';
-import { printSummary } from '../../src/cli/results/compare-chart.ts';
+import { printMachineTable } from '../../src/cli/results/compare-table.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { leadSentence } from '../../src/compare/headline.ts';
 import { threadsText } from '../../src/compare/mean-words.ts';
 import { ratioBars } from '../../src/compare/page/charts.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
-import { summaryRows } from '../../src/compare/summary.ts';
+import { keyTable } from '../../src/compare/summary.ts';
 import { SWEPT_NAMES } from '../../src/compare/thread-sweeps.ts';
-import { caveats, hasDifferentWinners } from '../../src/compare/words.ts';
+import { caveats } from '../../src/compare/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { planOf } from '../../src/results/format/upgrade.ts';
 import { createRandom } from '../../src/stats/random.ts';
@@ -118,17 +118,21 @@ describe('a row of one case', () => {
 
   test('shows both times, and their quotient as printed, also in the headline', () => {
     const comparison = compare(sides);
-    const [row] = summaryRows(comparison);
-    expect(row).toMatchObject({ times: ['32.1 ns', '68.9 ns'], operation: 'acquisition' });
-    expect(row.cells[0]).toMatch(/^2\.1x /);
+    const { rows, columns } = keyTable(comparison);
+    expect(rows[0].name).toContain('per acquisition');
+    expect(columns.map(({ values }) => values[0].text).join()).toMatch(/^32\.1 ns,68\.9 ns,2\.1x /);
     expect(leadSentence(comparison)).toContain('a is 2.1x as fast as b');
     expect(comparison.equalWork[0].speed[0]?.estimate).toBeCloseTo(68.94 / 32.06, 6);
   });
 
   test.each([80, 60, 40])('keeps its times at %i columns', (columns) => {
     const lines: string[] = [];
-    printSummary({ columns, colour: false, line: (text = '') => lines.push(text) }, compare(sides));
-    expect(lines.join('\n')).toMatch(/32\.1 ns +68\.9 ns +A 2\.1x/);
+    printMachineTable(
+      { columns, colour: false, line: (text = '') => lines.push(text) },
+      keyTable(compare(sides)),
+      compare(sides),
+    );
+    expect(lines.join('\n')).toMatch(/32\.1 ns.*68\.9 ns.*a 2\.1x/is);
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
   });
 });
@@ -151,8 +155,8 @@ describe('the recommended algorithm', () => {
       `With ${advised.subject} and 2 threads, a is 3.0x as fast as b (assumed 95 % CI`,
     );
     expect(
-      summaryRows(comparison)
-        .map(({ name, note }) => name + note)
+      keyTable(comparison)
+        .rows.map(({ name }) => name)
         .join(),
     ).not.toContain('vs.');
   });
@@ -193,7 +197,7 @@ describe('the recommended algorithm', () => {
         contended: [2],
         costNs: (subject: string) => (subject === 'mcs' ? ns : 100),
       }));
-      return hasDifferentWinners(compare(plans.map((plan) => sideOf([runOn(plan)]))).labs[0].rankings[0]);
+      return compare(plans.map((plan) => sideOf([runOn(plan)]))).conclusions.some(({ isRanking }) => isRanking);
     };
     expect([300, 98, 50].map(winnersDiffer)).toEqual([false, false, true]);
   });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { compareSides, sectionsOf } from '../../src/compare/compare.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
-import { caveats, fastestDetails, remarks } from '../../src/compare/words.ts';
+import { caveats, remarks } from '../../src/compare/words.ts';
 import { MODEL_MARGIN } from '../../src/results/caveats/model-error.ts';
 import { recordedSide } from '../results/recorded-runs.ts';
 import { withoutLibraries } from './page-text.ts';
@@ -44,12 +44,12 @@ test('a question does not name JavaScript above rows of WebAssembly', () => {
   expect(section.question).toMatch(/^Which lock is fastest in WebAssembly/);
 });
 
-test('an answer about the whole machine names the threads where they left CPUs idle', () => {
+test('contention at different thread counts names no faster machine', () => {
   const costNs = (subject: string) => (subject === 'mcs' ? 200 : 800);
   const comparison = compare(
     machines({ label: 'small', cpus: 2, contended: [2] }, { label: 'large', cpus: 88, contended: [64], costNs }),
   );
-  expect(comparison.headline).toMatch(/^All CPUs, contending, 2 vs\. 64 threads: small is 4\.0x as fast as large/);
+  expect(comparison.headline).toContain('share no thread count');
 });
 
 test('algorithms within the noise floor of the fastest are tied', () => {
@@ -60,7 +60,7 @@ test('algorithms within the noise floor of the fastest are tied', () => {
     costNs: (subject: string) => (subject === 'mcs' ? ns : 100),
   }));
   const [ranking] = compare(machines(...plans)).labs[0].rankings;
-  expect([0, 1].map((side) => fastestDetails(ranking, side))).toEqual([['tied with mcs'], []]);
+  expect([0, 1].map((side) => ranking.fastest[side]?.ties)).toEqual([['mcs'], []]);
 });
 
 test('differing verdicts come with each side’s measurement, criterion and threads', () => {
@@ -83,12 +83,14 @@ test('simulated sides come with the limits of the model, and without confidence 
 });
 
 test.for([
-  [MODEL_MARGIN.usual - 0.1, 0],
-  [MODEL_MARGIN.usual + 0.1, 1],
-])('simulations whose different winners lead by %fx have %i differing rankings', ([lead, count]) => {
+  [MODEL_MARGIN.usual - 0.1, 0, 'lock'],
+  [MODEL_MARGIN.usual + 0.1, 1, 'lock'],
+  [MODEL_MARGIN.rings - 0.1, 0, 'ring'],
+  [MODEL_MARGIN.rings + 0.1, 1, 'ring'],
+] as const)('simulations whose different winners lead by %fx have %i differing rankings', ([lead, count, kind]) => {
   const sides = ['ticket', 'mcs'].map((label) => {
     const run = runOn({ label, cpus: 4, contended: [4], costNs: (subject) => (subject === label ? 100 : 100 * lead) });
-    return sideOf([{ ...run, cells: run.cells.map((cell) => ({ ...cell, simulated: true as const })) }]);
+    return sideOf([{ ...run, cells: run.cells.map((cell) => ({ ...cell, kind, simulated: true as const })) }]);
   });
   expect(compare(sides).conclusions.filter(({ question }) => question.startsWith('Fastest'))).toHaveLength(count);
 });
@@ -101,7 +103,7 @@ test('two placement policies that chose the same CPUs are no difference', () => 
 
 test('a much slower machine gives a large factor, not a small fraction', () => {
   const comparison = compare(
-    machines({ label: 'small', cpus: 2, contended: [2] }, { cpus: 88, contended: [88], costNs: () => 28_700 }),
+    machines({ label: 'small', cpus: 2, contended: [2] }, { cpus: 88, contended: [2], costNs: () => 28_700 }),
   );
   expect(comparison.headline).toContain('small is 290x as fast');
 });

@@ -1,5 +1,7 @@
 /** Comparisons as the command shows them: with the labs' own tables. */
+
 import { printComparisonScreen } from '../../src/cli/results/compare-print.ts';
+import { renderMarkdown } from '../../src/compare/ci/markdown.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { withFunctionCases } from '../../src/compare/function-cases.ts';
 import { openingOf } from '../../src/compare/opening.ts';
@@ -18,7 +20,13 @@ export async function shownComparison(stored: readonly Side[]) {
     printComparisonScreen({ columns, colour: false, line: (text = '') => lines.push(text) }, comparison, opening);
     return lines;
   };
-  return { ...opening, comparison, screen, page: () => renderComparison(comparison, sides, opening) };
+  return {
+    ...opening,
+    comparison,
+    screen,
+    markdown: () => renderMarkdown(comparison, opening),
+    page: () => renderComparison(comparison, sides, opening),
+  };
 }
 
 /** Each argument becomes a machine: m0, m1 and so on. */

@@ -36,7 +36,7 @@ describe('one lab', () => {
     expect(rowOf(shown.table, 'spsc-cached')).toMatchObject([
       { text: '200 M/s', bar: 1 },
       { text: '50 M/s', bar: expect.closeTo(0.25) },
-      { text: 'A 4.0x', isClear: true },
+      { text: '4.0x', winners: [0], isClear: true },
     ]);
     expect(rowOf(shown.table, 'spsc-padded')[2].isClear).toBe(false);
     expect(factorsOf(shown)).toEqual([20, 5]);
@@ -171,7 +171,7 @@ test('suites open with the basic costs, and give each lab one finding and an ope
     ...['epyc', 'laptop'].map((name) => labs.map((lab) => recordedRun(`${name}.suite`, lab))),
   );
   expect(shown.keyRows[0].kind).toBe('basic');
-  expect(shown.keyRows.filter(({ kind }) => kind === 'lab')).toEqual([]);
+  expect(shown.keyRows.map(({ lab }) => lab)).not.toContain('ringbuf');
   expect(shown.findings?.rows.map(({ name }) => name.split(':')[0])).toEqual(labs);
   expect(shown.page()).toMatch(/Ring buffers<\/h2>(?:(?!<details).)*spsc-lamport/s);
 });

@@ -1,14 +1,16 @@
 /** What holds for any comparison, on recorded runs. */
+
 import { describe, expect, test } from 'vitest';
 import SUITE from '../../labs/suite.ts';
 import { printComparison } from '../../src/cli/results/compare-print.ts';
 import { renderMarkdown } from '../../src/compare/ci/markdown.ts';
 import { compareSides, gateOf } from '../../src/compare/compare.ts';
 import { leadSentence } from '../../src/compare/headline.ts';
+import { plainOpening } from '../../src/compare/opening.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
 import type { LabComparison } from '../../src/compare/schema.ts';
-import { summaryRows } from '../../src/compare/summary.ts';
+import { keyTable } from '../../src/compare/summary.ts';
 import { costRows } from '../../src/compare/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { createRandom } from '../../src/stats/random.ts';
@@ -22,9 +24,14 @@ function copyOn(label: string, run: LabResult): LabResult {
   return { ...run, runId: label + run.runId, machine: { ...run.machine, id: label, label } };
 }
 
-function printed(comparison: LabComparison): string {
+function printed(comparison: LabComparison, sides?: readonly Side[]): string {
   const lines: string[] = [];
-  printComparison({ line: (text = '') => lines.push(text), columns: 200, colour: false }, comparison);
+  printComparison(
+    { line: (text = '') => lines.push(text), columns: 200, colour: false },
+    comparison,
+    false,
+    plainOpening(comparison, sides),
+  );
   return lines.join('\n');
 }
 
@@ -32,8 +39,12 @@ function printed(comparison: LabComparison): string {
 function answersOf(comparison: LabComparison): unknown {
   const bySide = (values: readonly unknown[]) =>
     Object.fromEntries(comparison.sides.map(({ title }, at) => [title, values[at]]));
+  const { rows, columns } = keyTable(comparison);
   return {
-    summary: summaryRows(comparison).map((row) => [row.name.replace(/\d+( vs\. \d+)+/, ''), bySide(row.cells)]),
+    summary: rows.map(({ name }, at) => {
+      const texts = columns.map(({ values }) => values[at].text);
+      return [name.replace(/\d+( vs\. \d+)+/, ''), bySide(texts), texts.at(-1)];
+    }),
     fastest: Object.fromEntries(comparison.labs.map(({ lab, rankings }) => [lab, bySide(rankings[0].fastest)])),
     conclusions: comparison.conclusions.length,
   };
@@ -42,7 +53,9 @@ function answersOf(comparison: LabComparison): unknown {
 function expectConsistent(sides: readonly Side[]): void {
   const comparison = compare(sides);
   expect(answersOf(compare([...sides.slice(1), sides[0]]))).toEqual(answersOf(comparison));
-  const cells = summaryRows(comparison).flatMap((row) => row.cells.map((cell) => cell.split(/[? ]/)[0]));
+  const cells = keyTable(comparison)
+    .columns.at(-1)!
+    .values.map(({ text }) => text.split(/[? ]/)[0]);
   expect(cells.length).toBeGreaterThan(0);
   expect(cells).toEqual(expect.arrayContaining(leadSentence(comparison).match(/[\d.,]+x\b/g) ?? []));
 }
@@ -96,7 +109,7 @@ test('a saturated load has no ratio and is in no mean; a sustained one shows its
   const saturated = costRows(comparison).filter(({ sides }) => sides[0]?.excluded === 'saturated');
   expect(saturated.flatMap(({ against }) => against)).toEqual([]);
   expect(comparison.means.cases).toBe(costRows(comparison).length - saturated.length);
-  expect(printed(comparison)).toMatch(/saturated +saturated +–/);
+  expect(printed(comparison, sides)).toMatch(/saturated +saturated$/m);
   expect(withoutLibraries(renderComparison(comparison, sides))).toMatch(/, p99 \d.*>saturated</s);
 });
 
@@ -164,7 +177,7 @@ describe('two labs', () => {
   test('headline, bars and cases give the ratio in the same direction', () => {
     const comparison = compare(sides);
     const bars = renderComparison(comparison, sides).matchAll(/<rect width="([\d.]+)%/g);
-    expect([...bars].map(([, width]) => Number(width))).toEqual([100, 25, 100, 25]);
-    expect(printed(comparison)).toMatch(/m0 is 4\.0x as fast as m1.*100 ns +400 ns +A 4\.0x.* m0 4\.00x/s);
+    expect([...bars].map(([, width]) => Number(width))).toEqual([25, 100, 25, 100]);
+    expect(printed(comparison, sides)).toMatch(/m0 is 4\.0x as fast as m1.*100 ns +400 ns +m0 4\.0x.* m0 4\.0x/s);
   });
 });

@@ -1,22 +1,15 @@
-/** The labs' own plans for a small and a large machine, compared. */
-import { readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { casesOf } from '../../src/compare/cases.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
 import { tablesOf } from '../../src/compare/collect/table.ts';
 import { compareSides, sectionsOf } from '../../src/compare/compare.ts';
-import { differingConclusions } from '../../src/compare/conclusions.ts';
 import { matchSides } from '../../src/compare/match-cells.ts';
 import { curvesOf } from '../../src/compare/page/curves.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
-import { pairAdvice } from '../../src/compare/pair-advice.ts';
-import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { Effort, LabSpec } from '../../src/lab/spec.ts';
-import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { invent, recordOf, subjects } from '../labs/invented-runs.ts';
+import { invent, recordOf } from '../labs/invented-runs.ts';
 import { withoutLibraries } from './page-text.ts';
 import { sideOf } from './series.ts';
 
@@ -38,10 +31,6 @@ function runOf(which: string | LabSpec, cpus: 4 | 88, effort: Effort = 'quick', 
     advice: [],
     claims: [],
   };
-}
-
-function advised(record: LabResult): LabResult {
-  return { ...record, advice: conclude(labs.get(record.lab.name) as LabSpec, record, subjects).advice };
 }
 
 const sidesOf = (...records: LabResult[]) => records.map((record) => sideOf([record]));
@@ -124,34 +113,6 @@ test.for(['locks', 'barriers', 'counters'])('%s: "one thread per CPU" is not sai
 test('"one thread per CPU" stays where all sides used all CPUs', () => {
   const { tables } = compareSides(sidesOf(runOf('counters', 4, 'default'), runOf('counters', 88, 'default')), OPTIONS);
   expect(tables.flatMap(({ rows }) => rows.map(({ label }) => label))).toContain('fetch-add (one thread per CPU)');
-});
-
-test('advice differs also where one side names its thread count', () => {
-  const [small, large] = [
-    runOf('barriers', 4, 'quick', 'central'),
-    runOf('barriers', 88, 'quick', 'dissemination'),
-  ].map(advised);
-  expect([small, large].map(({ advice }) => advice?.[0].when)).toEqual(['with one thread per CPU', 'with 32 threads']);
-  for (const sides of [sidesOf(small, large), sidesOf(large, small)])
-    expect(differingConclusions(sides, () => false).map(({ question }) => question)).toContain(
-      'What to use with a CPU for each thread (only with a pinned CPU for each thread)',
-    );
-});
-
-test.for([
-  ['counters', 'to count all the time', 'for write-heavy counters'],
-  ['ringbuf', '', 'to pass single items from one thread to another'],
-  ['structures', 'for a queue', 'for an MPMC queue with one thread per CPU'],
-])("%s: the advice “%s” of version 0.2.0 pairs with today's", ([name, old, today]) => {
-  const file = new URL(`../release/0.2.0/results/${name}.json.gz`, import.meta.url);
-  const pairs = pairAdvice([readResult(gunzipSync(readFileSync(file))), advised(runOf(name, 4, 'default'))]);
-  expect(pairs.map((paired) => paired.map(({ when }) => when))).toContainEqual([old, today]);
-});
-
-test("the lock advice of version 0.2.0 came from an empty loop, so it does not pair with today's", () => {
-  const file = new URL('../release/0.2.0/results/locks.json.gz', import.meta.url);
-  const pairs = pairAdvice([readResult(gunzipSync(readFileSync(file))), advised(runOf('locks', 4, 'default'))]);
-  expect(new Set(pairs.map(({ length }) => length))).toEqual(new Set([1]));
 });
 
 test('cases on a simulated network do not count in the mean speed of a machine', () => {

@@ -3,7 +3,6 @@ import SUITE from '../../labs/suite.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
-import { fastestDetails } from '../../src/compare/words.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { recordedSide } from '../results/recorded-runs.ts';
 import { type MachinePlan, runOn, sideOf, smallAndLarge } from './series.ts';
@@ -60,8 +59,5 @@ test("a machine's fastest algorithm may stand in a section that the other side l
   const sections = [...record.sections, { ...main, id: 'more', title: 'More', cells: [best.id], baseline: null }];
   const [{ rankings }] = compare([small, sideOf([{ ...record, sections, cells: [...record.cells, best] }])]).labs;
   expect(rankings[0]).toMatchObject({ unmatched: 1, fastest: [{ label: 'ticket' }, { label: 'best' }] });
-  expect(fastestDetails(rankings[0], 1)).toEqual([
-    'from the section “More” of its run',
-    'no other side has this case, so it is in no table of cases',
-  ]);
+  expect(rankings[0].fastest[1]?.from).toBe('More');
 });

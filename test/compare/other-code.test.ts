@@ -1,6 +1,8 @@
 /** A case whose code differs between machines must not pass for a difference between the machines. */
+
 import { describe, expect, test } from 'vitest';
 import { speedAndVerdict } from '../../src/compare/case-text.ts';
+import { renderMarkdown } from '../../src/compare/ci/markdown.ts';
 import { changeOf, trendOf } from '../../src/compare/ci/trend.ts';
 import { trendTable } from '../../src/compare/ci/trend-summary.ts';
 import { findOutliers } from '../../src/compare/collect/outliers.ts';
@@ -8,7 +10,8 @@ import { summaryOf } from '../../src/compare/collect/summary.ts';
 import { tablesOf } from '../../src/compare/collect/table.ts';
 import { summaryNotes, timeText } from '../../src/compare/collect/words.ts';
 import { compareSides, gateOf } from '../../src/compare/compare.ts';
-import { caveats, costRows, hasDifferentWinners } from '../../src/compare/words.ts';
+import { plainOpening } from '../../src/compare/opening.ts';
+import { caveats, costRows } from '../../src/compare/words.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { collectionOf } from './class.ts';
 import { runOn, series, sideOf } from './series.ts';
@@ -44,19 +47,21 @@ describe('compare', () => {
       expect(new Set([...speeds, ...comparison.means.speed].map((speed) => speed?.toFixed(2)))).toEqual(
         new Set(['1.00']),
       );
-      expect(caveats(comparison).join(' ')).toContain(
-        'different code in 3 cases, of mcs. The verdict leaves them out.',
-      );
+      expect(caveats(comparison).join(' ')).toContain('different code in 3 cases, of mcs. The means leave them out.');
     },
   );
 
   test('marks the case, and reports neither other winners nor other conclusions', () => {
-    const comparison = compare([run('a'), run('b', ['mcs'])]);
-    const row = costRows(comparison).find(({ subject }) => subject === 'mcs')!;
-    expect(speedAndVerdict(row, 1, ['a', 'b'], comparison)[0]).toBe('a 4.00x, other code');
+    const runs = [run('a'), run('b', ['mcs'])];
+    const comparison = compare(runs);
+    const opening = plainOpening(
+      comparison,
+      runs.map((own) => sideOf([own])),
+    );
+    expect(renderMarkdown(comparison, opening)).toMatch(/mcs.*\* \|.* a 4\.0x/);
     const [ranking] = comparison.labs[0].rankings;
     expect(ranking.rows.map(({ subject }) => subject)).toEqual(['ticket']);
-    expect([hasDifferentWinners(ranking), comparison.conclusions]).toEqual([false, []]);
+    expect(comparison.conclusions).toEqual([]);
   });
 
   test('still compares runs that share no code, and says so first', () => {
@@ -89,7 +94,7 @@ describe('a changed benchmark loop on one machine', () => {
     expect(comparison.means.speed[1]).toBeCloseTo(1);
     expect(comparison.warnings.join()).toContain('The benchmark loop has changed in 3 cases, of mcs.');
     const row = costRows(comparison).find(({ subject }) => subject === 'mcs')!;
-    expect(speedAndVerdict(row, 1, ['a', 'b'], comparison)[0]).toBe('4.00x, other loop');
+    expect(speedAndVerdict(row, 1, comparison)[0]).toBe('4.00x, other loop');
   });
 
   test('gives no speedup in the headline if it concerns all cases', () => {

@@ -3,7 +3,7 @@ import { printComparison } from '../../src/cli/results/compare-print.ts';
 import { compareSides, gateOf } from '../../src/compare/compare.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
-import { caveats, remarks } from '../../src/compare/words.ts';
+import { caveats } from '../../src/compare/words.ts';
 import { textWidth } from '../../src/io/text-width.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { chartsOf, withoutLibraries } from './page-text.ts';
@@ -38,9 +38,7 @@ test('an algorithm that only one side measured may be its fastest, but enters no
   ]);
   expect(comparison.headline).toContain('server is 2.0x as fast');
   expect(comparison.labs[0].rankings[0].fastest.map((best) => best?.label)).toEqual(['ticket', 'mcs']);
-  expect(remarks(comparison)).toContainEqual(
-    expect.stringContaining('only one side measured, and that no ratio includes: ticket in'),
-  );
+  expect(comparison.labs[0].rankings[0].unmatchedLabels).toEqual(['ticket']);
 });
 
 test('where the main section failed on a side, the headline is about the next one', () => {
@@ -148,7 +146,5 @@ test.each([40, 80])('a terminal of %i columns opens with machines, answer, table
   printComparison({ line: (text = '') => lines.push(text), columns, colour: false }, compare(smallAndLarge()));
   expect(lines.filter((line) => textWidth(line) > columns)).toEqual([]);
   expect(lines.filter((line) => line.includes('…'))).toEqual([]);
-  expect(lines.slice(0, 40).join(' ')).toMatch(
-    /laptop.*server.*1\.4x.*1 thread.*best strategy differs.*laptop +ticket.*server +mcs/,
-  );
+  expect(lines.slice(0, 40).join(' ')).toMatch(/laptop.*server.*1\.4x.*1 thread.*Fastest.*laptop +ticket.*server +mcs/);
 });

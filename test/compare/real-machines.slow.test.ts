@@ -52,7 +52,7 @@ test.each(referenceNames().filter((name) => name !== 'xeon-kvm-2c'))(
     expect(keyRows.filter(({ kind }) => kind === 'basic').map(({ cost }) => cost)).toEqual(
       BASIC_COST_IDS.filter((id) => id !== 'far-handoff' || !hasOneDistance),
     );
-    const labs = keyRows.filter(({ kind, time }) => kind === 'lab' && time).map(({ lab }) => lab);
+    const labs = keyRows.filter(({ kind, time }) => kind !== 'all-cpus' && time).map(({ lab }) => lab);
     expect(new Set(labs)).toEqual(new Set(sides[1].runs.map(({ record }) => record.lab.name)));
   },
 );

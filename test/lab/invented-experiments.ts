@@ -13,13 +13,13 @@ import { syntheticRead, syntheticTopology } from '../machine/synthetic-machine.t
 
 const MACHINE = { coresPerL3: 4 };
 
-export async function plannedFor(words: string[], shape = MACHINE) {
-  const args = readArguments([...words, '--quick', '--pin', 'cores'], FLAGS);
+export async function plannedFor(words: string[], shape = MACHINE, flags = ['--quick', '--pin', 'cores']) {
+  const args = readArguments([...words, ...flags], FLAGS);
   const { lab } = await labFor(args);
   const request = await readRunRequest(lab, args);
   const topology = syntheticTopology(shape);
   const describe = () => describeMachine(topology, {}, syntheticRead(shape));
-  const host = { ...request.host, topology, describe, cannotPin: false };
+  const host = { ...request.host, topology, describe, cannotPin: flags.includes('none') };
   return planLab(lab, { ...request, host, choice: { ...request.choice, cpuQuota: null, maxWorkers: 64 } });
 }
 

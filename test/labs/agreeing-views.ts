@@ -3,7 +3,6 @@ import { expect } from 'vitest';
 import { printResult, screenOf } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
 import { recommendedCells } from '../../src/compare/overview.ts';
-import { pairAdvice } from '../../src/compare/pair-advice.ts';
 import { html } from '../../src/io/html/html.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
@@ -128,7 +127,6 @@ function expectOneChoice(record: LabResult) {
   expect(advice.map(recommendedId)).toEqual(recommended);
   expect(advice.map(({ code }) => code)).toEqual([choice.code, choice.alternative?.code].slice(0, advice.length));
   expect(recommendedCells(record)[0].id).toBe(choice.cell);
-  expect(pairAdvice([record]).map(([{ use }]) => use[0])).toEqual(expect.arrayContaining(recommended));
   const { threads } = record.cells.find(({ id }) => id === choice.cell)!;
 
   const { rows: shown } = tables[choice.table];

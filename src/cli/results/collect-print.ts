@@ -1,11 +1,9 @@
 /** What `npm run collect` says in the terminal. */
 
 import type { Collected } from '../../compare/collect/collect.ts';
-import { shownTables } from '../../compare/collect/collect.ts';
 import type { Machine } from '../../compare/collect/collection.ts';
 import type { Column } from '../../compare/collect/columns.ts';
 import type { ColumnGroup } from '../../compare/collect/summary.ts';
-import { winnerText } from '../../compare/collect/winner.ts';
 import { headline, markedName, outlierText, summaryNotes, timeText } from '../../compare/collect/words.ts';
 import { counted } from '../../io/counted.ts';
 import { table as tableLines, tableWidth } from '../../io/table.ts';
@@ -27,11 +25,10 @@ export function printCollection(output: TextOutput, collected: Collected): void 
   if (groups.length > 0) output.line();
   for (const group of summary.groups) printGroup(output, group, machines);
   for (const note of summaryNotes(summary, collection)) paragraph(output, note, 'dim');
-  const findings = shownTables(collected).flatMap((table) => {
-    const text = winnerText(table);
-    return text === '' ? [] : [`${table.lab}, ${table.section.title}: ${text}`];
-  });
-  printList(output, '', findings);
+  const labs = [...(collected.findings ?? [])];
+  // Each lab's first finding comes first, as the page has the rest.
+  const lines = labs.map(([lab, sentences]) => sentences.map((text) => `${lab}: ${text}`));
+  printList(output, 'Findings', [...lines.flatMap((own) => own.slice(0, 1)), ...lines.flatMap((own) => own.slice(1))]);
   printList(
     output,
     'Outliers',

@@ -1,5 +1,5 @@
 /** Prints a table that has a column for each machine. */
-import { columnGroups, legendOf, type MachineTable } from '../../compare/machine-table.ts';
+import { columnGroups, legendOf, type MachineTable, valueText } from '../../compare/machine-table.ts';
 import type { LabComparison } from '../../compare/schema.ts';
 import { padWidth, printable, textWidth, wrapWidth } from '../../io/text-width.ts';
 import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
@@ -67,8 +67,11 @@ function valueLines(table: MachineTable, machines: readonly string[]): string[] 
   const groups = columnGroups(table).map((group) => {
     const columns = group.map(({ head, side, values }) => [
       side === null ? head : machines[side],
-      ...values.flatMap(({ text, details = [] }, row) =>
-        Array.from({ length: heightOf(table, row) }, (_, nth) => [text, ...details][nth] ?? ''),
+      ...values.flatMap((value, row) =>
+        Array.from(
+          { length: heightOf(table, row) },
+          (_, nth) => [valueText(value, machines), ...(value.details ?? [])][nth] ?? '',
+        ),
       ),
     ]);
     return [group[0].side === null ? '' : GAP + group[0].head, ...sideBySide(columns, GAP)];

@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import type { LabResult } from '../../results/format/schema.ts';
 import { COLLECTION_HEADER, Collection } from './collection.ts';
 import { handedIn } from './handed-in.ts';
 import { type Missing, missingOf, type Outcome } from './missing.ts';
@@ -12,6 +13,8 @@ export interface Collected {
   readonly collection: Collection;
   readonly summary: Summary;
   readonly tables: readonly Table[];
+  /** The sentences of each lab. The command adds them, since only it knows the labs. */
+  readonly findings?: ReadonlyMap<string, readonly string[]>;
   readonly outliers: readonly Outlier[];
   /** Those who handed in nothing usable. */
   readonly missing: readonly Missing[];
@@ -34,6 +37,7 @@ export async function collect(
   paths: readonly string[],
   signal: AbortSignal,
   writeCsv: (part: string) => void,
+  prepare: (record: LabResult) => Promise<LabResult> = async (record) => record,
 ): Promise<Collected> {
   const collection = new Collection();
   const problems: { path: string; message: string }[] = [];
@@ -62,7 +66,7 @@ export async function collect(
       } else {
         if (found.suite?.notMeasured.some(({ lacks }) => !lacks)) collection.unfinished.add(file.path);
         for (const record of found.runs) {
-          const { csv, why } = collection.add(record, origin);
+          const { csv, why } = collection.add(await prepare(record), origin);
           writeCsv(csv);
           outcomes.push({ origin, why });
         }

@@ -1,4 +1,4 @@
-/** Many runs by machine: keeps the figures of each cell, not the records, so that thousands fit in memory. */
+/** Many runs by machine: keeps the figures of each cell, and only a sample of the records, so that thousands fit in memory. */
 
 import { createHash } from 'node:crypto';
 import { isBusy } from '../../results/caveats/disturbance.ts';
@@ -28,6 +28,9 @@ import { codeOf } from './unusual-code.ts';
 /** The columns of `cells.csv`, then where the run came from. */
 export const COLLECTION_HEADER = withColumns(CELL_HEADER, csvLine(['student', 'file']));
 
+/** A lab's findings need whole records, so they rest on at most so many. */
+const MAX_RECORDS_PER_LAB = 200;
+
 /** Machines of one profile. */
 export interface Kind {
   readonly machine: LabResult['machine'];
@@ -45,6 +48,7 @@ export interface Machine {
   /** By lab, of its last run. */
   readonly traits: Map<string, Traits>;
   readonly timings: Timings;
+  readonly records: LabResult[];
   /** In any of its runs. */
   isBusy: boolean;
   /** What else slowed any of its runs: `battery`, `Rosetta`. */
@@ -149,6 +153,9 @@ export class Collection {
     const method = methodOf(record);
     if (method !== null) this.methods.add(method);
     const compared = functionSplitter([record])(record);
+    const kept = [...this.machines.values()].flatMap(({ records }) => records);
+    if (kept.filter(({ lab }) => lab.name === record.lab.name).length < MAX_RECORDS_PER_LAB)
+      machine.records.push(compared);
     const hasParts = compared !== record || casesOf(record).some(({ section, home }) => section !== home);
     const pooled = hasParts ? sectionsOf(compared, ({ home }) => home) : sections;
     const isEmpty = !pooled.map((section) => this.#addSection(section, compared, machine)).includes(true);
@@ -180,6 +187,7 @@ export class Collection {
     for (const { machines } of this.kinds.values()) if (machines.delete(from)) machines.add(into);
     for (const file of from.files) into.files.add(file);
     for (const [lab, traits] of from.traits) into.traits.set(lab, traits);
+    into.records.push(...from.records);
     into.timings.merge(from.timings);
     into.isBusy ||= from.isBusy;
     for (const condition of from.conditions) into.conditions.add(condition);
@@ -235,6 +243,7 @@ export class Collection {
       kind,
       traits: new Map(),
       timings: new Timings(),
+      records: [],
       isBusy: false,
       conditions: new Set<string>(),
       isSimulated: isSimulated(record),

@@ -36,16 +36,23 @@ export function basicColumns(timings: ByMachine<readonly Timing[]>): Column[] {
   });
 }
 
-/** Returns a column for each lab whose main case is no basic cost. */
+/** Returns a column for each lab's main case. A lab without advice or basic costs has the cases of its findings instead. */
 export function labColumns(timings: ByMachine<readonly Timing[]>): Column[] {
   const byCase = grouped(timings, ({ sweeps, work }) => [...sweeps].map((sweep) => `${sweep} ${work.threads}`));
   const candidates = candidatesOf(byCase).filter((one) => unequalWorkIn(worksOf(one)) === undefined);
   return [...Map.groupBy(candidates, ({ first }) => first.lab)].flatMap(([lab, own]) => {
     const main = mostSuitable(withoutCalibrated(own, worksOf));
     if (main === undefined || main.isBasicCost) return [];
-    const { subject, backend } = main.first.cell;
-    const label = main.first.placementLabel ?? `${subject}, ${backend}, ${counted(main.threads, 'thread')}`;
-    return columnOf('lab', `${lab}: ${label}`, main.timings);
+    const cited = own.filter((candidate) => candidate.timings.values().some(({ isCited }) => isCited));
+    const showsCited = cited.length > 0 && !own.some(({ isBasicCost }) => isBasicCost);
+    return (showsCited ? cited : [main]).map(({ first: { cell, placementLabel }, threads, timings: measured }) => {
+      const name = (showsCited && cell.label) || cell.subject;
+      return columnOf(
+        'lab',
+        `${lab}: ${placementLabel ?? `${name}, ${cell.backend}, ${counted(threads, 'thread')}`}`,
+        measured,
+      );
+    });
   });
 }
 

@@ -19,7 +19,6 @@ import { renderObservations } from './observations.ts';
 import type { Outlier } from './outliers.ts';
 import { renderSummary } from './summary-page.ts';
 import type { Line, Table } from './table.ts';
-import { winnerText } from './winner.ts';
 import {
   figureText,
   headline,
@@ -48,7 +47,8 @@ export function renderCollection(collected: Collected): string {
     ...labs.map((lab, at) => {
       const those = tables.filter((table) => table.lab === lab).map((table) => renderTable(table, colours));
       const seen = observed.filter((one) => one.lab === lab).map(renderObservations);
-      return [`lab-${at}`, lab, html`${those}${seen}`] as const;
+      const findings = collected.findings?.get(lab)?.map((text) => html`<p>${text}</p>`);
+      return [`lab-${at}`, lab, html`${findings}${those}${seen}`] as const;
     }),
     ['files', 'Files', renderFiles(collected)],
   ];
@@ -93,7 +93,7 @@ function renderTable(table: Table, colours: ReadonlyMap<Kind, number>): Html {
   const inUnits = absolute && renderLines(absolute, `${section.title}, absolute`, colours, () => []);
   return html`<h3>${section.title}</h3>
 <p class="question">${section.question}</p>
-<p>${winnerText(table)} ${quantityText(table)}</p>
+<p>${quantityText(table)}</p>
 ${renderLines(table, section.title, colours, outOf)}
 ${absolute && folded(quantityText(absolute), inUnits)}
 ${renderByKind(table, colours, figureText(table).text)}

@@ -49,7 +49,7 @@ export function withoutSamples({ pairs, latency, extra, lines, ...rest }: Cell):
   return { ...rest, trials: [] };
 }
 
-function spanOf(counts: ReadonlySet<number>, noun: string): string {
+export function spanOf(counts: ReadonlySet<number>, noun: string): string {
   const most = counted(Math.max(...counts), noun);
   return counts.size > 1 ? `${Math.min(...counts)} to ${most}` : most;
 }

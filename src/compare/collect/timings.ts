@@ -1,5 +1,5 @@
 /** The times of a machine that may be ranked or averaged. */
-import { isControl, isRankable, rankedName } from '../../results/caveats/ranking-rule.ts';
+import { isControl, isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { type BasicCostId, basicCostsOf } from '../../results/values/basic-costs.ts';
 import { acrossRuns } from '../../results/values/case-value.ts';
@@ -20,11 +20,9 @@ export interface Timing {
   readonly isControl: boolean;
   readonly basicCosts: readonly BasicCostId[];
   readonly suitability: Suitability;
-  /** What its algorithm is called where it is the fastest. */
-  readonly rankedName: string;
+  /** Its lab recommends nothing, and one of its findings is about this case. */
+  readonly isCited: boolean;
   readonly placementLabel: string | undefined;
-  /** The id of its section, by the key of each of its cases. */
-  readonly sections: Map<string, string>;
   /** The keys of the sweeps over thread counts that it is a point of; none if it is oversubscribed. */
   readonly sweeps: Set<string>;
   /** Those of its runs. */
@@ -39,11 +37,12 @@ export class Timings {
   readonly #excluded = new Set<string>();
 
   add(row: Case & CellFigures, record: LabResult): void {
-    const { cell, key, home, plan, median, failure } = row;
+    const { cell, plan, median, failure } = row;
     const lab = record.lab.name;
     const id = lab + keyOf(cell);
     if (failure === null ? !isRankable(cell, record) : !cell.checks.invariantsHeld) this.#excluded.add(id);
     if (!median || cell.outcomes || cell.simulatedNetwork || plan.singleShot) return;
+    const { choice, findings = [] } = record.overview ?? {};
     const timing = this.#byCell.get(id) ?? {
       lab,
       cell: withoutSamples(cell),
@@ -51,14 +50,12 @@ export class Timings {
       isControl: isControl(cell, record),
       basicCosts: basicCostsOf(cell, record),
       suitability: suitabilityOf({ cell, record }, recommendedCells(record)),
-      rankedName: rankedName(cell, record),
+      isCited: choice === undefined && findings.some(({ figure }) => figure.cells.includes(cell.id)),
       placementLabel: placementLabel(cell, lab),
-      sections: new Map(),
       sweeps: new Set(),
       codes: new Set(),
       runs: new Map(),
     };
-    timing.sections.set(key, home.id);
     if (!isOversubscribed(cell, record)) timing.sweeps.add(sweepKey({ ...row, record }));
     const code = codeOf([cell], record);
     if (code !== null) timing.codes.add(code);
@@ -74,7 +71,6 @@ export class Timings {
       const ours = this.#byCell.get(id) ?? theirs;
       this.#byCell.set(id, {
         ...ours,
-        sections: new Map([...ours.sections, ...theirs.sections]),
         sweeps: ours.sweeps.union(theirs.sweeps),
         codes: ours.codes.union(theirs.codes),
         runs: new Map([...ours.runs, ...theirs.runs]),

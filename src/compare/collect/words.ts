@@ -130,6 +130,6 @@ function deviationText({ deviations, differsThroughout, ratio }: Outlier): strin
   }
   const ratios = deviations.map((own) => own.ratio);
   const range = new Set([Math.min(...ratios), Math.max(...ratios)].map(shortTimes));
-  const basis = counted(ratios.length, column.kind === 'basic' ? 'basic cost' : 'lab');
+  const basis = counted(ratios.length, column.kind === 'basic' ? 'basic cost' : 'case');
   return `${ratio > 1 ? 'slower' : 'faster'} throughout, with ${shortTimes(ratio)} ${reference} (${[...range].join(' to ')} in ${basis})`;
 }

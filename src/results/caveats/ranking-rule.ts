@@ -17,6 +17,9 @@ export interface Exclusion {
   readonly reason: string;
 }
 
+/** A comparison marks the cases that their lab declares as not modelled. The mark is never stored. */
+export type UnmodelledCell = Cell & { readonly notModelled?: string | undefined };
+
 /** Why the value of a case enters no ranking, ratio or mean; `null`: it may. */
 export function exclusionOf(cell: Cell, record: LabResult): Exclusion | null {
   if (whyNoScore(cell) !== null) return { word: 'failed', reason: 'A run has no result' };
@@ -31,8 +34,10 @@ export function isRankable(cell: Cell, record: LabResult): boolean {
 }
 
 /** A case that also stands in a modelled section does not depend on the effect. */
-function unmodelledEffect({ id, simulated, placement }: Cell, record: LabResult): string | undefined {
+function unmodelledEffect(cell: UnmodelledCell, record: LabResult): string | undefined {
+  const { id, simulated, placement } = cell;
   if (!simulated) return undefined;
+  if (cell.notModelled !== undefined) return cell.notModelled;
   const effects = record.sections
     .filter(({ cells }) => cells.includes(id))
     .map((section) => {

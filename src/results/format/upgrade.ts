@@ -5,12 +5,11 @@
  */
 
 import { sweepValue } from '../text/row-label.ts';
-import { ONE_PER_CPU } from '../text/thread-wording.ts';
 import { fixedParams, rolesOf, threadsOf } from '../values/case-roles.ts';
 import { siteOf } from '../values/case-site.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { crowdedId, ON_TWO_CPUS } from './crowded-section.ts';
-import type { Advice, Cell, LabResult, OverviewTable, Section, SectionPlan } from './schema.ts';
+import type { Cell, LabResult, OverviewTable, Section, SectionPlan } from './schema.ts';
 
 const SIZED_TO_MACHINE: readonly string[] = [
   ...['threads', 'producers', 'consumers', 'waiters', 'seesAll'],
@@ -56,12 +55,6 @@ export function planOf(section: Section, record: LabResult): SectionPlan {
   const plan = plans.get(section) ?? inferPlan(section, record);
   inferred.set(record, plans.set(section, plan));
   return plan;
-}
-
-/** The situation of an advice, without a thread count that its run put in. */
-export function declaredWhenOf({ when = '', declaredWhen }: Advice, { sections }: LabResult): string {
-  const isOld = sections.some(({ plan }) => plan === undefined);
-  return declaredWhen ?? (isOld ? when.replace(/\b\d+ threads\b/, ONE_PER_CPU) : when);
 }
 
 /** Release 0.7.0 measured by method 3, but stored 2. Earlier builds of that version, which wrote format 1.5, did use 2. */

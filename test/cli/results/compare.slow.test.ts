@@ -1,8 +1,10 @@
 /** `npm run compare` on files: exit codes, and one sentence for what cannot be read. */
+
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { labComparison } from '../../../src/compare/schema.ts';
+import { PROJECT } from '../../../src/io/paths.mjs';
 import { type SeriesPlan, seriesRun } from '../../compare/series.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { callAll } from '../calls.ts';
@@ -109,7 +111,7 @@ test('exit codes tell regressions, missing verdicts and files that cannot be com
   expect(sentences[0]).toMatch(/cut\.json: Expected JSON, .*cut off/);
   expect(sentences[1]).toMatch(/new\.json: Expected schemaVersion 1\.x, found "2\.0"/);
   expect(sentences[2]).toMatch(/none\.json: Expected a result file, found none/);
-  expect(JSON.parse(refused[3].stdout)).toMatchObject({ schema: 'lab-comparison', schemaVersion: '1.7' });
+  expect(JSON.parse(refused[3].stdout)).toMatchObject({ schema: 'lab-comparison', schemaVersion: '1.8' });
   for (const line of ends[0].stdout.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
 });
 
@@ -140,4 +142,14 @@ test('labels on one host change neither isSameMachine, nor the summary of a gate
     ['before: 5', 'mixed: 5'],
     ['node-0: 3', 'node-1: 2'],
   ]);
+});
+
+test('the JSON’s headline is the answer of the other formats', () => {
+  const sides = ['epyc-kvm-2c/ladder.json', 'xeon-kvm-2c/ladder.json.gz'].map((file) =>
+    join(PROJECT, 'reports/gallery', file),
+  );
+  const [json, markdown] = callAll(
+    ['--json', '--markdown'].map((flag) => ['compare', ...sides, flag, '--out', temporaryFolder()]),
+  );
+  expect(markdown.stdout.split('\n')).toContain(JSON.parse(json.stdout).headline);
 });

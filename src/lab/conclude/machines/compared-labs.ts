@@ -1,4 +1,9 @@
 /** The labs' own screens in a comparison of machines. Only this part of the project knows what the labs declare. */
+
+import { setImmediate } from 'node:timers/promises';
+import { isOversubscribed } from '../../../compare/cases.ts';
+import type { Machine } from '../../../compare/collect/collection.ts';
+import { findingSummary } from '../../../compare/findings.ts';
 import { matchSides, recordsByLab } from '../../../compare/match-cells.ts';
 import type { ComparedLab } from '../../../compare/opening.ts';
 import type { Side } from '../../../compare/read-sides.ts';
@@ -8,9 +13,10 @@ import { listed } from '../../../io/counted.ts';
 import { isSimulated } from '../../../results/caveats/model-error.ts';
 import { subjectName } from '../../../results/text/subject-name.ts';
 import { isFaulty } from '../experiment/failures.ts';
+import { entriesOf } from '../overview-tables.ts';
 import { fastestSentence } from './fastest-rows.ts';
 import { joinedFindings } from './joined-findings.ts';
-import { joinGrids, machineCount } from './joined-grid.ts';
+import { joinGrids, machineCount, threadsOf } from './joined-grid.ts';
 import { joinedTable } from './joined-table.ts';
 import { type MachineScreen, machineScreen } from './machine-screen.ts';
 
@@ -23,9 +29,7 @@ export async function comparedLabs(sides: readonly Side[], comparison: LabCompar
   for (const lab of new Set([...comparison.labs, ...comparison.outcomes].map(({ lab }) => lab))) {
     const pending = sides.flatMap((side, at) => {
       const runs = recordsByLab(side).get(lab) ?? [];
-      // An interrupted run would keep the complete ones from deciding anything.
-      const complete = runs.filter((run) => run.complete);
-      return runs.length > 0 ? machineScreen(at, complete.length > 0 ? complete : runs) : [];
+      return runs.length > 0 ? machineScreen(at, runs) : [];
     });
     const screens = (await Promise.all(pending)).sort(byPrecedence);
     const grids = joinGrids(
@@ -34,19 +38,56 @@ export async function comparedLabs(sides: readonly Side[], comparison: LabCompar
     );
     if (grids.length === 0 || machineCount(grids[0]) < 2) continue;
 
-    const context = { comparison, shifts, screens };
+    const context = {
+      comparison,
+      shifts,
+      screens,
+      titles: comparison.sides.map(({ title }) => title),
+      floor: comparison.noiseFloor.ratio,
+    };
     const findings = joinedFindings(grids, context);
     const cited = new Set(findings.flatMap(({ columns }) => columns));
-    // The rows of a lab without a choice, such as the states of a cache line, are no alternatives.
-    const hasStrategies = screens.some(({ overview }) => overview === undefined || overview.choice !== undefined);
     const tables = grids.map((grid) => ({
       ...joinedTable(grid, cited, context),
-      conclusion: hasStrategies ? fastestSentence(grid, context) : undefined,
+      conclusion: fastestSentence(grid, context),
     }));
     const failures = screens.flatMap((screen) => failureSentence(screen, comparison) ?? []);
-    compared.push({ lab, tables, findings, failures });
+    compared.push({ lab, tables, findings, failures, differsInThreads: new Set(screens.map(maxThreads)).size > 1 });
   }
   return compared;
+}
+
+/** Returns the same findings and winners for a collection, as sentences by lab. */
+export async function collectedFindings(
+  machines: readonly Machine[],
+  signal: AbortSignal,
+): Promise<Map<string, string[]>> {
+  const byLab = new Map<string, string[]>();
+  for (const lab of new Set(machines.flatMap(({ traits }) => [...traits.keys()]))) {
+    const [screens, titles]: [MachineScreen[], string[]] = [[], []];
+    for (const { name, records } of machines) {
+      await setImmediate(); // lets Ctrl-C through
+      if (signal.aborted) return byLab;
+      const runs = records.filter((record) => record.lab.name === lab);
+      if (runs.length === 0) continue;
+      screens.push(await machineScreen(screens.length, runs));
+      titles.push(name);
+    }
+    const grids = joinGrids(screens.sort(byPrecedence), []);
+    if (grids.length === 0 || machineCount(grids[0]) < 2) continue;
+    const context = { screens, titles, shifts: [], floor: 0 };
+    const winner = fastestSentence(grids[0], context);
+    const findings = joinedFindings(grids, context).map((finding) => findingSummary(finding, titles));
+    byLab.set(lab, winner ? [...findings, `${grids[0].spec.name}: ${winner}`] : findings);
+  }
+  return byLab;
+}
+
+/** Speedups and oversubscribed cases do not count. */
+function maxThreads({ found, grids }: MachineScreen): number {
+  const entries = grids.slice(0, 1).flatMap(entriesOf);
+  const times = entries.filter(({ row, than }) => than === undefined && !isOversubscribed(row.cell, found.record));
+  return Math.max(...times.map(threadsOf));
 }
 
 function failureSentence({ found, side }: MachineScreen, { sides }: LabComparison): string | undefined {

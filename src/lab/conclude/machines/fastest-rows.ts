@@ -1,26 +1,41 @@
 /** Says whether the same strategy is the fastest on all machines. */
 
-import { everyMachine } from '../../../compare/findings.ts';
+import type { Occurrence } from '../../../compare/cases.ts';
+import { spanOf } from '../../../compare/collect/shared-case.ts';
+import { machinesText } from '../../../compare/findings.ts';
 import { differenceIn } from '../../../compare/key-rows.ts';
-import { counted, listed } from '../../../io/counted.ts';
+import { haveOtherLeaders, type Standing, standingIn } from '../../../compare/standing.ts';
+import { listed } from '../../../io/counted.ts';
 import { isControl, withholdsItems } from '../../../results/caveats/ranking-rule.ts';
 import { paramName } from '../../../results/text/param-text.ts';
-import { isClearGain } from '../../../results/values/contest.ts';
-import { type Ranking, rankingsOf, speedup } from '../experiment/rankings.ts';
+import { rankingsOf } from '../experiment/rankings.ts';
 import type { Placed } from '../overview-select.ts';
 import { speedOf } from '../overview-tables.ts';
-import { isPlainSpeed, type JoinedColumn, type JoinedGrid, sweptParam } from './joined-grid.ts';
-import { type Context, mainColumn, runsOf } from './joined-table.ts';
+import {
+  comparableValues,
+  isPlainSpeed,
+  type JoinedColumn,
+  type JoinedGrid,
+  sweptParam,
+  threadsOf,
+} from './joined-grid.ts';
+import { type Machines, runsOf } from './joined-table.ts';
 import { competes, type MachineScreen } from './machine-screen.ts';
 
-interface Ranked {
-  readonly column: JoinedColumn;
+/** The rows of one column that compete on one machine. */
+interface Contest extends Standing {
   readonly screen: MachineScreen;
-  readonly ranking: Ranking;
+  /** The column's name, unless that is its thread count. */
+  readonly workload: string | undefined;
+  readonly threads: number;
+  /** The runs of each row, by its name. The fastest comes first. */
+  readonly rows: ReadonlyMap<string, readonly Occurrence[]>;
 }
 
 /** The winner of a sweep may change along it, so each point is judged, and the points with one outcome share a sentence. */
-export function fastestSentence(grid: JoinedGrid, context: Context): string | undefined {
+export function fastestSentence(grid: JoinedGrid, context: Machines): string | undefined {
+  // The rows of a lab without a choice, such as the states of a cache line, are no alternatives.
+  if (context.screens.some(({ overview }) => overview !== undefined && overview.choice === undefined)) return undefined;
   const swept = sweptParam(grid, context.screens[0]);
   if (swept === undefined) return sentenceFor(grid, context);
   const byOutcome = Map.groupBy(grid.columns, (column) => sentenceFor({ ...grid, columns: [column] }, context));
@@ -30,31 +45,33 @@ export function fastestSentence(grid: JoinedGrid, context: Context): string | un
   return sentences.join(' ') || undefined;
 }
 
-/** Returns nothing unless one row clearly wins everywhere, or two machines' winners each clearly beat the other. */
-function sentenceFor(grid: JoinedGrid, { comparison, screens }: Context): string | undefined {
-  const machines = screens.toSorted((a, b) => a.side - b.side).flatMap((screen) => rankOn(screen, grid) ?? []);
+/** Returns nothing unless one row leads alone on most machines, or two machines have other leaders. */
+function sentenceFor(grid: JoinedGrid, { titles, floor, screens }: Machines): string | undefined {
+  const machines = screens
+    .toSorted((a, b) => a.side - b.side)
+    .flatMap((screen) => contestOn(screen, grid, floor) ?? []);
   if (machines.length < 2) return undefined;
 
-  const [first] = machines;
-  const threadsOn = ({ ranking }: Ranked): string => counted(ranking[0].row.cell.threads, 'thread');
-  const hasOneCount = new Set(machines.map(threadsOn)).size === 1;
-  const scope = hasOneCount && grid.columns.length > 1 ? ` (${first.column.part.name ?? threadsOn(first)})` : '';
-  const winsAlone = (machine: Ranked): boolean =>
-    machine.ranking[0].line === first.ranking[0].line &&
-    machine.ranking.slice(1).every((rival) => beats(machine, rival));
-  if (machines.length === comparison.sides.length && machines.every(winsAlone))
-    return `${winnerName(first)} is the fastest on ${everyMachine(comparison)}${scope}.`;
-
-  if (!machines.some((a) => machines.some((b) => disagree(a, b)))) return undefined;
-  const winners = machines.map((machine) => {
-    const { title } = comparison.sides[machine.screen.side];
-    return `${winnerName(machine)} on ${title}${hasOneCount ? '' : ` with ${threadsOn(machine)}`}`;
-  });
-  return `The fastest strategy differs${scope}: ${listed(winners)}.`;
+  const [{ workload }] = machines;
+  const counts = new Set(machines.map(({ threads }) => threads));
+  const threads = counts.size === 2 ? `${[...counts].join(' or ')} threads` : spanOf(counts, 'thread');
+  const parts = [workload, (counts.size > 1 || !workload || grid.columns.some(({ shared }) => shared)) && threads];
+  const scope = grid.columns.length > 1 || counts.size > 1 ? ` (${parts.filter(Boolean).join(', ')})` : '';
+  const where = (some: readonly Contest[]): string =>
+    machinesText(
+      some.map(({ screen }) => screen.side),
+      titles,
+    );
+  const byLeaders = [...Map.groupBy(machines, ({ leaders }) => leaders.toSorted().join(' or '))];
+  if (machines.some((a) => machines.some((b) => disagree(a, b))))
+    return `The fastest strategy differs${scope}: ${listed(byLeaders.map(([names, some]) => `${names} on ${where(some)}`))}.`;
+  const most = byLeaders.find(([, some]) => some[0].leaders.length === 1 && some.length > titles.length / 2);
+  if (most === undefined || machines.some(({ beaten }) => beaten.includes(most[0]))) return undefined;
+  return `${most[0]} is the fastest on ${where(most[1])}${scope}.`;
 }
 
-/** Ranks the main column, unless the machine has measured more rows with its own thread count. */
-function rankOn(screen: MachineScreen, grid: JoinedGrid): Ranked | undefined {
+/** Takes the column with bars that the machines share, unless the machine has measured more rows with its own thread count. */
+function contestOn(screen: MachineScreen, grid: JoinedGrid, floor: number): Contest | undefined {
   const { record } = screen.found;
   const speedsIn = ({ entries }: JoinedColumn): Placed[] =>
     (entries.get(screen) ?? [])
@@ -62,28 +79,23 @@ function rankOn(screen: MachineScreen, grid: JoinedGrid): Ranked | undefined {
       .filter(({ part, row }) => isPlainSpeed(part) && !isControl(row.cell, record))
       .filter((entry) => competes(screen, entry))
       .sort((a, b) => speedOf(b) - speedOf(a));
-  const candidates = [mainColumn(grid), ...grid.columns.filter(({ hasBars, threads }) => hasBars && threads)];
-  const [column] = candidates.sort((a, b) => speedsIn(b).length - speedsIn(a).length);
+  const [column = grid.columns[0]] = grid.columns
+    .filter(({ hasBars }) => hasBars)
+    .sort((a, b) => speedsIn(b).length - speedsIn(a).length || comparableValues(b) - comparableValues(a));
   const ranking = rankingsOf(screen.found, speedsIn(column)).at(0);
   // Rows that did different work have no common winner.
-  return ranking?.length === speedsIn(column).length ? { screen, column, ranking } : undefined;
+  if (ranking?.length !== speedsIn(column).length) return undefined;
+
+  const nameOf = ({ name, row }: Placed): string =>
+    withholdsItems(row.cell, record) ? `${name} (withholds items)` : name;
+  const rows = new Map(ranking.map((entry) => [nameOf(entry), runsOf(screen, entry)]));
+  const { part } = grid.columns.find(({ shared }) => shared === column) ?? column;
+  const workload = column.threads ? undefined : part.name;
+  return { screen, workload, threads: threadsOf(ranking[0]), rows, ...standingIn(rows, floor) };
 }
 
 /** Other code or parameters could explain another winner as well as the machine does. */
-function disagree(a: Ranked, b: Ranked): boolean {
-  const isSameWork = ({ line }: Placed): boolean => {
-    const runs = [a, b].flatMap(({ screen, column }) => runsOf(screen, column.entries.get(screen)?.[line]));
-    return differenceIn(runs) === undefined;
-  };
-  return beats(a, b.ranking[0]) && beats(b, a.ranking[0]) && [a.ranking[0], b.ranking[0]].every(isSameWork);
-}
-
-/** Returns whether the machine's winner is clearly faster than its own value in the rival's row. */
-function beats({ screen: { found }, ranking: [winner, ...others] }: Ranked, rival: Placed): boolean {
-  const own = others.find(({ line }) => line === rival.line);
-  return own !== undefined && isClearGain(found.record, speedup(found, winner, own));
-}
-
-function winnerName({ screen, ranking: [{ name, row }] }: Ranked): string {
-  return withholdsItems(row.cell, screen.found.record) ? `${name} (withholds items)` : name;
+function disagree(a: Contest, b: Contest): boolean {
+  const isSameWork = (name: string): boolean => !differenceIn([a, b].flatMap(({ rows }) => rows.get(name) ?? []));
+  return haveOtherLeaders(a, b) && [...a.leaders, ...b.leaders].every(isSameWork);
 }

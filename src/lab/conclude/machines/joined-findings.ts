@@ -1,13 +1,15 @@
 /** The findings of a lab on each machine. As on the lab's own screen, each is a ratio of two values in its tables. */
 
 import type { ComparedFinding, Factor } from '../../../compare/findings.ts';
+import { FACTOR } from '../../../compare/findings.ts';
 import { storedId } from '../../../compare/function-cases.ts';
 import { differenceIn } from '../../../compare/key-rows.ts';
+import { directionAcross } from '../../../compare/standing.ts';
 import { isInOtherPhase } from '../../../compare/suite-phases.ts';
 import type { Figure } from '../../../results/format/schema.ts';
 import { paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
-import { type Direction, directionOf } from '../../../results/values/contest.ts';
+import { minGain } from '../../../results/values/contest.ts';
 import { Findings } from '../findings.ts';
 import { canAdvise } from '../interrupted.ts';
 import type { FindingSpec, QuestionSpec } from '../overview.ts';
@@ -15,11 +17,8 @@ import { mayBeDisturbance, pairOf, ratioOf } from '../overview-findings.ts';
 import type { Placed } from '../overview-select.ts';
 import { COST } from '../quantities.ts';
 import { columnIdentity, isPlainSpeed, type JoinedColumn, type JoinedGrid, sweptParam } from './joined-grid.ts';
-import { type Context, runsOf } from './joined-table.ts';
+import { type Machines, runsOf } from './joined-table.ts';
 import { competes, type MachineScreen, rowWithId } from './machine-screen.ts';
-
-/** It stands for each machine's factor in a finding's sentence. */
-const FACTOR = 'N times';
 
 type Pair = readonly [of: Placed, than: Placed];
 
@@ -45,13 +44,12 @@ export interface JoinedFinding extends ComparedFinding {
 }
 
 /** Returns the findings that any machine states. Those that more machines have measured come first. */
-export function joinedFindings(grids: readonly JoinedGrid[], context: Context): JoinedFinding[] {
-  const [smallest, ...others] = context.screens;
-  const claims = claimsOf(smallest, grids).map((claim) => atSharedCount(claim, context));
-  // What only a larger machine states may need its threads, so it keeps its own count.
-  for (const screen of others) {
+export function joinedFindings(grids: readonly JoinedGrid[], context: Machines): JoinedFinding[] {
+  const claims: Claim[] = [];
+  for (const screen of context.screens.flatMap((own) => own.ofRuns ?? own)) {
     const known = new Set(claims.map(claimKey));
-    claims.push(...claimsOf(screen, grids).filter((claim) => !known.has(claimKey(claim))));
+    const added = claimsOf(screen, grids).filter((claim) => !known.has(claimKey(claim)));
+    claims.push(...added.map((claim) => atSharedCount(claim, context)));
   }
   const all = claims.flatMap((claim) => findingOf(claim, grids[0], context) ?? []);
   const findings = [...Map.groupBy(all, ({ sentence }) => sentence).values()].map(([first]) => first);
@@ -72,10 +70,13 @@ function claimsOf(screen: MachineScreen, joined: readonly JoinedGrid[]): Claim[]
     const pair = declaredPair(screen, spec);
     return pair ? { spec, pair } : [];
   });
-  const positionOf = ({ table, line, column }: Placed): Position | undefined => {
-    const grid = joined.find(({ spec }) => spec.name === grids[table].spec.name);
+  const positionOf = ({ table, line, column, row }: Placed): Position | undefined => {
+    const named = joined.find(({ spec }) => spec.name === grids[table].spec.name);
+    const grid = named ?? joined.find(({ spec }) => spec.replaces?.includes(grids[table].spec));
     const { key } = columnIdentity({ screen, grid: grids[table] }, column);
-    const own = grid?.columns.find((candidate) => candidate.key === key);
+    const own = grid?.columns.findLast((other) =>
+      named ? other.key === key : other.entries.get(screen)?.some((entry) => entry?.row.cell.id === row.cell.id),
+    );
     return grid && own && { grid, row: grids[table].rows[line].name, column: own };
   };
   return screen.findings.flatMap(({ figure, table }) => {
@@ -118,9 +119,16 @@ function alongCurve(claim: Claim): Claim[] {
   return columns.map((column) => ({ ...claim, of: { ...of, column }, than: { ...than, column } }));
 }
 
-function atSharedCount(claim: Claim, { screens }: Context): Claim {
-  const isShared = (candidate: Claim): boolean => screens.every((screen) => pairOn(screen, candidate));
-  return [claim, ...alongCurve(claim)].find(isShared) ?? claim;
+/** Returns the claim at the largest thread count that all machines have, unless the lab makes it only of more threads. */
+function atSharedCount(claim: Claim, { screens }: Machines): Claim {
+  const [of, than] = [claim.of, claim.than].map((own) => ({ ...own, column: own.column.shared ?? own.column }));
+  const where = typeof claim.spec?.of === 'object' ? claim.spec.of.where : undefined;
+  const isShared = (candidate: Claim): boolean =>
+    screens.every((screen) => {
+      const pair = pairOn(screen, candidate);
+      return pair !== undefined && (where?.(pair[0].row, screen.found) ?? true);
+    });
+  return [{ ...claim, of, than }, ...alongCurve(claim)].find(isShared) ?? claim;
 }
 
 function pairOn(screen: MachineScreen, claim: Claim): Pair | undefined {
@@ -130,7 +138,7 @@ function pairOn(screen: MachineScreen, claim: Claim): Pair | undefined {
     const isUsable = entry && competes(screen, entry);
     return isUsable ? { ...entry, name: row, table: 0, column: grid.columns.indexOf(column), line } : undefined;
   });
-  if (of === undefined || than === undefined || claim.spec?.lacks?.(screen.found) !== undefined) return undefined;
+  if (of === undefined || than === undefined) return undefined;
   if (!isRatioValue(claim)) return claim.hasOneCount && !hasOneCount([of, than]) ? undefined : [of, than];
   return of.than && [of, { ...of, row: of.than, name: of.than.label, figure: undefined }];
 }
@@ -139,9 +147,11 @@ function isRatioValue({ spec }: Claim): boolean {
   return spec !== undefined && spec.than === undefined;
 }
 
-function findingOf(claim: Claim, first: JoinedGrid, context: Context): JoinedFinding | undefined {
+function findingOf(claim: Claim, first: JoinedGrid, context: Machines): JoinedFinding | undefined {
+  // A speedup describes the whole machine.
+  const candidates = isRatioValue(claim) ? [...alongCurve(claim), claim] : [claim, ...alongCurve(claim)];
   const measured = context.screens.flatMap((screen) => {
-    const own = [claim, ...alongCurve(claim)].find((candidate) => pairOn(screen, candidate));
+    const own = candidates.find((candidate) => pairOn(screen, candidate));
     const pair = own ? pairOn(screen, own) : pairOutside(screen, claim);
     const factor = pair && factorOf(screen, pair, claim, context);
     return pair && factor ? { screen, pair, factor, columns: own ? [own.of.column, own.than.column] : [] } : [];
@@ -152,7 +162,7 @@ function findingOf(claim: Claim, first: JoinedGrid, context: Context): JoinedFin
   const isEffect = claim.spec === undefined && claim.of.row === claim.than.row;
   if (isEffect && measured.every(({ factor }) => factor.direction === 'unclear')) return undefined;
   const differences = [0, 1].map((at) => differenceIn(measured.flatMap(({ factor }) => factor.cases[at])));
-  const sentences = new Set(measured.map(({ pair }) => declaredSentence(claim, pair)));
+  const sentences = new Set(measured.map(({ screen, pair }) => declaredSentence(claim, screen, pair)));
   const isOneColumn = measured.every(({ columns }) => columns[0] === claim.of.column);
   // Without a title, a finding is about the first table.
   const table = claim.of.grid === first ? '' : `${claim.of.grid.spec.name}: `;
@@ -161,7 +171,7 @@ function findingOf(claim: Claim, first: JoinedGrid, context: Context): JoinedFin
       (sentences.size === 1 && [...sentences][0]) ||
       table + genericSentence(claim, measured[0].screen, measured[0].pair, isOneColumn),
     differs: differences.find(Boolean),
-    factors: context.comparison.sides.map((_, side) => measured.find(({ screen }) => screen.side === side)?.factor),
+    factors: context.titles.map((_, side) => measured.find(({ screen }) => screen.side === side)?.factor),
     columns: measured.flatMap(({ columns }) => columns),
   };
 }
@@ -173,7 +183,7 @@ function pairOutside(screen: MachineScreen, { spec, of, than }: Claim): Pair | u
   return isWithinRow || (pair?.[0].name === of.row && pair[1].name === than.row) ? pair : undefined;
 }
 
-function factorOf(screen: MachineScreen, pair: Pair, { spec }: Claim, { shifts }: Context): Factor | undefined {
+function factorOf(screen: MachineScreen, pair: Pair, { spec }: Claim, { shifts }: Machines): Factor | undefined {
   const { found, runs } = screen;
   const figure = ratioOf(found, ...pair, spec?.quantity);
   if (figure === undefined) return undefined;
@@ -184,12 +194,16 @@ function factorOf(screen: MachineScreen, pair: Pair, { spec }: Claim, { shifts }
     const [of, than] = figure.cells.map((id) => rowWithId(run, id));
     return than ? run.figure(of, than, {}, spec?.quantity) : [];
   });
-  const isWithheld = !canAdvise(found.record, [figure]) || mayBeDisturbance(found, pair, figure, spec ?? {});
+  const judged = figures.length > 0 ? figures : [figure];
+  const isWithheld =
+    !canAdvise(found.record, [figure]) || judged.every((own) => mayBeDisturbance(found, pair, own, spec ?? {}));
+  const margin = minGain(found.record, pair[0].row.cell, pair[1].row.cell);
+  const ratios = judged.map(({ estimate, low, high }) => ({ estimate, low, high, margin }));
   const cases = pair.map((entry) => runsOf(screen, entry));
   return {
     estimate: figure.estimate,
-    runs: figures.length > 0 ? figures : [figure],
-    direction: isWithheld ? 'unclear' : seriesDirection(found, figure, figures),
+    runs: ratios,
+    direction: isWithheld ? 'unclear' : directionAcross(ratios),
     threads: Math.max(...pair.map(({ row }) => row.cell.threads)),
     backend: pair[0].row.cell.backend,
     isInOtherPhase: cases.some((own) => isInOtherPhase(own, shifts)),
@@ -197,16 +211,9 @@ function factorOf(screen: MachineScreen, pair: Pair, { spec }: Claim, { shifts }
   };
 }
 
-/** A short series may have no narrow interval, but it says what each of its runs says. */
-function seriesDirection({ record }: Findings, series: Figure, runs: readonly Figure[]): Direction {
-  const direction = directionOf(record, series);
-  const agreed = new Set(runs.map((figure) => directionOf(record, figure)));
-  return direction === 'unclear' && agreed.size === 1 ? [...agreed][0] : direction;
-}
-
-function declaredSentence({ spec }: Claim, pair: Pair): string | undefined {
+function declaredSentence({ spec }: Claim, { found }: MachineScreen, pair: Pair): string | undefined {
   const [of, than] = pair.map(({ row, name }) => ({ ...row.cell, name, value: '' }));
-  return spec && 'sentence' in spec ? spec.sentence(FACTOR, of, than) : undefined;
+  return spec && 'sentence' in spec && !spec.lacks?.(found) ? spec.sentence(FACTOR, of, than) : undefined;
 }
 
 /** Names the two values by their rows or columns, where the lab has no sentence that is true of every machine. */

@@ -1,11 +1,14 @@
 /** Joins the machines' versions of a table, so that equal cases share a row and a column. */
-import { differOnlyInAlgorithm, isOversubscribed } from '../../../compare/cases.ts';
+
+import { casesOf, isOversubscribed } from '../../../compare/cases.ts';
 import type { Match } from '../../../compare/match-cells.ts';
+import { sweepKey } from '../../../compare/thread-sweeps.ts';
 import { counted } from '../../../io/counted.ts';
 import { singular } from '../../../io/quantity.ts';
-import { isRankable } from '../../../results/caveats/ranking-rule.ts';
+import { exclusionOf } from '../../../results/caveats/ranking-rule.ts';
 import type { Cell } from '../../../results/format/schema.ts';
-import type { SummaryRow } from '../../../results/values/summary.ts';
+import { planOf } from '../../../results/format/upgrade.ts';
+import { siteOf } from '../../../results/values/case-site.ts';
 import type { Entry, Part, TableSpec } from '../overview.ts';
 import { barColumnOf, countIn, entriesOf, type Grid } from '../overview-tables.ts';
 import { COST, RATE, SPEED } from '../quantities.ts';
@@ -22,6 +25,8 @@ export interface JoinedColumn {
   /** Whether the table of some machine has its bars here. */
   readonly hasBars: boolean;
   readonly entries: ReadonlyMap<MachineScreen, Entries>;
+  /** If the machines differ in its thread count, this column has the same work at a count that they share. */
+  readonly shared?: JoinedColumn | undefined;
 }
 
 export interface JoinedGrid {
@@ -42,7 +47,9 @@ interface SourceEntry {
 
 /** Returns the tables in the order of the first screen that has them. Those with a single machine or row come last. */
 export function joinGrids(screens: readonly MachineScreen[], matches: readonly Match[]): JoinedGrid[] {
-  const sources = screens.flatMap((screen) => screen.grids.map((grid) => ({ screen, grid })));
+  // A run may show a winner that its short series cannot decide.
+  const all = [...screens, ...screens.flatMap(({ ofRuns = [] }) => ofRuns)];
+  const sources = all.flatMap((screen) => screen.grids.map((grid) => ({ screen, grid })));
   const joined: JoinedGrid[] = [];
   for (const versions of Map.groupBy(sources, ({ grid }) => grid.spec.name).values()) {
     const [{ screen, grid }] = versions;
@@ -106,85 +113,148 @@ function joinVersions(
   );
   const columns = [...Map.groupBy(all, ({ key }) => key).values()].map((alike): JoinedColumn => {
     const [{ key, part, threads }] = alike;
-    const byRow = rows.map((name) =>
-      alike.flatMap(({ screen, grid, at }) => {
+    const sourcesOf = (name: string, among: typeof all): SourceEntry[] =>
+      among.flatMap(({ screen, grid, at }) => {
         const entry = grid.rows.find((row) => row.name === name)?.entries[at];
         return entry && (part.backend || hasBackend(entry)) ? { screen, entry } : [];
-      }),
-    );
-    const filled = screens
-      .map((screen) => [screen, byRow.map((sources) => entryOn(screen, sources, alike[0], matches))] as const)
-      .filter(([, entries]) => entries.some(Boolean));
+      });
+    // A table may lack a row that another machine shows at another thread count.
+    const related = threads === undefined ? [] : all.filter((column) => column.threads !== undefined);
+    const byRow = rows.map((name) => sourcesOf(name, [...alike, ...related]));
+    const entries = byMachine(screens, (screen) => entriesOn(screen, byRow, alike[0], matches));
     const hasBars = alike.some(({ screen, grid, at }) => at === barColumnOf(screen.found, grid));
-    return { key, part, threads, hasBars, entries: withEqualThreads(filled) };
+    return { key, part, threads, hasBars, entries };
   });
-  const position = ({ threads }: JoinedColumn): number => threads ?? Number.MAX_SAFE_INTEGER;
-  const filled = columns.filter(({ entries }) => entries.size > 0).sort((a, b) => position(a) - position(b));
-  return { spec: versions[0].grid.spec, rows, columns: filled };
+  const filled = columns.filter(({ entries }) => entries.size > 0);
+  const curve = filled.filter(({ threads }) => threads !== undefined);
+  const added = curve
+    .filter(({ hasBars }) => hasBars)
+    .flatMap((column) => sharedColumn(column, screens) ?? [])
+    .slice(0, 1);
+  const points = [...curve, ...added.filter(({ threads }) => curve.every((column) => column.threads !== threads))];
+  const others = filled
+    .filter((column) => !curve.includes(column))
+    .map((column) => ({ ...column, shared: sharedColumn(column, screens) }))
+    .flatMap((column) => [column.shared ?? [], column].flat());
+  points.sort((a, b) => Number(a.threads) - Number(b.threads));
+  return { spec: versions[0].grid.spec, rows, columns: [...points, ...others] };
 }
 
-/** Returns the value from the machine's own table, or else from its case that matches another machine's value. */
-function entryOn(
+/** Leaves out the machines without a value. */
+function byMachine(
+  screens: readonly MachineScreen[],
+  entriesOf: (screen: MachineScreen) => Entries,
+): JoinedColumn['entries'] {
+  const all = screens.map((screen) => [screen, entriesOf(screen)] as const);
+  return new Map(all.filter(([, entries]) => entries.some(Boolean)));
+}
+
+/** Returns the values from the machine's own table, or else from its cases that match another machine's values. */
+function entriesOn(
   screen: MachineScreen,
-  sources: readonly SourceEntry[],
-  column: Pick<JoinedColumn, 'part' | 'threads'>,
+  byRow: readonly (readonly SourceEntry[])[],
+  { part, threads }: Pick<JoinedColumn, 'part' | 'threads'>,
   matches: readonly Match[],
-): Entry | undefined {
-  const model = sources.at(0);
-  if (model === undefined) return undefined;
-  const own = sources.find((source) => source.screen === screen)?.entry;
-  if (own?.row.cell.backend === model.entry.row.cell.backend) return own;
+): Entries {
+  const isOwn = (source: SourceEntry): boolean =>
+    source.screen === screen && (threads === undefined || threadsOf(source.entry) === threads);
+  const ownCounts = byRow
+    .flat()
+    .filter(isOwn)
+    .map(({ entry }) => threadsOf(entry));
+  // The name of a column may imply a thread count, unless it stands for a whole section.
+  const takesAnyCount = part.name === undefined || (part.section !== undefined && ownCounts.length === 0);
+  return byRow.map((sources) => {
+    const model = sources.at(0);
+    if (model === undefined) return undefined;
+    const own = sources.find(isOwn)?.entry;
+    if (own?.row.cell.backend === model.entry.row.cell.backend) return own;
 
-  return measuredLike(screen, model.entry, (cell) => {
-    const matching = matches
-      .filter(({ occurrences }) => occurrences[model.screen.side].at(0)?.cell.id === cell.id)
-      .flatMap(({ occurrences }) => occurrences[screen.side])
-      .at(0)?.cell;
-    // Only a column without a name is headed by each machine's own thread count.
-    if (matching?.threads === cell.threads || column.part.name === undefined) return matching;
-    const placed = matching ?? (column.threads === undefined ? undefined : cell);
-    return placed && withThreadsOf(cell, placed, screen);
+    const matching = measuredLike(screen, model, (cell) => matchOn(screen, cell, model.screen, matches));
+    const counts = threads === undefined ? [threadsOf(model.entry), ...ownCounts] : [threads];
+    if (matching && (takesAnyCount || counts.includes(threadsOf(matching)))) return matching;
+    return atThreads(screen, matching ? { screen, entry: matching } : model, counts[0]);
   });
 }
 
-/** A larger machine takes the first one's thread counts if it has measured all the column's cases with them. */
-function withEqualThreads(columns: readonly (readonly [MachineScreen, Entries])[]): Map<MachineScreen, Entries> {
-  const models = columns.at(0)?.[1] ?? [];
-  const counts = new Set(models.map((model) => model?.row.cell.threads));
-  const reduced = (screen: MachineScreen, entry: Entry, model: Entry | undefined): Entry | undefined => {
-    const { cell } = entry.row;
-    if (model === undefined) return counts.has(cell.threads) ? entry : undefined;
-    if (cell.threads === model.row.cell.threads) return entry;
-    if (isOversubscribed(cell, screen.found.record)) return undefined;
-    const baseline = model.than ?? model.row;
-    return measuredLike(screen, entry, (own) => withThreadsOf((own === cell ? model.row : baseline).cell, own, screen));
-  };
-  return new Map(
-    columns.map(([screen, entries]) => {
-      const equal = entries.map((entry, at) => entry && reduced(screen, entry, models[at]));
-      return [screen, equal.every((entry, at) => entry || !entries[at]) ? equal : entries];
-    }),
-  );
+function matchOn(
+  { side }: MachineScreen,
+  cell: Cell,
+  from: MachineScreen,
+  matches: readonly Match[],
+): Cell | undefined {
+  const own = matches.filter(({ occurrences }) => occurrences[from.side].at(0)?.cell.id === cell.id);
+  return own.flatMap(({ occurrences }) => occurrences[side]).at(0)?.cell;
 }
 
-/** Returns the machine's case with the work and the threads of `model`, and with the placement policy of `placed`. */
-function withThreadsOf(model: Cell, placed: Cell, { found: { record } }: MachineScreen): Cell | undefined {
-  const wanted = { ...model, placement: placed.placement };
-  return record.cells.find(
-    (cell) => cell.subject === model.subject && differOnlyInAlgorithm(cell, wanted) && !isOversubscribed(cell, record),
+export function threadsOf({ row }: Entry): number {
+  return row.cell.threads;
+}
+
+/** Returns how many values of a column have a counterpart on another machine, with the same thread count. */
+export function comparableValues({ entries }: JoinedColumn): number {
+  const all = [...entries.values()].flatMap((own) =>
+    own.flatMap((entry, row) => (entry ? `${row} ${threadsOf(entry)}` : [])),
   );
+  return all.length - new Set(all).size;
+}
+
+/** Returns the column at the thread count that compares the most values, and of equals at the largest. */
+function sharedColumn(column: JoinedColumn, screens: readonly MachineScreen[]): JoinedColumn | undefined {
+  const [[first, models]] = column.entries;
+  const byRow = models.map((_, at) =>
+    [...column.entries].flatMap(([screen, own]) => (own[at] ? { screen, entry: own[at] } : [])),
+  );
+  const [count, ...others] = new Set(models.flatMap((entry) => (entry ? threadsOf(entry) : [])));
+  // Rows with thread counts of their own may be named after them.
+  if (others.length > 0) return undefined;
+  const measured = new Set(first.found.record.cells.map(({ threads }) => threads));
+  const counts = [...measured].filter((threads) => threads > 1 && threads <= count).sort((a, b) => b - a);
+  const candidates = counts.map((threads): JoinedColumn => {
+    const entries = byMachine(screens, (screen) => byRow.map(([model]) => model && atThreads(screen, model, threads)));
+    const isOnCurve = column.threads !== undefined;
+    const name = [!isOnCurve && column.part.name, counted(threads, 'thread')].filter(Boolean).join(', ');
+    return { ...column, key: name, part: { name }, threads: isOnCurve ? threads : undefined, entries };
+  });
+  const [best] = [column, ...candidates].sort((a, b) => comparableValues(b) - comparableValues(a));
+  return best === column ? undefined : best;
+}
+
+/** Returns the machine's value for the work of `model` with so many threads, each on its own CPU. */
+function atThreads(screen: MachineScreen, model: SourceEntry, threads: number): Entry | undefined {
+  const sweepsOf = ({ found: { record } }: MachineScreen, subject: string): { cell: Cell; key: string }[] =>
+    casesOf(record)
+      .filter(({ cell }) => cell.subject === subject && !isOversubscribed(cell, record))
+      .map((own) => ({ cell: own.cell, key: sweepKey({ ...own, record }) }));
+  return measuredLike(screen, model, ({ id, subject, threads: own }) => {
+    const keys = sweepsOf(model.screen, subject).flatMap(({ cell, key }) => (cell.id === id ? key : []));
+    // A sequential baseline keeps its one thread.
+    const wanted = own === threadsOf(model.entry) ? threads : own;
+    return sweepsOf(screen, subject).find(({ cell, key }) => cell.threads === wanted && keys.includes(key))?.cell;
+  });
 }
 
 /** Returns the value of other cases. A lab may have computed any further quantity for one run only. */
 function measuredLike(
   { found }: MachineScreen,
-  { part, row, than }: Entry,
+  { screen: from, entry: { part, row, than } }: SourceEntry,
   counterpart: (cell: Cell) => Cell | undefined,
 ): Entry | undefined {
   if (!isPlainSpeed(part)) return undefined;
-  const rows = (than ? [row, than] : [row]).map(({ cell }) => rowWithId(found, counterpart(cell)?.id));
-  const isUsable = (own: SummaryRow | undefined): boolean => own !== undefined && isRankable(own.cell, found.record);
-  return rows.every(isUsable) ? entryFor(found, part, rows[0], rows[1]) : undefined;
+  const models = than ? [row, than] : [row];
+  const rows = models.map(({ cell }) => rowWithId(found, counterpart(cell)?.id));
+  if (!rows.every((own) => own !== undefined)) return undefined;
+  // A case also matches through sections that ignore placement, but this row may be named after it.
+  const sections = from.found.record.sections.filter(({ id }) => id === part.section || part.sections?.includes(id));
+  const namesPlacement = sections.some((section) => planOf(section, from.found.record).comparesPlacements);
+  const isPlacedAlike = rows.every(
+    ({ cell }, at) =>
+      cell.placement.pinned === models[at].cell.placement.pinned &&
+      siteOf(cell, found.record) === siteOf(models[at].cell, from.found.record),
+  );
+  if (namesPlacement && !isPlacedAlike) return undefined;
+  const exclusion = rows.map(({ cell }) => exclusionOf(cell, found.record)).find(Boolean);
+  return entryFor(found, exclusion ? { ...part, text: () => exclusion.word } : part, rows[0], rows[1]);
 }
 
 /** Returns whether the value is a case's own time, rate or speedup. */

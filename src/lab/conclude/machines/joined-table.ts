@@ -1,27 +1,34 @@
 /** A lab's table with a column for each machine. The lab's own code prints the values and words the notes. */
+
 import type { Occurrence } from '../../../compare/cases.ts';
 import { differenceIn, leadOfCase } from '../../../compare/key-rows.ts';
 import type { MachineColumn, MachineTable } from '../../../compare/machine-table.ts';
-import { intervalLegend } from '../../../compare/mean-words.ts';
 import type { LabComparison } from '../../../compare/schema.ts';
 import type { PhaseShift } from '../../../compare/suite-phases.ts';
 import { DIFFERS_MARK, differenceLegend, leadColumn } from '../../../compare/summary.ts';
 import { counted, listed } from '../../../io/counted.ts';
 import { isRankable } from '../../../results/caveats/ranking-rule.ts';
 import type { OverviewTable } from '../../../results/format/schema.ts';
-import { barShares } from '../../../results/values/overview-table.ts';
+import { statedValue } from '../../../results/text/figure-text.ts';
+import type { BarScale } from '../../../results/values/bar-scale.ts';
+import { barScale, barShares } from '../../../results/values/overview-table.ts';
 import { withDeadCodeLast } from '../experiment/dead-code.ts';
 import type { Entry } from '../overview.ts';
 import { speedOf, tableOf } from '../overview-tables.ts';
-import { isPlainSpeed, type JoinedColumn, type JoinedGrid } from './joined-grid.ts';
+import { columnIdentity, isPlainSpeed, type JoinedColumn, type JoinedGrid } from './joined-grid.ts';
 import type { MachineScreen } from './machine-screen.ts';
+import { rowWithId } from './machine-screen.ts';
 
-export interface Context {
-  readonly comparison: LabComparison;
+export interface Machines {
+  readonly titles: readonly string[];
+  /** A smaller difference counts as none. */
+  readonly floor: number;
   readonly shifts: readonly PhaseShift[];
   /** The machine with the fewest CPUs comes first. */
   readonly screens: readonly MachineScreen[];
 }
+
+type Context = Machines & { readonly comparison: LabComparison };
 
 /** One machine's part of the joined table. */
 interface Printed {
@@ -31,25 +38,36 @@ interface Printed {
   readonly columns: readonly (JoinedColumn | null)[];
 }
 
+interface Bars {
+  readonly scale: BarScale;
+  readonly shares: ReadonlyMap<Entry | undefined, number>;
+}
+
 /** @param cited - the columns from which findings take their values. */
 export function joinedTable(joined: JoinedGrid, cited: ReadonlySet<JoinedColumn>, context: Context): MachineTable {
   const inOrder = context.screens.toSorted((a, b) => a.side - b.side);
   const printed = inOrder.flatMap((screen) => printOn(screen, joined) ?? []);
-  const main = mainColumn(joined);
+  const bars = barsOf(joined, printed[0].table);
   const columns = joined.columns.flatMap((column) => {
-    const values = printed.flatMap((own) => valueColumn(own, column, joined.rows) ?? []);
+    const values = printed
+      .filter(({ screen }) => !repeatsShared(column, screen))
+      .flatMap((own) => valueColumn(own, column, joined, column.hasBars ? bars.shares : undefined) ?? []);
     const counts = column === joined.columns.findLast(({ hasBars }) => hasBars) ? printed : [];
     return [
-      ...(column.hasBars ? withBars(values, column, printed[0].table) : values).map((own) => ({
+      ...values.map((own) => ({
         ...own,
         isOptional: !column.hasBars && !cited.has(column),
       })),
-      ...(column === main ? ratioColumn(column, joined.rows, context) : []),
+      ...(column.hasBars && !column.shared ? ratioColumn(column, joined.rows, context) : []),
       ...counts.flatMap((own) => countColumn(own, joined.rows) ?? []),
     ];
   });
+  // Parameters may grow with the thread count, which the table names.
   const differences = joined.rows.map((_, at) =>
-    joined.columns.flatMap((column) => differenceIn(runsAt(column, at, context).flat()) ?? []),
+    joined.columns.flatMap((column) => {
+      const difference = differenceIn(runsAt(column, at, context).flat());
+      return difference === 'code' || (difference && hasEqualThreads(column, at)) ? difference : [];
+    }),
   );
   const details = printed.flatMap(({ table }) => table.rows);
   return {
@@ -59,15 +77,10 @@ export function joinedTable(joined: JoinedGrid, cited: ReadonlySet<JoinedColumn>
       detail: details.find((row) => row.name === name)?.detail,
     })),
     columns,
-    isLogarithmic: joined.spec.bars === 'log',
+    barScale: bars.scale,
     notes: [...notesOf(printed, context), ...differenceLegend(differences.flat())],
     cases: joined.columns.flatMap((column) => joined.rows.flatMap((_, at) => runsAt(column, at, context).flat())),
   };
-}
-
-/** Returns the column with bars that the most machines have. */
-export function mainColumn({ columns }: JoinedGrid): JoinedColumn {
-  return columns.toSorted((a, b) => Number(b.hasBars) - Number(a.hasBars) || b.entries.size - a.entries.size)[0];
 }
 
 /** Returns the case of a value in each run of its machine. */
@@ -87,7 +100,10 @@ function runsAt({ entries }: JoinedColumn, row: number, { comparison }: Context)
 function printOn(screen: MachineScreen, joined: JoinedGrid): Printed | undefined {
   const columns = joined.columns.filter(({ entries }) => entries.has(screen));
   const rows = joined.rows
-    .map((name, at) => ({ name, entries: columns.map(({ entries }) => entries.get(screen)?.[at]) }))
+    .map((name, at) => ({
+      name,
+      entries: columns.map(({ entries }) => withRunSpread(screen, entries.get(screen)?.[at])),
+    }))
     .filter(({ entries }) => entries.some(Boolean));
   if (rows.length === 0) return undefined;
   const offCurve = columns.filter(({ threads }) => threads === undefined).map(({ part }) => part);
@@ -98,24 +114,57 @@ function printOn(screen: MachineScreen, joined: JoinedGrid): Printed | undefined
   return { screen, table, columns: shown };
 }
 
+/** The confidence interval of two runs is wide however well they agree, so their own spread says whether a value is noisy. */
+function withRunSpread({ ofRuns }: MachineScreen, entry: Entry | undefined): Entry | undefined {
+  if (entry === undefined || ofRuns === undefined) return entry;
+  const values = ofRuns.flatMap(({ found }) => rowWithId(found, entry.row.cell.id)?.median ?? []);
+  return { ...entry, row: { ...entry.row, low: Math.min(...values), high: Math.max(...values) } };
+}
+
+function repeatsShared({ entries, shared }: JoinedColumn, screen: MachineScreen): boolean {
+  const others = shared?.entries.get(screen) ?? [];
+  return (entries.get(screen) ?? []).every((entry, at) => entry?.row.cell.id === others[at]?.row.cell.id);
+}
+
 function textsIn({ rows }: OverviewTable, column: number, names: readonly string[]): string[] {
   return names.map((name) => rows.find((row) => row.name === name)?.values[column] ?? '–');
 }
 
 /** Thread counts in which the machines differ are named: in the head if the column has only one, or else below each value. */
-function valueColumn(own: Printed, column: JoinedColumn, names: readonly string[]): MachineColumn | undefined {
+function valueColumn(
+  own: Printed,
+  column: JoinedColumn,
+  { spec, rows: names, columns }: JoinedGrid,
+  shares?: Bars['shares'],
+): MachineColumn | undefined {
   const at = own.columns.indexOf(column);
   if (at < 0) return undefined;
-  const counts = column.entries.get(own.screen)?.map((entry) => entry?.row.cell.threads) ?? [];
+  const { key } = columns.find(({ shared }) => shared === column) ?? column;
+  const entries = column.entries.get(own.screen) ?? [];
+  const counts = entries.map((entry) => entry?.row.cell.threads);
   const values = textsIn(own.table, at, names).map((text, row) => {
+    const other = entries[row] ? undefined : ownEntry(own.screen, spec.name, names[row], key);
+    if (other?.figure && counts.includes(other.row.cell.threads))
+      return { text: `${statedValue(other.figure)} (${other.row.cell.backend})`, details: [] };
     const threads = counts[row];
     const isNamed = column.part.name === undefined ? threads === counts.find(Boolean) : hasEqualThreads(column, row);
-    return { text, details: threads === undefined || isNamed ? [] : [counted(threads, 'thread')] };
+    return {
+      text,
+      bar: shares?.get(entries[row]),
+      details: threads === undefined || isNamed ? [] : [counted(threads, 'thread')],
+    };
   });
   const [head, { side }] = [own.table.heads[at], own.screen];
   const count = values.flatMap(({ details }) => details).at(0);
   if (count === undefined || new Set(counts.filter(Boolean)).size > 1) return { head, side, values };
-  return { head: head ? `${head} (${count})` : count, side, values: values.map(({ text }) => ({ text })) };
+  return { head: head ? `${head} (${count})` : count, side, values: values.map(({ text, bar }) => ({ text, bar })) };
+}
+
+/** Returns a value of the machine's own table. The joined one lacks it if it is of another backend. */
+function ownEntry(screen: MachineScreen, table: string, row: string, column: string): Entry | undefined {
+  const grid = screen.grids.find(({ spec }) => spec.name === table);
+  const line = grid?.rows.find(({ name }) => name === row);
+  return grid && line?.entries.find((_, at) => columnIdentity({ screen, grid }, at).key === column);
 }
 
 function hasEqualThreads({ entries }: JoinedColumn, row: number): boolean {
@@ -129,32 +178,24 @@ function countColumn({ screen, table }: Printed, names: readonly string[]): Mach
 }
 
 /** The bars of all machines share one scale. */
-function withBars(columns: readonly MachineColumn[], joined: JoinedColumn, table: OverviewTable): MachineColumn[] {
-  const entries = [...joined.entries].sort(([a], [b]) => a.side - b.side).flatMap(([, own]) => own);
-  const shares = barShares({ ...table, rows: entries.map((entry) => ({ ...table.rows[0], size: speedOf(entry) })) });
-  return columns.map(({ values, ...column }, at) => ({
-    ...column,
-    values: values.map((value, row) => ({ ...value, bar: shares.at(at * values.length + row) })),
-  }));
+function barsOf({ columns }: JoinedGrid, table: OverviewTable): Bars {
+  const drawn = columns
+    .flatMap(({ hasBars, entries }) => (hasBars ? [...entries] : []))
+    .flatMap(([{ found }, own]) => own.filter((entry) => entry && isRankable(entry.row.cell, found.record)));
+  const all = { ...table, rows: drawn.map((entry) => ({ ...table.rows[0], size: speedOf(entry) })) };
+  return { scale: barScale(all), shares: new Map(barShares(all).map((share, at) => [drawn[at], share])) };
 }
 
 /** Only times and rates at equal thread counts show which machine is faster. */
 function ratioColumn(column: JoinedColumn, names: readonly string[], context: Context): MachineColumn[] {
   const leads = names.map((_, at) => {
     const entries = [...column.entries.values()].flatMap((own) => own[at] ?? []);
-    const runs = runsAt(column, at, context);
-    const isComparable =
-      entries.length > 1 &&
-      hasEqualThreads(column, at) &&
-      entries.every(({ part, than }) => isPlainSpeed(part) && than === undefined) &&
-      runs.flat().every(({ cell, record }) => isRankable(cell, record) && !cell.simulatedNetwork);
-    return isComparable ? leadOfCase(runs, context.shifts) : undefined;
+    const hasTimes = entries.some(({ part, than }) => isPlainSpeed(part) && than === undefined);
+    return hasTimes && hasEqualThreads(column, at)
+      ? leadOfCase(runsAt(column, at, context), context.shifts)
+      : undefined;
   });
-  const rows = leads.filter((lead) => lead !== undefined);
-  if (rows.length === 0) return [];
-  const ratios = leadColumn(leads, context.comparison, false);
-  const interval = intervalLegend(rows);
-  return [{ ...ratios, note: `${interval ? `Ratios are judged by their ${interval}.` : ''} ${ratios.note}`.trim() }];
+  return leads.some(Boolean) ? [leadColumn(leads, context.comparison, false)] : [];
 }
 
 /** A note names its machines unless all have it. That of the counts goes with their column. */

@@ -1,10 +1,13 @@
 /** The tables that a lab shows for one machine's runs, with the case behind each value. */
+
 import { storedId } from '../../../compare/function-cases.ts';
 import type { AnySubject } from '../../../contract.ts';
 import { isRankable } from '../../../results/caveats/ranking-rule.ts';
 import { mayBeDeadCode } from '../../../results/caveats/scenario-warnings.ts';
 import type { Finding, LabResult, OverviewTable } from '../../../results/format/schema.ts';
 import { type SummaryRow, summarize } from '../../../results/values/summary.ts';
+import { withImplausibleFailed } from '../../../results/values/trial-score.ts';
+import { MIN_SERIES_RUNS } from '../../../stats/series-ratio.ts';
 import { experimentOf } from '../../plan/experiment.ts';
 import { ownSubjectsOf } from '../../plan/own-registry.ts';
 import { isFaulty } from '../experiment/failures.ts';
@@ -26,6 +29,8 @@ export interface MachineScreen {
   readonly grids: readonly Grid[];
   /** Their `table` is an index into `grids`. */
   readonly findings: readonly Finding[];
+  /** A series that is too short for confidence intervals decides nothing, so the screens of its runs speak for it. */
+  readonly ofRuns?: readonly MachineScreen[];
   /** Absent if the lab cannot be planned again, because it measured a user's files. */
   readonly overview?: OverviewSpec;
 }
@@ -33,9 +38,22 @@ export interface MachineScreen {
 /** Another version may have estimated a stored value slightly differently. */
 const MAX_STORED_ERROR = Math.log(1.25);
 
-export async function machineScreen(side: number, runs: readonly LabResult[]): Promise<MachineScreen> {
+export async function machineScreen(side: number, all: readonly LabResult[]): Promise<MachineScreen> {
+  // An interrupted run would keep the complete ones from deciding anything.
+  const complete = all.filter((run) => run.complete);
+  const runs = (complete.length > 0 ? complete : all).map(withImplausibleFailed);
+  const screen = await screenOf(side, runs);
+  if (runs.length === 1 || runs.length >= MIN_SERIES_RUNS) return screen;
+  return { ...screen, ofRuns: await Promise.all(runs.map((run) => screenOf(side, [run]))) };
+}
+
+export function storedSubjects({ subjects }: LabResult): AnySubject[] {
+  return subjects.map(({ name, facts }) => ({ ...facts, name }) as AnySubject);
+}
+
+async function screenOf(side: number, runs: readonly LabResult[]): Promise<MachineScreen> {
   const record = runs.length > 1 ? mergeRuns(runs) : runs[0];
-  const stored = record.subjects.map(({ name, facts }) => ({ ...facts, name }) as AnySubject);
+  const stored = storedSubjects(record);
   const { lab, unchanged, subjects = [] } = (await replanned(record)) ?? {};
   if (lab?.overview === undefined || unchanged === undefined) {
     const found = new Findings(record, stored);

@@ -1,0 +1,210 @@
+/** Each row has one verdict, whatever the machines' sizes and the number of their runs. */
+import { describe, expect, test } from 'vitest';
+import { summaryOf } from '../../src/compare/collect/summary.ts';
+import type { MachineTable } from '../../src/compare/machine-table.ts';
+import { referenceSide } from '../../src/compare/reference-runs.ts';
+import { directionAcross } from '../../src/compare/standing.ts';
+import { keyTable } from '../../src/compare/summary.ts';
+import { collectedFindings } from '../../src/lab/conclude/machines/compared-labs.ts';
+import { withUnmodelledRows } from '../../src/lab/conclude/machines/unmodelled-rows.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
+import { collectionOf } from './class.ts';
+import { onMachines, shownComparison } from './lab-screens.ts';
+import { sideOf } from './series.ts';
+
+const rings = await plannedFor(['ringbuf']);
+const ringRun = (ns: Record<string, number>) => concludedFrom(rings, (name) => ns[name] ?? 100);
+const cached = (ns: number) => ringRun({ 'spsc-cached': ns });
+const reference = (machine: string, lab: string) => referenceSide(machine, new Set([lab]))!;
+
+async function runOn(coresPerL3: number, words: string, nsOf: (name: string, threads: number) => number) {
+  return concludedFrom(await plannedFor(words.split(' '), { coresPerL3 }), (name, { threads }) => nsOf(name, threads));
+}
+
+function slowed(run: LabResult, factor: number): LabResult {
+  const cells = run.cells.map((cell) => ({
+    ...cell,
+    trials: cell.trials.map((trial) => ({ ...trial, durationNs: trial.durationNs * factor })),
+  }));
+  return { ...run, cells };
+}
+
+/** Returns a row's values on one side, or with `null` its verdicts. */
+function valuesOf(table: MachineTable | undefined, name: string, side: number | null) {
+  const at = table!.rows.findIndex((row) => row.name === name);
+  return table!.columns.filter((column) => column.side === side).map(({ values }) => values[at]);
+}
+
+test.each([
+  [20, 'm0 4.0x'],
+  [6, 'm0 1.2x?'],
+])('5 against %i ns is “%s” in the lab’s table and among the cases', async (ns, verdict) => {
+  const shown = await onMachines(cached(5), cached(ns));
+  const tables = [shown.markdown().split('\n'), shown.page().split('<tr>')];
+  for (const rows of tables) {
+    const own = rows.filter((row) => /^(?:\| |<th scope="row">)(?:One item at a time: )?spsc-cached[ ,]/.test(row));
+    const verdicts = own.flatMap((row) => /m\d [\d.]+x\??/.exec(row)?.[0] ?? []);
+    expect(verdicts.length).toBeGreaterThan(1);
+    expect(new Set(verdicts)).toEqual(new Set([verdict]));
+  }
+  expect(shown.screen().join()).toContain(verdict);
+  expect(shown.markdown()).toContain(shown.table?.conclusion);
+});
+
+describe('simulated rings', () => {
+  const simulated = recordedRun('laptop.suite', 'ringbuf');
+
+  test.each([
+    [2.5, false],
+    [3.5, true],
+  ])('a lead of %fx is clear: %s', async (factor, isClear) => {
+    const { table } = await onMachines(simulated, slowed(simulated, factor));
+    expect(valuesOf(table, 'spsc-cached', null)).toMatchObject([{ winners: [0], isClear }]);
+  });
+
+  test('a row that is not modelled has no time, ratio or rank', async () => {
+    const marked = await withUnmodelledRows(reference('laptop.simulated', 'ringbuf').runs[0].record);
+    const { screen, comparison } = await onMachines(ringRun({ 'spsc-adaptive': 1 }), marked);
+    expect(screen().join('\n')).toMatch(/spsc-adaptive.* not modelled$/m);
+    expect(JSON.stringify(comparison.conclusions.filter(({ isRanking }) => isRanking))).not.toContain('One item');
+  });
+});
+
+describe('machines of different sizes', () => {
+  test('each bar is proportional to its own time, also if the larger machine comes first', async () => {
+    const locks = (cpus: number, ns: number) => runOn(cpus, 'locks --threads 2', (name) => (name === 'tas' ? ns : 100));
+    const { table, comparison } = await onMachines(await locks(8, 20), await locks(2, 50));
+    expect([0, 1].map((side) => valuesOf(table, 'tas', side)[0])).toMatchObject([
+      { text: '20 ns', bar: expect.closeTo(0.2) },
+      { text: '50 ns', bar: expect.closeTo(0.5) },
+    ]);
+    const keyRows = [{ ...comparison.keyRows[0], time: { ops: 'additions', ns: [10, 40] } }];
+    expect(keyTable({ ...comparison, keyRows }).columns.map(({ values }) => values[0].bar)).toEqual([
+      0.25,
+      1,
+      undefined,
+    ]);
+  });
+
+  test('a winner of one machine has its value on the other', async () => {
+    const locks = (cpus: number, ns: number) => runOn(cpus, 'locks', (name) => (name === 'adaptive' ? ns : 100));
+    const { table } = await onMachines(await locks(8, 10), await locks(16, 300));
+    expect(valuesOf(table, 'adaptive', 1).map(({ text }) => text)).toContain('300 ns');
+  });
+
+  test('a table of workloads gains a column at the shared thread count, and keeps the larger machine’s own', async () => {
+    const locks = async (coresPerL3: number, ...flags: string[]) =>
+      concludedFrom(
+        await plannedFor(['locks'], { coresPerL3 }, ['--pin', 'cores', ...flags]),
+        (name, { threads }) => (name === 'tas' ? 50 : 100) * threads,
+      );
+    const { table } = await onMachines(await locks(2), await locks(16, '--quick'));
+    expect(valuesOf(table, 'tas', 1).map(({ text }) => text)).toEqual(expect.arrayContaining(['100 ns', '800 ns']));
+    expect(valuesOf(table, 'tas', null)).toMatchObject([{ text: '1.0x?' }]);
+  });
+
+  test('a finding is not reversed by another thread count', async () => {
+    const counters = (cpus: number, ns: number) =>
+      runOn(cpus, `counters --threads ${cpus}`, (name) => (name === 'striped' ? ns : 100));
+    const [small, large] = [await counters(4, 200), await counters(16, 10)];
+    expect((await onMachines(small, large)).screen().join()).not.toContain('reversed');
+    expect((await onMachines(small, await counters(4, 10))).lead).toContain('reversed on m0');
+  });
+
+  test('suites share their largest thread count, and each has its own speedup', async () => {
+    const labs = new Set(['barriers', 'speedup', 'numa']);
+    const shown = await shownComparison(['laptop', 'desktop'].map((name) => referenceSide(`${name}.simulated`, labs)!));
+    expect(shown.keyRows.find(({ lab }) => lab === 'barriers')?.threads).toMatchObject([{ max: 16 }, { max: 16 }]);
+    const [speedup] = shown.labs.find(({ lab }) => lab === 'speedup')!.findings;
+    expect(speedup.factors.map((factor) => factor?.threads)).toEqual([16, 32]);
+  });
+});
+
+test('an unpinned machine has no value in a pinned row', async () => {
+  const run = async (pin: string) =>
+    concludedFrom(await plannedFor(['ringbuf', '--subjects', 'ring()'], undefined, ['--pin', pin]), (_, { id }) =>
+      id.includes('none') ? 200 : 50,
+    );
+  const shown = await onMachines(await run('none'), await run('cores'));
+  const table = shown.labs[0].tables.find(({ rows }) => rows.some(({ name }) => name === 'same L3'));
+  expect(valuesOf(table, 'same L3', 0).filter(({ text }) => text !== '–')).toEqual([]);
+});
+
+describe('a second run', () => {
+  test('adds no mark and no finding, and keeps the winner', async () => {
+    const run = ringRun({ 'spsc-cached': 20, 'spsc-batch': 5 });
+    const [once, twice] = [await onMachines(run, run), await onMachines([run, slowed(run, 1.08)], run)];
+    expect(twice.screen().join()).not.toContain('~');
+    expect([twice.lead, twice.findings?.rows]).toEqual([once.lead, once.findings?.rows]);
+    expect(twice.table?.conclusion).toBe(once.table?.conclusion ?? 'a winner');
+  });
+
+  test.each([
+    [2, 1.5, 'gain'],
+    [1.5, 0.9, 'gain'],
+    [1, 0.9, 'unclear'],
+    [0.5, 0.4, 'unclear'],
+  ])('of %fx (from %fx) after a clear 2x gives: %s', (estimate, low, direction) => {
+    const first = { estimate: 2, low: 1.8, high: 2.2, margin: 1.05 };
+    expect(directionAcross([first, { ...first, estimate, low, high: estimate ** 2 / low }])).toBe(direction);
+  });
+});
+
+test('only the user’s own machine is to be recorded again', async () => {
+  const [epyc, xeon] = ['epyc-kvm-2c', 'xeon-kvm-2c'].map((name) => reference(name, 'latency'));
+  expect((await shownComparison([epyc, xeon])).markdown()).not.toContain('--runs');
+  const { notices } = await shownComparison([sideOf([epyc.runs[0].record]), xeon]);
+  expect(notices.join()).toMatch(/Record [^.]*EPYC[^.X]*--runs/i);
+});
+
+test('a finding that only an older run states has its factor on the newer one', async () => {
+  const older = referenceSide('epyc-kvm-2c', new Set(['ringbuf']), new Set())!.runs.at(-1)!;
+  const { labs } = await onMachines(cached(20), older.record);
+  const padding = labs[0].findings.find(({ factors }) => factors[1]?.cases[1][0].cell.subject === 'spsc-cached-packed');
+  expect(padding?.factors[0]?.estimate).toBeCloseTo(5);
+});
+
+test('a memory load has one row', async () => {
+  const rowsOf = async (...labs: string[]) => {
+    const sides = ['laptop', 'desktop'].map((name) => referenceSide(`${name}.simulated`, new Set(labs))!);
+    const { keyRows, table } = await shownComparison(sides);
+    return keyRows.filter(({ subject }) => subject === 'pointer-chase').length + (table ? 1 : 0);
+  };
+  expect([await rowsOf('numa'), await rowsOf('numa', 'barriers')]).toEqual([1, 1]);
+});
+
+describe('collect', () => {
+  async function collected(runs: readonly LabResult[]) {
+    const own = runs.map((run, at) => ({
+      ...run,
+      runId: `${at}`,
+      machine: { ...run.machine, id: `${at}`, label: `m${at}` },
+    }));
+    const { machines, groups } = summaryOf(collectionOf(own));
+    const [sentences] = (await collectedFindings(machines, new AbortController().signal)).values();
+    return { sentences, columns: groups.flatMap(({ columns }) => columns) };
+  }
+
+  test('states the findings and the winner that compare states', async () => {
+    const runs = [5, 10, 20, 25, 100].map(cached);
+    const { sentences } = await collected(runs);
+    expect(sentences[0]).toMatch(/1\.0x to 20x.*inconclusive on m4/);
+    expect(sentences.at(-1)).toMatch(/spsc-cached .* 4 of 5/);
+    expect(sentences.at(-1)).toContain((await onMachines(...runs)).table?.conclusion);
+  });
+
+  test('says that a fastest ring withholds items', async () => {
+    const run = ringRun({ 'spsc-adaptive': 5 });
+    expect((await collected([run, run])).sentences.at(-1)).toContain('spsc-adaptive (withholds items)');
+  });
+
+  test('shows a ladder’s core-to-core latency, and ranks none of its steps', async () => {
+    const [{ record }] = reference('xeon-kvm-2c', 'ladder').runs;
+    const { sentences, columns } = await collected([record, record]);
+    const [hop] = record.sections.find(({ id }) => id === 'hop')!.cells;
+    expect(columns.map(({ name }) => name).join()).toContain(record.cells.find(({ id }) => id === hop)?.label);
+    expect(sentences.join()).not.toContain('fastest');
+  });
+});
