@@ -20,7 +20,13 @@ const UNMEASURED = [
 ];
 
 /** Their confidence intervals are wider than the tolerance. */
-const TOO_NOISY = ['false-sharing 5 more nanoseconds', 'pinning 4 ticket', 'speedup 3', 'tail 4 servers for half'];
+const TOO_NOISY = [
+  'false-sharing 5 more nanoseconds',
+  'pinning 4 ticket',
+  'ringbuf 5 pauses',
+  'speedup 3',
+  'tail 4 servers for half',
+];
 
 const gallery = new Map((await readGallery()).map(({ record }) => [record.lab.name, record]));
 

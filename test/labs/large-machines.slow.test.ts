@@ -103,7 +103,7 @@ test('a lab that takes only the number of CPUs keeps its thread counts and their
   const { name, title, question, sections } = named('locks');
   const lab: LabSpec = { name, title, question, sections, threads: (cpus) => [2, 32, 2 * cpus] };
   const { cells } = planOf(lab, epyc, { effort: 'quick' });
-  expect(new Set(cells.map(({ threads }) => threads))).toEqual(new Set([1, 32, 512]));
+  expect(new Set(cells.map(({ threads }) => threads))).toEqual(new Set([1, 2, 32, 512]));
   expect(new Set(cells.filter(({ threads }) => threads === 32).flatMap(({ nodes }) => nodes))).toEqual(new Set([0]));
 });
 

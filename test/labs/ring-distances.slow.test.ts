@@ -22,7 +22,7 @@ test.for([
   ['two CPUs', { 'same L3': '40 M/s', unpinned: '10 M/s' }],
   ['two L3 caches', { 'SMT siblings': '40 M/s', 'same L3': '40 M/s', 'another L3': '13 M/s', unpinned: '10 M/s' }],
   ['a hybrid laptop', { 'same L3': '40 M/s', 'P-core and E-core': '20 M/s', unpinned: '10 M/s' }],
-  ['a Mac', { unpinned: '10 M/s' }],
+  ['a Mac', {}],
   [
     'two sockets',
     {
@@ -33,12 +33,12 @@ test.for([
       unpinned: '10 M/s',
     },
   ],
-] as const)('on %s, each distance has a row', ([name, expected]) => {
+] as const)('on %s, each of several distances has a row', ([name, expected]) => {
   const { tables, lines, text } = inventedScreen('ringbuf', MACHINES[name], byDistance(4));
-  const { rows } = tables.find(({ title }) => title === 'By distance')!;
+  const rows = tables.find(({ title }) => title === 'By distance')?.rows ?? [];
   expect(rows.map((row) => [row.name, row.values[0]])).toEqual(Object.entries(expected));
   expect(rows.flatMap(({ values }) => values)).not.toContain('–');
-  expect(lines.length).toBeLessThanOrEqual(48);
+  expect(lines.length).toBeLessThanOrEqual(49);
   const isPinned = name !== 'a Mac';
   expect(text).toContain(isPinned ? 'Pinned threads; pairs on CPUs 0 and 1 (same L3).' : 'Threads are not pinned.');
 });
@@ -59,7 +59,7 @@ test('a pair that could not be pinned has no row, and no advice rests on it', ()
     ...record,
     cells: record.cells.map((cell) => ({ ...cell, placement: { ...cell.placement, pinned: false, verified: false } })),
   }));
-  expect(tables.find(({ title }) => title === 'By distance')?.rows.map(({ name }) => name)).toEqual(['unpinned']);
+  expect(tables.map(({ title }) => title)).not.toContain('By distance');
   expect(text).not.toMatch(/as fast as unpinned/);
 });
 

@@ -17,7 +17,7 @@ import { copySteps, repeatCommand } from '../../../src/report/page/sources.ts';
 import { readResults } from '../../../src/results/format/read-result.ts';
 import { readResultFile } from '../../../src/results/format/result-file.ts';
 
-const record = await reconcluded(readResults(readResultFile('reports/gallery/xeon-kvm-2c/locks.json.gz')).runs[0]);
+const record = await reconcluded(readResults(readResultFile('test/release/0.12.0/results/locks.json.gz')).runs[0]);
 const [table] = record.overview!.tables;
 const request = record.request!;
 
