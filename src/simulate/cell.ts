@@ -120,13 +120,15 @@ export class SimulatedCell implements MeasuredCell {
     const places = used.flatMap((id) => known.get(id) ?? []);
     const { near, far } = profile.costs.memory;
     const isFifoLock = subject.spec.kind === 'lock' && subject.spec.fairness === 'fifo';
+    // Waiters that can sleep would do so at the gate, which starts a lock convoy.
+    const hasGate = isFifoLock && 'waiting' in subject.spec && subject.spec.waiting === 'spin';
     const protectedWord = scenario.spec.protectedWord?.(params);
     const protectedAt = protectedWord === undefined ? control.at + at.GUARDED : instances[0].at + protectedWord;
     this.#simulation = new Simulation({
       steadyControlAt: scenario.spec.steadyState && control.at,
       // Without a steady state, the spread of the starts may count as part of the job, so only a queue justifies it.
       startsOneByOne: scenario.spec.steadyState || isFifoLock,
-      gateLineAt: isFifoLock ? protectedAt : undefined,
+      gateLineAt: hasGate ? protectedAt : undefined,
       freeLineAt: scenario.spec.rareChecks && control.at + at.GUARDED,
       profile,
       threads: threads.map(({ code, self, slots, own }, rank) => ({

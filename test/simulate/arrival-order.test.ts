@@ -1,6 +1,7 @@
 /** A FIFO lock keeps the order in which its threads arrive, so that order must not depend on their sockets. */
 import { expect, test } from 'vitest';
 import { discover } from '../../src/kernel/registry.ts';
+import { measured } from '../../src/lab/measure/measured.ts';
 import { SimulatedCell } from '../../src/simulate/cell.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { Trace } from '../../src/simulate/trace.ts';
@@ -31,6 +32,20 @@ async function crossingShare(
   const round = turns.sort((a, b) => a.ns - b.ns).slice(-threads - 1);
   return round.slice(1).filter(({ node }, previous) => node !== round[previous].node).length / threads;
 }
+
+test('the start puts a FIFO lock that is mostly free into no convoy of sleepers', async () => {
+  const machine = simulatedMachine('laptop');
+  const subject = registry.ofKind('lock').find(({ spec }) => spec.name === 'mcs-park')!;
+  const tunables = Object.entries(subject.spec.tunables ?? {}).map(([name, tunable]) => [name, tunable.default]);
+  const work = { threads: 16, insideNs: 200, outsideNs: 15_000, longEvery: 0, longUs: 0 };
+  const params = { ...Object.fromEntries(tunables), ...work };
+  const cpus = machine.topology.cpus.map(({ id }) => id);
+  const setup = { subject, scenario: registry.scenario('lock', 'contended'), params, cpus, kernel: null };
+  for (const seed of SEEDS.slice(0, 4)) {
+    const { durationNs, ops } = measured(await new SimulatedCell(setup, machine, seed).trial(1), 0, 0);
+    expect(durationNs / ops).toBeCloseTo(15_200 / 16, -2);
+  }
+});
 
 test.for([
   ['mcs', 'contended', 2, 8],
