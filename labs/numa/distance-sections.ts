@@ -41,7 +41,6 @@ export const DISTANCE_SECTIONS: readonly SectionSpec[] = [
     setup: 'Two threads add to their own shards of a counter, either under one L3 cache or as far apart as possible.',
     scenario: 'add',
     subjects: named(COUNTER.subject),
-    isIndependent: () => true,
     takeaways: [farOverNear(COUNTER)],
   }),
   sectionFor('ring', {
