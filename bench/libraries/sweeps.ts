@@ -5,6 +5,7 @@ import { BATCH, type Messages } from './messages/payloads.ts';
 import { ARGUMENTS, LARGE_ARGUMENTS, MESSAGES, type Sized } from './messages/sized.ts';
 import { type Form, TASKS, type Task } from './tasks.ts';
 import { IN_FLIGHT as WAITING_IN_FLIGHT } from './waiting/length.ts';
+import type { Load } from './waiting/load.ts';
 
 export interface Sweep {
   /** For `--only`. */
@@ -45,6 +46,20 @@ function copies(type: Batches['type'], length: number): Task<Batch> {
   };
 }
 
+const PISCINA = { piscina: 'Piscina', 'piscina-tuned': 'Piscina, tuned' };
+
+function moduleCalls(payload: string, busyMs: number): Task {
+  return {
+    name: `module: ${payload}, ${busyMs} ms of other work`,
+    title: payload,
+    folder: 'waiting',
+    step: WAITING_IN_FLIGHT,
+    input: (count): Load => ({ payload, count, busyMs }),
+    isCorrect: LARGE_ARGUMENTS[payload].matches,
+    forms: [{ title: payload, programs: { 'crosscore-module': '`module().run`', ...PISCINA } }],
+  };
+}
+
 export const SWEEPS: readonly Sweep[] = [
   {
     name: 'copies',
@@ -73,11 +88,17 @@ export const SWEEPS: readonly Sweep[] = [
   {
     name: 'large-arguments',
     title: '16 calls in flight on two threads, with large arguments',
-    tasks: tasksFor(LARGE_ARGUMENTS, 'waiting', WAITING_IN_FLIGHT, {
-      crosscore: '`pool().run`',
-      piscina: 'Piscina',
-      'piscina-tuned': 'Piscina, tuned',
-    }),
+    tasks: tasksFor(LARGE_ARGUMENTS, 'waiting', WAITING_IN_FLIGHT, { crosscore: '`pool().run`', ...PISCINA }),
+  },
+  {
+    name: 'module-arguments',
+    title: '16 calls in flight on two threads, through `module()`',
+    tasks: ['30 rows with dates', '100 rows', '1,000 rows'].map((payload) => moduleCalls(payload, 0)),
+  },
+  {
+    name: 'busy-route',
+    title: '16 calls in flight on two threads, beside 10 ms of other work in each turn of the event loop',
+    tasks: [moduleCalls('300 rows', 10)],
   },
 ];
 

@@ -77,6 +77,20 @@ const users = (length: number): Sized<unknown[]> =>
     (a, b) => a.length === b.length,
   );
 
+const orders = (length: number): Sized<unknown[]> =>
+  cycling<unknown[]>(
+    (nth) =>
+      Array.from({ length }, (_, id) => ({
+        id,
+        email: `user${id}@example.org`,
+        total: nth + 1.25 * id,
+        isPaid: id % 3 > 0,
+        created: new Date(Date.UTC(2024, nth, id)),
+        address: { city: 'Leeds', postcode: `LS${id}` },
+      })),
+    (a, b) => a.length === b.length,
+  );
+
 /** The reply to such a message is its length. */
 function answeredByLength({ make }: Sized<ArrayLike<unknown>>): Sized {
   return { make, matches: (length, index) => length === make(index).length };
@@ -84,7 +98,9 @@ function answeredByLength({ make }: Sized<ArrayLike<unknown>>): Sized {
 
 export const LARGE_ARGUMENTS: Readonly<Record<string, Sized>> = {
   '20 rows': answeredByLength(users(20)),
+  '30 rows with dates': answeredByLength(orders(30)),
   '100 rows': answeredByLength(users(100)),
+  '300 rows': answeredByLength(users(300)),
   '1,000 rows': answeredByLength(users(1000)),
   'a string, 64 KiB': answeredByLength(text(65_536)),
   'bytes, 1 MiB': answeredByLength(bytes(2 ** 20)),

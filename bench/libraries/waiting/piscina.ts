@@ -1,12 +1,9 @@
 import { Piscina } from 'piscina';
-import { callAll } from '../calls/in-flight.ts';
-import type { Messages } from '../messages/payloads.ts';
-import { LARGE_ARGUMENTS } from '../messages/sized.ts';
-import { IN_FLIGHT, LENGTH, THREADS } from './length.ts';
+import { LENGTH, THREADS } from './length.ts';
+import { applyLoad, type Load } from './load.ts';
 
-export default async function ask({ payload, count }: Messages, take: (result: unknown) => void): Promise<void> {
-  const { make } = LARGE_ARGUMENTS[payload];
+export default async function ask(load: Load, take: (result: unknown) => void): Promise<void> {
   const pool = new Piscina({ filename: LENGTH, minThreads: THREADS, maxThreads: THREADS });
-  await callAll(count, (index) => pool.run(make(index)), take, IN_FLIGHT);
+  await applyLoad(load, (argument) => pool.run(argument), take);
   await pool.destroy();
 }
