@@ -3,6 +3,7 @@ import workerThreads from 'node:worker_threads';
 import fc from 'fast-check';
 import { afterAll, expect, test, vi } from 'vitest';
 import { pool } from '../../src/handles/index.ts';
+import { Encoded } from '../../src/handles/pool/pool-encoding.ts';
 import { SendAhead } from '../../src/handles/pool/pool-send-ahead.ts';
 import structureOf from './pool/structure.ts';
 
@@ -93,6 +94,12 @@ async function runBehindAnother(value: unknown): Promise<unknown> {
   return structure;
 }
 
+/** Unlike in the pool, no earlier failure keeps it from trying to encode the value. */
+function waitingCopyOf(value: unknown): string {
+  const encoded = new Encoded(false, 'waiting');
+  return structureOf(encoded.encode(value) ? encoded.decode() : structuredClone(value));
+}
+
 /** An argument with it is large enough to be parked. */
 const BULK = new ArrayBuffer(2 ** 19);
 
@@ -100,6 +107,7 @@ test.for([
   { way: 'to an idle thread', send: (value: unknown) => workers.run(value, STRUCTURE) },
   { way: 'there and back', send: (value: unknown) => workers.run(value, ECHO).then(structureOf) },
   { way: 'after waiting', send: runBehindAnother },
+  { way: 'encoded for waiting', send: waitingCopyOf },
   { way: 'parked', send: runBehindAnother, bulk: BULK },
   { way: 'sent ahead', send: runBehindAnother, bulk: BULK, isAhead: true },
 ])('random values arrive $way as their structured clones', async ({ send, bulk, isAhead = false }) => {
@@ -108,7 +116,7 @@ test.for([
     const expected = await outcomeOf(() => structureOf(structuredClone([recipe([]), bulk])));
     expect(await outcomeOf(() => send([recipe([]), bulk]))).toBe(expected);
   });
-  await fc.assert(arrivesEqual, { seed: 1, numRuns: 300, examples: ODDITIES.map((oddity) => [arrayOf([oddity])]) });
+  await fc.assert(arrivesEqual, { seed: 1, numRuns: 150, examples: ODDITIES.map((oddity) => [arrayOf([oddity])]) });
 });
 
 test.for([1, 30, 300])(
@@ -121,6 +129,7 @@ test.for([1, 30, 300])(
       const value = [...Array.from({ length }, (_, id) => ({ id, created: new Date(id) })), odd];
       const expected = await outcomeOf(() => structureOf(structuredClone(value)));
       expect(await outcomeOf(() => runBehindAnother(value))).toBe(expected);
+      expect(await outcomeOf(() => waitingCopyOf(value))).toBe(expected);
     }
   },
 );

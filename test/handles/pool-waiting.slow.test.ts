@@ -56,6 +56,13 @@ test('the size of an argument decides how it waits, wherever its bulk is', () =>
   expect(formOf(rows(200), 100_000)).toBe(Posted);
 });
 
+test('after a futile attempt, a function is spared encoding dates for some calls', () => {
+  const target = { keepsBuffers: false };
+  const values = [[new Date(), new Map()], ...Array(20).fill([new Date()])];
+  const copies = values.map((value) => copyToWait(parcelOf(value, target) as Posted, target, 1));
+  expect(copies.findIndex((copy) => copy instanceof Encoded)).toBe(17);
+});
+
 test.for([20, 100, 1000])('%i rows are read at the call, and not deserialized by the caller', async (count) => {
   const { calls } = busyPool();
   using clone = vi.spyOn(globalThis, 'structuredClone');

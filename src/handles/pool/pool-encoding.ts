@@ -68,6 +68,9 @@ const BuiltInDate = Date;
 const float = new Float64Array(1);
 const floatWords = new Int32Array(float.buffer);
 
+/** Why `encode` has failed, if it may succeed with the limits for a call that waits. */
+export type Obstacle = 'size' | 'date';
+
 /** All lists are in depth-first order. */
 export class Encoded {
   readonly keepsBuffers: boolean;
@@ -79,8 +82,7 @@ export class Encoded {
   isWide = false;
   /** The bytes of all its typed arrays, as Latin-1: a string is allocated in a tenth of an ArrayBuffer's time. */
   binary = '';
-  /** Whether `encode` has failed only at a limit that the argument of a waiting call may pass. */
-  mayFitIfWaiting = false;
+  obstacle: Obstacle | undefined;
   #hasDates = false;
   #keyBytes = 0;
   /** Shared keys count toward the limits each time, because those also bound the time to read the fields. */
@@ -146,7 +148,7 @@ export class Encoded {
 
   #fits(words: number): boolean {
     if (words <= this.#maxWords) return true;
-    this.mayFitIfWaiting = words <= MAX_WAITING_WORDS;
+    if (words <= MAX_WAITING_WORDS) this.obstacle = 'size';
     return false;
   }
 
@@ -172,7 +174,7 @@ export class Encoded {
 
   #addDate(date: Date): boolean {
     if (!this.#allowsDates) {
-      this.mayFitIfWaiting = true;
+      this.obstacle = 'date';
       return false;
     }
     this.#hasDates = true;

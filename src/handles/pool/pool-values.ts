@@ -2,7 +2,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, type Transferable } from 'node:worker_threads';
 import { attachMemory, cloneOmitting, type SharedMemory, unwrapMemory } from '../../memory/shared-memory.ts';
 import { buffersIn } from './pool-buffers.ts';
-import { Encoded } from './pool-encoding.ts';
+import { Encoded, type Obstacle } from './pool-encoding.ts';
 import { takeTransfer } from './transfer.ts';
 
 export type Parcel = number | Encoded | Posted;
@@ -11,8 +11,8 @@ export type Parcel = number | Encoded | Posted;
 export class Posted {
   readonly value: unknown;
   readonly transfer: readonly Transferable[];
-  /** Whether encoding it is worth another attempt, with the limits for a call that waits. */
-  mayFitInRing = false;
+  /** It is set if encoding the value is worth another attempt, should its call wait. */
+  obstacle: Obstacle | undefined;
   #buffers: readonly Uint8Array[] | 'all';
 
   constructor(value: unknown, transfer: readonly Transferable[] = [], buffers: readonly Uint8Array[] | 'all' = []) {
@@ -102,7 +102,7 @@ export function parcelOf(value: unknown, target: Encoding): Parcel {
   const encoded = new Encoded(target.keepsBuffers);
   if (encoded.encode(value)) return encoded;
   const posted = postedFor(target, value);
-  posted.mayFitInRing = encoded.mayFitIfWaiting;
+  posted.obstacle = encoded.obstacle;
   return posted;
 }
 

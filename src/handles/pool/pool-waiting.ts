@@ -11,6 +11,10 @@ const PARKING_NS = 150_000;
 const OPEN_PORT_NS = 50;
 /** A deeper value may be a long chain, which only a pool's thread has enough stack to deserialize. */
 const MAX_UNPARKED_DEPTH = 16;
+/** A function's arguments are mostly alike. After one with dates could not be encoded, so many more are not tried. */
+const SKIPS_AFTER_FAILURE = 16;
+
+const skipsLeft = /* @__PURE__ */ new WeakMap<Encoding, number>();
 
 /**
  * The cheapest copy of the argument of a call that has to wait.
@@ -19,10 +23,8 @@ const MAX_UNPARKED_DEPTH = 16;
  */
 export function copyToWait(argument: Posted, target: Encoding, pendingCalls: number): Encoded | Posted {
   const { value, transfer } = argument;
-  if (argument.mayFitInRing) {
-    const encoded = new Encoded(target.keepsBuffers, 'waiting');
-    if (encoded.encode(value)) return encoded;
-  }
+  const encoded = tryEncoding(argument, target);
+  if (encoded) return encoded;
   const parkingNs = PARKING_NS + OPEN_PORT_NS * pendingCalls;
   const { costNs, depth } = estimateClone(parkingNs, value, transfer);
   if (costNs <= parkingNs) return argument.snapshot();
@@ -31,4 +33,17 @@ export function copyToWait(argument: Posted, target: Encoding, pendingCalls: num
   // What the caller has transferred cannot be kept for a second thread.
   if (transfer.length === 0 && depth <= MAX_UNPARKED_DEPTH) parked.parkingMs = nowMs() - startMs;
   return parked;
+}
+
+function tryEncoding({ value, obstacle }: Posted, target: Encoding): Encoded | undefined {
+  if (obstacle === undefined) return undefined;
+  const skips = skipsLeft.get(target) ?? 0;
+  if (obstacle === 'date' && skips > 0) {
+    skipsLeft.set(target, skips - 1);
+    return undefined;
+  }
+  const encoded = new Encoded(target.keepsBuffers, 'waiting');
+  if (encoded.encode(value)) return encoded;
+  if (obstacle === 'date') skipsLeft.set(target, SKIPS_AFTER_FAILURE);
+  return undefined;
 }
