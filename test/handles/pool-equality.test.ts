@@ -1,10 +1,8 @@
 /** However an argument travels, it arrives as `structuredClone` would copy it. */
 import workerThreads from 'node:worker_threads';
 import fc from 'fast-check';
-import { afterAll, expect, test, vi } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { pool } from '../../src/handles/index.ts';
-import { Encoded } from '../../src/handles/pool/pool-encoding.ts';
-import { SendAhead } from '../../src/handles/pool/pool-send-ahead.ts';
 import structureOf from './pool/structure.ts';
 
 const STRUCTURE = new URL('pool/structure.ts', import.meta.url);
@@ -94,12 +92,6 @@ async function runBehindAnother(value: unknown): Promise<unknown> {
   return structure;
 }
 
-/** Unlike in the pool, no earlier failure keeps it from trying to encode the value. */
-function waitingCopyOf(value: unknown): string {
-  const encoded = new Encoded(false, 'waiting');
-  return structureOf(encoded.encode(value) ? encoded.decode() : structuredClone(value));
-}
-
 /** An argument with it is large enough to be parked. */
 const BULK = new ArrayBuffer(2 ** 19);
 
@@ -107,11 +99,8 @@ test.for([
   { way: 'to an idle thread', send: (value: unknown) => workers.run(value, STRUCTURE) },
   { way: 'there and back', send: (value: unknown) => workers.run(value, ECHO).then(structureOf) },
   { way: 'after waiting', send: runBehindAnother },
-  { way: 'encoded for waiting', send: waitingCopyOf },
   { way: 'parked', send: runBehindAnother, bulk: BULK },
-  { way: 'sent ahead', send: runBehindAnother, bulk: BULK, isAhead: true },
-])('random values arrive $way as their structured clones', async ({ send, bulk, isAhead = false }) => {
-  using _ahead = vi.spyOn(SendAhead.prototype, 'allows').mockReturnValue(isAhead);
+])('random values arrive $way as their structured clones', async ({ send, bulk }) => {
   const arrivesEqual = fc.asyncProperty(tables, async (recipe) => {
     const expected = await outcomeOf(() => structureOf(structuredClone([recipe([]), bulk])));
     expect(await outcomeOf(() => send([recipe([]), bulk]))).toBe(expected);
@@ -129,7 +118,6 @@ test.for([1, 30, 300])(
       const value = [...Array.from({ length }, (_, id) => ({ id, created: new Date(id) })), odd];
       const expected = await outcomeOf(() => structureOf(structuredClone(value)));
       expect(await outcomeOf(() => runBehindAnother(value))).toBe(expected);
-      expect(await outcomeOf(() => waitingCopyOf(value))).toBe(expected);
     }
   },
 );

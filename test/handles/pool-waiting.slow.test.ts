@@ -1,13 +1,11 @@
 /** The arguments of calls that wait for a thread. */
 import { createHook } from 'node:async_hooks';
 import { once } from 'node:events';
-import { performance } from 'node:perf_hooks';
 import { MessageChannel } from 'node:worker_threads';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { channel, open, pool, transfer } from '../../src/handles/index.ts';
 import { Encoded } from '../../src/handles/pool/pool-encoding.ts';
 import { ValuePort } from '../../src/handles/pool/pool-port.ts';
-import { SendAhead } from '../../src/handles/pool/pool-send-ahead.ts';
 import { Parked, Posted, parcelOf } from '../../src/handles/pool/pool-values.ts';
 import { copyToWait } from '../../src/handles/pool/pool-waiting.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
@@ -43,10 +41,9 @@ test('the size of an argument decides how it waits, wherever its bulk is', () =>
   ];
   for (const value of large) expect([formOf(value), formOf({ nested: [1, value] })]).toEqual([Parked, Parked]);
   expect([formOf(rows(20)), formOf({ rows: rows(100) })]).toEqual([Encoded, Encoded]);
-  expect(formOf(rows(30).map((row) => ({ ...row, created: new Date() })))).toBe(Encoded);
   const moved = megabyte();
   const cheap = [
-    new Map(),
+    new Date(),
     { id: 1, output: channel() },
     channel(),
     new Uint8Array(new SharedArrayBuffer(2 ** 20)),
@@ -54,13 +51,6 @@ test('the size of an argument decides how it waits, wherever its bulk is', () =>
   ];
   for (const value of cheap) expect(formOf(value)).toBe(Posted);
   expect(formOf(rows(200), 100_000)).toBe(Posted);
-});
-
-test('after a futile attempt, a function is spared encoding dates for some calls', () => {
-  const target = { keepsBuffers: false };
-  const values = [[new Date(), new Map()], ...Array(20).fill([new Date()])];
-  const copies = values.map((value) => copyToWait(parcelOf(value, target) as Posted, target, 1));
-  expect(copies.findIndex((copy) => copy instanceof Encoded)).toBe(17);
 });
 
 test.for([20, 100, 1000])('%i rows are read at the call, and not deserialized by the caller', async (count) => {
@@ -154,49 +144,7 @@ test('calls that are aborted, cannot be cloned or are terminated leave no port o
   await expect.poll(() => ports.size, { timeout: TIMEOUT_MS / 2 }).toBe(0);
 });
 
-test('large calls go ahead to a busy thread once other work makes the turns of the event loop long', async () => {
-  const { calls } = busyPool();
-  using unpark = vi.spyOn(Parked.prototype, 'unpark');
-  const results = Array.from({ length: 12 }, () => calls.run('default', rows(300)));
-  // The pool subtracts the idle time from the elapsed time, so each of its samples seems to have a minute of other work.
-  let idleTime = 0;
-  using _clock = vi.spyOn(performance, 'nodeTiming', 'get').mockImplementation(() => {
-    idleTime -= 60_000;
-    return { idleTime } as typeof performance.nodeTiming;
-  });
-  expect(await Promise.all(results)).toEqual(Array(12).fill(rows(300)));
-  expect(unpark).toHaveBeenCalled();
-});
-
-test('a call that was sent ahead moves to an idle thread, with its shared objects and Buffers', async () => {
-  using _ahead = vi.spyOn(SendAhead.prototype, 'allows').mockReturnValue(true);
-  using unpark = vi.spyOn(Parked.prototype, 'unpark');
-  const workers = pool({ threads: 2 });
-  onTestFinished(() => workers.close({ force: true }));
-  workers.run(0, 'data:text/javascript,export default () => new Promise(() => {})').catch(() => {});
-  const calls = workers.module<typeof Calls>(new URL('pool/calls.ts', import.meta.url));
-  const argument = { queue: channel(), bytes: Buffer.alloc(3, 7), rows: rows(300) };
-  const results = Array.from({ length: 12 }, () => calls.run('default', argument) as Promise<typeof argument>);
-  expect(unpark).toHaveBeenCalledTimes(2);
-  for (const result of await Promise.all(results)) {
-    expect([result.bytes, result.rows]).toStrictEqual([argument.bytes, argument.rows]);
-    expect(result.queue.memory?.memory).toBeInstanceOf(WebAssembly.Memory);
-  }
-});
-
-test('a long chain and a transferred value stay parked', async () => {
-  using _ahead = vi.spyOn(SendAhead.prototype, 'allows').mockReturnValue(true);
-  using unpark = vi.spyOn(Parked.prototype, 'unpark');
-  const { calls } = busyPool();
-  const chain = rows(1000).reduce((next, row) => ({ ...row, next }), {});
-  const moved = new ArrayBuffer(8);
-  const values = [chain, transfer({ moved, rows: rows(1000) }, [moved])];
-  await Promise.all(values.map((value) => calls.run('default', value)));
-  expect(unpark).not.toHaveBeenCalled();
-});
-
-test.for([false, true])('a large argument survives a thread that never starts it (sent ahead: %s)', async (isAhead) => {
-  using _ahead = vi.spyOn(SendAhead.prototype, 'allows').mockReturnValue(isAhead);
+test('a large argument moves to another thread if its own ends before starting the call', async () => {
   const { workers, calls } = busyPool();
   using _warning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   const gate = new Int32Array(new SharedArrayBuffer(4));

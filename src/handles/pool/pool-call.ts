@@ -30,8 +30,6 @@ export class Call implements Task {
   isOver = false;
   /** Its place in the pool's queue, while it has one. */
   entry: Entry<Call> | undefined;
-  /** See `Parked.parkingMs`. The call keeps it after `unpark`. */
-  parkingMs: number | undefined;
   readonly #listener: CallListener;
   readonly #unsubscribe: (() => void) | undefined;
   #argument: Parcel;
@@ -65,26 +63,12 @@ export class Call implements Task {
     if (!this.#isBorrowed) return false;
     try {
       this.#argument = copyToWait(this.#argument as Posted, this.target, pendingCalls);
-      if (this.#argument instanceof Parked) this.parkingMs = this.#argument.parkingMs;
       this.#isBorrowed = false;
       if (this.isOver) this.#closePort(); // A getter of the argument has aborted the call.
     } catch (cause) {
       this.failToSend(cause);
     }
     return true;
-  }
-
-  get canUnpark(): boolean {
-    return this.#argument instanceof Parked && this.parkingMs !== undefined;
-  }
-
-  /** Makes the call movable, or rejects it if its argument cannot be deserialized. */
-  unpark(): void {
-    try {
-      this.#argument = (this.#argument as Parked).unpark();
-    } catch (cause) {
-      this.failToSend(cause);
-    }
   }
 
   recover(takePort: () => MessagePort | undefined): boolean {

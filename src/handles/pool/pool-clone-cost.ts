@@ -14,21 +14,9 @@ const MAX_SEARCHED = 8;
 const SAMPLES = 3;
 const MAX_CHEAP_CHARACTERS = 4096;
 
-export interface CloneCost {
-  readonly costNs: number;
-  /** The levels of nesting that the search has entered. */
-  readonly depth: number;
-}
-
-const NEGLIGIBLE: CloneCost = { costNs: 0, depth: 1 };
-
-/**
- * Searches breadth-first, and stops once the cost exceeds `maxNs`.
- *
- * @param moved - the transfer list, whose buffers are not copied.
- */
-export function estimateClone(maxNs: number, value: unknown, moved: readonly unknown[]): CloneCost {
-  return hasOnlyCheapFields(value) ? NEGLIGIBLE : search(maxNs, value, moved);
+/** @param moved - the transfer list, whose buffers are not copied. */
+export function isCloneSlowerThan(maxNs: number, value: unknown, moved: readonly unknown[]): boolean {
+  return !hasOnlyCheapFields(value) && searchExceeds(maxNs, value, moved);
 }
 
 /** This spares the most common arguments, such as `{ id, lock }`, a search that would add a fifth to their call's time. */
@@ -50,7 +38,7 @@ function isCheap(part: unknown): boolean {
   );
 }
 
-function search(maxNs: number, value: unknown, moved: readonly unknown[]): CloneCost {
+function searchExceeds(maxNs: number, value: unknown, moved: readonly unknown[]): boolean {
   /** The objects found so far, with the number of objects that each stands for. */
   const weights = new Map<object, number>();
   let costNs = 0;
@@ -84,15 +72,8 @@ function search(maxNs: number, value: unknown, moved: readonly unknown[]): Clone
   }
 
   add(value, 1);
-  let depth = 0;
-  let visited = 0;
-  let levelEnd = 0;
   // A Map's iterator also yields what is added meanwhile.
   for (const [object, weight] of weights) {
-    if (visited++ === levelEnd) {
-      depth++;
-      levelEnd = weights.size;
-    }
     costNs += weight * OBJECT_NS;
     if (costNs > maxNs) break;
     if (ArrayBuffer.isView(object)) add(bufferOf(object), weight);
@@ -105,7 +86,7 @@ function search(maxNs: number, value: unknown, moved: readonly unknown[]): Clone
     else if (types.isSet(object)) addEntries(object, Set.prototype, weight);
     else addFields(object, weight);
   }
-  return { costNs, depth };
+  return costNs > maxNs;
 }
 
 function samplesOf(length: number): number {

@@ -90,10 +90,10 @@ export class ValuePort {
 
   /** If the value cannot be cloned, it throws, and `void` arrives. */
   post(posted: Posted): void {
+    const { value, transfer, buffers } = posted;
     const memories: SharedMemory[] = [];
+    const envelope: Envelope = [value, buffers, memories, posted instanceof Parked];
     try {
-      const { value, transfer, buffers } = posted;
-      const envelope: Envelope = [value, buffers, memories, posted instanceof Parked];
       cloneOmitting(this.#isLent, memories, () => this.#port.postMessage(envelope, transfer as Transferable[]));
     } catch (error) {
       this.#port.postMessage([] satisfies Envelope);
@@ -164,12 +164,15 @@ export class ValuePort {
   }
 }
 
-function unpark(parked: Parked): Arrival {
+function unpark({ value: [port, memories] }: Parked): Arrival {
   try {
-    const { value, buffers } = parked.unpark();
+    const [value, buffers, omitted] = receiveMessageOnPort(port)!.message as Exclude<Envelope, []>;
     restoreBuffers(buffers);
+    for (const [at, shared] of omitted.entries()) attachMemory(shared, unwrapMemory(memories[at]));
     return { value };
   } catch (error) {
     return { error };
+  } finally {
+    port.close();
   }
 }

@@ -1,8 +1,8 @@
 /** The forms in which a value travels between a pool and its threads. Small ones lie in a ring; all others are posted. */
-import { MessageChannel, type MessagePort, receiveMessageOnPort, type Transferable } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, type Transferable } from 'node:worker_threads';
 import { attachMemory, cloneOmitting, type SharedMemory, unwrapMemory } from '../../memory/shared-memory.ts';
 import { buffersIn } from './pool-buffers.ts';
-import { Encoded, type Obstacle } from './pool-encoding.ts';
+import { Encoded, MAX_WAITING_WORDS } from './pool-encoding.ts';
 import { takeTransfer } from './transfer.ts';
 
 export type Parcel = number | Encoded | Posted;
@@ -11,20 +11,15 @@ export type Parcel = number | Encoded | Posted;
 export class Posted {
   readonly value: unknown;
   readonly transfer: readonly Transferable[];
-  /** It is set if encoding the value is worth another attempt, should its call wait. */
-  obstacle: Obstacle | undefined;
-  #buffers: readonly Uint8Array[] | 'all';
+  /** The Buffers in the value that are to arrive as Buffers. */
+  readonly buffers: readonly Uint8Array[];
+  /** Whether encoding it is worth another attempt, with the limit for a call that waits. */
+  mayFitInRing = false;
 
-  constructor(value: unknown, transfer: readonly Transferable[] = [], buffers: readonly Uint8Array[] | 'all' = []) {
+  constructor(value: unknown, transfer: readonly Transferable[] = [], buffers: readonly Uint8Array[] = []) {
     this.value = value;
     this.transfer = transfer;
-    this.#buffers = buffers;
-  }
-
-  /** The Buffers in the value that are to arrive as Buffers. A value that is encoded after all needs no search for them. */
-  get buffers(): readonly Uint8Array[] {
-    if (this.#buffers === 'all') this.#buffers = buffersIn(this.value);
-    return this.#buffers;
+    this.buffers = buffers;
   }
 
   /** The value as it is now, whatever its owner does with it later. */
@@ -43,8 +38,6 @@ export class Posted {
 export class Parked extends Posted {
   /** The value's memories travel beside the port, where a link can leave out those that it has lent. */
   declare readonly value: readonly [port: MessagePort, memories: readonly SharedMemory[]];
-  /** How long parking took. It is set only if the pool may unpark the value, to send its call ahead. */
-  parkingMs: number | undefined;
 
   constructor(port: MessagePort, memories: readonly SharedMemory[]) {
     super([port, memories], [port]);
@@ -66,18 +59,6 @@ export class Parked extends Posted {
     return this.value[0];
   }
 
-  /** Takes the value out of its port, and closes that. Throws if the value cannot be deserialized. */
-  unpark(): Posted {
-    const [port, memories] = this.value;
-    try {
-      const [value, buffers, omitted]: [unknown, Uint8Array[], SharedMemory[]] = receiveMessageOnPort(port)!.message;
-      for (const [at, shared] of omitted.entries()) attachMemory(shared, unwrapMemory(memories[at]));
-      return new Posted(value, [], buffers);
-    } finally {
-      port.close();
-    }
-  }
-
   /** The same value, after a thread has handed its port back. */
   withPort(port: MessagePort): Parked {
     return new Parked(port, this.value[1]);
@@ -92,7 +73,7 @@ export interface Encoding {
 
 /** An argument, a result or a chunk of `target`. */
 export function postedFor(target: Encoding, value: unknown, transfer?: readonly Transferable[]): Posted {
-  return new Posted(value, transfer, target.keepsBuffers ? 'all' : undefined);
+  return new Posted(value, transfer, target.keepsBuffers ? buffersIn(value) : undefined);
 }
 
 export function parcelOf(value: unknown, target: Encoding): Parcel {
@@ -102,7 +83,7 @@ export function parcelOf(value: unknown, target: Encoding): Parcel {
   const encoded = new Encoded(target.keepsBuffers);
   if (encoded.encode(value)) return encoded;
   const posted = postedFor(target, value);
-  posted.obstacle = encoded.obstacle;
+  posted.mayFitInRing = encoded.wordsNeeded !== undefined && encoded.wordsNeeded <= MAX_WAITING_WORDS;
   return posted;
 }
 
