@@ -78,6 +78,11 @@ describe.for([true, false])('a worker, with requireClose: %s', (requireClose) =>
     ['a stream that a listener creates', "process.on('exit', () => { fill(create()); close(); })", 1000],
     ['a stream that a listener ends', "process.on('exit', () => stream.end(next())); process.exit()", 1],
     [
+      'a listener that is prepended during a backlog, and exits',
+      `fill(); process.prependListener('exit', () => process.exit()); stream.end(); process.exit()`,
+      1000,
+    ],
+    [
       'a listener that is prepended between two backlogs, and exits',
       `stream.cork(); stream.write(next()); stream.uncork();
       process.prependListener('exit', () => process.exit()); fill(); stream.end(); process.exit()`,

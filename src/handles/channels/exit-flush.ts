@@ -1,6 +1,7 @@
 /** Sends what write streams still hold when their thread exits. It blocks, because the event loop will not turn again. */
 import { isExiting } from '../threads/exit.ts';
 import { nowMs, perThread } from '../threads/host.ts';
+import { intercept } from '../threads/intercept.ts';
 import type { Batch, Sink } from './channel-sink.ts';
 
 /** How long stuck receivers may delay a thread's exit in all. */
@@ -15,6 +16,7 @@ const state = /* @__PURE__ */ perThread('exit-flush', () => ({
   /** Only streams that hold chunks are here, so all others can be collected. */
   holders: new Set<() => Backlog>(),
   stallLeftMs: MAX_STALL_MS,
+  hasWrappedEmit: false,
 }));
 
 /** The unsent records of one stream. */
@@ -68,6 +70,13 @@ export function flushAtExit(takeBacklog: () => Backlog): void {
   // The listener moves ahead of those that the program has prepended since.
   process.removeListener('exit', flushIfExiting);
   process.prependListener('exit', flushIfExiting);
+  if (state.hasWrappedEmit) return;
+  state.hasWrappedEmit = true;
+  // Only a wrapper precedes a listener that is prepended later. If another package removes it, our listener still flushes.
+  intercept(process, 'emit', (emit, [event]) => {
+    if (event === 'exit') flushIfExiting();
+    return emit();
+  });
 }
 
 export function cancelFlushAtExit(takeBacklog: () => Backlog): void {

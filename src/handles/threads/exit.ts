@@ -1,7 +1,7 @@
 /**
  * What the library does when this thread exits: among and after the program's `exit` listeners.
  *
- * No method of `process` is wrapped before the exit has begun. Packages such as signal-exit restore their own copies of them,
+ * These hooks wrap no method of `process` before the exit has begun. Packages such as signal-exit restore their own copies of them,
  * which would remove the wrapper. If a worker's hooks do not run, its parent cleans up, as after `terminate()`.
  */
 import { perThread } from './host.ts';
