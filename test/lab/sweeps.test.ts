@@ -133,10 +133,11 @@ describe('the effect of a parameter', () => {
   });
 
   test('is given for each of two parameters', async () => {
+    // Here more work is faster, because the opposite would not be stated.
     const command = 'locks --subjects tas --param insideNs=0,1us --param outsideNs=0,3us';
-    const record = await run(command, (_, { insideNs, outsideNs }) => 1000 + insideNs + outsideNs);
+    const record = await run(command, (_, { insideNs, outsideNs }) => (insideNs ? 1 : 2) * (outsideNs ? 5000 : 20_000));
     const [inside, outside] = sentences(record).flatMap((sentence) => facts(record, sentence));
-    expect([inside, outside]).toEqual(['tas 2.0x 0 1 0', 'tas 4.0x 0 3 0']);
+    expect([inside, outside]).toEqual(['tas 2.0x 1 0 3', 'tas 4.0x 3 0 1']);
   });
 });
 

@@ -99,8 +99,8 @@ describe('a large difference without a verdict has its factor and interval', () 
   });
 
   test('in a sweep, between rows and between values', async () => {
-    const record = await experiment('locks --subjects tas,mcs --param insideNs=1,2'.split(' '), (name, { params }) =>
-      name === 'tas' && params.insideNs === 1 ? noisy(100) : 200,
+    const record = await experiment('locks --subjects tas,mcs --param dataLines=1,2'.split(' '), (name, { params }) =>
+      name === 'tas' && params.dataLines === 1 ? noisy(100) : 200,
     );
     expect(sentences(record).map(factors)).toEqual([TWOFOLD, [], TWOFOLD]);
   });

@@ -54,7 +54,7 @@ test('a handoff is not passed off as a bare transfer of a cache line', () => {
 });
 
 test('a map of winners says what a tie is', async () => {
-  expect((await view('locks', 'map', 'winner-map')).sentence).toContain('within 25 % of the winner');
+  expect((await view('locks', 'map', 'winner-map')).table?.head[0]).toContain('within 25 % of the fastest');
 });
 
 test('a legend omits a subject that the page never names', () => {

@@ -1,7 +1,7 @@
 import { usualPin } from '../../machine/placement/pin.ts';
 import type { Topology } from '../../machine/types.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import type { CellRun } from './run.ts';
+import type { CellRun } from './visit.ts';
 
 type PinnedRun = Pick<CellRun, 'cell' | 'reports' | 'trials'>;
 

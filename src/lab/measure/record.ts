@@ -19,8 +19,8 @@ import { binaryOf } from './compile-plan.ts';
 import { type MeasuredTrial, p99Of } from './measured.ts';
 import { countOutcomes } from './outcomes.ts';
 import { whyUnverified } from './pin-warnings.ts';
-import type { CellRun } from './run.ts';
 import type { PairCosts } from './tour.ts';
+import type { CellRun } from './visit.ts';
 
 /** The cells, sections and subjects of a finished or interrupted run. Cells without a trial and without an error are left out. */
 export function recordCells(

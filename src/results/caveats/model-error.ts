@@ -33,7 +33,7 @@ export const MODEL_ERRORS = {
   },
 } as const satisfies Record<string, ModelError>;
 
-/** The lead that counts as a win. It exceeds the typical error of times, or for `distance` that of published ratios across sockets. */
+/** The lead that counts as a win. It exceeds the typical error of times. `distance` is the rounded error of far over near. */
 export const MODEL_MARGIN = { usual: 1.6, rings: 2.9, distance: 1.3 } as const;
 
 export function modelMargin({ kind }: Cell): number {

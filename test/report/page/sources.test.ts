@@ -52,7 +52,8 @@ test('a section with the user’s values is repeated under its declared id', () 
 test('the copy is of the row that a finding is about, and never replaces a measured copy', () => {
   const [copy, , run] = copySteps(record, table, table.sections!);
   expect(copy).toBe('cp src/locks/ttas-backoff.ts my-ttas-backoff.ts');
-  const flags = '--section contended --backend wasm --also my-ttas-backoff.ts --subjects ttas-backoff,my-ttas-backoff';
+  const flags =
+    '--quick --budget 5 --section contended --backend wasm --also my-ttas-backoff.ts --subjects ttas-backoff,my-ttas-backoff';
   expect(run).toBe(commandLine('lab:locks', flags));
 
   const choice = { ...request.choice, mine: ['my-ttas-backoff'] };
