@@ -32,7 +32,7 @@ export interface ComparedFinding {
 }
 
 /** The most important exception comes first. */
-const EXCEPTIONS = ['reversed', 'below 1x at another thread count', 'inconclusive', 'not measured'] as const;
+const EXCEPTIONS = ['reversed', 'unconfirmed with a different thread count', 'inconclusive', 'not measured'] as const;
 
 const MAX_NAMED_MACHINES = 3;
 
@@ -43,7 +43,7 @@ function exceptionOn({ factors }: ComparedFinding, side: number): (typeof EXCEPT
   if (factor.direction !== 'loss') return factor.direction === 'gain' ? undefined : 'inconclusive';
   const alike = factors.filter((other) => other === undefined || other.threads === factor.threads);
   const isReversed = alike.length === factors.length || alike.some((other) => other?.direction === 'gain');
-  return isReversed ? 'reversed' : 'below 1x at another thread count';
+  return isReversed ? 'reversed' : 'unconfirmed with a different thread count';
 }
 
 export function findingsTable(findings: readonly ComparedFinding[], comparison: LabComparison): MachineTable {

@@ -43,7 +43,10 @@ export function matchSides(sides: readonly Side[], isOneMachine: boolean): Match
         return isOneMachine ? onSameMachine(entry, own, other) : onOtherMachine(entry, own, other);
       });
       for (const one of found) if (one) matched.add(one);
-      return [{ ...entry, occurrences: found.map((one) => one?.occurrences ?? []) }];
+      // A row that two machines share also shows a third one's value, even if that stands in another section there.
+      const isCompleted = !isOneMachine && found.filter(Boolean).length > 1;
+      const all = isCompleted ? found.map((one, at) => one ?? inAnySection(entry, indexes[at])) : found;
+      return [{ ...entry, occurrences: all.map((one) => one?.occurrences ?? []) }];
     }),
   );
 }
@@ -69,6 +72,14 @@ function onOtherMachine(entry: Entry, own: SideIndex, other: SideIndex): Entry |
   );
   const alike = inSameRole(entry, own, other);
   return alike.find((one) => exact.includes(one)) ?? alike.at(0) ?? exact.at(0);
+}
+
+/** A section that compares placements names its rows after distances, which the same CPUs need not have elsewhere. */
+function inAnySection(entry: Entry, other: SideIndex): Entry | undefined {
+  if (entry.plan.comparesPlacements || isOversubscribed(entry.cell, entry.record)) return undefined;
+  return identical(entry, other).find(
+    ({ cell, record }) => record.lab.name === entry.record.lab.name && !isOversubscribed(cell, record),
+  );
 }
 
 /** Those of the entry's own lab, if the side has runs of that. */

@@ -8,7 +8,7 @@ import { compareSides } from '../../src/compare/compare.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { shownComparison } from '../compare/lab-screens.ts';
-import { hostileSides, smallAndLarge } from '../compare/series.ts';
+import { hostileSides } from '../compare/series.ts';
 import { describeInBrowser, violationsOf } from './pages.ts';
 
 describeInBrowser('a comparison in a browser', (pages) => {
@@ -50,8 +50,10 @@ describeInBrowser('a comparison in a browser', (pages) => {
 
   test('the first screen has both machines, the answer and its bars', async () => {
     const path = join(pages.folder(), 'two-machines.html');
-    const sides = smallAndLarge();
-    writeFileSync(path, renderComparison(compareSides(sides, { reference: null, isSameMachine: false }), sides));
+    const sides = ['xeon-kvm-2c', 'laptop.simulated'].map(
+      (name) => referenceSide(name, new Set(['counters', 'numa']))!,
+    );
+    writeFileSync(path, (await shownComparison(sides)).page());
     const visit = await pages.visit(
       pathToFileURL(path).href,
       { viewport: { width: 1280, height: 800 } },

@@ -105,6 +105,18 @@ describe('machines of different sizes', () => {
     expect(valuesOf(table, 'tas', null)).toMatchObject([{ text: '1.0x?' }]);
   });
 
+  test('a case of two larger machines also has the value of a small one, which lacks its section', async () => {
+    const runs = [];
+    for (const cpus of [2, 8, 16]) runs.push(await runOn(cpus, 'barriers', () => 100 * cpus));
+    const { comparison } = await onMachines(...runs);
+    const rows = comparison.tables.flatMap(({ quantity, section, rows }) =>
+      quantity === 'cost' && section === 'two-threads' ? rows : [],
+    );
+    expect(rows.length).toBeGreaterThan(0);
+    for (const { sides } of rows)
+      expect(sides.map((side) => Math.round(side!.figure!.estimate / 100))).toEqual([2, 8, 16]);
+  });
+
   test('a finding is not reversed by another thread count', async () => {
     const counters = (cpus: number, ns: number) =>
       runOn(cpus, `counters --threads ${cpus}`, (name) => (name === 'striped' ? ns : 100));
