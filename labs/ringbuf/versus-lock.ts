@@ -44,12 +44,14 @@ export const lockRoundTrip: SectionSpec = sectionFor('ring', {
 });
 
 export function lockFinding({ of }: Verdict, found: Findings): Statement {
-  const throughput = versus(found, ...bothRings(found, 'one-at-a-time', of.backend));
+  const rings = bothRings(found, 'one-at-a-time', of.backend);
+  const throughput = versus(found, ...rings);
   const latency = versus(found, ...bothRings(found, ROUND_TRIP, of.backend));
   const backend = of.simulated ? 'the simulation' : BACKEND_NAMES[of.backend];
   const speed = outcomeText(throughput, 'the textbook ring');
   return {
     sentence: `In ${backend}, the ring under a lock ${speed}${latencyClause(latency, throughput)}`,
+    figure: throughput.kind === 'loss' ? found.figure(...rings, {}, COST).at(0) : undefined,
     cause: lacksSecondCore(found) ? undefined : 'While one side backs off from the lock, the other works in a batch.',
   };
 }

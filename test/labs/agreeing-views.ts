@@ -85,6 +85,15 @@ function expectFromTables(
   ).toEqual([]);
 }
 
+/** The ring lab's finding on the lock has a second ratio, whose two times stand in a note. */
+function expectFromRoundTrips(clause: string, tables: readonly OverviewTable[]) {
+  const note = tables.flatMap(({ notes }) => notes).find((text) => text.startsWith('Round trips'))!;
+  const [textbook, lock] = note.match(/[\d.,]+ [nµm]s/g)!.map((text) => timesOf(text)!);
+  const [slow, fast] = clause.startsWith('takes') ? [lock, textbook] : [textbook, lock];
+  const [least, most] = timesOf(clause.match(RATIO)![0])!;
+  expect(least <= fast[1] / slow[0] && fast[0] / slow[1] <= most, `${clause} ${note}`).toBe(true);
+}
+
 function expectLongerIsFaster({ rows, barColumn, title }: OverviewTable) {
   const drawn = rows.filter(({ size }) => size > 0).sort((a, b) => b.size - a.size);
   const times = drawn.map(({ values }) => timesOf(values[barColumn]) ?? [0, Infinity]);
@@ -170,7 +179,9 @@ export function expectAgreement(record: LabResult) {
   for (const { sentence, cause, figure } of findings) {
     const cells = record.cells.filter(({ id }) => figure.cells.includes(id));
     const counts = cells.flatMap(({ threads, placement }) => [threads, new Set(placement.cpus).size]);
-    expectFromTables(sentence, figure, tables, counts);
+    const [claim, latency] = sentence.split(/, (?:and|but) its round trip /);
+    expectFromTables(claim, figure, tables, counts);
+    if (latency !== undefined) expectFromRoundTrips(latency, tables);
     if (cause !== undefined) expect(isClearGain(record, figure), sentence).toBe(true);
   }
   if (findings.length > 0) {

@@ -51,7 +51,7 @@ test('a raw ring that beats ring() is offered with what it lacks', () => {
 
 test('the code on the screen is the object’s, even if a spin lock is far faster', () => {
   const { text, record } = inventedScreen('locks', { ...LAPTOP, sections }, (name) => (name === 'mcs' ? 100 : 550));
-  expect(text).toContain('With 16 threads, it takes 5.5x as long as the fastest row, mcs.');
+  expect(text).toContain('by 16 threads, it takes 5.5x as long as the fastest row, mcs.');
   expect(text.slice(text.indexOf('import '))).toBe("import { mutex } from 'crosscore'; const lock = mutex();");
   expect(record.advice?.map(({ when }) => when)).toEqual([
     'for short critical sections 1 µs apart, with one thread per CPU',

@@ -36,7 +36,8 @@ function planOn({ shape }: InventedMachine, choice: Partial<Choice> = {}): Plan 
 const { record, tables } = inventedScreen('numa', SOCKETS, timing);
 
 test('the first table has the ratio of each way to coordinate, and draws it', () => {
-  const [{ heads, rows, barColumn }] = tables;
+  const [{ heads, rows, barColumn, barQuantity }] = tables;
+  expect(barQuantity).toBe('slowdown');
   expect(heads).toEqual(['near', 'other socket', 'ratio']);
   expect(rows.map(({ values }) => Number.parseFloat(values[barColumn]))).toEqual([1, 1.4, 1.2, 1.8, 2.5, 2.2, 2, 1.1]);
   expect(record.overview?.findings.map(({ figure }) => figure.estimate.toFixed(1))).toEqual(['2.5', '1.2', '2.0']);

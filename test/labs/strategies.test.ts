@@ -41,6 +41,7 @@ describe('the ring lab', () => {
     ([ns, outcome, hasCause]) => {
       const finding = aboutLock(screenWith(ns));
       expect(finding?.sentence).toMatch(outcome);
+      expect(finding?.figure.estimate).toBeCloseTo(Math.max(ns / 100, 100 / ns));
       expect(finding?.sentence).toMatch(/WebAssembly.*round trip takes 5\.0x/);
       expect(finding?.cause !== undefined).toBe(hasCause);
     },

@@ -105,7 +105,7 @@ function ask(found: Findings, grids: readonly Grid[], spec: QuestionSpec): Weigh
 
   const sentence = withCaveats(`${statement.sentence}.`, [figure], cellsOf(found.record));
   const cause = direction === 'gain' ? statement.cause : undefined;
-  return { sentence, ...(cause && { cause }), figure, table: of.table, direction: 'gain' };
+  return { sentence, ...(cause && { cause }), figure: statement.figure ?? figure, table: of.table, direction: 'gain' };
 }
 
 /** The interval of a ratio of speeds allows for a disturbance. Nothing bounds its effect on other quantities, such as a p99. */

@@ -31,8 +31,8 @@ const table = z.looseObject({
   bars: z.enum(['linear', 'log', 'none']),
   /** The column that the bars show. */
   barColumn: index,
-  /** What that column prints: a `speed` (a rate or a speedup) is the row's `size`, and a `time` its inverse. Since 1.11. */
-  barQuantity: z.enum(['time', 'speed']).optional(),
+  /** What that column prints: a `speed` (a rate or a speedup) is the row's `size`, and a `time` or a `slowdown` its inverse. Since 1.11. */
+  barQuantity: z.enum(['time', 'speed', 'slowdown']).optional(),
   /** The column that shows a measured count of the cases in `barColumn`. Since 1.8. */
   countColumn: index.optional(),
   /** The file's `traffic` has counts for its rows. They are shown only for rings. */

@@ -68,7 +68,7 @@ export function statesInverseLaw({ fitsInverseLaw, law }: Section): boolean {
 
 /** Returns whether the column with the bars has times, or ratios of times. */
 export function barsShowTimes({ barQuantity, barColumn, rows }: OverviewTable): boolean {
-  if (barQuantity !== undefined) return barQuantity === 'time';
+  if (barQuantity !== undefined) return barQuantity !== 'speed';
   return rows.some(({ values, size }) => {
     const [, digits, unit] = /([\d.,]+)\s?(x|[nµm]?s)$/.exec(values[barColumn] ?? '') ?? [];
     if (unit !== 'x') return unit !== undefined;

@@ -4,6 +4,8 @@ export interface BarScale {
   /** The values are times, so a shorter bar is faster. */
   readonly isTime: boolean;
   readonly isLogarithmic: boolean;
+  /** Each value is a time over that of the row's own baseline. */
+  readonly isSlowdown?: boolean;
 }
 
 /** Bars below this share of the longest look alike: they have less than half a character in a terminal. */
@@ -31,11 +33,13 @@ export function shareOnScale(values: readonly number[], { isLogarithmic }: BarSc
 }
 
 /** Returns the head of a column of bars, such as `shorter is faster`. */
-export function barScaleText({ isTime, isLogarithmic }: BarScale): string {
-  return `${isTime ? 'shorter' : 'longer'} is faster${isLogarithmic ? ' (logarithmic)' : ''}`;
+export function barScaleText({ isTime, isLogarithmic, isSlowdown }: BarScale): string {
+  const meaning = isSlowdown ? 'less slowdown' : 'faster';
+  return `${isTime ? 'shorter' : 'longer'} is ${meaning}${isLogarithmic ? ' (logarithmic)' : ''}`;
 }
 
 /** Returns the same as a sentence, for a caption. */
-export function barScaleSentence({ isTime, isLogarithmic }: BarScale): string {
-  return `${isTime ? 'Shorter' : 'Longer'} bars are faster${isLogarithmic ? ' (logarithmic)' : ''}.`;
+export function barScaleSentence({ isTime, isLogarithmic, isSlowdown }: BarScale): string {
+  const meaning = isSlowdown ? 'mean less slowdown' : 'are faster';
+  return `${isTime ? 'Shorter' : 'Longer'} bars ${meaning}${isLogarithmic ? ' (logarithmic)' : ''}.`;
 }
