@@ -21,6 +21,8 @@ const MACHINES: Readonly<Record<string, SyntheticMachine>> = {
 const TOLERANCE = 1.35;
 /** A default run on more than 2 CPUs also has the inner points of its curves, and starts more threads. */
 const TOLERANCE_WITH_CURVES = 1.5;
+/** A larger machine also repeats some labs' first table with two threads. */
+const TWO_THREADS_S = 6;
 
 const registry = await discover();
 const labs = await findLabs();
@@ -30,11 +32,12 @@ for (const [machine, synthetic] of Object.entries(MACHINES)) {
   for (const lab of labs.values()) {
     test(`${lab.name} keeps to its time on ${machine}`, () => {
       for (const effort of ['quick', 'default'] as const) {
-        const { cells, cpus } = planOf(lab.name, effort, synthetic);
+        const { cells, cpus, sections } = planOf(lab.name, effort, synthetic);
         expect(cells.length, effort).toBeGreaterThan(0);
         const seconds = expectedS(settingsFor(effort, cells, cpus), cells, cpus);
         const tolerance = effort === 'default' && cpus > 2 ? TOLERANCE_WITH_CURVES : TOLERANCE;
-        expect(seconds, `${effort}, ${cells.length} cells`).toBeLessThan(tolerance * BUDGET_S[effort]);
+        const extraS = sections.some(({ spec }) => spec.id === 'two-threads') ? TWO_THREADS_S : 0;
+        expect(seconds, `${effort}, ${cells.length} cells`).toBeLessThan(tolerance * BUDGET_S[effort] + extraS);
       }
     });
   }

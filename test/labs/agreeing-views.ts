@@ -94,9 +94,13 @@ function expectFromRoundTrips(clause: string, tables: readonly OverviewTable[]) 
   expect(least <= fast[1] / slow[0] && fast[0] / slow[1] <= most, `${clause} ${note}`).toBe(true);
 }
 
-function expectLongerIsFaster({ rows, barColumn, title }: OverviewTable) {
+function expectLongerIsFaster({ rows, barColumn, barQuantity, title }: OverviewTable) {
   const drawn = rows.filter(({ size }) => size > 0).sort((a, b) => b.size - a.size);
-  const times = drawn.map(({ values }) => timesOf(values[barColumn]) ?? [0, Infinity]);
+  // Any other ratio is a speedup, but a slowdown grows like a time.
+  const texts = drawn.map(({ values }) =>
+    barQuantity === 'slowdown' ? values[barColumn].replace('x', ' ns') : values[barColumn],
+  );
+  const times = texts.map((text) => timesOf(text) ?? [0, Infinity]);
   expect(
     times.filter(([least], at) => times.slice(at).some(([, most]) => most < least)),
     title,

@@ -73,7 +73,9 @@ function concludedAgain(record: LabResult, planned: Replanned | undefined): LabR
   if (hasFailedAnalysis(drawn)) return asStored(record);
   // Today's headline may need an algorithm or a section that the run did not have.
   const losesAnswer = record.highlight !== undefined && drawn.highlight === undefined;
-  if (unchanged.sections.length === record.sections.length && !losesAnswer) return whole;
+  // No conclusion rests on a section that a simulation does not model.
+  const decisive = record.sections.filter(({ plan }) => !(isSimulated(record) && plan?.notModelled));
+  if (decisive.every(({ id }) => !changed.has(id)) && !losesAnswer) return whole;
   // The headline, advice and hypotheses draw on several sections, so they stay together.
   const kept = (record.takeaways ?? []).filter(({ section }) => changed.has(section));
   return asStored({ ...current, takeaways: [...(drawn.takeaways ?? []), ...kept] });
