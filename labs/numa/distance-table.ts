@@ -67,6 +67,7 @@ const RATIO: Part = { ...FAR, name: 'ratio', than: NEAR, quantity: COST, isMain:
 
 export const DISTANCE: TableSpec = {
   name: 'Near and far',
+  sections: ['latency', ...new Set(WAYS.map(({ section }) => section))],
   prefersWasm: true,
   rows,
   // A run fills only the far column of its own boundary.

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { ended, start } from '../lab-process.ts';
 
-const isSecondTenth = (text: string) => /^\s*[1-9]\d*\/\d+.*calibrate\//m.test(text);
+const isSecondTenth = (text: string) => /^[1-9]\d %.*calibrate\//m.test(text);
 
 test('a calibration that is stopped stores nothing, says so, and ends with 130', async () => {
   const out = temporaryFolder();
