@@ -110,7 +110,7 @@ function memoryRow(found: Findings): Part[] {
   if (loads.length === 0 || farBoundary(found) === 'l3') return [];
   const isVerified = loads.every(({ cell }) => memoryDoubt(cell, found.record) === null);
   const mark = isVerified ? '' : ' (unverified)';
-  return [{ name: `memory load${isSimulated(found.record) ? ' (an input)' : mark}`, section: 'latency' }];
+  return [{ name: `memory load${isSimulated(found.record) ? ' (model input)' : mark}`, section: 'latency' }];
 }
 
 /** Returns the first node's loads from its own memory and from that of the farthest node with CPUs, or neither. */
