@@ -10,7 +10,7 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { commandOf, ended, startLab } from '../cli/lab-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
-/** One cell, visited six times. */
+/** One ring, whose throughput and round trip are visited six times. */
 const SHORT = ['ringbuf', '--quick', '--backend', 'js', '--pin', 'none', '--subjects', 'spsc-lamport'];
 
 const hasSignals = process.platform !== 'win32';
@@ -87,6 +87,9 @@ describe.skipIf(!hasSignals)('a run that is', () => {
     const out = temporaryFolder();
     const { lab, end } = start(out);
     await measuring(lab);
+    // The share of the time does not say when the first block ends.
+    const isSaved = () => readdirSync(out, { recursive: true }).some((name) => String(name).endsWith('.json'));
+    await expect.poll(isSaved, { timeout: 30_000 }).toBe(true);
     process.kill(-lab.pid!, 'SIGKILL');
     const { code } = await end;
     expect(code).not.toBe(0);
