@@ -114,9 +114,9 @@ function describeWorkloads(found: Findings): string | undefined {
   const length = ({ params }: Cell, name: string): string => paramValue(name, params[name]);
   const phrases = [
     contended && `${contended.threads} threads contend`,
-    data && `data: ${data.params.dataLines} cache lines`,
+    data && `protected data: ${data.params.dataLines} cache lines`,
     think && `think time: ${length(think, 'outsideNs')} per ${length(think, 'insideNs')} inside`,
-    long && `long: ${length(long, 'insideNs')}`,
+    long && `long critical section: ${length(long, 'insideNs')}`,
     oversubscribed &&
       `oversubscription: ${oversubscribed.threads} threads on ${counted(cpusOf(oversubscribed, found.record), 'CPU')}`,
   ].filter(Boolean);

@@ -13,9 +13,9 @@ import {
 } from '../../src/lab.ts';
 import { isAlgorithm, isFutex, isInMainTable, SHORT } from './subjects.ts';
 
-/** The benchmark loop calibrates no longer work. */
+/** The longest work that the benchmark loop can calibrate. */
 const MAX_THINK_NS = 250_000;
-/** This is several cache-line transfers. */
+/** Work of this length outweighs the few cache-line transfers of a handoff. */
 const DOMINANT_WORK_NS = 500;
 
 /** The time per acquisition is at least the critical section, and at least each CPU's share of all the work. */

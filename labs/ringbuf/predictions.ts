@@ -5,9 +5,10 @@ import { COST } from '../../src/lab/conclude/quantities.ts';
 import { named } from '../../src/lab/subject-predicates.ts';
 import { USUAL_PAUSES } from './singles.ts';
 import { isRaw, takesLock } from './subjects.ts';
+import { LOCKED_RING, TEXTBOOK_RING } from './versus-lock.ts';
 
 const FOUR = ['spsc-lamport', 'spsc-padded', 'spsc-cached', 'spsc-adaptive'];
-const BOTH_RINGS = ['mpmc-mutex', 'spsc-lamport'];
+const BOTH_RINGS = [LOCKED_RING, TEXTBOOK_RING];
 const ONE_AT_A_TIME = { section: 'one-at-a-time', backend: 'js' } as const;
 const CACHED = { subjects: named('spsc-cached'), backend: 'js' } as const;
 const hasNoLock = (ring: RingSpec) => isRaw(ring) && !takesLock(ring);
