@@ -88,7 +88,7 @@ test('every value arrives as structuredClone would copy it, alone or behind othe
 });
 
 test('an argument is copied before run returns, also if the call has to wait', async () => {
-  const [small, large] = [{ n: 0 }, { n: 0, at: new Date(0) }];
+  const [small, large] = [{ n: 0 }, { n: 0, at: new Set([0]) }];
   const [, fresh] = start({ threads: 1 }); // its thread takes only two calls at first
   const results = range(20).map((n) => fresh.run<typeof small>(Object.assign(n % 2 ? small : large, { n }), CALLS));
   expect((await Promise.all(results)).map(({ n }) => n)).toEqual(range(20));
@@ -97,7 +97,7 @@ test('an argument is copied before run returns, also if the call has to wait', a
 test('one thread starts calls in their order, whatever path they take and whichever are aborted', async () => {
   const [one] = start({ threads: 1 });
   const abort = new AbortController();
-  const values = range(60).map((i) => (i % 3 === 0 ? new Date(i) : i));
+  const values = range(60).map((i) => (i % 3 === 0 ? new Set([i]) : i));
   const all = values.map((value, i) => one.run('note', value, { signal: i % 7 === 1 ? abort.signal : undefined }));
   abort.abort();
   await Promise.allSettled(all);
@@ -199,7 +199,7 @@ test('a slow call holds up no call that another thread could run', async () => {
   const running = two.run('held', slow.item);
   const bytes = Uint8Array.of(1);
   await Promise.all([
-    ...range(500).map((i) => two.run('default', i % 50 ? i : new Date(i))),
+    ...range(500).map((i) => two.run('default', i % 50 ? i : new Set([i]))),
     two.run('increment', transfer(bytes, [bytes.buffer])),
     two.map('half', range(100)),
   ]);
@@ -257,12 +257,12 @@ test('an aborted call that runs is rejected at once, and later calls do not wait
 
 test('a thread that ends fails only the call that it runs', async () => {
   const [one] = start({ threads: 1 });
-  const all = [one.run('half', 2), one.run('exit', 3), one.run('default', new Date(1)), one.run('half', 4)];
+  const all = [one.run('half', 2), one.run('exit', 3), one.run('default', new Set([1])), one.run('half', 4)];
   const failure = 'the call failed: its thread ended with exit code 3';
   expect(await Promise.all(all.map((call) => call.catch(({ message }) => message)))).toEqual([
     1,
     failure,
-    new Date(1),
+    new Set([1]),
     2,
   ]);
 });

@@ -1,8 +1,9 @@
 /** However an argument travels, it arrives as `structuredClone` would copy it. */
 import workerThreads from 'node:worker_threads';
 import fc from 'fast-check';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { pool } from '../../src/handles/index.ts';
+import { SparePolicy } from '../../src/handles/pool/pool-spares.ts';
 import structureOf from './pool/structure.ts';
 
 const STRUCTURE = new URL('pool/structure.ts', import.meta.url);
@@ -100,7 +101,9 @@ test.for([
   { way: 'there and back', send: (value: unknown) => workers.run(value, ECHO).then(structureOf) },
   { way: 'after waiting', send: runBehindAnother },
   { way: 'parked', send: runBehindAnother, bulk: BULK },
-])('random values arrive $way as their structured clones', async ({ send, bulk }) => {
+  { way: 'with a spare', send: runBehindAnother, bulk: BULK, hasSpare: true },
+])('random values arrive $way as their structured clones', async ({ send, bulk, hasSpare = false }) => {
+  using _policy = vi.spyOn(SparePolicy.prototype, 'wantsSpare').mockReturnValue(hasSpare);
   const arrivesEqual = fc.asyncProperty(tables, async (recipe) => {
     const expected = await outcomeOf(() => structureOf(structuredClone([recipe([]), bulk])));
     expect(await outcomeOf(() => send([recipe([]), bulk]))).toBe(expected);

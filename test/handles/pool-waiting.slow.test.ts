@@ -6,6 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { channel, open, pool, transfer } from '../../src/handles/index.ts';
 import { Encoded } from '../../src/handles/pool/pool-encoding.ts';
 import { ValuePort } from '../../src/handles/pool/pool-port.ts';
+import { SparePolicy } from '../../src/handles/pool/pool-spares.ts';
 import { Parked, Posted, parcelOf } from '../../src/handles/pool/pool-values.ts';
 import { copyToWait } from '../../src/handles/pool/pool-waiting.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
@@ -25,7 +26,7 @@ function busyPool() {
 
 function formOf(value: unknown, pendingCalls = 1): unknown {
   const target = { keepsBuffers: false };
-  const copy = copyToWait(parcelOf(value, target) as Posted, target, pendingCalls);
+  const copy = copyToWait(parcelOf(value, target) as Posted, target, pendingCalls, new SparePolicy(1));
   if (copy instanceof Parked) copy.port.close();
   return copy.constructor;
 }
@@ -41,9 +42,10 @@ test('the size of an argument decides how it waits, wherever its bulk is', () =>
   ];
   for (const value of large) expect([formOf(value), formOf({ nested: [1, value] })]).toEqual([Parked, Parked]);
   expect([formOf(rows(20)), formOf({ rows: rows(100) })]).toEqual([Encoded, Encoded]);
+  expect(formOf(rows(30).map((row) => ({ ...row, created: new Date() })))).toBe(Encoded);
   const moved = megabyte();
   const cheap = [
-    new Date(),
+    new Map(),
     { id: 1, output: channel() },
     channel(),
     new Uint8Array(new SharedArrayBuffer(2 ** 20)),
@@ -51,6 +53,13 @@ test('the size of an argument decides how it waits, wherever its bulk is', () =>
   ];
   for (const value of cheap) expect(formOf(value)).toBe(Posted);
   expect(formOf(rows(200), 100_000)).toBe(Posted);
+});
+
+test('after a futile attempt, dates are not encoded for some calls, whereas other values are', () => {
+  const target = { keepsBuffers: false };
+  const values = [[new Date(), new Map()], [1], ...Array(40).fill([new Date()])];
+  const areEncoded = values.map((value) => parcelOf(value, target) instanceof Encoded);
+  expect([...areEncoded.slice(0, 3), areEncoded.at(-1)]).toEqual([false, true, false, true]);
 });
 
 test.for([20, 100, 1000])('%i rows are read at the call, and not deserialized by the caller', async (count) => {
@@ -112,7 +121,8 @@ test('large typed arrays are read at the call, stay usable, and keep their class
   expect(aliases[0].buffer === aliases[1].buffer).toBe(true);
 });
 
-test('calls that are aborted, cannot be cloned or are terminated leave no port open', async () => {
+test.for([false, true])('however calls end, they leave no port open (with spares: %s)', async (hasSpares) => {
+  using _policy = vi.spyOn(SparePolicy.prototype, 'wantsSpare').mockReturnValue(hasSpares);
   const { workers, calls } = busyPool();
   const ports = new Set<number>();
   const hook = createHook({
@@ -120,6 +130,8 @@ test('calls that are aborted, cannot be cloned or are terminated leave no port o
     destroy: (id) => ports.delete(id),
   }).enable();
   onTestFinished(() => void hook.disable());
+  await calls.run('default', megabyte());
+  calls.run('half', 2).catch(() => {});
   const stop = new AbortController();
   const aborts = {
     bytes: megabyte(),

@@ -7,6 +7,7 @@ import { onAbort } from '../waiting/on-abort.ts';
 import type { Entry } from '../waiting/queue.ts';
 import { failure, type Packed, unpack } from './pool-errors.ts';
 import { CALL, FAILED, type Failure, RETURNED, type Target, type Task } from './pool-messages.ts';
+import type { SparePolicy } from './pool-spares.ts';
 import { type Parcel, Parked, Posted } from './pool-values.ts';
 import { copyToWait } from './pool-waiting.ts';
 
@@ -35,6 +36,8 @@ export class Call implements Task {
   #argument: Parcel;
   /** Whether the argument is still the caller's object, which may change once `run` has returned. */
   #isBorrowed: boolean;
+  /** Whether a thread got the first of two parked copies, and the argument is the second, which no thread has got. */
+  #holdsSpare = false;
   #resolve!: (result: unknown) => void;
   #reject!: (reason: unknown) => void;
 
@@ -55,14 +58,15 @@ export class Call implements Task {
   }
 
   get isMovable(): boolean {
+    if (this.#argument instanceof Parked) return this.#argument.spare !== undefined;
     return !(this.#argument instanceof Posted && (this.#isBorrowed || this.#argument.transfer.length > 0));
   }
 
   /** Copies a borrowed argument, for a call that has to wait. Returns whether it did. */
-  keepArgument(pendingCalls: number): boolean {
+  keepArgument(pendingCalls: number, spares: SparePolicy): boolean {
     if (!this.#isBorrowed) return false;
     try {
-      this.#argument = copyToWait(this.#argument as Posted, this.target, pendingCalls);
+      this.#argument = copyToWait(this.#argument as Posted, this.target, pendingCalls, spares);
       this.#isBorrowed = false;
       if (this.isOver) this.#closePort(); // A getter of the argument has aborted the call.
     } catch (cause) {
@@ -73,13 +77,19 @@ export class Call implements Task {
 
   recover(takePort: () => MessagePort | undefined): boolean {
     if (!(this.#argument instanceof Parked) || this.isOver) return false;
+    if (this.#holdsSpare) return true;
     const port = takePort();
     if (port) this.#argument = this.#argument.withPort(port);
     return port !== undefined;
   }
 
   parcel(): Parcel {
-    return this.#argument;
+    const argument = this.#argument;
+    if (argument instanceof Parked) {
+      this.#holdsSpare = argument.spare !== undefined;
+      this.#argument = argument.spare ?? argument;
+    }
+    return argument;
   }
 
   receive(header: i32, value: unknown): void {
@@ -96,9 +106,7 @@ export class Call implements Task {
 
   /** Does nothing if the call has settled. */
   reject(reason: unknown): void {
-    if (!this.#end()) return;
-    this.#closePort();
-    this.#reject(reason);
+    if (this.#end()) this.#reject(reason);
   }
 
   resolve(result: unknown): void {
@@ -113,14 +121,14 @@ export class Call implements Task {
     });
   }
 
-  /** It does nothing once the port has moved to a thread, which then closes it. */
   #closePort(): void {
-    if (this.#argument instanceof Parked) this.#argument.port.close();
+    if (this.#argument instanceof Parked) this.#argument.close();
   }
 
   #end(): boolean {
     if (this.isOver) return false;
     this.isOver = true;
+    this.#closePort();
     this.#unsubscribe?.();
     this.#listener.onSettled(this);
     return true;

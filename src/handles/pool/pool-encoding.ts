@@ -2,24 +2,32 @@
  * A snapshot of a small value, as flat lists that are quick to copy into a ring.
  *
  * A value is encoded only if decoding gives exactly what `structuredClone` would: primitives, typed arrays that span their
- * buffer, and trees of plain objects and dense arrays. Trying it runs none of the value's getters.
+ * buffer, dates, and trees of plain objects and dense arrays. Trying it runs none of the value's getters.
+ * The exception is what JavaScript cannot see at a low cost: see pool-clone-check.ts.
  */
 import { types } from 'node:util';
 import type { i32 } from '../../contract.ts';
 import { ARRAY_NAMES, arrayFrom, BEYOND_LATIN_1 } from '../payloads.ts';
+import { clonesAsPlainData } from './pool-clone-check.ts';
 
 /**
- * A token is a tag, plus a length above its bits. The two words of a number follow their token, as does the index of a
- * typed array's name.
+ * A token is a tag, plus a length above its bits. The two words of a number or date follow their token, as does the index of a
+ * typed array's name. A ROW is an object with the keys of an earlier one, and is followed by the index of its first key.
  */
-const [NUMBER, STRING, BIGINT, ARRAY, OBJECT, CONSTANT, TYPED_ARRAY, BUFFER] = [0, 1, 2, 3, 4, 5, 6, 7];
-const TAG_BITS = 3;
+const [NUMBER, STRING, BIGINT, ARRAY, OBJECT, CONSTANT, TYPED_ARRAY, BUFFER, DATE, ROW] = [
+  0, 1, 2, 3, 4, 5, 6, 7, 8, 9,
+];
+const TAG_BITS = 4;
 const CONSTANTS: readonly unknown[] = [undefined, null, false, true];
 
 /** Of tokens and keys together. Structured clone is faster for larger trees. */
 const MAX_WORDS = 128;
 /** The limit is higher for the argument of a call that waits, which would take two structured clones or a port. */
 export const MAX_WAITING_WORDS = 2048;
+/** With dates, a larger value takes longer to encode and check than to park. */
+const MAX_DATED_WORDS = 1536;
+/** The keys of a table's rows come early. */
+const MAX_SEARCHED_KEYS = 64;
 /** In an array of this length, the first element predicts the size of the others, which ends a futile attempt early. */
 const MIN_LIST_LENGTH = 16;
 /** Of keys, strings and typed arrays together: 16 KiB, and some fields beside them. */
@@ -54,6 +62,16 @@ export function isPlain(object: object, maxLength: number): boolean {
   return prototype === Object.prototype && Object.prototype.toString.call(object) === '[object Object]';
 }
 
+/** Whether it has neither holes nor named fields. Indices come first among the keys. */
+export function isDense(array: readonly unknown[]): boolean {
+  const { length } = array;
+  const keys = Object.keys(array);
+  return keys.length === length && (length === 0 || keys[length - 1] === `${length - 1}`);
+}
+
+/** A task may replace the global class, as fake timers do. Structured clone would not use the replacement. */
+const BuiltInDate = Date;
+
 const float = new Float64Array(1);
 const floatWords = new Int32Array(float.buffer);
 
@@ -68,24 +86,28 @@ export class Encoded {
   isWide = false;
   /** The bytes of all its typed arrays, as Latin-1: a string is allocated in a tenth of an ArrayBuffer's time. */
   binary = '';
-  /** If `encode` has failed for too many words: an estimate of their number, which may be too low. */
-  wordsNeeded: number | undefined;
+  /** Whether `encode` has failed for a number of words that may be within the limit for a call that waits. */
+  mayFitIfWaiting = false;
+  hasDates = false;
+  #allowsDates = true;
   #keyBytes = 0;
-  readonly #maxWords: i32;
+  /** Shared keys count toward the limits each time, because those also bound the time to read the fields. */
+  #savedWords = 0;
+  #maxWords: i32;
 
   constructor(keepsBuffers: boolean, maxWords: i32 = MAX_WORDS) {
     this.#maxWords = maxWords;
     this.keepsBuffers = keepsBuffers;
   }
 
-  /** With a word for each token and key, and two bytes for each character of a key. */
+  /** An upper bound, with a word for each token and key, and two bytes for each character of a key. */
   get byteLength(): i32 {
     return 4 * this.#words() + this.#contentBytes();
   }
 
   // These two are methods, because V8 does not inline private getters.
   #words(): i32 {
-    return this.tokens.length + this.keys.length;
+    return this.tokens.length + this.keys.length + this.#savedWords;
   }
 
   #contentBytes(): i32 {
@@ -93,10 +115,13 @@ export class Encoded {
   }
 
   /** `false`: the value must be posted. */
-  encode(value: unknown): boolean {
-    if (!this.#add(value, [])) return false;
+  encode(value: unknown, allowsDates = true): boolean {
+    this.#allowsDates = allowsDates;
+    const seen: object[] = [];
+    if (!this.#add(value, seen)) return false;
     this.isWide = this.text !== '' && BEYOND_LATIN_1.test(this.text);
-    return this.#contentBytes() <= MAX_CONTENT_BYTES && this.byteLength <= MAX_ENCODED_BYTES;
+    if (this.#contentBytes() > MAX_CONTENT_BYTES || this.byteLength > MAX_ENCODED_BYTES) return false;
+    return !this.hasDates || clonesAsPlainData(value, seen);
   }
 
   decode(): unknown {
@@ -128,7 +153,7 @@ export class Encoded {
 
   #fits(words: number): boolean {
     if (words <= this.#maxWords) return true;
-    this.wordsNeeded = words;
+    this.mayFitIfWaiting = words <= (this.hasDates ? MAX_DATED_WORDS : MAX_WAITING_WORDS);
     return false;
   }
 
@@ -152,33 +177,73 @@ export class Encoded {
     return true;
   }
 
+  #addDate(date: Date): boolean {
+    if (!this.#allowsDates) return false;
+    this.hasDates = true;
+    this.#maxWords = Math.min(this.#maxWords, MAX_DATED_WORDS);
+    float[0] = BuiltInDate.prototype.getTime.call(date);
+    this.tokens.push(DATE, floatWords[0], floatWords[1]);
+    return true;
+  }
+
   #addObject(object: object, seen: object[]): boolean {
-    if (!isPlain(object, MAX_WORDS) || seen.includes(object)) return false;
+    if (seen.includes(object)) return false;
     seen.push(object);
-    const isArray = Array.isArray(object);
-    const keys = Object.keys(object);
-    if (keys.length > MAX_WORDS) return false;
-    // Indices come first among the keys, so this excludes holes and named fields.
-    if (isArray && (keys.length !== object.length || (keys.length > 0 && keys.at(-1) !== String(keys.length - 1))))
-      return false;
-    this.tokens.push((isArray ? ARRAY : OBJECT) | (keys.length << TAG_BITS));
+    if (!isPlain(object, MAX_WORDS)) return types.isDate(object) && this.#addDate(object);
+    return Array.isArray(object) ? this.#addElements(object, seen) : this.#addFields(object, seen);
+  }
+
+  #addElements(array: readonly unknown[], seen: object[]): boolean {
+    const { length } = array;
+    if (!isDense(array)) return false;
+    this.tokens.push(ARRAY | (length << TAG_BITS));
     const start = this.#words();
-    const isList = isArray && keys.length >= MIN_LIST_LENGTH;
-    for (let i = 0; i < keys.length; i++) {
-      if (!isArray && !this.#addKey(keys[i])) return false;
-      const key = isArray ? i : keys[i];
-      if (lookUpGetter.call(object, key) || !this.#add(object[key as never], seen)) return false;
-      if (isList && i === 0 && !this.#fits(start + keys.length * (this.#words() - start))) return false;
+    for (let i = 0; i < length; i++) {
+      if (lookUpGetter.call(array, i) || !this.#add(array[i], seen)) return false;
+      if (i === 0 && length >= MIN_LIST_LENGTH && !this.#fits(start + length * (this.#words() - start))) return false;
     }
     return true;
   }
 
-  #addKey(key: string): boolean {
-    this.keys.push(key);
-    this.#keyBytes += 2 * key.length;
-    // Assigning an inherited key, such as __proto__, may not create a field.
-    return !(key in Object.prototype);
+  #addFields(object: object, seen: object[]): boolean {
+    const keys = Object.keys(object);
+    if (keys.length > MAX_WORDS || !this.#addKeys(keys)) return false;
+    for (let i = 0; i < keys.length; i++) {
+      const field = Object.getOwnPropertyDescriptor(object, keys[i])!;
+      if (field.get || !this.#add(field.value, seen)) return false;
+    }
+    return true;
   }
+
+  /** Adds an object's token. The rows of a table share their keys, which are then checked and written once. */
+  #addKeys(keys: readonly string[]): boolean {
+    for (let i = 0; i < keys.length; i++) this.#keyBytes += 2 * keys[i].length;
+    const start = indexOfRun(this.keys, keys);
+    if (start >= 0) {
+      this.tokens.push(ROW | (keys.length << TAG_BITS), start);
+      this.#savedWords += keys.length - 1;
+      return true;
+    }
+    this.tokens.push(OBJECT | (keys.length << TAG_BITS));
+    for (const key of keys) {
+      // Assigning an inherited key, such as __proto__, may not create a field.
+      if (key in Object.prototype) return false;
+      this.keys.push(key);
+    }
+    return true;
+  }
+}
+
+/** Where the keys of `run` follow each other in `keys`. It returns -1 if they do not, or if `run` is empty. */
+function indexOfRun(keys: readonly string[], run: readonly string[]): number {
+  if (run.length === 0) return -1;
+  const lastStart = Math.min(keys.length - run.length, MAX_SEARCHED_KEYS);
+  for (let start = 0; start <= lastStart; start++) {
+    let matched = 0;
+    while (matched < run.length && keys[start + matched] === run[matched]) matched++;
+    if (matched === run.length) return start;
+  }
+  return -1;
 }
 
 /** Builds a value from the lists of an `Encoded`. */
@@ -213,9 +278,9 @@ export class Decoder {
     const length = token >> TAG_BITS;
     switch (token & ((1 << TAG_BITS) - 1)) {
       case NUMBER:
-        floatWords[0] = this.#words[this.#at++];
-        floatWords[1] = this.#words[this.#at++];
-        return float[0];
+        return this.#nextNumber();
+      case DATE:
+        return new BuiltInDate(this.#nextNumber());
       case STRING:
         return this.#nextText(length);
       case BIGINT:
@@ -225,11 +290,11 @@ export class Decoder {
         while (array.length < length) array.push(this.next());
         return array;
       }
-      case OBJECT: {
-        const object: Record<string, unknown> = {};
-        for (let i = 0; i < length; i++) object[this.#keys[this.#keyAt++]] = this.next();
-        return object;
-      }
+      case OBJECT:
+        this.#keyAt += length;
+        return this.#nextObject(this.#keyAt - length, length);
+      case ROW:
+        return this.#nextObject(this.#words[this.#at++], length);
       case TYPED_ARRAY:
         return this.#nextArray(length);
       case BUFFER:
@@ -237,6 +302,18 @@ export class Decoder {
       default:
         return CONSTANTS[length];
     }
+  }
+
+  #nextObject(firstKey: number, length: number): object {
+    const object: Record<string, unknown> = {};
+    for (let i = 0; i < length; i++) object[this.#keys[firstKey + i]] = this.next();
+    return object;
+  }
+
+  #nextNumber(): number {
+    floatWords[0] = this.#words[this.#at++];
+    floatWords[1] = this.#words[this.#at++];
+    return float[0];
   }
 
   #nextText(length: number): string {

@@ -54,6 +54,8 @@ export class ValuePort {
   readonly #lent = new WeakValues<number, SharedMemory>();
   readonly #borrowed = new Map<number, Memory>();
   #remains: Remains | undefined;
+  /** How many parked values with a spare were posted after the last one without. */
+  #newerWithSpare = 0;
 
   /** @param onArrival - is called when a value has arrived through the event loop. */
   constructor(port: MessagePort, onArrival: () => void) {
@@ -90,20 +92,21 @@ export class ValuePort {
 
   /** If the value cannot be cloned, it throws, and `void` arrives. */
   post(posted: Posted): void {
-    const { value, transfer, buffers } = posted;
+    const { value, transfer } = posted;
     const memories: SharedMemory[] = [];
-    const envelope: Envelope = [value, buffers, memories, posted instanceof Parked];
     try {
+      const envelope: Envelope = [value, posted.buffers, memories, posted instanceof Parked];
       cloneOmitting(this.#isLent, memories, () => this.#port.postMessage(envelope, transfer as Transferable[]));
     } catch (error) {
       this.#port.postMessage([] satisfies Envelope);
       throw error;
     }
+    if (posted instanceof Parked) this.#newerWithSpare = posted.spare ? this.#newerWithSpare + 1 : 0;
     for (const shared of memories) if (!this.#isLent(shared)) this.#countPost(knownMemory(shared));
   }
 
   /**
-   * Gives the other side all that this exiting thread has not taken, because a parked value has no other copy. The port itself
+   * Gives the other side all that this exiting thread has not taken, because a parked value may have no other copy. The port itself
    * goes back too, so that includes what the other side posts before it learns of the exit.
    */
   handBack(): void {
@@ -113,7 +116,7 @@ export class ValuePort {
     port1.postMessage(this.#port, [this.#port]);
   }
 
-  /** Returns the port of the last parked value that the other side, which has ended, has handed back. */
+  /** Returns the port of the last parked value without a spare, if the other side has handed it back at its end. */
   takeBackParked(): MessagePort | undefined {
     while (this.hasArrival) this.take();
     if (!this.#remains) return undefined;
@@ -123,7 +126,8 @@ export class ValuePort {
     const peer = new ValuePort(received.message, () => {});
     while (peer.hasArrival) parked.push(...peer.#takeParkedPorts());
     peer.close();
-    return parked.pop();
+    const at = parked.length - 1 - this.#newerWithSpare;
+    return at < 0 ? undefined : parked.splice(at, 1)[0];
   }
 
   close(): void {

@@ -2,7 +2,7 @@
 import { MessageChannel, type MessagePort, type Transferable } from 'node:worker_threads';
 import { attachMemory, cloneOmitting, type SharedMemory, unwrapMemory } from '../../memory/shared-memory.ts';
 import { buffersIn } from './pool-buffers.ts';
-import { Encoded, MAX_WAITING_WORDS } from './pool-encoding.ts';
+import { Encoded } from './pool-encoding.ts';
 import { takeTransfer } from './transfer.ts';
 
 export type Parcel = number | Encoded | Posted;
@@ -11,15 +11,20 @@ export type Parcel = number | Encoded | Posted;
 export class Posted {
   readonly value: unknown;
   readonly transfer: readonly Transferable[];
-  /** The Buffers in the value that are to arrive as Buffers. */
-  readonly buffers: readonly Uint8Array[];
   /** Whether encoding it is worth another attempt, with the limit for a call that waits. */
   mayFitInRing = false;
+  #buffers: readonly Uint8Array[] | 'all';
 
-  constructor(value: unknown, transfer: readonly Transferable[] = [], buffers: readonly Uint8Array[] = []) {
+  constructor(value: unknown, transfer: readonly Transferable[] = [], buffers: readonly Uint8Array[] | 'all' = []) {
     this.value = value;
     this.transfer = transfer;
-    this.buffers = buffers;
+    this.#buffers = buffers;
+  }
+
+  /** The Buffers in the value that are to arrive as Buffers. A value that is encoded after all needs no search for them. */
+  get buffers(): readonly Uint8Array[] {
+    if (this.#buffers === 'all') this.#buffers = buffersIn(this.value);
+    return this.#buffers;
   }
 
   /** The value as it is now, whatever its owner does with it later. */
@@ -38,6 +43,8 @@ export class Posted {
 export class Parked extends Posted {
   /** The value's memories travel beside the port, where a link can leave out those that it has lent. */
   declare readonly value: readonly [port: MessagePort, memories: readonly SharedMemory[]];
+  /** A second copy, which stays with the pool, so that the call can be withdrawn from a busy thread. */
+  spare: Parked | undefined;
 
   constructor(port: MessagePort, memories: readonly SharedMemory[]) {
     super([port, memories], [port]);
@@ -59,6 +66,12 @@ export class Parked extends Posted {
     return this.value[0];
   }
 
+  /** It does not affect a port that has moved to a thread, which then closes it. */
+  close(): void {
+    this.port.close();
+    this.spare?.close();
+  }
+
   /** The same value, after a thread has handed its port back. */
   withPort(port: MessagePort): Parked {
     return new Parked(port, this.value[1]);
@@ -73,7 +86,20 @@ export interface Encoding {
 
 /** An argument, a result or a chunk of `target`. */
 export function postedFor(target: Encoding, value: unknown, transfer?: readonly Transferable[]): Posted {
-  return new Posted(value, transfer, target.keepsBuffers ? buffersIn(value) : undefined);
+  return new Posted(value, transfer, target.keepsBuffers ? 'all' : undefined);
+}
+
+/** A function's values are mostly alike. After one with dates could not be encoded, this many attempts end at the first date. */
+const SKIPS_AFTER_FAILURE = 32;
+const skipsLeft = /* @__PURE__ */ new WeakMap<Encoding, number>();
+
+/** Fills `encoded` with a value of `target`. `false`: the value must be posted. */
+export function tryEncoding(encoded: Encoded, value: unknown, target: Encoding): boolean {
+  const skips = skipsLeft.get(target) ?? 0;
+  if (encoded.encode(value, skips === 0)) return true;
+  if (skips > 0) skipsLeft.set(target, skips - 1);
+  else if (encoded.hasDates && !encoded.mayFitIfWaiting) skipsLeft.set(target, SKIPS_AFTER_FAILURE);
+  return false;
 }
 
 export function parcelOf(value: unknown, target: Encoding): Parcel {
@@ -81,9 +107,9 @@ export function parcelOf(value: unknown, target: Encoding): Parcel {
   const moved = takeTransfer(value);
   if (moved) return postedFor(target, ...moved);
   const encoded = new Encoded(target.keepsBuffers);
-  if (encoded.encode(value)) return encoded;
+  if (tryEncoding(encoded, value, target)) return encoded;
   const posted = postedFor(target, value);
-  posted.mayFitInRing = encoded.wordsNeeded !== undefined && encoded.wordsNeeded <= MAX_WAITING_WORDS;
+  posted.mayFitInRing = encoded.mayFitIfWaiting;
   return posted;
 }
 
