@@ -1,4 +1,5 @@
 import {
+  BACKEND_COLUMNS,
   type CallSpec,
   COST,
   eachCase,
@@ -9,8 +10,24 @@ import {
   type TableSpec,
 } from '../../src/lab.ts';
 
-const SECTIONS = ['calls', 'plain', 'atomics', 'hop', 'wake-ups'];
-const LATENCY: TableSpec = { name: 'Latency', sections: SECTIONS, bars: 'log', rows: byLatency };
+const SECTIONS = ['calls', 'plain', 'hop', 'wake-ups'];
+const ATOMIC_SECTIONS = ['atomics', 'hop'];
+const LATENCY: TableSpec = {
+  name: 'Latency',
+  sections: SECTIONS,
+  bars: 'log',
+  rows: (found) => byLatency(found, SECTIONS),
+};
+/** WebAssembly comes first, because JavaScript's overhead hides most of the difference between these rows. */
+const CACHE_LINES: TableSpec = {
+  name: 'Within and between cores',
+  sections: ATOMIC_SECTIONS,
+  rows: (found) => byLatency(found, ATOMIC_SECTIONS),
+  columns: BACKEND_COLUMNS.toReversed(),
+  note: (found) =>
+    pick(found, { section: 'atomics', backend: 'js' }) &&
+    'In JavaScript, each atomic operation also pays for a call into V8.',
+};
 const common = { table: LATENCY, quantity: COST };
 const callTo = (where: CallSpec['callee']): Part => ({
   section: 'calls',
@@ -18,7 +35,7 @@ const callTo = (where: CallSpec['callee']): Part => ({
 });
 
 export const overview: OverviewSpec = {
-  tables: [LATENCY],
+  tables: [LATENCY, CACHE_LINES],
   findings: [
     {
       ...common,
@@ -44,7 +61,7 @@ export const overview: OverviewSpec = {
   ],
 };
 
-function byLatency(found: Findings): Part[] {
+function byLatency(found: Findings, sections: readonly string[]): Part[] {
   const timeOf = (part: Part): number => Number(pick(found, part)?.perOpNs);
-  return SECTIONS.flatMap((section) => eachCase({ section })(found)).sort((a, b) => timeOf(a) - timeOf(b));
+  return sections.flatMap((section) => eachCase({ section })(found)).sort((a, b) => timeOf(a) - timeOf(b));
 }

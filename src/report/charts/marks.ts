@@ -21,7 +21,7 @@ export function markCount(chart: ChartSpec): number {
 
 /** Returns whether a chart shows more than a table of its values would: a curve, a distribution or a map. */
 export function showsShape(chart: ChartSpec): boolean {
-  if (chart.options.matrix) return true;
+  if (chart.options.matrix || chart.addsToTimes) return true;
   const { y }: Scales = chart.options.scales ?? {};
   return !y?.rows && seriesLengths(chart).some((length) => length >= MIN_CURVE_POINTS);
 }

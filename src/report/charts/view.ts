@@ -15,6 +15,8 @@ export interface ChartSpec {
   readonly options: Record<string, unknown>;
   /** It draws the cases' own times per operation, which its caption may have to explain. */
   readonly showsTimes?: true;
+  /** Its rows have ranges of samples or reference values, which a table of the cases' times lacks. */
+  readonly addsToTimes?: true;
 }
 
 export interface TextTwin {

@@ -91,7 +91,8 @@ function chart(rungs: readonly LatencyRung[], simulated: boolean): ChartSpec {
   });
   const scales = spec.options.scales as { readonly x: object; readonly y: { readonly marks: readonly object[] } };
   const y = { ...scales.y, marks: scales.y.marks.map((mark, row) => ({ ...mark, quiet: quiet.has(row) })) };
-  return { ...spec, options: { ...spec.options, scales: { ...scales, y, margin: marginAxis(marginOf(rungs)) } } };
+  const options = { ...spec.options, scales: { ...scales, y, margin: marginAxis(marginOf(rungs)) } };
+  return { ...spec, options, addsToTimes: true };
 }
 
 const GREY = { backgroundColor: 'var(--paper)', borderColor: 'var(--muted)' };
