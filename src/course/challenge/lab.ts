@@ -44,6 +44,8 @@ export async function challengeLab({ id, title }: Exercise, challenge: Challenge
       subjects: [FIRST, CURRENT, target],
       diagrams,
       curveThreads: [],
+      // The learner compares the target's memory layout with their own.
+      namesAllVariables: true,
     },
   };
 }

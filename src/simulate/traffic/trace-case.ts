@@ -52,12 +52,14 @@ export interface TracedCase {
  * Unpinned threads get a core each.
  *
  * @param roundEndsWith - a function that the subject imports, and calls at the end of each round.
+ * @param namesAllVariables - see `TrafficSpec`.
  * @throws if the case cannot be compiled, fails, or is too slow to simulate.
  */
 export async function traceCase(
   setup: CaseSetup,
   machine: SimulatedMachine,
   roundEndsWith?: string,
+  namesAllVariables: boolean = isExerciseFile(setup.subject.path),
 ): Promise<TracedCase> {
   const { subject } = setup;
   const { kind } = subject.spec;
@@ -83,7 +85,8 @@ export async function traceCase(
   const operationsNs = allNs.slice(Math.floor(WARMUP_SHARE * allNs.length), -Math.ceil(TAIL_SHARE * allNs.length));
   if (new Set(operationsNs).size < 2) throw new Error(`With ${threads} threads, too few operations completed.`);
   const layout = isExerciseFile(subject.path) ? namesInCode(subject) : subject.spec.layout;
-  const nameOf = variableNamer(trace, programOf(setup, operation), layout, machine.profile.lineBytes / 4);
+  const lineWords = machine.profile.lineBytes / 4;
+  const nameOf = variableNamer(trace, programOf(setup, operation), layout, lineWords, namesAllVariables);
   return {
     setup,
     trace,

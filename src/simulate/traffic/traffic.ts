@@ -43,7 +43,7 @@ export async function simulateTraffic(
           };
     if (scenario.spec.refuses(subject.spec, setup.params) !== null) return undefined;
     try {
-      return await traceCase(setup, machine, roundEndsWith);
+      return await traceCase(setup, machine, roundEndsWith, spec.namesAllVariables);
     } catch (error) {
       onError(subject.spec.name, error as Error);
       return undefined;

@@ -40,7 +40,7 @@ function silentOutput(): Output {
 }
 
 test.for([
-  { id: '1.1', params: [{ capacitySlots: 1024 }, { capacitySlots: 2 }], lines: ['head', 'slots', 'tail'] },
+  { id: '1.1', params: [{ capacitySlots: 1024 }, { capacitySlots: 2, pauses: 1 }], lines: ['head', 'slots', 'tail'] },
   { id: '2.3', params: [{ threads: 2 }, { threads: 4 }], lines: ['arrived', 'sense'] },
   { id: '5.1', params: [{ threads: 2, sharded: 0 }], lines: ['count'] },
   { id: '5.4', params: [{ threads: 2, algorithm: 1 }], lines: ['held'] },
@@ -61,6 +61,15 @@ test.for([
   const { trace, nameOf } = await traceCase({ ...cell, cpus: cell.placement.cpus }, MACHINE);
   const moved = new Set(trace.transfers.map(({ line }) => line));
   expect([...moved].map(nameOf)).toEqual(expect.arrayContaining(lines));
+});
+
+test('a cache line is also named after a constant that lies on it', async () => {
+  const { found, path } = solve('1.1', (text) => text.replace('CAPACITY: i32 = 2 * LINE_WORDS', 'CAPACITY: i32 = 1'));
+  const { plan } = await planChallenge(found, found.exercise.challenge!, { current: path }, simulatedHost(MACHINE, 1));
+  const cell = plan.cells.find(({ subject }) => subject.spec.name === CURRENT)!;
+  const { trace, nameOf } = await traceCase({ ...cell, cpus: cell.placement.cpus }, MACHINE);
+  const moved = new Set(trace.transfers.map(({ line }) => line));
+  expect([...moved].map(nameOf)).toContain('head + capacity');
 });
 
 test('the first answer keeps its own modules, is never replaced, and is no submission', async () => {
