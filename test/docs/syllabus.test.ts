@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { CHARTS } from '../../scripts/sync/lessons/figures.ts';
 import { NETWORK_CHARTS } from '../../scripts/sync/lessons/network/figures.ts';
 import { CORE_PATH } from '../../src/course/core-path.ts';
+import { questionsOf } from '../../src/course/predict/find.ts';
 import { anchor } from '../../src/io/markdown-table.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { withSlashes } from '../on-this-system.ts';
@@ -144,18 +145,26 @@ test.each(['Five weeks on threads', 'A term'])('the exercises of each session of
   }
 });
 
-test.each(['Two hours', 'One day', 'A term'])('the plan "%s" includes pinning', (heading) => {
+test.each(['One day', 'A term'])('the plan "%s" includes pinning', (heading) => {
   expect(sectionOf(heading)).toMatch(/^\|.*pinning/m);
 });
 
-test('the two-hour plan meets false sharing', () => {
-  expect(sectionOf('Two hours')).toContain('predict false-sharing');
+test('the steps of one class fill 90 minutes, and run the command that predict asks for', async () => {
+  const plan = sectionOf('One class of 90 minutes');
+  const steps = [...plan.matchAll(/^\| (\d+)–(\d+) \|/gm)];
+  expect([...steps.map(([, from]) => from), '90']).toEqual(['0', ...steps.map(([, , to]) => to)]);
+  const [{ command }] = (await questionsOf('ringbuf')).rounds;
+  expect(plan).toContain(command.replaceAll('"', ''));
 });
 
 test('the class plans require only the core path, and a term has all of it, logical clocks and Raft', () => {
   expect(idsIn('A term', 2, 3)).toEqual([...idsOf(core), '4.2', '4.3', '12.1'].sort());
   expect(idsOf(core)).toEqual(
-    expect.arrayContaining([...idsIn('Two hours', 2), ...idsIn('One day', 2), ...idsIn('Five weeks on threads', 2, 3)]),
+    expect.arrayContaining([
+      ...idsIn('One class of 90 minutes', 2),
+      ...idsIn('One day', 2),
+      ...idsIn('Five weeks on threads', 2, 3),
+    ]),
   );
 });
 
