@@ -75,7 +75,10 @@ function fallInJavaScript(found: Findings): Figure[] {
 function addedInJavaScript(found: Findings): Figure[] {
   const [js, wasm] = (['js', 'wasm'] as const).flatMap((backend) => added(found, 'plain-stores', backend));
   if (!js || !wasm) return [];
-  const over = (one: number | null, other: number | null) => (one === null || other === null ? null : one / other);
+  // The ratio has no bounds if its divisor may be zero.
+  const isBounded = wasm.low !== null && wasm.low > 0;
+  const over = (dividend: number | null, divisor: number | null): number | null =>
+    isBounded && dividend !== null && divisor !== null ? dividend / divisor : null;
   return [
     {
       cells: [],

@@ -8,13 +8,14 @@ import { farthest, lacksPlacements as lacks, pairsAt } from './places.ts';
 
 const SECTIONS = ['own-work', 'ring', 'round-trip', 'lock'];
 
-/** In terms of two cores. */
+/** Compares one CPU with two cores. It takes WebAssembly if the run has it, because a quick run has nothing else. */
 const onOneCpu =
   (section: string, quantity: Quantity, fits?: (subject: AnySubject) => boolean): Measured =>
-  (found) =>
-    pairsAt(found, section, ['one CPU', farthest(found)], fits).flatMap(({ over, under }) =>
-      found.figure(over, under, {}, quantity),
-    );
+  (found) => {
+    const pairs = pairsAt(found, section, ['one CPU', farthest(found)], fits);
+    const pair = pairs.find(({ over }) => over.cell.backend === 'wasm') ?? pairs.at(0);
+    return pair ? found.figure(pair.over, pair.under, {}, quantity) : [];
+  };
 
 export default {
   1: [{ asks: 'of 100', within: 1.5, lacks, of: onOneCpu('own-work', SPEED) }],

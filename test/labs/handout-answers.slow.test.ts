@@ -4,10 +4,17 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { askAndMark } from '../../src/cli/exercise/predict.ts';
 import { readGallery } from '../../src/cli/lab/gallery.ts';
-import { labsWithQuestions, questionsOf } from '../../src/course/predict/find.ts';
+import { type Asked, labsWithQuestions, questionsOf } from '../../src/course/predict/find.ts';
+import { formOf } from '../../src/course/predict/form.ts';
+import { Findings } from '../../src/lab/conclude/findings.ts';
+import { findLab } from '../../src/lab/find.ts';
+import type { LabSpec } from '../../src/lab/spec.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
+import { planOfCommand, TWO_CPUS } from './handout-runs.ts';
 import { handoutRounds } from './handout-text.ts';
+import { subjects } from './invented-runs.ts';
 
 /** The recorded machine has two CPUs. With it, `postMessage` pays even for the shortest measured unit. */
 const UNMEASURED = [
@@ -49,9 +56,37 @@ test.for(labsWithQuestions())('%s', async (lab) => {
   const input = { next: async () => typed.shift() ?? null, interrupted: false };
   await askAndMark(output, input, await questionsOf(lab), { again: false, folder });
 
-  for (const [at, { question, prediction }] of rounds.flatMap(({ asked }) => asked).entries()) {
-    const name = [lab, question.number, prediction.part].join(' ').trim();
-    if (prediction.asks !== 'text' && !UNMEASURED.includes(name))
-      expect.soft(verdicts[at], name).toBe(TOO_NOISY.includes(name) ? 'undecided' : 'right');
+  for (const [at, asked] of rounds.flatMap((round) => round.asked).entries()) {
+    checkVerdict(lab, asked, verdicts[at]);
   }
 });
+
+test.for(labsWithQuestions())('%s, with only the cases of the handout’s commands', async (lab) => {
+  const record = gallery.get(lab) ?? recordedRun(lab);
+  for (const { command, asked, answers } of await handoutRounds(lab)) {
+    const found = new Findings(withCasesOf(await findLab(lab), command, record), subjects);
+    for (const [at, part] of asked.entries())
+      checkVerdict(lab, part, formOf(part.prediction).read(answers[at])?.(found).verdict);
+  }
+});
+
+function checkVerdict(lab: string, { question, prediction }: Asked, verdict: unknown): void {
+  const name = [lab, question.number, prediction.part].join(' ').trim();
+  if (prediction.asks !== 'text' && !UNMEASURED.includes(name))
+    expect.soft(verdict, name).toBe(TOO_NOISY.includes(name) ? 'undecided' : 'right');
+}
+
+function withCasesOf(lab: LabSpec, command: string, record: LabResult): LabResult {
+  // The invented machine has other caches than the recorded one, and so other working sets.
+  const withoutSizes = (id: string): string =>
+    id
+      .split(/[/,]/)
+      .filter((part) => !lab.sizedToMachine?.includes(part.split('=')[0]))
+      .join();
+  const planned = new Set(planOfCommand(lab, command, TWO_CPUS).plan.cells.map(({ id }) => withoutSizes(id)));
+  const sections = record.sections.map((section) => ({
+    ...section,
+    cells: section.cells.filter((id) => planned.has(withoutSizes(id))),
+  }));
+  return { ...record, sections };
+}

@@ -1,11 +1,11 @@
 /** Runs a handout's command on an invented machine, through the lab's own flags, plan, conclusions and screen. */
 import { printResult, screenOf } from '../../src/cli/lab/print.ts';
 import { FLAGS, readExtent, readOutput } from '../../src/cli/lab/request.ts';
-import { readArguments } from '../../src/cli/terminal/arguments.ts';
+import { type Arguments, readArguments } from '../../src/cli/terminal/arguments.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import type { Choice } from '../../src/lab/plan/choice.ts';
-import { planRun } from '../../src/lab/plan/plan.ts';
+import { type Plan, planRun } from '../../src/lab/plan/plan.ts';
 import { storedRequest } from '../../src/lab/plan/stored-request.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
@@ -22,18 +22,20 @@ export interface ClassMachine {
   readonly cannotPin?: true;
 }
 
-export const CLASS_MACHINES: readonly ClassMachine[] = [
-  { name: 'two CPUs', shape: {} },
+export const TWO_CPUS: ClassMachine = { name: 'two CPUs', shape: {} };
+export const OTHER_MACHINES: readonly ClassMachine[] = [
   { name: 'two sockets', shape: { packages: 2, coresPerL3: 8, threadsPerCore: 2 } },
   { name: 'a Mac', shape: { coresPerL3: 8 }, cannotPin: true },
 ];
 
+interface PlannedCommand extends Required<Pick<LabResult, 'request' | 'machine'>> {
+  readonly args: Arguments;
+  readonly choice: Choice;
+  readonly plan: Plan;
+}
+
 /** @param command - `npm run lab:locks -- --quick` */
-export function runOf(
-  lab: LabSpec,
-  command: string,
-  { shape, cannotPin }: ClassMachine,
-): { record: LabResult; screen: string } {
+export function planOfCommand(lab: LabSpec, command: string, { shape, cannotPin }: ClassMachine): PlannedCommand {
   const flags = command.replaceAll('"', '').split(' ').slice(4);
   const args = readArguments([...flags, '--out', temporaryFolder()], FLAGS);
   const extent = readExtent(args);
@@ -48,6 +50,11 @@ export function runOf(
   const plan = planRun(lab, registry, topology, choice);
   const request = storedRequest({ choice }, topology, plan);
   const machine = describeMachine(topology, {}, syntheticRead(shape));
+  return { args, choice, plan, request, machine };
+}
+
+export function runOf(lab: LabSpec, command: string, on: ClassMachine): { record: LabResult; screen: string } {
+  const { args, choice, plan, request, machine } = planOfCommand(lab, command, on);
   const recorded = summarize(recordedRun(lab.name)).flatMap(({ rows }) => rows);
   // Knees and break-even points need realistic times.
   const timed = recordOf({ plan, machine }, ({ scenario, subject, backend, params }) => {
@@ -60,7 +67,7 @@ export function runOf(
     const same = mostSimilar(recorded, cell)?.cell;
     return same?.threads === cell.threads ? { ...cell, trials: same.trials } : cell;
   });
-  const config = { ...invented.config, effort: extent.effort, cpus: plan.cpus };
+  const config = { ...invented.config, effort: choice.effort, cpus: plan.cpus };
   const record = concluded(
     lab,
     { ...invented, lab: { ...invented.lab, name: lab.name }, command, request, config, cells },

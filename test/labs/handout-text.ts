@@ -5,6 +5,8 @@ import { type AskedRound, questionsOf } from '../../src/course/predict/find.ts';
 export interface HandoutRound extends AskedRound {
   /** The sentences of its **Look** paragraph. */
   readonly look: readonly string[];
+  /** The later sentences, up to the next round's **Look**, that name a table, a chart or a map. */
+  readonly mentions: readonly string[];
   /** For each of `asked`, what *Why* has in bold; empty if nothing. */
   readonly answers: readonly string[];
 }
@@ -21,7 +23,9 @@ export async function handoutRounds(lab: string): Promise<HandoutRound[]> {
         .map((one) => one.prediction.part);
       return answerIn(why.join('\n'), question.number, parts, position);
     });
-    return { ...round, look: inOneLine(look).split(/(?<=[.?]) /), answers };
+    const later = rests[at].split('\n\n').slice(1).flatMap(sentencesOf);
+    const mentions = later.filter((sentence) => /\b(?:table|chart|map)s?,? \*[A-Z]/.test(sentence));
+    return { ...round, look: sentencesOf(look), mentions, answers };
   });
 }
 
@@ -33,6 +37,10 @@ function answerIn(why: string, number: number, parts: readonly (string | undefin
   // A part that the handout leaves out must not take the answer of another.
   const answer = labelled[position] ?? (labelled.includes(answers.at(position)) ? undefined : answers.at(position));
   return answer?.split(': ').at(-1) ?? '';
+}
+
+function sentencesOf(paragraph: string): string[] {
+  return inOneLine(paragraph).split(/(?<=[.?]) /);
 }
 
 function inOneLine(text: string): string {

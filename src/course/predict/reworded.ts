@@ -210,6 +210,10 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
     'Now there are four threads per CPU. How many times slower than with two threads does ticket become, and how many times futex, whose waiting threads park?',
     'Now there are four threads per CPU. How many times slower than with one thread per CPU does ticket become, and how many times futex, whose waiting threads park?',
   ],
+  [
+    'Your units take 1 µs instead of 15 ns. How many of them should share a barrier?',
+    'Your units take 1 µs each. How many of them should share a barrier?',
+  ],
 ]);
 
 export function currentWording(question: string): string {
