@@ -1,4 +1,5 @@
 /** Model-checks every subject with its quick programs. `npm run explore` runs all programs. */
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { examine } from '../../src/check/examine.ts';
 import { failureText } from '../../src/check/explore/failure-text.ts';
@@ -13,7 +14,7 @@ const SEED = 1;
 const COSTLY_KINDS: readonly Kind[] = ['register', 'stack', 'deque', 'delegation'];
 const COSTLY_PROGRAMS = 3;
 
-const { subjects } = await discover();
+const { subjects } = await discover([join(import.meta.dirname, '../conformance/fixtures')]);
 const planned = await Promise.all(subjects.map(async (subject) => ({ subject, plans: await programsFor(subject) })));
 const explored = planned.flatMap(({ subject: { spec }, plans }) =>
   typeof plans === 'string' ? [] : selected(spec, plans).map((plan) => ({ name: spec.name, plan })),

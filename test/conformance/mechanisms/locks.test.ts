@@ -2,22 +2,31 @@ import { describe, expect, test } from 'vitest';
 import { OP } from '../../../src/check/explore/thread-code.ts';
 import { algorithm, algorithms } from './algorithms.ts';
 import { Stepper } from './stepper.ts';
-import { count, isWrite, pauseRuns, polls, sharedLines } from './steps.ts';
+import { count, isWrite, lines, pauseRuns, polls, sharedLines } from './steps.ts';
 
 const locks = algorithms('lock');
 
+/** Other correct locks may wait in `unlock` or poll with writes, as Hemlock does. */
+const CLASSIC_FAIR_LOCKS = ['ticket', 'ticket-pb', 'anderson', 'clh', 'mcs', 'mcs-park', 'c-tkt-tkt', 'hmcs'];
+const CLASSIC_LOCKS = [...CLASSIC_FAIR_LOCKS, 'tas', 'ttas', 'ttas-backoff', 'futex', 'adaptive', 'recoverable'];
+
 /**
- * Lets the threads arrive in the given order, and returns the first `turns` holders. Each holder asks for the lock again, and
- * the latest arrival always runs first.
+ * Lets the threads arrive in the given order, and returns the first `turns` holders. Each holder asks for the lock again as
+ * soon as its `unlock` returns, and the latest arrival always runs first.
  */
 function holders(lock: Stepper, arrivals: readonly number[], turns: number): number[] {
   const waiting = new Map(arrivals.map((self) => [self, lock.start('lock', self).run()]));
+  const runWaiters = (): number[] =>
+    [...waiting].reverse().flatMap(([self, call]) => (call.run(200).isDone ? self : []));
   return Array.from({ length: turns }, () => {
-    const admitted = [...waiting].reverse().filter(([, call]) => call.run(200).isDone);
+    const admitted = runWaiters();
     expect(admitted.length, 'threads in the critical section').toBe(1);
-    const [[holder]] = admitted;
-    lock.complete('unlock', holder);
+    const [holder] = admitted;
     waiting.delete(holder);
+    const unlock = lock.start('unlock', holder).run();
+    // The waiters run only if unlock needs them, so that a holder that can barge does.
+    if (!unlock.isDone) runWaiters();
+    expect(unlock.run().isDone, 'unlock has returned').toBe(true);
     waiting.set(holder, lock.start('lock', holder).run(200));
     return holder;
   });
@@ -33,6 +42,25 @@ function heldLock(name: string, tunables: Record<string, number> = {}): Stepper 
 test.for(locks.filter(({ spec }) => spec.fairness === 'fifo'))('$spec.name admits threads in FIFO order', (subject) => {
   const arrivals = [2, 4, 0, 3, 1];
   expect(holders(new Stepper(subject, { threads: 5 }), arrivals, 10)).toEqual([...arrivals, ...arrivals]);
+});
+
+test.for(CLASSIC_LOCKS)('%s unlocks while its waiters are preempted', (name) => {
+  const lock = heldLock(name);
+  const waiting = new Map([2, 1, 3].map((self) => [self, lock.block('lock', self)]));
+  let holder = 0;
+  for (let turn = 0; turn < 10; turn++) {
+    expect(lock.start('unlock', holder).run().isDone).toBe(true);
+    waiting.set(holder, lock.start('lock', holder));
+    [holder] = [...waiting].filter(([, call]) => call.run().isDone)[0];
+    waiting.delete(holder);
+  }
+});
+
+test('the unlock of Hemlock waits for its successor', () => {
+  const lock = heldLock('hemlock-fixture');
+  const successor = lock.block('lock', 1);
+  const unlock = lock.block('unlock', 0);
+  expect([successor.run().isDone, unlock.run().isDone]).toEqual([true, true]);
 });
 
 test.for(locks.filter(({ spec }) => spec.family === 'queue'))(
@@ -90,9 +118,19 @@ describe.for(['ttas', 'ttas-backoff'])('%s', (name) => {
   });
 });
 
-test.for(locks.filter(({ spec }) => spec.fairness !== 'none'))('$spec.name waits without writing', ({ spec }) => {
-  expect(polls(heldLock(spec.name).block('lock', 1)).filter(isWrite)).toEqual([]);
+test.for(CLASSIC_FAIR_LOCKS)('%s waits without writing', (name) => {
+  expect(polls(heldLock(name).block('lock', 1)).filter(isWrite)).toEqual([]);
 });
+
+test.for(locks.filter(({ spec }) => spec.fairness !== 'none'))(
+  '$spec.name waits without writing to a cache line that another waiter polls',
+  ({ spec }) => {
+    const lock = heldLock(spec.name);
+    const waiters = [1, 2, 3].map((self) => polls(lock.block('lock', self)));
+    const written = lines(waiters.flat().filter(isWrite));
+    expect(sharedLines(waiters).filter((line) => written.has(line))).toEqual([]);
+  },
+);
 
 test.for(['tas', 'ttas', 'ticket', 'anderson', 'clh', 'mcs', 'c-tkt-tkt', 'hmcs'])('%s does not back off', (name) => {
   expect(new Set(pauseRuns(heldLock(name).block('lock', 1)))).toEqual(new Set([1]));
@@ -133,8 +171,9 @@ test('adaptive spins less after it had to sleep, and more after spinning succeed
 test.for(locks.filter(({ spec }) => spec.waiting !== 'spin'))('$spec.name wakes one sleeper at a time', ({ spec }) => {
   const lock = heldLock(spec.name);
   const waiters = [1, 2, 3].map((self) => lock.block('lock', self));
-  lock.complete('unlock', 0);
+  const unlock = lock.start('unlock', 0).run();
   expect(waiters.map(({ isAsleep }) => isAsleep)).toEqual([false, true, true]);
+  expect([waiters[0].run().isDone, unlock.run().isDone]).toEqual([true, true]);
 });
 
 test.for(['futex', 'adaptive', 'recoverable'])(

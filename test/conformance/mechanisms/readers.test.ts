@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RegisterSpec } from '../../../src/contract.ts';
-import { algorithms } from './algorithms.ts';
+import { algorithm, algorithms } from './algorithms.ts';
 import { type SteppedCall, Stepper } from './stepper.ts';
 import { isWrite, sharedLines } from './steps.ts';
 
@@ -17,6 +17,16 @@ test.for(rwlocks)('$spec.name admits several readers, which write $spec.readersW
   expect(whatReadersWrite([0, 1, 2].map((self) => lock.complete('readLock', self)))).toBe(subject.spec.readersWrite);
 });
 
+test.for(['rw-ticket', 'rw-phase-fair', 'rw-distributed'])('%s unlocks while its waiters are preempted', (name) => {
+  for (const mode of ['read', 'write']) {
+    const lock = new Stepper(algorithm(name), { threads: 3 });
+    lock.complete(`${mode}Lock`, 0);
+    lock.block('writeLock', 1);
+    lock.block('readLock', 2);
+    expect(lock.start(`${mode}Unlock`, 0).run().isDone, mode).toBe(true);
+  }
+});
+
 describe.for(rwlocks.filter(({ spec }) => spec.prefers === 'arrival' || spec.prefers === 'phases'))(
   '$spec.name',
   (subject) => {
@@ -25,8 +35,9 @@ describe.for(rwlocks.filter(({ spec }) => spec.prefers === 'arrival' || spec.pre
       lock.complete('readLock', 0);
       const writer = lock.block('writeLock', 1);
       const reader = lock.block('readLock', 2);
-      lock.complete('readUnlock', 0);
+      const unlock = lock.start('readUnlock', 0).run();
       expect([reader.run().isDone, writer.run().isDone]).toEqual([false, true]);
+      expect(unlock.run().isDone).toBe(true);
     });
 
     test(`admits readers by ${subject.spec.prefers} after a writer`, () => {
@@ -35,9 +46,10 @@ describe.for(rwlocks.filter(({ spec }) => spec.prefers === 'arrival' || spec.pre
       const earlyReader = lock.block('readLock', 1);
       const writer = lock.block('writeLock', 2);
       const lateReader = lock.block('readLock', 3);
-      lock.complete('writeUnlock', 0);
+      const unlock = lock.start('writeUnlock', 0).run();
       const admitted = [writer, earlyReader, lateReader].map((call) => call.run().isDone);
       expect(admitted).toEqual([false, true, subject.spec.prefers === 'phases']);
+      expect(unlock.run().isDone).toBe(true);
     });
   },
 );

@@ -13,12 +13,14 @@ interface Protocol {
   readonly before?: Call;
   readonly wait: Call;
   readonly release: Call;
+  /** Whether `release` may in turn wait until the waiter has run. */
+  readonly mayAwaitSuccessor?: boolean;
 }
 
 const PROTOCOLS = [
-  ['lock', { before: ['lock', 0], wait: ['lock', 1], release: ['unlock', 0] }],
-  ['rwlock', { before: ['writeLock', 0], wait: ['readLock', 1], release: ['writeUnlock', 0] }],
-  ['rwlock', { before: ['readLock', 0], wait: ['writeLock', 1], release: ['readUnlock', 0] }],
+  ['lock', { before: ['lock', 0], wait: ['lock', 1], release: ['unlock', 0], mayAwaitSuccessor: true }],
+  ['rwlock', { before: ['writeLock', 0], wait: ['readLock', 1], release: ['writeUnlock', 0], mayAwaitSuccessor: true }],
+  ['rwlock', { before: ['readLock', 0], wait: ['writeLock', 1], release: ['readUnlock', 0], mayAwaitSuccessor: true }],
   ['barrier', { wait: ['arriveAndWait', 1], release: ['arriveAndWait', 0] }],
   ['eventcount', { wait: ['awaitCount', 1, 1], release: ['advance', 0] }],
   ['semaphore', { before: ['acquire', 0], wait: ['acquire', 1], release: ['release', 0] }],
@@ -61,8 +63,10 @@ test.for(cases.filter(({ spec }) => spec.waiting === 'spin-then-park'))(
   (subject) => {
     const stepper = open(subject);
     const waiter = stepper.start(...subject.wait).runUntil(OP.PAUSE);
-    expect(count(stepper.complete(...subject.release), OP.NOTIFY)).toBe(0);
+    const releaser = stepper.start(...subject.release).run();
+    if (!subject.mayAwaitSuccessor) expect(releaser.isDone).toBe(true);
     expect([waiter.run(50).isDone, count(waiter, OP.WAIT)]).toEqual([true, 0]);
+    expect([releaser.run().isDone, count(releaser, OP.NOTIFY)]).toEqual([true, 0]);
   },
 );
 
