@@ -1,7 +1,8 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Small files that take minutes. In a fresh clone vitest starts small files last, and the other CPUs then idle. */
-const LONGEST = /interleavings\/scenarios\.|labs\/simulated-hardware\.|handles\/killed\.|release\/\w+\.(?:slow|deep)/;
+const LONGEST =
+  /interleavings\/scenarios\.|labs\/simulated-hardware\.|handles\/killed\.|release\/[\w-]+\.(?:slow|deep)/;
 /** It takes heap snapshots, which are five times slower once other files have filled the worker's heap. */
 const FIRST = /course\/snapshot-isolation\.deep/;
 /** A broken algorithm or a stale kernel can hang other files, which stops the run. These name the cause before that. */

@@ -45,6 +45,7 @@ jobs:
           - deep labs
           - deep reports
           - deep course
+          - deep release
           - deep packages
     container:
       image: node:26

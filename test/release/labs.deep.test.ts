@@ -1,0 +1,3 @@
+import { testCopiedLabs } from './copied-labs.ts';
+
+testCopiedLabs('deep');

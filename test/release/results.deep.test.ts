@@ -1,0 +1,3 @@
+import { testReports } from './results.ts';
+
+testReports('deep');

@@ -1,0 +1,81 @@
+/** The releases' result files, and the test that renders them. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { expect, test } from 'vitest';
+import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { answerSentence, cellsOf, claimSentence, isTable } from '../../src/results/text/words.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { npmRun, PROJECT } from './checkout.ts';
+import { filesOf, RELEASES, readRecorded } from './releases.ts';
+import type { Tier } from './tiers.ts';
+
+/** The default tier renders every eighth file, which gives each release two or three, and varies their labs. */
+const SAMPLE_STRIDE = 8;
+
+interface StoredResult {
+  readonly name: string;
+  readonly text: string;
+  readonly tier: Tier;
+}
+
+export const RESULTS: readonly StoredResult[] = RELEASES.flatMap((release) => filesOf(release, 'results')).map(
+  (path, at) => ({
+    name: relative(import.meta.dirname, path),
+    text: readRecorded(path),
+    tier: at % SAMPLE_STRIDE === 0 ? 'default' : 'deep',
+  }),
+);
+
+export function testReports(tier: Tier): void {
+  const results = RESULTS.filter((result) => result.tier === tier);
+  test(
+    `npm run report renders ${results.length} files with their headline, answers and claims`,
+    async () => {
+      const folder = temporaryFolder();
+      const copies = results.map(({ name, text }, i) => ({ name, text, path: join(folder, `${i}.json`) }));
+      for (const { text, path } of copies) writeFileSync(path, text);
+      npmRun(PROJECT, ['report', ...copies.map(({ path }) => path)]);
+      // Since 1.4, a report draws the conclusions again from the stored request.
+      const records = await Promise.all(copies.map(({ text }) => reconcluded(readResult(text))));
+      const missing = copies.flatMap(({ name, path }, i) => {
+        const shown = textOf(readFileSync(path.replace('.json', '.html'), 'utf8'));
+        const sentences = sentencesOf(records[i]);
+        // A user's scenarios have no hypotheses.
+        expect(sentences.length, name).toBeGreaterThan(records[i].lab.name === 'own-scenarios' ? 0 : 1);
+        return sentences.filter((sentence) => !shown.includes(sentence)).map((sentence) => `${name}: ${sentence}`);
+      });
+      expect(missing).toEqual([]);
+    },
+    60_000 + results.length * 10_000,
+  );
+}
+
+/**
+ * The stored text, or today's wording where the file has the figures. Several values are a table under their question, and
+ * of a claim that the run could not decide, the page shows what it needs, or what the simulation lacks.
+ */
+function sentencesOf(record: LabResult): string[] {
+  const { headline, answers, claims } = record;
+  const cells = cellsOf(record);
+  const others = answers.filter(({ answer }) => answer !== `${headline}.`);
+  return [
+    headline,
+    ...others.map((answer) => (isTable(answer) ? answer.question : answerSentence(answer, cells))),
+    ...claims.map((claim) => claim.notModelled ?? claim.needs ?? claimSentence(claim, cells)),
+  ].flatMap((text) => withSingleSpaces(text).split(/(?<=[.?]) /)); // a page has each sentence once
+}
+
+const CHARACTERS: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };
+
+/** The page without its markup. */
+function textOf(page: string): string {
+  const text = page.replace(/<(script|style)\b.*?<\/\1>|<[^>]*>/gs, '');
+  return withSingleSpaces(text.replace(/&([\w#]+);/g, (entity, name) => CHARACTERS[name] ?? entity));
+}
+
+function withSingleSpaces(text: string): string {
+  return text.replace(/\s+/g, ' ');
+}

@@ -1,0 +1,5 @@
+import { sharedCheckout, testDownloads, testMeasurements, testWorkspaces } from './stored-files.ts';
+
+testMeasurements('deep');
+testDownloads('deep');
+testWorkspaces('deep', sharedCheckout());
