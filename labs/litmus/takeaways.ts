@@ -13,7 +13,7 @@ export function overtakingSentence([{ cells }]: readonly Figure[], found: Findin
   const cell = cellsOf(found.record).get(cells[0]) as Cell;
   const seen = reorderedOf(cell);
   if (seen?.times)
-    return `A plain load visibly overtook an earlier store in ${shareText(seen)} of the runs of the test ${cell.subject} in ${backendName(cell)}`;
+    return `A plain load overtook an earlier store (store buffering) in ${shareText(seen)} of the runs of the litmus test ${cell.subject} in ${backendName(cell)}`;
   const where = found.cpus < 2 ? 'on this single CPU' : 'in this run';
   return `No plain load overtook an earlier store ${where}. The language allows it all the same`;
 }

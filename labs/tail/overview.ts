@@ -46,7 +46,7 @@ export const overview: OverviewSpec = {
       of: { params: { waits: 1, fromSchedule: 1 } },
       than: { params: { waits: 1, fromSchedule: 0 } },
       quantity: TAIL,
-      sentence: (ratio) => `Timed from when requests were due, the p99 is ${ratio} as high as from when they were sent`,
+      sentence: (ratio) => `Corrected for coordinated omission, the p99 latency is ${ratio} as high as uncorrected`,
       cause: 'A client that waits for each reply sends nothing during the stall, and so omits the slow requests.',
     },
   ],

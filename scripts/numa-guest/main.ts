@@ -35,10 +35,11 @@ await runTool('numa-guest', 'run a command on a copy of this checkout, in an emu
   flags: FLAGS,
   examples: ['--shape odd -- npm run lab:numa -- --quick'],
   notes: [
-    'The guest has 8 CPUs, several NUMA nodes and no network. Timings in it mean nothing.',
-    'Without a command, it checks pinning, mbind and the memory placement of lab:numa.',
-    `Files that the command writes to reports/ are copied back; other changes are discarded. The exit code is the command's, or ${GUEST_FAILED} if the guest failed.`,
-    "Needs Debian on x86-64 with the packages qemu-system-x86 and e2fsprogs. The first run downloads Debian's kernel to $XDG_CACHE_HOME/crosscore/numa-guest (default: under ~/.cache).",
+    'The guest has 8 CPUs (2 sockets × 2 cores × 2 threads), several NUMA nodes and no network. Timings in it mean nothing.',
+    'Without a command, it checks pinning, mbind, a pinned team, and where labs place memory and threads.',
+    "The command runs as root, with the host's /usr mounted read-only. It gets no input, shell or environment: use sh -c or env.",
+    `Files that the command writes to reports/ are copied back, except after Ctrl-C; other changes are discarded. The exit code is the command's, or ${GUEST_FAILED} if the guest failed.`,
+    "Needs Debian on x86-64 with the packages qemu-system-x86 and e2fsprogs. The first run downloads Debian's kernel and BusyBox (72 MB) to $XDG_CACHE_HOME/crosscore/numa-guest (default: under ~/.cache). Delete that folder to update them.",
   ],
   run: numaGuest,
 });

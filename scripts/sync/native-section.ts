@@ -1,48 +1,50 @@
-/** The section of docs/results.md about `npm run bench:native`: one table for each machine. */
+/** The section of docs/results.md about `npm run bench:native`. */
 
 import { reconclude } from '../../bench/native/reconclude.ts';
+import { ROWS } from '../../bench/native/rows.ts';
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
-import { shortModel } from '../../src/compare/machines.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { percent, shortTimes, significant } from '../../src/io/quantity.ts';
 import { builtWith } from '../../src/report/terminal/native-text.ts';
 import type { Cost, NativeResult, Phase, RowResult } from '../../src/results/format/native-result.ts';
 import { recordLink } from './record-origin.ts';
 
-const MEANING = `The tables have crosscore's speedup over the fastest C++ program on the same two CPUs, in JavaScript and WebAssembly.
-A \`?\` means that the 95 % confidence interval includes 1x, and a \`†\` that there were too few rounds for an interval.
+const MEANING = `The table has crosscore's speedup over the fastest C++ program on the same two CPUs, in JavaScript and WebAssembly.
+A \`?\` means that the 95 % confidence interval includes 1x.`;
 
-The C++ programs include Boost's \`spsc_queue\`, with and without a buffer, and a translation of \`spsc-cached\`, "the same ring in C++". With JavaScript's sequentially consistent stores, the difference from it is the overhead of the backend. With
-release stores, it also includes the cost of that stronger memory order. Each task is measured separately, so one ring's time differs between tasks.
+const FEW_ROUNDS = '†';
+
+const PROGRAMS = `The C++ programs include Boost's \`spsc_queue\`, with and without a buffer, and a translation of \`spsc-cached\` with release stores.
+"The same ring in C++" has JavaScript's sequentially consistent stores instead, so its row shows the overhead of the backend alone.
 \`mailbox\` is a lower bound for rings: one shared word, without a queue.`;
 
 const PHASES =
-  'The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so each table has only the trials during which it was near its most common value:';
+  'The core-to-core round trip [varies on virtual machines](reference/method.md#noise-on-virtual-machines), so the table has only the trials during which it was near its most common value:';
 
 const ABSENT = '–';
 
-/** @param runs - one for each machine. The first determines the tasks, their order and their notes. */
-export function renderNative(runs: readonly GalleryRecord<NativeResult>[]): string {
-  const { rows: tasks } = longestPhase(runs[0].record.phases);
-  const phases = runs.map(({ record }) => longestPhase(reconclude(record)));
-  const machines = runs.map(({ record }) => shortModel(record.machine.cpu.model ?? 'unknown CPU'));
+export function renderNative(run: GalleryRecord<NativeResult>): string {
+  const { record } = run;
+  const phase = longestPhase(reconclude(record));
+  // Only the stored tasks have notes, and their declared order.
+  const { rows: stored } = longestPhase(record.phases);
+  // A task whose C++ programs compete in another task would repeat a row of that one.
+  const tasks = stored.filter(({ title }) => !ROWS.some(({ sharesPeersOf }) => sharesPeersOf === title));
   const head = ['task', 'algorithm', 'JavaScript', 'WebAssembly', 'fastest in C++', 'its ns per operation'];
-  const tables = phases.flatMap((phase, at) => [
-    `### ${machines[at]}`,
-    markdownTable(
-      head,
-      tasks.flatMap((task) => taskLines(task, phase)),
-    ),
-  ]);
-  const origins = runs.map((run, at) => `- ${machines[at]}: ${phaseText(phases[at])}. ${recordLink(run)}.`);
+  const table = markdownTable(
+    head,
+    tasks.flatMap((task) => taskLines(task, phase)),
+  );
+  const tools = [`Node.js ${record.machine.runtime.node}`, ...builtWith(record)];
   return [
     '## Against C++',
     MEANING,
-    ...tables,
+    PROGRAMS,
+    table,
+    table.includes(FEW_ROUNDS) && `${FEW_ROUNDS} There were too few rounds for a confidence interval.`,
     renderNotes(tasks),
-    PHASES,
-    origins.join('\n'),
-    renderTools(runs, machines),
+    `${PHASES} ${phaseText(phase)}.`,
+    `${recordLink(run)}, with ${tools.join(', ')}.`,
   ]
     .filter(Boolean)
     .join('\n\n');
@@ -73,7 +75,7 @@ function speedupText(cost: Cost | undefined): string {
   // This is the ratio of the times, which is the inverse of the speedup.
   const { estimate, low, high } = cost.ratio;
   const speedup = shortTimes(1 / estimate);
-  if (low === null || high === null) return `${speedup}†`;
+  if (low === null || high === null) return speedup + FEW_ROUNDS;
   return low <= 1 && high >= 1 ? `${speedup}?` : speedup;
 }
 
@@ -82,14 +84,4 @@ function renderNotes(tasks: readonly RowResult[]): string {
   return tasks
     .flatMap(({ title, notes = [] }) => (notes.length > 0 ? `- **${title}:** ${notes.join(' ')}` : []))
     .join('\n');
-}
-
-/** A library that one machine lacks can change its fastest program, so the page names it. */
-function renderTools(runs: readonly GalleryRecord<NativeResult>[], machines: readonly string[]): string {
-  const tools = runs.map(({ record }) => [`Node.js ${record.machine.runtime.node}`, ...builtWith(record)]);
-  const texts = [...new Set(tools.flat())].map((tool) => {
-    const users = machines.filter((_, at) => tools[at].includes(tool));
-    return users.length === machines.length ? tool : `${tool} (${users.join(', ')} only)`;
-  });
-  return `The runs used ${texts.join(', ')}.`;
 }

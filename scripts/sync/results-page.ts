@@ -13,7 +13,7 @@ import { renderSimulated } from './simulated-section.ts';
 export function renderResults(
   gallery: readonly GalleryRecord[],
   titles: ReadonlyMap<string, string>,
-  native: readonly GalleryRecord<NativeResult>[],
+  native: GalleryRecord<NativeResult>,
   simulated: readonly GalleryRecord[],
   ringRuns: readonly GalleryRecord[],
 ): string {

@@ -32,10 +32,12 @@ interface Screenshot {
 }
 
 const SCREENSHOTS: readonly Screenshot[] = [
+  { name: 'report', page: ringReport, parts: ['h1', '#traffic'] },
+  { name: 'cache-lines', page: ringReport, parts: ['#traffic'] },
   {
-    name: 'report',
-    page: async () => reportOf(medianRun(await readHeadlineRuns(await readGallery())).path, 'ringbuf'),
-    parts: ['h1', '#traffic'],
+    name: 'locks',
+    page: () => reportOf('reports/gallery/xeon-kvm-2c/locks.json.gz', 'locks'),
+    parts: ['.board'],
   },
   {
     name: 'comparison',
@@ -124,6 +126,10 @@ async function failFirstExercise(page: Page): Promise<void> {
   await page.keyboard.insertText(solution.replace('hops + 1', 'hops'));
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await page.locator('.bench svg').first().waitFor();
+}
+
+async function ringReport(): Promise<string> {
+  return reportOf(medianRun(await readHeadlineRuns(await readGallery())).path, 'ringbuf');
 }
 
 async function reportOf(path: string, lab: string): Promise<string> {

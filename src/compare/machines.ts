@@ -57,7 +57,7 @@ export function machineSummary(machine: Machine, name: string): string {
 }
 
 /** `Intel(R) Xeon(R) CPU E5-2695 v4 @ 2.10GHz` → `Intel Xeon E5-2695 v4`; `Simulated: laptop, 4 cores` → `Simulated laptop` */
-export function shortModel(model: string): string {
+function shortModel(model: string): string {
   const short = model
     .replace(/^Simulated: (.+?)(?:,.*| with .*)?$/, 'Simulated $1')
     .replaceAll(/\((?:R|TM)\)| CPU\b| Processor\b| \d+-Core\b| @ .*| with Radeon.*/gi, '');

@@ -27,7 +27,7 @@ test('a file of version 1.0, whose rows have no notes, still opens and renders',
   const record = readNativeResult(old);
   expect(record).toEqual(JSON.parse(old));
   expect(nativeTable(record.phases)).toContain('spsc-cached');
-  expect(renderNative([{ path: 'native.json', record }])).toContain('| good peer | 10.3 |\n');
+  expect(renderNative({ path: 'native.json', record })).toContain('| good peer | 10.3 |\n');
 });
 
 test.each([

@@ -63,7 +63,7 @@ test('a note is shown with its row, in the terminal and the docs, if it holds fo
   expect(nativeTable(record.phases)).toMatch(
     /C\+\+: .*\n {2}Note: It backs off for longer\.\n {2}Note: It retries here\.$/,
   );
-  const page = renderNative([{ path: 'a.json', record }]);
+  const page = renderNative({ path: 'a.json', record });
   expect(page.match(/^- \*\*.*/gm)).toEqual([
     '- **Ring, one item at a time:** It backs off for longer. It retries here.',
   ]);

@@ -10,28 +10,25 @@ type Visits = NativeResult['visits'];
 /** `spsc-cached` takes 30 ns in JavaScript and 5 ns in WebAssembly, and the best peer 10.3 ns. */
 const sample = sampleNative();
 
-/** Returns the section for the sample and for a second machine, which has one library less. */
 function pageWith(visits: Visits): string {
-  const machine = { ...sample.machine, cpu: { ...sample.machine.cpu, model: 'Other' } };
-  const other = { ...sample, machine, visits, libraries: sample.libraries.slice(0, 1) };
-  return renderNative([sample, other].map((record, at) => ({ path: `${at}/native.json`, record })));
+  return renderNative({ path: 'sample/native.json', record: { ...sample, visits } });
 }
 
-/** Returns a machine's two speedups of `spsc-cached`, and its fastest C++ program with its time. */
-function cellsWith(visits: Visits, machine = 1): string[] {
-  return /\| spsc-cached \| (.*) \|/.exec(pageWith(visits).split('### ')[machine + 1])![1].split(' | ');
+/** Returns the two speedups of `spsc-cached`, and the fastest C++ program with its time. */
+function cellsWith(visits: Visits): string[] {
+  return /\| spsc-cached \| (.*) \|/.exec(pageWith(visits))![1].split(' | ');
 }
 
 test('a stored run is concluded as it was when measured', () => {
   expect(reconclude(sample)).toEqual(sample.phases);
 });
 
-test('each machine has its own speedups, result file and libraries', () => {
+test('the section has the run’s speedups, result file and libraries', () => {
   const visits = sample.visits.map((visit) => (visit.backend === 'native' ? { ...visit, ns: 2 * visit.ns } : visit));
-  expect(cellsWith(visits, 0)).toEqual(['0.34x', '2.0x', 'good peer', '10.3']);
+  expect(cellsWith(sample.visits)).toEqual(['0.34x', '2.0x', 'good peer', '10.3']);
   expect(cellsWith(visits)).toEqual(['0.69x', '4.1x', 'good peer', '20.7']);
-  expect(pageWith(visits).match(/\d\/native\.json/g)).toEqual(['0/native.json', '1/native.json']);
-  expect(pageWith(visits)).toMatch(/Good Library 1\.74, Slow Library \(.* only\)/);
+  expect(pageWith(visits)).toContain('sample/native.json');
+  expect(pageWith(visits)).toMatch(/Good Library 1\.74, Slow Library/);
 });
 
 test('our ring in C++ competes for single items, as it does for batches', () => {
@@ -40,6 +37,14 @@ test('our ring in C++ competes for single items, as it does for batches', () => 
     .filter(({ name }) => name === 'slow peer')
     .map((visit) => ({ ...visit, row: title, name: 'translation', ns: 3 }));
   expect(cellsWith([...sample.visits, ...translation]).slice(1)).toEqual(['0.59x', 'translation', '3.00']);
+});
+
+test('the task that supplies that ring gets no rows of its own', () => {
+  const { title } = ROWS.find(({ peers }) => peers === 'spsc-release')!;
+  const repeated = sample.visits.map((visit) => ({ ...visit, row: title }));
+  const visits = [...sample.visits, ...repeated];
+  const record = { ...sample, visits, phases: reconclude({ ...sample, visits }) };
+  expect(renderNative({ path: 'native.json', record }).match(/\| spsc-cached \|/g)).toHaveLength(1);
 });
 
 test('only the longest phase counts, and a speedup from its few rounds is marked', () => {

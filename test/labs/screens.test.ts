@@ -42,7 +42,7 @@ const DECISIONS: Readonly<Record<string, RegExp>> = {
   rwlocks: /hazard is 3\.1x .* use rwlock\(\)/,
   speedup: /Speedup by length of a unit .* 2 threads compute .* busiest thread does 8\d %.* use team\(\)/,
   structures: /ring\(mpmc-vyukov\) is 2\.0x .* use ring\(\)/,
-  tail: /Without hedging.* Timed from when requests were due/,
+  tail: /Without hedging.* coordinated omission/,
   waiting: /A spinning thread notices a signal/,
 };
 

@@ -15,7 +15,6 @@ import type { LabResult } from '../../results/format/schema.ts';
 const FOLDER = 'reports/gallery';
 /** The docs, the lessons and the handouts show its runs. */
 const REFERENCE_MACHINE = `${FOLDER}/xeon-kvm-2c`;
-const NATIVE_RUNS = [`${REFERENCE_MACHINE}/native.json.gz`, `${FOLDER}/epyc-kvm-2c/native.json`];
 const EXTENSION = /\.json(\.gz)?$/;
 const NO_LAB_FILES = ['native.json', 'native.json.gz', 'suite.json.gz', 'profile.json'];
 
@@ -69,9 +68,10 @@ export async function readRepeats(first: GalleryRecord): Promise<GalleryRecord[]
   return [first, ...(await Promise.all(further.sort().map(read)))];
 }
 
-/** Returns the run of `npm run bench:native` on each real machine, beginning with the reference machine. */
-export function readNative(): GalleryRecord<NativeResult>[] {
-  return NATIVE_RUNS.map((path) => ({ path, record: readNativeResult(readResultFile(join(PROJECT, path))) }));
+/** Returns the reference machine's run of `npm run bench:native`. */
+export function readNative(): GalleryRecord<NativeResult> {
+  const path = `${REFERENCE_MACHINE}/native.json.gz`;
+  return { path, record: readNativeResult(readResultFile(join(PROJECT, path))) };
 }
 
 function paths(): string[] {

@@ -43,7 +43,7 @@ export const FLAGS = {
   budget: { type: 'string', what: 'time budget in seconds (default 90, or 15 with --quick)' },
   runs: {
     type: 'string',
-    what: 'measure a series of up to 20 runs, each in its own process (default 1); 6 or more give verdicts across processes',
+    what: 'measure a series of up to 20 runs, each in its own process (default 1); 3 or more give verdicts across processes',
   },
   machine: {
     type: 'string',
