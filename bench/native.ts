@@ -37,7 +37,8 @@ const FLAGS = {
   json: { type: 'boolean', what: 'print the results as JSON on stdout, everything else on stderr' },
 } as const;
 
-const DEFAULT = { trialMs: 50, mostRounds: 14, mostMs: 170_000 };
+/** A confidence interval needs six rounds, and a round takes up to 35 s with all C++ libraries installed. */
+const DEFAULT = { trialMs: 50, mostRounds: 14, mostMs: 220_000 };
 const QUICK = { trialMs: 25, mostRounds: 6, mostMs: 36_000 };
 /** What a trial may take with all that goes with it, on a busy machine. */
 const MOST_VISIT_MS = 600;
