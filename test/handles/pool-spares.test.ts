@@ -2,6 +2,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { channel, open, pool, transfer } from '../../src/handles/index.ts';
 import { mayHaveGetters } from '../../src/handles/pool/pool-getters.ts';
+import { ValuePort } from '../../src/handles/pool/pool-port.ts';
 import { SparePolicy } from '../../src/handles/pool/pool-spares.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import type * as Calls from './pool/calls.ts';
@@ -140,4 +141,17 @@ test('a getter is found wherever cloning would run it', () => {
   const cycle: unknown[] = [rows(3), new Date(), new Map([[1, {}]]), channel(), Buffer.alloc(1)];
   cycle.push(cycle);
   expect(mayHaveGetters(cycle)).toBe(false);
+});
+
+test('the arguments of aborted calls do not pile up behind a task that never ends', async () => {
+  const { workers } = poolWithSpares(1);
+  workers.run(0, NEVER_ENDS).catch(() => {});
+  using post = vi.spyOn(ValuePort.prototype, 'post');
+  for (let call = 0; call < 10; call++) {
+    const stop = new AbortController();
+    const result = workers.run(rows(300), NEVER_ENDS, { signal: stop.signal });
+    stop.abort('stopped');
+    await expect(result).rejects.toBe('stopped');
+  }
+  expect(post.mock.calls.length).toBe(1);
 });

@@ -9,6 +9,7 @@ import { types } from 'node:util';
 import type { i32 } from '../../contract.ts';
 import { ARRAY_NAMES, arrayFrom, BEYOND_LATIN_1 } from '../payloads.ts';
 import { clonesAsPlainData } from './pool-clone-check.ts';
+import { createDate, readTime } from './pool-dates.ts';
 
 /**
  * A token is a tag, plus a length above its bits. The two words of a number or date follow their token, as does the index of a
@@ -68,9 +69,6 @@ export function isDense(array: readonly unknown[]): boolean {
   const keys = Object.keys(array);
   return keys.length === length && (length === 0 || keys[length - 1] === `${length - 1}`);
 }
-
-/** A task may replace the global class, as fake timers do. Structured clone would not use the replacement. */
-const BuiltInDate = Date;
 
 const float = new Float64Array(1);
 const floatWords = new Int32Array(float.buffer);
@@ -181,7 +179,7 @@ export class Encoded {
     if (!this.#allowsDates) return false;
     this.hasDates = true;
     this.#maxWords = Math.min(this.#maxWords, MAX_DATED_WORDS);
-    float[0] = BuiltInDate.prototype.getTime.call(date);
+    float[0] = readTime(date);
     this.tokens.push(DATE, floatWords[0], floatWords[1]);
     return true;
   }
@@ -280,7 +278,7 @@ export class Decoder {
       case NUMBER:
         return this.#nextNumber();
       case DATE:
-        return new BuiltInDate(this.#nextNumber());
+        return createDate(this.#nextNumber());
       case STRING:
         return this.#nextText(length);
       case BIGINT:
