@@ -107,7 +107,7 @@ test('the time of an algorithm is not given as that of the object', () => {
 test('the object is called the fastest row only if no row is faster, however slightly', async () => {
   const sentenceWith = async (rivalNs: number) =>
     (await withParam('insideNs=50', 'rwlocks', 'choosing-lock', 'rw-ticket', rivalNs)).overview?.choice?.sentence;
-  expect(await sentenceWith(400)).toContain('is the fastest row');
+  expect(await sentenceWith(400)).toMatch(/is the fastest row in “.+”/);
   expect(await sentenceWith(196)).toContain('the fastest row, rw-ticket, is not clearly faster');
   expect(await sentenceWith(100)).toContain('2.0x as long as the fastest row, rw-ticket');
 });

@@ -11,7 +11,7 @@ export function rankingForm({ asks, among }: RankingAsked): Form {
   const isWhole = asks === 'ranking';
   return {
     hint: isWhole
-      ? `All of these, the fastest first: ${list}. Right unless the run shows two of them in reverse order.`
+      ? `Names to sort: ${list}. Type them all, the fastest first. Right unless the run shows two of them in reverse order.`
       : `One of: ${list}. Right unless the run shows that another one is ${asks === 'fastest' ? 'faster' : 'slower'}.`,
     example: isWhole ? list : names[0],
     read(text) {

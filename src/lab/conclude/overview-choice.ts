@@ -13,6 +13,7 @@ import { canAdvise } from './interrupted.ts';
 import type { ChoiceSpec } from './overview.ts';
 import { type Placed, select } from './overview-select.ts';
 import type { Grid } from './overview-tables.ts';
+import { titleOf } from './overview-tables.ts';
 import { usageOf } from './usage.ts';
 
 export interface Chosen {
@@ -59,7 +60,8 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
   const standIn = isMeasured ? rowName : ` It was not measured; the closest row is ${object.name}${place}.`;
   const costOf = isMeasured ? 'it' : object.name;
   const lead = typeof object.lead === 'function' ? object.lead(threads) : object.lead;
-  const cost = `${lead ?? `With ${counted(threads, 'thread')}`}, ${costClause(costOf, rivals[0], faster, cellsOf(record))}`;
+  const clause = costClause(costOf, titleOf(grids[object.table]), rivals[0], faster, cellsOf(record));
+  const cost = `${lead ?? `With ${counted(threads, 'thread')}`}, ${clause}`;
   const sentence = `In a program, use ${spec.name}: ${spec.reason}.${standIn} ${cost}.`;
   const choice = { sentence, cell: id, code, table: object.table };
   const over = rivals.find(({ row }) => row.cell.subject === spec.over);
@@ -85,10 +87,10 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
 }
 
 /** @param faster - the fastest of the rows that are clearly faster than the object. */
-function costClause(name: string, fastest: Rival, faster: Rival | undefined, cells: Cells): string {
+function costClause(name: string, table: string, fastest: Rival, faster: Rival | undefined, cells: Cells): string {
   if (faster !== undefined)
     return `${name} takes ${statedValue(faster.gain)} as long as ${faster === fastest ? 'the fastest row, ' : ''}${faster.name}`;
-  if (fastest.gain.estimate <= 1) return `${name} is the fastest row`;
+  if (fastest.gain.estimate <= 1) return `${name} is the fastest row in “${table}”`;
   const undecided = undecidedOf(fastest.gain, cells);
   if (undecided) return `the fastest row, ${fastest.name}, measured ${undecided.factor} as fast${undecided.caveat}`;
   const verdict = fastest.row.cell.simulated ? 'leads by less than the simulation’s error' : 'is not clearly faster';
