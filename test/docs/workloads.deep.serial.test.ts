@@ -28,11 +28,12 @@ const SUBJECTS_OF_ANSWERS = [
   ['vs-post-message', /postMessage/],
   ['scaling', /producers?/],
   ['insideNs', /critical section 200 ns, think time 2 µs/],
+  ['dataLines', /\bdata lines?\b/],
   ['locks=', /\b64 locks/],
   ['--capacity', /\bslots\b/],
   ['workNs', /\bwork \d/],
   ['messageBytes', /mpmc-mutex/],
-  ['itemsPerSecond', /median latency/],
+  ['itemsPerSecond', /median latency|is saturated/],
 ] as const;
 
 test('the guide has a command for each question', () => {
