@@ -38,7 +38,8 @@ test.for([
   expect(files).toHaveLength(flags.length > 0 ? 2 : 1);
   for (const file of files) {
     const { complete, cells } = readResult(readFileSync(join(out, 'counters', file)));
-    expect({ complete, trials: cells[0].trials.length }).toEqual({ complete: true, trials: 6 });
+    // A simulated case stops after three trials that agree.
+    expect({ complete, trials: cells[0].trials.length }).toEqual({ complete: true, trials: 3 });
     if (code === THROW) expect(stdout).toContain(file.replace('.json', ''));
   }
   if (code === THROW) expect(stdout + stderr).toContain('planted');
