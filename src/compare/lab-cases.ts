@@ -20,7 +20,9 @@ export interface LabCase extends SampledCase, MainCandidate {
 /** Returns the cases of a lab's sweeps in which two or more sides did the same work. */
 export function labCases(lab: string, sweeps: readonly ThreadSweep[]): LabCase[] {
   const own = sweeps.filter((sweep) => sweep.lab === lab);
-  const advised = leadingRuns(own.flatMap(({ matches }) => matches)).flatMap(recommendedCells);
+  const byRun = leadingRuns(own.flatMap(({ matches }) => matches)).map(recommendedCells);
+  // Every run's choice comes first, because a run's other cases include its headline's, which may be about a slow algorithm.
+  const advised = [...byRun.flatMap((cells) => cells.slice(0, 1)), ...byRun.flatMap((cells) => cells.slice(1))];
   const cases = own.flatMap((sweep) => {
     const counts = new Set(sweep.points.flatMap((byThreads) => [...byThreads.keys()]));
     return [...counts].map((threads) => labCase(sweep, threads, advised));
