@@ -22,3 +22,13 @@ test.each(RECORDED_LABS)('%s has the values and factors of its own screen, besid
   expect(shown.screen().filter(({ length }) => length > 80)).toEqual([]);
   expect(withoutLibraries(shown.page())).not.toMatch(/NaN|Infinity|undefined/);
 });
+
+test.each([
+  ['speedup', 'wasm', /as fast as sequential in WebAssembly$/],
+  ['pinning', 'js', /as fast as unpinned$/],
+])('the answer to the question of %s names its backend, %s, unless that is JavaScript', async (lab, backend, end) => {
+  const run = await reconcluded(referenceSide('xeon-kvm-2c', new Set([lab]))!.runs[0].record);
+  const [answer] = (await onMachines(run, recordedRun(lab))).labs[0].findings;
+  expect(answer.factors[0]?.backend).toBe(backend);
+  expect(answer.sentence).toMatch(end);
+});
