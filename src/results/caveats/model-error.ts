@@ -18,17 +18,17 @@ export interface ModelError {
 
 /** From `machines --check` on the gallery's reference machine, per operation. docs/reference/simulated.md shows them. */
 export const MODEL_ERRORS = {
-  timeNs: { factor: 1.43, cases: 57, closeCases: 42, furthest: { subject: 'plain', simulated: 58, measured: 1.78 } },
+  timeNs: { factor: 1.47, cases: 95, closeCases: 65, furthest: { subject: 'plain', simulated: 58, measured: 1.78 } },
   handoffs: {
-    factor: 1.71,
-    cases: 17,
-    closeCases: 9,
-    furthest: { subject: 'ttas', simulated: 0.94, measured: 0.08 },
+    factor: 1.58,
+    cases: 40,
+    closeCases: 28,
+    furthest: { subject: 'ttas', simulated: 1, measured: 0.04 },
   },
   failedAttempts: {
-    factor: 2.65,
-    cases: 14,
-    closeCases: 5,
+    factor: 3.76,
+    cases: 26,
+    closeCases: 9,
     furthest: { subject: 'cas-loop', simulated: 0, measured: 0.35 },
   },
 } as const satisfies Record<string, ModelError>;
