@@ -18,6 +18,8 @@ export interface Suitability {
   readonly adviceRank: number;
   readonly hasAdvisedScenario: boolean;
   readonly isAdvisedCase: boolean;
+  /** Its algorithm is recommended, but for more threads. */
+  readonly isScaledDown: boolean;
 }
 
 export interface MainCandidate extends Suitability {
@@ -40,6 +42,7 @@ export function suitabilityOf({ cell, record }: Occurrence, advised: readonly Ce
     adviceRank: advisedAlike.length > 0 ? advised.indexOf(advisedAlike[0]) : Number.POSITIVE_INFINITY,
     hasAdvisedScenario: advisedAlike.some(({ scenario }) => scenario === cell.scenario),
     isAdvisedCase: advised.includes(cell),
+    isScaledDown: advisedAlike.length > 0 && advisedAlike.every((other) => threadsOf(other) > threads),
   };
 }
 
@@ -53,12 +56,14 @@ export function placementLabel({ subject, pairs, label }: Cell, lab: string): st
 export function mostSuitable<Candidate extends MainCandidate>(candidates: readonly Candidate[]): Candidate | undefined {
   const maxMachines = Math.max(...candidates.map(({ machines }) => machines));
   // These are in order of importance, and a lower value is better.
-  const drawbacks: ((candidate: Candidate) => number | boolean)[] = [
+  const drawbacks: ((candidate: Candidate, rivals: readonly Candidate[]) => number | boolean)[] = [
     ({ machines }) => machines <= maxMachines / 2,
     ({ isBasicCost }) => isBasicCost,
     ({ isControl }) => isControl,
     ({ isUncontended }) => isUncontended,
     ({ machines }) => -machines,
+    // Large machines share the two-thread case of any algorithm, which says little about them.
+    ({ isScaledDown, threads }, rivals) => isScaledDown && rivals.some((rival) => rival.threads > threads),
     ({ hasAdvisedScenario }) => !hasAdvisedScenario,
     ({ hasOtherCode }) => hasOtherCode,
     ({ adviceRank }) => adviceRank,
@@ -67,8 +72,9 @@ export function mostSuitable<Candidate extends MainCandidate>(candidates: readon
   ];
   let remaining = candidates;
   for (const drawback of drawbacks) {
-    const lowest = Math.min(...remaining.map((candidate) => Number(drawback(candidate))));
-    remaining = remaining.filter((candidate) => Number(drawback(candidate)) === lowest);
+    const values = remaining.map((candidate) => Number(drawback(candidate, remaining)));
+    const lowest = Math.min(...values);
+    remaining = remaining.filter((_, at) => values[at] === lowest);
   }
   return remaining.at(0);
 }
