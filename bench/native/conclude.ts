@@ -2,7 +2,7 @@
 
 import type { NativeResult, Phase, Ratio, RowResult } from '../../src/results/format/native-result.ts';
 import { quotientOf } from '../../src/results/values/case-value.ts';
-import { bimodal } from '../../src/stats/bimodal.ts';
+import { distancesOf } from '../../src/stats/distances.ts';
 import { median } from '../../src/stats/median.ts';
 import { pairedRatio } from '../../src/stats/ratio.ts';
 import { typicalOf } from '../interleave.ts';
@@ -25,24 +25,20 @@ interface Trial extends Omit<Visit, 'row' | 'entry'> {
 /** Fewer pairs give no interval (docs/reference/method.md). */
 const FEWEST_PAIRS = 6;
 
-/** Controls on each side of a visit that count for it: a single one is too noisy, and a phase lasts for seconds. */
-const NEIGHBOURS = 4;
-
 /**
  * @param rows - in the order of the result.
  * @param visits - in measured order.
  */
 export function conclude(rows: readonly Task[], visits: readonly Trial[]): Phase[] {
-  const controls = visits.map((_, i) =>
-    median(visits.slice(Math.max(0, i - NEIGHBOURS), i + NEIGHBOURS + 1).map(({ controlNs }) => controlNs)),
-  );
-  const modes = bimodal(controls);
-  const limitNs = modes ? Math.sqrt(modes.lowMode * modes.highMode) : Number.POSITIVE_INFINITY;
-  return [visits.filter((_, i) => controls[i] < limitNs), visits.filter((_, i) => controls[i] >= limitNs)]
+  const trials = visits.map(({ round, controlNs }, at) => ({ block: round, startNs: at, controlNs }));
+  const distances = distancesOf(trials);
+  const nearestFirst = [...new Set(distances.values())].sort((a, b) => a - b);
+  const parts = nearestFirst.map((ns) => visits.filter((_, at) => distances.get(trials[at]) === ns));
+  return (parts.length > 0 ? parts : [visits])
     .filter((part) => part.length > 0)
     .map((part) => ({
       roundTripNs: median(part.map(({ controlNs }) => controlNs)),
-      share: part.length / visits.length,
+      share: part.length / (distances.size || visits.length),
       rows: rows
         .map((task) => concludeRow(task, rows, part))
         .filter(({ subjects, peers }) => subjects.length + peers.length > 0),

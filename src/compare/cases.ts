@@ -1,7 +1,8 @@
 /** What a cell measures, in terms that hold on any machine: its section and its role, not its thread count or its CPUs. */
+
 import { counted } from '../io/counted.ts';
 import { requestedNode } from '../results/caveats/placement-doubts.ts';
-import { type Exclusion, exclusionOf } from '../results/caveats/ranking-rule.ts';
+import { CPUS_MOVED, type Exclusion, exclusionOf } from '../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult, Role, Section, SectionPlan } from '../results/format/schema.ts';
 import { planOf } from '../results/format/upgrade.ts';
 import { sweepValue } from '../results/text/row-label.ts';
@@ -109,7 +110,9 @@ export function differOnlyInAlgorithm(one: Cell, other: Cell): boolean {
 
 /** One such run spoils the value of all. A run that failed has no part in that value. */
 export function exclusionIn(runs: readonly Occurrence[]): Exclusion | undefined {
-  return runs.flatMap(({ cell, record }) => exclusionOf(cell, record) ?? []).find(({ word }) => word !== 'failed');
+  const exclusions = runs.flatMap(({ cell, record }) => exclusionOf(cell, record) ?? []);
+  // One run with enough trials at the distance gives its side a value.
+  return exclusions.find(({ word }) => word !== 'failed' && (word !== CPUS_MOVED || exclusions.length === runs.length));
 }
 
 /** Not where different placement policies pinned the threads to the same CPUs. @param sides - the runs of a case on each. */

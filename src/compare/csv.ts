@@ -2,6 +2,7 @@
 
 import { placementMarks } from '../results/caveats/placement-doubts.ts';
 import { CELL_HEADER, cellLine, csvLine, paramsText } from '../results/format/csv.ts';
+import { withAllTrials } from '../results/values/distances.ts';
 import { resamplingOf } from '../results/values/resampling.ts';
 import { trialValue } from '../results/values/value.ts';
 import { figuresOf } from './collect/figures.ts';
@@ -31,7 +32,7 @@ const TRIAL_COLUMNS = [
 export function* trialTable(runs: readonly LoadedRun[]): Generator<string> {
   yield csvLine(TRIAL_COLUMNS);
   for (const { record } of runs)
-    for (const cell of record.cells) {
+    for (const cell of withAllTrials(record).cells) {
       const { runId, seriesId, machine, lab } = record;
       const { id, scenario, subject, backend, threads, placement, metric } = cell;
       const origin = [runId, seriesId, machine.id, machine.profile, lab.name];

@@ -175,7 +175,8 @@ function setupsOf(occurrences: readonly Occurrence[], all: readonly Occurrence[]
 }
 
 function emptyTrials(occurrences: readonly Occurrence[]): number {
-  return occurrences.flatMap(({ cell }) => cell.trials).filter(({ ops }) => ops === 0).length;
+  return occurrences.flatMap(({ cell }) => (cell.selection?.stored ?? cell).trials).filter(({ ops }) => ops === 0)
+    .length;
 }
 
 function* slowerSpeedups(tables: readonly Table[], { name }: NamedSide): Generator<Found> {

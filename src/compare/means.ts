@@ -50,7 +50,7 @@ export function meanCases(rows: readonly ComparedCase[], sides: number): { cases
 export function whyLeftOut(row: ComparedCase): string | undefined {
   if (row.isLeftOutForCode) return 'The sides ran different code';
   if (differInSettings(row.occurrences.flat())) return 'The sides had different parameters';
-  return exclusionIn(row.occurrences.flat())?.reason ?? unequalWorkIn(worksOf(row));
+  return row.occurrences.map(exclusionIn).find(Boolean)?.reason ?? unequalWorkIn(worksOf(row));
 }
 
 /** The sections with only the cases by which machines are compared. */

@@ -73,7 +73,7 @@ function planSpeedups(place: Place, wanted: string | null, isNew: IsNew): Planne
 }
 
 function isExcluded({ occurrences }: Candidate): boolean {
-  return exclusionIn(occurrences.flat()) !== undefined;
+  return occurrences.some(exclusionIn);
 }
 
 interface References {

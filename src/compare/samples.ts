@@ -1,17 +1,18 @@
 /** From the cells of a side to what the statistics take: for each run, its blocks. */
 
 import { whyBelowLimit } from '../results/caveats/limits.ts';
-import { roundTripsOf } from '../results/caveats/phases.ts';
 import { hasOfferedLoad } from '../results/caveats/saturation.ts';
 import { typicalP99 } from '../results/caveats/tail.ts';
-import type { Cell, LabResult } from '../results/format/schema.ts';
+import type { Cell, LabResult, Trial } from '../results/format/schema.ts';
 import { acrossRuns } from '../results/values/case-value.ts';
 import { compareCells } from '../results/values/compare-cells.ts';
+import { withAllTrials } from '../results/values/distances.ts';
 import { costBounds, isPositive } from '../results/values/series.ts';
 import { type SummaryRow, summarize } from '../results/values/summary.ts';
-import { scoreOf, whyNoScore } from '../results/values/trial-score.ts';
+import { isPlausibleNs, scoreOf, whyNoScore } from '../results/values/trial-score.ts';
 import { nsPerOp } from '../results/values/value.ts';
 import type { Block, Run } from '../stats/compare-runs.ts';
+import { smoothedControls } from '../stats/distances.ts';
 import { median } from '../stats/median.ts';
 import { exclusionIn } from './cases.ts';
 import type { Occurrence } from './match-cells.ts';
@@ -21,7 +22,7 @@ import type { FigureWithin } from './schema.ts';
 export interface Sample {
   /** Those with a score; none if a check failed in one of them: wrong results have no speed. */
   readonly runs: readonly Run[];
-  /** The value of each of them. */
+  /** The value of each of them that has trials at the compared distance between the CPUs. */
   readonly values: readonly number[];
   readonly trials: number;
   /** Why a run has no score, a failed check first; `null` if all have one. */
@@ -121,8 +122,9 @@ function sampleOf(occurrences: readonly Occurrence[], measure: (one: Occurrence)
   const wrong = occurrences.filter(({ cell }) => !cell.checks.invariantsHeld);
   const failures = [...wrong, ...occurrences].flatMap(({ cell }) => whyNoScore(cell) ?? []);
   const scored = wrong.length > 0 ? [] : occurrences.filter(hasScore);
-  const measured = scored.map(measure).filter(({ blocks }) => blocks.length > 0);
-  const values = measured.map(valueIn);
+  const measured = scored.map((run) => ({ ...run, ...measure(run) })).filter(({ blocks }) => blocks.length > 0);
+  const atDistance = measured.filter(({ cell }) => cell.selection?.blocks !== 'none');
+  const values = (atDistance.length > 0 ? atDistance : measured).map(valueIn);
   const figure = values.length > 0 ? acrossRuns(values) : null;
   // The uncertainty of a simulation is the model's error.
   const isSimulated = scored.some(({ cell }) => cell.simulated);
@@ -143,14 +145,28 @@ function valueIn({ blocks, reported }: Measurement): FigureWithin {
 
 function blocksOf({ cell, record }: Occurrence, withControl: boolean): Map<number, Block> {
   const roundTrips =
-    withControl && !cell.simulated && !cell.simulatedNetwork && canMeasureDrift(record) ? roundTripsOf(record) : null;
-  const blocks = Map.groupBy(cell.trials, ({ block }) => block);
+    withControl && !cell.simulated && !cell.simulatedNetwork && canMeasureDrift(record) ? controlsOf(record) : null;
+  // The test finds the common range of controls for each case, and without one it still detects a large slowdown.
+  const { trials: all } = (withControl && cell.selection?.stored) || cell;
+  const blocks = Map.groupBy(all, ({ block }) => block);
   return new Map(
     [...blocks].map(([at, trials]) => {
       const values = trials.map((trial) => nsPerOp(cell, scoreOf(cell, trial)));
       return [at, { values, control: roundTrips === null ? STEADY : (roundTrips.get(trials[0]) ?? null) }];
     }),
   );
+}
+
+const smoothed = new WeakMap<LabResult, ReadonlyMap<Trial, number>>();
+
+/** Returns the round trip around each trial of a run, at any distance. */
+export function controlsOf(record: LabResult): ReadonlyMap<Trial, number> {
+  const known = smoothed.get(record);
+  if (known) return known;
+  const trials = withAllTrials(record).cells.flatMap((cell) => cell.trials);
+  const controls = smoothedControls(trials.filter(({ controlNs }) => isPlausibleNs(controlNs ?? 0)));
+  smoothed.set(record, controls);
+  return controls;
 }
 
 /** The control needs two pinned threads, and so a known topology. Other runs are compared as they are. */

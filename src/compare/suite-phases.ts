@@ -1,11 +1,11 @@
 /** Finds the labs of a suite during which its control, the core-to-core round trip, was unlike that of its other labs. */
 
 import { listed } from '../io/counted.ts';
-import { duration, shortDuration } from '../io/quantity.ts';
-import { ONE_PHASE } from '../results/caveats/phases.ts';
+import { shortDuration } from '../io/quantity.ts';
 import type { LabResult } from '../results/format/schema.ts';
 import { similarCost } from '../results/values/basic-costs.ts';
-import { roundTripNs } from '../results/values/run-costs.ts';
+import { isAffectedByDistance, reportedRoundTripNs, reportedRoundTrips } from '../results/values/distances.ts';
+import { isSameDistance } from '../stats/distances.ts';
 import type { Occurrence } from './cases.ts';
 import type { Side } from './read-sides.ts';
 import type { ComparedSide } from './schema.ts';
@@ -14,7 +14,7 @@ import { workOf } from './workloads.ts';
 export interface PhaseShift {
   readonly record: LabResult;
   readonly roundTripNs: number;
-  /** The round trip of the suite's median lab. */
+  /** The round trip of most labs of the suite. */
   readonly usualNs: number;
 }
 
@@ -25,16 +25,11 @@ export function phaseShifts(sides: readonly Side[]): PhaseShift[] {
 }
 
 function shiftsInSuite(records: readonly LabResult[]): PhaseShift[] {
-  const labs = records.flatMap((record) => {
-    const ns = roundTripNs([record]);
-    return ns === null ? [] : { record, roundTripNs: ns };
+  const [usualNs] = reportedRoundTrips(records);
+  return records.filter(isAffectedByDistance).flatMap((record) => {
+    const roundTripNs = reportedRoundTripNs(record);
+    return roundTripNs === undefined || isSameDistance(roundTripNs, usualNs) ? [] : { record, roundTripNs, usualNs };
   });
-  const ascending = labs.map(({ roundTripNs }) => roundTripNs).sort((a, b) => a - b);
-  // The mean of the two middle labs could lie between two phases.
-  const usualNs = ascending[Math.floor((ascending.length - 1) / 2)];
-  return labs
-    .filter(({ roundTripNs }) => Math.max(roundTripNs / usualNs, usualNs / roundTripNs) > ONE_PHASE)
-    .map((lab) => ({ ...lab, usualNs }));
 }
 
 /** Whether a shift affects at least half of a side's runs of a case. Fewer widen its confidence interval instead. */
@@ -59,7 +54,7 @@ export function phaseWarnings(
     const own = shifts.filter(({ record }) => runs.includes(record));
     return [...Map.groupBy(own, ({ usualNs }) => usualNs)].map(([usualNs, labs]) => {
       const readings = labs.map(
-        ({ record, roundTripNs }) => `${duration(roundTripNs)} during the ${record.lab.name} lab`,
+        ({ record, roundTripNs }) => `${shortDuration(roundTripNs)} during the ${record.lab.name} lab`,
       );
       return `${described[side].title}: the core-to-core round trip took ${listed(readings)}, but about ${shortDuration(usualNs)} otherwise. Times that depend on it may not repeat${remedy}.`;
     });

@@ -2,7 +2,7 @@
  * Compares two sides of several runs each. The unit of evidence is the process: its trials are more alike than those of
  * another process, so each run counts as one value, the median of its trials.
  */
-import { commonPhase, isNear, isOnePhase, isWithin, type Phase } from './common-phase.ts';
+import { commonPhase, isNear, isOnePhase, isWithin, type Phase } from './distances.ts';
 import type { Interval } from './interval.ts';
 import { median } from './median.ts';
 import { type Welch, welch } from './welch.ts';

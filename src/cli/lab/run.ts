@@ -4,6 +4,7 @@ import { hasFailedAnalysis } from '../../lab/conclude/concluded.ts';
 import { planLab } from '../../lab/measure/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { atOneDistance } from '../../results/values/distances.ts';
 import { summarize } from '../../results/values/summary.ts';
 import { EXIT } from '../terminal/failure.ts';
 import { openFile } from '../terminal/open-file.ts';
@@ -31,7 +32,8 @@ export async function runLab(lab: LabSpec, request: LabRequest): Promise<number>
   const saved = await saveRun(request.out, record);
   output.event('result', { record });
   try {
-    printResult(output, record, screenOf(planned.lab, record, request), saved);
+    const shown = atOneDistance(record);
+    printResult(output, shown, screenOf(planned.lab, shown, request), saved);
   } catch (error) {
     printSaved(output, { ...saved, error: error as Error });
     throw error;
@@ -51,7 +53,7 @@ export function exitCode(
   if (cells.some((cell) => !cell.checks.invariantsHeld || cell.error !== undefined)) return EXIT.incorrect;
   if (hasFailedAnalysis(record)) return EXIT.usage;
   if (!record.complete) return EXIT.interrupted;
-  const rows = summarize(record).flatMap((section) => section.rows);
+  const rows = summarize(atOneDistance(record)).flatMap((section) => section.rows);
   const inconclusive = rows.some(
     ({ cell, verdict }) => verdict === 'inconclusive' && !request.mayBeInconclusive?.includes(cell.subject),
   );

@@ -1,6 +1,8 @@
 /** Adds simulated cache-line transfers to a run whose trials are already saved. */
+
 import type { PlannedLab } from '../../lab/measure/measure.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { atOneDistance } from '../../results/values/distances.ts';
 import { machineOfRun } from '../../simulate/traffic/machine-of-run.ts';
 import { simulateTraffic } from '../../simulate/traffic/traffic.ts';
 import { namedMachine } from './named-machine.ts';
@@ -24,7 +26,7 @@ export async function withTraffic(
   try {
     const named = record.request?.machine;
     const machine = named === undefined ? machineOfRun(record) : namedMachine(named);
-    const traffic = await simulateTraffic({ spec, plan, record, machine }, signal, onError);
+    const traffic = await simulateTraffic({ spec, plan, record: atOneDistance(record), machine }, signal, onError);
     return traffic === undefined ? { ...record, notMeasured } : { ...record, traffic, notMeasured };
   } catch (error) {
     onError('all cases', error as Error);

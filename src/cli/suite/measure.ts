@@ -1,9 +1,12 @@
 /** Plans and measures the labs of a suite, one after another. A lab that fails costs only its own result. */
+
 import { dirname } from 'node:path';
+import { concluded } from '../../lab/conclude/concluded.ts';
 import { type MeasureOptions, measureLab, type PlannedLab, planLab } from '../../lab/measure/measure.ts';
 import type { RunProgress } from '../../lab/measure/run.ts';
 import { MIN_VISITS } from '../../lab/plan/budget.ts';
 import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
+import { labsAtOneDistance, withAllTrials } from '../../results/values/distances.ts';
 import { calibratedFloor } from '../lab/calibrated-floor.ts';
 import { runProgress } from '../lab/run-progress.ts';
 import type { Output } from '../terminal/output.ts';
@@ -84,7 +87,7 @@ export async function measureLabs(
   series?: Pick<MeasureOptions, 'seriesId' | 'progress'>,
 ): Promise<void> {
   for (const [at, planned] of labs.entries()) {
-    if (signal.aborted) return;
+    if (signal.aborted) break;
     const { lab, machine, plan, settings, request } = planned;
     output.line(`${at + 1}/${labs.length}  ${lab.title}`);
     output.event('lab', { lab: lab.name, cells: plan.cells.length, blocks: settings.blocks });
@@ -111,6 +114,14 @@ export async function measureLabs(
     } finally {
       output.progress.end();
     }
+  }
+  // Only now is it known which distance between the CPUs the labs have in common.
+  for (const record of labsAtOneDistance(file.content.runs)) {
+    const planned = labs.find(({ lab }) => lab.name === record.lab.name);
+    const hasFailed = file.content.notMeasured.some(({ lab }) => lab === record.lab.name);
+    if (!record.distance || !planned || hasFailed) continue;
+    const subjects = planned.request.registry.subjects.map(({ spec }) => spec);
+    file.add(withAllTrials(concluded(planned.lab, record, subjects)));
   }
 }
 

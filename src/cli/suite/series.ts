@@ -7,6 +7,7 @@ import { concluded } from '../../lab/conclude/concluded.ts';
 import { mergeRuns } from '../../lab/conclude/merge-runs.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
+import { labsAtOneDistance } from '../../results/values/distances.ts';
 import { printRun, printTooFewRuns } from '../lab/series.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
@@ -57,8 +58,9 @@ export async function runSeries(
 
 /** A lab that any of them lacks is named as not measured. */
 function mergeSuites(suites: readonly SuiteResult[], { labs }: SuiteRequest): SuiteResult {
+  const selected = labsAtOneDistance(suites.flatMap(({ runs }) => runs));
   const runs = labs.flatMap(({ lab, request }) => {
-    const own = suites.flatMap(({ runs }) => runs.filter((record) => record.lab.name === lab.name));
+    const own = selected.filter((record) => record.lab.name === lab.name);
     const subjects = request.registry.subjects.map(({ spec }) => spec);
     return own.length > 0 ? concluded(lab, mergeRuns(own), subjects) : [];
   });

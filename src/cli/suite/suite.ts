@@ -1,4 +1,5 @@
 /** `npm run suite`: the main labs in one command, with one result file and a summary of the machine. */
+import { labsAtOneDistance } from '../../results/values/distances.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { openFile } from '../terminal/open-file.ts';
@@ -39,7 +40,7 @@ async function run(args: Arguments): Promise<number> {
   const saved = await saveSuite(file);
   output.event('suite', { file: saved.result ?? null, notMeasured: suite.notMeasured, suite });
   try {
-    printAnswers(output, suite);
+    printAnswers(output, { ...suite, runs: labsAtOneDistance(suite.runs) });
   } finally {
     printPaths(output, saved);
   }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { readResult } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { atOneDistance } from '../../results/values/distances.ts';
 
 /** Runs have ids that sort by time. */
 const RUN = /^[0-9A-Z]{26}\.json$/;
@@ -13,7 +14,7 @@ export function* resultsAfter(folder: string, moment: string): Generator<LabResu
   for (const name of names.sort().reverse()) {
     const record = readable(join(folder, name));
     if (record && record.startedAt <= moment) return;
-    if (record) yield record;
+    if (record) yield atOneDistance(record);
   }
 }
 

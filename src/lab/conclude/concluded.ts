@@ -1,7 +1,9 @@
 /** Adds the conclusions to a record. Whatever goes wrong there, the measurements are kept and the record stays readable. */
+
 import type { AnySubject } from '../../contract.ts';
 import { validResult } from '../../results/format/result-file.ts';
 import { conclusion, type LabResult } from '../../results/format/schema.ts';
+import { atOneDistance } from '../../results/values/distances.ts';
 import type { LabSpec } from '../spec.ts';
 import type { Conclusion } from './answers.ts';
 import { conclude } from './conclude.ts';
@@ -15,12 +17,9 @@ export const NO_CONCLUSION: Conclusion = {
 
 const ANALYSIS_FAILED = 'analysis/failed';
 
-/** Never throws: a failure becomes a warning of the record. */
-export function concluded(
-  lab: LabSpec,
-  { highlight: _, takeaways: __, overview: ___, ...record }: LabResult,
-  subjects: readonly AnySubject[],
-): LabResult {
+/** Returns the run at one distance between its CPUs. Never throws: a failure becomes a warning of the record. */
+export function concluded(lab: LabSpec, measured: LabResult, subjects: readonly AnySubject[]): LabResult {
+  const { highlight: _, takeaways: __, overview: ___, ...record } = atOneDistance(measured);
   // A series inherits the warnings of one of its runs.
   const warnings = record.warnings.filter(({ code }) => code !== ANALYSIS_FAILED);
   try {

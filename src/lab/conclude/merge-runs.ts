@@ -2,16 +2,24 @@
  * The runs of a series as one record, to be summarized like a single run: each run stands where a block stood. The process
  * is then the independent unit, so that intervals hold for any run and not only within one.
  */
+
 import * as hdr from 'hdr-histogram-js';
 import { isMisplaced } from '../../results/caveats/placement-doubts.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import type { SeriesTrial } from '../../results/format/series-trial.ts';
+import { atCommonDistance, reportedRoundTrips, sharesOf } from '../../results/values/distances.ts';
 
-/** @param runs - at least one. Cells that an interrupted run has not reached are merged from the others. */
-export function mergeRuns(runs: readonly LabResult[]): LabResult {
+/** @param stored - at least one. Cells that an interrupted run has not reached are merged from the others. */
+export function mergeRuns(stored: readonly LabResult[]): LabResult {
+  const [runs] = atCommonDistance([stored]);
+  const [roundTripNs] = reportedRoundTrips(runs);
+  const distance = runs.some((run) => run.distance) && {
+    roundTripNs,
+    shares: runs.flatMap(sharesOf).map(({ ns, share }) => ({ ns, share: share / runs.length })),
+  };
   const fullest = runs.reduce((most, run) => (run.cells.length > most.cells.length ? run : most));
   const cells = fullest.cells.map(({ id }) =>
-    mergeCell(runs.map((run) => run.cells.find((cell) => cell.id === id) ?? null)),
+    mergeAtDistance(runs.map((run) => run.cells.find((cell) => cell.id === id) ?? null)),
   );
   const loadOf = ({ environment }: LabResult): number => environment.otherLoadPct ?? 0;
   const { environment } = runs.reduce((busiest, run) => (loadOf(run) > loadOf(busiest) ? run : busiest), fullest);
@@ -19,7 +27,25 @@ export function mergeRuns(runs: readonly LabResult[]): LabResult {
   for (const warning of runs.flatMap((run) => run.warnings))
     if (warning.code.startsWith('placement/') && !warnings.some(({ code }) => code === warning.code))
       warnings.push(warning);
-  return { ...fullest, complete: runs.every(({ complete }) => complete), environment, cells, warnings };
+  return {
+    ...fullest,
+    complete: runs.every(({ complete }) => complete),
+    environment,
+    cells,
+    warnings,
+    ...(distance && { distance }),
+  };
+}
+
+/** Leaves out the runs that have no trial of the case at the common distance. */
+function mergeAtDistance(ofRuns: readonly (Cell | null)[]): Cell {
+  const cells = ofRuns.filter((cell) => cell !== null);
+  const whole = mergeCell(ofRuns);
+  if (!cells.some(({ selection }) => selection?.roundTripsNs)) return whole;
+  const { enough, few } = Object.groupBy(cells, ({ selection }) => selection?.blocks ?? 'enough');
+  if (!enough && !few) return { ...whole, selection: { stored: whole, blocks: 'none' } };
+  const merged = mergeCell(ofRuns.map((cell) => (cell?.selection?.blocks === 'none' ? null : cell)));
+  return { ...merged, selection: { stored: whole, blocks: enough ? 'enough' : 'few' } };
 }
 
 function mergeCell(ofRuns: readonly (Cell | null)[]): Cell {

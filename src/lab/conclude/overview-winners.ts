@@ -57,6 +57,7 @@ function hiddenWinners({ record }: Findings, { ranked }: Workload, entries: read
     ({ cell, perOpNs }) => Number(perOpNs) < shortestNs && shown.every((row) => row.cell.subject !== cell.subject),
   );
   const rankable = shown.filter(({ cell }) => isRankable(cell, record));
+  if (shown.some(({ cell }) => cell.selection?.blocks === 'few')) return [];
   const winner = faster.find((row) => rankable.every((than) => isClearGain(record, speedupOf(record, row, than))));
   return winner === undefined ? [] : [...new Set([winner.cell.subject, faster[0].cell.subject])];
 }

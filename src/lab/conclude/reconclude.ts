@@ -2,10 +2,12 @@
  * Draws the conclusions of a stored run again. A lab's sentences describe the workload that it plans today, so they apply
  * only to sections that measured that workload.
  */
+
 import type { AnySubject } from '../../contract.ts';
 import { discover, type Registry } from '../../kernel/registry.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Cell, LabResult, Section } from '../../results/format/schema.ts';
+import { atOneDistance } from '../../results/values/distances.ts';
 import { findLab } from '../find.ts';
 import { recordSection, sourceFile } from '../measure/record.ts';
 import type { Plan, PlannedCell, PlannedSection } from '../plan/plan.ts';
@@ -15,13 +17,15 @@ import { concluded, hasFailedAnalysis } from './concluded.ts';
 
 let discovered: Promise<Registry> | undefined;
 
-/** The run in this version's words. Where it keeps conclusions of the version that wrote it, it `hasStoredText`. */
-export async function reconcluded(record: LabResult): Promise<LabResult> {
+/** The run in this version's words, at one distance between its CPUs. Where it keeps conclusions of the version that wrote it, it `hasStoredText`. */
+export async function reconcluded(stored: LabResult): Promise<LabResult> {
+  const record = atOneDistance(stored);
   if (record.request === undefined && hasConclusions(record)) return asStored(record);
   return concludedAgain(record, await replanned(record));
 }
 
-export function reconcludedBy(lab: LabSpec, registry: Registry, record: LabResult): LabResult {
+export function reconcludedBy(lab: LabSpec, registry: Registry, stored: LabResult): LabResult {
+  const record = atOneDistance(stored);
   return concludedAgain(record, replannedBy(lab, registry, record));
 }
 
@@ -68,11 +72,18 @@ function concludedAgain(record: LabResult, planned: Replanned | undefined): LabR
   if (planned === undefined) return asStored(record);
   const { lab, unchanged, subjects, current, changed } = planned;
   const drawn = concluded(lab, unchanged, subjects);
-  const whole = { ...drawn, sections: current.sections, cells: current.cells };
+  // The whole run decides the distance, not its unchanged sections.
+  const { distance: _, ...conclusions } = drawn;
+  const whole = {
+    ...conclusions,
+    sections: current.sections,
+    cells: current.cells,
+    ...(current.distance && { distance: current.distance }),
+  };
   if (!hasConclusions(record)) return whole;
   if (hasFailedAnalysis(drawn)) return asStored(record);
   // Today's headline may need an algorithm or a section that the run did not have.
-  const losesAnswer = record.highlight !== undefined && drawn.highlight === undefined;
+  const losesAnswer = !record.distance && record.highlight !== undefined && drawn.highlight === undefined;
   // No conclusion rests on a section that a simulation does not model.
   const decisive = record.sections.filter(({ plan }) => !(isSimulated(record) && plan?.notModelled));
   if (decisive.every(({ id }) => !changed.has(id)) && !losesAnswer) return whole;

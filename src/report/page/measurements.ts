@@ -157,6 +157,7 @@ const TONES: Readonly<Record<VerdictWord, string>> = {
   'no result': 'bad',
   'not modelled': '',
   'below limit': '',
+  'CPUs moved': '',
 };
 
 function verdictText({ verdict, moreTrials }: SummaryRow): Content {

@@ -112,10 +112,9 @@ function trialsText(cells: readonly Cell[]): string {
   return `${rangeText(counts, String)} per case${lengths}`;
 }
 
-/** A virtual machine switches between phases, which the control's median hides. */
 function roundTripText(timesNs: readonly number[]): string {
   const ends = [quantile(timesNs, 0.05), quantile(timesNs, 0.95)];
-  return `between two CPUs, ${rangeText(ends, duration)} in the middle 90 % of the trials; the control is their median`;
+  return `between two CPUs, ${rangeText(ends, duration)} in the middle 90 % of the trials`;
 }
 
 function rangeText(values: readonly number[], format: (value: number) => string): string {

@@ -10,6 +10,7 @@ import { storedTextNotice } from '../../results/caveats/stored-text.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { recommendedId } from '../../results/text/advice-text.ts';
 import { cpuCountText } from '../../results/text/cpu-count.ts';
+import { distanceNotice, roundTripLabel } from '../../results/text/distance-text.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { failureOf } from '../../results/values/value.ts';
 import { headlineCases, type Scoreboard } from '../scoreboard/scoreboard.ts';
@@ -104,7 +105,14 @@ ${answer === undefined && advice !== undefined && recommendedId(advice) === advi
 /** The machine and the day. */
 export function originText(record: LabResult): string {
   const { machine, startedAt } = record;
-  const parts = [machine.label, machine.cpu.model, cpuCountText(machine), day(startedAt), storedTextNotice([record])];
+  const parts = [
+    machine.label,
+    machine.cpu.model,
+    cpuCountText(machine),
+    roundTripLabel(record),
+    day(startedAt),
+    storedTextNotice([record]),
+  ];
   return parts.filter((part) => part !== null).join(' · ');
 }
 
@@ -120,6 +128,7 @@ function notices(record: LabResult): string[] {
   return [
     isSimulated(record) && simulationNotice([record]),
     disturbanceNotice(record),
+    distanceNotice(record),
     ...record.warnings.filter(isScenarioWarning).map(warningText),
     !record.complete && 'The run was interrupted; the report shows the trials that finished.',
     failed > 0 &&

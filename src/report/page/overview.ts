@@ -118,6 +118,16 @@ export function conditionsPart(record: LabResult, places: TablePlaces, first: Fi
   return { id: 'conditions', title: 'Under other conditions', content, folds };
 }
 
+/** The first table at both distances, if the host moved the CPUs. */
+export function distancesPart(record: LabResult, first: FirstMention): Part {
+  const table = record.overview?.otherDistance?.table;
+  const content =
+    table !== undefined &&
+    html`<p>The host ran the same code at two distances between the CPUs. Each row names its core-to-core round trip.</p>
+${renderTable(table, tableBars(table, []), true, record, first)}`;
+  return { id: 'distances', title: 'Near and far', content };
+}
+
 export function renderChoice({ overview }: LabResult, first: FirstMention): Content {
   const statements = [overview?.choice, overview?.choice?.alternative].filter((statement) => statement !== undefined);
   return statements.map(

@@ -20,7 +20,14 @@ import { headlineTable } from './headline-table.ts';
 import { sectionParts } from './lab-section.ts';
 import { isDecided, leadOf, opensWithTables, titleOf } from './lead.ts';
 import { mainChartOf, openingChart, renderOpening } from './opening.ts';
-import { choicePart, conditionsPart, OVERVIEW_SHEET, renderOverviewTable, tablePlaces } from './overview.ts';
+import {
+  choicePart,
+  conditionsPart,
+  distancesPart,
+  OVERVIEW_SHEET,
+  renderOverviewTable,
+  tablePlaces,
+} from './overview.ts';
 import { SCOREBOARD_SHEET } from './scoreboard.ts';
 import { chartData, drawView } from './section.ts';
 import { shareable } from './shareable.ts';
@@ -55,6 +62,7 @@ export async function renderReport(
   const parts: Part[] = [
     // The choice follows its table, which may be one of the opening's.
     ...(isChoiceFirst ? [choicePart(record, places, board, first)] : []),
+    distancesPart(record, first),
     { id: 'traffic', title: 'Cache lines as messages', content: renderMessages(record, hasTables, first) },
     ...(hasTables && !isChoiceFirst ? [choicePart(record, places, board, first)] : []),
     ...(hasTables ? [conditionsPart(record, places, first)] : []),

@@ -5,6 +5,7 @@ import { readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult } from '../../results/format/suite-result.ts';
+import { atOneDistance, labsAtOneDistance } from '../../results/values/distances.ts';
 import { cellValues } from '../../results/values/value.ts';
 import { hasPictures, renderPng } from '../charts/picture.ts';
 import { drawTableSlide } from '../charts/table-slide.ts';
@@ -26,8 +27,9 @@ export async function writeReport(path: string, content?: LabResult | SuiteResul
   const source = { fileName: basename(path), sha256: createHash('sha256').update(bytes).digest('hex') };
   const shown = content ?? contentOf(bytes);
   const target = reportPath(path);
-  if (shown.schema === SUITE_SCHEMA_NAME) await writeSuite(path, shown, source);
-  else await writeRun(target, shown, source);
+  if (shown.schema === SUITE_SCHEMA_NAME)
+    await writeSuite(path, { ...shown, runs: labsAtOneDistance(shown.runs) }, source);
+  else await writeRun(target, atOneDistance(shown), source);
   return target;
 }
 

@@ -6,6 +6,7 @@
 import { duration, percent, times } from '../../io/quantity.ts';
 import { bimodal } from '../../stats/bimodal.ts';
 import { coefficientOfVariation } from '../../stats/coefficient-of-variation.ts';
+import { countBlocks, MIN_BLOCKS_AT_DISTANCE } from '../../stats/distances.ts';
 import { detectDrift } from '../../stats/drift.ts';
 import { countOutliers } from '../../stats/outliers.ts';
 import { trimmedOfEstimate } from '../../stats/paired-blocks.ts';
@@ -57,6 +58,7 @@ export const FEWEST_BLOCKS = 6;
 /** Returns how many blocks a confidence interval needs. In a series, each block is a whole run. */
 export function minBlocksOf(cell: Cell): number {
   if (isSeries(cell)) return MIN_SERIES_RUNS;
+  if (cell.selection && countBlocks(cell.selection.stored.trials) >= FEWEST_BLOCKS) return MIN_BLOCKS_AT_DISTANCE;
   return isSettled(cell) ? SETTLING_TRIALS : FEWEST_BLOCKS;
 }
 
@@ -83,7 +85,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'simulation/overlap': `the threads ran together for less than ${percent(MIN_SIMULATED_OVERLAP)} of the median trial; the time in which they start or stop one by one can distort the value`,
   'simulation/few-operations': `the median trial had fewer than ${MIN_SIMULATED_OPERATIONS} operations, so the value is coarse`,
   'tour/sampled': 'each trial visited other pairs of CPUs; spread and interval are those of the sample',
-  'stats/few-blocks': `fewer than ${FEWEST_BLOCKS} blocks, or ${MIN_SERIES_RUNS} runs of a series, so no interval and no verdict`,
+  'stats/few-blocks': `fewer than ${FEWEST_BLOCKS} blocks, ${MIN_BLOCKS_AT_DISTANCE} at one of two distances, or ${MIN_SERIES_RUNS} runs of a series, so no interval and no verdict`,
   'stats/no-progress': 'a trial completed no operation or took no measurable time, so no ratio',
   'stats/no-figures': 'the scenario could not compute its further figures for a trial',
 };
@@ -96,7 +98,7 @@ export function findDoubts(cell: Cell, record: LabResult): Doubt[] {
   };
   const values = cellValues(cell);
   const { trials } = cell;
-  const blocks = new Set(trials.map((trial) => trial.block)).size;
+  const blocks = countBlocks(trials);
   const needed = minBlocksOf(cell);
   add('stats/few-blocks', blocks < needed ? `${blocks} of ${needed} ${isSeries(cell) ? 'runs' : 'blocks'}` : null);
   const stalled = trials.filter(isEmpty).length;

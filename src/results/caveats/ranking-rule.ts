@@ -10,9 +10,11 @@ import { requestedNode } from './placement-doubts.ts';
 import { isSaturated } from './saturation.ts';
 import { unmodelledMechanism } from './unmodelled-algorithms.ts';
 
+export const CPUS_MOVED = 'CPUs moved';
+
 export interface Exclusion {
   /** What a table shows in place of the value. */
-  readonly word: 'failed' | 'saturated' | 'not modelled' | typeof BELOW_LIMIT;
+  readonly word: 'failed' | 'saturated' | 'not modelled' | typeof BELOW_LIMIT | typeof CPUS_MOVED;
   /** The beginning of a sentence. */
   readonly reason: string;
 }
@@ -25,6 +27,8 @@ export function exclusionOf(cell: Cell, record: LabResult): Exclusion | null {
   if (whyNoScore(cell) !== null) return { word: 'failed', reason: 'A run has no result' };
   if (whyBelowLimit(cell, record) !== null) return { word: BELOW_LIMIT, reason: 'A time is below its physical limit' };
   if (isSaturated(cell)) return { word: 'saturated', reason: 'A saturated queue has a backlog instead of a latency' };
+  if (cell.selection && cell.selection.blocks !== 'enough')
+    return { word: CPUS_MOVED, reason: 'Too few trials had the reported distance between the CPUs' };
   const effect = unmodelledMechanism(cell, record) ?? unmodelledEffect(cell, record);
   return effect === undefined ? null : { word: 'not modelled', reason: `The simulation does not model ${effect}` };
 }

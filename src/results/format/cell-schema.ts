@@ -40,7 +40,7 @@ export const trial = z.looseObject({
   slices: z.number().int().positive().optional(),
   /**
    * The control just before the trial, or its median between the slices: nanoseconds of a round trip between two CPUs, the same two in the whole run
-   * (`controls` names them). On a virtual machine it tells phases apart: compare trials with similar controls.
+   * (`controls` names them). On a virtual machine it tells how far apart the host had put them.
    */
   controlNs: z.number().positive().optional(),
   /** Before some trials of an open loop: the p99 lateness of threads that only polled the clock on the same CPUs. Since 1.4. */
@@ -150,7 +150,15 @@ export const cell = z.looseObject({
   /** A cell that tours pairs of CPUs: for each pair the nanoseconds of one operation, one figure a pass, in measured order. */
   pairs: z.array(z.looseObject({ cpus: z.tuple([z.number(), z.number()]), ns: z.array(z.number()) })).optional(),
   /** Latency histogram: HdrHistogram V2, compressed, base64. */
-  latency: z.looseObject({ unit: z.literal('ns'), hdr: z.string(), correctedForOmission: z.boolean() }).optional(),
+  latency: z
+    .looseObject({
+      unit: z.literal('ns'),
+      hdr: z.string(),
+      correctedForOmission: z.boolean(),
+      /** The samples at each distance between the CPUs, if the run had several. Since 1.13. */
+      byDistance: z.array(z.looseObject({ roundTripNs: z.number().positive(), hdr: z.string() })).optional(),
+    })
+    .optional(),
   /** On a simulated machine: waits for each cache line per operation, summed over all threads, the longest first. */
   lines: z.array(z.looseObject({ name: z.string(), transfers: z.number(), ns: z.number() })).optional(),
   /** What its threads counted, if the result is what happened: a trial's `figures` have the counts by name. */

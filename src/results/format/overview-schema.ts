@@ -68,4 +68,8 @@ export const overview = z.looseObject({
   choice: choice.optional(),
   /** Whether time alone decides between the lab's strategies. Since 1.11. */
   ranksByTime: z.boolean().optional(),
+  /** If the host moved the CPUs: the headline's ratio at the other distance, and the first table at both. Since 1.13. */
+  otherDistance: z
+    .looseObject({ roundTripNs: z.number().positive(), headlineRatio: z.number().optional(), table: table.optional() })
+    .optional(),
 });

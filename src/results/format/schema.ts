@@ -13,7 +13,7 @@ import { request } from './request-schema.ts';
 import { traffic } from './traffic-schema.ts';
 
 export const SCHEMA_NAME = 'lab-result';
-export const SCHEMA_VERSION = '1.12';
+export const SCHEMA_VERSION = '1.13';
 
 /** A plot with its question: the cells it compares and the views that show them. */
 const section = z.looseObject({
@@ -250,12 +250,26 @@ export type Plain<T> = T extends readonly (infer Item)[]
       : { readonly [K in keyof T as string extends K ? never : K]: Plain<T[K]> }
     : T;
 
-export type LabResult = Plain<z.infer<typeof labResult>> & {
+export type LabResult = Omit<Plain<z.infer<typeof labResult>>, 'cells'> & {
   /** In no file: a reader could not draw all conclusions again, and kept those of `lab.version`. */
   readonly hasStoredText?: true;
+  /** In no file: the cases have only the trials at one distance between the CPUs (values/distances.ts). */
+  readonly distance?: {
+    readonly roundTripNs: number;
+    readonly shares: readonly { readonly ns: number; readonly share: number }[];
+  };
+  readonly cells: readonly Cell[];
 };
 export type StoredRequest = Plain<z.infer<typeof request>>;
-export type Cell = Plain<z.infer<typeof cell>>;
+export type Cell = Plain<z.infer<typeof cell>> & { readonly selection?: Selection };
+/** Each case of a run with a `distance` has it. */
+export interface Selection {
+  readonly stored: Pick<Cell, 'trials' | 'pairs' | 'latency'>;
+  /** The distance of each stored trial. It is absent if the control does not cover the case, which then keeps them all. */
+  readonly roundTripsNs?: readonly (number | undefined)[];
+  /** With `few` blocks at the distance, the case enters no finding. With `none`, it keeps its stored trials but has no value. */
+  readonly blocks: 'enough' | 'few' | 'none';
+}
 export type Trial = Plain<z.infer<typeof trial>>;
 export type Section = Plain<z.infer<typeof section>>;
 export type SectionPlan = Plain<z.infer<typeof sectionPlan>>;

@@ -147,3 +147,8 @@ function isIndependent({ scenario, subject, params }: Cell, { lab }: LabResult):
   if (lab.name === 'false-sharing') return params.strideBytes >= 64;
   return lab.name === 'numa' && scenario === 'bandwidth';
 }
+
+/** Before 1.13, a run made its sliced trials and its conclusions from all distances between its CPUs. */
+export function mixesDistances({ schemaVersion }: LabResult): boolean {
+  return Number(schemaVersion.split('.')[1]) < 13;
+}

@@ -1,12 +1,15 @@
 /** Where the threads of a run were, in a few words for its screen. */
+
 import { counted, listed } from '../../io/counted.ts';
 import { formatList } from '../../machine/parse-list.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 import { planOf } from '../format/upgrade.ts';
 import { placesByCpu } from '../values/cpu-order.ts';
+import { controlCpus } from '../values/distances.ts';
 import { landmarkOf } from '../values/thread-landmarks.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { pairName } from './cpu-distance.ts';
+import { isVirtual, roundTripLabel } from './distance-text.ts';
 import { splitDomains } from './placement-span.ts';
 
 /** `Pinned threads; pairs on CPUs 0 and 1 (same L3).`, then a sentence for each thread count that is placed in a notable way. */
@@ -27,12 +30,17 @@ function pinningNote(record: LabResult, ordinary: readonly Cell[]): string {
   const pair = ordinary.find(({ threads }) => threads === 2)?.placement.cpus.filter((cpu) => cpu !== null);
   if (pair?.length === 2) {
     const places = placesByCpu(record.machine.topology.places ?? []);
-    const distance = pairName(places.get(pair[0]), places.get(pair[1]), record.machine.cpu.kinds.length);
+    const isControlled = pair.every((cpu) => controlCpus(record)?.includes(cpu));
+    const measured = isControlled ? roundTripLabel(record) : null;
+    const distance = isVirtual(record)
+      ? measured
+      : pairName(places.get(pair[0]), places.get(pair[1]), record.machine.cpu.kinds.length);
     return `Pinned threads; pairs on CPUs ${listed(pair)}${distance === null ? '' : ` (${distance})`}.`;
   }
   const cpus = new Set(pinned.flatMap(({ placement }) => placement.cpus.filter((cpu) => cpu !== null)));
   if (cpus.size === 0) return 'Threads are pinned to each pair of CPUs in turn.';
-  return `Pinned threads run on ${cpus.size === 1 ? 'CPU' : 'CPUs'} ${formatList(cpus)}.`;
+  const roundTrip = cpus.size === 2 && controlCpus(record)?.every((cpu) => cpus.has(cpu)) && roundTripLabel(record);
+  return `Pinned threads run on ${cpus.size === 1 ? 'CPU' : 'CPUs'} ${formatList(cpus)}${roundTrip ? ` (${roundTrip})` : ''}.`;
 }
 
 function countNotes(record: LabResult, cells: readonly Cell[]): string[] {

@@ -60,9 +60,12 @@ function falseSpeedupOf(cell: Cell): number {
 function measuredRatio(cell: Cell, other: Cell, options: IntervalOptions): Ratio | null {
   if (failureOf(cell) !== null || failureOf(other) !== null) return null;
   if ([...cell.trials, ...other.trials].some(isEmpty)) return null;
+  if ([cell, other].some(({ selection }) => selection?.blocks === 'none')) return null;
   const ours = unitsOf(cell, [other]);
   const theirs = unitsOf(other, [cell]);
   const common = [...ours.keys()].filter((block) => theirs.has(block));
+  if (cell.selection && !isSeries(cell) && common.length < Math.min(ours.size, theirs.size))
+    return unpairedRatio(cell, other, options);
   if (common.length === 0) return null;
   const a = common.map((block) => ours.get(block) ?? []);
   const b = common.map((block) => theirs.get(block) ?? []);
@@ -73,10 +76,21 @@ function measuredRatio(cell: Cell, other: Cell, options: IntervalOptions): Ratio
   const minBlocks = Math.max(minBlocksOf(cell), minBlocksOf(other));
   const ratio = common.length >= minBlocks ? better : { estimate: better.estimate, low: null, high: null };
   const hasExtraBlocks = cell.extraBlocks !== other.extraBlocks && ours.size !== theirs.size;
-  if (!hasExtraBlocks && isSettled(cell) === isSettled(other)) return ratio;
+  if (!hasExtraBlocks && !cell.selection && isSettled(cell) === isSettled(other)) return ratio;
   // One of them has more blocks. The ratio must still be the quotient of the printed values.
   const [own, than] = [cell, other].map((one) => caseValue(one).estimate);
   return cell.metric.better === 'higher' ? quotientOf(own, than, ratio) : quotientOf(than, own, ratio);
+}
+
+/** Cases of different groups can be at a distance in different blocks. Their errors are then independent, and add in quadrature. */
+function unpairedRatio(cell: Cell, other: Cell, options: IntervalOptions): Ratio {
+  const [over, under] = (cell.metric.better === 'higher' ? [cell, other] : [other, cell]).map((own) =>
+    caseValue(own, options),
+  );
+  const estimate = over.estimate / under.estimate;
+  if (!hasInterval(over) || !hasInterval(under)) return { estimate, low: null, high: null };
+  const margin = Math.exp(Math.hypot(Math.log(over.high / over.low), Math.log(under.high / under.low)) / 2);
+  return { estimate, low: estimate / margin, high: estimate * margin };
 }
 
 /** Returns how many times better `cell` was in each run of a series that has both cases. */

@@ -5,7 +5,7 @@
 
 import { sum } from '../../stats/sum.ts';
 import { isControl } from '../caveats/ranking-rule.ts';
-import type { Cell, LabResult } from '../format/schema.ts';
+import type { Cell, LabResult, Trial } from '../format/schema.ts';
 
 export const SCENARIO_LAB = 'own-scenarios';
 
@@ -80,13 +80,17 @@ export function runsFunction({ functions = [] }: Cell, rank: number, { index }: 
 /** Returns the case with the operations of one function. The other threads stay, as evidence of disturbances. */
 function caseOfFunction(cell: Cell, shape: ThreadFunction): Cell {
   if (distinctFunctions(cell.functions ?? []).length === 1) return cell;
-  const trials = cell.trials.map(({ rankedOps: _, ...trial }) => {
+  const ownPart = ({ rankedOps: _, ...trial }: Trial): Trial => {
     const perThread = trial.perThread.map((thread, rank) =>
       runsFunction(cell, rank, shape) ? thread : { ...thread, ops: 0, failedTries: 0 },
     );
     return { ...trial, perThread, ops: perThread.reduce((sum, { ops }) => sum + ops, 0) };
-  });
-  return { ...cell, trials };
+  };
+  const selection = cell.selection && {
+    ...cell.selection,
+    stored: { ...cell.selection.stored, trials: cell.selection.stored.trials.map(ownPart) },
+  };
+  return { ...cell, trials: cell.trials.map(ownPart), ...(selection && { selection }) };
 }
 
 /** Returns the leading function's view first, or nothing for a run of another lab. The empty controls are in no view. */

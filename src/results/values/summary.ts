@@ -8,6 +8,7 @@ import { type Doubt, findDoubts } from '../caveats/doubts.ts';
 import { BELOW_LIMIT, whyBelowLimit } from '../caveats/limits.ts';
 import { type NoiseFloor, noiseFloor } from '../caveats/noise-floor.ts';
 import { labelMarks } from '../caveats/placement-doubts.ts';
+import { CPUS_MOVED } from '../caveats/ranking-rule.ts';
 import type { Cell, LabResult, Section } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 import { rowLabels, sweepValue, withDetails } from '../text/row-label.ts';
@@ -21,7 +22,14 @@ export { noiseFloor } from '../caveats/noise-floor.ts';
 export { type Ratio, ratioTo } from './compare-cells.ts';
 
 /** `broken`: an invariant failed, so there is no score. `no result`: crashed, hung, was refused, or made no progress. */
-export type VerdictWord = Verdict | 'baseline' | 'broken' | 'no result' | 'not modelled' | typeof BELOW_LIMIT;
+export type VerdictWord =
+  | Verdict
+  | 'baseline'
+  | 'broken'
+  | 'no result'
+  | 'not modelled'
+  | typeof BELOW_LIMIT
+  | typeof CPUS_MOVED;
 
 export interface SummaryRow {
   readonly cell: Cell;
@@ -100,7 +108,12 @@ function labelledCells(
 
 function scoredBaseline({ baseline }: Section, cells: ReadonlyMap<string, Cell>, record: LabResult): Cell | null {
   const cell = baseline === null ? undefined : cells.get(baseline);
-  return cell === undefined || failureOf(cell) !== null || whyBelowLimit(cell, record) !== null ? null : cell;
+  return cell === undefined || whyNoValue(cell, record) !== null ? null : cell;
+}
+
+function whyNoValue(cell: Cell, record: LabResult): string | null {
+  if (cell.selection?.blocks === 'none') return 'No trial had the reported distance between the CPUs.';
+  return failureOf(cell) ?? whyBelowLimit(cell, record);
 }
 
 function summarizeCell(
@@ -111,7 +124,7 @@ function summarizeCell(
   record: LabResult,
 ): Omit<SummaryRow, 'style'> {
   const row = { cell, label, x: sweepValue(cell, section.x), n: cell.trials.length };
-  const failure = failureOf(cell) ?? whyBelowLimit(cell, record);
+  const failure = whyNoValue(cell, record);
   if (failure !== null) {
     const none = { median: null, low: null, high: null, ratio: null, moreTrials: null, perOpNs: null };
     return { ...row, ...none, verdict: verdictWithoutValue(cell), doubts: [], values: [], failure };
@@ -130,7 +143,7 @@ function summarizeCell(
 }
 
 function verdictWithoutValue(cell: Cell): VerdictWord {
-  if (failureOf(cell) === null) return BELOW_LIMIT;
+  if (failureOf(cell) === null) return cell.selection?.blocks === 'none' ? CPUS_MOVED : BELOW_LIMIT;
   return cell.error === undefined && !cell.checks.invariantsHeld ? 'broken' : 'no result';
 }
 

@@ -5,13 +5,13 @@ import type { Registry } from '../../kernel/registry.ts';
 import type { ThreadTrial } from '../../lab/harness/cell.ts';
 import { measured } from '../../lab/measure/measured.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
-import { ONE_PHASE, roundTripsOf } from '../../results/caveats/phases.ts';
-import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
+import type { Cell, LabResult } from '../../results/format/schema.ts';
+import { atOneDistance, reportedRoundTripNs } from '../../results/values/distances.ts';
 import { failureOf, nsPerOp, trialValue } from '../../results/values/value.ts';
+import { isSameDistance } from '../../stats/distances.ts';
 import { median } from '../../stats/median.ts';
 import { SimulatedCell } from '../cell.ts';
 import type { SimulatedMachine } from '../machine.ts';
-import { factorOf } from './agreement.ts';
 import { type CountedTrial, type Counts, countsOf } from './counts.ts';
 
 /** Simulated trials of a cell: threads interleave differently in each. */
@@ -30,8 +30,9 @@ export interface RecordedCell {
 }
 
 /** The cells that a simulation may repeat. A simulated run has none, since the model would be compared with itself. */
-export function comparableCells({ cells }: LabResult): Cell[] {
-  if (isSimulated({ cells })) return [];
+export function comparableCells(record: LabResult): Cell[] {
+  if (isSimulated(record)) return [];
+  const cells = atOneDistance(record).cells.filter(({ selection }) => selection?.blocks !== 'none');
   return cells.filter((cell) => cell.backend === 'wasm' && cell.pairs === undefined && failureOf(cell) === null);
 }
 
@@ -41,9 +42,9 @@ export async function* compareRecord(
   machine: SimulatedMachine,
   record: LabResult,
 ): AsyncGenerator<RecordedCell> {
-  const roundTrips = roundTripsOf(record);
+  const roundTripNs = reportedRoundTripNs(record);
   for (const cell of comparableCells(record)) {
-    const { roundTripNs, trials } = inOnePhase(cell, roundTrips);
+    const { trials } = cell;
     const measuredNs = nsPerOp(cell, median(trials.map((trial) => trialValue(cell, trial))));
     const simulated = await simulate(registry, asItWas(machine, roundTripNs), cell);
     if (simulated === null || !Number.isFinite(simulated.ns / measuredNs)) continue;
@@ -60,19 +61,6 @@ export async function* compareRecord(
   }
 }
 
-/** The trials whose round trips are close to the cell's median, and that median. */
-function inOnePhase(
-  { trials }: Cell,
-  roundTrips: ReadonlyMap<Trial, number>,
-): { readonly roundTripNs: number | undefined; readonly trials: readonly Trial[] } {
-  const known = trials.filter((trial) => roundTrips.has(trial));
-  if (known.length === 0) return { roundTripNs: undefined, trials };
-  const ascending = known.map((trial) => roundTrips.get(trial) as number).sort((a, b) => a - b);
-  const roundTripNs = ascending[ascending.length >> 1]; // not the mean of two, which may be from different phases
-  const near = known.filter((trial) => factorOf(roundTrips.get(trial) as number, roundTripNs) <= ONE_PHASE);
-  return { roundTripNs, trials: near };
-}
-
 /**
  * The machine as it was during the record's trials. A hypervisor may have moved its virtual CPUs since the profile was
  * measured: transfers then scale with the round trip.
@@ -80,7 +68,7 @@ function inOnePhase(
 function asItWas(machine: SimulatedMachine, roundTripNs: number | undefined): SimulatedMachine {
   const { profile } = machine;
   if (roundTripNs === undefined || profile.roundTrip === undefined) return machine;
-  if (factorOf(roundTripNs, profile.roundTrip) <= ONE_PHASE) return machine;
+  if (isSameDistance(roundTripNs, profile.roundTrip)) return machine;
   const factor = roundTripNs / profile.roundTrip;
   const transfer = Object.fromEntries(
     Object.entries(profile.costs.transfer).map(([distance, { modified, clean }]) => [

@@ -34,7 +34,8 @@ export function concludeByFunction(
   // The first finding is the headline, which belongs to the leading function.
   const findings =
     leading.overview.findings.length > 0 ? [...failures, ...leadingWith(firsts, [], byFunction.flat())] : [];
-  return { ...leading, overview: { tables, findings } };
+  const { otherDistance } = leading.overview;
+  return { ...leading, overview: { tables, findings, ...(otherDistance && { otherDistance }) } };
 }
 
 function isFailure({ figure }: Finding): boolean {

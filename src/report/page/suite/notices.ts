@@ -1,8 +1,10 @@
 /** What limits a suite's answers, for its page and the terminal. */
+
 import { counted } from '../../../io/counted.ts';
 import { isSimulated, simulationNotice } from '../../../results/caveats/model-error.ts';
 import type { Warning } from '../../../results/format/schema.ts';
 import type { SuiteResult } from '../../../results/format/suite-result.ts';
+import { suiteDistanceNotice } from '../../../results/text/distance-text.ts';
 import { failureOf } from '../../../results/values/value.ts';
 import { shownWarnings } from '../warnings.ts';
 
@@ -19,7 +21,13 @@ export function suiteNotices({ runs, notMeasured }: SuiteResult): string[] {
       ? []
       : `The ${lab.name} lab has no result for ${failed} of ${counted(cells.length, 'case')}; its report says why.`;
   });
-  return [...(runs.some(isSimulated) ? [simulationNotice(runs)] : []), ...incomplete, ...missing];
+  const distance = suiteDistanceNotice(runs);
+  return [
+    ...(runs.some(isSimulated) ? [simulationNotice(runs)] : []),
+    ...(distance ? [distance] : []),
+    ...incomplete,
+    ...missing,
+  ];
 }
 
 /** Most labs have the same warnings about the machine: each kind once, as the first lab words it. */

@@ -1,0 +1,58 @@
+/** What a run measured at the distance between its CPUs that it does not report. */
+import type { AnySubject } from '../../contract.ts';
+import { shortDuration } from '../../io/quantity.ts';
+import type { Finding, Overview } from '../../results/format/schema.ts';
+import { isSeries } from '../../results/format/series-trial.ts';
+import { atDistance } from '../../results/values/distances.ts';
+import { type SummaryRow, summarize } from '../../results/values/summary.ts';
+import { Findings } from './findings.ts';
+import type { Entry } from './overview.ts';
+import { type Grid, tableOf } from './overview-tables.ts';
+import { COST, SPEED } from './quantities.ts';
+
+/** @param grid - the first table. */
+export function otherDistanceOf(
+  found: Findings,
+  subjects: readonly AnySubject[],
+  grid: Grid | undefined,
+  headline: Finding | undefined,
+): Overview['otherDistance'] {
+  const { distance, cells } = found.record;
+  const roundTripNs = distance?.shares.find(({ ns }) => ns !== distance.roundTripNs)?.ns;
+  if (!distance || !roundTripNs || !grid || cells.some(isSeries)) return undefined;
+  const other = new Findings(atDistance(found.record, roundTripNs), subjects);
+  const rows = grid.rows.flatMap(({ name, entries }) => [
+    { name: `${name} at ${shortDuration(distance.roundTripNs)}`, entries },
+    { name: `${name} at ${shortDuration(roundTripNs)}`, entries: entries.map((own) => own && entryIn(other, own)) },
+  ]);
+  const filled = rows.filter(({ entries }) => entries.some(Boolean));
+  // A note of the lab would be about the reported distance.
+  const { note: _note, count: _count, ...spec } = grid.spec;
+  const table = filled.length > grid.rows.length ? tableOf(found, { ...grid, spec, rows: filled }) : undefined;
+  const headlineRatio = headline && ratioIn(other, found, headline);
+  return { roundTripNs, ...(table && { table }), ...(headlineRatio && { headlineRatio }) };
+}
+
+function entryIn(other: Findings, entry: Entry): Entry | undefined {
+  const [row, than] = [entry.row, entry.than].map((own) => rowWithId(other, own?.cell.id));
+  if (!row?.cell.selection?.roundTripsNs || (entry.than && !than)) return undefined;
+  const figure = other.figure(row, than, {}, entry.part.quantity).at(0);
+  return figure && { ...entry, row, than, figure };
+}
+
+/** Scales a ratio of speeds or times by how much its two cases change. A single trial is enough for that. */
+function ratioIn(other: Findings, found: Findings, { figure }: Finding): number | undefined {
+  const slowdowns = figure.cells.map(
+    (id) => Number(rowWithId(other, id)?.perOpNs) / Number(rowWithId(found, id)?.perOpNs),
+  );
+  const change = slowdowns[0] / slowdowns[1];
+  if (figure.unit !== 'x' || !Number.isFinite(change) || change === 1) return undefined;
+  if (figure.quantity === SPEED.id) return figure.estimate / change;
+  return figure.quantity === COST.id ? figure.estimate * change : undefined;
+}
+
+export function rowWithId({ record }: Findings, id: string | null | undefined): SummaryRow | undefined {
+  return summarize(record)
+    .flatMap(({ rows }) => rows)
+    .find(({ cell, median }) => cell.id === id && median !== null);
+}

@@ -1,0 +1,79 @@
+/** Says which distance between the CPUs the values of runs are for. */
+
+import { counted, listed } from '../../io/counted.ts';
+import { shortDuration, shortTimes } from '../../io/quantity.ts';
+import { isSameDistance } from '../../stats/distances.ts';
+import { sum } from '../../stats/sum.ts';
+import type { LabResult } from '../format/schema.ts';
+import { isSeries } from '../format/series-trial.ts';
+import { mixesDistances } from '../format/upgrade.ts';
+import {
+  controlCpus,
+  distinctRoundTrips,
+  isAffectedByDistance,
+  reportedRoundTripNs,
+  reportedRoundTrips,
+} from '../values/distances.ts';
+import { cpusOf } from '../values/usable-cpus.ts';
+
+/** A guest's topology does not say where the host runs its CPUs. */
+export function isVirtual({ machine, distance }: LabResult): boolean {
+  return machine.topology.trust === 'virtual' || distance !== undefined;
+}
+
+/** Returns `round trip 450 ns`, or `null` on a physical machine and without a control. */
+export function roundTripLabel(record: LabResult): string | null {
+  const ns = isVirtual(record) ? reportedRoundTripNs(record) : undefined;
+  return ns === undefined ? null : `round trip ${shortDuration(ns)}`;
+}
+
+/** Returns `450 ns (also 60 ns)`: the round trip at which these runs report, and any other that they had. */
+export function roundTripsText(runs: readonly LabResult[]): string | null {
+  const reported = reportedRoundTrips(runs);
+  const others = distinctRoundTrips(runs).filter((ns) => !reported.some((own) => isSameDistance(ns, own)));
+  if (reported.length === 0) return null;
+  return others.length === 0 ? timesText(reported) : `${timesText(reported)} (also ${timesText(others)})`;
+}
+
+/** Returns the one notice of a run with several distances, or `null`. */
+export function distanceNotice(record: LabResult): string | null {
+  const { distance, cells, overview } = record;
+  if (distance === undefined) return null;
+  const { roundTripNs, shares } = distance;
+  const allNs = distinctRoundTrips([record]);
+  const moved = `The host moved the CPUs during this ${cells.some(isSeries) ? 'series' : 'run'}.`;
+  const roundTrip = `a round trip of ${shortDuration(roundTripNs)}`;
+  if (record.hasStoredText && mixesDistances(record))
+    return `${moved} The stored conclusions mix round trips of ${timesText(allNs)}. The measurements of each section are for ${roundTrip}.`;
+
+  const pct = Math.round(
+    100 * sum(shares.filter(({ ns }) => isSameDistance(ns, roundTripNs)).map(({ share }) => share)),
+  );
+  const hasMoreCpus = cells.some((cell) => cpusOf(cell, record) > 2);
+  const values = hasMoreCpus ? `Values on CPUs ${listed(controlCpus(record) ?? [])}` : 'These values';
+  const { roundTripNs: otherNs, headlineRatio } = overview?.otherDistance ?? {};
+  const other =
+    otherNs && headlineRatio
+      ? `At ${shortDuration(otherNs)}, the headline’s ratio is about ${shortTimes(headlineRatio)}.`
+      : `The rest had ${timesText(allNs.filter((ns) => !isSameDistance(ns, roundTripNs)))}.`;
+  const lacking = cells.filter(({ selection }) => selection && selection.blocks !== 'enough').length;
+  const omitted = lacking > 0 ? ` Findings leave out ${counted(lacking, 'case')} with too few trials.` : '';
+  return `${moved} ${values} are for ${pct} % of it, with ${roundTrip}. ${other}${omitted}`;
+}
+
+/** Returns the notice for the labs of a suite, or `null` on a physical machine. */
+export function suiteDistanceNotice(labs: readonly LabResult[]): string | null {
+  const runs = labs.filter((run) => isVirtual(run) && isAffectedByDistance(run));
+  const reported = reportedRoundTrips(runs);
+  if (reported.length === 0) return null;
+  const labsAt = (ns: number): string =>
+    listed(runs.filter((run) => isSameDistance(reportedRoundTripNs(run), ns)).map(({ lab }) => lab.name));
+  const exceptions = reported.slice(1).map((ns) => `, but those of ${labsAt(ns)} for ${shortDuration(ns)}`);
+  const all = distinctRoundTrips(runs);
+  const moved = all.length > 1 ? `The host moved the CPUs between round trips of ${timesText(all)}. ` : '';
+  return `${moved}These values are for a core-to-core round trip of ${shortDuration(reported[0])}${exceptions.join('')}.`;
+}
+
+function timesText(timesNs: readonly number[]): string {
+  return listed(timesNs.map((ns) => shortDuration(ns)));
+}

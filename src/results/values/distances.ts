@@ -1,0 +1,175 @@
+/**
+ * Selects the trials that runs report: those at one distance between the CPUs (stats/distances.ts). A selection exists
+ * only in memory, and can be changed or undone.
+ */
+
+import { distancesOf, hasEnoughBlocks, isCovered, isSameDistance, mainDistance } from '../../stats/distances.ts';
+import { median } from '../../stats/median.ts';
+import { sum } from '../../stats/sum.ts';
+import type { Cell, LabResult, Selection, Trial } from '../format/schema.ts';
+import { isSeries } from '../format/series-trial.ts';
+import { mixesDistances } from '../format/upgrade.ts';
+import { usableCpus } from './usable-cpus.ts';
+import { failureOf } from './value.ts';
+
+type Runs = readonly LabResult[];
+
+/** Returns the run at the distance that covers most of its cases, unless one is selected already or it has only one. */
+export function atOneDistance(record: LabResult): LabResult {
+  if (record.distance || roundTripsOf(record).length < 2) return record;
+  return atDistance(
+    record,
+    mainDistance(roundTripsOf(record), (ns) => coverageOf([record], ns)),
+  );
+}
+
+/** Returns the run at the distance that has about this round trip. Cases without a trial there get no value. */
+export function atDistance(record: LabResult, wantedNs: number): LabResult {
+  const allNs = roundTripsOf(record);
+  const roundTripNs = allNs.find((ns) => isSameDistance(ns, wantedNs)) ?? wantedNs;
+  if (allNs.every((ns) => ns === roundTripNs)) return withAllTrials(record);
+  const cells = record.cells.map((cell) => selectTrials(cell, cell.selection ?? locate(cell, record), roundTripNs));
+  if (cells.every(({ selection }) => selection?.roundTripsNs === undefined)) return record;
+  return { ...record, cells, distance: { roundTripNs, shares: sharesOf(record) } };
+}
+
+/** Returns the run as a file holds it. */
+export function withAllTrials(record: LabResult): LabResult {
+  const { distance, cells, ...rest } = record;
+  if (distance === undefined) return record;
+  return { ...rest, cells: cells.map(({ selection, ...cell }) => ({ ...cell, ...selection?.stored })) };
+}
+
+/**
+ * Puts the runs of each group at one distance, and as many groups as possible at the same.
+ *
+ * @param minShare - a group keeps its own distance unless the common one has this share of its cases. By default, it loses none.
+ */
+export function atCommonDistance(groups: readonly Runs[], minShare: number = 1): LabResult[][] {
+  const selected = groups.map((runs) => runs.map(atOneDistance));
+  if (!differInDistance(selected.flat())) return selected;
+  const candidates = distinctRoundTrips(selected.flat());
+  const ownNs = selected.map((runs) => mainDistance(candidates, (ns) => coverageOf(runs, ns)));
+  const canUse = (at: number, ns: number): boolean =>
+    coverageOf(selected[at], ns)[0] >= Math.max(1, minShare * coverageOf(selected[at], ownNs[at])[0]);
+  const commonNs = mainDistance(candidates, (ns) => [
+    selected.filter((_, at) => canUse(at, ns)).length,
+    ...coverageOf(selected.flat(), ns),
+  ]);
+  return selected.map((runs, at) => runs.map((run) => atDistance(run, canUse(at, commonNs) ? commonNs : ownNs[at])));
+}
+
+/** Returns the runs of one machine, such as a suite's, with each lab at one distance, and at the same where its trials allow it. */
+export function labsAtOneDistance(runs: Runs): LabResult[] {
+  const labs = [...Map.groupBy(runs, ({ lab }) => lab.name).values()];
+  const [stored, selected] = [labs.flat(), atCommonDistance(labs).flat()];
+  return runs.map((run) => selected[stored.indexOf(run)]);
+}
+
+/** Returns the round trip at which a run reports its values, or nothing if its control never ran undisturbed. */
+export function reportedRoundTripNs(record: LabResult): number | undefined {
+  return atOneDistance(record).distance?.roundTripNs ?? roundTripsOf(record).at(0);
+}
+
+/** Returns the distances at which these runs report. A run whose cases do not depend on it counts only if no other does. */
+export function reportedRoundTrips(runs: Runs): number[] {
+  const affected = runs.filter(isAffectedByDistance);
+  return distinctRoundTrips(affected.length > 0 ? affected : runs, reportedRoundTripNs);
+}
+
+export function differInDistance(runs: Runs): boolean {
+  return runs.some(isAffectedByDistance) && reportedRoundTrips(runs).length > 1;
+}
+
+export function isAffectedByDistance(record: LabResult): boolean {
+  return record.cells.some((cell) => dependsOnDistance(cell, record));
+}
+
+/** Returns a round trip for each distance that occurs in these runs, beginning with the one that most of them have. */
+export function distinctRoundTrips(
+  runs: Runs,
+  timesIn: (run: LabResult) => number | readonly number[] | undefined = roundTripsOf,
+): number[] {
+  const times = runs.flatMap((run) => timesIn(run) ?? []);
+  const groups = [...Map.groupBy(times, (ns) => times.find((other) => isSameDistance(ns, other))).values()];
+  return groups.sort((a, b) => b.length - a.length).map((alike) => median(alike));
+}
+
+/** Returns the round trip at each distance of a run, beginning with the one that has most trials. */
+export function roundTripsOf(record: LabResult): readonly number[] {
+  const times = sharesOf(record).map(({ ns }) => ns);
+  // The runs of a series were selected before they were merged.
+  return !record.distance && record.cells.some(isSeries) ? times.slice(0, 1) : times;
+}
+
+/** Returns the share of a run's trials at each distance, the largest first. */
+export function sharesOf(record: LabResult): NonNullable<LabResult['distance']>['shares'] {
+  if (record.distance) return record.distance.shares;
+  const { likely } = distancesIn(record);
+  const groups = [...Map.groupBy(likely.values(), (ns) => ns)];
+  return groups.map(([ns, { length }]) => ({ ns, share: length / likely.size })).sort((a, b) => b.share - a.share);
+}
+
+export function controlCpus({ controls }: LabResult): readonly number[] | undefined {
+  return controls.find(({ cpus }) => cpus?.length === 2)?.cpus;
+}
+
+/** Finished cases do not change. */
+const known = new WeakMap<LabResult['cells'], Record<'likely' | 'certain', ReadonlyMap<Trial, number>>>();
+
+function distancesIn(record: LabResult): Record<'likely' | 'certain', ReadonlyMap<Trial, number>> {
+  let distances = known.get(record.cells);
+  if (distances === undefined) {
+    const trials = record.cells.flatMap((cell) => cell.trials);
+    distances = { likely: distancesOf(trials), certain: distancesOf(trials, mixesDistances(record)) };
+    known.set(record.cells, distances);
+  }
+  return distances;
+}
+
+/** A failure counts at any distance. */
+function dependsOnDistance(cell: Cell, record: LabResult): boolean {
+  const isTimed = !cell.simulated && !cell.simulatedNetwork && failureOf(cell) === null;
+  return isTimed && isCovered(cell, controlCpus(record), usableCpus(record));
+}
+
+type Located = Pick<Selection, 'stored' | 'roundTripsNs'>;
+
+function locate(cell: Cell, record: LabResult): Located {
+  const { trials, pairs, latency } = cell;
+  const stored = { trials, ...(pairs && { pairs }), ...(latency && { latency }) };
+  if (!dependsOnDistance(cell, record)) return { stored };
+  const { likely, certain } = distancesIn(record);
+  const suffices = (distances: typeof likely, ns: number | undefined): boolean =>
+    hasEnoughBlocks(
+      trials.filter((trial) => distances.get(trial) === ns),
+      trials,
+    );
+  // An old file's trial next to a move counts only if its case would otherwise lack blocks.
+  const ifNeeded = (ns: number | undefined): number | undefined =>
+    suffices(likely, ns) && !suffices(certain, ns) ? ns : undefined;
+  return { stored, roundTripsNs: trials.map((trial) => certain.get(trial) ?? ifNeeded(likely.get(trial))) };
+}
+
+function selectTrials(cell: Cell, located: Located, roundTripNs: number): Cell {
+  const { stored, roundTripsNs } = located;
+  const isThere = (_: unknown, at: number): boolean => !roundTripsNs || roundTripsNs[at] === roundTripNs;
+  const trials = stored.trials.filter(isThere);
+  if (roundTripsNs && trials.length === 0) return { ...cell, ...stored, selection: { ...located, blocks: 'none' } };
+  const hdr = stored.latency?.byDistance?.find((own) => isSameDistance(own.roundTripNs, roundTripNs))?.hdr;
+  return {
+    ...cell,
+    ...stored,
+    trials,
+    ...(stored.pairs && { pairs: stored.pairs.map((pair) => ({ ...pair, ns: pair.ns.filter(isThere) })) }),
+    ...(stored.latency && roundTripsNs && hdr && { latency: { ...stored.latency, hdr } }),
+    selection: { ...located, blocks: hasEnoughBlocks(trials, stored.trials) ? 'enough' : 'few' },
+  };
+}
+
+/** Returns how many of the cases that depend on the distance have enough blocks at this one, and their trials there. */
+function coverageOf(runs: Runs, ns: number): [cases: number, trials: number] {
+  const cells = runs.flatMap((run) => atDistance(run, ns).cells.filter((cell) => dependsOnDistance(cell, run)));
+  const { enough = [], few = [] } = Object.groupBy(cells, ({ selection }) => selection?.blocks ?? 'enough');
+  return [enough.length, sum([...enough, ...few].map(({ trials }) => trials.length))];
+}

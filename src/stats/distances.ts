@@ -1,0 +1,198 @@
+/**
+ * The one definition of a distance between two CPUs. A hypervisor may move virtual CPUs near each other or far apart at any
+ * time. Only the control, a round trip between them, tells where they were; a distance is named by its median round trip.
+ */
+import { median } from './median.ts';
+
+/** Round trips that differ by this factor are at different distances. */
+const MIN_GAP = 2.5;
+/** A longer round trip includes time in which a thread had no CPU. */
+export const MAX_ROUND_TRIP_NS = 1000;
+/** Rarer controls are outliers, whose trials a trimmed mean leaves out. */
+const MIN_SHARE = 0.03;
+export const MIN_BLOCKS_AT_DISTANCE = 3;
+
+/** A trial, with the control before it or between its slices. */
+interface Controlled {
+  readonly block: number;
+  readonly startNs: string | bigint | number;
+  readonly controlNs?: number | undefined;
+  readonly slices?: number | undefined;
+}
+
+/** One value of the control. The sliced trials of a group share it. */
+interface Reading<Trial> {
+  readonly ns: number;
+  readonly isSliced: boolean;
+  readonly trials: readonly Trial[];
+}
+
+export function isSameDistance(aNs: number | undefined, bNs: number | undefined): boolean {
+  return aNs !== undefined && bNs !== undefined && Math.max(aNs / bNs, bNs / aNs) < MIN_GAP;
+}
+
+/**
+ * Returns the distance of each trial of a run. It leaves out those during which the CPUs may have moved.
+ *
+ * @param mayMixSlices - a sliced trial next to a move may have slices from both distances.
+ */
+export function distancesOf<Trial extends Controlled>(
+  trials: readonly Trial[],
+  mayMixSlices: boolean = false,
+): Map<Trial, number> {
+  const groups = Map.groupBy(inMeasuredOrder(trials), (trial) =>
+    trial.slices ? `${trial.block} ${trial.controlNs}` : trial,
+  );
+  const readings = [...groups.values()].map(
+    (own): Reading<Trial> => ({ ns: Number(own[0].controlNs), isSliced: own[0].slices !== undefined, trials: own }),
+  );
+  const distances = findDistances(readings);
+  if (distances.length < 2) return new Map(distances.flatMap((ns) => trials.map((trial) => [trial, ns])));
+  // Noise only adds time. A control well below a far distance is the median of readings at two distances.
+  const direct = readings.map(({ ns }) =>
+    distances.find((usualNs, at) => ns <= 2 * usualNs && ns >= usualNs / (at === 0 ? MIN_GAP : WIDTH)),
+  );
+  const located = readings.flatMap(({ ns, isSliced, trials: own }, at) => {
+    const [previous, next] = [direct.slice(0, at).findLast(Boolean), direct.slice(at + 1).find(Boolean)];
+    if (isSliced && direct[at] === undefined && ns < Math.max(...distances)) return [];
+    // An interrupted control says nothing, so its neighbours decide. One before an unsliced trial does not show its end.
+    const needsBoth = direct[at] === undefined || (isSliced && mayMixSlices);
+    const witnesses = [direct[at], needsBoth && previous, (needsBoth || !isSliced) && next];
+    const [distance, ...others] = new Set(witnesses.filter((witness) => typeof witness === 'number'));
+    return others.length > 0 ? [] : own.map((trial) => [trial, distance] as const);
+  });
+  return new Map(located);
+}
+
+function inMeasuredOrder<Trial extends Controlled>(trials: readonly Trial[]): Trial[] {
+  return trials.filter(({ controlNs }) => controlNs).sort((a, b) => Number(a.startNs) - Number(b.startNs));
+}
+
+/** Returns the modes of the control, nearest first. */
+function findDistances(readings: readonly Reading<unknown>[]): number[] {
+  const trialsIn = (some: typeof readings): number => some.reduce((count, { trials }) => count + trials.length, 0);
+  const modes: { ns: number; isDense: boolean }[] = [];
+  let rest = readings.map(({ ns }) => ns).filter((ns) => ns <= MAX_ROUND_TRIP_NS);
+  while (rest.length > 0) {
+    const densest = commonPhase([rest], [rest]) as Phase;
+    const core = rest.filter((ns) => isWithin(ns, densest));
+    const modeNs = median(core);
+    const around = readings.filter(({ ns }) => isSameDistance(ns, modeNs));
+    const isDense = core.length >= Math.max(2, MIN_SHARE * readings.length) && 2 * core.length > around.length;
+    const isFrequent = trialsIn(readings.filter(({ ns }) => core.includes(ns))) >= MIN_SHARE * trialsIn(readings);
+    if (isFrequent) modes.push({ ns: modeNs, isDense });
+    rest = rest.filter((ns) => !isSameDistance(ns, modeNs));
+  }
+  // Interrupted controls scatter widely, and are never the fastest.
+  return modes.sort((a, b) => a.ns - b.ns).flatMap(({ ns, isDense }, at) => (at === 0 || isDense ? ns : []));
+}
+
+/** Returns the candidate with the highest score. The later elements of a score break ties. */
+export function mainDistance(candidatesNs: readonly number[], scoreOf: (ns: number) => readonly number[]): number {
+  const scored = candidatesNs.map((ns) => ({ ns, score: scoreOf(ns) }));
+  scored.sort((a, b) => b.score.map((value, at) => value - a.score[at]).find((lead) => lead !== 0) ?? 0);
+  return scored[0].ns;
+}
+
+/** A case with few blocks in all, as in an interrupted run, needs half of them. */
+export function hasEnoughBlocks(atDistance: readonly Controlled[], all: readonly Controlled[]): boolean {
+  return countBlocks(atDistance) >= Math.min(MIN_BLOCKS_AT_DISTANCE, countBlocks(all) / 2);
+}
+
+export function countBlocks(trials: readonly Controlled[]): number {
+  return new Set(trials.map(({ block }) => block)).size;
+}
+
+interface Placed {
+  readonly threads: number;
+  readonly params: Readonly<Record<string, number>>;
+  readonly placement: { readonly cpus: readonly (number | null)[] };
+}
+
+/** Returns whether a case runs on the control's two CPUs, and on no others. */
+export function isCovered(
+  { threads, params, placement }: Placed,
+  controlCpus: readonly number[] | undefined,
+  usableCpus: number,
+): boolean {
+  if (controlCpus === undefined) return false;
+  const cpus = new Set(placement.cpus);
+  // A scenario with one role may start a pool itself.
+  const startsPool = (params.threads ?? 1) > threads;
+  if (startsPool || (threads > 1 && cpus.has(null))) return usableCpus === controlCpus.length;
+  return cpus.size === controlCpus.length && controlCpus.every((cpu) => cpus.has(cpu));
+}
+
+/** A single control is too noisy to measure drift, so this many on each side count with it. */
+const NEIGHBOURS = 4;
+
+/** Returns the moving median of the control at each trial. */
+export function smoothedControls<Trial extends Controlled>(trials: readonly Trial[]): Map<Trial, number> {
+  const ordered = inMeasuredOrder(trials);
+  const controls = ordered.map(({ controlNs }) => Number(controlNs));
+  return new Map(
+    ordered.map((trial, at) => [trial, median(controls.slice(Math.max(0, at - NEIGHBOURS), at + NEIGHBOURS + 1))]),
+  );
+}
+
+/** A range of controls within one distance, which is narrow enough for a regression gate. */
+export interface Phase {
+  readonly low: number;
+  readonly high: number;
+}
+
+/**
+ * The greatest control of a phase over the least. A round trip between two virtual CPUs scatters by about a quarter, and
+ * takes three to four times as long after the hypervisor has moved them apart.
+ */
+const WIDTH = 1.5;
+
+/**
+ * The phase in which most runs of both sides have blocks; among equals, the one with the most blocks. The choice rests
+ * on the controls alone, so it favours neither side.
+ *
+ * @param a - for each run, the positive controls of its blocks.
+ * @param b - the other side.
+ * @returns `null`: the sides have no phase in common.
+ */
+export function commonPhase(a: readonly (readonly number[])[], b: readonly (readonly number[])[]): Phase | null {
+  const blocks = [a, b].flatMap((runs, side) =>
+    runs.flatMap((controls, run) => controls.map((control) => ({ control, side, run }))),
+  );
+  blocks.sort((one, other) => one.control - other.control);
+  // A window slides over the sorted blocks; it counts its blocks by side and run.
+  const inRun = [a, b].map((runs) => new Int32Array(runs.length));
+  const runs = [0, 0];
+  const size = [0, 0];
+  let best: Phase | null = null;
+  let most = { runs: 0, blocks: 0 };
+  let end = 0;
+  for (const { control: low, side, run } of blocks) {
+    for (; end < blocks.length && blocks[end].control <= low * WIDTH; end++) {
+      const next = blocks[end];
+      if (inRun[next.side][next.run]++ === 0) runs[next.side]++;
+      size[next.side]++;
+    }
+    const here = { runs: Math.min(...runs), blocks: Math.min(...size) };
+    if (here.runs > most.runs || (here.runs === most.runs && here.blocks > most.blocks)) {
+      best = { low, high: low * WIDTH };
+      most = here;
+    }
+    if (--inRun[side][run] === 0) runs[side]--;
+    size[side]--;
+  }
+  return best;
+}
+
+export function isWithin(control: number, { low, high }: Phase): boolean {
+  return control >= low && control <= high;
+}
+
+/** Within the phase, or at most half its width outside. */
+export function isNear(control: number, { low, high }: Phase): boolean {
+  return isWithin(control, { low: low / Math.sqrt(WIDTH), high: high * Math.sqrt(WIDTH) });
+}
+
+export function isOnePhase(controls: readonly number[]): boolean {
+  return Math.max(...controls) <= Math.min(...controls) * WIDTH;
+}
