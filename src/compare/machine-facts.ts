@@ -1,10 +1,12 @@
 /** The facts of machines and software that may explain a difference. */
-import { duration, significant } from '../io/quantity.ts';
+
+import { significant } from '../io/quantity.ts';
 import { isSimulated } from '../results/caveats/model-error.ts';
 import { METHOD_FACT, methodOf } from '../results/format/method.ts';
 import type { LabResult } from '../results/format/schema.ts';
-import { roundTripNs } from '../results/values/run-costs.ts';
+import { roundTripsText } from '../results/text/distance-text.ts';
 import { usableCpus } from '../results/values/usable-cpus.ts';
+import { recordsOf } from './distances.ts';
 import type { Side } from './read-sides.ts';
 import type { LabComparison } from './schema.ts';
 
@@ -56,7 +58,7 @@ const BOOT: Fact = ({ environment }) => environment.bootId;
 
 /**
  * Those that differ between the sides, and how long a round trip between two CPUs took, whenever it is known: it shows
- * whether a virtual machine was in another phase.
+ * how far apart a host had put them.
  */
 export function differingFacts(sides: readonly Side[], isSameMachine: boolean): LabComparison['facts'] {
   const known = isSameMachine ? { ...FACTS, ...HOST_FACTS, Boot: BOOT } : { ...FACTS, ...HOST_FACTS };
@@ -66,8 +68,7 @@ export function differingFacts(sides: readonly Side[], isSameMachine: boolean): 
       joined(runs.map(({ record }) => (name in HOST_FACTS && isSimulated(record) ? null : fact(record)))),
     ),
   }));
-  const times = sides.map(({ runs }) => roundTripNs(runs.map(({ record }) => record)));
-  const roundTrips = { name: 'CPU round trip', values: times.map((ns) => (ns === null ? null : duration(ns))) };
+  const roundTrips = { name: 'CPU round trip', values: sides.map((side) => roundTripsText(recordsOf(side))) };
   return [
     ...facts.filter(({ values }) => new Set(values).size > 1),
     ...(roundTrips.values.some((value) => value !== null) ? [roundTrips] : []),

@@ -4,7 +4,7 @@ import { listed } from '../io/counted.ts';
 import { shortDuration } from '../io/quantity.ts';
 import type { LabResult } from '../results/format/schema.ts';
 import { similarCost } from '../results/values/basic-costs.ts';
-import { isAffectedByDistance, reportedRoundTripNs, reportedRoundTrips } from '../results/values/distances.ts';
+import { distinctRoundTrips, reportedRoundTripNs } from '../results/values/distances.ts';
 import { isSameDistance } from '../stats/distances.ts';
 import type { Occurrence } from './cases.ts';
 import type { Side } from './read-sides.ts';
@@ -25,8 +25,9 @@ export function phaseShifts(sides: readonly Side[]): PhaseShift[] {
 }
 
 function shiftsInSuite(records: readonly LabResult[]): PhaseShift[] {
-  const [usualNs] = reportedRoundTrips(records);
-  return records.filter(isAffectedByDistance).flatMap((record) => {
+  const threaded = records.filter(({ cells }) => cells.some(({ threads }) => threads > 1));
+  const [usualNs] = distinctRoundTrips(threaded, reportedRoundTripNs);
+  return threaded.flatMap((record) => {
     const roundTripNs = reportedRoundTripNs(record);
     return roundTripNs === undefined || isSameDistance(roundTripNs, usualNs) ? [] : { record, roundTripNs, usualNs };
   });

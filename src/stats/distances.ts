@@ -78,7 +78,9 @@ function findDistances(readings: readonly Reading<unknown>[]): number[] {
     const core = rest.filter((ns) => isWithin(ns, densest));
     const modeNs = median(core);
     const around = readings.filter(({ ns }) => isSameDistance(ns, modeNs));
-    const isDense = core.length >= Math.max(2, MIN_SHARE * readings.length) && 2 * core.length > around.length;
+    // A sliced trial's control is itself the median of several.
+    const isConfirmed = core.length > 1 || around.some(({ isSliced }) => isSliced);
+    const isDense = isConfirmed && core.length >= MIN_SHARE * readings.length && 2 * core.length > around.length;
     const isFrequent = trialsIn(readings.filter(({ ns }) => core.includes(ns))) >= MIN_SHARE * trialsIn(readings);
     if (isFrequent) modes.push({ ns: modeNs, isDense });
     rest = rest.filter((ns) => !isSameDistance(ns, modeNs));

@@ -1,4 +1,5 @@
 /** The same runs give the same value in every command, and a ratio is the quotient of the values beside it. */
+
 import { expect, test } from 'vitest';
 import { caseTimes } from '../../src/compare/ci/case-times.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
@@ -9,6 +10,7 @@ import { costRows, verdictText } from '../../src/compare/words.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { costTexts } from '../../src/report/terminal/native-text.ts';
 import { caseValue } from '../../src/results/values/case-value.ts';
+import { labsAtOneDistance } from '../../src/results/values/distances.ts';
 import { pairsOf } from '../../src/results/values/pair-matrix.ts';
 import { costBounds } from '../../src/results/values/series.ts';
 import { summarize } from '../../src/results/values/summary.ts';
@@ -22,7 +24,7 @@ const comparison = compareSides([sideOf(before), sideOf(after)], { reference: nu
 const rounded = (values: readonly (number | null)[]) => values.map((value) => Number(value?.toPrecision(9)));
 
 test.for([2, 5, 10])('%i runs have one value and one interval in a series, export, trend and collect', (count) => {
-  const runs = [...before, ...after].slice(0, count);
+  const runs = labsAtOneDistance([...before, ...after].slice(0, count));
   const times = new Map(caseTimes(sideOf(runs)).map(({ cell, figure }) => [cell.id, figure]));
   const collection = new Collection();
   for (const run of runs) collection.add(run, { path: run.runId, file: run.runId, student: null });

@@ -215,13 +215,17 @@ describe('a lab in another phase than its suite', () => {
   const labWith = (controlNs: number) => ({
     path: 'suite',
     sha256: '',
-    record: { cells: [{ trials: [{ controlNs }] }] } as unknown as LabResult,
+    record: {
+      ...run,
+      controls: [{ name: 'round trip', value: controlNs, unit: 'ns', cpus: [0, 1] }],
+      cells: run.cells.map((cell) => ({ ...cell, trials: cell.trials.map((trial) => ({ ...trial, controlNs })) })),
+    },
   });
 
   test.for([
-    [[100, 100, 148], []],
-    [[100, 100, 152], [152]],
-    [[100, 100, 66], [66]],
+    [[100, 100, 248], []],
+    [[100, 100, 252], [252]],
+    [[100, 100, 39], [39]],
     [
       [100, 100, 300, 300],
       [300, 300],

@@ -12,13 +12,13 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { recommendedId } from '../../src/results/text/advice-text.ts';
 import { recordOf, registry, subjects } from '../labs/invented-runs.ts';
 import { narrowedRun } from '../labs/narrowed-runs.ts';
-import { recordedRun } from '../results/recorded-runs.ts';
+import { recordedRun, withSteadyControl } from '../results/recorded-runs.ts';
 
 const labs = await findLabs();
 
 /** A lab's recorded trials of some algorithms, as if `--subjects` had named them. */
 function narrowed(name: string, names: string[]): LabResult {
-  return concluded(labs.get(name)!, narrowedRun(recordedRun(name), names), subjects);
+  return concluded(labs.get(name)!, narrowedRun(withSteadyControl(recordedRun(name)), names), subjects);
 }
 
 /** An invented run in which all algorithms but one take 200 ns. */
@@ -48,7 +48,7 @@ test('no built-in lab takes the path for older labs', () => {
 test.for(['barriers', 'locks', 'counters', 'ringbuf', 'delegation', 'waiting'])(
   'naming all algorithms of %s keeps its choice',
   (name) => {
-    const { overview, advice, cells } = concluded(labs.get(name)!, recordedRun(name), subjects);
+    const { overview, advice, cells } = concluded(labs.get(name)!, withSteadyControl(recordedRun(name)), subjects);
     const named = narrowed(
       name,
       cells.map(({ subject }) => subject),

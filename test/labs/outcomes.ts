@@ -1,7 +1,9 @@
 /** Edits a recorded run so that a comparison has a known outcome, and reads what the lab then says. */
+
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { Cell, LabResult, Trial } from '../../src/results/format/schema.ts';
+import { withSteadyControl } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
 
 const labs = await findLabs();
@@ -21,7 +23,8 @@ export const OUTCOMES = {
 } as const satisfies Record<string, Time>;
 
 /** Returns an undisturbed copy, in which the cases that get a time take exactly that. Counts per operation stay the same. */
-export function withTimes(record: LabResult, timeOf: (cell: Cell) => Time | undefined): LabResult {
+export function withTimes(recorded: LabResult, timeOf: (cell: Cell) => Time | undefined): LabResult {
+  const record = withSteadyControl(recorded);
   const cells = record.cells.map((cell): Cell => {
     const time = timeOf(cell);
     if (time === undefined) return cell;

@@ -41,7 +41,11 @@ test('the page has the headline’s table, then the ladder of rings, and calls p
 });
 
 test.each([
-  [100, 'Caching the other side’s index makes the padded ring 2.0x as fast.', true],
+  [
+    100,
+    'Caching the other side’s index makes the padded ring 2.0x as fast; padding alone takes 2.0x as long as the textbook ring.',
+    true,
+  ],
   [25, 'Unexpectedly, spsc-padded is 2.0x as fast as spsc-cached in WebAssembly (What makes a ring fast).', false],
 ])('with padding at %d ns against 50, only the expected effect gets its cause', (paddedNs, sentence, hasCause) => {
   const { overview } = runOf(['one-at-a-time'], ({ subject }) => (subject.spec.name === 'spsc-padded' ? paddedNs : 50));

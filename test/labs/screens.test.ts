@@ -9,7 +9,7 @@ import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { MODEL_MARGIN } from '../../src/results/caveats/model-error.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { recordedRun } from '../results/recorded-runs.ts';
+import { recordedRun, withSteadyControl } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
 
 const [labs, registry] = await Promise.all([findLabs(), discover()]);
@@ -51,7 +51,7 @@ test('every lab has an expected decision', () => {
 });
 
 test.for([...labs.keys()])('%s says what to do on one screen', (name) => {
-  const record = anew(recordedRun(name));
+  const record = anew(withSteadyControl(recordedRun(name)));
   const screen = printed(record);
   expect(screen.split('\n').length).toBeLessThanOrEqual(40);
   expect(screen.split(/\s+/).length).toBeLessThanOrEqual(330);

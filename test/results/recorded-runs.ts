@@ -2,12 +2,14 @@
  * Runs of earlier versions that are never recorded again, for tests that rely on particular measurements. A test of
  * reports/gallery may assert only what holds for any recording.
  */
+
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readNamed, type Side } from '../../src/compare/read-sides.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { withAllTrials } from '../../src/results/values/distances.ts';
 
 /** Those that were measured on a real machine. */
 export const RECORDED_LABS = readdirSync(join(import.meta.dirname, 'recorded')).flatMap(
@@ -29,4 +31,14 @@ export function recordedSide(machine: string, labs: ReadonlySet<string>): Side {
   const names = machine.endsWith('.simulated') ? [machine.replace('simulated', 'suite')] : [...labs];
   const runs = names.flatMap((name) => readNamed(recordedPath(name), name));
   return { from: machine, runs: runs.filter(({ record }) => labs.has(record.lab.name)) };
+}
+
+/** Returns the run as if the host had never moved its CPUs, for tests that give its trials other values. */
+export function withSteadyControl(recorded: LabResult): LabResult {
+  const record = withAllTrials(recorded);
+  const cells = record.cells.map((cell) => ({
+    ...cell,
+    trials: cell.trials.map((trial) => (trial.controlNs ? { ...trial, controlNs: 100 } : trial)),
+  }));
+  return { ...record, cells };
 }

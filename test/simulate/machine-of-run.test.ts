@@ -12,11 +12,20 @@ function costsWith(roundTripNs: number, otherLoadPct: number) {
     { name: 'uncontended-atomic-add, before', value: 30, unit: 'ns' },
     { name: 'round trip between two CPUs', value: roundTripNs, unit: 'ns', cpus: [0, 1] },
   ];
-  return machineOfRun({ ...record, controls, environment: { ...record.environment, otherLoadPct } }).profile.costs;
+  const cells = record.cells.map((cell) => ({
+    ...cell,
+    trials: cell.trials.map((trial) => ({ ...trial, controlNs: roundTripNs })),
+  }));
+  return machineOfRun({ ...record, cells, controls, environment: { ...record.environment, otherLoadPct } }).profile
+    .costs;
 }
 
 test('the controls of an idle run give the costs of its model', () => {
-  expect(costsWith(300, 0)).toMatchObject({ atomic: 16, transfer: { 'same-l3': { modified: 75 } } });
+  expect(costsWith(160, 0)).toMatchObject({ atomic: 16, transfer: { 'same-l3': { modified: 40 } } });
+  expect(costsWith(60, 0).transfer['same-l3']?.modified).toBe(27);
+  // This AMD guest's CPUs cannot share an L3 cache at such a round trip.
+  expect(costsWith(440, 0).transfer['same-node']?.modified).toBe(110);
+  expect(costsWith(440, 0).transfer['same-l3']?.modified).toBeLessThan(110);
 });
 
 test.each([

@@ -8,6 +8,7 @@ import { findLab } from '../../lab/find.ts';
 import { planLab } from '../../lab/measure/measure.ts';
 import type { RunProgress } from '../../lab/measure/run.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { labsAtOneDistance } from '../../results/values/distances.ts';
 import { simulatedMachine, USUAL } from '../../simulate/machine.ts';
 import { profileFrom } from '../../simulate/profile-from.ts';
 import { waitingCosts } from '../../simulate/waiting-costs.ts';
@@ -44,7 +45,7 @@ export async function calibrateProfile(file: string): Promise<number> {
     records.push(record);
     if (stop.signal.aborted) return EXIT.interrupted;
   }
-  const [latency, lineState] = records;
+  const [latency, lineState] = labsAtOneDistance(records);
   const usual = simulatedMachine(USUAL).profile;
   const costs = { ...usual.costs, ...(await waitingCosts()) };
   const profile = profileFrom(latency, lineState, { ...usual, costs });

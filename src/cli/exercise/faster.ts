@@ -1,4 +1,5 @@
 /** `exercise ID --faster`: grades an answer, and measures it beside the first passing one and the target. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isUnchanged, readAnswer } from '../../course/challenge/answer.ts';
@@ -13,6 +14,7 @@ import { compilePlan } from '../../lab/measure/compile-plan.ts';
 import { type Host, thisMachine } from '../../lab/measure/host.ts';
 import type { PlannedLab } from '../../lab/measure/measure.ts';
 import type { RunProgress } from '../../lab/measure/run.ts';
+import { atOneDistance } from '../../results/values/distances.ts';
 import { simulatedHost } from '../../simulate/host.ts';
 import { measureInto } from '../lab/measure.ts';
 import { namedMachine } from '../lab/named-machine.ts';
@@ -70,7 +72,7 @@ export async function runChallenge(
   if (!isUnchanged(answer)) return withoutSpeed(output, CHANGED);
 
   const { report, error } = await saveRun(out, record);
-  const outcome = printChallenge(output, record, found.exercise.id, challenge);
+  const outcome = printChallenge(output, atOneDistance(record), found.exercise.id, challenge);
   const label = record.traffic?.diagrams.length ? 'Diagram' : 'Report';
   if (report && outcome !== EXIT.incorrect) output.line(`${label}: ${toCaller(report)}`);
   if (error) throw error;

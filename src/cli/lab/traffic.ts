@@ -1,8 +1,13 @@
 /** Adds simulated cache-line transfers to a run whose trials are already saved. */
 
+import { replanned } from '../../lab/conclude/reconclude.ts';
+import { importsHash } from '../../lab/measure/code-hash.ts';
 import type { PlannedLab } from '../../lab/measure/measure.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { mixesDistances } from '../../results/format/upgrade.ts';
+import { isVirtual } from '../../results/text/distance-text.ts';
 import { atOneDistance } from '../../results/values/distances.ts';
+import { resemblesRun } from '../../results/values/simulated-counts.ts';
 import { machineOfRun } from '../../simulate/traffic/machine-of-run.ts';
 import { simulateTraffic } from '../../simulate/traffic/traffic.ts';
 import { namedMachine } from './named-machine.ts';
@@ -32,4 +37,17 @@ export async function withTraffic(
     onError('all cases', error as Error);
     return { ...record, notMeasured };
   }
+}
+
+/** An old file's simulation had the guest's topology and the mixed round trip. It is repeated if the algorithms are unchanged. */
+export async function withTrafficAtDistance(record: LabResult): Promise<LabResult> {
+  const { traffic, cells } = record;
+  if (!traffic || !mixesDistances(record) || !isVirtual(record) || record.hasStoredText) return record;
+  const planned = traffic.cases.every((counts) => resemblesRun(counts, record)) ? undefined : await replanned(record);
+  const isUnchanged = ({ cell: id }: { readonly cell: string }): boolean => {
+    const subject = planned?.plan.cells.find((cell) => cell.id === id)?.subject;
+    return subject !== undefined && importsHash(subject.path) === cells.find((cell) => cell.id === id)?.subjectCodeHash;
+  };
+  const canRepeat = planned && [...traffic.cases, ...traffic.diagrams].every(isUnchanged);
+  return canRepeat ? withTraffic(record, planned, new AbortController().signal) : record;
 }

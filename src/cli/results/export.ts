@@ -1,7 +1,9 @@
 /** `npm run export -- PATH… --format NAME`: results for continuous benchmarking tools. */
+
 import { caseTimes } from '../../compare/ci/case-times.ts';
 import { EXPORT_FORMATS, exportTimes } from '../../compare/ci/export-formats.ts';
 import { Incomparable } from '../../compare/compare.ts';
+import { sideAtOneDistance } from '../../compare/distances.ts';
 import { printable } from '../../io/text-width.ts';
 import { type Arguments, knownName } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
@@ -29,7 +31,7 @@ async function run(args: Arguments): Promise<number> {
     throw new Incomparable(
       `Expected runs of one machine, found ${sides.length}: export each separately, or merge them with --same-machine.`,
     );
-  const times = caseTimes(sides[0]);
+  const times = caseTimes(sideAtOneDistance(sides[0]));
   if (times.length === 0)
     throw new UsageError('No case in these results has a time: export the results of another lab.');
   process.stdout.write(`${JSON.stringify(exportTimes(times, format), null, 2)}\n`);

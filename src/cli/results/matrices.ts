@@ -1,5 +1,7 @@
 /** `compare` with a CSV file of core-to-core-latency among its arguments: only the latency matrices are compared. */
+
 import { Incomparable } from '../../compare/compare.ts';
+import { sideAtOneDistance } from '../../compare/distances.ts';
 import {
   isMatrixFile,
   type Matrix,
@@ -37,12 +39,14 @@ export async function compareMatrices(args: Arguments, output: Output): Promise<
     else {
       const { sides, problems } = await readSides([[word, fromCaller(word)]]);
       for (const problem of problems) process.stderr.write(`${printable(problem)}\n`);
-      read.push(...sides.map(matrixOf));
+      read.push(...sides.map(sideAtOneDistance).map(matrixOf));
     }
   }
   const matrices = withDistinctNames([
     ...read,
-    ...chosenReferences(args, new Set(['latency']), new Set()).map(matrixOf),
+    ...chosenReferences(args, new Set(['latency']), new Set())
+      .map(sideAtOneDistance)
+      .map(matrixOf),
   ]);
   if (args.has('json')) process.stdout.write(`${JSON.stringify(documentOf(matrices))}\n`);
   paragraph(output, matricesHeadline(matrices), 'bold');

@@ -15,6 +15,7 @@ import { writeReport } from '../../report/page/write-report.ts';
 import { type ResultFile, readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
 import { labsAtOneDistance } from '../../results/values/distances.ts';
+import { withTrafficAtDistance } from '../lab/traffic.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { fromCaller, toCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -50,7 +51,9 @@ async function run(args: Arguments): Promise<number> {
 
 /** @param headlines - gets those of the file's runs, for the index. */
 async function report(path: string, file: ResultFile, headlines?: Headlines): Promise<string> {
-  const runs = await Promise.all(labsAtOneDistance(file.runs).map(reconcluded));
+  const runs = await Promise.all(
+    labsAtOneDistance(file.runs).map((run) => reconcluded(run).then(withTrafficAtDistance)),
+  );
   headlines?.set(path, new Map(runs.map(({ lab, headline }) => [lab.name, headline])));
   return writeReport(path, file.suite ? { ...file.suite, runs } : runs[0]);
 }

@@ -1,9 +1,11 @@
 /** What a trend says in the terminal and on its page: a row for each lab, and notes. */
+
 import { counted, listed } from '../../io/counted.ts';
 import { day } from '../../io/moment.ts';
 import { times } from '../../io/quantity.ts';
 import { isBusy } from '../../results/caveats/disturbance.ts';
 import { differInMethod, METHOD_NOTICE } from '../../results/format/method.ts';
+import { differInDistance } from '../../results/values/distances.ts';
 import { differInCode } from '../other-code.ts';
 import { changedScenarios, changeOf, changesBetween, type LabTrend, type Trend, type TrendPoint } from './trend.ts';
 import { changePoint, type Transition, transitionsOf } from './trend-steps.ts';
@@ -35,6 +37,7 @@ function labRow({ name, points }: LabTrend): string[] {
 
 function circumstances({ before, after }: Transition): string {
   if ([...before.records, ...after.records].some(isBusy)) return 'busy machine';
+  if (differInDistance([...before.records, ...after.records])) return 'CPU distance differed';
   const changed: string[] = [];
   if ([...after.times].some(([key, time]) => differInCode([before.times.get(key) ?? time, time]))) changed.push('code');
   if (changesBetween(before, after).length > 0) changed.push('conditions');

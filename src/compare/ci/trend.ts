@@ -1,7 +1,10 @@
 /** How the times of a machine's runs develop. */
+import { shortDuration } from '../../io/quantity.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { differInDistance, reportedRoundTrips } from '../../results/values/distances.ts';
 import { rankedFigure } from '../case-text.ts';
 import { keyOf } from '../cases.ts';
+import { sidesAtCommonDistance } from '../distances.ts';
 import { changedConditions } from '../machine-facts.ts';
 import { machineNames } from '../machines.ts';
 import { differInScenario } from '../other-code.ts';
@@ -38,7 +41,7 @@ export function trendOf(machines: readonly Side[]): Trend {
     machines.map(({ runs }) => ({ machine: { ...runs[0].record.machine, label: null }, origin: '' })),
   );
   const steps = machines
-    .flatMap(({ runs }, machine) => stepsOf(runs).map((own) => ({ machine, runs: own })))
+    .flatMap(({ runs }, machine) => sidesAtCommonDistance(stepsOf(runs).map((own) => ({ machine, runs: own }))))
     .sort((a, b) => a.runs[0].record.startedAt.localeCompare(b.runs[0].record.startedAt));
   const points = steps.flatMap(({ machine, runs }, step) =>
     [...Map.groupBy(runs, ({ record }) => record.lab.name)].map(([lab, own]) => ({
@@ -68,6 +71,10 @@ function changesAt(step: number, labs: readonly LabTrend[]): string[] {
 /** Of the version, the system, the hardware and the benchmark loop. */
 export function changesBetween(before: TrendPoint, after: TrendPoint): string[] {
   const conditions = new Set(after.records.flatMap((record) => changedConditions(before.records[0], record)));
+  if (differInDistance([...before.records, ...after.records])) {
+    const [old, now] = [before, after].map(({ records }) => shortDuration(reportedRoundTrips(records)[0]));
+    conditions.add(`Distance between the CPUs (round trip ${old} → ${now})`);
+  }
   return changedScenarios([before, after]).length > 0 ? [...conditions, 'another benchmark loop'] : [...conditions];
 }
 

@@ -1,5 +1,5 @@
 /** The times of a machine that may be ranked or averaged. */
-import { isControl, isRankable } from '../../results/caveats/ranking-rule.ts';
+import { CPUS_MOVED, exclusionOf, isControl, isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { type BasicCostId, basicCostsOf } from '../../results/values/basic-costs.ts';
 import { acrossRuns } from '../../results/values/case-value.ts';
@@ -40,6 +40,8 @@ export class Timings {
     const { cell, plan, median, failure } = row;
     const lab = record.lab.name;
     const id = lab + keyOf(cell);
+    // Other runs of the machine may have the case at the compared distance.
+    if (exclusionOf(cell, record)?.word === CPUS_MOVED) return;
     if (failure === null ? !isRankable(cell, record) : !cell.checks.invariantsHeld) this.#excluded.add(id);
     if (!median || cell.outcomes || cell.simulatedNetwork || plan.singleShot) return;
     const { choice, findings = [] } = record.overview ?? {};

@@ -227,3 +227,9 @@ export class Findings {
     );
   }
 }
+
+export function rowWithId({ record }: Findings, id: string | null | undefined): SummaryRow | undefined {
+  return summarize(record)
+    .flatMap(({ rows }) => rows)
+    .find(({ cell, median }) => cell.id === id && median !== null);
+}

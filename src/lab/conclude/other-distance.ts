@@ -1,11 +1,11 @@
 /** What a run measured at the distance between its CPUs that it does not report. */
+
 import type { AnySubject } from '../../contract.ts';
 import { shortDuration } from '../../io/quantity.ts';
 import type { Finding, Overview } from '../../results/format/schema.ts';
 import { isSeries } from '../../results/format/series-trial.ts';
 import { atDistance } from '../../results/values/distances.ts';
-import { type SummaryRow, summarize } from '../../results/values/summary.ts';
-import { Findings } from './findings.ts';
+import { Findings, rowWithId } from './findings.ts';
 import type { Entry } from './overview.ts';
 import { type Grid, tableOf } from './overview-tables.ts';
 import { COST, SPEED } from './quantities.ts';
@@ -49,10 +49,4 @@ function ratioIn(other: Findings, found: Findings, { figure }: Finding): number 
   if (figure.unit !== 'x' || !Number.isFinite(change) || change === 1) return undefined;
   if (figure.quantity === SPEED.id) return figure.estimate / change;
   return figure.quantity === COST.id ? figure.estimate * change : undefined;
-}
-
-export function rowWithId({ record }: Findings, id: string | null | undefined): SummaryRow | undefined {
-  return summarize(record)
-    .flatMap(({ rows }) => rows)
-    .find(({ cell, median }) => cell.id === id && median !== null);
 }

@@ -31,6 +31,7 @@ export function reconcludedBy(lab: LabSpec, registry: Registry, stored: LabResul
 
 /** A stored run beside today's plan. `lab` and `unchanged` have only the sections whose workload is still the same. */
 interface Replanned {
+  readonly plan: Plan;
   readonly lab: LabSpec;
   readonly unchanged: LabResult;
   readonly subjects: readonly AnySubject[];
@@ -60,6 +61,7 @@ function replannedBy(lab: LabSpec, registry: Registry, record: LabResult): Repla
   if (sections.length === 0) return undefined;
   const cells = current.cells.filter(({ id }) => sections.some((section) => section.cells.includes(id)));
   return {
+    plan,
     lab: { ...plan.lab, sections: plan.lab.sections.filter(({ id }) => !changed.has(id)) },
     unchanged: { ...current, sections, cells },
     subjects: registry.subjects.map(({ spec }) => spec),

@@ -4,11 +4,13 @@ import type { AnySubject } from '../../contract.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { functionViews } from '../../results/values/function-views.ts';
+import { distancesOf, mainDistance } from '../../stats/distances.ts';
 import { Findings } from '../conclude/findings.ts';
 import type { TableSpec } from '../conclude/overview.ts';
 import { overviewTables } from '../conclude/overview-tables.ts';
 import { declaredSections } from '../conclude/table-sections.ts';
 import type { Plan, PlannedCell } from '../plan/plan.ts';
+import { isControlled } from './distances.ts';
 import { type CellRun, isMeasurable } from './visit.ts';
 
 /** Updates are skipped if they would take more of the run's time. */
@@ -21,11 +23,13 @@ export class ProvisionalTable {
   readonly #candidates: { readonly spec: TableSpec; readonly cells: ReadonlySet<PlannedCell> }[];
   readonly #subjects: readonly AnySubject[];
   readonly #recordOf: RecordOf;
+  readonly #plan: Plan;
   #shownTrials = 0;
   #dueMs = 0;
 
   constructor(plan: Plan, subjects: readonly AnySubject[], recordOf: RecordOf) {
     this.#candidates = (plan.lab.overview?.tables ?? []).map((spec) => ({ spec, cells: cellsOf(plan, spec) }));
+    this.#plan = plan;
     this.#subjects = subjects;
     this.#recordOf = recordOf;
   }
@@ -39,7 +43,7 @@ export class ProvisionalTable {
     const minTrials = Math.min(...own.filter(isMeasurable).map(({ trials }) => trials.length));
     if (minTrials <= this.#shownTrials) return undefined;
 
-    const table = own.length > 0 ? this.#tableOf(candidate.spec, own) : undefined;
+    const table = own.length > 0 ? this.#tableOf(candidate.spec, this.#atOneDistance(own, runs)) : undefined;
     if (table === undefined) {
       this.#candidates.shift();
       return this.update(runs);
@@ -48,6 +52,22 @@ export class ProvisionalTable {
     if (this.#shownTrials > 0) this.#dueMs = beganMs + (performance.now() - beganMs) / MAX_SHARE;
     this.#shownTrials = minTrials;
     return table;
+  }
+
+  /** The table's own trials are too few to show the distances between the CPUs, so those of all cases decide. */
+  #atOneDistance(own: readonly CellRun[], all: readonly CellRun[]): readonly CellRun[] {
+    const distances = distancesOf(all.flatMap(({ trials }) => trials));
+    if (distances.size === 0) return own;
+    const runsAt = (ns: number): CellRun[] =>
+      own.map((run) =>
+        isControlled(run.cell, this.#plan)
+          ? { ...run, trials: run.trials.filter((trial) => distances.get(trial) === ns) }
+          : run,
+      );
+    const shown = runsAt(
+      mainDistance([...new Set(distances.values())], (ns) => [runsAt(ns).flatMap(({ trials }) => trials).length]),
+    );
+    return shown.some(({ trials }) => trials.length > 0) ? shown : own;
   }
 
   #tableOf(spec: TableSpec, runs: readonly CellRun[]): OverviewTable | undefined {

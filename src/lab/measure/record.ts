@@ -11,6 +11,7 @@ import { isOnNode } from '../../machine/pages.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import type { Cell, LabResult, Section, Subject, Trial } from '../../results/format/schema.ts';
 import { haveSettled } from '../../results/values/settled.ts';
+import { distancesOf } from '../../stats/distances.ts';
 import { median } from '../../stats/median.ts';
 import type { Plan, PlannedCell, PlannedSection } from '../plan/plan.ts';
 import { isObject } from '../subject-predicates.ts';
@@ -30,6 +31,7 @@ export function recordCells(
   kernels: ReadonlyMap<string, WebAssembly.Module> = new Map(),
 ): Pick<LabResult, 'cells' | 'sections' | 'subjects'> {
   const kept = runs.filter((run) => run.trials.length > 0 || run.error !== null);
+  const distances = distancesOf(kept.flatMap(({ trials }) => trials));
   const ids = new Set(kept.map((run) => run.cell.id));
   const sections = plan.sections
     .map((section) => recordSection(section, ids, isSimulated))
@@ -37,7 +39,7 @@ export function recordCells(
   const baselines = new Set(sections.map((section) => section.baseline));
   const subjects = new Map(kept.map((run) => [run.cell.subject.spec.name, run.cell.subject]));
   return {
-    cells: kept.map((run) => recordCell(run, baselines.has(run.cell.id), kernels.get(run.cell.id))),
+    cells: kept.map((run) => recordCell(run, baselines.has(run.cell.id), kernels.get(run.cell.id), distances)),
     sections,
     subjects: [...subjects.values()].map(recordSubject),
   };
@@ -68,10 +70,14 @@ export function recordSection(
   };
 }
 
-function recordCell(run: CellRun, baseline: boolean, kernel: WebAssembly.Module | undefined): Cell {
+function recordCell(
+  run: CellRun,
+  baseline: boolean,
+  kernel: WebAssembly.Module | undefined,
+  distances: Distances,
+): Cell {
   const { cell } = run;
   const { spec } = cell.scenario;
-  const samples = run.trials.flatMap((trial) => trial.threads.map((thread) => thread.samples));
   const pinned = run.reports.length > 0 && run.reports.every((one) => one.pinned);
   const reason = whyUnverified(run);
   return {
@@ -110,7 +116,7 @@ function recordCell(run: CellRun, baseline: boolean, kernel: WebAssembly.Module 
     ...(cell.hasExtraBlocks && { extraBlocks: true }),
     trials: run.trials.map((trial, i) => recorded.get(trial) ?? recordTrial(cell, trial, i)),
     ...(run.tour ? { pairs: run.tour.pairs.filter(({ ns }) => ns.length > 0).map(pairRecord) } : {}),
-    ...(spec.perSample === undefined ? latencyOf(samples, spec.isOpenLoop === true) : {}),
+    ...(spec.perSample === undefined ? latencyOf(run.trials, distances, spec.isOpenLoop === true) : {}),
     ...outcomesOf(run),
     ...linesOf(run),
     ...(spec.limits && { limits: spec.limits(cell.params, cell.subject.spec) }),
@@ -253,16 +259,33 @@ function figuresOf({ scenario, params, subject }: PlannedCell, { threads }: Meas
   }
 }
 
+type Distances = ReadonlyMap<MeasuredTrial, number>;
+
+function latencyOf(
+  trials: readonly MeasuredTrial[],
+  distances: Distances,
+  correctedForOmission: boolean,
+): Pick<Cell, 'latency'> {
+  if (trials.every(({ threads }) => threads.every(({ samples }) => samples.length === 0))) return {};
+  const latency = { unit: 'ns', hdr: histogramOf(trials), correctedForOmission } as const;
+  const groups = [...Map.groupBy(trials, (trial) => distances.get(trial))];
+  if (groups.length === 1) return { latency };
+  const byDistance = groups.flatMap(([roundTripNs, own]) =>
+    roundTripNs ? { roundTripNs, hdr: histogramOf(own) } : [],
+  );
+  return { latency: { ...latency, byDistance } };
+}
+
 /** Samples become a histogram here, long after the hot loop: one record() costs some 100 ns. */
-function latencyOf(samples: readonly Int32Array[], correctedForOmission: boolean): Pick<Cell, 'latency'> {
-  if (samples.every((one) => one.length === 0)) return {};
+function histogramOf(trials: readonly MeasuredTrial[]): string {
+  const samples = trials.flatMap(({ threads }) => threads.map((thread) => thread.samples));
   const histogram = hdr.build({
     lowestDiscernibleValue: 1,
     highestTrackableValue: 2 ** 31,
     numberOfSignificantValueDigits: 3,
   });
   for (const one of samples) for (const ns of one) if (ns >= 0) histogram.recordValue(ns);
-  return { latency: { unit: 'ns', hdr: hdr.encodeIntoCompressedBase64(histogram), correctedForOmission } };
+  return hdr.encodeIntoCompressedBase64(histogram);
 }
 
 /** Descriptor fields that the kind declares are what tells its subjects apart. */

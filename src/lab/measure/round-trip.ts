@@ -3,10 +3,12 @@
  * A hypervisor may move virtual CPUs nearer to each other or farther apart every few seconds, which changes what
  * contended cells cost several times over. Nothing else in a record shows it.
  */
+
 import type { SignalSpec } from '../../contract.ts';
 import type { FoundScenario, FoundSubject, Registry } from '../../kernel/registry.ts';
 import { place } from '../../machine/placement.ts';
 import type { Topology } from '../../machine/types.ts';
+import { isOnePhase, MAX_ROUND_TRIP_NS } from '../../stats/distances.ts';
 import { OpenCell } from '../harness/cell.ts';
 import { measured } from './measured.ts';
 
@@ -38,6 +40,7 @@ export function planControl(registry: Registry, topology: Topology): PlannedCont
 
 export class RoundTrip {
   #cell: OpenCell | null;
+  #lastNs = 0;
 
   constructor({ subject, scenario, cpus }: PlannedControl, kernel: WebAssembly.Module) {
     this.#cell = new OpenCell({ subject, scenario, cpus, params: {}, kernel });
@@ -50,11 +53,14 @@ export class RoundTrip {
       for (let trial = 0; trial < MOST_TRIALS && this.#cell; trial++) {
         const { durationNs, ops, threads } = measured(await this.#cell.trial(TRIAL_MS), 0, 0);
         fastest = Math.min(fastest, (2 * durationNs) / ops); // an operation is a turn, half a round trip
-        if (threads.every(({ times }) => times.runDelayNs <= 0n)) break;
+        // Steal time leaves no run delay, so a round trip that has become much slower needs confirming too.
+        const isUsual = fastest <= MAX_ROUND_TRIP_NS && (fastest < this.#lastNs || isOnePhase([fastest, this.#lastNs]));
+        if (isUsual && threads.every(({ times }) => times.runDelayNs <= 0n)) break;
       }
     } catch {
       await this.close();
     }
+    this.#lastNs = fastest;
     return Number.isFinite(fastest) ? Math.round(fastest * 10) / 10 : undefined;
   }
 

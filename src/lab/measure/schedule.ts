@@ -76,11 +76,14 @@ export class Schedule {
     return this.block % visitBlocks(this.settings, (this.#accounts.get(cell) as Account).costs) === 0;
   }
 
-  allowsRepeat(): boolean {
-    if (this.repeatsMs >= MAX_EXTRA_TIME * (this.elapsedMs() - this.repeatsMs)) return false;
+  /** @param cells - after the last block, those that would get a further one. */
+  allowsRepeat(cells?: readonly Costs['cell'][]): boolean {
+    const costs = (cells ?? []).flatMap((cell) => this.#accounts.get(cell)?.costs ?? []);
+    const neededMs = sum(costs.map(({ trialsMs, openMs, lifetime }) => trialsMs + (lifetime === null ? openMs : 0)));
+    if (this.repeatsMs + neededMs >= MAX_EXTRA_TIME * (this.elapsedMs() - this.repeatsMs)) return false;
     // A late run can drop any other block.
-    const blocks = Math.max(this.#shortest(this.settings).blocks, this.block + 1);
-    return !this.#hasBudget || !this.#exceedsBudget({ ...this.settings, blocks });
+    const blocks = Math.max(this.#shortest(this.settings).blocks, cells ? this.block : this.block + 1);
+    return !this.#hasBudget || !this.#exceedsBudget({ ...this.settings, blocks }, neededMs);
   }
 
   /** Returns the expected time of the whole run. */
@@ -90,8 +93,8 @@ export class Schedule {
     return this.#accountedMs + this.repeatsMs + sum([...this.#accounts.values()].map(leftMs));
   }
 
-  #exceedsBudget(settings: Settings): boolean {
-    return this.totalMs(settings) > (settings.budgetMs ?? settings.timed?.ms ?? Number.POSITIVE_INFINITY);
+  #exceedsBudget(settings: Settings, furtherMs: number = 0): boolean {
+    return this.totalMs(settings) + furtherMs > (settings.budgetMs ?? settings.timed?.ms ?? Number.POSITIVE_INFINITY);
   }
 
   #shortest(settings: Settings): Settings {

@@ -33,14 +33,15 @@ function pinningNote(record: LabResult, ordinary: readonly Cell[]): string {
     const isControlled = pair.every((cpu) => controlCpus(record)?.includes(cpu));
     const measured = isControlled ? roundTripLabel(record) : null;
     const distance = isVirtual(record)
-      ? measured
+      ? null
       : pairName(places.get(pair[0]), places.get(pair[1]), record.machine.cpu.kinds.length);
+    if (measured) return `Pinned threads; pairs on CPUs ${listed(pair)}, ${measured}.`;
     return `Pinned threads; pairs on CPUs ${listed(pair)}${distance === null ? '' : ` (${distance})`}.`;
   }
   const cpus = new Set(pinned.flatMap(({ placement }) => placement.cpus.filter((cpu) => cpu !== null)));
   if (cpus.size === 0) return 'Threads are pinned to each pair of CPUs in turn.';
   const roundTrip = cpus.size === 2 && controlCpus(record)?.every((cpu) => cpus.has(cpu)) && roundTripLabel(record);
-  return `Pinned threads run on ${cpus.size === 1 ? 'CPU' : 'CPUs'} ${formatList(cpus)}${roundTrip ? ` (${roundTrip})` : ''}.`;
+  return `Pinned threads run on ${cpus.size === 1 ? 'CPU' : 'CPUs'} ${formatList(cpus)}${roundTrip ? `, ${roundTrip}` : ''}.`;
 }
 
 function countNotes(record: LabResult, cells: readonly Cell[]): string[] {

@@ -58,7 +58,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
   handoff: {
     name: 'cache-line handoff',
     activity: 'cache-line handoffs',
-    method: 'half a round trip between the first two cores',
+    method: 'half a round trip between two cores',
     lab: 'latency',
     section: 'methods',
     subject: 'cas-one-line',

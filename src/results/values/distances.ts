@@ -27,6 +27,7 @@ export function atOneDistance(record: LabResult): LabResult {
 export function atDistance(record: LabResult, wantedNs: number): LabResult {
   const allNs = roundTripsOf(record);
   const roundTripNs = allNs.find((ns) => isSameDistance(ns, wantedNs)) ?? wantedNs;
+  if (record.distance?.roundTripNs === roundTripNs) return record;
   if (allNs.every((ns) => ns === roundTripNs)) return withAllTrials(record);
   const cells = record.cells.map((cell) => selectTrials(cell, cell.selection ?? locate(cell, record), roundTripNs));
   if (cells.every(({ selection }) => selection?.roundTripsNs === undefined)) return record;

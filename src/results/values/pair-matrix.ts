@@ -67,7 +67,7 @@ function valueOfPasses(cell: Cell, passes: readonly number[]): number {
 
 /** Each pair that any of the runs visited, with its value across those. */
 export function pairsAcrossRuns(runs: readonly Cell[], places: readonly CpuPlace[]): Pair[] {
-  const all = runs.flatMap((cell) => pairsOf(cell, places));
+  const all = runs.flatMap((cell) => (cell.selection?.blocks === 'none' ? [] : pairsOf(cell, places)));
   return [...Map.groupBy(all, ({ cpus }) => cpus.join()).values()].map((same) => ({
     ...same[0],
     ns: acrossRuns(same.map(({ ns }) => ({ estimate: ns, low: null, high: null }))).estimate,

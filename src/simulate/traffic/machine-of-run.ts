@@ -1,9 +1,12 @@
 /** A model of the machine that measured a run. Its costs come from the controls, never from the cases that it is to explain. */
+
 import { topologyOf } from '../../lab/plan/stored-request.ts';
 import { DISTANCES, distance } from '../../machine/distance.ts';
 import type { Topology } from '../../machine/types.ts';
 import { isBusy } from '../../results/caveats/disturbance.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { isVirtual } from '../../results/text/distance-text.ts';
+import { controlCpus, reportedRoundTripNs } from '../../results/values/distances.ts';
 import { fastestControl } from '../../results/values/pause-time.ts';
 import { type SimulatedMachine, simulatedMachine } from '../machine.ts';
 import type { MachineProfile } from '../profile.ts';
@@ -19,12 +22,14 @@ const CALL_ALU_STEPS = 7;
 const ATOMIC_ALU_STEPS = { min: 2, max: 9 };
 /** In each direction, the control's line moves to the writer and then to the reader. */
 const TRANSFERS_PER_ROUND_TRIP = 4;
-/** A longer round trip between neighbouring cores includes time in which a thread had no CPU. */
-const MAX_ROUND_TRIP_NS = 1000;
+/** Near cores often need only two, so a short round trip understates a transfer. This is the handoff of the gallery's EPYC. */
+const MIN_TRANSFER_NS = 27;
+/** AMD's cores pass a line in 16 to 28 ns within one L3 cache, and in about 70 ns or more between two. */
+const MAX_AMD_L3_TRANSFER_NS = 50;
 
 export function machineOfRun(record: LabResult): SimulatedMachine {
   const usual = simulatedMachine('core:2');
-  const topology = topologyOf(record);
+  const topology = measuredTopology(record);
   const transfer = transferCosts(record, topology, usual.profile.costs.transfer);
   const measured = hasDisturbedControls(record) ? {} : { ...instructionCosts(record), transfer };
   const pause = record.pauseNs?.wasm ?? usual.profile.costs.pause;
@@ -40,11 +45,20 @@ export function withCores({ profile }: SimulatedMachine, cores: number): Simulat
 
 /** The counts depend on the ratio of transfer costs to instruction costs, so a disturbed control would falsify them. */
 function hasDisturbedControls(record: LabResult): boolean {
-  return isBusy(record) || (roundTripOf(record)?.value ?? 0) > MAX_ROUND_TRIP_NS;
+  return isBusy(record) || (controlCpus(record) !== undefined && transferNs(record) === undefined);
 }
 
-function roundTripOf({ controls }: LabResult): LabResult['controls'][number] | undefined {
-  return controls.find(({ cpus }) => cpus?.length === 2);
+/** A guest may be told that its CPUs share an L3 cache, although their round trip shows that they do not. */
+function measuredTopology(record: LabResult): Topology {
+  const topology = topologyOf(record);
+  const isAmdGuest = isVirtual(record) && record.machine.cpu.vendor === 'AuthenticAMD';
+  if (!isAmdGuest || (transferNs(record) ?? 0) <= MAX_AMD_L3_TRANSFER_NS) return topology;
+  return { ...topology, cpus: topology.cpus.map((cpu) => ({ ...cpu, l3: cpu.core })) };
+}
+
+function transferNs(record: LabResult): number | undefined {
+  const ns = reportedRoundTripNs(record);
+  return ns && Math.max(ns / TRANSFERS_PER_ROUND_TRIP, Math.min(ns / 2, MIN_TRANSFER_NS));
 }
 
 function instructionCosts(record: LabResult): Partial<Costs> {
@@ -62,10 +76,9 @@ function instructionCosts(record: LabResult): Partial<Costs> {
 
 /** The round trip gives the cost of one distance. Shorter ones cost no more, and longer ones no less. */
 function transferCosts(record: LabResult, topology: Topology, usual: Costs['transfer']): Costs['transfer'] {
-  const roundTrip = roundTripOf(record);
-  if (roundTrip?.cpus === undefined) return usual;
-  const measuredNs = roundTrip.value / TRANSFERS_PER_ROUND_TRIP;
-  const measuredLevel = DISTANCES.indexOf(distance(topology, roundTrip.cpus[0], roundTrip.cpus[1]) ?? 'other-package');
+  const [cpus, measuredNs] = [controlCpus(record), transferNs(record)];
+  if (cpus === undefined || measuredNs === undefined) return usual;
+  const measuredLevel = DISTANCES.indexOf(distance(topology, cpus[0], cpus[1]) ?? 'other-package');
   const costs: Costs['transfer'] = {};
   for (const [level, name] of DISTANCES.entries()) {
     let ns = transferAt(usual, name).modified;

@@ -1,0 +1,70 @@
+/** Chooses the distance between the CPUs at which runs are compared or merged, and says if they have none in common. */
+import { counted, listed } from '../io/counted.ts';
+import { shortDuration } from '../io/quantity.ts';
+import type { LabResult } from '../results/format/schema.ts';
+import {
+  atCommonDistance,
+  differInDistance,
+  labsAtOneDistance,
+  reportedRoundTrips,
+} from '../results/values/distances.ts';
+import type { Side } from './read-sides.ts';
+
+type Runs = readonly LabResult[];
+
+/** A comparison at a common distance is worth losing up to half of a side's cases. */
+const MIN_COMMON_SHARE = 0.5;
+
+export function sideAtOneDistance<Own extends Pick<Side, 'runs'>>(side: Own): Own {
+  return withRecords(side, labsAtOneDistance(recordsOf(side)));
+}
+
+/** Puts each lab of these sides of one machine at a distance that they share, if there is one. */
+export function sidesAtCommonDistance<Own extends Pick<Side, 'runs'>>(stored: readonly Own[]): Own[] {
+  const sides = stored.map(sideAtOneDistance);
+  const labs = byLab(sides.map(recordsOf)).map((groups) => atCommonDistance(groups, MIN_COMMON_SHARE));
+  return sides.map((side, at) =>
+    withRecords(
+      side,
+      labs.flatMap((groups) => groups[at]),
+    ),
+  );
+}
+
+/** Returns a sentence if the sides of one machine have labs without a common distance. */
+export function distanceDifference(sides: readonly Runs[], titles: readonly string[]): string | undefined {
+  const labs = byLab(sides).filter((groups) => differInDistance(groups.flat()));
+  if (labs.length === 0) return undefined;
+  const clauses = labs.map((groups) => {
+    const times = groups.flatMap((runs, at) =>
+      reportedRoundTrips(runs).map((ns) => `${shortDuration(ns)} in ${titles[at]}`),
+    );
+    return listed(times) + (byLab(sides).length > 1 ? ` (${groups.flat()[0].lab.name})` : '');
+  });
+  return `The distance between the CPUs differed: the core-to-core round trip took ${clauses.join('; ')}.`;
+}
+
+/** Returns a sentence if some runs of a machine never had the distance at which the others are merged. */
+export function otherDistanceNotes(runs: Runs, title: string): string[] {
+  const { length } = runs.filter(({ distance }) => distance?.shares.every(({ ns }) => ns !== distance.roundTripNs));
+  if (length === 0) return [];
+  return [
+    `${title}: the distance between the CPUs differed in ${length} of ${counted(runs.length, 'run')}. The times that depend on it are those of the other runs.`,
+  ];
+}
+
+/** Returns each lab's runs on each side. */
+function byLab(sides: readonly Runs[]): Runs[][] {
+  const labs = new Set(sides.flat().map(({ lab }) => lab.name));
+  return [...labs].map((name) => sides.map((runs) => runs.filter(({ lab }) => lab.name === name)));
+}
+
+export function recordsOf({ runs }: Pick<Side, 'runs'>): LabResult[] {
+  return runs.map(({ record }) => record);
+}
+
+function withRecords<Own extends Pick<Side, 'runs'>>(side: Own, records: Runs): Own {
+  const byLab = Map.groupBy(records, ({ lab }) => lab.name);
+  // The runs of each lab have kept their order.
+  return { ...side, runs: side.runs.map((run) => ({ ...run, record: byLab.get(run.record.lab.name)?.shift() })) };
+}

@@ -1,0 +1,163 @@
+/** A run, and every command that reads it, reports one distance between the CPUs. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { printResult, screenOf } from '../../src/cli/lab/print.ts';
+import type { Output } from '../../src/cli/terminal/output.ts';
+import { answerFor, reconcludedSide } from '../../src/compare/answer.ts';
+import { changeOf, trendOf } from '../../src/compare/ci/trend.ts';
+import { trendNotes } from '../../src/compare/ci/trend-summary.ts';
+import { trialTable } from '../../src/compare/csv.ts';
+import { resultsAfter } from '../../src/course/predict/results.ts';
+import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
+import { writeReport } from '../../src/report/page/write-report.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { distanceNotice } from '../../src/results/text/distance-text.ts';
+import { atOneDistance, labsAtOneDistance, reportedRoundTripNs } from '../../src/results/values/distances.ts';
+import { readLatency } from '../../src/results/values/latency.ts';
+import { summarize } from '../../src/results/values/summary.ts';
+import { sideOf } from '../compare/series.ts';
+import { FAR, ITEM_NS, NEAR, registry, ringLab, runOnMovingHost } from './moving-host.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'distances-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const near = await runOnMovingHost(() => NEAR);
+const far = await runOnMovingHost(() => FAR);
+const mostlyFar = await runOnMovingHost((blocks) => (blocks < 1.8 ? NEAR : FAR));
+const halves = await runOnMovingHost((blocks) => (blocks < 3 ? NEAR : FAR));
+
+const gainOf = ({ overview }: LabResult) => overview?.findings[0].figure.estimate;
+const timesOf = (record: LabResult) =>
+  summarize(record)[0]
+    .rows.map(({ perOpNs }) => Math.round(perOpNs!))
+    .sort((a, b) => a - b);
+
+function screen(record: LabResult): string {
+  const lines: string[] = [];
+  const output = { columns: 500, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
+  printResult(output, record, screenOf(ringLab, record, { verbose: false, registry }), {});
+  return lines.join('\n');
+}
+
+describe('a live run', () => {
+  test('with one distance keeps all slices, repeats nothing, and names its round trip', () => {
+    expect(far.blocks).toBe(6);
+    expect(far.record.cells[0].trials.map(({ slices }) => slices)).toEqual(Array(6).fill(13));
+    expect(atOneDistance(far.record)).toBe(far.record);
+    expect(screen(far.record)).toContain('round trip 450 ns');
+    expect(screen(far.record)).not.toMatch(/same L3|host moved/);
+  });
+
+  test('with two concludes from one, names the other, and stores all trials', () => {
+    const { record } = mostlyFar;
+    expect(gainOf(record)).toBeCloseTo(24, 1);
+    expect(screen(atOneDistance(record))).toMatch(/67 % .* 450 ns\. At 60 ns, .* 12x/);
+    expect(record.cells[0].trials.map(({ block }) => block)).toEqual([0, 1, 2, 3, 4, 5]);
+    expect(JSON.stringify(record)).not.toMatch(/"selection"|"distance"/);
+  });
+
+  test('makes no trial and no histogram from two distances', () => {
+    for (const { subject, trials } of mostlyFar.record.cells)
+      for (const { durationNs, ops, controlNs } of trials)
+        expect(durationNs / ops).toBeCloseTo(ITEM_NS[subject][controlNs!], 1);
+    for (const cell of atOneDistance(mostlyFar.record).cells)
+      expect(readLatency(cell)?.at(0)).toBe(ITEM_NS[cell.subject][FAR]);
+  });
+
+  test('shows only rates that occurred in its live table', () => {
+    const rates = halves.tables.map(({ rows }) => rows.find(({ name }) => name === 'spsc-cached')?.values[0]);
+    expect(rates.length).toBeGreaterThan(4);
+    expect(rates.filter((rate) => rate !== '200 M/s' && rate !== '100 M/s')).toEqual([]);
+  });
+
+  test('does not take interrupted controls for a distance', async () => {
+    const { record, blocks } = await runOnMovingHost(() => FAR, { controlAt: (at) => (at < 2.5 ? 40_000 : FAR) });
+    expect([blocks, distanceNotice(atOneDistance(record))]).toEqual([6, null]);
+  });
+
+  // Each move costs the whole trial before it, so neither distance has three blocks.
+  const restless = (last: number) => (blocks: number) =>
+    blocks > 5.83 ? last : [NEAR, FAR, NEAR, FAR][Math.floor(blocks / 1.458)];
+
+  test.for([
+    [NEAR, 12],
+    [FAR, 24],
+  ])('completes the distance of %i ns, where the CPUs are at its end', async ([last, gain]) => {
+    const { record, blocks } = await runOnMovingHost(restless(last), { isSliced: false });
+    expect(record.cells.flatMap(({ trials }) => trials).length).toBeGreaterThan(12);
+    expect(blocks).toBeLessThan(6 * 1.3);
+    expect(gainOf(record)).toBeCloseTo(gain, 1);
+    expect(record.overview?.findings[0].figure.low).not.toBeNull();
+  });
+
+  test('gives up within the allowance for repeats, and then states no finding', async () => {
+    const { record, blocks } = await runOnMovingHost((at) => [NEAR, FAR][Math.floor(at / 0.6) % 2], {
+      isSliced: false,
+    });
+    expect(blocks).toBeLessThan(6 * 1.3);
+    expect(record.overview?.findings ?? []).toEqual([]);
+    expect(record.warnings.map(({ code }) => code)).not.toContain('analysis/failed');
+    expect(distanceNotice(atOneDistance(record))).toContain('2 cases');
+  });
+});
+
+describe('a stored run', () => {
+  const path = join(folder, `${mostlyFar.record.runId}.json`);
+  writeFileSync(path, JSON.stringify(mostlyFar.record));
+
+  test('has both distances on its page', async () => {
+    const page = readFileSync(await writeReport(path), 'utf8')
+      .replaceAll(/<[^>]*>/g, ' ')
+      .replaceAll(/\s+/g, ' ');
+    expect(page).toContain('spsc-cached at 450 ns 100 M/s spsc-cached at 60 ns 200 M/s');
+    expect(page).toMatch(/round trip 450 ns.*host moved/);
+  });
+
+  test('is at one distance for predict, and whole in the CSV', async () => {
+    expect([...resultsAfter(folder, '')].map(timesOf)).toEqual([[10, 240]]);
+    const { runs } = await reconcludedSide(sideOf([readResult(readFileSync(path))]));
+    expect([...trialTable(runs)]).toHaveLength(1 + 12);
+  });
+
+  test.for([[[0]], [[0, 0]], [[2, 3]], [[0, 1, 2]]])('keeps all trials of a case on CPUs %j', ([cpus]) => {
+    const [first, second] = mostlyFar.record.cells;
+    const cells = [{ ...first, threads: cpus.length, params: {}, placement: { ...first.placement, cpus } }, second];
+    expect(atOneDistance({ ...mostlyFar.record, cells }).cells.map(({ trials }) => trials.length)).toEqual([6, 4]);
+  });
+});
+
+describe('runs of one machine', () => {
+  test.for([
+    [near, [5, 60]],
+    [far, [10, 240]],
+  ] as const)('are merged and compared at their common distance (%#)', async ([{ record }, times]) => {
+    const runs = [halves.record, record];
+    expect(timesOf(mergeRuns(runs))).toEqual(times);
+    const { comparison } = await answerFor(runs.map((run) => sideOf([run])));
+    expect(comparison.means.speed[1]).toBeCloseTo(1, 2);
+    expect(changeOf(trendOf([sideOf(runs)]).labs[0].points)?.ratio).toBeCloseTo(1, 2);
+  });
+
+  test('leave a run at another distance out of a series', () => {
+    const merged = mergeRuns([far.record, near.record, mostlyFar.record]);
+    expect(timesOf(merged)).toEqual([10, 240]);
+    expect(distanceNotice(merged)).toMatch(/series.* 56 %/);
+  });
+
+  test('say so if they have none', async () => {
+    const runs = [near.record, far.record];
+    expect(trendNotes(trendOf([sideOf(runs)])).join()).toContain('60 ns → 450 ns');
+  });
+
+  test('in a suite share a distance unless a lab would lose cases', () => {
+    const suiteOf = (...labs: LabResult[]) =>
+      labsAtOneDistance(labs.map((run, at) => ({ ...run, lab: { ...run.lab, name: `lab-${at}` } }))).map(
+        reportedRoundTripNs,
+      );
+    expect(suiteOf(far.record, halves.record)).toEqual([FAR, FAR]);
+    expect(suiteOf(near.record, near.record, halves.record, mostlyFar.record)).toEqual([NEAR, NEAR, NEAR, FAR]);
+  });
+});
