@@ -13,6 +13,7 @@ import { cpuCountText } from '../../results/text/cpu-count.ts';
 import { distanceNotice, roundTripLabel } from '../../results/text/distance-text.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { failureOf } from '../../results/values/value.ts';
+import { showsShape } from '../charts/marks.ts';
 import { headlineCases, type Scoreboard } from '../scoreboard/scoreboard.ts';
 import { renderUsage } from './advice-table.ts';
 import type { FirstMention } from './first-mention.ts';
@@ -52,7 +53,8 @@ export function mainChartOf(
 /** Returns the main chart if the page opens with it. Only a speedup curve goes before the screen's tables. */
 export function openingChart(record: LabResult, lead: Lead, main: MainChart | null): MainChart | null {
   const isSpeedup = main !== null && 'view' in main && leadsWithSpeedup(record, main.summary.section);
-  return isSpeedup || !opensWithTables(record, lead) ? main : null;
+  const isCurve = isSpeedup && main.view.result.chart !== null && showsShape(main.view.result.chart);
+  return isCurve || !opensWithTables(record, lead) ? main : null;
 }
 
 export function renderOpening(

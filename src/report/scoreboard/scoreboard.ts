@@ -75,7 +75,10 @@ function declaredBoard(
   // If the declared table has the recommended strategy, it already shows how that fares.
   const ofChoice = inTable.length === 0 && others.length >= MIN_WORKLOADS ? boardOf(record, [others]) : undefined;
   const cases = new Set([...shown, ...(ofChoice?.cases ?? [])]);
-  return { blocks: [block], worst: undefined, omitted: 0, cases, table, ofChoice };
+  // The choice's own table may have all these workloads already.
+  const listed = new Set(choice && tables[choice.table].rows.flatMap(({ cells }) => cells));
+  const isRepeat = others.every((workload) => workload.cases.some(({ cell }) => listed.has(cell.id)));
+  return { blocks: [block], worst: undefined, omitted: 0, cases, table, ofChoice: isRepeat ? undefined : ofChoice };
 }
 
 function boardOf(record: LabResult, groups: readonly (readonly Workload[])[]): Scoreboard {
