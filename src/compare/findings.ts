@@ -16,7 +16,7 @@ export const FACTOR = 'N times';
 
 export interface Factor extends SampledFactor {
   /** A gain confirms the finding on this machine. */
-  readonly direction: Direction;
+  readonly verdict: Direction | 'absent';
   readonly threads: number;
   readonly backend: Backend;
   readonly isInOtherPhase: boolean;
@@ -25,24 +25,30 @@ export interface Factor extends SampledFactor {
 export interface ComparedFinding {
   /** It has an N in place of the factor. */
   readonly sentence: string;
+  /** The lab expects no outcome, so any on which the machines agree holds. */
+  readonly isQuestion?: boolean;
   readonly differs: KeyRow['differs'];
   /** One for each side. */
   readonly factors: readonly (Factor | undefined)[];
 }
 
+const OTHER_THREADS = 'unconfirmed with a different thread count';
 /** The most important exception comes first. */
-const EXCEPTIONS = ['reversed', 'unconfirmed with a different thread count', 'inconclusive', 'not measured'] as const;
+const EXCEPTIONS = ['reversed', 'absent', OTHER_THREADS, 'inconclusive', 'not measured'] as const;
 
 const MAX_NAMED_MACHINES = 3;
 
 /** A factor changes with the threads, so only an equal count can reverse a finding. */
-function exceptionOn({ factors }: ComparedFinding, side: number): (typeof EXCEPTIONS)[number] | undefined {
+function exceptionOn({ factors, isQuestion }: ComparedFinding, side: number): (typeof EXCEPTIONS)[number] | undefined {
   const factor = factors[side];
   if (factor === undefined) return 'not measured';
-  if (factor.direction !== 'loss') return factor.direction === 'gain' ? undefined : 'inconclusive';
+  if (factor.verdict === 'unclear') return 'inconclusive';
+  const isAgreed = factors.every((other) => [factor.verdict, 'unclear', undefined].includes(other?.verdict));
+  if (factor.verdict === 'gain' || (isQuestion && isAgreed)) return undefined;
   const alike = factors.filter((other) => other === undefined || other.threads === factor.threads);
-  const isReversed = alike.length === factors.length || alike.some((other) => other?.direction === 'gain');
-  return isReversed ? 'reversed' : 'unconfirmed with a different thread count';
+  const isRefuted = alike.length === factors.length || alike.some((other) => other?.verdict === 'gain');
+  if (factor.verdict === 'absent' && (isRefuted || isQuestion)) return 'absent';
+  return isRefuted ? 'reversed' : OTHER_THREADS;
 }
 
 export function findingsTable(findings: readonly ComparedFinding[], comparison: LabComparison): MachineTable {
@@ -56,7 +62,7 @@ export function findingsTable(findings: readonly ComparedFinding[], comparison: 
   };
   const columns = sideColumns(comparison.sides, findings, factorValue);
   const marks = [
-    factors.some((factor) => factor?.direction === 'unclear') && '?: no clear difference on that machine.',
+    factors.some((factor) => factor?.verdict === 'unclear') && '?: inconclusive.',
     factors.includes(undefined) && '–: not measured.',
   ];
   const table = {
@@ -80,9 +86,9 @@ function findingName(finding: ComparedFinding, { sides }: LabComparison): string
 function factorValue(finding: ComparedFinding, side: number): MachineValue {
   const factor = finding.factors[side];
   if (factor === undefined) return { text: '–' };
-  const isClear = factor.direction !== 'unclear';
+  const isClear = factor.verdict !== 'unclear';
   const text = shortTimes(factor.estimate) + (isClear ? '' : '?');
-  return { text, isClear, details: exceptionOn(finding, side) === 'reversed' ? ['reversed'] : [] };
+  return { text, isClear, details: ['reversed', 'absent'].filter((word) => word === exceptionOn(finding, side)) };
 }
 
 /** Returns the side whose factor exceeds all the others by more than the variation between runs, on equal work. */

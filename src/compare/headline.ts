@@ -13,15 +13,14 @@ export function leadSentence(comparison: LabComparison, findings?: string): stri
 }
 
 function answerOf(comparison: LabComparison): string {
-  const { sides, labs, means, keyRows, isSameMachine } = comparison;
+  const { labs, means, keyRows, isSameMachine } = comparison;
   if (labs.length === 0) return outcomesText(comparison);
   // Suites are recorded to compare machines, so their reader may not expect this.
   const isOfSuites = labs.length > 1 && keyRows.some(({ kind }) => kind === 'basic');
   if (isSameMachine) return (isOfSuites ? 'These runs are of one machine: ' : '') + changeText(comparison);
   const verdict = verdictSentences(comparison);
   if (verdict.length === 0) return means.cases === 0 ? NOTHING_IN_COMMON : NO_EQUAL_WORK;
-  const scope = sides.length > 2 ? ` Ratios compare the fastest of the ${sides.length} machines with the slowest.` : '';
-  return differenceText(comparison) + verdict.join(' ') + scope;
+  return differenceText(comparison) + verdict.join(' ');
 }
 
 /** Empty unless the answer has to rest on rows in which more than the machines differ. */

@@ -36,7 +36,6 @@ export interface MachineTable {
   readonly columns: readonly MachineColumn[];
   readonly barScale?: BarScale;
   readonly notes: readonly string[];
-  readonly conclusion?: string | undefined;
   /** The cases behind its values, which decide the notices that apply. */
   readonly cases?: readonly Occurrence[];
 }

@@ -38,16 +38,8 @@ export function speedClause(row: KeyRow, context: Context): string {
   return lead.low === null ? `${clause}, ${doubt}` : `${clause} (${formatInterval(lead, notation)}, so ${doubt})`;
 }
 
-/** Returns the speeds for readers. Where a row shows times, a speed is the quotient of these times as they are printed. */
-export function printedSpeeds({ speed, time }: Pick<Speeds, 'speed' | 'time'>): Speeds['speed'] {
-  if (time === undefined) return speed;
-  const printed = time.ns.map((ns) => Number(ns?.toPrecision(PRINTED_DIGITS) ?? 0));
-  const slowest = Math.max(...printed);
-  return speed.map((own, side) => own && { ...own, estimate: slowest / printed[side] });
-}
-
 /** Returns the fastest and the slowest side. */
-export function extremesIn({ speed }: Pick<Speeds, 'speed'>): SidePair {
+function extremesIn({ speed }: Pick<Speeds, 'speed'>): SidePair {
   const ranked = speed.flatMap((own, side) => (own === null ? [] : { value: own.estimate, side }));
   ranked.sort((a, b) => b.value - a.value);
   return ranked.length < 2 ? [0, 0] : [ranked[0].side, ranked[ranked.length - 1].side];
@@ -86,9 +78,12 @@ export interface Lead extends FigureWithin {
 
 export function leadIn(row: KeyRow, comparison: Context): Lead {
   const [fast, slow] = extremesIn(row);
-  const speed = printedSpeeds(row)[fast] as FigureWithin;
-  const isClear = speed.estimate > 1 + comparison.noiseFloor.ratio && doubtOf(row, fast, comparison) === null;
-  return { ...speed, row, fast, slow, isClear };
+  const speed = row.speed[fast] as FigureWithin;
+  // Where a row shows times, its lead is the quotient of these times as they are printed.
+  const printed = row.time?.ns.map((ns) => Number(ns?.toPrecision(PRINTED_DIGITS) ?? 0));
+  const estimate = printed ? Math.max(...printed) / printed[fast] : speed.estimate;
+  const isClear = estimate > 1 + comparison.noiseFloor.ratio && doubtOf(row, fast, comparison) === null;
+  return { ...speed, estimate, row, fast, slow, isClear };
 }
 
 export function withVerdict(row: KeyRow, context: Context): KeyRow {
@@ -114,10 +109,4 @@ export function differInThreads({ threads }: Pick<WorkloadMean, 'threads'>): boo
 export function intervalLabel(row: Pick<Speeds, 'speed' | 'runs'>, side: number): string {
   const [, slowest] = extremesIn(row);
   return Math.min(row.runs[side], row.runs[slowest]) < MIN_RUNS_FOR_VARIANCE ? `assumed ${CI}` : CI;
-}
-
-/** Returns what the intervals of a table or a chart are called, or `undefined` if it has none. */
-export function intervalLegend(rows: readonly KeyRow[]): string | undefined {
-  const labels = rows.flatMap((row) => row.speed.flatMap((own, side) => (own?.low ? intervalLabel(row, side) : [])));
-  return new Set(labels).size > 1 ? `${CI}, assumed with fewer than ${MIN_RUNS_FOR_VARIANCE} runs` : labels.at(0);
 }

@@ -18,7 +18,6 @@ import { caveats } from './words.ts';
 export interface ComparedLab {
   readonly lab: string;
   readonly tables: readonly MachineTable[];
-  /** Those of its first table. */
   readonly workloads: readonly BestStrategy[];
   /** Its first table on each side, if the lab shades it. */
   readonly shaded: readonly (MachineValues | undefined)[];
@@ -53,18 +52,22 @@ export function openingOf(comparison: LabComparison, sides: readonly Side[], lab
   const workloads = labs.flatMap(({ lab, workloads }) =>
     workloads.map((own) => (isOneLab ? own : { ...own, workload: `${lab}: ${own.workload}` })),
   );
-  const answer = strategyAnswer(workloads, titles);
-  // Suites have no room for the workloads in which nothing changes.
-  const { differs = [], inconclusive = [] } = Object.groupBy(workloads, ({ verdict }) => verdict);
-  const listed = isOneLab ? workloads : [...differs, ...inconclusive];
+  const answer = strategyAnswer(workloads, titles, comparison.noiseFloor.ratio);
+  // Suites have room only for the changes.
+  const listed = workloads.filter(({ verdict }) => isOneLab || verdict === 'differs');
   const table = isOneLab ? labs[0].tables[0] : undefined;
-  const strategies = answer === undefined || table?.conclusion ? undefined : strategyTable(listed, titles);
-  const isShaded = isOneLab && answer !== undefined && labs[0].shaded.length > 0;
+  const isShaded = isOneLab && answer !== null && labs[0].shaded.length > 0;
+  // Values other than times need the title of the lab's table, which says what they are.
+  const title = isShaded && !table?.barScale?.isTime ? table?.title : undefined;
+  // The answer names a sole winner, whose values are in the lab's own table.
+  const winners = new Set(workloads.flatMap((own) => own.sides.map((winner) => winner?.best)));
+  const isOmitted = answer === null || (isOneLab && !isShaded && winners.size === 1);
+  const strategies = isOmitted ? undefined : { ...strategyTable(listed, comparison), ...(title && { title }) };
 
   const stated = isOneLab ? labs[0].findings : labs.flatMap(firstFinding);
   const findings = stated.length > 0 ? findingsTable(stated, comparison) : undefined;
   const hasOwnCosts = isOneLab && comparison.keyRows.some(({ kind }) => kind === 'basic');
-  const hasRatios = table?.columns.some(({ side }) => side === null);
+  const hasRatios = table?.columns.some(({ side }) => side === null || titles.length > 2);
   const isReplaced = ({ findings, differsInThreads }: ComparedLab): boolean =>
     hasOwnCosts || (findings.some(isShared) && (hasRatios || !differsInThreads));
   const replaced = new Set(labs.filter(isReplaced).map(({ lab }) => lab));

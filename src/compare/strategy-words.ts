@@ -2,17 +2,15 @@
 
 import { counted } from '../io/counted.ts';
 import { shortTimes } from '../io/quantity.ts';
+import { MAX_TIE_RATIO } from '../results/values/contest.ts';
 import { machinesText } from './findings.ts';
-import type { MachineColumn, MachineTable, MachineValue } from './machine-table.ts';
-import type { BestStrategy, WrongChoice } from './schema.ts';
+import { type MachineTable, type MachineValue, sideColumns, withThreadHeadings } from './machine-table.ts';
+import type { BestStrategy, LabComparison, WrongChoice } from './schema.ts';
 import { differenceLegend, markedName } from './summary.ts';
 
 const MARKS = { differs: '≠ ', inconclusive: '? ', same: '', unmatched: '' };
 const LEGENDS = { differs: '≠: the best strategy differs.', inconclusive: '?: inconclusive.', same: '', unmatched: '' };
 const OPENINGS = { same: 'Best', differs: 'The best strategy differs', inconclusive: 'Fastest, but not clearly' };
-
-/** Without a change, the answer still names a wrong choice that takes this many times as long. */
-const MIN_NAMED_SLOWDOWN = 2;
 
 export function worstFirst(a: WrongChoice, b: WrongChoice): number {
   return Number(b.isClear) - Number(a.isClear) || Number(b.slowdown) - Number(a.slowdown);
@@ -23,17 +21,13 @@ function measuredSides({ sides }: BestStrategy) {
 }
 
 /** `futex on laptop; mcs on server` */
-function winnersText(workload: BestStrategy, titles: readonly string[]): string {
-  const byWinner = [...Map.groupBy(measuredSides(workload), ({ best }) => best)];
-  return byWinner
-    .map(
-      ([best, own]) =>
-        `${best} on ${machinesText(
-          own.map(({ side }) => side),
-          titles,
-        )}`,
-    )
-    .join('; ');
+function winnersText({ sides }: BestStrategy, titles: readonly string[]): string {
+  const byWinner = [...Map.groupBy(sides.keys(), (side) => sides[side]?.best)];
+  return byWinner.flatMap(([best, own]) => (best ? `${best} on ${machinesText(own, titles)}` : [])).join('; ');
+}
+
+function tieText(floor: number): string {
+  return `or within ${Number(Math.max(MAX_TIE_RATIO, 1 + floor).toFixed(2))}x`;
 }
 
 /** Returns the winners where there is no room for their table. Workloads with one outcome share a sentence. */
@@ -46,79 +40,64 @@ export function winnerSentences(workloads: readonly BestStrategy[], titles: read
 }
 
 /** Returns nothing unless two machines have a workload in common. It names the wrong choice that costs the most. */
-export function strategyAnswer(workloads: readonly BestStrategy[], titles: readonly string[]): string | undefined {
-  const {
-    same = [],
-    differs = [],
-    inconclusive = [],
-    unmatched = [],
-  } = Object.groupBy(workloads, ({ verdict }) => verdict);
-  if (same.length + differs.length === 0)
-    return inconclusive.length > 0 ? 'These runs do not show whether the best strategy differs.' : undefined;
-  const [worst] = (differs.length > 0 ? differs : [...same, ...inconclusive])
+export function strategyAnswer(all: readonly BestStrategy[], titles: readonly string[], floor: number): string | null {
+  const { same = [], differs = [], inconclusive = [], unmatched = [] } = Object.groupBy(all, ({ verdict }) => verdict);
+  if (unmatched.length === all.length) return null;
+  const [worst] = (differs.length > 0 ? differs : inconclusive)
     .flatMap((workload) => measuredSides(workload).map((own) => ({ ...own, of: workload })))
     .flatMap((own) => own.wrongChoices.map((wrong) => ({ ...own, ...wrong })))
     .sort(worstFirst);
   const caveat = worst?.of.differs ? `, with different ${worst.of.differs} on the machines` : '';
-  const price = worst && `${worst.name} takes ${shortTimes(Number(worst.slowdown))} as long as ${worst.best}`;
-  if (differs.length > 0) {
-    const count = workloads.length > 1 ? `${differs.length} of ${workloads.length} workloads, ` : '';
-    const where = `${count}${differs.length > 1 ? 'most in ' : ''}“${worst.of.workload}”${caveat}`;
-    return `The best strategy differs in ${where}: ${winnersText(worst.of, titles)}. On ${titles[worst.side]}, ${price}.`;
-  }
+  const where = `“${worst?.of.workload}”${caveat}`;
+  const price = worst && `On ${titles[worst.side]}, ${worst.name} takes ${priceText(worst)} as long as ${worst.best}`;
+  const count = all.length > 1 ? `${differs.length} of ${all.length} workloads, ` : '';
+  const most = `${count}${differs.length > 1 ? 'most in ' : ''}${where}`;
+  if (differs.length > 0) return `The best strategy differs in ${most}: ${winnersText(worst.of, titles)}. ${price}.`;
 
-  const isComplete = same.every(({ sides }) => !sides.includes(null));
-  const machines = isComplete ? machinesText([...titles.keys()], titles) : 'every machine that measured it';
-  const all = [`“${same[0].workload}”`, 'both workloads'][same.length - 1] ?? `all ${same.length} workloads`;
+  const loss = worst?.isClear ? ` ${price} in ${where}.` : '';
+  if (same.length === 0) return `These runs do not show whether the best strategy differs.${loss}`;
+  const winners = same.flatMap(measuredSides);
+  const sides = [...new Set(winners.map(({ side }) => side))];
+  const isComplete = winners.length === same.length * sides.length;
+  const machines = isComplete ? machinesText(sides, titles) : 'every machine that measured it';
+  const whole = [`“${same[0].workload}”`, 'both workloads'][same.length - 1] ?? `all ${same.length} workloads`;
+  const scope = same.length < all.length ? counted(same.length, 'workload') : whole;
+  const tie = winners.some(({ ties }) => ties.length > 0) ? `, ${tieText(floor)},` : '';
   const clauses = [
-    `In ${same.length < workloads.length ? counted(same.length, 'workload') : all}, the same strategy is best on ${machines}`,
+    winners.every(({ best }) => best === winners[0].best)
+      ? `${winners[0].best} is the fastest${tie} in ${scope} on ${machines}`
+      : `In ${scope}, the same strategy is best on ${machines}`,
     inconclusive.length > 0 && `${inconclusive.length} ${inconclusive.length > 1 ? 'are' : 'is'} inconclusive`,
     unmatched.length > 0 && `${unmatched.length} ${unmatched.length > 1 ? 'have' : 'has'} no counterpart`,
   ];
-  const isNamed = worst?.isClear && Number(worst.slowdown) >= MIN_NAMED_SLOWDOWN;
-  const exception = isNamed ? ` But on ${titles[worst.side]}, ${price} in “${worst.of.workload}”${caveat}.` : '';
-  return `${clauses.filter(Boolean).join('; ')}.${exception}`;
+  return `${clauses.filter(Boolean).join('; ')}.${loss}`;
 }
 
-/** A workload has a line for each winner, so the table is as wide for any number of machines. */
-export function strategyTable(workloads: readonly BestStrategy[], titles: readonly string[]): MachineTable {
-  const lines = workloads.flatMap((workload) => {
-    const { verdict } = workload;
-    const measured = measuredSides(workload);
-    const groups = Map.groupBy(measured, (own) => (verdict === 'same' ? own.wrongChoices.at(0)?.name : own.best));
-    const hasOneCount = measured.every(({ threads }) => threads === measured[0].threads);
-    return [...groups.values()].map((own, at) => {
-      const counts = own.map(({ threads }) => threads);
-      const isEverywhere = own.length === titles.length;
-      const best = own[0].best + (own.some(({ ties }) => ties.length > 0) ? ' (tie)' : '');
-      const values: MachineValue[] = [
-        { text: best, ...(verdict === 'differs' && { isClear: true }) },
-        isEverywhere ? { text: own.length > 2 ? 'all' : 'both' } : { text: '', winners: own.map(({ side }) => side) },
-        { text: hasOneCount ? '' : [...new Set([Math.min(...counts), Math.max(...counts)])].join('–') },
-        { text: own.map(({ value }) => value).join(', ') },
-        { text: priceText(own.flatMap(({ wrongChoices }) => wrongChoices)) },
-      ];
-      return { name: at === 0 ? markedName(MARKS[verdict] + workload.workload, workload) : '', values };
-    });
+/** A workload has a line for each winner, with its value where it wins and its price elsewhere. */
+export function strategyTable(workloads: readonly BestStrategy[], { sides, noiseFloor }: LabComparison): MachineTable {
+  const rows = workloads.flatMap((own) => {
+    const name = markedName(MARKS[own.verdict] + own.workload, own);
+    const winners = new Set(measuredSides(own).map(({ best }) => best));
+    return [...winners].map((best, at) => ({ name: at === 0 ? name : '', best, sides: own.sides }));
   });
-  const columns = ['best', 'on', 'threads', 'measured', 'wrong choice'].map((head, at): MachineColumn => {
-    const values = lines.map((line) => line.values[at]);
-    return { head, side: null, values, isText: true, isOptional: at === 3 };
-  });
-  return {
-    title: 'Workload',
-    rows: lines,
-    columns: columns.filter(({ values }) => values.some(({ text, winners }) => text || winners)),
-    notes: [
-      ...workloads.map(({ verdict }) => LEGENDS[verdict]),
-      ...differenceLegend(workloads.map(({ differs }) => differs)),
-    ],
-  };
+  const names = { head: 'best', side: null, values: rows.map(({ best }) => ({ text: best })), isText: true } as const;
+  const columns = [names, ...sideColumns(sides, rows, (row, side) => strategyValue(row.best, row.sides[side]))];
+  const notes = [
+    `Best: the fastest, ${tieText(noiseFloor.ratio)}.`,
+    ...workloads.map(({ verdict }) => LEGENDS[verdict]),
+    rows.length > workloads.length ? 'In brackets: how many times as long it takes as that machine’s best.' : '',
+    ...differenceLegend(workloads.map(({ differs }) => differs)),
+  ];
+  return withThreadHeadings({ title: 'Workload', rows, columns, notes }, (row, side) => rows[row].sides[side]?.threads);
 }
 
-/** `ticket 2.7x as long`: the highest price of choosing what is best elsewhere. */
-function priceText(choices: readonly WrongChoice[]): string {
-  const worst = choices.toSorted(worstFirst).at(0);
-  if (!worst?.slowdown) return worst ? `${worst.name} not measured` : '';
-  return `${worst.name} ${shortTimes(worst.slowdown)}${worst.isClear ? '' : '?'} as long`;
+function strategyValue(strategy: string, winner: BestStrategy['sides'][number]): MachineValue {
+  if (winner?.best === strategy) return { text: winner.value };
+  if (winner?.ties.includes(strategy)) return { text: 'tie' };
+  const wrong = winner?.wrongChoices.find(({ name }) => name === strategy);
+  return wrong?.slowdown ? { text: `(${priceText(wrong)})`, isClear: wrong.isClear } : { text: '–' };
+}
+
+function priceText({ slowdown, isClear }: WrongChoice): string {
+  return `${shortTimes(Number(slowdown))}${isClear ? '' : '?'}`;
 }

@@ -63,10 +63,11 @@ describe('the verdict', () => {
     expect(await firstOf(cached, { ...cached, 'spsc-lamport': ns })).toMatchObject({ verdict, sides: [{}, { best }] });
   });
 
-  test('a tie that one machine breaks is no change, but its loser is named', async () => {
+  test('a tie that one machine breaks is no change, and gets no further line', async () => {
     const shown = await onMachines(ringRun({ ...cached, 'spsc-lamport': 19.8 }), ringRun(cached));
     expect(verdictsOf(shown)).toEqual(['same', 'same']);
-    expect(shown.lead).toMatch(/same strategy.*m1, spsc-lamport takes 5\.0x/);
+    expect(shown.paragraphs[0]).toMatch(/^spsc-cached .*1\.25x/);
+    expect(shown.tables[0]).toBe(shown.table);
   });
 
   test.each([
@@ -87,18 +88,10 @@ describe('the verdict', () => {
       const machines = [20.4, ns].map((own) => ({ ...cached, 'spsc-lamport': own }));
       expect((await firstOf(...machines)).sides).toMatchObject([
         { ties: ['spsc-lamport'], wrongChoices: [] },
-        { ties: [], wrongChoices },
+        { wrongChoices },
       ]);
     },
   );
-
-  test.each([
-    [39, false],
-    [41, true],
-  ])('a wrong choice of %i ns against 20 is named in the headline: %s', async (ns, isNamed) => {
-    const { lead } = await onMachines(...[20, ns].map((own) => ringRun({ ...cached, 'spsc-lamport': own })));
-    expect(lead.includes('spsc-lamport takes')).toBe(isNamed);
-  });
 
   test('of two common winners, the one with the smaller worst loss is named', async () => {
     const machines = [19.9, 20.8].map((ns) => ({ ...cached, 'spsc-lamport': ns }));
@@ -126,7 +119,7 @@ describe('the verdict', () => {
 
   test('a ring that withholds items hides no change among the others', async () => {
     const runs = [cached, { 'spsc-lamport': 20 }].map((ns) => ringRun({ ...ns, 'spsc-adaptive': 2 }));
-    expect(verdictsOf(await onMachines(...runs))).toEqual(['differs', 'same']);
+    expect(verdictsOf(await onMachines(...runs))?.slice(0, 2)).toEqual(['differs', 'same']);
   });
 
   test('suites open with a change in either workload of a quick run', async () => {
@@ -142,8 +135,9 @@ describe('the verdict', () => {
     const runs = [10, 10, 10, 50, 50, 80].map((ns) => ringRun({ ...cached, 'spsc-lamport': ns }));
     const lines = (await onMachines(...runs)).screen(columns);
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
-    expect(lines.filter((line) => line.startsWith('Workload'))).toHaveLength(1);
-    expect(lines.join('\n')).toMatch(/spsc-cached +(?:D, E, F|m3, m4, m5)\s[^≠]*?spsc-lamport 4\.0x/);
+    expect(lines.join('\n')).toMatch(/^ +spsc-cached +\(2\.0x\)/m);
+    expect(lines.join('\n')).toMatch(/^ +spsc-cached .*50 M\/s$/m);
+    expect(lines.join('\n')).toMatch(/≠ One item.*\(4\.0x\)$/m);
   });
 });
 

@@ -101,7 +101,7 @@ test.each(['one machine', 'two'])('a case with other parameters is in no mean on
   expect(markdown()).toMatch(/\| contended: mcs.*(?:\*|other parameters)/);
 });
 
-test('one lab’s comparison has the basic costs that both files record', async () => {
+test('one lab’s comparison has the round trips, and no other basic cost', async () => {
   const sides = [90, 300].map((controlNs) => {
     const { runs } = series({ name: `${controlNs}`, runs: 1, controlNs, machine: { id: `${controlNs}` } });
     const add = (when: string, value: number) => ({ name: `uncontended-atomic-add, ${when}`, value, unit: 'ns' });
@@ -109,8 +109,8 @@ test('one lab’s comparison has the basic costs that both files record', async 
     return sideOf([{ ...runs[0].record, controls, pauseNs: { js: controlNs / 6, wasm: 116 } }]);
   });
   const screen = (await shownComparison(sides)).screen().join('\n');
-  expect(screen).toMatch(/round trip.* (?:89|90)\.\d ns +(?:299|300|301) ns\n.*atomic.* 9\.00 ns +30\.0 ns\n/);
-  expect(screen).toMatch(/pause in JavaScript +15\.0 ns +50\.0 ns\n +pause in WebAssembly +116 ns +116 ns/);
+  expect(screen).toMatch(/round trip.* (?:89|90)\.\d ns +(?:299|300|301) ns\n/);
+  expect(screen).not.toMatch(/pause in|atomic add/);
 });
 
 test('an HTML report is no latency matrix, and asks for the result file', () => {

@@ -45,11 +45,11 @@ describe('one lab', () => {
     for (const { title } of shown.labs[0].tables) expect(shown.page()).toContain(`<b>${title}</b>`);
   });
 
-  test('a finding keeps its direction where it is reversed or unclear', async () => {
+  test('a finding keeps its direction where it is reversed or absent', async () => {
     const shown = await onMachines(cached(400), cached(10), cached(100));
     const at = shown.labs[0].findings.findIndex(({ sentence }) => sentence.startsWith('Caching'));
     expect(factorsOf(shown, at)).toEqual([0.25, 10, 1]);
-    expect(shown.labs[0].findings[at].factors.map((factor) => factor?.direction)).toEqual(['loss', 'gain', 'unclear']);
+    expect(shown.labs[0].findings[at].factors.map((factor) => factor?.verdict)).toEqual(['loss', 'gain', 'absent']);
     expect(shown.lead).toContain('reversed on m0');
   });
 
@@ -67,27 +67,27 @@ describe('one lab', () => {
     const shown = await onMachines([5, 20].map(cached), cached(20));
     expect(textsOf(shown.table, 'spsc-cached').slice(0, 2).join()).toMatch(/^~?100 M\/s,50 M\/s$/);
     const caching = shown.labs[0].findings.find(({ sentence }) => sentence.startsWith('Caching'));
-    expect(caching?.factors[0]).toMatchObject({ estimate: expect.closeTo(10), direction: 'gain' });
+    expect(caching?.factors[0]).toMatchObject({ estimate: expect.closeTo(10), verdict: 'gain' });
   });
 
   test('a broken algorithm has no factor, and its failure is named', async () => {
     const broken = changed(cached(5), 'spsc-cached', { checks: { invariantsHeld: false, details: ['Lost an item.'] } });
     const shown = await onMachines(broken, cached(20));
     expect(shown.lead).toMatch(/^spsc-cached failed on m0/);
-    expect(shown.labs[0].findings.find(({ factors }) => factors[1]?.direction === 'gain')?.factors[0]).toBe(undefined);
+    expect(shown.labs[0].findings.find(({ factors }) => factors[1]?.verdict === 'gain')?.factors[0]).toBe(undefined);
   });
 
   test('an interrupted run does not undo what a complete one decides', async () => {
     const run = cached(50);
     const cells = run.cells.map((cell) => ({ ...cell, trials: cell.trials.slice(0, 1) }));
     const shown = await onMachines([cached(10), { ...run, cells, complete: false }], cached(20));
-    expect(shown.labs[0].findings[0].factors[0]).toMatchObject({ estimate: expect.closeTo(10), direction: 'gain' });
+    expect(shown.labs[0].findings[0].factors[0]).toMatchObject({ estimate: expect.closeTo(10), verdict: 'gain' });
   });
 
   test('a sweep names the winner on each side of a crossover', async () => {
     const planned = await plannedFor(['locks', '--subjects', 'tas,ticket', '--param', 'insideNs=10,90']);
     const run = concludedFrom(planned, (name, { params }) => (name === 'tas' ? 100 * params.insideNs : 3000));
-    expect((await onMachines(run, run)).table?.conclusion).toMatch(/tas .*10 ns.* ticket .*90 ns/);
+    expect((await onMachines(run, run)).screen().join('\n')).toMatch(/10 ns +tas .*\n.*90 ns +ticket /);
   });
 
   test('a disturbance gets a notice only if it hit a value that is shown', async () => {

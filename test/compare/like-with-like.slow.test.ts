@@ -38,7 +38,7 @@ function answersOf(comparison: LabComparison): unknown {
   return {
     summary: rows.map(({ name }, at) => {
       const texts = columns.map(({ values }) => values[at].text);
-      return [name.replace(/\d+( vs\. \d+)+/, ''), bySide(texts), texts.at(-1)];
+      return [name.replace(/\d+( vs\. \d+)+/, ''), bySide(texts), texts.slice(comparison.sides.length)];
     }),
     fastest: Object.fromEntries(comparison.labs.map(({ lab, rankings }) => [lab, bySide(rankings[0].fastest)])),
     conclusions: comparison.conclusions.length,
@@ -48,6 +48,8 @@ function answersOf(comparison: LabComparison): unknown {
 async function expectConsistent(sides: readonly Side[]) {
   const comparison = await compare(sides);
   expect(answersOf(await compare([...sides.slice(1), sides[0]]))).toEqual(answersOf(comparison));
+  // Only two machines have a column of ratios.
+  if (sides.length > 2) return;
   const { rows, columns } = keyTable(comparison);
   const cells = columns
     .at(-1)!

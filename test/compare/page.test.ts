@@ -94,7 +94,7 @@ test('the page opens with one chart by thread count, and folds the cases', async
   expect(page.slice(0, page.indexOf('<details')).match(/<figure/g)).toHaveLength(1);
 });
 
-test('with several labs, each has the same weight, and a part of the page', async () => {
+test('with several labs, each has the same weight, and its cases in the page’s one fold', async () => {
   const suite = (label: string, ...costs: number[]) =>
     sideOf(
       costs.map((ns, at): LabResult => {
@@ -104,7 +104,9 @@ test('with several labs, each has the same weight, and a part of the page', asyn
     );
   const sides = [suite('old', 800, 100), suite('new', 100, 200)];
   expect((await compare(sides)).equalWork.find(({ kind }) => kind === 'overall')?.speed[1]?.estimate).toBeCloseTo(2);
-  expect((await pageOf(sides)).match(/<h2[^>]*>lab\d/g)).toHaveLength(2);
+  const page = await pageOf(sides);
+  expect(new Set(page.match(/<h3>lab\d/g)).size).toBe(2);
+  expect(page.match(/<summary>\d+ cases/g)).toHaveLength(1);
 });
 
 test('single runs of one machine give a mean ratio, and say that it is no verdict', async () => {

@@ -4,7 +4,7 @@ import { supportsCause } from '../../src/lab/conclude/causes.ts';
 import { contestAdvice } from '../../src/lab/conclude/contest-advice.ts';
 import { rankingsOf, ties } from '../../src/lab/conclude/experiment/rankings.ts';
 import { canAdvise } from '../../src/lab/conclude/interrupted.ts';
-import { mayBeDisturbance } from '../../src/lab/conclude/overview-findings.ts';
+import { effectOf } from '../../src/lab/conclude/overview-findings.ts';
 import type { Placed } from '../../src/lab/conclude/overview-select.ts';
 import { clearGain, outcomeText, versus } from '../../src/lab/conclude/pick.ts';
 import {
@@ -225,12 +225,8 @@ test.for([
     const cells = record.cells.map((cell, at) => ({ ...cell, lostShare: at === 0 ? lostShare : 0 }));
     const pair = cells.map((cell) => placed({ cell }));
     expect(
-      mayBeDisturbance(
-        { record: { ...record, cells } } as unknown as Findings,
-        pair,
-        figure,
-        quantity ? { quantity } : {},
-      ),
+      effectOf({ record: { ...record, cells } } as unknown as Findings, pair, figure, quantity ? { quantity } : {}) ===
+        'disturbed',
     ).toBe(mayBe);
   },
 );

@@ -25,9 +25,9 @@ export function printCollection(output: TextOutput, collected: Collected): void 
   if (groups.length > 0) output.line();
   for (const group of summary.groups) printGroup(output, group, machines);
   for (const note of summaryNotes(summary, collection)) paragraph(output, note, 'dim');
-  const labs = [...collected.findings];
-  // Each lab's first finding comes first, as the page has the rest.
-  const lines = labs.map(([lab, sentences]) => sentences.map((text) => `${lab}: ${text}`));
+  // Changed winners come first, and then each other lab's first finding. The page has the rest.
+  const labs = [...collected.findings].sort(([, a], [, b]) => Number(b.hasChange) - Number(a.hasChange));
+  const lines = labs.map(([lab, { sentences }]) => sentences.map((text) => `${lab}: ${text}`));
   printList(output, 'Findings', [...lines.flatMap((own) => own.slice(0, 1)), ...lines.flatMap((own) => own.slice(1))]);
   printList(
     output,

@@ -6,7 +6,7 @@ import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 
 const GAP = '  ';
 /** The room that long row names get before columns are left out, and before the machines are named in full. */
-const NAME_ROOM = { min: 24, comfortable: 45 } as const;
+const NAME_ROOM = { min: 22, comfortable: 45 } as const;
 
 /**
  * A table that is too wide loses its details, then the machines' names in favour of their letters, and then its optional
@@ -15,7 +15,7 @@ const NAME_ROOM = { min: 24, comfortable: 45 } as const;
 export function printMachineTable(output: TextOutput, table: MachineTable, { sides }: LabComparison): void {
   const [titles, letters] = [sides.map(({ title }) => printable(title)), sides.map(({ name }) => name)];
   const fits = (candidate: MachineTable, names: readonly string[], room: number = NAME_ROOM.min): boolean =>
-    Math.min(room, widest(rowNames(table, 0))) + widest(valueLines(candidate, names)) <= output.columns;
+    Math.min(room, widest(rowNames(candidate, 0))) + widest(valueLines(candidate, names)) <= output.columns;
   const partsOf = (whole: MachineTable): MachineTable[] => {
     if (whole.columns.length === 1 || fits(whole, letters)) return [whole];
     const groups = columnGroups(whole);
@@ -26,21 +26,21 @@ export function printMachineTable(output: TextOutput, table: MachineTable, { sid
   };
   const required = table.columns.filter(({ isOptional }) => !isOptional);
   const shown = fits(table, letters) || required.length === 0 ? table : { ...table, columns: required };
-  const isFolded = shown.columns.length > 2 && shown.columns.every(({ isText }) => isText) && !fits(shown, letters);
-  for (const part of partsOf(isFolded ? withLastColumnBelow(shown, letters) : shown))
+  const isFolded = shown.columns[0].isText && !fits(shown, letters);
+  for (const part of partsOf(isFolded ? withFirstColumnInNames(shown) : shown))
     printPart(output, part, fits(part, titles, NAME_ROOM.comfortable) ? titles : letters);
   if (legendOf(shown) !== '') paragraph(output, legendOf(shown), 'dim');
-  if (table.conclusion !== undefined) paragraph(output, table.conclusion);
   output.line();
 }
 
-/** A row of words cannot be split over two tables, so its last value goes below the others. */
-function withLastColumnBelow(table: MachineTable, machines: readonly string[]): MachineTable {
-  const texts = table.columns.map(({ head, values }) => [head, ...values.map((value) => valueText(value, machines))]);
-  const [head, ...lines] = sideBySide(texts.slice(0, -1), GAP, 'left').map((line) => line.trim());
-  const [, ...below] = texts[texts.length - 1];
-  const values = lines.map((text, row) => ({ text, details: below[row] ? [GAP + below[row]] : [] }));
-  return { ...table, columns: [{ head, side: null, values, isText: true }] };
+/** Words that say what a row's values are must stay with them in each part of a split table. */
+function withFirstColumnInNames(table: MachineTable): MachineTable {
+  const [{ head, values }, ...columns] = table.columns;
+  const rows = table.rows.map((row, at) => {
+    const start = row.name === '' ? GAP : `${row.name}: `;
+    return row.isHeading ? row : { name: start + values[at].text };
+  });
+  return { ...table, title: `${table.title}: ${head}`, rows, columns };
 }
 
 function printPart(output: TextOutput, table: MachineTable, machines: readonly string[]): void {

@@ -12,12 +12,11 @@ import { type Arguments, nameList } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/failure.ts';
 import { paragraph, type TextOutput } from '../terminal/output-text.ts';
 
-/** @param effort - only the labs that were run with this preset. */
+/** @param effort - only the labs whose runs all have this preset. */
 export function labsOf(sides: readonly Side[], effort?: string): Set<string> {
   const records = sides.flatMap(({ runs }) => runs.map(({ record }) => record));
-  return new Set(
-    records.filter(({ config }) => config.effort === (effort ?? config.effort)).map(({ lab }) => lab.name),
-  );
+  const others = records.filter(({ config }) => effort !== undefined && config.effort !== effort);
+  return new Set(records.map(({ lab }) => lab.name)).difference(new Set(others.map(({ lab }) => lab.name)));
 }
 
 /** The reference machines that `--with` names, with their runs of these labs. @throws UsageError */

@@ -4,47 +4,73 @@ import { rankingsOf } from '../../lab/conclude/experiment/rankings.ts';
 import type { Placed } from '../../lab/conclude/overview-select.ts';
 import { speedOf } from '../../lab/conclude/overview-tables.ts';
 import { workloadKey } from '../../lab/plan/experiment.ts';
+import { shadeOf } from '../../report/scoreboard/shades.ts';
+import { isSimulated } from '../../results/caveats/model-error.ts';
 import { isControl } from '../../results/caveats/ranking-rule.ts';
 import { weakerGuarantee } from '../../results/caveats/weaker-guarantee.ts';
-import type { Figure } from '../../results/format/schema.ts';
+import type { Cell, Figure } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { paramName } from '../../results/text/param-text.ts';
 import { worded } from '../../results/text/thread-wording.ts';
-import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
 import { cpuUseOf } from '../cases.ts';
 import { differenceIn } from '../key-rows.ts';
 import type { BestStrategy } from '../schema.ts';
-import { haveOtherLeaders, type Standing, standingIn } from '../standing.ts';
+import { standingIn } from '../standing.ts';
 import { worstFirst } from '../strategy-words.ts';
 import { isPlainSpeed, type JoinedColumn, type JoinedGrid, ownColumns, sweptParam, threadsOf } from './joined-grid.ts';
 import { type Machines, runsOf } from './joined-table.ts';
 import { competes, type MachineScreen } from './machine-screen.ts';
 
 /** The rows of one column that compete on one machine. */
-interface Contest extends Standing {
+interface Contest {
   readonly screen: MachineScreen;
   /** By name, the fastest first. */
   readonly rows: ReadonlyMap<string, Placed>;
-  /** The leaders that are close to the fastest row. The others lead only because they are noisy. */
+  /** The rows that a lab's page shades as the fastest. */
   readonly ties: readonly string[];
+  /** The other rows, as far as they are clearly slower. */
+  readonly losers: readonly string[];
 }
 
-/** A quick run may show a table for each workload instead of the lab's table of all workloads. */
-export function firstTables([first, ...others]: readonly JoinedGrid[], { screens }: Machines): JoinedGrid[] {
-  const declared = screens.flatMap(({ overview }) => overview?.tables ?? []);
-  const parts = declared.find(({ replaces }) => replaces?.includes(first.spec))?.replaces ?? [];
-  return [first, ...others.filter(({ spec }) => parts.includes(spec))];
+interface Workload {
+  readonly workload: string;
+  readonly contests: readonly Contest[];
 }
 
-export function bestStrategies(grid: JoinedGrid, context: Machines): BestStrategy[] {
+/** Returns the workloads of the lab's first table, and of each further table that lacks a common winner somewhere. */
+export function bestStrategies(grids: readonly JoinedGrid[], context: Machines): BestStrategy[] {
+  // A quick run may show a table for each workload instead of the lab's table of all workloads.
+  const declared = context.screens.flatMap(({ overview }) => overview?.tables ?? []);
+  const first = declared.find(({ replaces }) => replaces?.includes(grids[0].spec))?.replaces ?? [grids[0].spec];
+  const listed: Workload[] = [];
+  return grids.flatMap((grid) => {
+    const workloads = workloadsIn(grid, context).filter((own) => !listed.some((other) => repeats(own, other)));
+    const [usual] = tiedRows(workloads.flatMap(({ contests }) => contests));
+    // A table's second backend lacks many rows, which casts no doubt on the winners of its first.
+    const judged = workloads
+      .map((own) => judge(own, usual, context))
+      .filter(({ verdict }) => grid.suffix === undefined || verdict !== 'inconclusive');
+    const isFirst = first.includes(grid.spec);
+    if (!isFirst && judged.every(({ verdict }) => verdict === 'same' || verdict === 'unmatched')) return [];
+    listed.push(...workloads);
+    const table = isFirst || grid.spec.byThreads ? '' : `${grid.spec.name}, `;
+    return judged.map((own) => ({ ...own, workload: table + own.workload + (grid.suffix ?? '') }));
+  });
+}
+
+/** Tables may share cases. */
+function repeats(workload: Workload, other: Workload): boolean {
+  const casesOf = ({ contests }: Workload): Set<Cell> =>
+    new Set(contests.flatMap(({ screen, rows }) => [...rows.values()].map((own) => runsOf(screen, own)[0].cell)));
+  return casesOf(workload).isSubsetOf(casesOf(other));
+}
+
+function workloadsIn(grid: JoinedGrid, context: Machines): Workload[] {
   const { screens } = context;
   // The rows of a lab without a choice, such as the states of a cache line, are no alternatives.
   if (screens.some(({ overview }) => overview && (!overview.choice || overview.ranksByTime === false))) return [];
-  const columns = [
-    ...ownColumns(grid).filter(({ threads, entries }) => !threads || entries.size > 1),
-    ...curveEnds(grid),
-  ];
-  return columns.flatMap((column) => {
+  const columns = ownColumns(grid).filter(({ threads, entries }) => !threads || entries.size > 1);
+  return [...columns, ...curveEnds(grid)].flatMap((column) => {
     const name = workloadName(grid, column, screens[0]);
     const rankings = new Map(screens.map((screen) => [screen, rankingOn(screen, grid, column)]));
     const weaknessOf = ({ row }: Placed, { found }: MachineScreen) => weakerGuarantee(row.cell, found.record);
@@ -57,7 +83,8 @@ export function bestStrategies(grid: JoinedGrid, context: Machines): BestStrateg
         const admitted = own.filter((entry) => [null, allowed].includes(weaknessOf(entry, screen)));
         return admitted.length > 1 ? contestOf(screen, admitted, context) : [];
       });
-      return contests.length > 0 ? judge(allowed ? `${name}, even if it ${allowed}` : name, contests, context) : [];
+      const workload = allowed ? `${name}, even if it ${allowed}` : name;
+      return contests.length > 0 ? { workload, contests } : [];
     });
   });
 }
@@ -95,35 +122,51 @@ function rankingOn(screen: MachineScreen, grid: JoinedGrid, { entries }: JoinedC
 }
 
 function contestOf(screen: MachineScreen, ranking: readonly Placed[], { floor }: Machines): Contest {
-  const standing = standingIn(new Map(ranking.map((entry) => [entry.name, runsOf(screen, entry)])), floor);
-  const close = ranking.filter((entry) => speedOf(ranking[0]) / speedOf(entry) <= Math.max(MAX_TIE_RATIO, 1 + floor));
-  const ties = close.map(({ name }) => name).filter((name) => !standing.beaten.includes(name));
-  return { ...standing, screen, rows: new Map(ranking.map((entry) => [entry.name, entry])), ties };
+  const { beaten } = standingIn(new Map(ranking.map((entry) => [entry.name, runsOf(screen, entry)])), floor);
+  const isTie = (entry: Placed): boolean =>
+    shadeOf(Number(entry.row.perOpNs), Number(ranking[0].row.perOpNs)) === 0 ||
+    speedOf(ranking[0]) / speedOf(entry) <= 1 + floor;
+  const ties = ranking.filter(isTie).map(({ name }) => name);
+  const losers = beaten.filter((name) => !ties.includes(name));
+  return { screen, rows: new Map(ranking.map((entry) => [entry.name, entry])), ties, losers };
 }
 
-function slowdownOf({ rows }: Contest, name: string, than: string = [...rows.keys()][0]): number | null {
+function slowdownOf({ rows, ties }: Contest, name: string, than: string = ties[0]): number | null {
   return rows.has(name) ? speedOf(rows.get(than)) / speedOf(rows.get(name)) : null;
 }
 
-function judge(workload: string, contests: readonly Contest[], { titles }: Machines): BestStrategy {
+/** Returns the rows that tie somewhere: the most frequent first, and of equals the one with the smallest loss. */
+function tiedRows(contests: readonly Contest[]): string[] {
+  const tied = contests.flatMap(({ ties }) => ties);
+  const count = (name: string): number => tied.filter((other) => other === name).length;
   const worstSlowdown = (name: string): number => Math.max(...contests.map((own) => slowdownOf(own, name) ?? 0));
-  const common = contests[0].ties
-    .filter((name) => contests.every(({ ties }) => ties.includes(name)))
-    .sort((a, b) => worstSlowdown(a) - worstSlowdown(b))
-    .at(0);
-  const bestOn = ({ rows }: Contest): string => common ?? [...rows.keys()][0];
+  return [...new Set(tied)].sort((a, b) => count(b) - count(a) || worstSlowdown(a) - worstSlowdown(b));
+}
+
+/** @param usual - the best row of the whole table. It is named wherever no other row ties on more machines. */
+function judge({ workload, contests: all }: Workload, usual: string, { titles }: Machines): BestStrategy {
+  const machines = (name: string): number => all.filter(({ ties }) => ties.includes(name)).length;
+  const candidates = [usual, ...tiedRows(all)].sort((a, b) => machines(b) - machines(a));
+  const shared = candidates.filter((name) => machines(name) >= Math.min(2, all.length));
+  const isChanged = disagree(all) || all.some((a) => all.some((b) => disagree([a, b])));
+  // A machine that has not measured the winner of the others takes no part, unless those are all simulated.
+  const having = (name: string): Contest[] => all.filter(({ rows }) => rows.has(name));
+  const judges = (name: string) => (having(name).every((own) => isSimulated(own.screen.runs[0])) ? all : having(name));
+  const common = isChanged ? undefined : shared.find((name) => machines(name) === judges(name).length);
+  const contests = common === undefined ? all : judges(common);
+
+  const bestOn = ({ ties }: Contest): string => common ?? shared.find((name) => ties.includes(name)) ?? ties[0];
   const winners = [...new Set(contests.map(bestOn))];
   const casesOf = (name: string) => contests.flatMap(({ screen, rows }) => runsOf(screen, rows.get(name)));
   // With a common winner, the other rows that tie on one machine may still lose on another.
-  const rivals = common === undefined ? winners : [...new Set(contests.flatMap(({ ties }) => ties))];
+  const rivals = common === undefined ? winners : tiedRows(contests);
   const sides = titles.map((_, side) => {
     const own = contests.find(({ screen }) => screen.side === side);
     if (own === undefined) return null;
     const best = bestOn(own);
     const wrongChoices = rivals
-      .filter((name) => name !== best && !own.ties.includes(name))
-      .map((name) => ({ name, slowdown: slowdownOf(own, name, best), isClear: own.beaten.includes(name) }))
-      .filter(({ slowdown, isClear }) => common === undefined || (isClear && Number(slowdown) > MAX_TIE_RATIO))
+      .filter((name) => (common === undefined ? !own.ties.includes(name) : own.losers.includes(name)))
+      .map((name) => ({ name, slowdown: slowdownOf(own, name, best), isClear: own.losers.includes(name) }))
       .sort(worstFirst);
     const ties = own.ties.filter((name) => name !== best);
     const entry = own.rows.get(best) as Placed;
@@ -131,17 +174,13 @@ function judge(workload: string, contests: readonly Contest[], { titles }: Machi
   });
   const named = [...winners, ...sides.flatMap((own) => own?.wrongChoices.map(({ name }) => name) ?? [])];
   const differs = named.map((name) => differenceIn(casesOf(name))).find(Boolean);
-  const { name: lab } = contests[0].screen.found.record.lab;
-  return { lab, workload, verdict: verdictOf(contests, common), sides, ...(differs && { differs }) };
+  const judged = { lab: all[0].screen.found.record.lab.name, workload, sides, ...(differs && { differs }) };
+  if (common === undefined) return { ...judged, verdict: isChanged ? 'differs' : 'inconclusive' };
+  return { ...judged, verdict: contests.length > 1 ? 'same' : 'unmatched' };
 }
 
-function verdictOf(contests: readonly Contest[], common: string | undefined): BestStrategy['verdict'] {
-  if (contests.length < 2) return 'unmatched';
-  if (common !== undefined) return 'same';
-  // Three machines may share a leader in each pair, and yet have none in common.
-  const losesSomewhere = (name: string): boolean => contests.some(({ beaten }) => beaten.includes(name));
-  const hasNoCommonLeader = contests.every(({ leaders }) => leaders.every(losesSomewhere));
-  return hasNoCommonLeader || contests.some((a) => contests.some((b) => haveOtherLeaders(a, b)))
-    ? 'differs'
-    : 'inconclusive';
+/** Returns whether no row ties on all these machines, and the fastest row of each clearly loses on another. */
+function disagree(contests: readonly Contest[]): boolean {
+  if (contests[0].ties.some((name) => contests.every(({ ties }) => ties.includes(name)))) return false;
+  return contests.every(({ ties: [fastest] }) => contests.some(({ losers }) => losers.includes(fastest)));
 }

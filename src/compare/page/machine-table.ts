@@ -24,19 +24,18 @@ export function renderLabTables({ tables, shaded, workloads }: ComparedLab, comp
   const rendered = tables.map((table) => renderMachineTable(table, comparison));
   if (shaded.length === 0 || workloads.length === 0) return rendered;
   if (shaded.length > MAX_MACHINES_WITH_VALUES) return rendered.with(0, null);
+  const shown = workloads.filter(({ workload }) => shaded.some((values) => values?.table.heads.includes(workload)));
   const machines = shaded.map((values, side) => ({
     values,
     heading: sideName(comparison, side),
-    winners: workloads.map(({ verdict, sides }) => (verdict === 'differs' ? sides[side]?.best : undefined)),
+    winners: shown.map(({ verdict, sides }) => (verdict === 'differs' ? sides[side]?.best : undefined)),
   }));
-  const rows = workloads.map(({ workload, verdict }) => ({ name: workload, differs: verdict === 'differs' }));
+  const rows = shown.map(({ workload, verdict }) => ({ name: workload, differs: verdict === 'differs' }));
   return rendered.with(0, renderMachineBoards(rows, machines));
 }
 
-export function renderMachineTable(whole: MachineTable, comparison: LabComparison): Content {
-  // The page has the winners' values in the lab's own table.
-  const table = { ...whole, columns: whole.columns.filter(({ isText, isOptional }) => !(isText && isOptional)) };
-  const { title, rows, columns, conclusion, barScale } = table;
+export function renderMachineTable(table: MachineTable, comparison: LabComparison): Content {
+  const { title, rows, columns, barScale } = table;
   const names = comparison.sides.map((side) => side.title);
   const groups = columnGroups(table).map(({ 0: { head, side }, length }) =>
     side === null || head === '' ? html`<td colspan="${length}"></td>` : html`<th colspan="${length}">${head}</th>`,
@@ -52,8 +51,7 @@ export function renderMachineTable(whole: MachineTable, comparison: LabCompariso
   const head = html`${hasGroups && html`<tr><td></td>${groups}</tr>`}<tr><th scope="col"><b>${title}</b></th>${heads}</tr>`;
   const hasBars = columns.some(({ values }) => values.some(({ bar }) => bar));
   return html`${scrolling(title, html`<table class="machines"><thead>${head}</thead><tbody>${body}</tbody></table>`)}
-<p class="note">${hasBars && barScale && barScaleSentence(barScale)} ${legendOf(table)}</p>
-${conclusion && html`<p>${conclusion}</p>`}`;
+<p class="note">${hasBars && barScale && barScaleSentence(barScale)} ${legendOf(table)}</p>`;
 }
 
 function renderValue(own: MachineValue, { side, isText }: MachineColumn, names: readonly string[]): Html {

@@ -81,12 +81,13 @@ function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weig
   const [of, than] = pair;
   const [figure, inverse] = [ratioOf(found, of, than, spec.quantity), ratioOf(found, than, of, spec.quantity)];
   if (figure === undefined) return undefined;
-  if (mayBeDisturbance(found, pair, figure, spec)) return withheld(grids, pair, figure);
+  const effect = effectOf(found, pair, figure, spec);
+  if (effect === 'disturbed') return withheld(grids, pair, figure);
   const { record, floor } = found;
   const finish = (text: string): string => withCaveats(`${text}.`, [figure], cellsOf(record));
   const { table } = of;
-  const isAbsent = showsNoEffect(found, figure);
-  const direction = isAbsent ? 'unclear' : directionOf(record, figure);
+  const isAbsent = effect === 'absent';
+  const direction = isAbsent ? 'unclear' : effect;
   if (isAbsent && spec.absent) {
     const sentence = finish(spec.absent(named(of), named(than)));
     return { sentence, figure, table, direction, isNotable: true, keepsPlace: true };
@@ -107,6 +108,19 @@ function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weig
   const rulesOutGain = isAbsent && Number(figure.high) <= MAX_TIE_RATIO;
   const keepsPlace = direction === 'loss' && spec.absent !== undefined;
   return { sentence, figure: stated, table, direction, isNotable: hasFactor || rulesOutGain, keepsPlace };
+}
+
+export type Effect = Direction | 'absent' | 'disturbed';
+
+/** Decides a finding's ratio, for the lab's own screen and for comparisons of machines. */
+export function effectOf(
+  found: Findings,
+  pair: readonly Placed[],
+  ratio: Figure,
+  spec: Pick<FindingSpec, 'quantity'>,
+): Effect {
+  if (mayBeDisturbance(found, pair, ratio, spec)) return 'disturbed';
+  return showsNoEffect(found, ratio) ? 'absent' : directionOf(found.record, ratio);
 }
 
 /** Returns whether the run measured a ratio near 1. A simulation cannot show that, because its error is larger. */
@@ -136,7 +150,7 @@ function ask(found: Findings, grids: readonly Grid[], spec: QuestionSpec): Weigh
 }
 
 /** The interval of a ratio of speeds allows for a disturbance. Nothing bounds its effect on other quantities, such as a p99. */
-export function mayBeDisturbance(
+function mayBeDisturbance(
   { record }: Findings,
   pair: readonly Placed[],
   figure: Figure,

@@ -1,0 +1,46 @@
+/** More input never gives fewer answers. This holds for any recording of the gallery. */
+import { describe, expect, test } from 'vitest';
+import { labsOf } from '../../src/cli/results/with-reference.ts';
+import { answerFor, reconcludedSide } from '../../src/compare/answer.ts';
+import type { Side } from '../../src/compare/read-sides.ts';
+import { referenceNames, referenceSide } from '../../src/compare/reference-runs.ts';
+
+const SIMULATED = referenceNames().filter((name) => name.endsWith('.simulated'));
+
+/** Returns what a comparison says about its first two sides. */
+async function answersOf(...sides: Side[]) {
+  const [{ workloads, findings, shaded }] = (await answerFor(sides)).opening.labs;
+  const shared = workloads.filter(({ sides: [first, second] }) => first && second);
+  const namesOf = (...verdicts: string[]) =>
+    shared.flatMap((own) => (verdicts.includes(own.verdict) ? own.workload : []));
+  return {
+    decided: namesOf('same', 'differs'),
+    changed: namesOf('differs'),
+    factors: findings.flatMap(({ factors }) => factors.slice(0, 2)).filter(Boolean).length,
+    values: shaded.slice(0, 2).flatMap((own) => own?.table.rows.flatMap(({ cells }) => cells.filter(Boolean)) ?? [])
+      .length,
+  };
+}
+
+describe.each(['locks', 'counters', 'barriers', 'ringbuf', 'speedup'])('%s on both real machines', async (lab) => {
+  const labs = new Set([lab]);
+  const sideOf = (name: string, quick = new Set<string>()) => reconcludedSide(referenceSide(name, labs, quick)!);
+  const [epyc, xeon] = [await sideOf('epyc-kvm-2c'), await sideOf('xeon-kvm-2c')];
+  const before = await answersOf(epyc, xeon);
+
+  test.each(SIMULATED)('keeps its answers beside %s', async (name) => {
+    const after = await answersOf(epyc, xeon, await sideOf(name));
+    expect(before.decided).not.toEqual([]);
+    expect(after.decided).toEqual(expect.arrayContaining(before.decided));
+    expect(after.changed).toEqual(expect.arrayContaining(before.changed));
+    expect(after.factors).toBeGreaterThanOrEqual(before.factors);
+    expect(after.values).toBeGreaterThanOrEqual(before.values);
+  });
+
+  test('keeps its values and findings with a suite in the folder', async () => {
+    const folder = { ...epyc, runs: [...epyc.runs, ...(await sideOf('epyc-kvm-2c', labs)).runs] };
+    const after = await answersOf(folder, await sideOf('xeon-kvm-2c', labsOf([folder], 'quick')));
+    expect(after.factors).toBeGreaterThanOrEqual(before.factors);
+    expect(after.values).toBeGreaterThanOrEqual(before.values);
+  });
+});

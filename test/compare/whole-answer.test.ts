@@ -1,0 +1,106 @@
+/** The headline of a comparison covers all that its page shows, and more input takes none of it away. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { printCollection } from '../../src/cli/results/collect-print.ts';
+import { labsOf } from '../../src/cli/results/with-reference.ts';
+import { collect } from '../../src/compare/collect/collect.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
+import type { Doing } from '../labs/invented-runs.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { onMachines } from './lab-screens.ts';
+import { sideOf } from './series.ts';
+
+const defaultPlan = (...words: string[]) => plannedFor(words, { coresPerL3: 2 }, ['--pin', 'cores']);
+const rings = await plannedFor(['ringbuf']);
+const ringRun = (ns: Record<string, number | Doing>) => concludedFrom(rings, (name) => ns[name] ?? 100);
+const noisy = (ns: number, factor: number) => ({ ns, noise: (block: number) => (block % 2 ? factor : 1 / factor) });
+const without = (run: LabResult, name: string) => ({ ...run, cells: run.cells.filter((own) => own.subject !== name) });
+const cached = ringRun({ 'spsc-cached': 20 });
+
+describe('the best strategy', () => {
+  test('one that is close everywhere is named once, with its time on each machine', async () => {
+    const planned = await defaultPlan('locks', '--backend', 'wasm');
+    const run = (scale: number) =>
+      concludedFrom(planned, (name, { threads }) => {
+        if (name === 'futex') return 1.2e6 * scale;
+        return (name === (threads > 1 ? 'tas' : 'ticket') ? 1e6 : 3e6) * scale;
+      });
+    const { paragraphs, screen, page } = await onMachines(run(1), run(4));
+    expect(paragraphs[0]).toMatch(/^futex .*1\.25x.* all 6 /);
+    expect(screen().filter((line) => /futex +1\.2 ms +4\.8 ms$/.test(line))).toHaveLength(6);
+    expect(page().match(/<summary>\d+ cases/g)).toHaveLength(1);
+  });
+
+  test('a change in a further table is the headline', async () => {
+    const runs = ['ring()', 'ringbuf-js'].map((name) => ringRun({ 'spsc-cached': 20, [name]: 5 }));
+    expect((await onMachines(...runs)).paragraphs[0]).toMatch(/differs.*ring\(\) on m0.*20x/);
+  });
+
+  test('clear losses of both winners decide, although a slower row is too noisy to rule out', async () => {
+    const runs = ['spsc-cached', 'spsc-lamport'].map((name) => ringRun({ [name]: 20, 'spsc-padded': noisy(30, 3) }));
+    expect((await onMachines(...runs)).labs[0].workloads[0].verdict).toBe('differs');
+  });
+
+  test('a clear loss is named even if the other machine lacks the winner', async () => {
+    const other = ringRun({ 'spsc-cached': 20, 'spsc-padded': 5, 'ring()': 5 });
+    expect((await onMachines(without(cached, 'spsc-padded'), other)).paragraphs[0]).toMatch(/m1, spsc-cached .*4\.0x/);
+  });
+
+  test('a third machine without the winner leaves the answer, and no column ranks the machines', async () => {
+    const { paragraphs, table } = await onMachines(cached, cached, without(cached, 'spsc-cached'));
+    expect(paragraphs[0]).toMatch(/^spsc-cached .* m0 and m1\.$/);
+    expect(table?.columns.filter(({ side }) => side === null)).toEqual([]);
+  });
+
+  test('collect names a change before the findings', async () => {
+    const folder = temporaryFolder();
+    for (const [at, run] of [cached, ringRun({ 'spsc-padded': 20 })].entries()) {
+      const machine = { ...run.machine, id: `m${at}`, label: `m${at}` };
+      writeFileSync(join(folder, `${at}.json`), JSON.stringify({ ...run, runId: `${at}`, machine }));
+    }
+    const lines: string[] = [];
+    const collected = await collect([folder], new AbortController().signal, () => {});
+    printCollection({ columns: 200, colour: false, line: (text = '') => lines.push(text) }, collected);
+    expect(lines[lines.indexOf('Findings') + 1]).toMatch(/differs: spsc-cached on m0; spsc-padded on m1/);
+  });
+});
+
+test.each([
+  [1.02, 'absent'],
+  [3, 'inconclusive'],
+])('equal times whose blocks vary by %fx make a finding %s', async (factor, word) => {
+  expect((await onMachines(cached, ringRun({ 'spsc-cached': noisy(100, factor) }))).lead).toContain(`${word} on m1`);
+});
+
+describe('barriers', async () => {
+  const plans = [await defaultPlan('barriers'), await defaultPlan('barriers', '--backend', 'wasm')];
+  const [js, wasm] = plans.map((planned) =>
+    concludedFrom(planned, (_, { params, threads }) => {
+      const isSlow = threads > 2 ? params.spins !== 0 : params.spins === 0 && !params.workNs;
+      return isSlow ? 8e7 : 2e7;
+    }),
+  );
+  const pair = await onMachines(js, js);
+
+  test('an answer on which both machines agree holds, even if it is a tie', () => {
+    expect(pair.labs[0].findings.some(({ factors }) => Math.abs(factors[0]!.estimate - 1) < 0.01)).toBe(true);
+    expect(pair.paragraphs[1]).toMatch(/^The \d findings hold/);
+  });
+
+  test('a third machine with only WebAssembly leaves the tables of two in JavaScript', async () => {
+    const [{ shaded, tables }] = (await onMachines(js, js, wasm)).labs;
+    expect(shaded[0]?.table).toEqual(pair.labs[0].shaded[0]?.table);
+    expect(tables.some(({ title }) => title.endsWith('WebAssembly'))).toBe(true);
+  });
+});
+
+test.each([
+  [['quick'], 1],
+  [['quick', 'default'], 0],
+  [['quick', 'thorough'], 0],
+] as const)('with the presets %j, a reference machine’s suite stands in for %i labs', (efforts, count) => {
+  const runs = efforts.map((effort) => ({ ...cached, config: { ...cached.config, effort } }));
+  expect(labsOf([sideOf(runs)], 'quick').size).toBe(count);
+});
