@@ -3,7 +3,7 @@
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { lacksPinning } from '../../src/lab/plan/placement-needs.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
-import { DISTANCE_NAMES } from '../../src/results/text/cpu-distance.ts';
+import { DISTANCE_NAMES, shownDistance } from '../../src/results/text/cpu-distance.ts';
 import { whyNoGroups } from '../../src/results/text/group-text.ts';
 import { cpusOf, inferLevels, MIN_CPUS, sharesGroup } from '../../src/results/values/latency-groups.ts';
 import { classesOf, type DistanceClass, type Pair, pairsOf } from '../../src/results/values/pair-matrix.ts';
@@ -53,7 +53,9 @@ export function distances(found: Findings): Figure[] {
   const matrix = matrixOf(found);
   if (!matrix) return [];
   const classes = matrix.classes.length > 0 ? matrix.classes : classesOf(matrix.pairs);
-  return classes.map(({ distance, pairs }) => medianFigure(matrix, distance ?? 'unknown distance', pairs));
+  return classes.map(({ distance, pairs }) =>
+    medianFigure(matrix, shownDistance(distance, found.record.machine.topology) ?? 'unknown distance', pairs),
+  );
 }
 
 /** The levels that the machine has, nearest first. */

@@ -112,7 +112,7 @@ describe('a stored run', () => {
     const page = readFileSync(await writeReport(path), 'utf8')
       .replaceAll(/<[^>]*>/g, ' ')
       .replaceAll(/\s+/g, ' ');
-    expect(page).toContain('spsc-cached at 450 ns 100 M/s spsc-cached at 60 ns 200 M/s');
+    expect(page).toContain('spsc-cached, far 100 M/s spsc-cached, near 200 M/s');
     expect(page).toMatch(/round trip 450 ns.*host moved/);
   });
 

@@ -21,13 +21,16 @@ export function otherDistanceOf(
   const roundTripNs = distance?.shares.find(({ ns }) => ns !== distance.roundTripNs)?.ns;
   if (!distance || !roundTripNs || !grid || cells.some(isSeries)) return undefined;
   const other = new Findings(atDistance(found.record, roundTripNs), subjects);
+  const [own, its] = roundTripNs < distance.roundTripNs ? ['far', 'near'] : ['near', 'far'];
   const rows = grid.rows.flatMap(({ name, entries }) => [
-    { name: `${name} at ${shortDuration(distance.roundTripNs)}`, entries },
-    { name: `${name} at ${shortDuration(roundTripNs)}`, entries: entries.map((own) => own && entryIn(other, own)) },
+    { name: `${name}, ${own}`, entries },
+    { name: `${name}, ${its}`, entries: entries.map((entry) => entry && entryIn(other, entry)) },
   ]);
   const filled = rows.filter(({ entries }) => entries.some(Boolean));
-  // A note of the lab would be about the reported distance.
-  const { note: _note, count: _count, ...spec } = grid.spec;
+  // The lab's own note and count would be about the reported distance.
+  const { count: _, ...declared } = grid.spec;
+  const note = `The core-to-core round trip took ${shortDuration(distance.roundTripNs)} when ${own}, and ${shortDuration(roundTripNs)} when ${its}.`;
+  const spec = { ...declared, note: (): string => note };
   const table = filled.length > grid.rows.length ? tableOf(found, { ...grid, spec, rows: filled }) : undefined;
   const headlineRatio = headline && ratioIn(other, found, headline);
   return { roundTripNs, ...(table && { table }), ...(headlineRatio && { headlineRatio }) };

@@ -1,8 +1,8 @@
 /** The rungs of a ladder of costs: every operation of a record once, with a unique name. */
 
-import type { Cell, Section } from '../../results/format/schema.ts';
+import type { Cell, LabResult, Section } from '../../results/format/schema.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
-import { distanceOf } from '../../results/text/cpu-distance.ts';
+import { distanceOf, shownDistance } from '../../results/text/cpu-distance.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { withBackend, withDetails } from '../../results/text/row-label.ts';
 import type { CpuPlace } from '../../results/values/cpu-order.ts';
@@ -39,13 +39,13 @@ interface Entry extends Rung {
   readonly traits: ReadonlyMap<string, string>;
 }
 
-export function ladderOf(summaries: readonly SectionSummary[], places: readonly CpuPlace[]): Ladder {
+export function ladderOf(summaries: readonly SectionSummary[], topology: LabResult['machine']['topology']): Ladder {
   const scored = summaries.flatMap(({ section, rows }) =>
     rows.filter(({ perOpNs }) => isPositive(perOpNs)).map((row) => ({ section, row })),
   );
   const sited = new Set(scored.map(({ row }) => row.cell.placement.policy)).size > 1;
   const both = new Set(scored.map(({ row }) => row.cell.backend)).size > 1;
-  const entries = scored.flatMap(({ section, row }) => entriesOf(row, section, sited, places));
+  const entries = scored.flatMap(({ section, row }) => entriesOf(row, section, sited, topology));
   const all = [...Map.groupBy(entries, ({ base }) => base).values()]
     .flatMap(toldApart)
     .map((entry) => (both ? { ...entry, name: withBackend(entry.base, entry) } : entry))
@@ -57,11 +57,18 @@ export function ladderOf(summaries: readonly SectionSummary[], places: readonly 
 }
 
 /** One; of a tour over pairs of CPUs, one for each distance. */
-function entriesOf(row: SummaryRow, section: Section, sited: boolean, places: readonly CpuPlace[]): Entry[] {
+function entriesOf(
+  row: SummaryRow,
+  section: Section,
+  sited: boolean,
+  topology: LabResult['machine']['topology'],
+): Entry[] {
+  const { places = [] } = topology;
   const { cell } = row;
   const { backend } = cell;
   const label = sweptLabel(row, section);
-  const entry = (where: string | null, cost: Pick<Rung, 'ns' | 'lowNs' | 'highNs'>): Entry => {
+  const entry = (placement: string | null, cost: Pick<Rung, 'ns' | 'lowNs' | 'highNs'>): Entry => {
+    const where = shownDistance(placement, topology);
     const base = where === null || label.includes(where) ? label : withDetails(label, [where]);
     const traits = traitsOf(cell);
     if (where !== null && where !== cell.placement.policy) traits.delete('CPUs'); // a distance says enough

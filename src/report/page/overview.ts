@@ -123,7 +123,7 @@ export function distancesPart(record: LabResult, first: FirstMention): Part {
   const table = record.overview?.otherDistance?.table;
   const content =
     table !== undefined &&
-    html`<p>The host ran the same code at two distances between the CPUs. Each row names its core-to-core round trip.</p>
+    html`<p>The host ran the same code at two distances between the CPUs.</p>
 ${renderTable(table, tableBars(table, []), true, record, first)}`;
   return { id: 'distances', title: 'Near and far', content };
 }

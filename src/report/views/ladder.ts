@@ -13,7 +13,7 @@ export default {
   name: 'ladder',
   title: 'All costs on one scale',
   build(record) {
-    const ladder = ladderOf(shownSummaries(record), record.machine.topology.places ?? []);
+    const ladder = ladderOf(shownSummaries(record), record.machine.topology);
     if (ladder.rungs.length === 0) return noChart('no case has a result');
     const simulated = isSimulated(record);
     return { sentence: sentence(ladder), chart: chart(ladder.rungs, simulated), table: table(ladder.rungs, simulated) };

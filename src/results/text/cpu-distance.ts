@@ -42,3 +42,8 @@ export function pairName(a: CpuPlace | undefined, b: CpuPlace | undefined, kinds
   const name = boundaries[distance] ?? DISTANCE_NAMES[distance];
   return efficient === 2 ? `E-cores, ${name}` : name;
 }
+
+/** A guest is told that its CPUs share an L3 cache wherever the host runs them, so only the measured round trip is stated. */
+export function shownDistance(name: string | null, { trust }: { readonly trust: string }): string | null {
+  return trust === 'virtual' && name === DISTANCE_NAMES['same-l3'] ? 'two cores' : name;
+}

@@ -53,8 +53,8 @@ export function distanceNotice(record: LabResult): string | null {
   const values = hasMoreCpus ? `Values on CPUs ${listed(controlCpus(record) ?? [])}` : 'These values';
   const { roundTripNs: otherNs, headlineRatio } = overview?.otherDistance ?? {};
   const other =
-    otherNs && headlineRatio
-      ? `At ${shortDuration(otherNs)}, the headline’s ratio is about ${shortTimes(headlineRatio)}.`
+    otherNs && headlineRatio && overview?.findings.length
+      ? `At ${shortDuration(otherNs)}, the headline’s ratio is about ${ratioText(headlineRatio, overview.findings[0].figure.estimate)}.`
       : `The rest had ${timesText(allNs.filter((ns) => !isSameDistance(ns, roundTripNs)))}.`;
   const lacking = cells.filter(({ selection }) => selection && selection.blocks !== 'enough').length;
   const omitted = lacking > 0 ? ` Findings leave out ${counted(lacking, 'case')} with too few trials.` : '';
@@ -76,4 +76,12 @@ export function suiteDistanceNotice(labs: readonly LabResult[]): string | null {
 
 function timesText(timesNs: readonly number[]): string {
   return listed(timesNs.map((ns) => shortDuration(ns)));
+}
+
+/** Few trials cannot tell closer ratios apart. */
+const MIN_CHANGE = 1.1;
+
+function ratioText(other: number, reported: number): string {
+  const isAlike = Math.max(other / reported, reported / other) < MIN_CHANGE;
+  return isAlike ? 'the same' : `${shortTimes(other)} instead of ${shortTimes(reported)}`;
 }
