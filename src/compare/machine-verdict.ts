@@ -25,13 +25,16 @@ const ONLY_OTHER_PHASES =
 
 /** Rows with different code or parameters count only if there are no others. Empty without a row that counts. */
 export function verdictSentences(comparison: LabComparison): string[] {
-  const { keyRows } = comparison;
+  const { keyRows, sides } = comparison;
   const all = keyRows.filter((row) => !row.isInOtherPhase).map((row) => leadIn(row, comparison));
   if (all.length === 0 && keyRows.length > 0) return [ONLY_OTHER_PHASES];
   const fair = all.filter(({ row }) => row.differs === undefined);
-  const leads = (fair.length > 0 ? fair : all).filter(
-    ({ row, fast, slow }) => !isModelConstant(row, [fast, slow], comparison),
-  );
+  const leads = (fair.length > 0 ? fair : all).flatMap((lead) => {
+    if (!isModelConstant(lead.row, [lead.fast, lead.slow], comparison)) return lead;
+    // The real machines can still be compared if they include the slowest, to which all speeds refer.
+    const speed = lead.row.speed.map((own, side) => (sides[side].machine.hasBuiltInCosts ? null : own));
+    return speed[lead.slow] && speed.filter(Boolean).length > 1 ? leadIn({ ...lead.row, speed }, comparison) : [];
+  });
   if (leads.length === 0 && all.length > 0) return [ONLY_CONSTANTS];
   const costs = leads.filter(({ row }) => row.kind === 'basic');
   const labs = leads.filter(({ row }) => row.kind === 'lab');

@@ -53,8 +53,8 @@ export function openingOf(comparison: LabComparison, sides: readonly Side[], lab
     workloads.map((own) => (isOneLab ? own : { ...own, workload: `${lab}: ${own.workload}` })),
   );
   const answer = strategyAnswer(workloads, titles, comparison.noiseFloor.ratio);
-  // Suites have room only for the changes.
-  const listed = workloads.filter(({ verdict }) => isOneLab || verdict === 'differs');
+  // Suites have no room for the workloads in which nothing changes.
+  const listed = workloads.filter(({ verdict }) => isOneLab || verdict === 'differs' || verdict === 'inconclusive');
   const table = isOneLab ? labs[0].tables[0] : undefined;
   const isShaded = isOneLab && answer !== null && labs[0].shaded.length > 0;
   // Values other than times need the title of the lab's table, which says what they are.

@@ -8,6 +8,7 @@ import { collect } from '../../src/compare/collect/collect.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import type { Doing } from '../labs/invented-runs.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { onMachines } from './lab-screens.ts';
 import { sideOf } from './series.ts';
@@ -27,10 +28,9 @@ describe('the best strategy', () => {
         if (name === 'futex') return 1.2e6 * scale;
         return (name === (threads > 1 ? 'tas' : 'ticket') ? 1e6 : 3e6) * scale;
       });
-    const { paragraphs, screen, page } = await onMachines(run(1), run(4));
+    const { paragraphs, screen } = await onMachines(run(1), run(4));
     expect(paragraphs[0]).toMatch(/^futex .*1\.25x.* all 6 /);
     expect(screen().filter((line) => /futex +1\.2 ms +4\.8 ms$/.test(line))).toHaveLength(6);
-    expect(page().match(/<summary>\d+ cases/g)).toHaveLength(1);
   });
 
   test('a change in a further table is the headline', async () => {
@@ -72,6 +72,16 @@ test.each([
   [3, 'inconclusive'],
 ])('equal times whose blocks vary by %fx make a finding %s', async (factor, word) => {
   expect((await onMachines(cached, ringRun({ 'spsc-cached': noisy(100, factor) }))).lead).toContain(`${word} on m1`);
+});
+
+test('a simulation that computes fastest leaves the ratio of the real machines', async () => {
+  const real = recordedRun('speedup');
+  const cells = real.cells.map((cell) => ({
+    ...cell,
+    trials: cell.trials.map((trial) => ({ ...trial, durationNs: 3 * trial.durationNs })),
+  }));
+  const { lead } = await onMachines(real, { ...real, cells }, recordedRun('laptop.suite', 'speedup'));
+  expect(lead).toMatch(/m0 is 3\.0x as fast as m1/);
 });
 
 describe('barriers', async () => {

@@ -6,7 +6,7 @@ import { paint, paragraph, type TextOutput } from '../terminal/output-text.ts';
 
 const GAP = '  ';
 /** The room that long row names get before columns are left out, and before the machines are named in full. */
-const NAME_ROOM = { min: 22, comfortable: 45 } as const;
+const NAME_ROOM = { min: 24, comfortable: 45 } as const;
 
 /**
  * A table that is too wide loses its details, then the machines' names in favour of their letters, and then its optional

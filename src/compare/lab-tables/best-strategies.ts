@@ -42,27 +42,25 @@ export function bestStrategies(grids: readonly JoinedGrid[], context: Machines):
   // A quick run may show a table for each workload instead of the lab's table of all workloads.
   const declared = context.screens.flatMap(({ overview }) => overview?.tables ?? []);
   const first = declared.find(({ replaces }) => replaces?.includes(grids[0].spec))?.replaces ?? [grids[0].spec];
-  const listed: Workload[] = [];
+  // Tables may share cases.
+  const listed: Set<Cell>[] = [];
   return grids.flatMap((grid) => {
-    const workloads = workloadsIn(grid, context).filter((own) => !listed.some((other) => repeats(own, other)));
+    const workloads = workloadsIn(grid, context).filter((own) => !listed.some((set) => cellsIn(own).isSubsetOf(set)));
     const [usual] = tiedRows(workloads.flatMap(({ contests }) => contests));
-    // A table's second backend lacks many rows, which casts no doubt on the winners of its first.
+    // A table's second backend lacks many rows, so it adds only the workloads that it decides.
     const judged = workloads
       .map((own) => judge(own, usual, context))
-      .filter(({ verdict }) => grid.suffix === undefined || verdict !== 'inconclusive');
+      .filter(({ verdict }) => grid.suffix === undefined || verdict === 'same' || verdict === 'differs');
     const isFirst = first.includes(grid.spec);
     if (!isFirst && judged.every(({ verdict }) => verdict === 'same' || verdict === 'unmatched')) return [];
-    listed.push(...workloads);
+    listed.push(...workloads.map(cellsIn));
     const table = isFirst || grid.spec.byThreads ? '' : `${grid.spec.name}, `;
     return judged.map((own) => ({ ...own, workload: table + own.workload + (grid.suffix ?? '') }));
   });
 }
 
-/** Tables may share cases. */
-function repeats(workload: Workload, other: Workload): boolean {
-  const casesOf = ({ contests }: Workload): Set<Cell> =>
-    new Set(contests.flatMap(({ screen, rows }) => [...rows.values()].map((own) => runsOf(screen, own)[0].cell)));
-  return casesOf(workload).isSubsetOf(casesOf(other));
+function cellsIn({ contests }: Workload): Set<Cell> {
+  return new Set(contests.flatMap(({ screen, rows }) => [...rows.values()].map((own) => runsOf(screen, own)[0].cell)));
 }
 
 function workloadsIn(grid: JoinedGrid, context: Machines): Workload[] {
