@@ -214,6 +214,7 @@ export class Collection {
     for (const row of rows) {
       const { cell, median, low, high, ratio } = row;
       const reordered = reorderedOf(cell);
+      if (cell.selection?.blocks === 'none') continue;
       const exclusion = median === null ? null : exclusionOf(cell, record);
       if (reordered !== null) observe(comparison, row, machine, reordered);
       else if (exclusion) known(this.excluded, exclusion.reason, () => new Set()).add(section.title);

@@ -1,10 +1,12 @@
 /** Sentences about a collection, for page and terminal. */
+
 import { counted, listed } from '../../io/counted.ts';
 import { duration, scaleFor, shortTimes, significant, times } from '../../io/quantity.ts';
 import { MODEL_ERROR_SENTENCE } from '../../results/caveats/model-error.ts';
 import { METHOD_FACT, METHOD_NOTICE } from '../../results/format/method.ts';
 import { exactDuration } from '../../results/text/param-text.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
+import { otherDistanceNotes } from '../distances.ts';
 import { DIFFERS_MARK } from '../summary.ts';
 import { SHARED_COSTS } from '../words.ts';
 import type { Collection, Kind, Machine } from './collection.ts';
@@ -102,6 +104,7 @@ export function summaryNotes({ machines, groups }: Summary, { methods, excluded 
     methods.size > 1 && `${METHOD_FACT}: ${[...methods].sort().join(' against ')}. ${METHOD_NOTICE}`,
     machines.some(({ isSimulated }) => isSimulated) && MODEL_ERROR_SENTENCE,
     machines.some(({ hasBuiltInCosts }) => hasBuiltInCosts) && SHARED_COSTS,
+    ...machines.flatMap(({ records, name }) => otherDistanceNotes(records, name)),
     ...[...excluded].map(
       ([reason, titles]) =>
         `${reason}, so such cases of ${listed([...titles].map((title) => `“${title}”`))} are left out.`,
