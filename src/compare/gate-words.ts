@@ -61,7 +61,7 @@ export const FINDINGS = {
     'No round trips between CPUs were recorded, so the drift of the machine is unknown',
     'Record both sides with this version, on Linux with two cores or more.',
   ),
-  phase: undecided('May be slower: too few runs of the two sides share a phase of the machine', IN_TURNS),
+  phase: undecided('May be slower: too few runs of the two sides had a similar core-to-core round trip', IN_TURNS),
   machine: undecided('May be slower: the machine drifted between the sides', IN_TURNS),
   noise: undecided(
     'May be slower: the runs scatter too much',

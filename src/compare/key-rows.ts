@@ -8,6 +8,7 @@ import {
   similarCost,
 } from '../results/values/basic-costs.ts';
 import { differInSettings, type Occurrence } from './cases.ts';
+import { isInOtherPhase, type PhaseShift } from './distances.ts';
 import { speedsOf } from './equal-work.ts';
 import { type LabCase, labCases, mainCases } from './lab-cases.ts';
 import { mostParallel, mostSuitable, placementLabel } from './main-case.ts';
@@ -18,7 +19,6 @@ import type { Side } from './read-sides.ts';
 import type { SampledCase } from './run-variation.ts';
 import { rankedTime } from './samples.ts';
 import type { KeyRow, LabOverview, Speeds } from './schema.ts';
-import { isInOtherPhase, type PhaseShift } from './suite-phases.ts';
 import { sharedSweeps, sweptWorkloadOf } from './thread-sweeps.ts';
 import { workOf } from './workloads.ts';
 

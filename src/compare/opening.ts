@@ -3,6 +3,14 @@
 import type { MachineValues } from '../report/scoreboard/machine-boards.ts';
 import { basicCostsOf } from '../results/values/basic-costs.ts';
 import type { Occurrence } from './cases.ts';
+import {
+  distanceDifference,
+  isInOtherPhase,
+  otherDistanceNotes,
+  phaseShifts,
+  phaseWarnings,
+  recordsOf,
+} from './distances.ts';
 import { type ComparedFinding, findingsTable, findingsVerdict } from './findings.ts';
 import { leadSentence } from './headline.ts';
 import type { MachineTable } from './machine-table.ts';
@@ -10,7 +18,6 @@ import type { Side } from './read-sides.ts';
 import type { BestStrategy, KeyRow, LabComparison } from './schema.ts';
 import { setupWarnings } from './setup-notes.ts';
 import { strategyAnswer, strategyTable } from './strategy-words.ts';
-import { isInOtherPhase, phaseShifts, phaseWarnings } from './suite-phases.ts';
 import { costTable, keyTable, meanTable, shownRows } from './summary.ts';
 import { caveats } from './words.ts';
 
@@ -77,12 +84,13 @@ export function openingOf(comparison: LabComparison, sides: readonly Side[], lab
     stated.some(isShared) && (isOneLab || rows.length === 0) ? findingsVerdict(stated, comparison) : undefined;
   const [first, ...others] = [answer ?? [], leadSentence(shown, verdict)].flat();
   const provisional = comparison.sides.some(({ isBusy }) => isBusy) ? 'Provisional: ' : '';
-  const lead = [[...labs.flatMap(({ failures }) => failures), provisional + first].join(' '), ...others];
+  const moved = comparison.isSameMachine ? distanceDifference(sides.map(recordsOf), titles) : [];
+  const lead = [[...labs.flatMap(({ failures }) => failures), ...moved, provisional + first].join(' '), ...others];
 
   const hasCost = ({ cell, record }: Occurrence): boolean => basicCostsOf(cell, record).length > 0;
   const keyRows = hasOwnCosts && rows.length === 1 && table?.cases?.some(hasCost) ? [] : rows;
   const times = keyTable({ ...comparison, keyRows });
-  const costs = comparison.labs.length === 1 && !comparison.isSameMachine ? costTable(sides) : undefined;
+  const costs = comparison.isSameMachine ? undefined : costTable(sides);
   const below = table ? [isShaded ? undefined : table, costs, findings, times] : [times, costs, findings];
   const tables = [strategies, ...below, meanTable(comparison)].flatMap((own) => (own?.rows.length ? own : []));
   const notices = labs.length > 0 ? noticesAbout([table, findings], shown, sides) : caveats(comparison);
@@ -107,7 +115,11 @@ export function noticesAbout(
   const used = runs.map((own) => own.filter((run) => cases.some(({ record }) => record === run)));
   const shifts = phaseShifts(sides).filter((shift) => cases.some((run) => isInOtherPhase([run], [shift])));
   const titles = comparison.sides.map(({ title }) => title);
-  const warnings = [...setupWarnings(used, titles, cells), ...phaseWarnings(used, comparison.sides, shifts)];
+  const warnings = [
+    ...setupWarnings(used, titles, cells),
+    ...used.flatMap((own, side) => otherDistanceNotes(own, titles[side])),
+    ...phaseWarnings(used, comparison.sides, shifts),
+  ];
   return caveats({ ...comparison, warnings });
 }
 

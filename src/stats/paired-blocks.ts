@@ -26,6 +26,8 @@ export interface IntervalOptions {
   readonly level?: number;
   /** `false`: the plain geometric mean of all blocks. */
   readonly trims?: boolean;
+  /** From so many blocks on, the estimate ignores one at each end; at least 3, and by default 6. */
+  readonly minBlocksToTrim?: number;
   /**
    * Each clustering has a label for each block, equal for blocks that may share an error. The one that gives the widest
    * interval counts. Absent: all blocks are independent.
@@ -54,7 +56,7 @@ export function typicalValue(blocks: Blocks, options: IntervalOptions = {}): Int
  */
 export function productOverBlocks(
   factors: readonly Factor[],
-  { level = 0.95, trims = true, clusterings = [] }: IntervalOptions,
+  { level = 0.95, trims = true, minBlocksToTrim, clusterings = [] }: IntervalOptions,
 ): Interval {
   const lengths = factors.map(({ blocks }) => blocks.length);
   const [length] = lengths;
@@ -64,7 +66,7 @@ export function productOverBlocks(
     );
   const samples = factors.map(({ blocks, power }) => logMedians(blocks).map((log) => power * log));
   const trimmed = trims ? Math.floor(length / BLOCKS_PER_TRIM) : 0;
-  const estimate = sumOfTrimmedMeans(samples, trims ? trimmedOfEstimate(length) : 0);
+  const estimate = sumOfTrimmedMeans(samples, trims ? trimmedOfEstimate(length, minBlocksToTrim) : 0);
   const centre = sumOfTrimmedMeans(samples, trimmed);
   const margin = Math.max(...[[], ...clusterings].map((clusters) => marginOf(samples, trimmed, level, clusters)));
   return {
@@ -95,8 +97,8 @@ export function createTypicalResampler(blocks: Blocks): Resampler {
 }
 
 /** Returns how many blocks a value leaves out at each end. */
-export function trimmedOfEstimate(blocks: number): number {
-  return blocks < MIN_BLOCKS_TO_TRIM ? 0 : Math.max(1, Math.floor(blocks / BLOCKS_PER_TRIM));
+export function trimmedOfEstimate(blocks: number, minBlocks: number = MIN_BLOCKS_TO_TRIM): number {
+  return blocks < minBlocks ? 0 : Math.max(1, Math.floor(blocks / BLOCKS_PER_TRIM));
 }
 
 /** Without the last digits, which are rounding errors: equal values must give that value. */

@@ -73,7 +73,7 @@ test('sides that share a phase in all runs but one are not said to have run in d
   );
   const comparison = compareSides([old, { ...steady, runs: steady.runs.with(4, slow.runs[4]) }], OPTIONS);
   expect(comparison.tables[0].rows[0].against[0]).toMatchObject({ obstacle: 'phase', moreRuns: 1 });
-  expect(caveats(comparison).join(' ')).toContain('fewer than 5 runs of a side share a phase');
+  expect(caveats(comparison).join(' ')).toContain('fewer than 5 runs of a side had a core-to-core round trip like');
 });
 
 test('a simulated machine has no phases, so its runs need no controls for a verdict', () => {

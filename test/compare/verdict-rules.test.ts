@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { changePoint, type Transition } from '../../src/compare/ci/trend-steps.ts';
 import { compareSides } from '../../src/compare/compare.ts';
+import { isInOtherPhase, phaseShifts } from '../../src/compare/distances.ts';
 import { verdictSentences } from '../../src/compare/machine-verdict.ts';
 import { mostParallel, mostSuitable, suitabilityOf } from '../../src/compare/main-case.ts';
 import { intervalLabel, speedClause, withVerdict } from '../../src/compare/mean-words.ts';
 import type { KeyRow, LabComparison } from '../../src/compare/schema.ts';
 import { directionAcross, haveOtherLeaders, standingIn } from '../../src/compare/standing.ts';
-import { isInOtherPhase, phaseShifts } from '../../src/compare/suite-phases.ts';
 import { remarks } from '../../src/compare/words.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { runOn, sideOf } from './series.ts';

@@ -1,4 +1,5 @@
 /** A run, and every command that reads it, reports one distance between the CPUs. */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +9,9 @@ import type { Output } from '../../src/cli/terminal/output.ts';
 import { answerFor, reconcludedSide } from '../../src/compare/answer.ts';
 import { changeOf, trendOf } from '../../src/compare/ci/trend.ts';
 import { trendNotes } from '../../src/compare/ci/trend-summary.ts';
+import { collect } from '../../src/compare/collect/collect.ts';
+import { timeNs } from '../../src/compare/collect/timings.ts';
+import { summaryNotes } from '../../src/compare/collect/words.ts';
 import { trialTable } from '../../src/compare/csv.ts';
 import { resultsAfter } from '../../src/course/predict/results.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
@@ -150,6 +154,18 @@ describe('runs of one machine', () => {
   test('say so if they have none', async () => {
     const runs = [near.record, far.record];
     expect(trendNotes(trendOf([sideOf(runs)])).join()).toContain('60 ns → 450 ns');
+    expect((await answerFor(runs.map((run) => sideOf([run])))).comparison.headline).toMatch(
+      /differed.* 60 ns .* 450 ns/,
+    );
+  });
+
+  test('are collected at their common distance, without a run that lacks it', async () => {
+    const own = mkdtempSync(join(folder, 'class-'));
+    for (const { record } of [near, halves, far, mostlyFar])
+      writeFileSync(join(own, `${record.runId}.json`), JSON.stringify(record));
+    const { summary, collection } = await collect([own], new AbortController().signal, () => {});
+    expect(new Set(summary.machines[0].timings.rankable().map(timeNs).map(Math.round))).toEqual(new Set([10, 240]));
+    expect(summaryNotes(summary, collection).join()).toContain('1 of 4 runs');
   });
 
   test('in a suite share a distance unless a lab would lose cases', () => {
@@ -160,4 +176,19 @@ describe('runs of one machine', () => {
     expect(suiteOf(far.record, halves.record)).toEqual([FAR, FAR]);
     expect(suiteOf(near.record, near.record, halves.record, mostlyFar.record)).toEqual([NEAR, NEAR, NEAR, FAR]);
   });
+});
+
+test('each of two machines names its round trips', async () => {
+  const other = { ...near.record, machine: { ...near.record.machine, id: 'other' } };
+  const { opening } = await answerFor([sideOf([mostlyFar.record]), sideOf([other])]);
+  const texts = opening.tables.flatMap(({ columns }) => columns.map(({ values }) => values[0].text));
+  expect(texts).toEqual(expect.arrayContaining(['450 ns (also 60 ns)', '60 ns']));
+});
+
+test('one disturbed block of three does not decide a value', () => {
+  const cells = halves.record.cells.map((cell) => ({
+    ...cell,
+    trials: cell.trials.map((trial) => (trial.block % 3 === 0 ? { ...trial, ops: 100 } : trial)),
+  }));
+  expect(timesOf(atOneDistance({ ...halves.record, cells }))).toEqual([5, 60]);
 });

@@ -11,6 +11,7 @@ import { changedScenarios, changeOf, changesBetween, type LabTrend, type Trend, 
 import { changePoint, type Transition, transitionsOf } from './trend-steps.ts';
 
 const MAX_CHANGES = 3;
+const OTHER_DISTANCE = 'the CPUs’ distance differed';
 
 export interface TrendTable {
   readonly title: string;
@@ -31,13 +32,15 @@ function labRow({ name, points }: LabTrend): string[] {
   const change = changeOf(points);
   if (change === null) return [name, '0', '–', 'no comparable case'];
   const step = changePoint(transitionsOf(points), change.ratio);
-  const stepText = step ? `${times(step.ratio)} at measurement ${step.after.step + 1}: ${circumstances(step)}` : 'none';
+  const hasMoved = differInDistance([points[0], ...points.slice(-1)].flatMap(({ records }) => records));
+  const noStep = hasMoved ? `none, but ${OTHER_DISTANCE}` : 'none';
+  const stepText = step ? `${times(step.ratio)} at measurement ${step.after.step + 1}: ${circumstances(step)}` : noStep;
   return [name, String(change.cases), times(change.ratio), stepText];
 }
 
 function circumstances({ before, after }: Transition): string {
   if ([...before.records, ...after.records].some(isBusy)) return 'busy machine';
-  if (differInDistance([...before.records, ...after.records])) return 'CPU distance differed';
+  if (differInDistance([...before.records, ...after.records])) return OTHER_DISTANCE;
   const changed: string[] = [];
   if ([...after.times].some(([key, time]) => differInCode([before.times.get(key) ?? time, time]))) changed.push('code');
   if (changesBetween(before, after).length > 0) changed.push('conditions');

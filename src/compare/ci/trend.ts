@@ -73,7 +73,7 @@ export function changesBetween(before: TrendPoint, after: TrendPoint): string[] 
   const conditions = new Set(after.records.flatMap((record) => changedConditions(before.records[0], record)));
   if (differInDistance([...before.records, ...after.records])) {
     const [old, now] = [before, after].map(({ records }) => shortDuration(reportedRoundTrips(records)[0]));
-    conditions.add(`Distance between the CPUs (round trip ${old} → ${now})`);
+    conditions.add(`Distance between the CPUs in ${after.records[0].lab.name} (round trip ${old} → ${now})`);
   }
   return changedScenarios([before, after]).length > 0 ? [...conditions, 'another benchmark loop'] : [...conditions];
 }

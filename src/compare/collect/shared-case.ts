@@ -45,7 +45,7 @@ export class SharedCase {
   }
 }
 
-export function withoutSamples({ pairs, latency, extra, lines, ...rest }: Cell): Cell {
+export function withoutSamples({ pairs, latency, extra, lines, selection, ...rest }: Cell): Cell {
   return { ...rest, trials: [] };
 }
 

@@ -41,7 +41,7 @@ export function mergeRuns(stored: readonly LabResult[]): LabResult {
 function mergeAtDistance(ofRuns: readonly (Cell | null)[]): Cell {
   const cells = ofRuns.filter((cell) => cell !== null);
   const whole = mergeCell(ofRuns);
-  if (!cells.some(({ selection }) => selection?.roundTripsNs)) return whole;
+  if (cells.every(({ selection }) => selection?.roundTripsNs === undefined)) return whole;
   const { enough, few } = Object.groupBy(cells, ({ selection }) => selection?.blocks ?? 'enough');
   if (!enough && !few) return { ...whole, selection: { stored: whole, blocks: 'none' } };
   const merged = mergeCell(ofRuns.map((cell) => (cell?.selection?.blocks === 'none' ? null : cell)));

@@ -2,6 +2,7 @@
  * The value of a case with its confidence interval: in one run, and across runs. Every command takes them from here, so
  * that the same runs give the same value everywhere.
  */
+import { MIN_BLOCKS_AT_DISTANCE } from '../../stats/distances.ts';
 import { median } from '../../stats/median.ts';
 import { type IntervalOptions, typicalValue } from '../../stats/paired-blocks.ts';
 import { geometricMean } from '../../stats/welch.ts';
@@ -37,6 +38,8 @@ export function caseValue(cell: Cell, options: IntervalOptions = {}): Value {
   const blocks = valuesByBlock(cell);
   const value = typicalValue([...blocks.values()], {
     ...options,
+    // One disturbed block must not decide a value just because the others were at another distance.
+    ...(cell.selection && { minBlocksToTrim: MIN_BLOCKS_AT_DISTANCE }),
     clusterings: clusteringsOf([cell], [...blocks.keys()]),
   });
   return blocks.size < minBlocksOf(cell) ? { estimate: value.estimate, low: null, high: null } : value;

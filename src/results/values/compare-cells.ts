@@ -90,7 +90,8 @@ function unpairedRatio(cell: Cell, other: Cell, options: IntervalOptions): Ratio
   const estimate = over.estimate / under.estimate;
   if (!hasInterval(over) || !hasInterval(under)) return { estimate, low: null, high: null };
   const margin = Math.exp(Math.hypot(Math.log(over.high / over.low), Math.log(under.high / under.low)) / 2);
-  return { estimate, low: estimate / margin, high: estimate * margin };
+  const centre = Math.sqrt((over.low * over.high) / (under.low * under.high));
+  return quotientOf(over.estimate, under.estimate, { low: centre / margin, high: centre * margin });
 }
 
 /** Returns how many times better `cell` was in each run of a series that has both cases. */
