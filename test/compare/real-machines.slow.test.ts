@@ -12,13 +12,14 @@ import { recordedPath } from '../results/recorded-runs.ts';
 const compare = async (sides: readonly Side[]) => (await answerFor(sides)).comparison;
 const RINGS = new Set(['ringbuf']);
 
+/** The recorded runs of both machines have the same code. */
+function recordedRings(machine: string, runs: readonly number[]): Side {
+  return { from: machine, runs: runs.flatMap((run) => readNamed(recordedPath(`${machine}/ringbuf-${run}`), `${run}`)) };
+}
+
 test('the interval from one run of each contains the ratio from all runs in at least 90 % of the pairs', async () => {
-  const epyc = referenceSide('epyc-kvm-2c', RINGS, new Set())!;
-  // These have the same code as the EPYC's runs.
-  const xeon = {
-    from: 'xeon',
-    runs: [1, 2, 3].flatMap((run) => readNamed(recordedPath(`xeon/ringbuf-${run}`), `${run}`)),
-  };
+  const epyc = recordedRings('epyc', [1, 2, 3, 4, 5, 6, 7]);
+  const xeon = recordedRings('xeon', [1, 2, 3]);
   const [fromAll] = (await compare([epyc, xeon])).equalWork;
   expect(fromAll).toMatchObject({ subject: 'ring()', runs: [epyc.runs.length, xeon.runs.length] });
   const truth = fromAll.speed[0]!.estimate;

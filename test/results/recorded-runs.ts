@@ -16,7 +16,7 @@ export const RECORDED_LABS = readdirSync(join(import.meta.dirname, 'recorded')).
   (file) => /^([\w-]+)\.json/.exec(file)?.[1] ?? [],
 );
 
-/** @param name - a lab, measured on two virtual CPUs, with `xeon/` those of a Xeon; a run of a series, such as `locks-1/5`; or a simulation, such as `xeon-4s.locks` and `laptop.suite`. */
+/** @param name - a lab, measured on two virtual CPUs, with `xeon/` or `epyc/` those of that processor; a run of a series, such as `locks-1/5`; or a simulation, such as `xeon-4s.locks` and `laptop.suite`. */
 export function recordedPath(name: string): string {
   return join(import.meta.dirname, 'recorded', `${name}.json.gz`);
 }

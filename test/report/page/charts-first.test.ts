@@ -5,13 +5,12 @@ import { buildViews } from '../../../src/report/page/build-views.ts';
 import { FirstMention, sentencesOf } from '../../../src/report/page/first-mention.ts';
 import { sectionParts } from '../../../src/report/page/lab-section.ts';
 import { leadOf } from '../../../src/report/page/lead.ts';
-import { readResults } from '../../../src/results/format/read-result.ts';
-import { readResultFile } from '../../../src/results/format/result-file.ts';
 import { rowStyles } from '../../../src/results/text/row-styles.ts';
 import { ALGORITHM_COLOURS, algorithmColour } from '../../../src/results/text/series-style.ts';
 import { summarize } from '../../../src/results/values/summary.ts';
+import { recordedRun } from '../../results/recorded-runs.ts';
 
-const record = await reconcluded(readResults(readResultFile('reports/gallery/epyc-kvm-2c/locks.json')).runs[0]);
+const record = await reconcluded(recordedRun('epyc/locks'));
 const summaries = summarize(record);
 const views = await Promise.all(summaries.map((summary) => buildViews(record, summary, leadOf(record))));
 
