@@ -2,7 +2,7 @@
 import { askedRows } from '../../plan/experiment.ts';
 import type { Experiment } from '../../spec.ts';
 import type { Findings } from '../findings.ts';
-import { entriesOf, type Grid } from '../overview-tables.ts';
+import { entriesOf, type Grid, showsSpeed, tableOf } from '../overview-tables.ts';
 import { comparisonsIn, type Pair, subjectsOf } from './row-findings.ts';
 
 const MAX_TABLES = 3;
@@ -47,6 +47,30 @@ export function gridsComparing(
   }
   if (chosen.every(({ pairs }) => pairs.length === 0)) return [];
   return chosen.sort(byRelevance).map(({ grid }) => grid);
+}
+
+/** Leaves out each curve whose values another table has too. That one takes over the curve's findings. */
+export function withoutRepeatedCurves(found: Findings, grids: readonly Grid[]): Grid[] {
+  for (const curve of grids.filter((grid) => isPlainCurve(found, grid))) {
+    const others = grids.filter((grid) => grid !== curve);
+    const whole = others.find((grid) => speedKeys(curve).isSubsetOf(speedKeys(grid)));
+    if (whole === undefined) continue;
+    const replaced = [curve, ...(curve.replaced ?? []), ...(whole.replaced ?? [])];
+    return withoutRepeatedCurves(found, others.with(others.indexOf(whole), { ...whole, replaced }));
+  }
+  return [...grids];
+}
+
+/** Returns whether the table has only speeds by thread count, and no column of counts. */
+function isPlainCurve(found: Findings, grid: Grid): boolean {
+  if (!grid.spec.byThreads || !entriesOf(grid).every(showsSpeed)) return false;
+  return tableOf(found, grid).heads.length === grid.columns.length;
+}
+
+/** A case's time and its rate are the same value. Its speedup over a baseline is another one. */
+function speedKeys(grid: Grid): Set<string> {
+  const speeds = entriesOf(grid).filter(showsSpeed);
+  return new Set(speeds.map(({ row, than }) => `${row.cell.id} ${than?.cell.id}`));
 }
 
 function shows(grid: Grid, { figure }: Pair): boolean {

@@ -9,7 +9,7 @@ import type { Findings } from '../findings.ts';
 import { canAdvise } from '../interrupted.ts';
 import type { ChoiceSpec } from '../overview.ts';
 import { type Grid, gridsOf } from '../overview-tables.ts';
-import { gridsComparing } from './experiment-grids.ts';
+import { gridsComparing, withoutRepeatedCurves } from './experiment-grids.ts';
 import { among, speedsIn } from './rankings.ts';
 import { type RowFindings, rowFindings } from './row-findings.ts';
 import { furtherTables, type MeasuredSection, measuredSections, sectionTables } from './section-tables.ts';
@@ -57,11 +57,13 @@ function isAboutSpeed({ record }: Findings, { section, spec }: MeasuredSection):
 
 function onRows(found: Findings, sections: readonly ShownSection[], experiment: Experiment, usual: Focus): Focus {
   const ofSections = sections.flatMap(({ grids }) => grids);
-  const grids = gridsComparing(found, experiment, usual.grids, ofSections);
-  if (grids.length > 0) {
+  const comparing = gridsComparing(found, experiment, usual.grids, ofSections);
+  if (comparing.length > 0) {
+    const [first] = sections;
+    const isSweep = found.record.request?.workload?.sections.length === 1 && first.grids[0].columns.length > 1;
+    const grids = withoutRepeatedCurves(found, [...new Set([...comparing, ...(isSweep ? first.grids : [])])]);
     const focus = { ...usual, grids, ...rowFindings(found, grids, experiment) };
-    const isOneSection = found.record.request?.workload?.sections.length === 1;
-    return isOneSection ? withWinners(found, focus, sections[0], experiment) : focus;
+    return isSweep ? withWinners(found, focus, first, experiment) : focus;
   }
   // An added row without a rival is compared with itself along its curve.
   const effects = usual.grids.flatMap((grid) => {
@@ -73,10 +75,8 @@ function onRows(found: Findings, sections: readonly ShownSection[], experiment: 
 
 /** A sweep that `--section` names is concluded as a whole. Its advice still rests on the first comparison of two rows. */
 function withWinners(found: Findings, focus: Focus, swept: ShownSection, experiment: Experiment): Focus {
-  if (swept.grids[0].columns.length < 2) return focus;
-  const grids = [...new Set([...focus.grids, ...swept.grids])];
-  const main = [...winnerFindings(found, grids, swept, experiment), ...focus.main];
-  return { ...focus, grids, main, contests: focus.main.slice(0, 1).map(({ figure }) => figure) };
+  const main = [...winnerFindings(found, focus.grids, swept, experiment), ...focus.main];
+  return { ...focus, main, contests: focus.main.slice(0, 1).map(({ figure }) => figure) };
 }
 
 function onWorkload(
