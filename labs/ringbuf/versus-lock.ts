@@ -44,7 +44,7 @@ export const lockRoundTrip: SectionSpec = sectionFor('ring', {
   ],
 });
 
-export function lockFinding({ of }: Verdict, found: Findings): Statement {
+export function lockFinding({ figure, of }: Verdict, found: Findings): Statement {
   const rings = bothRings(found, 'one-at-a-time', of.backend);
   const throughput = versus(found, ...rings);
   const latency = versus(found, ...bothRings(found, ROUND_TRIP, of.backend));
@@ -53,9 +53,10 @@ export function lockFinding({ of }: Verdict, found: Findings): Statement {
   const roundTrip = latencyClause(latency);
   // The same backoff delays a single item, so a run without a longer round trip has not shown it.
   const showsBackoff = latency.kind === 'loss' && !lacksSecondCore(found);
+  const [stated = figure] = throughput.kind === 'loss' ? found.figure(...rings, {}, COST) : [];
   return {
     sentence: roundTrip ? joinClauses([speed, throughput], [roundTrip, latency]) : speed,
-    figure: throughput.kind === 'loss' ? found.figure(...rings, {}, COST).at(0) : undefined,
+    figure: roundTrip ? { ...stated, label: 'the stream of items' } : stated,
     cause: showsBackoff ? 'While one side backs off from the lock, the other works in a batch.' : undefined,
   };
 }

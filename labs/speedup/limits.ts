@@ -1,6 +1,7 @@
 /** What limits the speedup of the Mandelbrot set: the CPUs, the sorts of CPU, and the division of the rows. */
 import {
   type Cell,
+  COST,
   counted,
   curveOf,
   type Findings,
@@ -30,7 +31,7 @@ export const ONE_THREAD = {
 /** From this share of the ideal speedup on, the number of CPUs is the limit. */
 const MIN_LINEAR_EFFICIENCY = 0.9;
 
-export function wholeSpeedup({ figure, direction, undecided, of }: Verdict, found: Findings): Statement {
+export function wholeSpeedup({ figure, direction, undecided, of, than }: Verdict, found: Findings): Statement {
   const resources = resourcesOf(found, of);
   const cores = resources.length - countOf('sibling', resources);
   const slow = countOf('slow core', resources);
@@ -39,10 +40,16 @@ export function wholeSpeedup({ figure, direction, undecided, of }: Verdict, foun
   const threads = `${of.threads} threads${isNotable ? ` on ${hardware}` : ''}`;
   if (undecided) return { sentence: `At the Mandelbrot set, ${threads} ${undecidedPredicate(undecided, 'one')}` };
   if (direction === 'unclear') return { sentence: `${threads} are not clearly faster than one at the Mandelbrot set` };
-  if (direction === 'loss')
+  if (direction === 'loss') {
+    const [many, one] = [of, than].map(({ id }) =>
+      pick(found, { section: PICTURE.section, where: ({ cell }) => cell.id === id }),
+    );
+    const [cost] = found.figure(many, one, {}, COST);
     return {
-      sentence: `${threads} take ${shortTimes(1 / figure.estimate)} as long as one to compute the Mandelbrot set`,
+      sentence: `${threads} take ${statedValue(cost)} as long as one to compute the Mandelbrot set`,
+      figure: cost,
     };
+  }
 
   const sentence = `${threads} compute the Mandelbrot set ${statedValue(figure)} as fast as one`;
   // The sentence gets a caveat of its own for a superlinear speedup.
@@ -72,7 +79,7 @@ export function pictureStages(found: Findings, { backend }: Cell): Stage[] {
 }
 
 /** Says what the CPUs beyond each boundary of the machine add. */
-export function remainingCpus({ of }: Verdict, found: Findings): Statement | undefined {
+export function remainingCpus({ figure, of }: Verdict, found: Findings): Statement | undefined {
   const stages = pictureStages(found, of);
   const [first, ...later] = stages;
   const speedup = speedupText(found, first.end);
@@ -95,6 +102,7 @@ export function remainingCpus({ of }: Verdict, found: Findings): Statement | und
   const sharesCores = pinned && later.at(-1)?.adds === 'sibling';
   return {
     sentence: `${opening} give ${speedup}${clauses.join('')}`,
+    figure: { ...figure, label: 'the last step' },
     cause: sharesCores ? 'SMT siblings share one core’s execution units.' : undefined,
   };
 }

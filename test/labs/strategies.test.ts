@@ -43,6 +43,7 @@ describe('the ring lab', () => {
       expect(finding?.sentence).toMatch(outcome);
       expect(finding?.figure.estimate).toBeCloseTo(Math.max(ns / 100, 100 / ns));
       expect(finding?.sentence).toMatch(/WebAssembly.*round trip takes 5\.0x/);
+      expect(finding?.figure.label, 'its interval is not the round trip’s').toMatch(/stream/);
       expect(finding?.cause !== undefined).toBe(hasCause);
     },
   );

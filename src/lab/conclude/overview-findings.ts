@@ -6,6 +6,7 @@ import { withCaveats } from '../../results/caveats/figure-caveats.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Figure, Finding } from '../../results/format/schema.ts';
 import { statedClause, statedValue } from '../../results/text/figure-text.ts';
+import { asFirstRatio } from '../../results/text/interval-scope.ts';
 import { undecidedOf } from '../../results/text/undecided.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import { type Direction, directionOf, MAX_TIE_RATIO, marginOf } from '../../results/values/contest.ts';
@@ -93,11 +94,18 @@ function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weig
     return { sentence, figure, table, direction, isNotable: true, keepsPlace: true };
   }
   if (direction === 'gain') {
-    const clauses = [spec.sentence(statedValue(figure), named(of), named(than)), spec.elsewhere?.(found)];
+    const elsewhere = spec.elsewhere?.(found);
+    const clauses = [spec.sentence(statedValue(figure), named(of), named(than)), elsewhere];
     const sentence = finish(clauses.filter(Boolean).join('; '));
     // The causes describe threads on different cores.
     const hasCause = !lacksSecondCore(found) && supportsCause(found, figure, spec);
-    return { sentence, ...(hasCause && { cause: spec.cause }), figure, table, direction };
+    return {
+      sentence,
+      ...(hasCause && { cause: spec.cause }),
+      figure: elsewhere ? asFirstRatio(figure) : figure,
+      table,
+      direction,
+    };
   }
   const stated = direction === 'loss' ? (inverse ?? figure) : figure;
   const clause = statedClause(stated, cellsOf(record), floor, marginOf(record, stated));

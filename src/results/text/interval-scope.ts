@@ -15,6 +15,11 @@ export function scopedInterval({ low, high, label }: Figure, record: LabResult):
   return `${formatInterval({ low, high }, { format: shortTimes, label: CI })} ${intervalScope(record.cells)}${ratio}`;
 }
 
+/** For a sentence that goes on to another comparison, to which its interval would otherwise seem to belong. */
+export function asFirstRatio(figure: Figure): Figure {
+  return { ...figure, label: 'the first ratio' };
+}
+
 /** Returns the interval that follows a finding, unless its sentence has it already. */
 export function findingInterval({ sentence, figure }: Finding, record: LabResult): string {
   return sentence.includes(CI) ? '' : scopedInterval(figure, record);

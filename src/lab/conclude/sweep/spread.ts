@@ -1,6 +1,7 @@
 /** How much the choice of algorithm matters along a sweep of work, which slows every row down. */
 import { percent } from '../../../io/quantity.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
+import { asFirstRatio } from '../../../results/text/interval-scope.ts';
 import { paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
 import { isClearGain, MAX_TIE_RATIO } from '../../../results/values/contest.ts';
@@ -31,7 +32,7 @@ export function spreadOf(
     return undefined;
 
   // Without `required`, it is no contest between algorithms, and gives no advice.
-  const { required: _, ...figure } = first.figure;
+  const { required: _, ...figure } = asFirstRatio(first.figure);
   const opening = `With ${first.at}, ${first.fastest.name} is ${statedValue(figure)} as fast as ${first.slowest.name}`;
   const close = later.slice(later.findLastIndex((point) => point.figure.estimate > MAX_TIE_RATIO) + 1);
   if (close.length === 0) {

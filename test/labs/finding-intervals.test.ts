@@ -1,0 +1,35 @@
+/** The interval after a finding belongs to a ratio in its sentence, and says to which. */
+import { expect, test } from 'vitest';
+import { findingInterval } from '../../src/results/text/interval-scope.ts';
+import { inventedScreen, type Timing } from './invented-screens.ts';
+
+const noisy = (ns: number) => ({ ns, noise: (block: number) => 1 + 0.1 * (block % 2) });
+
+function findingAbout(words: string, lab: string, sections: string[], timing: Timing) {
+  const { record } = inventedScreen(lab, { shape: {}, sections }, timing);
+  const finding = record.overview!.findings.find(({ sentence }) => sentence.includes(words))!;
+  return `${finding.sentence} ${findingInterval(finding, record)}`;
+}
+
+test('the locked ring’s is for its stream, not its round trip', () => {
+  const text = findingAbout('lock', 'ringbuf', ['one-at-a-time', 'lock-round-trip'], (subject, { scenario }) => {
+    if (subject !== 'mpmc-mutex') return noisy(100);
+    return scenario.spec.name === 'ping-pong' ? 800 : 30;
+  });
+  expect(text).toMatch(/3\.5x as fast.*7\.6x as long.*CI 3\.\dx–3\.\dx.*for the stream/);
+});
+
+test('that of sharding is for the tight loop, not the think time', () => {
+  const text = findingAbout('striped', 'counters', ['adding', 'think-time'], (subject, { params }) => {
+    if (subject !== 'striped') return noisy(10_000);
+    return params.thinkNs > 0 ? 5000 : 3000;
+  });
+  expect(text).toMatch(/3\.5x as fast.*2\.1x as fast.*CI 3\.\dx–3\.\dx.*for the first/);
+});
+
+test('that of a slowdown is not the speedup’s', () => {
+  const text = findingAbout('Mandelbrot', 'speedup', ['picture'], (_, { threads }) =>
+    threads > 1 ? noisy(1000) : 300,
+  );
+  expect(text).toMatch(/3\.5x as long.*CI 3\.\dx–3\.\dx/);
+});
