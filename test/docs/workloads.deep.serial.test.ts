@@ -27,6 +27,8 @@ const SUBJECTS_OF_ANSWERS = [
   ['fairness', /least served/],
   ['vs-post-message', /postMessage/],
   ['scaling', /producers?/],
+  ['thinkNs', /\bthink time \d/],
+  ['barriers --param workNs', /\bwork \d/],
   ['insideNs', /critical section 200 ns, think time 2 µs/],
   ['dataLines', /\bdata lines?\b/],
   ['locks=', /\b64 locks/],

@@ -39,17 +39,19 @@ function printedTimes(tables: readonly OverviewTable[], id: string): [number, nu
   const texts = tables.flatMap(({ rows }) =>
     rows.flatMap(({ cells, values }) => values.filter((_, at) => cells[at] === id)),
   );
+  // A table of speedups does not print its baseline.
+  if (texts.length === 0) return [[1, 1]];
   return texts.map(timesOf).filter((times) => times !== undefined);
 }
 
-/** Every ratio is printed or the quotient of two printed values, and every other number is in a table. */
+/** The first ratio is the figure's, and is printed or the quotient of two printed values, and every other number is in a table. */
 function expectFromTables(
   sentence: string,
   figure: Figure | undefined,
   tables: readonly OverviewTable[],
   threads: number[],
 ) {
-  for (const ratio of sentence.match(RATIO) ?? []) {
+  for (const ratio of sentence.match(RATIO)?.slice(0, 1) ?? []) {
     // An undecided ratio below 1 is stated as its inverse.
     const isInverted = sentence.includes('95 % CI') && figure!.estimate < 1;
     const estimate = isInverted ? 1 / figure!.estimate : figure!.estimate;
@@ -86,6 +88,16 @@ function expectFromTables(
   ).toEqual([]);
 }
 
+/** A sentence's further ratios have no figure, so they may compare any two rows. */
+function expectFromOneColumn(ratio: string, { heads, rows }: OverviewTable) {
+  const [least, most] = timesOf(ratio)!;
+  const follows = heads.some((_, column) => {
+    const times = rows.map(({ values }) => timesOf(values[column])).filter((time) => time !== undefined);
+    return times.some((fast) => times.some((slow) => least <= fast[1] / slow[0] && fast[0] / slow[1] <= most));
+  });
+  expect(follows, ratio).toBe(true);
+}
+
 /** The ring lab's finding on the lock has a second ratio, whose two times stand in a note. */
 function expectFromRoundTrips(clause: string, tables: readonly OverviewTable[]) {
   const note = tables.flatMap(({ notes }) => notes).find((text) => text.startsWith('Round trips'))!;
@@ -115,7 +127,7 @@ function expectOneInterval(record: LabResult) {
     ...(overview?.findings ?? []).map(({ figure }) => figure),
     ...advice.flatMap(({ gain, closest }) => gain ?? closest ?? []),
     ...[...takeaways, ...answers].flatMap((answer) => answer.figures ?? []),
-  ].filter(({ quantity, cells, label }) => quantity === 'speed' && cells.length === 2 && label === undefined);
+  ].filter(({ quantity, cells }) => quantity === 'speed' && cells.length === 2);
   for (const same of Map.groupBy(figures, ({ cells }) => cells.join()).values())
     expect(new Set(same.map(({ low, high }) => `${low} ${high}`)).size, same[0].cells.join()).toBe(1);
   for (const { baseline, rows } of shownSummaries(record))
@@ -178,15 +190,21 @@ export function expectAgreement(record: LabResult) {
   expectOneInterval(record);
   if (record.overview === undefined) return;
   const { tables, findings } = record.overview;
-  expect(tables.length).toBeLessThanOrEqual(record.lab.name === 'ringbuf' ? 4 : 3);
+  // As docs/development.md says, a table of workloads does not count.
+  expect(tables.filter(({ shaded }) => !shaded).length).toBeLessThanOrEqual(record.lab.name === 'ringbuf' ? 4 : 3);
   expect(findings.length).toBeLessThanOrEqual(3);
   tables.forEach(expectLongerIsFaster);
-  for (const { sentence, cause, figure } of findings) {
+  for (const { sentence, cause, figure, table } of findings) {
     const cells = record.cells.filter(({ id }) => figure.cells.includes(id));
     const counts = cells.flatMap(({ threads, placement }) => [threads, new Set(placement.cpus).size]);
-    const [claim, latency] = sentence.split(/, (?:and|but) its round trip /);
+    const [claim, latency] = sentence.split(/(?:, and its|, but its|\. Its) round trip /);
+    const [, ...later] = claim.match(RATIO) ?? [];
+    for (const ratio of later) expectFromOneColumn(ratio, tables[table]);
     expectFromTables(claim, figure, tables, counts);
     if (latency !== undefined) expectFromRoundTrips(latency, tables);
+    // One interval follows the sentence, so it must say which ratio it is for.
+    const ratios = sentence.match(RATIO) ?? [];
+    if (ratios.length > 1) expect(figure.label, sentence).toBeDefined();
     if (cause !== undefined) expect(isClearGain(record, figure), sentence).toBe(true);
   }
   if (findings.length > 0) {
@@ -220,7 +238,8 @@ export async function expectPageAgreement(record: LabResult) {
   const { page, chart, table } = await renderReport(record, { fileName: 'run.json', sha256: '' });
   const { tables, findings, choice } = record.overview;
   const cited = tables.filter((_, at) => [...findings, choice].some((statement) => statement?.table === at));
-  const values = cited.flatMap(({ rows }) => rows.flatMap((row) => row.values));
+  // A shaded table leaves a missing case empty, where the terminal has a dash.
+  const values = cited.flatMap(({ rows }) => rows.flatMap((row) => row.values)).filter((text) => text !== '–');
   for (const text of [...statementsOf(record), choice?.alternative?.code ?? '', ...values])
     expect(page.includes(html`${text}`.text), text).toBe(true);
   if (table && findings.length > 0) {

@@ -1,4 +1,4 @@
-/** What the labs conclude, held against their own tables. conclusions.deep.test.ts has all labs, machines and stored runs. */
+/** What the labs conclude, held against their own tables. agreeing-views.slow.test.ts has all labs, machines and stored runs. */
 import { describe, expect, test } from 'vitest';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';

@@ -109,12 +109,13 @@ test.each([
   expect(command).toContain(`lab:${lab} -- ${file}`);
 });
 
-test('a sweep ends with one sentence, in the order of its values', { timeout: 0 }, async () => {
+test('a sweep has a column for each value, in order, and concludes about the user’s lock', { timeout: 0 }, async () => {
   const file = moduleFile(LOCK);
   const out = dirname(file);
   await runLab('locks', file, '--quick', '--threads', '2', '--param', 'insideNs=0,200,2000', '--out', out);
   const { headline, overview } = JSON.parse(readFileSync(globSync(join(out, 'own-locks/*.json'))[0], 'utf8'));
-  expect(headline).toMatch(/0 ns.*2 µs/);
+  // The sentence opens with the values that have a winner, which depend on the machine.
+  expect(headline).toMatch(/^With critical section (?:0 ns|200 ns|2 µs)/);
   expect(headline).toContain('mine');
   expect(overview.tables[0].heads.slice(0, 3)).toEqual(['0 ns', '200 ns', '2 µs']);
 });

@@ -12,7 +12,7 @@ import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { payingThreads, pick, takeoverOf, versus } from '../../src/lab.ts';
-import type { LabResult } from '../../src/results/format/schema.ts';
+import type { Cell, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
 import { sideOf } from '../compare/series.ts';
 import type { SyntheticMachine } from '../machine/synthetic-machine.ts';
 import { invent, recordOf, registry, subjects } from './invented-runs.ts';
@@ -34,6 +34,20 @@ function run(name: string, machine: SyntheticMachine, time: Time): LabResult {
 const fastestNamed = ({ overview, cells }: LabResult) =>
   cells.find(({ id }) => id === (overview?.choice?.alternative ?? overview?.choice)?.cell)?.subject;
 
+/** Returns the thread counts at which the tables show one workload of a subject. The table of workloads may have a curve's end. */
+function shownCurve({ cells }: LabResult, tables: readonly OverviewTable[], subject: string): number[] {
+  const casesIn = ({ rows }: OverviewTable): Cell[] =>
+    cells.filter((cell) => cell.subject === subject && rows.some((row) => row.cells.includes(cell.id)));
+  const workloadOf = ({ scenario, backend, params }: Cell): string =>
+    JSON.stringify([scenario, backend, { ...params, threads: 0 }]);
+  const curve = tables.filter(({ heads }) => heads.includes('2')).flatMap(casesIn);
+  const workloads = new Set(curve.map(workloadOf));
+  return tables
+    .flatMap(casesIn)
+    .filter((cell) => workloads.has(workloadOf(cell)))
+    .map(({ threads }) => threads);
+}
+
 function linesOf(print: (output: Output) => void): string[] {
   const lines: string[] = [];
   print({ columns: 80, colour: false, line: (text = '') => void lines.push(...text.split('\n')) } as unknown as Output);
@@ -46,12 +60,12 @@ describe.each([
   ['two sockets', TWO_SOCKETS, [2, 12, 24, 48]],
 ])('on %s', (_, machine, counts) => {
   test.each([
-    ['locks', 'mutex()', 'mcs'],
-    ['counters', 'counter()', 'counter(striped)'],
-    ['barriers', 'barrier()', 'dissemination'],
-    ['rwlocks', 'rwlock()', 'rw-ticket'],
-    ['structures', 'ring(mpmc-vyukov)', 'ring(mpmc-mutex)'],
-  ])('%s chooses %s, and names %s once that is 3x slower', (name, best, second) => {
+    ['locks', 'mutex()', 'mcs', ['mutex()', 'mcs']],
+    ['counters', 'counter()', 'counter(striped)', ['fetch-add', 'striped', 'per-thread']],
+    ['barriers', 'barrier()', 'dissemination', ['central', 'dissemination', 'parking']],
+    ['rwlocks', 'rwlock()', 'rw-ticket', ['rwlock()']],
+    ['structures', 'ring(mpmc-vyukov)', 'ring(mpmc-mutex)', ['ring(mpmc-vyukov)']],
+  ])('%s chooses %s, names %s once that is 3x slower, and shows how %j scale', (name, best, second, curves) => {
     for (const [bestNs, expected] of [
       [60_000, best],
       [180_000, second],
@@ -60,13 +74,18 @@ describe.each([
       const record = run(name, machine, (subject, { threads }) => (times[subject] ?? 150_000) / threads);
       expect(fastestNamed(record), record.headline).toBe(expected);
       const screen = screenOf(labs.get(name)!, record, { verbose: false, registry });
-      const { heads, rows } = screen.tables[record.overview!.choice!.table];
+      const { rows } = screen.tables[record.overview!.choice!.table];
       const maxThreads = name === 'structures' ? 16 : Infinity;
-      expect(heads.map(Number)).toEqual(expect.arrayContaining(counts.map((count) => Math.min(count, maxThreads))));
+      for (const subject of curves) {
+        const curve = shownCurve(record, screen.tables, subject);
+        expect(curve, subject).toEqual(expect.arrayContaining(counts.map((count) => Math.min(count, maxThreads))));
+      }
       expect(rows.find((row) => row.name === best)?.values ?? []).not.toContain('–');
       // These times refute most hypotheses. The title takes three more lines.
       const lines = linesOf((output) => printResult(output, { ...record, claims: [] }, screen, {}));
-      expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(50);
+      // A table of workloads comes on top of the usual 40 lines (docs/development.md).
+      const maxLines = screen.tables[0].shaded ? lines.indexOf('') + 37 : 50;
+      expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(maxLines);
     }
   });
 });
