@@ -21,6 +21,7 @@ import {
   FAR,
   FIFO_LOCK,
   farBoundary,
+  modelErrorOf,
   NEAR,
   ROUND_TRIP,
   type Way,
@@ -52,7 +53,8 @@ function question(way: Way, cause: string): QuestionSpec {
 export function farOverNear(way: Way): TakeawaySpec {
   return {
     figures: (found) => distanceRatio(found, way),
-    sentence: ([ratio], found) => ratioStatement(found, way, ratio).sentence,
+    sentence: ([ratio], found) =>
+      [ratioStatement(found, way, ratio).sentence, modelErrorOf(found, way)].filter(Boolean).join('. '),
   };
 }
 

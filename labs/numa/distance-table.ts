@@ -1,6 +1,6 @@
 /** The lab's first table: the time of each way to coordinate, near and far, and the ratio of the two. */
 import { COST, type Filter, type Findings, type Part, pick, type SummaryRow, type TableSpec } from '../../src/lab.ts';
-import { isSimulated } from '../../src/results/caveats/model-error.ts';
+import { BARRIER_DISTANCE_ERROR, isSimulated } from '../../src/results/caveats/model-error.ts';
 import { memoryDoubt } from '../../src/results/caveats/placement-doubts.ts';
 import { BOUNDARIES, type Boundary, boundaryOf } from '../../src/results/values/boundary.ts';
 import { walksOf } from './nodes.ts';
@@ -12,6 +12,8 @@ export interface Way {
   readonly subject: string;
   /** What is timed, as the subject of a sentence. */
   readonly operation: string;
+  /** A sentence that accompanies its simulated ratio. */
+  readonly modelError?: string;
 }
 
 export const COUNTER: Way = {
@@ -43,6 +45,7 @@ export const BARRIER: Way = {
   section: 'distance-barrier',
   subject: 'dissemination',
   operation: 'A barrier episode',
+  modelError: `The model overstates the barrier’s ratio, by ${BARRIER_DISTANCE_ERROR}x for two threads on an EPYC`,
 };
 export const FIFO_LOCK: Way = {
   name: 'FIFO lock',
@@ -75,9 +78,14 @@ export const DISTANCE: TableSpec = {
   note(found) {
     const group = pick(found, { sections: [BARRIER.section, FIFO_LOCK.section] });
     const threads = group && group.cell.threads > 2 ? ` Barriers and locks have ${group.cell.threads} threads.` : '';
-    return `Near: all threads share an L3 cache. Far: half of them move away.${threads}`;
+    const errors = WAYS.flatMap((way) => modelErrorOf(found, way) ?? []).map((sentence) => ` ${sentence}.`);
+    return `Near: all threads share an L3 cache. Far: half of them move away.${threads}${errors.join('')}`;
   },
 };
+
+export function modelErrorOf(found: Findings, { section, subject, modelError }: Way): string | undefined {
+  return pick(found, { section, subject })?.cell.simulated ? modelError : undefined;
+}
 
 function farColumn(boundary: Boundary): Part {
   return {

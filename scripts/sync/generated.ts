@@ -14,6 +14,7 @@ import { renderCatalogue } from './catalogue.ts';
 import { cliBlocks } from './cli-reference.ts';
 import { renderCompiled } from './compiled.ts';
 import { readDeclarations } from './declarations.ts';
+import { compareDistances, renderDistanceAccuracy } from './distance-accuracy.ts';
 import { jsonSchemas } from './json-schemas.ts';
 import { renderFirstTable, renderScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
@@ -35,7 +36,8 @@ export interface GeneratedFile {
 
 /** All files that are generated or contain a generated block. @throws UsageError if a block's markers are missing. */
 export async function generateFiles(): Promise<GeneratedFile[]> {
-  const { subjects } = await discover();
+  const registry = await discover();
+  const { subjects } = registry;
   const labs = await findLabs();
   const recorded = await readGallery();
   const ringRuns = await readHeadlineRuns(recorded);
@@ -51,7 +53,10 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated(), ringRuns) }),
     withBlocks('README.md', { screen: renderFirstTable(headline.record), machines: await renderMachineComparison() }),
     withBlocks('docs/guide/measuring.md', { screen }),
-    withBlocks('docs/reference/simulated.md', { errors: renderModelErrors() }),
+    withBlocks('docs/reference/simulated.md', {
+      errors: renderModelErrors(),
+      distances: renderDistanceAccuracy(await compareDistances(registry)),
+    }),
     withBlocks('docs/reference/replication.md', protocolBlocks(await findProtocols())),
     withBlocks('docs/reference/cli.md', await cliBlocks(COMMANDS)),
     withBlocks('docs/reference/api.md', apiBlocks(await readDeclarations())),

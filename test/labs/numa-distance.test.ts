@@ -1,10 +1,12 @@
 /** The NUMA lab's table of near and far, on invented machines whose ratios are known. */
 import { expect, test } from 'vitest';
 import numa from '../../labs/numa/lab.ts';
+import { readNamed } from '../../src/compare/read-sides.ts';
 import type { Html } from '../../src/io/html/html.ts';
+import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { type Choice, type Plan, planRun } from '../../src/lab/plan/plan.ts';
 import { renderTraffic } from '../../src/report/traffic/block.ts';
-import { MODEL_MARGIN } from '../../src/results/caveats/model-error.ts';
+import { BARRIER_DISTANCE_ERROR, MODEL_MARGIN } from '../../src/results/caveats/model-error.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { minGain } from '../../src/results/values/contest.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
@@ -84,6 +86,16 @@ test('in a simulation, only far over near of the same work has the smaller margi
   expect(minGain(simulated, far, near)).toBe(MODEL_MARGIN.distance);
   expect(minGain(simulated, far, otherNear)).toBe(MODEL_MARGIN.rings);
   expect(minGain(simulated, near, near)).toBe(MODEL_MARGIN.rings);
+});
+
+test('the barrier’s ratio comes with the model’s error only in a simulation', async () => {
+  const [stored] = readNamed('reports/gallery/xeon-4s.simulated/numa.json.gz', 'numa');
+  const statesError = ({ overview, takeaways }: LabResult): boolean[] =>
+    [overview?.tables[0], takeaways?.find(({ section }) => section === 'distance-barrier')].map((part) =>
+      JSON.stringify(part).includes(`by ${BARRIER_DISTANCE_ERROR}x`),
+    );
+  expect(statesError(await reconcluded(stored.record))).toEqual([true, true]);
+  expect(statesError(record)).toEqual([false, false]);
 });
 
 test('the diagrams group the cores by node, and the FIFO lock crosses far more often', async () => {

@@ -46,7 +46,7 @@ export async function* compareRecord(
   for (const cell of comparableCells(record)) {
     const { trials } = cell;
     const measuredNs = nsPerOp(cell, median(trials.map((trial) => trialValue(cell, trial))));
-    const simulated = await simulate(registry, asItWas(machine, roundTripNs), cell);
+    const simulated = await simulateCase(registry, asItWas(machine, roundTripNs), cell);
     if (simulated === null || !Number.isFinite(simulated.ns / measuredNs)) continue;
     yield {
       lab: record.lab.name,
@@ -79,10 +79,12 @@ function asItWas(machine: SimulatedMachine, roundTripNs: number | undefined): Si
   return { ...machine, profile: { ...profile, costs: { ...profile.costs, transfer } } };
 }
 
-async function simulate(
+/** Returns the median time per operation, or `null` if the case cannot be simulated. */
+export async function simulateCase(
   registry: Registry,
   machine: SimulatedMachine,
   cell: Cell,
+  trialMs: number = TRIAL_MS,
 ): Promise<{ ns: number; counts: Counts } | null> {
   const kind = cell.kind as Kind;
   const subject = registry.ofKind(kind).find(({ spec }) => spec.name === cell.subject);
@@ -97,7 +99,7 @@ async function simulate(
     const values: number[] = [];
     const trials: CountedTrial[] = [];
     while (trials.length < TRIALS) {
-      const perThread = await simulated.trial(TRIAL_MS);
+      const perThread = await simulated.trial(trialMs);
       const figures = spec.figures?.(perThread, cell.params, subject.spec);
       values.push(nsOf(perThread, spec, cell.params));
       trials.push({ ops: measured(perThread, 0, 0).ops, figures, perThread });
