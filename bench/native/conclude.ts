@@ -7,7 +7,7 @@ import { median } from '../../src/stats/median.ts';
 import { pairedRatio } from '../../src/stats/ratio.ts';
 import { typicalOf } from '../interleave.ts';
 import type { Visit } from './rounds.ts';
-import type { NativeRow } from './rows.ts';
+import { type NativeRow, notesOf } from './rows.ts';
 
 // These are the parts of entries, rows and visits that a stored run can supply too.
 type Program = Pick<NativeResult['visits'][number], 'name' | 'backend' | 'pauses'>;
@@ -53,9 +53,7 @@ function concludeRow(task: Task, tasks: readonly Task[], visits: readonly Trial[
     .flatMap((other) => timeEntries(other, visits));
   const peers = [...results, ...shared].filter(({ backend }) => backend === 'native').sort((a, b) => a.ns - b.ns);
   const ours = results.filter(({ backend }) => backend !== 'native');
-  const notes = (row.notes ?? [])
-    .filter(({ about, arch = process.arch }) => arch === process.arch && results.some(({ name }) => name === about))
-    .map(({ text }) => text);
+  const notes = notesOf(row, results, process.arch);
   return {
     title: row.title,
     ...(notes.length > 0 && { notes }),

@@ -33,6 +33,17 @@ export interface RowNote {
   readonly arch?: NodeJS.Architecture;
 }
 
+/** Returns the row's notes that hold for the measured programs on this architecture. */
+export function notesOf(
+  { notes = [] }: Pick<NativeRow, 'notes'>,
+  measured: readonly { readonly name: string }[],
+  measuredArch: string,
+): string[] {
+  return notes
+    .filter(({ about, arch = measuredArch }) => arch === measuredArch && measured.some(({ name }) => name === about))
+    .map(({ text }) => text);
+}
+
 const PAUSES = [8, 32, 128];
 
 const mutex = (title: string, params: Params): NativeRow => ({
@@ -113,7 +124,7 @@ export const ROWS: readonly NativeRow[] = [
     notes: [
       {
         about: 'adaptive',
-        text: 'A waiter of adaptive polls only about once per microsecond, so the holder reacquires the lock many times in a row.',
+        text: 'A waiter of adaptive polls only every 32 pauses (about 3.7 µs in WebAssembly), so the holder reacquires the lock many times in a row.',
       },
     ],
   },
@@ -134,7 +145,7 @@ export const ROWS: readonly NativeRow[] = [
         text:
           'ck_spinlock_fas backs off for up to 2^20 loop iterations, so one thread ' +
           'runs alone for long periods, and it unlocks with a plain store. ttas-backoff backs off for at most ' +
-          '2 µs and unlocks with an atomic exchange.',
+          '64 pauses (about 7.4 µs in WebAssembly) and unlocks with an atomic exchange.',
       },
     ],
   },

@@ -1,7 +1,7 @@
 /** The section of docs/results.md about `npm run bench:native`. */
 
 import { reconclude } from '../../bench/native/reconclude.ts';
-import { ROWS } from '../../bench/native/rows.ts';
+import { notesOf, ROWS } from '../../bench/native/rows.ts';
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { percent, shortTimes, significant } from '../../src/io/quantity.ts';
@@ -26,7 +26,7 @@ const ABSENT = '–';
 export function renderNative(run: GalleryRecord<NativeResult>): string {
   const { record } = run;
   const phase = longestPhase(reconclude(record));
-  // Only the stored tasks have notes, and their declared order.
+  // Only the stored tasks have their declared order.
   const { rows: stored } = longestPhase(record.phases);
   // A task whose C++ programs compete in another task would repeat a row of that one.
   const tasks = stored.filter(({ title }) => !ROWS.some(({ sharesPeersOf }) => sharesPeersOf === title));
@@ -42,7 +42,7 @@ export function renderNative(run: GalleryRecord<NativeResult>): string {
     PROGRAMS,
     table,
     table.includes(FEW_ROUNDS) && `${FEW_ROUNDS} There were too few rounds for a confidence interval.`,
-    renderNotes(tasks),
+    renderNotes(tasks, record),
     phaseNote(phase),
     `${recordLink(run)}, with ${tools.join(', ')}.`,
   ]
@@ -81,9 +81,12 @@ function speedupText(cost: Cost | undefined): string {
   return low <= 1 && high >= 1 ? `${speedup}?` : speedup;
 }
 
-/** What differs from the C++ programs. */
-function renderNotes(tasks: readonly RowResult[]): string {
-  return tasks
-    .flatMap(({ title, notes = [] }) => (notes.length > 0 ? `- **${title}:** ${notes.join(' ')}` : []))
-    .join('\n');
+/** Says what differs from the C++ programs. The stored notes would lack later corrections. */
+function renderNotes(tasks: readonly RowResult[], { machine }: NativeResult): string {
+  const [arch] = machine.profile.split('|');
+  const lines = tasks.flatMap(({ title, subjects, peers }) => {
+    const notes = notesOf(ROWS.find((row) => row.title === title) ?? {}, [...subjects, ...peers], arch);
+    return notes.length > 0 ? `- **${title}:** ${notes.join(' ')}` : [];
+  });
+  return lines.join('\n');
 }

@@ -31,7 +31,7 @@ interface Screenshot {
   readonly parts?: readonly string[];
 }
 
-const SCREENSHOTS: readonly Screenshot[] = [
+export const SCREENSHOTS: readonly Screenshot[] = [
   { name: 'report', page: ringReport, parts: ['h1', '#traffic'] },
   { name: 'cache-lines', page: ringReport, parts: ['#traffic'] },
   {

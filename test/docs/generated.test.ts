@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { ROWS } from '../../bench/native/rows.ts';
 import { PROBES, renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
 import { cachingSpeedup, medianRun, readHeadlineRuns } from '../../scripts/sync/median-run.ts';
@@ -172,4 +173,9 @@ test('lab scripts follow the labs: new ones come after lab, those of missing lab
     ['lab:ringbuf', 'run ringbuf'],
     ['test', 'vitest'],
   ]);
+});
+
+test('the notes on C++ have today’s words, although the run has stored its own', () => {
+  const notes = ROWS.flatMap((row) => row.notes ?? []).filter(({ about }) => about === 'adaptive');
+  expect(results).toContain(notes[0].text);
 });
