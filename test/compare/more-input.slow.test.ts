@@ -1,4 +1,4 @@
-/** More input never gives fewer answers. This holds for any recording of the gallery. */
+/** More input never gives fewer answers, on the gallery's machines. */
 import { describe, expect, test } from 'vitest';
 import { labsOf } from '../../src/cli/results/with-reference.ts';
 import { answerFor, reconcludedSide } from '../../src/compare/answer.ts';
@@ -37,9 +37,10 @@ describe.each(['locks', 'counters', 'barriers', 'ringbuf', 'speedup'])('%s on bo
     expect(after.values).toBeGreaterThanOrEqual(before.values);
   });
 
-  test('keeps its values and findings with a suite in the folder', async () => {
+  test('keeps its answers with a suite in the folder', async () => {
     const folder = { ...epyc, runs: [...epyc.runs, ...(await sideOf('epyc-kvm-2c', labs)).runs] };
     const after = await answersOf(folder, await sideOf('xeon-kvm-2c', labsOf([folder], 'quick')));
+    expect(after.decided).toEqual(expect.arrayContaining(before.decided));
     expect(after.factors).toBeGreaterThanOrEqual(before.factors);
     expect(after.values).toBeGreaterThanOrEqual(before.values);
   });
