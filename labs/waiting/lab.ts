@@ -83,7 +83,7 @@ export default {
       question:
         'How long must a wait be for parking to burn less than spinning, and how much later does the waiter notice?',
       setup: 'One thread waits for a signal that another sends after a fixed time, from a few microseconds to 1 ms.',
-      law: 'CPU time of a spinning wait = its length, less any timed sleeps; of a parked one = two context switches, which cost more after a long sleep',
+      law: 'CPU time of a spinning wait = its length; of a parked one = two context switches, which cost more after a long sleep',
       scenario: 'wake-up',
       effort: 'default',
       subjects: isOwn,

@@ -2,6 +2,7 @@
 import type { Words } from '../contract.ts';
 import type { CellSetup, LineWaits, MeasuredCell, ThreadTrial } from '../lab/harness/cell.ts';
 import { CannotMeasure, CellFailed } from '../lab/harness/errors.ts';
+import { skipSubjectNaps } from '../lab/harness/naps.ts';
 import { outcomeOf } from '../lab/harness/outcome.ts';
 import * as at from '../lab/harness/protocol.ts';
 import { setUpInstance, setUpOwn } from '../lab/harness/set-up.ts';
@@ -113,6 +114,8 @@ export class SimulatedCell implements MeasuredCell {
         selves,
         nodes: nodes ?? selves.map(() => null),
       });
+    if (this.#mostPerCpu() === 1)
+      for (const instance of instances) skipSubjectNaps(subject.spec, this.#words(instance));
     for (const { own } of threads) setUpOwn(scenario.spec, this.#words(own), params);
     const used = [...new Set(this.#cpus)];
     const known = new Map(topology.cpus.map((cpu) => [cpu.id, cpu]));

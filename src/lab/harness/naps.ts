@@ -1,17 +1,22 @@
 /**
- * Spinning threads nap after a bounded spin, in case another thread needs their CPU. With a coarse timer, one thread's nap
- * makes its partner nap too, and the case then measures the timer. So threads that have a CPU each skip the naps that are no
- * part of a measured algorithm. A nap sleeps only while its word is 0.
+ * Spinning threads nap after a bounded spin, in case another thread needs their CPU. Threads that have a CPU each skip the
+ * naps that would make a case measure the timer. A nap sleeps only while its word is 0.
  */
 import type { AnySubject, Words } from '../../contract.ts';
 import { NAP } from './protocol.ts';
 
-/** Those of the scenario's own loops. */
+/** Their labs compare spinning with sleeping. Other algorithms, such as locks, keep their naps, as in a program. */
+const KINDS_WITHOUT_NAPS: readonly AnySubject['kind'][] = ['signal', 'eventcount', 'barrier'];
+
+/** Skips the naps of the scenario's own loops. With a coarse timer, one thread's nap makes its partner nap too. */
 export function skipOwnNaps(own: Words): void {
   own[NAP] = 1; // plain: this thread's own
 }
 
-/** Signals and eventcounts spin to show the latency of spinning. Other algorithms keep their naps, as in a program. */
-export function skipSubjectNaps({ kind, layout }: AnySubject, words: Words): void {
-  if ((kind === 'signal' || kind === 'eventcount') && layout.NAP !== undefined) words[layout.NAP] = 1; // plain: not shared yet
+/** A wait just above the spin limit would always end during a nap, and make spinning look slower than parking. */
+export function skipSubjectNaps(subject: AnySubject, words: Words): void {
+  const { kind, layout } = subject;
+  const sleepsByDesign = 'waiting' in subject && subject.waiting !== 'spin';
+  if (sleepsByDesign || !KINDS_WITHOUT_NAPS.includes(kind) || layout.NAP === undefined) return;
+  words[layout.NAP] = 1; // plain: not shared yet
 }

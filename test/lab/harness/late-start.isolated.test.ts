@@ -84,6 +84,7 @@ async function firstThread(subjectName: string, scenarioName: string, joins: boo
     nodes: [null],
     selves: [0],
     skipsNaps: false,
+    hasCpuEach: false,
     connections: [],
     peerMemory: [],
     transferred: [],
