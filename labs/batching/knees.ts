@@ -1,5 +1,6 @@
 import type { Findings } from '../../src/lab/conclude/findings.ts';
-import { listed, percent, statedValue } from '../../src/lab.ts';
+import { unpaired } from '../../src/lab/conclude/quantities.ts';
+import { type Cell, listed, percent, type Quantity, statedValue } from '../../src/lab.ts';
 import type { Figure } from '../../src/results/format/schema.ts';
 import { type BatchCost, batchLines, hasKnee, KNEE_SHARE } from '../../src/results/values/batch-costs.ts';
 import { costBounds } from '../../src/results/values/series.ts';
@@ -21,6 +22,28 @@ function costsOf({ record }: Findings): readonly BatchCost[] {
   const known = batchLines(record).filter(hasKnee);
   const costs = STEPS.flatMap((id) => known.find(({ section }) => section.id === id) ?? []);
   return costs.length === STEPS.length ? costs : [];
+}
+
+/** Returns the fit of the curve on which a case lies. */
+export function costAt({ record }: Pick<Findings, 'record'>, { id }: Cell): BatchCost | undefined {
+  return batchLines(record)
+    .filter(hasKnee)
+    .find((cost) => cellsOf(cost).includes(id));
+}
+
+export const KNEE_WORK: Quantity = kneeQuantity('work', 'ns', ({ workNs }) => workNs);
+export const KNEE_UNITS: Quantity = kneeQuantity('knee', '', ({ knee }) => knee);
+
+function kneeQuantity(id: string, unit: string, intervalOf: (cost: BatchCost) => Interval): Quantity {
+  return {
+    id,
+    unit,
+    measure(found, row, than) {
+      const [own, other] = [costAt(found, row.cell), than && costAt(found, than.cell)];
+      if (own === undefined) return null;
+      return than ? unpaired(intervalOf(own), other ? intervalOf(other) : null) : intervalOf(own);
+    },
+  };
 }
 
 /** Where the measurements contradict the fit: beyond the knee, larger batches gain more than it allows. */

@@ -16,9 +16,9 @@ const MOST_UNITS = 1024;
 /** Of the largest batches, as many as keep both sides of the ring busy. */
 const BATCHES_IN_RING = 4;
 
-/** Two points give the line, and more show whether it is one. */
+/** A fit needs three points, and more show whether they follow the curve. */
 const BATCH_SIZES: Readonly<Record<Effort, readonly number[]>> = {
-  quick: [1, 256],
+  quick: [1, 16, 256],
   default: [1, 4, 16, 64, 256, MOST_UNITS],
   thorough: Array.from({ length: 11 }, (_, power) => 2 ** power),
 };

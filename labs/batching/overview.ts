@@ -1,33 +1,88 @@
-import { atValues, type FindingSpec, type OverviewSpec, type TableSpec } from '../../src/lab.ts';
+import { shortDuration } from '../../src/io/quantity.ts';
+import {
+  atValues,
+  COST,
+  type FindingSpec,
+  type Findings,
+  type OverviewSpec,
+  type Part,
+  percent,
+  pick,
+  type Statement,
+  statedValue,
+  type TableSpec,
+  type Verdict,
+} from '../../src/lab.ts';
+import { KNEE_SHARE, kneeText } from '../../src/results/values/batch-costs.ts';
+import { costAt, KNEE_UNITS, KNEE_WORK } from './knees.ts';
+
+const SINGLE = { params: { batch: 1 } };
+const BATCHED = { params: { batch: 256 } };
+
+const PUSH: Part = { section: 'publishes', name: 'push to a ring' };
+const FLUSH: Part = { section: 'flushes', name: 'flush of a log' };
+const LOCK: Part = { section: 'locks', name: 'lock acquisition' };
+const BARRIER: Part = { section: 'barriers', name: 'barrier' };
+const BARRIER_CAUSE = 'The threads wait for each other once per batch.';
 
 const BATCHES: TableSpec = {
   name: 'Time per unit, by batch size',
-  rows: [
-    { section: 'publishes', name: 'push to a ring' },
-    { section: 'flushes', name: 'flush of a log' },
-    { section: 'locks', name: 'lock acquisition' },
-    { section: 'barriers', name: 'barrier' },
-  ],
+  rows: [PUSH, FLUSH, LOCK, BARRIER],
   columns: atValues('batch', [1, 4, 16, 64, 256, 1024]),
   bars: 'none',
+  note: (found) =>
+    pick(found, BARRIER) && 'For the barrier, whose threads work in parallel: time ÷ one thread’s units.',
+};
+const KNEES: TableSpec = {
+  name: `Smallest batch for ${percent(KNEE_SHARE)} overhead`,
+  rows: [PUSH, FLUSH, LOCK, BARRIER],
+  // Any case stands for its curve. With one batch size for both columns, the caption would name it.
+  columns: [
+    { ...SINGLE, name: 'work', quantity: KNEE_WORK },
+    { ...BATCHED, name: 'units', quantity: KNEE_UNITS, text: (_, { estimate }) => kneeText(estimate) },
+  ],
+  bars: 'none',
+  note: () => 'From a fit of a + b/k to the time per unit.',
 };
 
 export const overview: OverviewSpec = {
-  tables: [BATCHES],
+  tables: [BATCHES, KNEES],
   findings: [
-    batching('publishes', 'The items share one call, and one transfer of the index’s cache line.'),
-    batching('locks', 'The units share one handoff of the lock and of the data’s cache line.'),
-    batching('barriers', 'The threads wait for each other once per batch.'),
-    batching('flushes', 'The records share the cost of claiming and committing one message.'),
+    { table: BATCHES, of: { ...BARRIER, ...BATCHED }, than: { ...BARRIER, ...SINGLE }, answer: workPerBarrier },
+    {
+      table: BATCHES,
+      of: { ...BARRIER, ...SINGLE },
+      than: { ...PUSH, ...SINGLE },
+      quantity: COST,
+      sentence: (ratio) => `Without batching, a unit takes ${ratio} as long with a barrier as with a push to a ring`,
+      cause: 'At a barrier, every thread waits for the others, whereas a producer does not wait for its consumer.',
+    },
+    batching(PUSH, 'The items share one call, and one transfer of the index’s cache line.'),
+    batching(LOCK, 'The units share one handoff of the lock and of the data’s cache line.'),
+    batching(BARRIER, BARRIER_CAUSE),
+    batching(FLUSH, 'The records share the cost of claiming and committing one message.'),
   ],
 };
 
-function batching(section: string, cause: string): FindingSpec {
+function workPerBarrier({ of, figure, direction }: Verdict, found: Findings): Statement | undefined {
+  const cost = costAt(found, of);
+  if (cost === undefined) return undefined;
+  const advice = `Do at least ${shortDuration(cost.workNs.estimate)} of work per barrier to keep its overhead under ${percent(KNEE_SHARE)}`;
+  const gain = direction === 'gain' ? `${statedValue(figure)} as fast as` : 'not clearly faster than';
+  return { sentence: `${advice}; batches of 256 units are ${gain} single units`, cause: BARRIER_CAUSE };
+}
+
+/** These findings stand in for the answer in a run that has no fit for the barrier. */
+function batching(step: Part, cause: string): FindingSpec {
   return {
     table: BATCHES,
-    of: { section, params: { batch: 256 } },
-    than: { section, params: { batch: 1 } },
+    of: { ...step, ...BATCHED },
+    than: { ...step, ...SINGLE },
     sentence: (ratio, { name }) => `Batches of 256 units per ${name} are ${ratio} as fast as single units`,
     cause,
+    lacks(found) {
+      const barrier = pick(found, BARRIER);
+      return barrier && costAt(found, barrier.cell) && 'anything to add to the answer';
+    },
   };
 }

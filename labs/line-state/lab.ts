@@ -75,7 +75,7 @@ export default {
         'Cache lines are brought into a known state by reads and writes, and then one thread times an operation on each of them.',
       law: 'a reader needs a copy of the cache line, a writer the only one; what is missing is fetched from where it is, or invalidated there. A state is named after how the line was prepared, and stores overlap, so their time is no latency',
       scenario: 'line-state',
-      subjects: (operation) => isPicked(operation) || isCas(operation) || 'default',
+      subjects: (operation) => isPicked(operation) || isCas(operation) || isPlain(operation) || 'default',
       backends: { js: 'thorough' },
       sites: nearest,
       sweep: (context, operation) => statesOf(context, operation).map((state) => inState(state)),

@@ -19,7 +19,7 @@ const BY_STATE: TableSpec = {
   columns: [
     { name: 'atomic add', subject: 'add' },
     { name: 'load', subject: 'load' },
-    { name: 'CAS', subject: 'compare-exchange' },
+    { name: 'plain add', subject: 'plain-increment' },
   ],
 };
 const common = { table: BY_STATE, quantity: COST, lacks: lacksSecondCore };
@@ -48,6 +48,15 @@ export const overview: OverviewSpec = {
       than: { subject: 'load', params: inState('shared') },
       sentence: (ratio) => `On a line that both cores have read, an atomic add takes ${ratio} as long as a load`,
       cause: 'A reader uses its own copy, whereas a writer must first invalidate the other one.',
+    },
+    {
+      ...common,
+      of: { subject: 'add', params: inState('shared') },
+      than: { subject: 'plain-increment', params: inState('shared') },
+      sentence: (ratio) =>
+        `On a shared line, an atomic add, which includes a fence, takes ${ratio} as long as a plain load and store`,
+      cause:
+        'It waits until the other copy is invalid, whereas a plain store waits in the store buffer while its thread goes on.',
     },
   ],
 };

@@ -53,7 +53,7 @@ export default {
         ...explainedReorderings(
           'plain',
           'some',
-          'Nothing orders plain accesses that race, so both the compiler and the CPU may reorder them.',
+          'Nothing orders plain accesses that race, so the compiler may reorder any of them, and the CPU those that its memory model allows.',
         ),
       ],
       claims: [

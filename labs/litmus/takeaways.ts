@@ -56,7 +56,7 @@ function outcomeCount(found: Findings, section: string): Figure[] {
 }
 
 /** Returns the cases with a reordered outcome, the most frequent first. */
-function reorderedIn(found: Findings, section: string): Reordered[] {
+export function reorderedIn(found: Findings, section: string): Reordered[] {
   return casesOf(found, section)
     .flatMap((cell): Reordered[] => {
       const seen = reorderedOf(cell);

@@ -28,7 +28,6 @@ export const overview: OverviewSpec = {
       bars: 'none',
       columns: [
         { name: 'on threads', section: 'threads' },
-        { name: 'continents*', ...CONTINENTS },
         { name: 'pause after a crash*', section: 'faults', params: { fault: 1 } },
       ],
     },

@@ -25,7 +25,7 @@ function printed(record: LabResult, columns: number = 80, verbose: boolean = fal
 
 const DECISIONS: Readonly<Record<string, RegExp>> = {
   barriers: /sleeping wins: central takes \S+ as long .* use barrier\(\)/,
-  batching: /Batches of 256 units per lock acquisition/,
+  batching: /at least \S+ µs of work per barrier/,
   counters: /cas-loop .* cas-backoff .* fetch-add .* striped .* backoff makes a CAS loop .* use counter\(\)/,
   delegation: /a mutex is 1\.4x as fast as flat combining.* use mutex\(\)/,
   'false-sharing': /4 bytes apart take \S+ as long as 64 bytes apart/,
@@ -53,7 +53,8 @@ test('every lab has an expected decision', () => {
 test.for([...labs.keys()])('%s says what to do on one screen', (name) => {
   const record = anew(withSteadyControl(recordedRun(name)));
   const screen = printed(record);
-  expect(screen.split('\n').length).toBeLessThanOrEqual(40);
+  // The notice of a second distance is the machine's, and takes two lines and a blank one.
+  expect(screen.split('\n').length).toBeLessThanOrEqual(record.distance ? 43 : 40);
   expect(screen.split(/\s+/).length).toBeLessThanOrEqual(330);
   expect(screen.replaceAll(/\s+/g, ' ')).toMatch(DECISIONS[name]);
   expect(screen).toMatch(/Pinned threads|Threads are/);
