@@ -32,7 +32,7 @@ function withCounts(run: LabResult, field: string, perOperation: (cell: Cell) =>
   return { ...run, cells };
 }
 
-async function runWith(name: string, flags: Partial<Choice>, workload: Workload, nsOf: (cell: Cell) => number) {
+async function recordWith(name: string, flags: Partial<Choice>, workload: Workload, nsOf: (cell: Cell) => Time) {
   const declared = await findLab(name);
   const usual = { effort: 'default', subjects: null, backends: ['js', 'wasm'], threads: null, pin: 'cores' } as const;
   const choice = { ...usual, capacitySlots: 1024, ...flags };
@@ -41,8 +41,20 @@ async function runWith(name: string, flags: Partial<Choice>, workload: Workload,
   const plan = planRun(lab, registry, topology, choice);
   const measured = recordOf({ plan, machine: invent(lab, {}).machine }, () => ({ ns: 1000 }));
   const record = { ...measured, request: storedRequest({ choice, workload }, topology, plan) };
-  return concluded(plan.lab, withTimes(record, nsOf), subjects).overview!.findings.map(({ sentence }) => sentence);
+  return concluded(plan.lab, withTimes(record, nsOf), subjects);
 }
+
+async function runWith(...args: Parameters<typeof recordWith>): Promise<string[]> {
+  return (await recordWith(...args)).overview!.findings.map(({ sentence }) => sentence);
+}
+
+test('three producers get both lock-free rings as objects, and the default’s code if neither clearly wins', async () => {
+  const times: Record<string, Time> = { 'ring(mpsc-vyukov)': { noisy: 90 }, 'ring(mpmc-vyukov)': 100 };
+  const workload = { sections: [], values: { producers: [3] } };
+  const { overview, answers } = await recordWith('ringbuf', {}, workload, ({ subject }) => times[subject] ?? 300);
+  expect(overview!.tables[0].rows.slice(0, 2).map(({ name }) => name)).toEqual(Object.keys(times));
+  expect(answers?.[0].code).toContain('ring({ producers: 3 })');
+});
 
 describe('barriers', () => {
   const run = runOf('barriers', ['own-cpu', 'sleeping', 'short-phases', 'long-phases']);

@@ -4,6 +4,7 @@ import type { Advice, Figure, Overview } from '../../results/format/schema.ts';
 import { recommendedId } from '../../results/text/advice-text.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import type { LabSpec } from '../spec.ts';
+import { isObject } from '../subject-predicates.ts';
 import { answerFrom, type Conclusion, decisionOf, highlightOf } from './answers.ts';
 import { notModelledIn, REAL_MACHINE } from './claims.ts';
 import { contestAdvice } from './contest-advice.ts';
@@ -13,7 +14,9 @@ import type { Findings } from './findings.ts';
 import { canAdvise } from './interrupted.ts';
 import type { Chosen } from './overview-choice.ts';
 import type { Grid } from './overview-tables.ts';
+import { pick } from './pick.ts';
 import type { Takeaway } from './section-takeaways.ts';
+import { usageOf } from './usage.ts';
 
 interface Statements {
   readonly grids: readonly Grid[];
@@ -43,7 +46,7 @@ export function headlineFields(found: Findings, lab: LabSpec, statements: Statem
   const advice = chosen?.advice ?? contestAdvice(found, highlight.section, contests, lab.overview?.choice);
   const winners = advice.filter((entry) => recommendedId(entry) === entry.use[0]);
   // A sweep has advice for several points, and so no one piece of code.
-  const code = answer.code ?? (advice.length === 1 ? winners.at(0)?.code : undefined);
+  const code = answer.code ?? (advice.length === 1 ? recommendedCode(found, highlight.section, advice[0]) : undefined);
   const conditions = new Set(winners.map(({ note }) => note));
   const note = [cause, answer.note, ...conditions].filter(Boolean).join('\n');
   return {
@@ -52,6 +55,16 @@ export function headlineFields(found: Findings, lab: LabSpec, statements: Statem
     answers: [{ ...answer, ...(note && { note }), ...(code && { code }) }],
     advice: advice.length > 0 ? [...advice] : adviceWithoutObject(found, lab, statements.grids),
   };
+}
+
+/** If the run cannot tell a challenger from the library's object, a program should keep the object. */
+function recommendedCode(found: Findings, section: string, advice: Advice): string | undefined {
+  const id = recommendedId(advice);
+  if (id === advice.use[0]) return advice.code;
+  const baseline = pick(found, { section, where: ({ cell }) => cell.id === id });
+  if (baseline === undefined) return undefined;
+  const subject = found.subject(baseline);
+  return isObject(subject) ? (usageOf(subject, baseline.cell) ?? undefined) : undefined;
 }
 
 /** A lab with a choice has advice even if the run lacks its object: the fastest row, if possible of the choice's table. */

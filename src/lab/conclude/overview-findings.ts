@@ -15,6 +15,7 @@ import { supportsCause } from './causes.ts';
 import type { Findings } from './findings.ts';
 import { canAdvise } from './interrupted.ts';
 import type { FindingSpec, Named, QuestionSpec } from './overview.ts';
+import { sharesOneCpu } from './overview-scheduling.ts';
 import { type Placed, select } from './overview-select.ts';
 import type { Grid } from './overview-tables.ts';
 import { COST, type Quantity, SPEED, unpaired } from './quantities.ts';
@@ -90,7 +91,8 @@ function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weig
   const isAbsent = effect === 'absent';
   const direction = isAbsent ? 'unclear' : effect;
   if (isAbsent && spec.absent) {
-    const sentence = finish(spec.absent(named(of), named(than)));
+    const scope = sharesOneCpu(found, pair) ? ' while the threads share one CPU' : '';
+    const sentence = finish(spec.absent(named(of), named(than)) + scope);
     return { sentence, figure, table, direction, isNotable: true, keepsPlace: true };
   }
   if (direction === 'gain') {

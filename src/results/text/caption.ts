@@ -1,4 +1,5 @@
 /** The caption of a table: the backend, the workload and the unit of its cases, in one line. */
+import { listed } from '../../io/counted.ts';
 import { singular } from '../../io/quantity.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 import { commonPauseNs } from '../values/pause-time.ts';
@@ -15,7 +16,7 @@ export function captionText(record: LabResult, title: string, cells: readonly Ce
   const chosen = Object.keys(record.request?.workload?.values ?? declared);
   const phrases = workloadPhrases(cells, chosen, title, commonPauseNs(record, cells));
   const workload = [...sweptThreads(record, cells, chosen), ...phrases];
-  const parts = [backendText(record, cells), workload.join(', '), unit];
+  const parts = [backendText(record, cells), objectsText(record, cells), workload.join(', '), unit];
   return `${parts.filter(Boolean).join('; ')}.`;
 }
 
@@ -31,6 +32,15 @@ function backendText(record: LabResult, cells: readonly Cell[]): string {
   const isPinned = ({ placement }: Cell): boolean => placement.pinned;
   const isUnpinned = !cells.some(isPinned) && record.cells.some(isPinned);
   return `${[...backends].join(' and ')}${isUnpinned ? ', unpinned' : ''}`;
+}
+
+/** An object can be several times as fast as its raw algorithm in JavaScript, so a table with both names the difference. */
+function objectsText({ subjects }: LabResult, cells: readonly Cell[]): string {
+  const shown = subjects.filter(({ name }) => cells.some(({ subject }) => subject === name));
+  const objects = shown.filter(({ facts }) => facts.object).map(({ name }) => name);
+  const hasRawAlgorithm = shown.some(({ facts }) => !facts.object && !facts.peer);
+  if (objects.length === 0 || !hasRawAlgorithm) return '';
+  return `${listed(objects)} ${objects.length === 1 ? 'runs' : 'run'} WebAssembly`;
 }
 
 /** The inverse of several threads' throughput is less than one operation takes, so it is no time per operation. */
