@@ -26,8 +26,8 @@ const WORKLOADS = new Map([
 ]);
 const MIN_TRIALS = 3;
 /** A simulated trial is shortened to about this many operations, so that `sync` stays quick. */
-const TRIAL_OPERATIONS = 10_000;
-const MAX_TRIAL_MS = 0.2;
+const TRIAL_OPERATIONS = 20_000;
+const MAX_TRIAL_MS = 1;
 const CLOSE_FACTOR = 1.5;
 
 interface MeasuredCase {
