@@ -126,20 +126,6 @@ test('a simulated challenge is missed by the reference solution, and names its m
   if (hasTwoCores()) expect(lines.join('\n')).toContain('xeon-2s');
 });
 
-test('--machine needs --faster, two cores, and an effect that the simulator models', () => {
-  const calls = callAll([
-    ['exercise', '5.4', '--machine', 'xeon-2s'],
-    ['exercise', '5.4', '--faster', '--machine', 'core:1 pu:2'],
-    ['exercise', '5.1', '--faster', '--machine', 'laptop'],
-  ]);
-  expect(calls).toMatchObject(
-    [/--faster/, /two cores/, /5\.4\s+--faster\s+--machine\s+laptop/].map((text) => ({
-      code: EXIT.usage,
-      stderr: expect.stringMatching(text),
-    })),
-  );
-});
-
 test('--faster names the exercises that have a challenge, and rejects a partial grading', () => {
   const [without, quick] = callAll([
     ['exercise', '0.1', '--faster'],

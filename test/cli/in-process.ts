@@ -1,0 +1,19 @@
+import { vi } from 'vitest';
+import { type Command, execute } from '../../src/cli/terminal/command.ts';
+
+/** Runs a command from its arguments on, without the cost of a process. Returns what it has written to stdout. */
+export async function outputOf(command: Command, ...argv: string[]): Promise<string> {
+  const written = { stdout: '', stderr: '' };
+  const spies = (['stdout', 'stderr'] as const).map((name) =>
+    vi.spyOn(process[name], 'write').mockImplementation((text) => {
+      written[name] += text;
+      return true;
+    }),
+  );
+  try {
+    await execute('command', 'a command', command, argv);
+    return written.stdout;
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+  }
+}

@@ -1,0 +1,62 @@
+/** `compare`, from two result files to its screen, JSON and page. */
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import compare from '../../../src/cli/results/compare.ts';
+import type { LabResult } from '../../../src/results/format/schema.ts';
+import { concludedFrom, plannedFor } from '../../lab/invented-experiments.ts';
+import { temporaryFolder } from '../../temporary-folder.ts';
+import { outputOf } from '../in-process.ts';
+
+const planned = await plannedFor(['locks', '--section', 'contended', '--backend', 'wasm'], { coresPerL3: 2 });
+
+/** Both machines have one id, as clones of an image do. The file has no conclusions, so `compare` must draw them. */
+function runOn(model: string, nth: number, times: Record<string, number>, controlNs: number): string {
+  const { overview: _, ...run } = concludedFrom(planned, (name) => times[name] ?? 900);
+  const record: LabResult = {
+    ...run,
+    runId: run.runId.slice(0, -1) + nth,
+    machine: {
+      ...run.machine,
+      id: 'abcdef012345',
+      topology: { ...run.machine.topology, source: 'sysfs' },
+      cpu: { ...run.machine.cpu, model },
+    },
+    cells: run.cells.map((cell) => ({ ...cell, trials: cell.trials.map((trial) => ({ ...trial, controlNs })) })),
+  };
+  return JSON.stringify(record);
+}
+
+const FILES = {
+  'a.json': runOn('Alpha', 1, { tas: 100, ticket: 200 }, 170),
+  'b.json': runOn('Beta', 2, { tas: 600, ticket: 200 }, 430),
+  'report.html': '<!doctype html>\n<p>1, 2</p>\n<p>3, 4</p>',
+};
+
+async function compared(names: string[], ...flags: string[]) {
+  const folder = temporaryFolder(FILES);
+  const out = join(folder, 'out');
+  const text = await outputOf(compare, ...names.map((name) => join(folder, name)), '--out', out, ...flags);
+  return { text, page: readFileSync(join(out, globSync('**/*.html', { cwd: out })[0]), 'utf8') };
+}
+
+test('another processor is another machine, and the JSON has the best strategy of each', async () => {
+  const { text } = await compared(['a.json', 'b.json'], '--json');
+  expect(JSON.parse(text)).toMatchObject({
+    isSameMachine: false,
+    bestStrategies: [{ verdict: 'differs', sides: [{ best: 'tas' }, { best: 'ticket' }] }],
+  });
+});
+
+test('screen and page have the price of the wrong choice, and the machines’ round trips', async () => {
+  const { text, page } = await compared(['a.json', 'b.json']);
+  for (const shown of [text, page.replaceAll(/<(script|style).*?<\/\1>|<[^>]*>/gs, ' ')]) {
+    const words = shown.replaceAll(/\s+/g, ' ');
+    expect(words).toMatch(/\btas\D*3\.0x/);
+    expect(words).toMatch(/170 ns 430 ns/);
+  }
+});
+
+test('given a report, it asks for the result file', async () => {
+  await expect(compared(['a.json', 'report.html'])).rejects.toThrow(/HTML.*\.json/);
+});
