@@ -14,7 +14,7 @@ import { keyTable } from '../../src/compare/summary.ts';
 import { costRows } from '../../src/compare/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { createRandom } from '../../src/stats/random.ts';
-import { recordedRun } from '../results/recorded-runs.ts';
+import { recordedRun, withSteadyControl } from '../results/recorded-runs.ts';
 import { withoutLibraries } from './page-text.ts';
 import { runOn, series, sideOf } from './series.ts';
 
@@ -101,7 +101,7 @@ test('a detail in an algorithm’s label does not keep its rivals out of the ran
 });
 
 test('a saturated load has no ratio and is in no mean; a sustained one shows its p99', async () => {
-  const run = recordedRun('ringbuf');
+  const run = withSteadyControl(recordedRun('ringbuf'));
   const sections = run.sections.filter(({ id }) => id === 'load');
   const sides = ['a', 'b'].map((label) => sideOf([copyOn(label, { ...run, sections })]));
   const comparison = await compare(sides);
