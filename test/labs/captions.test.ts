@@ -20,8 +20,8 @@ async function tablesOf(lab: string): Promise<readonly OverviewTable[]> {
 test.for([
   ['ringbuf', 0, 'WebAssembly; 1024 slots, backoff of 32 pauses (2.4 µs); items/s.'],
   ['false-sharing', 0, 'WebAssembly and JavaScript; tight loop; time ÷ all threads’ additions.'],
-  ['rwlocks', 1, 'JavaScript; rwlock() runs WebAssembly; 1 µs inside, 1 µs outside; time ÷ all threads’ acquisitions.'],
-  ['barriers', 0, 'JavaScript; barrier() runs WebAssembly; tight loop; time per episode.'],
+  ['rwlocks', 1, 'JavaScript; 1 µs inside, 1 µs outside; time ÷ all threads’ acquisitions.'],
+  ['barriers', 0, 'JavaScript; tight loop; time per episode.'],
 ] as const)('table %#, of %s, has its backend, workload and unit', async ([lab, at, caption]) => {
   expect((await tablesOf(lab))[at].caption).toBe(caption);
 });

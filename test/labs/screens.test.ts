@@ -53,8 +53,7 @@ test('every lab has an expected decision', () => {
 test.for([...labs.keys()])('%s says what to do on one screen', (name) => {
   const record = anew(withSteadyControl(recordedRun(name)));
   const screen = printed(record);
-  // The notice of a second distance is the machine's, and takes two lines and a blank one.
-  expect(screen.split('\n').length).toBeLessThanOrEqual(record.distance ? 43 : 40);
+  expect(screen.split('\n').length).toBeLessThanOrEqual(40);
   expect(screen.split(/\s+/).length).toBeLessThanOrEqual(330);
   expect(screen.replaceAll(/\s+/g, ' ')).toMatch(DECISIONS[name]);
   expect(screen).toMatch(/Pinned threads|Threads are/);

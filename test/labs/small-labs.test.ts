@@ -70,8 +70,8 @@ test.for([
 
 test('only a table that mixes objects with raw algorithms says which rows run WebAssembly', () => {
   const [mixed, raw] = concludedAgain(recordedRun('structures')).overview!.tables;
-  expect(mixed.caption).toMatch(/ring\(mpmc-vyukov\).* WebAssembly/);
-  expect(raw.caption).not.toContain('WebAssembly');
+  expect(mixed.notes.join()).toMatch(/ring\(mpmc-vyukov\).* WebAssembly/);
+  expect(raw.notes.join()).not.toContain('WebAssembly');
 });
 
 test('the screen does not compare protocols across continents, where the leader’s city decides', () => {

@@ -1,7 +1,10 @@
 /** What the labs barriers, counters and speedup say in each outcome. */
 import { describe, expect, test } from 'vitest';
+import { printResult, screenOf } from '../../src/cli/lab/print.ts';
+import type { Output } from '../../src/cli/terminal/output.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLab } from '../../src/lab/find.ts';
+import { withOwn } from '../../src/lab/plan/own-registry.ts';
 import { type Choice, planRun } from '../../src/lab/plan/plan.ts';
 import { storedRequest } from '../../src/lab/plan/stored-request.ts';
 import { type Workload, withWorkload } from '../../src/lab/workload/workload-lab.ts';
@@ -36,7 +39,7 @@ async function recordWith(name: string, flags: Partial<Choice>, workload: Worklo
   const declared = await findLab(name);
   const usual = { effort: 'default', subjects: null, backends: ['js', 'wasm'], threads: null, pin: 'cores' } as const;
   const choice = { ...usual, capacitySlots: 1024, ...flags };
-  const lab = withWorkload(declared, registry, workload, choice);
+  const lab = withWorkload(declared, withOwn(declared, registry), workload, choice);
   const topology = syntheticTopology({});
   const plan = planRun(lab, registry, topology, choice);
   const measured = recordOf({ plan, machine: invent(lab, {}).machine }, () => ({ ns: 1000 }));
@@ -50,10 +53,13 @@ async function runWith(...args: Parameters<typeof recordWith>): Promise<string[]
 
 test('three producers get both lock-free rings as objects, and the default’s code if neither clearly wins', async () => {
   const times: Record<string, Time> = { 'ring(mpsc-vyukov)': { noisy: 90 }, 'ring(mpmc-vyukov)': 100 };
-  const workload = { sections: [], values: { producers: [3] } };
-  const { overview, answers } = await recordWith('ringbuf', {}, workload, ({ subject }) => times[subject] ?? 300);
-  expect(overview!.tables[0].rows.slice(0, 2).map(({ name }) => name)).toEqual(Object.keys(times));
-  expect(answers?.[0].code).toContain('ring({ producers: 3 })');
+  const workload = { sections: ['many-to-one'], values: new Map([['producers', [3]]]) };
+  const record = await recordWith('ringbuf', {}, workload, ({ subject }) => times[subject] ?? 300);
+  expect(record.overview!.tables[0].rows.slice(0, 2).map(({ name }) => name)).toEqual(Object.keys(times));
+  const lines: string[] = [];
+  const output = { columns: 80, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
+  printResult(output, record, screenOf(await findLab('ringbuf'), record, { verbose: false, registry }), {});
+  expect(lines.join('\n')).toMatch(/producers: 3.*mpmc-vyukov/);
 });
 
 describe('barriers', () => {

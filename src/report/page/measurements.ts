@@ -15,7 +15,7 @@ import {
 } from '../../io/quantity.ts';
 import { caseWarnings } from '../../results/caveats/relevant-warnings.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { captionText, timeText } from '../../results/text/caption.ts';
+import { captionText, objectsNote, timeText } from '../../results/text/caption.ts';
 import { intervalScope } from '../../results/text/interval-scope.ts';
 import { paramTitle, paramWords } from '../../results/text/param-text.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
@@ -49,7 +49,8 @@ export function measurementsTable(summary: SectionSummary, record: LabResult, fi
 /** Columns and axes name their units, but do not say that a time is divided among all threads' operations. */
 export function sectionCaption(record: LabResult, { section, rows }: SectionSummary): string {
   const cells = rows.map(({ cell }) => cell);
-  return captionText(record, section.title, cells, cells.some(sumsThreads) ? timeText(cells) : '');
+  const caption = captionText(record, section.title, cells, cells.some(sumsThreads) ? timeText(cells) : '');
+  return [caption, objectsNote(record, cells)].filter(Boolean).join(' ');
 }
 
 /** What a speedup includes besides the algorithm, and why a verdict may be weaker than its interval. */

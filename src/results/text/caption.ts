@@ -16,7 +16,7 @@ export function captionText(record: LabResult, title: string, cells: readonly Ce
   const chosen = Object.keys(record.request?.workload?.values ?? declared);
   const phrases = workloadPhrases(cells, chosen, title, commonPauseNs(record, cells));
   const workload = [...sweptThreads(record, cells, chosen), ...phrases];
-  const parts = [backendText(record, cells), objectsText(record, cells), workload.join(', '), unit];
+  const parts = [backendText(record, cells), workload.join(', '), unit];
   return `${parts.filter(Boolean).join('; ')}.`;
 }
 
@@ -35,12 +35,13 @@ function backendText(record: LabResult, cells: readonly Cell[]): string {
 }
 
 /** An object can be several times as fast as its raw algorithm in JavaScript, so a table with both names the difference. */
-function objectsText({ subjects }: LabResult, cells: readonly Cell[]): string {
+export function objectsNote({ subjects }: LabResult, cells: readonly Cell[]): string | undefined {
   const shown = subjects.filter(({ name }) => cells.some(({ subject }) => subject === name));
   const objects = shown.filter(({ facts }) => facts.object).map(({ name }) => name);
   const hasRawAlgorithm = shown.some(({ facts }) => !facts.object && !facts.peer);
-  if (objects.length === 0 || !hasRawAlgorithm) return '';
-  return `${listed(objects)} ${objects.length === 1 ? 'runs' : 'run'} WebAssembly`;
+  if (objects.length === 0 || !hasRawAlgorithm) return undefined;
+  if (objects.length === 1) return `The object ${objects[0]} runs WebAssembly for atomics.`;
+  return `The objects ${listed(objects)} run WebAssembly for atomics.`;
 }
 
 /** The inverse of several threads' throughput is less than one operation takes, so it is no time per operation. */
