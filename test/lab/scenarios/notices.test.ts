@@ -28,6 +28,16 @@ test('functions share a table and a finding only if they keep step in every row'
   expect(run([0.5, 0.5]).overview?.tables[0].rows.map(({ values }) => values[0])).toEqual(['500 k/s', '250 k/s']);
 });
 
+test('an interrupted run prints the usual screen and one more line', () => {
+  const [whole, interrupted] = [true, false].map((complete) => {
+    const lines: string[] = [];
+    const record = { ...run([0.5, 0.5]), complete };
+    printEvidence(outputTo(lines), record, screenOf(planned.lab, record, { ...planned.request, verbose: false }));
+    return lines;
+  });
+  expect(interrupted).toEqual([...whole, expect.stringContaining('Interrupted')]);
+});
+
 test('an ignored parameter is named before the run, and not again', () => {
   const lines: string[] = [];
   const output = outputTo(lines);
