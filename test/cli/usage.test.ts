@@ -16,6 +16,9 @@ type Refused = readonly [call: string | Call, message: string | RegExp];
 /** Those that would write to `--out`. */
 const MEASURING: readonly Refused[] = [
   ['lab ringbuf --quikc', /^Expected a known flag, found '--quikc': did you mean --quick\?$/],
+  ['lab ringbuf --producers 3', /--param producers=3\?$/],
+  ['lab locks --quick --inside-ns=50', /--param insideNs=50\?$/],
+  ['lab locks --producers 3', /^(?!.*--param producers)Expected a known flag/],
   ['lab ringbif', /^Expected a known lab, found 'ringbif': did you mean ringbuf\?$/],
   [
     'lab ringbuf --subjects spsc-cahced',

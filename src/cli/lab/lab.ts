@@ -16,6 +16,7 @@ import { labFor, requestFor } from './own-module.ts';
 import { FLAGS } from './request.ts';
 import { runLab } from './run.ts';
 import { runSeries } from './series.ts';
+import { suggestParam } from './suggest-param.ts';
 import { printParameters } from './workload.ts';
 
 export default {
@@ -44,6 +45,7 @@ export default {
     'Labs that measure all pairs of CPUs cover more pairs with a larger --budget.',
     'See docs/reference/method.md for presets and series, docs/guide/workloads.md for parameters, and docs/guide/machines.md for placement and simulation.',
   ],
+  explainFlag: suggestParam,
   run,
 } satisfies Command;
 

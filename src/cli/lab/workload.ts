@@ -93,6 +93,10 @@ function dividesThreads(lab: LabSpec, section: SectionSpec, registry: Registry, 
   return followsThreads && names.every(isFree) && sweptNames(values).length < MAX_SWEPT;
 }
 
+export function parameterNames(lab: LabSpec, registry: Registry): string[] {
+  return [...new Set(lab.sections.flatMap((section) => [...parametersOf(section, registry).keys()]))];
+}
+
 /** By the lab's spelling of each name. */
 function paramTexts(lab: LabSpec, registry: Registry, args: Arguments): Map<string, string[]> {
   const given = args.text('param');
@@ -100,7 +104,7 @@ function paramTexts(lab: LabSpec, registry: Registry, args: Arguments): Map<stri
   const capacities = capacitiesOf(args);
   if (capacities.length > 1) typed.set(CAPACITY, [...(typed.get(CAPACITY) ?? []), ...capacities.map(String)]);
   if (typed.size === 0) return typed;
-  const names = [...new Set(lab.sections.flatMap((section) => [...parametersOf(section, registry).keys()]))];
+  const names = parameterNames(lab, registry);
   if (names.length === 0) throw new UsageError(`The lab ${lab.name} has no parameters.`);
   return new Map([...typed].map(([name, list]) => [knownName(`parameter of ${lab.name}`, name, names), list]));
 }

@@ -17,6 +17,19 @@ export interface Arguments {
   text(flag: string): string | undefined;
 }
 
+export class UnknownFlag extends UsageError {
+  /** The flag, and the words and unknown flags that follow it. */
+  readonly rest: readonly string[];
+  /** The other arguments. */
+  readonly known: Arguments;
+
+  constructor(message: string, rest: readonly string[], known: Arguments) {
+    super(message);
+    this.rest = rest;
+    this.known = known;
+  }
+}
+
 /** A parser for these flags and `--help`. It prints nothing, and throws instead of exiting. */
 export function parserOf(flags: Flags): Parser {
   const parser = new Parser()
@@ -54,8 +67,9 @@ export function readArguments(argv: readonly string[], flags: Flags, wrapsComman
   }
   try {
     const { operands, unknown } = parser.parseOptions([...argv]);
-    if (unknown.length > 0) throw unknownFlag(unknown[0], flags);
-    return { argv, words: operands, has: (flag) => given.has(flag), text: (flag) => texts.get(flag) };
+    const args: Arguments = { argv, words: operands, has: (flag) => given.has(flag), text: (flag) => texts.get(flag) };
+    if (unknown.length > 0) throw new UnknownFlag(unknownFlagText(unknown[0], flags), unknown, args);
+    return args;
   } catch (error) {
     const isMissing = error instanceof CommanderError && error.code === 'commander.optionMissingArgument';
     throw isMissing ? missingValue(argv[argv.length - 1]) : error;
@@ -66,13 +80,12 @@ function missingValue(flag: string): UsageError {
   return new UsageError(`${flag} needs a value. Write ${flag} VALUE.`);
 }
 
-function unknownFlag(word: string, flags: Flags): UsageError {
+function unknownFlagText(word: string, flags: Flags): string {
   const [typed, ...value] = word.split('=');
   const names = [...Object.keys(flags), 'help'];
-  if (names.some((name) => typed === `--${name}`))
-    return new UsageError(`${typed} takes no value. Remove '=${value.join('=')}'.`);
-  if (names.length === 1) return new UsageError(`This command has no flags. Remove '${typed}'.`);
-  return new UsageError(unknown(`flag, found '${typed}'`, typed.replace(/^--?/, ''), names, '--'));
+  if (names.some((name) => typed === `--${name}`)) return `${typed} takes no value. Remove '=${value.join('=')}'.`;
+  if (names.length === 1) return `This command has no flags. Remove '${typed}'.`;
+  return unknown(`flag, found '${typed}'`, typed.replace(/^--?/, ''), names, '--');
 }
 
 /** "Expected a known WHAT: did you mean X?", or the whole list if no name is close. */

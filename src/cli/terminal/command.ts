@@ -1,5 +1,5 @@
 import { commandLine } from '../../io/command-line.ts';
-import { type Arguments, type Flags, parserOf, readArguments } from './arguments.ts';
+import { type Arguments, type Flags, parserOf, readArguments, UnknownFlag } from './arguments.ts';
 import { EXIT, runCommand } from './failure.ts';
 import { requireDashes } from './npm-flags.ts';
 
@@ -17,6 +17,8 @@ export interface Command {
   readonly notes?: readonly string[];
   /** First words that have flags of their own. */
   readonly subcommands?: ReadonlyMap<string, Command & { readonly summary: string }>;
+  /** Returns a better error for a flag that the command lacks, if it knows one. */
+  explainFlag?(error: UnknownFlag): Promise<Error | undefined>;
   /** @returns the exit code. */
   run(args: Arguments): Promise<number>;
 }
@@ -31,7 +33,13 @@ export async function execute(
   const subcommand = command.subcommands?.get(argv[0]);
   if (subcommand) return execute(name, subcommand.summary, subcommand, argv.slice(1));
   requireDashes(command.flags);
-  const args = readArguments(argv, command.flags, command.wrapsCommand);
+  let args: Arguments;
+  try {
+    args = readArguments(argv, command.flags, command.wrapsCommand);
+  } catch (error) {
+    if (!(error instanceof UnknownFlag)) throw error;
+    throw (await command.explainFlag?.(error)) ?? error;
+  }
   if (!args.has('help')) return command.run(args);
   process.stdout.write(await help(name, summary, command));
   return EXIT.done;
