@@ -1,6 +1,7 @@
 /** Counts the ArrayBuffers that a function allocates, from single calls in the warm-up. */
 import { types } from 'node:util';
 import { getHeapStatistics } from 'node:v8';
+import { ownValue } from '../../src/io/own-data.ts';
 
 /** A sample takes several microseconds, in which the warm-up makes no call. */
 const MAX_SAMPLES = 64;
@@ -36,7 +37,9 @@ export class AllocatedBuffers {
     if (addedBytes < 0) return; // a collection has freed some
     this.#samples++;
     if (addedBytes === 0) return;
-    const returned = [...new Set(Array.isArray(result) ? result.flatMap(bufferOf) : [])];
+    const length = !types.isProxy(result) && Array.isArray(result) ? result.length : 0;
+    const elements = Array.from({ length }, (_, index) => ownValue(result, index));
+    const returned = [...new Set(elements.flatMap(bufferOf))];
     const areNew = returned.reduce((sum, { byteLength }) => sum + byteLength, 0) <= addedBytes;
     this.#buffers += areNew ? Math.max(1, returned.length) : 1;
     this.#bytes += addedBytes;

@@ -8,10 +8,16 @@
 
 import { inspect } from 'node:util';
 import type { i32, Words } from '../../src/contract.ts';
+import { isThenable } from '../../src/handles/thenable.ts';
 import { calls } from './thread-call.ts';
 
 /** Returns the number of items that a call has handled. */
 export type Counter = (result: unknown, shared: unknown) => number;
+
+/** A promise cannot be fulfilled with a thenable, except in such a box. */
+export interface Boxed {
+  readonly value: unknown;
+}
 
 type Loop = (control: Words, word: i32, end: i32, limit: i32, counter: Counter | undefined) => number | Promise<number>;
 
@@ -22,6 +28,8 @@ export const progress = { items: 0, lastItems: 0, lastResult: undefined as unkno
 const sink = { numbers: new Float64Array(1), value: undefined as unknown };
 /** This replaces the other loops once the function has returned a promise. */
 let callAsync: Loop | undefined;
+/** The promise of `awaitOnce`. */
+let boxedResult: Promise<Boxed> | undefined;
 
 /** V8 inlines no loop from this table. If it did, it might leave the user's function out, and add 6 ns to each call. */
 const SYNC_LOOPS = [callSync, callCounting] as Loop[];
@@ -37,6 +45,20 @@ export function timedLoop(): object {
 
 export function isAsync(): boolean {
   return callAsync !== undefined;
+}
+
+/** It takes effect with the next batch. */
+export function replaceFunction(run: typeof calls.last.run): void {
+  calls.last.run = run;
+  callAsync = undefined;
+}
+
+/** Returns a result for which a synchronous loop waits without being replaced by the async one. */
+export function awaitOnce(result: Promise<Boxed>): Promise<unknown> {
+  // The async loop opens no box, so it cannot be given a thenable.
+  if (callAsync) return result.then(({ value }) => (isThenable(value) ? undefined : value));
+  boxedResult = result;
+  return result;
 }
 
 function consume(result: unknown): void {
@@ -75,8 +97,11 @@ function callCounting(control: Words, word: i32, end: i32, limit: i32, counter: 
 }
 
 async function turnAsync(pending: Promise<unknown>, count: number, counter: Counter | undefined): Promise<number> {
-  callAsync = createAsyncLoop();
-  progress.lastResult = await pending;
+  if (pending === boxedResult) progress.lastResult = (await boxedResult).value;
+  else {
+    callAsync = createAsyncLoop();
+    progress.lastResult = await pending;
+  }
   if (counter) addItems(counter(progress.lastResult, calls.last.shared));
   return count;
 }
@@ -107,6 +132,6 @@ function addItems(returned: unknown): void {
 }
 
 function invalidCount(items: unknown): Error {
-  const found = inspect(items, { depth: -1, maxStringLength: 20 });
+  const found = inspect(items, { depth: -1, maxStringLength: 20, customInspect: false });
   return new TypeError(`Expected items() to return a number from 0 for the results of every function, found ${found}`);
 }

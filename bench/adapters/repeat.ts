@@ -3,10 +3,8 @@
  * as a blocking pop does, so no thread leaves while another is inside its function.
  */
 
-import { setImmediate as immediate } from 'node:timers/promises';
 import { types } from 'node:util';
 import { relax, STAY_CLOSE } from '../../src/atomics/backoff.ts';
-import { nowNs } from '../../src/atomics/clock.ts';
 import { LINE_WORDS } from '../../src/atomics/layout.ts';
 import { parkFor } from '../../src/atomics/wait.ts';
 import type { i32, ScenarioSpec, ThreadOutcome, Words } from '../../src/contract.ts';
@@ -28,6 +26,7 @@ import {
   SUM,
   TRIAL,
 } from '../../src/lab/harness/protocol.ts';
+import { setImmediate as immediate, nowMs, nowNs } from '../../src/lab/harness/real-clock.ts';
 import { AllocatedBuffers } from './allocated-buffers.ts';
 import { type Counter, callUntil, isAsync, progress, timedLoop } from './call-loops.ts';
 import { LoopOptimizer, OPTIMIZING_TRIAL } from './loop-optimizer.ts';
@@ -89,7 +88,7 @@ export async function repeat(callIds: Words, control: Words, mine: Words, self: 
   begin(control, mine[THREADS]); // plain: own words
   // A long call that began before the last thread had started would count in full, so all threads wait for that one.
   for (let paused = 0; !isGathered(control, mine, beganNs); ) paused = relax(mine, NAP, paused, STAY_CLOSE);
-  const startMs = performance.now();
+  const startMs = nowMs();
   let count = 0;
   do {
     // The first call may set something up.
@@ -100,7 +99,7 @@ export async function repeat(callIds: Words, control: Words, mine: Words, self: 
     // The end of the trial is more likely to fall into a long call, so a shorter batch is no fair sample.
     if (made === BATCH_CALLS && counter === undefined) emptyResults.sample(progress.lastResult);
   } while (Atomics.load(control, STOP) === 0); // [acquire] pairs with the main thread's store
-  callMs = (performance.now() - startMs) / count;
+  callMs = (nowMs() - startMs) / count;
   mine[OPS] = count; // plain: own words, published by the worker's add to FINISHED
   leave(control);
 }
@@ -132,16 +131,17 @@ export async function afterTrial(callIds: Words, control: Words, mine: Words, se
 
 /** Bytes are more often one encoded value than a batch. */
 function batchLength(result: unknown): number {
+  if (types.isProxy(result)) return 1;
   return Array.isArray(result) || (types.isTypedArray(result) && !types.isUint8Array(result)) ? result.length : 1;
 }
 
 /** A trial lasts until its last thread stops. Returns the calls that this thread has finished by then. */
 async function callInOvertime(control: Words): Promise<number> {
-  const deadlineMs = performance.now() + MAX_OVERTIME_MS;
+  const deadlineMs = nowMs() + MAX_OVERTIME_MS;
   const limit = Math.min(BATCH_CALLS, Math.ceil(MAX_OVERTIME_CALL_MS / callMs));
   let count = 0;
   // [acquire] pairs with the sub in `leave`
-  while (Atomics.load(control, PRODUCING) !== 0 && performance.now() < deadlineMs)
+  while (Atomics.load(control, PRODUCING) !== 0 && nowMs() < deadlineMs)
     count += await callUntil(control, PRODUCING, 0, limit, calls.last.items);
   if (count === 0) return 0;
   // The last call has ended too late.
@@ -167,8 +167,8 @@ async function releaseOthers(callIds: Words, control: Words, mine: Words, self: 
   /** Pauses, and returns whether some thread has stayed in one call for the whole time. */
   async function findsBlocked(pauseMs: number): Promise<boolean> {
     const before = Array.from({ length: threads }, (_, thread) => callOf(thread));
-    const resumeMs = performance.now() + pauseMs;
-    for (let leftMs = pauseMs; leftMs > 0 && !isOver(); leftMs = resumeMs - performance.now()) {
+    const resumeMs = nowMs() + pauseMs;
+    for (let leftMs = pauseMs; leftMs > 0 && !isOver(); leftMs = resumeMs - nowMs()) {
       if (isAsync()) await immediate(); // the last call may have left work in the event loop
       // With more threads than CPUs, spinning would delay the threads that have yet to return.
       if (leftMs > WAKE_UP_MS) parkFor(mine, NAP, 0, Math.ceil(1000 * Math.min(leftMs, MAX_NAP_MS)));
@@ -186,10 +186,10 @@ async function releaseOthers(callIds: Words, control: Words, mine: Words, self: 
     if (isOver() || !rejoin(control, allIdle)) return;
     Atomics.store(mine, STAGE, 2 * trial - 1); // [relaxed] as above
     Atomics.store(callIds, self, id); // [relaxed] as above
-    const startMs = performance.now();
+    const startMs = nowMs();
     await callUntil(control, STOP, 1, 1, calls.last.items);
     // A pause shrinks gradually, because the thread that this call has released may be slow to wake up.
-    pauseMs = Math.max(PAUSE_FACTOR * (performance.now() - startMs), pauseMs / 2);
+    pauseMs = Math.max(PAUSE_FACTOR * (nowMs() - startMs), pauseMs / 2);
   }
 }
 

@@ -3,6 +3,7 @@ import { subscribe } from 'node:diagnostics_channel';
 import { type Connection, loadScenario } from '../../src/adapter/connection.ts';
 import { restorePorts } from '../../src/adapter/ports.ts';
 import { countsItems } from '../../src/adapter/scenario.ts';
+import { ThenableVerdict } from '../../src/adapter/thenable-verdict.ts';
 import type { Peer, Words } from '../../src/contract.ts';
 import { EmptyResults } from './empty-results.ts';
 import { inspectFirstCalls, inspectResult } from './thenables.ts';
@@ -17,7 +18,7 @@ async function attach(words: Words, connection: unknown): Promise<void> {
     subscribe(channel, () => {
       hasWorkers = true;
     });
-  const scenario = await loadScenario(source);
+  const { scenario } = await loadScenario(source);
   const { threads } = scenario;
   const { thread } = options;
   const run = threads[Math.min(thread, threads.length - 1)];
@@ -29,7 +30,7 @@ async function attach(words: Words, connection: unknown): Promise<void> {
   const items = countsItems(scenario) ? scenario.items?.bind(scenario) : undefined;
   const emptyResults = new EmptyResults(new Set(threads).size > 1, inspectResult);
   calls.add(words, { run, shared, thread, items, emptyResults });
-  inspectFirstCalls();
+  inspectFirstCalls(new ThenableVerdict(source.verdictsKey as string, threads.indexOf(run)));
 }
 
 /** What a measured thread needs of the descriptor. */

@@ -129,11 +129,12 @@ export function adapterIn(exports: unknown): Adapter {
   const inner = (exports as { default?: unknown }).default;
   if (typeof inner !== 'object' || inner === null) return exports as Adapter;
   const isOuter = 'create' in (exports as object) || 'open' in (exports as object);
+  if (!isOuter) return adapterIn(inner);
   // Node.js detects only some of the names in `module.exports = { … }`, which is also the default export.
   const hasAllNames = Object.entries(exports as object).every(
     ([name, value]) => value === inner || value === Reflect.get(inner, name),
   );
-  return isOuter && (inner === exports || !hasAllNames) ? (exports as Adapter) : adapterIn(inner);
+  return inner === exports || !hasAllNames ? (exports as Adapter) : adapterIn(inner);
 }
 
 /** What to pass to `unlock` or `release`. A number or `true` might be taken for a count of permits. */

@@ -4,7 +4,9 @@
  */
 import type { Runtime } from 'node:inspector';
 import type { Session } from 'node:inspector/promises';
+import { types } from 'node:util';
 import { analyze } from 'eslint-scope';
+import { functionSource, ownEntries, ownValue, prototypeChain } from '../io/own-data.ts';
 import { methodOf, nodesOf } from '../kernel/dialect/nodes.ts';
 import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 import { parseFunction } from './function-source.ts';
@@ -26,8 +28,7 @@ export async function memoryUseOf(functions: readonly object[], { files }: Prepa
   if (!process.features.inspector) return { captured: [], usesAtomics: false };
   const session = new (await import('node:inspector/promises')).Session();
   session.connect();
-  const isUsers = (run: object): boolean =>
-    files.values().some(({ source }) => source.includes(Function.prototype.toString.call(run)));
+  const isUsers = (run: object): boolean => files.values().some(({ source }) => source.includes(functionSource(run)));
 
   const reached = new Set(functions);
   const captured = new Set<string>();
@@ -39,16 +40,16 @@ export async function memoryUseOf(functions: readonly object[], { files }: Prepa
       const methods = Object.values(Object.getOwnPropertyDescriptors(plainPart(value))).map((field) => field.value);
       for (const callee of [value, ...methods])
         if (typeof callee === 'function' && isUsers(callee)) reached.add(callee);
-      if (sharedRanges([value, await privateObjects(session, value)]).length > 0) captured.add(name);
+      if (sharedRanges([value, await privateObjects(session, value)], types.isProxy).length > 0) captured.add(name);
     }
   }
   session.disconnect();
   return { captured: [...captured], usesAtomics };
 }
 
-/** An array has no methods of the user's, and may be huge. */
+/** An array has no methods of the user's, and may be huge. A proxy would run its traps. */
 function plainPart(value: object): object {
-  return Array.isArray(value) || ArrayBuffer.isView(value) ? {} : value;
+  return types.isProxy(value) || Array.isArray(value) || ArrayBuffer.isView(value) ? {} : value;
 }
 
 /** A word that is only passed to `Atomics.wait` serves to sleep, and need not be shared. */
@@ -75,21 +76,27 @@ async function capturedObjects(
   names: ReadonlySet<string>,
 ): Promise<Map<string, object>> {
   const { internalProperties = [] } = await propertiesOf(session, await toRemote(session, run));
-  const scopes = await propertiesOf(session, internalProperties.find(({ name }) => name === '[[Scopes]]')?.value);
-  const missing = new Set(names);
+  const scopesId = internalProperties.find(({ name }) => name === '[[Scopes]]')?.value?.objectId;
   const objects = new Map<string, object>();
+  if (scopesId === undefined) return objects;
+  // The scopes are read here, because the inspector describes each value that it lists, and calls an error's getters for that.
+  const { local } = await fromRemote(session, scopesId);
+  const scopes = Array.from(local as ArrayLike<{ readonly object: object }>);
+  const missing = new Set(names);
   // The innermost scope comes first, and the global one last.
-  for (const scope of scopes.result.filter(({ enumerable }) => enumerable).slice(0, -1))
-    for (const { name, value } of (await propertiesOf(session, scope.value)).result)
-      if (missing.delete(name) && value?.objectId) objects.set(name, await fromRemote(session, value.objectId));
+  for (const scope of scopes.slice(0, -1))
+    for (const [name, value] of ownEntries(scope.object))
+      if (missing.delete(name) && Object(value) === value) objects.set(name, value as object);
   return objects;
 }
 
 async function privateObjects(session: Session, instance: object): Promise<object[]> {
+  const classes = prototypeChain(instance).map((prototype) => ownValue(prototype, 'constructor'));
+  if (![instance, ...classes].some((type) => functionSource(type).includes('#'))) return [];
   const { privateProperties = [] } = await propertiesOf(session, await toRemote(session, plainPart(instance)));
   const objects: object[] = [];
   for (const { value } of privateProperties)
-    if (value?.objectId) objects.push(await fromRemote(session, value.objectId));
+    if (value?.objectId) objects.push((await fromRemote(session, value.objectId)).local);
   return objects;
 }
 
@@ -103,10 +110,11 @@ async function toRemote(session: Session, value: object): Promise<Runtime.Remote
   return (await session.post('Runtime.evaluate', { expression: EXCHANGE })).result;
 }
 
-async function fromRemote(session: Session, objectId: string): Promise<object> {
+/** The value is wrapped, because returning a promise would wait for it, and returning a query builder would run it. */
+async function fromRemote(session: Session, objectId: string): Promise<{ local: object }> {
   await session.post('Runtime.callFunctionOn', {
     objectId,
     functionDeclaration: `function () { ${EXCHANGE} = this; }`,
   });
-  return Reflect.get(globalThis, EXCHANGE);
+  return { local: Reflect.get(globalThis, EXCHANGE) };
 }

@@ -21,6 +21,8 @@ export interface AdapterSource {
   readonly exportName?: string;
   /** The export is a scenario, whose `setup` takes the place of `create`. */
   readonly isScenario?: true;
+  /** A scenario has this key of its functions' `ThenableVerdict`s. */
+  readonly verdictsKey?: string;
   /** The methods of the adapter's object that return a promise or another thenable. */
   readonly asyncMethods?: readonly MethodName[];
 }
@@ -32,18 +34,22 @@ export interface Connection extends AdapterSource {
   readonly ports?: readonly AssignedPort[];
 }
 
-/** Call it in a worker. */
-export async function loadAdapter({ prepared, exportName }: AdapterSource): Promise<Adapter> {
-  const exports = (await loadInWorker(prepared)) as Record<string, Adapter>;
-  return exportName === undefined ? adapterIn(exports) : exports[exportName];
+/** Call it in a worker. The adapter is wrapped, because returning it would call a `then` method of its own. */
+export async function loadAdapter({ prepared, exportName }: AdapterSource): Promise<{ adapter: Adapter }> {
+  const { exports } = await loadInWorker(prepared);
+  return { adapter: exportName === undefined ? adapterIn(exports) : (exports as Record<string, Adapter>)[exportName] };
 }
 
-/** Call it in a worker. */
-export async function loadScenario({ prepared, exportName = 'default' }: AdapterSource): Promise<Scenario> {
-  return scenariosIn(await loadInWorker(prepared)).get(exportName) as Scenario;
+/** Call it in a worker. The scenario is wrapped for the same reason. */
+export async function loadScenario({
+  prepared,
+  exportName = 'default',
+}: AdapterSource): Promise<{ scenario: Scenario }> {
+  const { exports } = await loadInWorker(prepared);
+  return { scenario: scenariosIn(exports).get(exportName) as Scenario };
 }
 
-async function loadInWorker(prepared: Prepared): Promise<unknown> {
+async function loadInWorker(prepared: Prepared): Promise<{ readonly exports: unknown }> {
   writeOutputDirectly(STDERR); // stdout is for results
   try {
     return await load(prepared);
@@ -53,6 +59,6 @@ async function loadInWorker(prepared: Prepared): Promise<unknown> {
 }
 
 export async function openConnection(connection: Connection): Promise<{ kind: AdapterKind; opened: Methods }> {
-  const adapter = await loadAdapter(connection);
+  const { adapter } = await loadAdapter(connection);
   return { kind: adapter.kind, opened: adapter.open(connection.shared, connection.options) as Methods };
 }

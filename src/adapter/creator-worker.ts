@@ -10,8 +10,8 @@ import type { Scenario, SetupOptions } from './scenario.ts';
 import { optionsUse } from './setup-options.ts';
 
 const { source, port, replies } = workerData as { source: AdapterSource; port: MessagePort; replies: Int32Array };
-const scenario = source.isScenario ? await loadScenario(source) : undefined;
-const adapter = source.isScenario ? undefined : await loadAdapter(source);
+const scenario = source.isScenario ? (await loadScenario(source)).scenario : undefined;
+const adapter = source.isScenario ? undefined : (await loadAdapter(source)).adapter;
 port.on('message', (options: CreateOptions & SetupOptions) => {
   try {
     const shared = scenario ? callSetup(scenario, options) : adapter?.create(options);

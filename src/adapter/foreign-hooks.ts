@@ -1,4 +1,6 @@
 /** Finds the hooks of test runners and other benchmark tools, which a lab does not call. */
+
+import { functionSource, ownEntries, ownValue } from '../io/own-data.ts';
 import type { Scenario } from './scenario.ts';
 import type { Helper } from './unknown-keys.ts';
 
@@ -26,10 +28,15 @@ const EXPORTED_HOOK = /^(?:before|after|teardown)/i;
 /** Returns the hooks of a scenario, and those that its module exports, unless the scenario uses them itself. */
 export function ignoredHooksOf(scenario: Scenario, exports: object): Required<Helper>[] {
   const called: unknown[] = [scenario.setup, ...scenario.threads, scenario.items, scenario.after];
-  const usedNames = new Set(called.join('\n').match(/[\w$]+/g));
-  const owners = [scenario, ...CONTAINERS.map((key) => Reflect.get(scenario, key) ?? {})];
+  const usedNames = new Set(
+    called
+      .map(functionSource)
+      .join('\n')
+      .match(/[\w$]+/g),
+  );
+  const owners = [scenario, ...CONTAINERS.map((key) => ownValue(scenario, key))];
   const exported = Object.entries(exports).filter(([key]) => EXPORTED_HOOK.test(key));
-  const unused = [...owners.flatMap((owner) => Object.entries(owner)), ...exported].filter(
+  const unused = [...owners.flatMap(ownEntries), ...exported].filter(
     ([key, value]) => typeof value === 'function' && !called.includes(value) && !usedNames.has(key),
   );
   return [...new Map(unused).keys()].flatMap((key) => {

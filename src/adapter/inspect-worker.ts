@@ -25,7 +25,7 @@ port.ref(); // an async method may wait without keeping the thread alive
 const { prepared, shape } = workerData;
 if (shape) writeOutputDirectly(STDERR); // a method may log why it throws
 const inspected = await load(prepared)
-  .then(inspect)
+  .then(({ exports }) => inspect(exports))
   .catch((error): Inspected => ({ complaints: [withPlace(error, `It throws ${error}`)] }));
 port.postMessage({ inspected });
 

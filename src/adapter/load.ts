@@ -1,8 +1,9 @@
 import { registerHooks } from 'node:module';
+import { importExports } from '../io/import-exports.ts';
 import type { Prepared } from './prepare.ts';
 
 /** Imports a prepared module in this thread, and returns its exports. */
-export function load({ url, files }: Prepared): Promise<unknown> {
+export function load({ url, files }: Prepared): Promise<{ readonly exports: unknown }> {
   process.setSourceMapsEnabled(true);
   registerHooks({
     resolve(specifier, context, next) {
@@ -17,7 +18,7 @@ export function load({ url, files }: Prepared): Promise<unknown> {
       return { format: file.format, source, shortCircuit: true };
     },
   });
-  return import(url);
+  return importExports(url);
 }
 
 export function withPrelude(source: string, prelude: string): string {

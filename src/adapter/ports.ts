@@ -1,5 +1,6 @@
 /** Message ports in the result of `setup`. A port cannot be cloned, so each is transferred to one thread. */
 import { MessagePort } from 'node:worker_threads';
+import { ownEntries } from '../io/own-data.ts';
 
 /** Where a port is. A structured clone of this and the data together keeps `holder` a part of the data. */
 export interface PortPlace {
@@ -21,7 +22,7 @@ export const MAX_PORT_THREADS = 2;
 export function findPorts(holder: unknown, seen: Set<unknown> = new Set()): PortPlace[] {
   if (typeof holder !== 'object' || holder === null || ArrayBuffer.isView(holder) || seen.has(holder)) return [];
   seen.add(holder);
-  return Object.entries(holder).flatMap(([key, value]) =>
+  return ownEntries(holder).flatMap(([key, value]) =>
     value instanceof MessagePort ? { holder, key } : findPorts(value, seen),
   );
 }

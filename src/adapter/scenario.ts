@@ -1,4 +1,5 @@
 /** A user's own program for the model checker (docs/guide/own-code.md) or a lab (docs/guide/experiments.md). */
+import { functionSource, ownEntries } from '../io/own-data.ts';
 
 interface ScenarioOptions {
   /** `true`: a `waitAsync` may stay pending after its value has changed, as the loser of a `Promise.race` does. */
@@ -47,7 +48,7 @@ export function paramsOf({ params }: Scenario): Record<string, readonly number[]
 
 /** A scenario may also keep data under `items`, or a helper of its `setup`. */
 export function countsItems({ items, setup }: Scenario): boolean {
-  return typeof items === 'function' && !String(setup).includes('this.items');
+  return typeof items === 'function' && !functionSource(setup).includes('this.items');
 }
 
 export function isMainScenario(value: object): value is MainScenario {
@@ -72,9 +73,10 @@ export function scenariosIn(exports: unknown): Map<string, Scenario | MainScenar
   if (found.length === 0) return scenariosIn(inner);
   // Node.js detects only some of the names in `module.exports = { … }`.
   const isNew = (name: string, value: unknown): boolean => found.every((one) => one[0] !== name && one[1] !== value);
-  const undetected = Object.entries(inner).filter(
-    ([name, value]) => isScenario(value) && isComplete(value) && isNew(name, value),
-  );
+  // Compilers export through getters. Those of any other default export are the user's code.
+  const isCommonJs = ownEntries(inner).some(([key]) => found.some(([name]) => name === key));
+  const entries = (isCommonJs ? Object.entries(inner) : ownEntries(inner)) as [string, Scenario | MainScenario][];
+  const undetected = entries.filter(([name, value]) => isScenario(value) && isComplete(value) && isNew(name, value));
   return new Map([...found, ...undetected]);
 }
 

@@ -1,4 +1,6 @@
 /** A scenario or adapter may have keys of its own. Only those that resemble a missing known key are suspect. */
+
+import { ownEntries } from '../io/own-data.ts';
 import { editDistance } from '../machine/nearest-name.ts';
 import { countsItems, isMainScenario, type MainScenario, paramsOf, type Scenario } from './scenario.ts';
 
@@ -38,7 +40,7 @@ export function ignoredKeysOf(scenario: Scenario): Required<Helper>[] {
 
 export function helpersOf(scenario: Scenario | MainScenario): Helper[] {
   const keysBut = (called: readonly unknown[]): string[] =>
-    Object.entries(scenario)
+    ownEntries(scenario)
       .filter(([, value]) => typeof value === 'function' && !called.includes(value))
       .map(([key]) => key);
   if (isMainScenario(scenario))

@@ -4,7 +4,7 @@
  */
 import type { Cell } from '../results/format/schema.ts';
 
-/** The hashes of bench/adapters/repeat.ts. Update the second only after a change that shifts no time. */
+/** The hashes of bench/adapters/repeat.ts. After a change that shifts no time, code-hash.ts keeps the second. */
 const OPTIMIZING_ONCE = '24c25cf21040b5e2';
 const OPTIMIZING_AGAIN = 'c6192922d44acc8d';
 

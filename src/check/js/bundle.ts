@@ -27,7 +27,10 @@ export interface Bundle {
   /** Evaluates all modules again, which ends the last instance, and returns the exports. `globals` must have the same keys in each call. */
   evaluate(globals: Readonly<Record<string, unknown>>): unknown;
   /** Likewise for a thread's main module. Without one, the entry is only imported. It may await. Absent: there is only the bundled code. */
-  run?(globals: Readonly<Record<string, unknown>>, main?: MainModule | 'entry'): Promise<unknown>;
+  run?(
+    globals: Readonly<Record<string, unknown>>,
+    main?: MainModule | 'entry',
+  ): Promise<{ readonly exports?: unknown }>;
   /** The places in the sources and in crosscore's tests that a stack trace passes through, innermost first. */
   placesIn(stack: string): Place[];
 }

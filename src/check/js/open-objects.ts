@@ -1,4 +1,6 @@
 /** The threads of a scenario get the library's objects opened, as they do in a lab. */
+
+import { hasTagGetter } from './node/clone.ts';
 import { perThread } from './running.ts';
 
 /** What the checker reads of a handle, or of its structured clone. */
@@ -46,8 +48,10 @@ function replaceObjects(
   replace: (object: LibraryObject) => object,
   seen: Set<unknown> = new Set(),
 ): unknown {
+  if (typeof value !== 'object' || value === null || threadLibrary().load === undefined) return value;
+  if (hasTagGetter(value)) return value;
   const isOrdinary = Array.isArray(value) || Object.prototype.toString.call(value) === '[object Object]';
-  if (!isOrdinary || threadLibrary().load === undefined || seen.has(value)) return value;
+  if (!isOrdinary || seen.has(value)) return value;
   const object = value as object;
   if (OBJECT_FIELDS.every((field) => field in object)) return replace(object as LibraryObject);
   seen.add(object);

@@ -87,7 +87,8 @@ export class ThreadRunner {
       threadProcess().argv.push(...argv);
       return run(createGlobals(), 'entry');
     }
-    return this.#scenario.threads.main(undefined, this.#self(await run(createGlobals()), lifetime));
+    const { exports } = await run(createGlobals());
+    return this.#scenario.threads.main(undefined, this.#self(exports, lifetime));
   }
 
   #runPart({ id, name }: Thread, lifetime: Lifetime): void {

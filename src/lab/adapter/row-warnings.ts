@@ -1,5 +1,6 @@
 /** Reasons why the rate of a user's row may not answer their question. Each warning names its remedy. */
 
+import { ThenableVerdict } from '../../adapter/thenable-verdict.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted, listed } from '../../io/counted.ts';
 import { shortDuration } from '../../io/quantity.ts';
@@ -28,6 +29,7 @@ const LARGE_BUFFER_BYTES = 8192;
 const ALLOCATION_NS = 3000;
 const ALLOCATION_NS_PER_BYTE = 0.5;
 
+const TIME_CALL_ALONE = 'To time the call alone, return its result in an array: () => [build()].';
 const ADD_ITEMS =
   'Give each export a function items(result) that returns how many items the call has handled, or 0 if it failed.';
 
@@ -36,6 +38,7 @@ export function rowWarnings(rows: readonly OpenedRow[], cells: readonly Cell[], 
   const functions = rows.flatMap((row) => measuredFunctions(row, cells));
   const parallel = rows.filter(({ name }) => casesOfRow(name, cells).some(({ threads }) => threads > 1));
   return [
+    ...thenables(rows, cells),
     ...parallel.flatMap(unsharedMemory),
     ...parallel.flatMap((row) => ownWorkers(row, cells)),
     ...unequalFunctions(rows),
@@ -60,6 +63,34 @@ export function ignoredKeys(rows: readonly OpenedRow[]): Warning[] {
     const [{ subject, remedy }] = entries;
     const subjects = entries.map((entry) => entry.subject);
     return warning('ignored-key', `The lab ignores ${key} of ${listed(subjects)}.`, remedy, { subject, subjects, key });
+  });
+}
+
+function thenables(rows: readonly OpenedRow[], cells: readonly Cell[]): Warning[] {
+  const functions = rows.flatMap((row) =>
+    measuredFunctions(row, cells).map(({ name, shape }) => ({
+      name,
+      subject: row.name,
+      verdict: new ThenableVerdict(row.verdictsKey, shape.index),
+    })),
+  );
+  const decided = functions.filter(({ verdict }) => verdict.isAwaited !== undefined);
+  return [...Map.groupBy(decided, ({ verdict }) => verdict.reason)].flatMap(([reason, group]) => {
+    const names = listed(group.map(({ name }) => name));
+    const subjects = [...new Set(group.map(({ subject }) => subject))];
+    if (group[0].verdict.isAwaited)
+      return warning(
+        'awaited-thenable',
+        `The results of ${names} have a then method, so the lab awaits them, and the times include that.`,
+        `${TIME_CALL_ALONE} If you mean to await it, declare the function async.`,
+        { subjects },
+      );
+    return warning(
+      'unawaited-thenable',
+      `The results of ${names} have a then method, but are not awaited, because the first one ${reason}.`,
+      TIME_CALL_ALONE,
+      { subjects, reason },
+    );
   });
 }
 

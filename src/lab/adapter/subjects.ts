@@ -10,6 +10,7 @@ import type { FoundAdapter, FoundScenarios } from '../../adapter/inspect.ts';
 import { assignPorts, portsAt } from '../../adapter/ports.ts';
 import type { Prepared } from '../../adapter/prepare.ts';
 import type { ScenarioShape } from '../../adapter/shape.ts';
+import { ThenableVerdict } from '../../adapter/thenable-verdict.ts';
 import { LINE_WORDS } from '../../atomics/layout.ts';
 import type { AnySubject, Kind, Params, Peer } from '../../contract.ts';
 import { moduleUrl, PROJECT } from '../../io/paths.mjs';
@@ -57,6 +58,8 @@ export interface ScenarioRow {
 export interface OpenedRow extends ScenarioRow {
   readonly subject: FoundSubject;
   readonly hasPorts: boolean;
+  /** The key of its functions' `ThenableVerdict`s. */
+  readonly verdictsKey: string;
 }
 
 type About = Pick<AnySubject, 'kind' | 'name' | 'title' | 'family' | 'control'>;
@@ -73,7 +76,8 @@ export async function userSubject(
 export async function openRow(row: ScenarioRow, params: Params): Promise<OpenedRow> {
   const { name, file, shape } = row;
   const about: About = { kind: 'call', name, title: `Your scenario in ${basename(file.path)}`, family: 'own' };
-  const source: AdapterSource = { prepared: file.prepared, exportName: shape.name, isScenario: true };
+  const verdictsKey = ThenableVerdict.allocate(shape.threads);
+  const source: AdapterSource = { prepared: file.prepared, exportName: shape.name, isScenario: true, verdictsKey };
   const create = await startCreator(source);
   const functions = shape.functions.map(({ isAsync: _, ...stored }) => stored);
   const found = await subjectOf(source, about, 'adapter', create);
@@ -88,15 +92,17 @@ export async function openRow(row: ScenarioRow, params: Params): Promise<OpenedR
     const { shared, ports } = create({ ...params, threads: Math.max(shape.threads, params.threads ?? 1) });
     for (const port of portsAt(ports)) port.close();
     const sharesMemory = sharedRanges(shared).length > 0;
-    return { ...row, subject: { ...subject, sharesMemory }, hasPorts: ports.length > 0 };
+    return { ...row, verdictsKey, subject: { ...subject, sharesMemory }, hasPorts: ports.length > 0 };
   } catch {
-    return { ...row, subject, hasPorts: false }; // the run reports the failure, and measures the other rows
+    return { ...row, verdictsKey, subject, hasPorts: false }; // the run reports the failure, and measures the other rows
   }
 }
 
 export function emptySubject({ name, exportName }: EmptyFunction): Promise<FoundSubject> {
   const about: About = { kind: 'call', name, title: 'A function that does nothing', family: 'control', control: true };
-  return subjectOf({ prepared: builtIn('empty-functions.ts'), exportName, isScenario: true }, about, 'function');
+  const prepared = builtIn('empty-functions.ts');
+  const verdictsKey = ThenableVerdict.allocate(1);
+  return subjectOf({ prepared, exportName, isScenario: true, verdictsKey }, about, 'function');
 }
 
 /** The library's objects of the same kind, the default one first. Each is called in the same way as the user's. */

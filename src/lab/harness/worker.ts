@@ -1,9 +1,9 @@
 /** A measured thread. It may have several visits open, and runs one trial at a time until its pool is destroyed. */
 import { subscribe } from 'node:diagnostics_channel';
-import { setImmediate as immediate } from 'node:timers/promises';
 import { getHeapSpaceStatistics } from 'node:v8';
 import { MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { useSources } from '../../kernel/loader/hooks.mjs';
+import { setImmediate as immediate } from './real-clock.ts';
 import type { Command, Mailbox, Reply } from './task.ts';
 import { openVisit, type ThreadVisit } from './thread-visit.ts';
 

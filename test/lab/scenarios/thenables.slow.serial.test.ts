@@ -42,8 +42,22 @@ test('thenables are awaited, from the first call on or once they appear', async 
   expect([mixed.error, late.error, strict.error]).toEqual([null, null, null]);
   const [{ ops, calls }] = mixed.trials[0].threads;
   expect(ops / Number(calls)).toBe(2);
-  expect(both.error).toMatch(/make it async/);
+  expect(both.error).toBeNull();
   expect(lazy.error, 'the result of setup is data, whatever methods its class has').toBeNull();
+});
+
+test('a thenable that never settles is measured, but a rejected native promise or a later rejection fails', async () => {
+  const file = save(`import { runInNewContext } from 'node:vm';
+    const row = (call) => ({ setup: () => 0, threads: [call] });
+    let calls = 0;
+    export const silent = row(() => ({ then() {} }));
+    export const circular = row(() => ({ then(callback) { callback(this); } }));
+    export const native = row(() => Promise.reject(new Error('offline')));
+    export const foreign = row(runInNewContext('() => Promise.reject(new Error("offline"))'));
+    export const later = row(() => ({ then: (resolve, reject) => (calls++ ? reject(new Error('offline')) : resolve()) }));`);
+  const { silent, circular, native, foreign, later } = await measureRows(file, '--threads', '1');
+  expect([silent.error, circular.error]).toEqual([null, null]);
+  for (const { error } of [native, foreign, later]) expect(error).toContain('offline');
 });
 
 test.for([

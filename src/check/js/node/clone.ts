@@ -1,6 +1,7 @@
 /** The structured clone algorithm for values that contain simulated memory. */
 import { hash } from 'node:crypto';
 import { types } from 'node:util';
+import { collectionEntries, prototypeChain } from '../../../io/own-data.ts';
 import { running } from '../running.ts';
 import { proxyOf, SharedBuffer, viewBehind } from '../views.ts';
 
@@ -21,8 +22,17 @@ function tagOf(value: object): string {
   return Object.prototype.toString.call(value).slice('[object '.length, -1);
 }
 
+/** Of the built-in classes, only typed arrays compute their tag. Any other such getter is the user's code. */
+export function hasTagGetter(value: object): boolean {
+  return (
+    Symbol.toStringTag in value &&
+    prototypeChain(value).some((owner) => Object.getOwnPropertyDescriptor(owner, Symbol.toStringTag)?.get)
+  );
+}
+
 /** Whether only its own properties are cloned. */
 function isOrdinary(value: object): boolean {
+  if (hasTagGetter(value)) return true;
   const tag = tagOf(value);
   if (tag === 'Object' || tag === 'Array') return true;
   return !(
@@ -59,7 +69,7 @@ export function clone<T>(root: T, replace: (value: object) => unknown): T {
     if (types.isMap(value) || types.isSet(value)) {
       const copy = types.isMap(value) ? new Map() : new Set();
       clones.set(value, copy);
-      for (const [key, item] of value.entries())
+      for (const [key, item] of collectionEntries(value))
         if (copy instanceof Map) copy.set(cloned(key), cloned(item));
         else copy.add(cloned(item));
       return copy;

@@ -27,7 +27,7 @@ const SPINS = 300;
 
 // A port of its own, because the user's packages may listen to `parentPort`.
 const { prepared, port } = workerData as { readonly prepared: Prepared; readonly port: MessagePort };
-const adapter = adapterIn(await load(prepared));
+const adapter = adapterIn((await load(prepared)).exports);
 
 port.on('message', async (task: Task) => {
   try {

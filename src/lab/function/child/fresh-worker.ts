@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { PROJECT } from '../../../io/paths.mjs';
+import { nowMs } from '../../harness/real-clock.ts';
 import { piscinaOptions, type Variant } from '../protocol.ts';
 import { type Call, exportsOf, IMPORTER, type List } from './load.ts';
 import { allAtOnce, loop, type Shape } from './loops.ts';
@@ -17,7 +18,7 @@ interface FirstPass {
 
 /** A pass of the loop or of Promise.all, in which every call is the first for its item. */
 export async function firstPass({ url, probe, items, variant }: FirstPass): Promise<Measured> {
-  const call = (await exportsOf(url))[probe.exportName] as Call;
+  const call = exportsOf(await import(url))[probe.exportName] as Call;
   const measure = variant.quantity === 'stall' ? longestStall : timed;
   return measure(() => (variant.method === 'loop' ? loop(call, probe, items, 0) : allAtOnce(call, items)));
 }
@@ -34,12 +35,12 @@ interface StartUp {
 
 /** Milliseconds from the import of the library until each of its threads has loaded the module. */
 export async function startUp({ url, isAsync, variant: { method, threads } }: StartUp): Promise<number> {
-  const startMs = performance.now();
+  const startMs = nowMs();
   if (method === 'pool') {
     const { pool }: typeof import('../../../handles/index.ts') = await import(LIBRARY);
     const workers = pool({ threads });
     await workers.broadcast(url, IMPORTER);
-    const ms = performance.now() - startMs;
+    const ms = nowMs() - startMs;
     await workers.close({ force: true });
     return ms;
   }
@@ -47,7 +48,7 @@ export async function startUp({ url, isAsync, variant: { method, threads } }: St
   const workers = new Piscina({ filename: IMPORTER, ...piscinaOptions(threads, isAsync) });
   workers.on('error', () => {}); // the tasks are rejected too
   await Promise.all(Array.from({ length: threads }, () => workers.run(url))); // each goes to a thread without a task
-  const ms = performance.now() - startMs;
+  const ms = nowMs() - startMs;
   await workers.destroy();
   return ms;
 }

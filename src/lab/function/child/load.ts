@@ -7,7 +7,9 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { inspect, types } from 'node:util';
 import { describe } from '../../../handles/pool/pool-errors.ts';
+import { importExports } from '../../../io/import-exports.ts';
 import { sourcePath } from '../../../io/paths.mjs';
+import { nowMs } from '../../harness/real-clock.ts';
 
 export type Call = (item: unknown, index: number) => unknown;
 
@@ -43,29 +45,40 @@ export async function loadModule(url: string, asked: string | null): Promise<Loa
       return found;
     },
   });
-  const startMs = performance.now();
-  const exports = await exportsOf(url)
+  const startMs = nowMs();
+  const { exports: namespace } = await importExports(url)
     .catch((error) => {
       throw new LoadError(`The module cannot be loaded: ${loadErrorText(error, [...files])}`);
     })
     .finally(() => hooks.deregister());
-  const loadMs = performance.now() - startMs;
+  const loadMs = nowMs() - startMs;
+  if (typeof namespace.then === 'function')
+    throw new Error(
+      'The module exports a function named then, which a pool would call when it imports the module. Rename it.',
+    );
+  const exports = exportsOf(namespace);
   const exportName = asked ?? onlyFunction(exports);
   const call = exports[exportName];
   if (typeof call !== 'function')
     throw new Error(`The module exports no function named ${exportName}. ${exportsText(exports)}`);
   const items = await itemsOf(exports);
-  const isProperty = (await import(url))[exportName] !== call;
+  const isProperty = namespace[exportName] !== call;
   const hash = hashOf([...files], [exportName, items.length]);
   return { call: call as Call, exportName, isProperty, items, loadMs, hash };
 }
 
 /** Node.js finds only some names of a CommonJS module, whose `module.exports` it calls `default`. */
-export async function exportsOf(url: string): Promise<Exports> {
-  const { default: main, 'module.exports': _, ...named } = await import(url);
+export function exportsOf(namespace: Exports): Exports {
+  const { default: exported, 'module.exports': _, ...named } = namespace;
+  const main = exported as Exports | undefined;
   // Compilers turn `export default` into `exports.default`.
   const compiled = typeof main !== 'function' && typeof main?.default === 'function';
-  return { ...(Object(main) === main && main), ...named, default: compiled ? main.default : main };
+  const exports = { ...named, default: compiled ? main.default : main };
+  // A property may have a getter, so it is read only when it is needed.
+  for (const name of Object(main) === main ? Object.keys(main as Exports) : [])
+    if (!Object.hasOwn(exports, name))
+      Object.defineProperty(exports, name, { enumerable: true, get: () => main?.[name] });
+  return exports;
 }
 
 /** The URL of a task that loads the module whose URL it gets. */
@@ -76,8 +89,8 @@ function functionNames(exports: Exports): string[] {
 }
 
 function onlyFunction(exports: Exports): string {
+  if (typeof exports.default === 'function') return 'default';
   const names = functionNames(exports);
-  if (names.includes('default')) return 'default';
   if (names.length === 1) return names[0];
   if (names.length > 1) throw new Error(`The module has no default export. ${exportsText(exports)}`);
   throw new Error(`The module exports no function. ${exportsText(exports)}`);
@@ -101,7 +114,7 @@ async function itemsOf({ items: exported }: Exports): Promise<List> {
   }
   if (!Array.isArray(items) && !types.isTypedArray(items))
     throw new Error(
-      `Expected items to be an array, a typed array or another iterable, found ${inspect(items, { depth: -1, maxStringLength: 20 })}.`,
+      `Expected items to be an array, a typed array or another iterable, found ${inspect(items, { depth: -1, maxStringLength: 20, customInspect: false })}.`,
     );
   if (items.length === 0) throw new Error('The list of items is empty. Export as many as your program maps at a time.');
   return items;

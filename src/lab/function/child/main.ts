@@ -12,16 +12,23 @@ delete process.send; // servers that find it report to their supervisor
 
 let trials: Trials;
 
+/** Node.js delivers each request through `process.nextTick`, so a module's fake one is removed between requests. */
+const realNextTick = process.nextTick;
+let moduleNextTick = realNextTick;
+
 // Not on macOS, where the request is per thread and would favour the plain loop over the libraries' threads.
 if (process.platform === 'win32') requestFullSpeed();
 startWatchdog();
 process.on('disconnect', () => end(''));
 process.on('message', async ({ timeoutS, ...request }: Request & { timeoutS: number }) => {
   setTimeoutS(timeoutS);
+  process.nextTick = moduleNextTick;
   const reply = await answer(request).then(
     (value): Reply => ({ value }),
     (error): Reply => ({ error: describe(error), isLoadError: error instanceof LoadError }),
   );
+  moduleNextTick = process.nextTick;
+  process.nextTick = realNextTick;
   setTimeoutS(0);
   send(reply);
 });

@@ -1,5 +1,6 @@
 /** Two ways to measure one pass over the items. */
 import { performance } from 'node:perf_hooks';
+import { nowMs, realTimers } from '../../harness/real-clock.ts';
 import type { List } from './load.ts';
 
 export type Pass = () => List | Promise<List>;
@@ -10,31 +11,31 @@ export interface Measured {
 }
 
 export async function timed(pass: Pass): Promise<Measured> {
-  const startMs = performance.now();
+  const startMs = nowMs();
   const mapped = pass();
   const results = mapped instanceof Promise ? await mapped : mapped;
-  return { results, ms: performance.now() - startMs };
+  return { results, ms: nowMs() - startMs };
 }
 
 /** This thread's clock without the time in which its event loop waited. */
 export function busyMs(): number {
-  return performance.now() - performance.nodeTiming.idleTime;
+  return nowMs() - performance.nodeTiming.idleTime;
 }
 
 /** The longest time for which the pass kept this thread busy between two calls of a 1 ms timer. */
 export async function longestStall(pass: Pass): Promise<Measured> {
   let [lastMs, longestMs] = [busyMs(), 0];
   const tick = (): void => {
-    const nowMs = busyMs();
-    longestMs = Math.max(longestMs, nowMs - lastMs);
-    lastMs = nowMs;
+    const tickMs = busyMs();
+    longestMs = Math.max(longestMs, tickMs - lastMs);
+    lastMs = tickMs;
   };
-  const timer = setInterval(tick, 1);
+  const timer = realTimers.setInterval(tick, 1);
   try {
     const results = await pass();
     tick();
     return { results, ms: longestMs };
   } finally {
-    clearInterval(timer);
+    realTimers.clearInterval(timer);
   }
 }

@@ -1,5 +1,6 @@
 /** Finds what makes items and results expensive to copy. */
 import { types } from 'node:util';
+import { collectionEntries, ownEntries } from '../../../io/own-data.ts';
 import type { Payload } from '../protocol.ts';
 
 type Weights = Record<Payload['content'], number>;
@@ -27,10 +28,10 @@ function weightsOf(values: Iterable<unknown>): Weights {
   // The iteration also visits the objects that it adds.
   for (const object of objects)
     if (types.isArrayBuffer(object)) weights.buffers += object.byteLength;
-    else for (const field of fieldsOf(object)) add(field, 'objects');
+    else for (const [, field] of entriesOf(object)) add(field, 'objects');
   return weights;
 }
 
-function fieldsOf(object: object): Iterable<unknown> {
-  return types.isMap(object) || types.isSet(object) ? object.values() : Object.values(object);
+function entriesOf(object: object): Iterable<[unknown, unknown]> {
+  return types.isMap(object) || types.isSet(object) ? collectionEntries(object) : ownEntries(object);
 }

@@ -5,7 +5,7 @@ import { loop } from './loops.ts';
 import type { Work } from './probe.ts';
 
 const { url, probe } = Piscina.workerData as Pick<Work, 'url' | 'probe'>;
-const call = (await exportsOf(url))[probe.exportName] as Call;
+const call = exportsOf(await import(url))[probe.exportName] as Call;
 
 export default async function mapChunk({ items, first }: { items: List; first: number }): Promise<unknown> {
   const results = await loop(call, probe, items, first);

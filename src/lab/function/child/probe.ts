@@ -2,7 +2,9 @@
 import { isDeepStrictEqual, types } from 'node:util';
 import { describe } from '../../../handles/pool/pool-errors.ts';
 import { isThenable } from '../../../handles/thenable.ts';
+import { ownEntries, ownValue } from '../../../io/own-data.ts';
 import { duration } from '../../../io/quantity.ts';
+import { nowMs } from '../../harness/real-clock.ts';
 import type { Probe, ProbeOptions } from '../protocol.ts';
 import { onFreshThread } from './fresh-thread.ts';
 import { type Call, type List, loadModule } from './load.ts';
@@ -117,14 +119,14 @@ async function checkedPass(call: Call, all: List, indexes: readonly number[]): P
     return part;
   };
   const items = sample();
-  const copyStartMs = performance.now();
+  const copyStartMs = nowMs();
   const copies = cloned(items, (at) => `Item ${indexes[at]} cannot be copied to a thread`);
-  const itemsMs = performance.now() - copyStartMs;
+  const itemsMs = nowMs() - copyStartMs;
   const alteredItem = alteredClass(items, copies);
 
   const results: unknown[] = [];
   let isAsync = false;
-  const startMs = performance.now();
+  const startMs = nowMs();
   try {
     for (let at = 0; at < count; at++) {
       beginStep(indexes[at]);
@@ -135,10 +137,10 @@ async function checkedPass(call: Call, all: List, indexes: readonly number[]): P
   } catch (error) {
     throw new Error(`The function threw for item ${indexes[results.length]}: ${describe(error)}`);
   }
-  const endMs = performance.now();
+  const endMs = nowMs();
   beginStep(UNKNOWN_ITEM);
   const received = cloned(results, (at) => `The result for item ${indexes[at]} cannot be copied from a thread`);
-  const copyMs = itemsMs + performance.now() - endMs;
+  const copyMs = itemsMs + nowMs() - endMs;
 
   const mutatesItems = !isDeepStrictEqual(
     cloned(items, (at) => `After its call, item ${indexes[at]} cannot be copied`),
@@ -197,7 +199,8 @@ function alteredClass(value: unknown, copy: unknown, seen: Set<unknown> = new Se
   const prototype = Object.getPrototypeOf(value);
   if (prototype !== null && prototype !== Object.getPrototypeOf(copy)) return prototype.constructor?.name || 'a class';
   if (ArrayBuffer.isView(value)) return null;
-  const copies = Object.values(copy as object);
-  const found = Object.values(value).flatMap((field, at) => alteredClass(field, copies[at], seen) ?? []);
+  // The copy has no getters, and listing only its values is much faster for a long array of numbers.
+  if (Object.values(copy as object).every((field) => typeof field !== 'object')) return null;
+  const found = ownEntries(value).flatMap(([key, field]) => alteredClass(field, ownValue(copy, key), seen) ?? []);
   return found.find((name) => name !== 'Buffer') ?? found[0] ?? null;
 }

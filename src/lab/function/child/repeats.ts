@@ -1,6 +1,7 @@
 /** Whether repeated passes over a sample stand for one pass over all items. They do not if calls are cached, or overlap. */
 import { describe } from '../../../handles/pool/pool-errors.ts';
 import { readEvidence } from '../../../machine/threads/evidence.ts';
+import { nowMs } from '../../harness/real-clock.ts';
 import type { Cache, Probe } from '../protocol.ts';
 import type { Call, List } from './load.ts';
 import { allAtOnce } from './loops.ts';
@@ -72,9 +73,9 @@ export async function overlapOf(call: Call, sample: () => List, maxCopies: numbe
   for (let copies = 1; ; ) {
     const items = repeated(sample, copies);
     beginStep(UNKNOWN_ITEM);
-    const [startMs, startBusyMs] = [performance.now(), busyMs()];
+    const [startMs, startBusyMs] = [nowMs(), busyMs()];
     const error = await settled(call, items, length);
-    const [passMs, computedMs] = [performance.now() - startMs, busyMs() - startBusyMs];
+    const [passMs, computedMs] = [nowMs() - startMs, busyMs() - startBusyMs];
     firstMs ??= passMs;
     const growth = Math.min(MAX_GROWTH, Math.ceil((MIN_BUSY_RATIO * (passMs - computedMs)) / computedMs));
     const next = Math.min(maxCopies, copies * growth);

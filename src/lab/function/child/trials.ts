@@ -1,5 +1,6 @@
 /** Measures passes over the items, and verifies their results. */
 import { inspect, isDeepStrictEqual } from 'node:util';
+import { nowMs } from '../../harness/real-clock.ts';
 import { hasThreads, isCold, type Mismatch, THREAD_WARMUP_MS, type Timing, type Variant } from '../protocol.ts';
 import { onFreshThread } from './fresh-thread.ts';
 import type { List } from './load.ts';
@@ -40,11 +41,11 @@ export class Trials {
 
   async #passes(variant: Variant, durationMs: number): Promise<Measured & { passes: number }> {
     const mapper = this.#open.get(keyOf(variant)) ?? (await this.#start(variant));
-    const deadlineMs = performance.now() + MAX_STRETCH * durationMs;
+    const deadlineMs = nowMs() + MAX_STRETCH * durationMs;
     for (let passes = 1, ms = 0; ; passes++) {
       const pass = await this.#pass(mapper, variant);
       ms += pass.ms;
-      if (ms >= durationMs || performance.now() >= deadlineMs) return { results: pass.results, ms, passes };
+      if (ms >= durationMs || nowMs() >= deadlineMs) return { results: pass.results, ms, passes };
     }
   }
 
@@ -72,10 +73,10 @@ export class Trials {
     const mapper = await METHODS[variant.method](this.#work, variant.threads);
     this.#open.set(keyOf(variant), mapper);
     if (!mapper.load) return mapper;
-    const endMs = performance.now() + THREAD_WARMUP_MS;
+    const endMs = nowMs() + THREAD_WARMUP_MS;
     await mapper.load();
     do await mapper.map(this.#items(), { ...variant, chunk: 0 });
-    while (performance.now() < endMs);
+    while (nowMs() < endMs);
     return mapper;
   }
 
@@ -97,7 +98,7 @@ export class Trials {
     const mismatch: Mismatch = {
       item: indexes[at],
       expected: shown(results[at]),
-      found: shown(value),
+      found: shown(structuredClone(value)),
       dependsOnOrder: this.#dependsOnOrder,
     };
     return { wrong: wrong.size, mismatch };
