@@ -1,7 +1,8 @@
 /** A thread's trial counts from the moment when all threads take part. The test plays the clocks and a second thread. */
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-// The registry's loader bypasses mocks, so the mocked module loads first.
+// The registry's loader bypasses mocks, so the mocked modules load first.
+import '../../../src/lab/harness/real-clock.ts';
 import '../../../src/machine/threads/thread-cpu-time.ts';
 import { discover } from '../../../src/kernel/registry.ts';
 import type { ThreadTrial } from '../../../src/lab/harness/cell.ts';
@@ -10,6 +11,8 @@ import { begin, leave } from '../../../src/lab/harness/gather.ts';
 import { outcomeOf } from '../../../src/lab/harness/outcome.ts';
 import { FINISHED, GATHERED, LOOK_MASK, STOP, TRIAL } from '../../../src/lab/harness/protocol.ts';
 import { TIMES, type Times } from '../../../src/lab/harness/task.ts';
+
+vi.mock('../../../src/lab/harness/real-clock.ts', () => ({ hrtimeNs: () => process.hrtime.bigint() }));
 
 // The thread has its CPU for half of the time.
 vi.mock('../../../src/machine/threads/thread-cpu-time.ts', () => ({
