@@ -4,6 +4,7 @@ import { channel, open, pool, transfer } from '../../src/handles/index.ts';
 import { mayHaveGetters } from '../../src/handles/pool/pool-getters.ts';
 import { ValuePort } from '../../src/handles/pool/pool-port.ts';
 import { SparePolicy } from '../../src/handles/pool/pool-spares.ts';
+import { Posted } from '../../src/handles/pool/pool-values.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import type * as Calls from './pool/calls.ts';
 
@@ -117,7 +118,7 @@ test.for([true, false])('calls survive a thread that never starts them (spare fo
 
 test('getters and transfers take effect once, and a deep value is not deserialized by the caller', async () => {
   const { workers } = poolWithSpares(1);
-  using clone = vi.spyOn(globalThis, 'structuredClone');
+  using clone = vi.spyOn(Posted.prototype, 'snapshot');
   const get = vi.fn(() => 1);
   const moved = new ArrayBuffer(8);
   const values = [

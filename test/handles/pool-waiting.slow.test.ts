@@ -64,7 +64,7 @@ test('after a futile attempt, dates are not encoded for some calls, whereas othe
 
 test.for([20, 100, 1000])('%i rows are read at the call, and not deserialized by the caller', async (count) => {
   const { calls } = busyPool();
-  using clone = vi.spyOn(globalThis, 'structuredClone');
+  using clone = vi.spyOn(Posted.prototype, 'snapshot');
   const argument = rows(count);
   const results = Array.from({ length: 40 }, (_, call) => {
     argument[0].id = call;

@@ -1,18 +1,14 @@
 /** Reads and creates dates as structured clone does, even if a program has mocked `Date` or its methods. */
 import { runInNewContext } from 'node:vm';
-import { MessageChannel, receiveMessageOnPort } from 'node:worker_threads';
+import { cloneValue } from '../threads/clone.ts';
 
 /** They are looked up for the first date, because a new context takes about a millisecond. */
 let builtIns: ReturnType<typeof findBuiltIns> | undefined;
 
 function findBuiltIns(): { readonly Date: DateConstructor; readonly getTime: () => number } {
-  // No mock affects a new context or a port, unlike `structuredClone`. A posted date has this context's original class.
+  // No mock affects a new context. A cloned date has this context's original class.
   const foreign: Date = runInNewContext('new Date(0)');
-  const { port1, port2 } = new MessageChannel();
-  port1.postMessage(foreign);
-  const posted: Date = receiveMessageOnPort(port2)!.message;
-  port1.close();
-  return { Date: posted.constructor as DateConstructor, getTime: foreign.getTime };
+  return { Date: cloneValue(foreign).constructor as DateConstructor, getTime: foreign.getTime };
 }
 
 export function readTime(date: Date): number {

@@ -1,6 +1,7 @@
 /** Carries errors between threads. `structuredClone` alone drops an error's `code`, its fields and a custom `name`. */
 import { inspect, types } from 'node:util';
 import { codedError, type ErrorCode } from '../../memory/errors.ts';
+import { cloneValue } from '../threads/clone.ts';
 
 /** A value in a form that can be posted. It has the same cycles as the value. */
 export type Packed = { readonly value: unknown } | PackedObject;
@@ -43,7 +44,7 @@ function packValue(value: unknown, seen: Map<unknown, Packed>): Packed {
   if (known) return known;
   if (Buffer.isBuffer(value)) return { value }; // still a Buffer for `buffersIn`
   const type = typeOf(value);
-  if (type === undefined) return { value: structuredClone(value) };
+  if (type === undefined) return { value: cloneValue(value) };
   const object = value as Record<string, unknown>;
   const packed: PackedObject = { type, fields: [] };
   seen.set(value, packed);
@@ -98,7 +99,7 @@ export function failure(code: ErrorCode, what: string, cause: unknown): Error {
 export function uncloneableItem(values: readonly unknown[], first: number): string | undefined {
   for (const [at, value] of values.entries()) {
     try {
-      structuredClone(value);
+      cloneValue(value);
     } catch {
       return `item ${first + at}`;
     }

@@ -2,6 +2,7 @@
 import { types } from 'node:util';
 import workerThreads from 'node:worker_threads';
 import { typeName } from '../../memory/quoted.ts';
+import { cloneValue } from '../threads/clone.ts';
 import { classOf, isNumericArray } from './pool-arrays.ts';
 
 /** Also true for what a program has passed to `markAsUntransferable`. */
@@ -11,7 +12,7 @@ export function isSlab(value: unknown): value is ArrayBuffer {
   if (value.byteLength !== Buffer.poolSize) return false;
   // Node.js 20 skips a slab in a transfer list, and rejects any other duplicate before it moves anything.
   try {
-    structuredClone(undefined, { transfer: [value, value] });
+    cloneValue(undefined, [value, value]);
     return true;
   } catch {
     return false;

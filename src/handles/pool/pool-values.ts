@@ -1,6 +1,7 @@
 /** The forms in which a value travels between a pool and its threads. Small ones lie in a ring; all others are posted. */
 import { MessageChannel, type MessagePort, type Transferable } from 'node:worker_threads';
 import { attachMemory, cloneOmitting, type SharedMemory, unwrapMemory } from '../../memory/shared-memory.ts';
+import { cloneValue } from '../threads/clone.ts';
 import { buffersIn } from './pool-buffers.ts';
 import { Encoded } from './pool-encoding.ts';
 import { takeTransfer } from './transfer.ts';
@@ -31,7 +32,7 @@ export class Posted {
   snapshot(): Posted {
     const memories: SharedMemory[] = [];
     const { value, transfer, buffers } = this;
-    const clone = () => structuredClone({ value, transfer, buffers, memories }, { transfer: transfer as never });
+    const clone = () => cloneValue({ value, transfer, buffers, memories }, transfer);
     // A clone of a memory would count toward a garbage collection: see pool-port.ts.
     const copy = cloneOmitting(() => true, memories, clone);
     for (const [at, shared] of copy.memories.entries()) attachMemory(shared, unwrapMemory(memories[at]));

@@ -3,6 +3,7 @@
 import { types } from 'node:util';
 import { codedError, typeError } from '../../memory/errors.ts';
 import { quoted } from '../../memory/quoted.ts';
+import { cloneValue } from '../threads/clone.ts';
 import { nowMs, perThread } from '../threads/host.ts';
 import { onAbort } from '../waiting/on-abort.ts';
 import { waitWatcher } from '../waiting/wait-watcher.ts';
@@ -253,7 +254,7 @@ export class TeamLoops {
 
   /** It clones too, so that a result is the same on whichever thread its block runs. */
   readonly #deliver: Deliver = (block, value) => {
-    this.#values[block] = structuredClone(value);
+    this.#values[block] = cloneValue(value);
   };
 
   #fork(loop: Loop, kind: number): void {
