@@ -2,6 +2,8 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { ALGORITHMS } from '../../src/handles/compiled.ts';
 import { type Mutex, mutex } from '../../src/handles/index.ts';
+import { SEAT_WORDS } from '../../src/handles/threads/seat-layout.ts';
+import { findSeat, seatedThreads } from '../../src/handles/threads/seats.ts';
 import { inWorker } from './in-worker.ts';
 
 const locks = ALGORITHMS.map(({ spec }) => spec)
@@ -127,4 +129,19 @@ test('misuse is an error', async () => {
   expect(() => mutex({ algorithm: 'fast' })).toThrow("'fast'");
   expect(() => mutex({ algorithm: 'hmcs' }).tryLock()).toThrow('can only block');
   expect(() => mutex({ threads: 0 })).toThrow('threads');
+});
+
+test('the first threads record their holds on separate cache lines, and every seat can still be taken', () => {
+  const lock = mutex({ threads: 12 });
+  const [, seats] = lock.seats;
+  const taken = Array.from({ length: 12 }, (_, other) => {
+    lock.run(() => {});
+    const seat = findSeat(seats);
+    lock.leave();
+    seats[SEAT_WORDS * seat] = 1000 + other; // as if another thread had it
+    expect(seatedThreads(seats)).toHaveLength(other + 1);
+    return seat;
+  });
+  expect(taken).toEqual([0, 8, 4, 2, 6, 10, 1, 3, 5, 7, 9, 11]);
+  expect(() => lock.lock()).toThrow('mutex({ threads })');
 });

@@ -1,12 +1,14 @@
 /** The waiting policy in virtual time: real objects wait for a modelled partner, and the tests count sleeps. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { READY, ROOM } from '../../src/handles/control.ts';
+import { NEXT_TICKET, READY, ROOM } from '../../src/handles/control.ts';
 import * as library from '../../src/handles/index.ts';
 import * as waiters from '../../src/handles/pool/pool-waiter.ts';
 import { Barrier } from '../../src/handles/synchronizers/barrier.ts';
 import { ARRIVALS, arrive, isInRound, WAITS_IN } from '../../src/handles/synchronizers/barrier-kernel.ts';
 import { prepare, SHARED, wakeWaiters } from '../../src/handles/waiting/event.ts';
 import * as spin from '../../src/handles/waiting/spin.ts';
+import { Ticket } from '../../src/handles/waiting/ticket.ts';
+import futex from '../../src/locks/futex.ts';
 
 const PAUSE_US = 0.035;
 /** The partner polls for this long after each answer, and never probes. */
@@ -237,9 +239,12 @@ describe.for(Object.entries({ ...BLOCKING, ...ASYNC }))('%s', ([name, create]) =
 });
 
 describe.for(['ring', 'channel', 'condition', 'barrier', 'team'])('%s, whose partner works for 40 µs,', (name) => {
-  test('does not sleep', async () => {
+  // A consumer's long spins run out, and it sleeps twice before it has new ones.
+  const maxSleeps = ['barrier', 'team'].includes(name) ? 0 : 0.01;
+
+  test(`sleeps in at most ${100 * maxSleeps} % of the rounds`, async () => {
     const simulation = new Simulation(BLOCKING[name](), { workUs: 40 });
-    expect((await simulation.run(200)).sleeps).toBe(0);
+    expect((await simulation.run(600)).sleeps).toBeLessThanOrEqual(maxSleeps);
   });
 
   test('stops sleeping again after a time in which long spins have failed', async () => {
@@ -249,7 +254,7 @@ describe.for(['ring', 'channel', 'condition', 'barrier', 'team'])('%s, whose par
     expect((await simulation.run(500)).sleeps).toBeGreaterThan(0.9);
     Object.assign(simulation, { workUs: 40, wakeUpUs: 40 });
     await simulation.run(800);
-    expect((await simulation.run(100)).sleeps).toBe(0);
+    expect((await simulation.run(250)).sleeps).toBeLessThanOrEqual(maxSleeps);
   });
 });
 
@@ -287,6 +292,89 @@ test('the consumer of a slow stream goes on sleeping after it has woken its prod
   prepare(items.control, ROOM, SHARED);
   vi.mocked(Atomics.notify).mockReturnValueOnce(1);
   expect((await simulation.run(500)).sleeps).toBeGreaterThan(0.9);
+});
+
+/** A pipeline's middle stage, whose successor is asleep whenever it gets an item. */
+function asStage(forwards: (item: number) => boolean): Exchange {
+  const [input, output] = [library.ring(), library.ring()];
+  let item = 0;
+  return {
+    round() {
+      input.pop();
+      if (!forwards(item++)) return;
+      prepare(output.control, READY, SHARED);
+      vi.mocked(Atomics.notify).mockReturnValueOnce(1);
+      output.push(1);
+      output.pop();
+    },
+    control: input.control,
+    takeRequest: () => true,
+    answer: () => input.push(1),
+  };
+}
+
+describe.for<[string, (item: number) => boolean]>([
+  ['only its first items', (item) => item < 2],
+  ['every item', () => true],
+  ['every other item', (item) => item % 2 === 0],
+  ['two items in ten', (item) => item % 10 < 2],
+  ['one item in 100', (item) => item % 100 === 0],
+])('a stage that forwards %s', ([, forwards]) => {
+  test.for([25, 70])('sleeps between items that are %i µs apart', async (workUs) => {
+    const simulation = new Simulation(asStage(forwards), { workUs, wakeUpUs: 5 });
+    await simulation.run(600);
+    expect((await simulation.run(800)).sleeps).toBeGreaterThan(0.9);
+  });
+});
+
+test('a stage with an item per millisecond polls for far less than a sleep costs', async () => {
+  const stage = asStage(() => true);
+  const simulation = new Simulation(stage, { workUs: 1000, wakeUpUs: 5 });
+  await simulation.run(400);
+  const usPerItem = 1000 * (await simulation.run(500)).polling;
+  expect(usPerItem).toBeLessThan(3);
+});
+
+test('a team on one CPU backs off, although the other thread has often answered before a poll', async () => {
+  const exchange = throughWaiter(true);
+  const answered = new waiters.Waiter(waiters.createEvent(), 'always', () => true);
+  const round = (): void => {
+    exchange.round();
+    for (let loop = 0; loop < 8; loop++) answered.poll(true);
+  };
+  const simulation = new Simulation({ ...exchange, round }, { sharesCpu: true, workUs: 50 });
+  await simulation.run(600);
+  expect((await simulation.run(600)).polling).toBeLessThan(0.02);
+});
+
+describe('a call that polls for a mutex', () => {
+  /** Locks a mutex that another thread releases after ten pauses. Returns the pauses that it took. */
+  function lockBehindHolder(lock: library.Mutex, onPause?: (pauses: number) => void): number {
+    let pauses = 0;
+    vi.spyOn(process, 'uptime').mockReturnValue(startUs / 1e6);
+    futex.lock(lock.words, 1);
+    host.onPause = () => {
+      if (++pauses === 10) futex.unlock(lock.words, 1);
+      onPause?.(pauses);
+    };
+    return lock.run(() => pauses);
+  }
+
+  test('takes no ticket', () => {
+    const lock = library.mutex();
+    expect(lockBehindHolder(lock)).toBeGreaterThanOrEqual(10);
+    expect(lock.control[NEXT_TICKET]).toBe(0);
+  });
+
+  test('defers to a reservation', () => {
+    const lock = library.mutex();
+    const older = new Ticket(lock.control, READY);
+    const pauses = lockBehindHolder(lock, (count) => {
+      if (count === 1) older.reserve();
+      if (count === 100) older.withdraw();
+    });
+    expect(pauses).toBeGreaterThanOrEqual(100);
+  });
 });
 
 test('a probe ends at the timeout of its call', () => {

@@ -31,6 +31,8 @@ export class Waiter {
 
   /** Polls for the condition, unless that has been in vain lately. Returns whether it holds. */
   poll(mayBlock = false): boolean {
+    // What holds already is no success of polling: the other thread may have run on this CPU.
+    if (this.#isReady()) return true;
     return this.#poller.poll(this.#isReady, mayBlock ? undefined : LONG_SPIN_MS) ?? false;
   }
 

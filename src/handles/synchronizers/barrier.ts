@@ -118,7 +118,7 @@ export class Barrier extends Shared {
   }
 
   #poll(timeoutMs: number | undefined): boolean {
-    const pauses = timeoutMs === 0 || polling.streak < 0 ? 0 : KERNEL_PAUSES;
+    const pauses = timeoutMs === 0 || polling.wasSkipped ? 0 : KERNEL_PAUSES;
     const paused = this.#calls.poll(this.#controlAt, this.#seatAt, pauses);
     if (paused > 0) notePollSuccess();
     return paused >= 0;

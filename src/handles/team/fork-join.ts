@@ -101,7 +101,7 @@ export class Caller {
 
   /** Call it once this thread has found no range left. */
   join(): void {
-    if (this.#tryJoin() || this.#waiter.poll(true)) return;
+    if (this.#waiter.poll(true)) return;
     this.#waiter.blockUntilReady();
   }
 

@@ -20,7 +20,10 @@ export interface Policy extends Pace {
   readonly mayOthersProceed?: () => boolean;
   /** Present if the calls take tickets (ticket.ts): the wake-ups in vain after which one reserves the object. */
   readonly maxBypasses?: number;
-  /** Whether a blocking call asks for a handoff before it sleeps. It needs `maxBypasses`. */
+  /**
+   * Whether a blocking call asks for a handoff before it sleeps. It needs `maxBypasses`. Until then the call polls without a
+   * ticket, which would cost a cache-line transfer, and defers to every reservation.
+   */
   readonly asksForHandoff?: boolean;
   /** Present if a call may back off. It needs `maxBypasses`: each backoff counts as a wake-up in vain. */
   readonly backoff?: Backoff;
@@ -75,13 +78,16 @@ export class Wait<T> {
    */
   awaitHandoff(): T | undefined {
     this.#ticket!.reserve();
-    for (let polls = 0; polls < HANDOFF_POLLS && this.#ticket!.hasReserved; polls++) {
-      const result = this.#attempt();
-      if (result !== undefined) return result;
-      pause();
+    try {
+      for (let polls = 0; polls < HANDOFF_POLLS && this.#ticket!.hasReserved; polls++) {
+        const result = this.#attempt();
+        if (result !== undefined) return result;
+        pause();
+      }
+      return undefined;
+    } finally {
+      this.yield(); // the reservation of a sleeping thread would idle the object
     }
-    this.yield(); // the reservation of a sleeping thread would idle the object
-    return undefined;
   }
 
   /** Prepares to sleep, then attempts. */

@@ -43,6 +43,7 @@ export function hasSleepers(): boolean {
 }
 
 export function suspendSleepers(control: Words): void {
+  if (sleepers.size === 0) return; // the usual case, without an iterator
   for (const sleeper of sleepers.keys()) sleeper.suspend(control);
 }
 

@@ -14,7 +14,7 @@ export interface Context<T> extends Self<Library> {
 
 export type Action<T> = (context: Context<T>) => unknown;
 
-export interface Options<T> extends Pick<Scenario, 'exits' | 'victim' | 'withinMs'> {
+export interface Options<T> extends Pick<Scenario, 'allowsRaces' | 'exits' | 'victim' | 'withinMs'> {
   /** Runs on the main thread before the workers start. */
   readonly first?: Action<T>;
   /** Whether `open` is interleaved too. That multiplies the runs. */

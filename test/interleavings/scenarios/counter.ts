@@ -28,7 +28,24 @@ const ROWS: Rows<Counter> = {
   ],
 };
 
+/** A read races with the plain store of an addition, but includes every addition that has finished. */
+const DURING_READS: Rows<Counter> = {
+  'threads join during a read': [
+    { a: [add(1)], b: [add(10)], main: [total(0, 1, 10, 11), untilDone('b'), total(10, 11)] },
+    { last: total(11) },
+  ],
+  'a thread leaves and returns during a read': [
+    { a: [add(1), leave, add(100)], b: [add(10), leave], main: [untilDone('b'), total(10, 11, 111)] },
+    { last: total(111) },
+  ],
+  'a thread is terminated during a read': [
+    { a: [add(1)], b: [add(10)], c: [untilDone('b'), total(10, 11), add(100), total(110, 111)] },
+    { victim: 'a', exits: ['a'], last: total(110, 111) },
+  ],
+};
+
 export default {
+  ...table('counter', ({ counter }) => counter({ threads: 4 }), DURING_READS, { allowsRaces: true }),
   ...table('counter', ({ counter }) => counter({ threads: 2 }), ROWS),
   ...table('counter fetch-add', ({ counter }) => counter({ threads: 2, algorithm: 'fetch-add' }), {
     ...ROWS,
