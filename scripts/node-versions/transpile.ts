@@ -11,17 +11,18 @@ const IS_MAIN = '(import.meta.filename === process.argv[1])';
 
 /** Vitest itself needs a newer Node.js, so only the processes that it forks get the one under test. */
 const VITEST_CONFIG = `process.execPath = process.env.NODE_UNDER_TEST;
-export default {
-  test: {
-    pool: 'forks',
-    maxWorkers: '100%',
-    include: ['test/handles/*.test.js', 'test/atomics/copy.test.js'],
-    // The last two read the sources with the laboratory's tools, which need a newer Node.js.
-    exclude: ['**/*.{slow,deep}.*', '**/algorithm.isolated.*', '**/errors.*'],
-    testTimeout: 200_000,
-    experimental: { viteModuleRunner: false, nodeLoader: false },
-  },
-};`;
+const common = { pool: 'forks', maxWorkers: '100%', testTimeout: 200_000 };
+// vi.mock needs Vite's module runner. All other files are loaded by Node.js itself.
+const mocking = { ...common, name: 'mocking', include: ['test/handles/polling.isolated.test.js'] };
+const native = {
+  ...common,
+  name: 'native',
+  include: ['test/handles/*.test.js', 'test/atomics/copy.test.js'],
+  // The last two read the sources with the laboratory's tools, which need a newer Node.js.
+  exclude: [...mocking.include, '**/*.{slow,deep}.*', '**/algorithm.isolated.*', '**/errors.*'],
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+};
+export default { test: { projects: [{ test: native }, { test: mocking }] } };`;
 
 export function transpileInto(folder: string): void {
   const testHelpers = globSync('test/*.ts', { cwd: PROJECT });
