@@ -1,7 +1,7 @@
 /**
  * `npm run bench:handles`: `ring()` and `mutex()` beside their algorithms' functions, `ring()` beside the package ringbuf.js,
  * the calls that wait beside their lower bounds and with slow wake-ups, an event loop that takes items from a worker,
- * `select`, and start-up. With `--against`, it compares releases instead.
+ * the CPU time of a pipeline and of `select`, and start-up. With `--against`, it compares releases instead.
  */
 
 import type { Arguments } from '../src/cli/terminal/arguments.ts';
@@ -13,6 +13,7 @@ import { median } from '../src/stats/median.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { whileItemsArrive } from './handles/event-loop.ts';
 import { byLoops, bySelect, cpuUsPerItem, QUEUES } from './handles/many-queues.ts';
+import { ITEMS_PER_SECOND, measurePipelines } from './handles/pipeline.ts';
 import { compareReleases, RELEASE_FLAGS } from './handles/releases.ts';
 import { DELAYS_US, ROUNDS, timeWithDelays } from './handles/slow-wake-ups.ts';
 import { LIBRARIES, STARTS, startMs } from './handles/start.ts';
@@ -81,6 +82,9 @@ async function run(args: Arguments): Promise<number> {
   print('\nTwo threads that wait for each other: µs per round, and with slower wake-ups, times as long (95 % CI)');
   printTable(await withSlowWakeUps(seed));
 
+  print('\nA pipeline that only forwards items: the CPUs that its two workers use (95 % CI)');
+  printTable(await pipelineBesideMessages(seed));
+
   print('\nfor await, from a worker: the longest time between two turns of the event loop');
   const rounds = [['million items/s', 'longest, ms', 'on the CPU, ms']];
   for (let round = 0; round < EVENT_LOOP_ROUNDS; round++) {
@@ -148,6 +152,14 @@ async function withSlowWakeUps(seed: number): Promise<string[][]> {
   return rows;
 }
 
+async function pipelineBesideMessages(seed: number): Promise<string[][]> {
+  const random = createRandom(seed);
+  const rows = [['items/s', 'ring()', 'postMessage', 'speedup']];
+  for (const rate of ITEMS_PER_SECOND)
+    rows.push([rate.toLocaleString('en'), ...withRatio(await measurePipelines(rate, random), 3)]);
+  return rows;
+}
+
 async function selectBesideLoops(seed: number): Promise<string[][]> {
   const values = await interleave([bySelect, byLoops], SELECT_ROUNDS, createRandom(seed), cpuUsPerItem);
   return [
@@ -165,8 +177,8 @@ async function startBesidePiscina(seed: number): Promise<string[][]> {
   return rows;
 }
 
-function withRatio([own, other]: readonly number[][]): string[] {
-  return [typicalOf(own).toFixed(1), typicalOf(other).toFixed(1), pairedRatioText(other, own)];
+function withRatio([own, other]: readonly number[][], decimals = 1): string[] {
+  return [typicalOf(own).toFixed(decimals), typicalOf(other).toFixed(decimals), pairedRatioText(other, own)];
 }
 
 function printTable(rows: readonly (readonly string[])[]): void {
