@@ -17,7 +17,6 @@ import { atomicAddNote } from './atomic-add.ts';
 
 export const SHARDED = { subject: ['counter()', 'per-thread'] };
 export const ONE_WORD = { subject: ['counter(fetch-add)', 'fetch-add'] };
-export const SHARD_EACH = { subject: ['counter(threads)', 'per-thread'] };
 
 /** This table and the next two show the runs that have no think time: quick ones, and those of older versions. */
 export const STRATEGIES: TableSpec = {
@@ -51,8 +50,7 @@ export const READS: TableSpec = {
   quantity: RATE,
   rows: [
     { ...ONE_WORD, detail: 'one word' },
-    { ...SHARD_EACH, detail: 'a shard per thread' },
-    { subject: 'counter()', detail: '64 shards or more' },
+    { ...SHARDED, detail: 'plain shards' },
   ],
   columns: [{ section: 'read-heavy' }],
 };
@@ -116,8 +114,7 @@ export const OBJECTS: TableSpec = {
       ? [
           { subject: 'counter(fetch-add)', detail: 'one word' },
           { subject: 'counter(striped)', detail: 'atomic shards' },
-          { subject: 'counter(threads)', detail: 'a shard per thread' },
-          { subject: 'counter()', detail: '64 shards or more' },
+          { subject: 'counter()', detail: 'plain shards' },
         ]
       : [],
   columns: [ONE_THREAD, TIGHT_LOOP, MOSTLY_READS],

@@ -91,7 +91,7 @@ test.for([barriers, delegation, rwlocks])('no model or rationale of $name repeat
 test('reads of one word are compared with one shard per thread', () => {
   expect(
     said(counters, 'read-heavy', 2, ({ subject }) => ({ ns: subject.spec.name.includes('fetch-add') ? 10 : 400 })),
-  ).toContain('counter(fetch-add) is 40x as fast as counter({ threads })');
+  ).toContain('counter(fetch-add) is 40x as fast as counter()');
 });
 
 test('the oversubscribed section of a large machine has a takeaway', () => {
