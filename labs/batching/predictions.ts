@@ -21,7 +21,6 @@ export default {
       asks: 'ranking',
       among: {
         publish: single('publishes'),
-        flush: single('flushes'),
         'lock acquisition': single('locks'),
         barrier: single('barriers'),
       },

@@ -7,7 +7,7 @@ import { USUAL_PAUSES } from './singles.ts';
 import { isRaw, takesLock } from './subjects.ts';
 import { LOCKED_RING, TEXTBOOK_RING } from './versus-lock.ts';
 
-const FOUR = ['spsc-lamport', 'spsc-padded', 'spsc-cached', 'spsc-adaptive'];
+const THREE = ['spsc-lamport', 'spsc-cached', 'spsc-adaptive'];
 const BOTH_RINGS = [LOCKED_RING, TEXTBOOK_RING];
 const ONE_AT_A_TIME = { section: 'one-at-a-time', backend: 'js' } as const;
 const CACHED = { subjects: named('spsc-cached'), backend: 'js' } as const;
@@ -16,11 +16,11 @@ const hasNoLock = (ring: RingSpec) => isRaw(ring) && !takesLock(ring);
 const afterPauses = (pauses: number): Rows => ({ ...CACHED, section: 'stay-away', params: { pauses } });
 
 export default {
-  1: [{ asks: 'ranking', among: eachOf(FOUR, ONE_AT_A_TIME) }],
+  1: [{ asks: 'ranking', among: eachOf(THREE, ONE_AT_A_TIME) }],
   2: [
     {
       asks: 'factor',
-      of: { rows: { ...ONE_AT_A_TIME, subjects: named(...FOUR) }, than: { subjects: named('post-message') } },
+      of: { rows: { ...ONE_AT_A_TIME, subjects: named(...THREE) }, than: { subjects: named('post-message') } },
     },
   ],
   3: [

@@ -9,6 +9,7 @@ import { discover, PROJECT } from '../../src/kernel/registry.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { FUNCTION_LAB } from '../../src/lab/function/lab.ts';
 import { findProtocols } from '../../src/replication/find.ts';
+import { handoutFiles } from './answer-keys.ts';
 import { apiBlocks } from './api-reference.ts';
 import { renderCatalogue } from './catalogue.ts';
 import { cliBlocks } from './cli-reference.ts';
@@ -63,6 +64,7 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
     ...jsonSchemas().map(([name, text]) => whole(`docs/reference/schemas/${name}`, text)),
     ...pictures.map(([name, text]) => whole(`docs/images/${name}`, text)),
     ...(await lessonFiles(gallery)).map(([path, text]) => whole(`labs/lessons/${path}`, text)),
+    ...(await handoutFiles(registry)).map(([path, text]) => whole(path, text)),
     whole('package.json', withLabScripts(manifest, [...labs.keys(), FUNCTION_LAB.name].sort())),
     whole('src/handles/compiled.ts', await renderCompiled(subjects)),
   ]);

@@ -1,23 +1,26 @@
-/** `predict` agrees with each handout's own answers, on the gallery's run that they describe. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+/** `predict` agrees with each handout's own answers, on both machines of the gallery. */
+import { globSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { galleryFindings, isNumeric } from '../../scripts/sync/answer-keys.ts';
 import { askAndMark } from '../../src/cli/exercise/predict.ts';
-import { readGallery } from '../../src/cli/lab/gallery.ts';
 import { type Asked, labsWithQuestions, questionsOf } from '../../src/course/predict/find.ts';
 import { formOf } from '../../src/course/predict/form.ts';
 import type { Mark } from '../../src/course/predict/mark.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLab } from '../../src/lab/find.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
+import { readResult } from '../../src/results/format/read-result.ts';
+import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { planOfCommand, TWO_CPUS } from './handout-runs.ts';
 import { handoutRounds } from './handout-text.ts';
-import { subjects } from './invented-runs.ts';
+import { registry, subjects } from './invented-runs.ts';
 
-/** The recorded machine has two CPUs. With it, `postMessage` pays even for the shortest measured unit. */
+/** The recorded machines have two CPUs. With them, `postMessage` pays even for the shortest measured unit. */
 const UNMEASURED = [
   'latency 4 factor',
   'numa 4',
@@ -30,17 +33,63 @@ const UNMEASURED = [
 /** Their confidence intervals are wider than the tolerance. */
 const TOO_NOISY = ['false-sharing 5 more nanoseconds'];
 
-const gallery = new Map((await readGallery()).map(({ record }) => [record.lab.name, record]));
+/** The question asks why machines differ in this order. */
+const MACHINE_DEPENDENT = ['counters 4'];
 
-test.for(labsWithQuestions())('%s', async (lab) => {
+const MACHINES = ['xeon-kvm-2c', 'epyc-kvm-2c'];
+
+describe.for(labsWithQuestions())('%s', (lab) => {
+  test.for(MACHINES)('predict accepts an end of each key on %s', async (machine) => {
+    const [path] = globSync(`reports/gallery/${machine}/${lab}.json*`, { cwd: PROJECT });
+    // A new lab is not in the gallery yet.
+    const record = path ? readResult(readResultFile(join(PROJECT, path))) : recordedRun(lab);
+    const rounds = await handoutRounds(lab);
+    const lower = await predict(
+      record,
+      rounds.flatMap(({ answers }) => answers),
+    );
+    const upper = await predict(
+      record,
+      rounds.flatMap(({ upperAnswers }) => upperAnswers),
+    );
+    for (const [at, asked] of rounds.flatMap((round) => round.asked).entries()) {
+      const isExempt = machine !== MACHINES[0] && MACHINE_DEPENDENT.includes(nameOf(lab, asked));
+      if (!isExempt) expectAccepted(lab, asked, [lower[at], upper[at]]);
+    }
+  });
+
+  test('the handout’s commands measure both ends of each range, and no run refutes an order', async () => {
+    const spec = await findLab(lab);
+    const gallery = (await galleryFindings(lab, registry)).map(({ record }) => record);
+    const records = gallery.length > 0 ? gallery : [recordedRun(lab)];
+    for (const { command, asked, answers, upperAnswers } of await handoutRounds(lab)) {
+      const runs = records.map((record) => new Findings(withCasesOf(spec, command, record), subjects));
+      for (const [at, part] of asked.entries()) {
+        const name = nameOf(lab, part);
+        for (const answer of new Set([answers[at], upperAnswers[at]])) {
+          const marks = runs.map((found) => formOf(part.prediction).read(answer)?.(found));
+          expectAccepted(lab, part, marks);
+          if (!isNumeric(part.prediction) && !MACHINE_DEPENDENT.includes(name))
+            expect
+              .soft(
+                marks.filter((mark) => mark?.verdict === 'wrong'),
+                name,
+              )
+              .toEqual([]);
+        }
+      }
+    }
+  });
+});
+
+/** Types the answers into the command, and returns its marks for a run. */
+async function predict(run: LabResult, typed: string[]): Promise<Partial<Mark>[]> {
   const folder = temporaryFolder();
-  // A new lab is not in the gallery yet.
-  const record = { ...(gallery.get(lab) ?? recordedRun(lab)), startedAt: '2999-01-01T00:00:00.000Z' };
+  const lab = run.lab.name;
+  const record = { ...run, startedAt: '2999-01-01T00:00:00.000Z' };
   mkdirSync(join(folder, 'reports', lab), { recursive: true });
   writeFileSync(join(folder, 'reports', lab, `${record.runId}.json`), JSON.stringify(record));
 
-  const rounds = await handoutRounds(lab);
-  const typed = rounds.flatMap(({ answers }) => answers);
   const marks: Partial<Mark>[] = [];
   const output = {
     line: (text = '') => expect(text).not.toContain('Not understood'),
@@ -50,24 +99,18 @@ test.for(labsWithQuestions())('%s', async (lab) => {
   };
   const input = { next: async () => typed.shift() ?? null, interrupted: false };
   await askAndMark(output, input, await questionsOf(lab), { again: false, folder });
+  return marks;
+}
 
-  for (const [at, asked] of rounds.flatMap((round) => round.asked).entries()) {
-    checkMark(lab, asked, marks[at]);
-  }
-});
+function nameOf(lab: string, { question, prediction }: Asked): string {
+  return [lab, question.number, prediction.part].join(' ').trim();
+}
 
-test.for(labsWithQuestions())('%s, with only the cases of the handout’s commands', async (lab) => {
-  const record = gallery.get(lab) ?? recordedRun(lab);
-  for (const { command, asked, answers } of await handoutRounds(lab)) {
-    const found = new Findings(withCasesOf(await findLab(lab), command, record), subjects);
-    for (const [at, part] of asked.entries()) checkMark(lab, part, formOf(part.prediction).read(answers[at])?.(found));
-  }
-});
-
-function checkMark(lab: string, { question, prediction }: Asked, { verdict }: Partial<Mark> = {}): void {
-  const name = [lab, question.number, prediction.part].join(' ').trim();
-  if (prediction.asks !== 'text' && !UNMEASURED.includes(name))
-    expect.soft(verdict, name).toBe(TOO_NOISY.includes(name) ? 'undecided' : 'right');
+function expectAccepted(lab: string, asked: Asked, marks: readonly (Partial<Mark> | undefined)[]): void {
+  const name = nameOf(lab, asked);
+  if (asked.prediction.asks === 'text' || UNMEASURED.includes(name)) return;
+  const verdicts = marks.map((mark) => mark?.verdict);
+  expect.soft(verdicts, name).toContain(TOO_NOISY.includes(name) ? 'undecided' : 'right');
 }
 
 function withCasesOf(lab: LabSpec, command: string, record: LabResult): LabResult {

@@ -1,5 +1,6 @@
 /** What a lab's handout says after each round of questions. */
 import { readFileSync } from 'node:fs';
+import { answerIndex, isNumeric } from '../../scripts/sync/answer-keys.ts';
 import { type AskedRound, questionsOf } from '../../src/course/predict/find.ts';
 
 export interface HandoutRound extends AskedRound {
@@ -7,8 +8,10 @@ export interface HandoutRound extends AskedRound {
   readonly look: readonly string[];
   /** The later sentences, up to the next round's **Look**, that name a table, a chart or a map. */
   readonly mentions: readonly string[];
-  /** For each of `asked`, what *Why* has in bold; empty if nothing. */
+  /** For each of `asked`, what *Why* has in bold; empty if nothing. Of a range, this is the lower end. */
   readonly answers: readonly string[];
+  /** The same, with the upper end of a range. */
+  readonly upperAnswers: readonly string[];
 }
 
 export async function handoutRounds(lab: string): Promise<HandoutRound[]> {
@@ -16,16 +19,19 @@ export async function handoutRounds(lab: string): Promise<HandoutRound[]> {
   const [, ...rests] = readFileSync(handout, 'utf8').replaceAll('\r\n', '\n').split('**Look**');
   return rounds.map((round, at) => {
     const [look, ...why] = rests[at].split('</details>')[0].split('\n\n');
-    const answers = round.asked.map(({ question }, nth) => {
+    const ends = round.asked.map(({ question, prediction }, nth) => {
       const position = round.asked.slice(0, nth).filter((one) => one.question.number === question.number).length;
       const parts = round.asked
         .filter((one) => one.question.number === question.number)
         .map((one) => one.prediction.part);
-      return answerIn(why.join('\n'), question.number, parts, position);
+      const key = answerIn(why.join('\n'), question.number, parts, position);
+      return isNumeric(prediction) ? key.split(' to ') : [key];
     });
+    const answers = ends.map(([low]) => low);
+    const upperAnswers = ends.map(([low, high = low]) => high);
     const later = rests[at].split('\n\n').slice(1).flatMap(sentencesOf);
     const mentions = later.filter((sentence) => /\b(?:table|chart|map)s?,? \*[A-Z]/.test(sentence));
-    return { ...round, look: sentencesOf(look), mentions, answers };
+    return { ...round, look: sentencesOf(look), mentions, answers, upperAnswers };
   });
 }
 
@@ -33,10 +39,8 @@ export async function handoutRounds(lab: string): Promise<HandoutRound[]> {
 function answerIn(why: string, number: number, parts: readonly (string | undefined)[], position: number): string {
   const [, bold = ''] = new RegExp(`^${number}\\. \\*\\*([^*]+)\\.\\*\\*`, 'm').exec(why) ?? [];
   const answers = inOneLine(bold).split('; ');
-  const labelled = parts.map((part) => answers.find((one) => one.startsWith(`${part}: `)));
-  // A part that the handout leaves out must not take the answer of another.
-  const answer = labelled[position] ?? (labelled.includes(answers.at(position)) ? undefined : answers.at(position));
-  return answer?.split(': ').at(-1) ?? '';
+  const index = answerIndex(answers, parts, position);
+  return index === undefined ? '' : answers[index].split(': ').at(-1)!;
 }
 
 function sentencesOf(paragraph: string): string[] {

@@ -13,7 +13,7 @@ import { readResultFile } from '../../results/format/result-file.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 
 const FOLDER = 'reports/gallery';
-/** The docs, the lessons and the handouts show its runs. */
+/** The docs and the lessons show its runs. */
 const REFERENCE_MACHINE = `${FOLDER}/xeon-kvm-2c`;
 const EXTENSION = /\.json(\.gz)?$/;
 const NO_LAB_FILES = ['native.json', 'native.json.gz', 'suite.json.gz', 'profile.json'];
@@ -60,6 +60,15 @@ function runPaths(): string[] {
 /** The record of each lab that the docs show. */
 export function readGallery(): Promise<GalleryRecord[]> {
   return Promise.all(labPaths().map(read));
+}
+
+/** Returns all runs of a lab on the real machines, as their files hold them. */
+export function readRealRuns(lab: string): LabResult[] {
+  const isOfLab = (path: string): boolean =>
+    [withoutExtension(path), dirname(path)].some((name) => basename(name) === lab);
+  return runPaths()
+    .filter((path) => !isSimulated(path) && isOfLab(path))
+    .map((path) => readResult(readResultFile(join(PROJECT, path))));
 }
 
 /** A record, and the further runs in the folder of its name. */

@@ -5,6 +5,9 @@ import { judge } from './judge.ts';
 import type { Form, Mark } from './mark.ts';
 import { nameIn } from './names.ts';
 
+/** A saved ranking may have a name that its question no longer asks for. */
+const MAX_OTHER_NAMES = 1;
+
 export function rankingForm({ asks, among }: RankingAsked): Form {
   const names = Object.keys(among);
   const list = names.join(', ');
@@ -18,7 +21,8 @@ export function rankingForm({ asks, among }: RankingAsked): Form {
       const words = isWhole ? text.split(/[,;>]/.test(text) ? /[,;>]/ : /\s+/) : [text];
       const typed = words.map((word) => nameIn(names, word));
       const chosen = typed.filter((name) => name !== null);
-      if (new Set(chosen).size !== typed.length || (isWhole && typed.length !== names.length)) return null;
+      const isComplete = chosen.length === (isWhole ? names.length : 1) && new Set(chosen).size === chosen.length;
+      if (!isComplete || typed.length > chosen.length + MAX_OTHER_NAMES) return null;
       const others = names.filter((name) => !chosen.includes(name));
       const groups = asks === 'slowest' ? [others, chosen] : [...chosen.map((name) => [name]), others];
       return (found) => mark(found, among, groups);

@@ -20,7 +20,7 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
   ],
   [
     'Two threads share one word. Rank fetch-add, cas-loop (load, then compare-exchange, until it succeeds), cas-backoff (the same, with a pause after a failure) and locked.',
-    'Two threads share one word. Rank fetch-add, cas-loop (load, then compare-and-swap, until it succeeds), cas-backoff (the same, with backoff after a failure) and locked.',
+    'Two threads share one word. Rank fetch-add, cas-loop (load, then compare-and-swap, until it succeeds), cas-backoff (the same, with backoff after a failure) and locked. The order differs between machines: what does it depend on?',
   ],
   [
     'What is the shortest distance at which an addition is as cheap as at 256 bytes?',
@@ -120,7 +120,7 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
   ],
   [
     "Four rings, one item per call. spsc-padded is spsc-lamport with its two indices on separate cache lines; spsc-cached also remembers the other side's index; spsc-adaptive also publishes several items at once while its consumer is busy. Rank the four by cost per item.",
-    "Four rings, one item per call. spsc-padded is spsc-lamport with its two indices on separate cache lines; spsc-cached also caches the other side's index; spsc-adaptive also publishes several items at once while its consumer is busy. Rank the four by cost per item.",
+    "Three rings, one item per call. spsc-cached is spsc-lamport with its two indices on separate cache lines, and with a cached copy of the other side's index; spsc-adaptive also publishes several items at once while its consumer is busy. Rank the three by cost per item.",
   ],
   [
     'An item goes to the other thread, and an answer comes back. How many times as long does that take as one item of question 1, with spsc-cached?',
@@ -217,6 +217,18 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
   [
     'One thread per CPU, in WebAssembly: which of the six barriers is the fastest, and which is the slowest? Count the messages that must follow one another: tournament and mcs-tree go up a tree and down again.',
     'One thread per CPU: count the messages that must follow one another. tournament and mcs-tree go up a tree and down again. By that count, which of the six barriers should be the fastest, and which the slowest?',
+  ],
+  [
+    "Four rings, one item per call. spsc-padded is spsc-lamport with its two indices on separate cache lines; spsc-cached also caches the other side's index; spsc-adaptive also publishes several items at once while its consumer is busy. Rank the four by cost per item.",
+    "Three rings, one item per call. spsc-cached is spsc-lamport with its two indices on separate cache lines, and with a cached copy of the other side's index; spsc-adaptive also publishes several items at once while its consumer is busy. Rank the three by cost per item.",
+  ],
+  [
+    'Two threads share one word. Rank fetch-add, cas-loop (load, then compare-and-swap, until it succeeds), cas-backoff (the same, with backoff after a failure) and locked.',
+    'Two threads share one word. Rank fetch-add, cas-loop (load, then compare-and-swap, until it succeeds), cas-backoff (the same, with backoff after a failure) and locked. The order differs between machines: what does it depend on?',
+  ],
+  [
+    'Rank the four steps by cost: publish, flush, lock acquisition, barrier.',
+    'Rank three of the steps by cost: barrier, publish, lock acquisition.',
   ],
 ]);
 

@@ -25,7 +25,7 @@ export const TIME_UNITS: Readonly<Record<string, number>> = {
 };
 
 /** `118 ns`, `29.0 days` */
-export function timeText(ns: number): string {
+export function timeText(ns: number, digits: (value: number) => string = significant): string {
   const [size, name] = UNITS.findLast(([unit]) => ns >= unit) ?? UNITS[0];
-  return `${significant(ns / size)} ${name}`;
+  return `${digits(ns / size)} ${name}`;
 }

@@ -22,8 +22,8 @@ test.each<[string, Prediction, string[], string[]]>([
   [
     'ranking',
     ranking,
-    ['SPSC-Cached, spsc-lamport', 'lamport > cached', 'cached lamport'],
-    ['spsc', 'cached', 'cached, cached'],
+    ['SPSC-Cached, spsc-lamport', 'lamport > cached', 'cached lamport', 'cached, padded, lamport'],
+    ['spsc', 'cached', 'cached, cached', 'cached, padded', 'lamport slower than cached'],
   ],
   ['fastest', fastest, ['10', '1,000'], ['100', '10, 1000']],
   ['choice', choice, ['Yes', 'no', 'million'], ['maybe', 'o', '']],
