@@ -66,7 +66,10 @@ test('a lock that is clearly faster is named, although the fastest one is too no
   );
   expect(record.overview?.choice?.sentence).toContain('it takes 2.0x as long as ticket.');
   expect(record.overview?.tables[0].rows[0].values.at(-1)).toMatch(/^~/);
-  expect(record.overview?.tables[0].notes).toEqual(['~ Noisy: its 95 % CI within this run spans over 2x.']);
+  expect(record.overview?.tables[0].notes).toEqual([
+    expect.stringContaining('mutex()'),
+    '~ Noisy: its 95 % CI within this run spans over 2x.',
+  ]);
 });
 
 test('a curve that ends before the machine’s CPUs says so, and only many CPUs get the table of producers', () => {

@@ -39,22 +39,23 @@ const MACHINE_DEPENDENT = ['counters 4'];
 const MACHINES = ['xeon-kvm-2c', 'epyc-kvm-2c'];
 
 describe.for(labsWithQuestions())('%s', (lab) => {
-  test.for(MACHINES)('predict accepts an end of each key on %s', async (machine) => {
+  test.for(MACHINES)('predict accepts a value within each key on %s', async (machine) => {
     const [path] = globSync(`reports/gallery/${machine}/${lab}.json*`, { cwd: PROJECT });
     // A new lab is not in the gallery yet.
     const record = path ? readResult(readResultFile(join(PROJECT, path))) : recordedRun(lab);
     const rounds = await handoutRounds(lab);
-    const lower = await predict(
-      record,
-      rounds.flatMap(({ answers }) => answers),
-    );
-    const upper = await predict(
-      record,
-      rounds.flatMap(({ upperAnswers }) => upperAnswers),
-    );
+    const lows = rounds.flatMap(({ answers }) => answers);
+    const highs = rounds.flatMap(({ upperAnswers }) => upperAnswers);
+    const middles = lows.map((low, at) => middleOf(low, highs[at]));
+    const marks = await Promise.all([lows, middles, highs].map((typed) => predict(record, typed)));
     for (const [at, asked] of rounds.flatMap((round) => round.asked).entries()) {
       const isExempt = machine !== MACHINES[0] && MACHINE_DEPENDENT.includes(nameOf(lab, asked));
-      if (!isExempt) expectAccepted(lab, asked, [lower[at], upper[at]]);
+      if (!isExempt)
+        expectAccepted(
+          lab,
+          asked,
+          marks.map((own) => own[at]),
+        );
     }
   });
 
@@ -100,6 +101,12 @@ async function predict(run: LabResult, typed: string[]): Promise<Partial<Mark>[]
   const input = { next: async () => typed.shift() ?? null, interrupted: false };
   await askAndMark(output, input, await questionsOf(lab), { again: false, folder });
   return marks;
+}
+
+/** A range of factors can be wider than the tolerances of its two ends. Other keys yield their lower end. */
+function middleOf(low: string, high: string): string {
+  if (![low, high].every((end) => /^[\d.]+x$/.test(end))) return low;
+  return `${Math.sqrt(Number.parseFloat(low) * Number.parseFloat(high)).toFixed(2)}x`;
 }
 
 function nameOf(lab: string, { question, prediction }: Asked): string {

@@ -12,7 +12,7 @@ import { describeMachine } from '../../src/machine/fingerprint.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { type SummaryRow, summarize } from '../../src/results/values/summary.ts';
 import { type SyntheticMachine, syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';
-import { recordedRun } from '../results/recorded-runs.ts';
+import { recordedRun, withSteadyControl } from '../results/recorded-runs.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { recordOf, registry, subjects, withFigures } from './invented-runs.ts';
 
@@ -55,7 +55,7 @@ export function planOfCommand(lab: LabSpec, command: string, { shape, cannotPin 
 
 export function runOf(lab: LabSpec, command: string, on: ClassMachine): { record: LabResult; screen: string } {
   const { args, choice, plan, request, machine } = planOfCommand(lab, command, on);
-  const recorded = summarize(recordedRun(lab.name)).flatMap(({ rows }) => rows);
+  const recorded = summarize(withSteadyControl(recordedRun(lab.name))).flatMap(({ rows }) => rows);
   // Knees and break-even points need realistic times.
   const timed = recordOf({ plan, machine }, ({ scenario, subject, backend, params }) => {
     const like = mostSimilar(recorded, { scenario: scenario.spec.name, subject: subject.spec.name, backend, params });
