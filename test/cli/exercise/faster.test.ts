@@ -1,10 +1,16 @@
 /** `exercise --faster --machine`. course/challenge/answers.slow.test.ts grades and simulates a whole challenge. */
+
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import exercise from '../../../src/cli/exercise/exercise.ts';
-import { planChallenge } from '../../../src/course/challenge/plan.ts';
-import { findExercises } from '../../../src/course/find.ts';
-import { simulatedHost } from '../../../src/simulate/host.ts';
-import { simulatedMachine } from '../../../src/simulate/machine.ts';
+import { runChallenge } from '../../../src/cli/exercise/faster.ts';
+import { Output } from '../../../src/cli/terminal/output.ts';
+import { findExercises, withStages } from '../../../src/course/find.ts';
+import { hasTwoCores } from '../../../src/course/machine-probes.ts';
+import { solvedStub } from '../../../src/course/stub.ts';
+import { Workspace } from '../../../src/course/workspace.ts';
+import { temporaryFolder } from '../../temporary-folder.ts';
 import { outputOf } from '../in-process.ts';
 
 test.for([
@@ -18,16 +24,25 @@ test.for([
   },
 );
 
-test('a challenge is planned for the simulated machine, and its command repeats that', async () => {
+test('a challenge runs on the simulated machine, and its command repeats that', async ({ skip }) => {
+  skip(!hasTwoCores(), 'grading a challenge needs two cores');
   const found = (await findExercises()).find(({ exercise: { id } }) => id === '5.4')!;
-  const host = simulatedHost(simulatedMachine('laptop'), 1);
-  const { request } = await planChallenge(
-    found,
-    found.exercise.challenge!,
-    { current: found.solution },
-    host,
-    'laptop',
-  );
-  expect(request).toMatchObject({ machine: 'laptop', choice: { isSimulated: true }, budgetS: null });
-  expect(request.command).toContain('--machine laptop');
+  const answer = solvedStub({ path: found.solution, text: readFileSync(found.solution, 'utf8') }, null);
+  const workspace = new Workspace(temporaryFolder({ [`${found.name}.ts`]: answer }));
+  const reports = temporaryFolder();
+  // An interrupt after the grading saves the simulation's time, and still leaves a result file.
+  const stop = new AbortController();
+  const line = (text = '') => text.includes('Passed') && stop.abort();
+  const output = Object.assign(new Output(false, stop), { line, handleInterrupts() {} });
+  await runChallenge(output, withStages(found, [found.exercise.rungs[0].name]), workspace, {
+    machine: 'laptop',
+    reports,
+  });
+
+  const [file] = globSync('*/*.json', { cwd: reports });
+  expect(JSON.parse(readFileSync(join(reports, file), 'utf8'))).toMatchObject({
+    machine: { topology: { source: 'synthetic' } },
+    request: { machine: 'laptop' },
+    command: expect.stringContaining('--machine laptop'),
+  });
 });

@@ -5,16 +5,18 @@ import { expect, test } from 'vitest';
 import compare from '../../../src/cli/results/compare.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
 import { concludedFrom, plannedFor } from '../../lab/invented-experiments.ts';
+import { sampleRecord } from '../../results/sample.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { outputOf } from '../in-process.ts';
 
 const planned = await plannedFor(['locks', '--section', 'contended', '--backend', 'wasm'], { coresPerL3: 2 });
 
-/** Both machines have one id, as clones of an image do. The file has no conclusions, so `compare` must draw them. */
+/** Both machines have one id, as clones of an image do. The file's conclusions are outdated, so `compare` must draw them again. */
 function runOn(model: string, nth: number, times: Record<string, number>, controlNs: number): string {
   const { overview: _, ...run } = concludedFrom(planned, (name) => times[name] ?? 900);
   const record: LabResult = {
     ...run,
+    claims: [{ ...sampleRecord().claims[0], id: 'outdated', verdict: nth === 1 ? 'held' : 'did not hold' }],
     runId: run.runId.slice(0, -1) + nth,
     machine: {
       ...run.machine,
@@ -42,6 +44,7 @@ async function compared(names: string[], ...flags: string[]) {
 
 test('another processor is another machine, and the JSON has the best strategy of each', async () => {
   const { text } = await compared(['a.json', 'b.json'], '--json');
+  expect(text.includes('outdated')).toBe(false);
   expect(JSON.parse(text)).toMatchObject({
     isSameMachine: false,
     bestStrategies: [{ verdict: 'differs', sides: [{ best: 'tas' }, { best: 'ticket' }] }],
