@@ -68,6 +68,7 @@ describe('barriers', () => {
 
   test.for([
     [0.001, true],
+    [0.15, false],
     [0.6, false],
   ] as const)('a spin that is followed by %d sleeps is said to avoid them: %s', ([sleeps, isSaid]) => {
     const counted = withCounts(run, 'voluntarySwitches', (cell) => (isAtOnce(cell) ? 1 : sleeps));

@@ -13,10 +13,11 @@ const planned = await plannedFor(['locks', '--section', 'contended', '--backend'
 
 /** Both machines have one id, as clones of an image do. The file's conclusions are outdated, so `compare` must draw them again. */
 function runOn(model: string, nth: number, times: Record<string, number>, controlNs: number): string {
-  const { overview: _, ...run } = concludedFrom(planned, (name) => times[name] ?? 900);
+  const { overview, ...run } = concludedFrom(planned, (name) => times[name] ?? 900);
+  const figures = overview!.findings.map(({ figure }) => ({ ...figure, required: { above: 1 } }));
   const record: LabResult = {
     ...run,
-    claims: [{ ...sampleRecord().claims[0], id: 'outdated', verdict: nth === 1 ? 'held' : 'did not hold' }],
+    claims: [{ ...sampleRecord().claims[0], title: 'outdated', figures, verdict: nth === 1 ? 'held' : 'did not hold' }],
     runId: run.runId.slice(0, -1) + nth,
     machine: {
       ...run.machine,

@@ -2,7 +2,9 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+// The mock must load before the command, whose module hooks would load the original.
+import '../../../src/lab/measure/compile-plan.ts';
 import exercise from '../../../src/cli/exercise/exercise.ts';
 import { runChallenge } from '../../../src/cli/exercise/faster.ts';
 import { Output } from '../../../src/cli/terminal/output.ts';
@@ -12,6 +14,9 @@ import { solvedStub } from '../../../src/course/stub.ts';
 import { Workspace } from '../../../src/course/workspace.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { outputOf } from '../in-process.ts';
+
+// A simulation needs no WebAssembly, and compiling the answers takes seconds.
+vi.mock('../../../src/lab/measure/compile-plan.ts', () => ({ compilePlan: async () => new Map(), binaryOf() {} }));
 
 test.for([
   [['5.4', '--machine', 'xeon-2s'], /--faster/],
