@@ -14,6 +14,7 @@ export function recordLabs(checkout: string, release: string): void {
   const files = paths.map((path) => [withSlashes(path), readFileSync(join(checkout, path), 'utf8')]);
   const labs = [...Map.groupBy(files, ([path]) => dirname(path)).values()];
   const usersLabs = labs.filter((lab) => lab.every(([, text]) => importsOnlyStableNames(text)));
+  if (usersLabs.length === 0) return;
   writeFileSync(labsPath(release), gzipSync(JSON.stringify(Object.fromEntries(usersLabs.flat()), null, 1)));
 }
 
