@@ -2,7 +2,7 @@
 
 import type { NativeResult, Phase, Ratio, RowResult } from '../../src/results/format/native-result.ts';
 import { quotientOf } from '../../src/results/values/case-value.ts';
-import { distancesOf } from '../../src/stats/distances.ts';
+import { countBlocks, distancesOf, MIN_BLOCKS_AT_DISTANCE } from '../../src/stats/distances.ts';
 import { median } from '../../src/stats/median.ts';
 import { pairedRatio } from '../../src/stats/ratio.ts';
 import { typicalOf } from '../interleave.ts';
@@ -34,18 +34,19 @@ export function conclude(rows: readonly Task[], visits: readonly Trial[]): Phase
   const distances = distancesOf(trials);
   const nearestFirst = [...new Set(distances.values())].sort((a, b) => a - b);
   const parts = nearestFirst.map((ns) => visits.filter((_, at) => distances.get(trials[at]) === ns));
+  const minPairs = parts.length > 1 && countBlocks(trials) >= FEWEST_PAIRS ? MIN_BLOCKS_AT_DISTANCE : FEWEST_PAIRS;
   return (parts.length > 0 ? parts : [visits])
     .filter((part) => part.length > 0)
     .map((part) => ({
       roundTripNs: median(part.map(({ controlNs }) => controlNs)),
       share: part.length / (distances.size || visits.length),
       rows: rows
-        .map((task) => concludeRow(task, rows, part))
+        .map((task) => concludeRow(task, rows, part, minPairs))
         .filter(({ subjects, peers }) => subjects.length + peers.length > 0),
     }));
 }
 
-function concludeRow(task: Task, tasks: readonly Task[], visits: readonly Trial[]): RowResult {
+function concludeRow(task: Task, tasks: readonly Task[], visits: readonly Trial[], minPairs: number): RowResult {
   const { row } = task;
   const results = timeEntries(task, visits);
   const shared = tasks
@@ -60,7 +61,10 @@ function concludeRow(task: Task, tasks: readonly Task[], visits: readonly Trial[
     subjects: [...Map.groupBy(ours, ({ name }) => name)].map(([name, costs]) => ({
       name,
       costs: Object.fromEntries(
-        costs.map((one) => [one.backend, { ns: one.ns, ratio: peers.length > 0 ? ratioOf(one, peers[0]) : null }]),
+        costs.map((one) => [
+          one.backend,
+          { ns: one.ns, ratio: peers.length > 0 ? ratioOf(one, peers[0], minPairs) : null },
+        ]),
       ),
     })),
     peers: peers
@@ -82,7 +86,7 @@ function timeEntries({ row, entries }: Task, visits: readonly Trial[]): Timed[] 
 }
 
 /** The quotient of the two times; its confidence interval comes from the rounds that measured both. */
-function ratioOf(ours: Timed, theirs: Timed): Ratio | null {
+function ratioOf(ours: Timed, theirs: Timed, minPairs: number): Ratio | null {
   const peerNs = new Map(theirs.own.map(({ round, ns }) => [round, ns]));
   const paired = ours.own.filter(({ round }) => peerNs.has(round));
   if (paired.length === 0) return null;
@@ -90,5 +94,5 @@ function ratioOf(ours: Timed, theirs: Timed): Ratio | null {
     paired.map(({ ns }) => [ns]),
     paired.map(({ round }) => [peerNs.get(round) as number]),
   );
-  return quotientOf(ours.ns, theirs.ns, paired.length < FEWEST_PAIRS ? null : interval);
+  return quotientOf(ours.ns, theirs.ns, paired.length < minPairs ? null : interval);
 }

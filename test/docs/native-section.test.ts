@@ -47,9 +47,10 @@ test('the task that supplies that ring gets no rows of its own', () => {
   expect(renderNative({ path: 'native.json', record }).match(/\| spsc-cached \|/g)).toHaveLength(1);
 });
 
-test('only the longest phase counts, and a speedup from its few rounds is marked', () => {
+test('only the longest phase counts, and five rounds in it give a confidence interval', () => {
   const visits = sample.visits.map((visit) => (visit.round < 3 ? { ...visit, ns: 100, controlNs: 900 } : visit));
-  expect(cellsWith(visits).slice(0, 2)).toEqual(['0.34x†', '2.0x†']);
+  expect(cellsWith(visits).slice(0, 2)).toEqual(['0.34x', '2.0x']);
+  expect(cellsWith(sample.visits.filter(({ round }) => round >= 3)).slice(0, 2)).toEqual(['0.34x†', '2.0x†']);
 });
 
 test('the section says that trials were left out only if some were', () => {

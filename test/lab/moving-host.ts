@@ -18,7 +18,7 @@ export const ITEM_NS: Record<string, Record<number, number>> = {
   'spsc-padded': { [NEAR]: 60, [FAR]: 240 },
 };
 /** Two cases take this long for a block, with their controls. */
-export const BLOCK_MS = 109;
+const BLOCK_MS = 109;
 
 const UNKNOWN_TIMES = Object.fromEntries(TIMES.map((name) => [name, -1n])) as Times;
 const QUIET = { step() {}, end() {} };
