@@ -56,10 +56,11 @@ export function distanceDifference(sides: readonly Runs[], titles: readonly stri
 
 /** Returns a sentence if some runs of a machine never had the distance at which the others are merged. */
 export function otherDistanceNotes(runs: Runs, title: string): string[] {
-  const { length } = runs.filter(({ distance }) => distance?.shares.every(({ ns }) => ns !== distance.roundTripNs));
-  if (length === 0) return [];
+  const others = runs.filter(({ distance }) => distance?.shares.every(({ ns }) => ns !== distance.roundTripNs));
+  if (others.length === 0) return [];
+  const times = listed(distinctRoundTrips(others).map((ns) => shortDuration(ns)));
   return [
-    `${title}: the distance between the CPUs differed in ${length} of ${counted(runs.length, 'run')}. The times that depend on it are those of the other runs.`,
+    `${title}: the distance between the CPUs differed in ${others.length} of ${counted(runs.length, 'run')}, whose round trip took ${times}. The times that depend on it are those of the other runs.`,
   ];
 }
 

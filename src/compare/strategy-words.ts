@@ -1,6 +1,6 @@
 /** Whether another strategy is the best on another machine, as sentences and as a table. */
 
-import { counted } from '../io/counted.ts';
+import { counted, listed } from '../io/counted.ts';
 import { shortTimes } from '../io/quantity.ts';
 import { MAX_TIE_RATIO } from '../results/values/contest.ts';
 import { machinesText } from './findings.ts';
@@ -48,7 +48,9 @@ export function strategyAnswer(all: readonly BestStrategy[], titles: readonly st
     .flatMap((own) => own.wrongChoices.map((wrong) => ({ ...own, ...wrong })))
     .sort(worstFirst);
   const caveat = worst?.of.differs ? `, with different ${worst.of.differs} on the machines` : '';
-  const where = `“${worst?.of.workload}”${caveat}`;
+  const counts = new Set(worst?.of.sides.flatMap((side) => side?.threads ?? []));
+  const threads = counts.size > 1 ? ` with ${listed([...counts])} threads` : '';
+  const where = `“${worst?.of.workload}”${threads}${caveat}`;
   const price = worst && `On ${titles[worst.side]}, ${worst.name} takes ${priceText(worst)} as long as ${worst.best}`;
   const count = all.length > 1 ? `${differs.length} of ${all.length} workloads, ` : '';
   const most = `${count}${differs.length > 1 ? 'most in ' : ''}${where}`;

@@ -165,7 +165,7 @@ describe('runs of one machine', () => {
       writeFileSync(join(own, `${record.runId}.json`), JSON.stringify(record));
     const { summary, collection } = await collect([own], new AbortController().signal, () => {});
     expect(new Set(summary.machines[0].timings.rankable().map(timeNs).map(Math.round))).toEqual(new Set([10, 240]));
-    expect(summaryNotes(summary, collection).join()).toContain('1 of 4 runs');
+    expect(summaryNotes(summary, collection).join()).toContain('1 of 4 runs, whose round trip took 60 ns');
   });
 
   test('in a suite share a distance unless a lab would lose cases', () => {
@@ -191,4 +191,17 @@ test('one disturbed block of three does not decide a value', () => {
     trials: cell.trials.map((trial) => (trial.block % 3 === 0 ? { ...trial, ops: 100 } : trial)),
   }));
   expect(timesOf(atOneDistance({ ...halves.record, cells }))).toEqual([5, 60]);
+});
+
+test('two suites of one machine get no warning about a lab that has moved to their common distance', async () => {
+  const suiteOf = (path: string, last: LabResult) => ({
+    from: path,
+    runs: [near.record, near.record, last].map((run, at) => ({
+      path,
+      sha256: '',
+      record: { ...run, runId: path + at, lab: { ...run.lab, name: `lab-${at}` } },
+    })),
+  });
+  const { comparison } = await answerFor([suiteOf('a', halves.record), suiteOf('b', far.record)]);
+  expect(comparison.warnings).toEqual([]);
 });

@@ -30,7 +30,7 @@ async function run(args: Arguments): Promise<number> {
   const trend = trendOf(withFunctionCases(sides));
   if (trend.labs.every(({ points }) => points.length < 2))
     throw new Incomparable(
-      `Expected two runs or series of a lab on one machine, found fewer: ${sides.length > 1 ? 'merge the machines with --same-machine' : 'name a folder with more runs'}.`,
+      `Expected two runs or series of a lab on one machine, found fewer: ${sides.length > 1 ? 'merge the machines with --same-machine' : 'name a folder with more runs. A series (--runs) is one point'}.`,
     );
   const page = join(writableFolder(fromCaller(args.text('out') ?? REPORTS)), 'trend.html');
   writePage(page, renderTrend(trend));
