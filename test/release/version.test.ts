@@ -20,6 +20,6 @@ test('the lock file and the install commands have the same version', () => {
   expect(new Set([lock.version, lock.packages[''].version, ...named])).toEqual(new Set([version]));
 });
 
-test.each(RELEASES)('the changelog has a section for %s', (release) => {
+test.each([...RELEASES, version])('the changelog has a section for %s', (release) => {
   expect(read('CHANGELOG.md')).toContain(`\n## ${release} (`);
 });
