@@ -3,11 +3,13 @@
 import { counted, listed } from '../io/counted.ts';
 import { shortDuration } from '../io/quantity.ts';
 import type { LabResult } from '../results/format/schema.ts';
+import { suiteDistanceNotice } from '../results/text/distance-text.ts';
 import { similarCost } from '../results/values/basic-costs.ts';
 import {
   atCommonDistance,
   differInDistance,
   distinctRoundTrips,
+  interruptedRoundTripNs,
   labsAtOneDistance,
   reportedRoundTripNs,
   reportedRoundTrips,
@@ -54,14 +56,25 @@ export function distanceDifference(sides: readonly Runs[], titles: readonly stri
   ];
 }
 
-/** Returns a sentence if some runs of a machine never had the distance at which the others are merged. */
+/** Returns a sentence if some runs of a machine never had the distance at which their lab is merged. */
 export function otherDistanceNotes(runs: Runs, title: string): string[] {
-  const others = runs.filter(({ distance }) => distance?.shares.every(({ ns }) => ns !== distance.roundTripNs));
+  const others = runs.filter(lacksItsDistance);
   if (others.length === 0) return [];
   const times = listed(distinctRoundTrips(others).map((ns) => shortDuration(ns)));
+  const labs = listed([...new Set(others.map(({ lab }) => lab.name))]);
   return [
-    `${title}: the distance between the CPUs differed in ${others.length} of ${counted(runs.length, 'run')}, whose round trip took ${times}. The times that depend on it are those of the other runs.`,
+    `${title}: the distance between the CPUs differed in ${counted(others.length, 'run')} of ${labs}, whose round trip took ${times}. The times that depend on it are from the lab’s other runs.`,
   ];
+}
+
+function lacksItsDistance({ distance }: LabResult): boolean {
+  return distance?.shares.every(({ ns }) => ns !== distance.roundTripNs) ?? false;
+}
+
+/** Returns a sentence that names the labs at each distance, if a machine's labs report at several. */
+export function labDistanceNotes(runs: Runs, title: string): string[] {
+  const notice = differInDistance(runs) ? suiteDistanceNotice(runs) : null;
+  return notice === null ? [] : [`${title}: ${notice}`];
 }
 
 /** Returns each lab's runs on each side. */
@@ -80,7 +93,7 @@ function withRecords<Own extends Pick<Side, 'runs'>>(side: Own, records: Runs): 
   return { ...side, runs: side.runs.map((run) => ({ ...run, record: byLab.get(run.record.lab.name)?.shift() })) };
 }
 
-/** A lab whose trials do not allow the distance of its suite. */
+/** A lab whose trials do not allow the distance of its suite, or whose controls were mostly interrupted. */
 export interface PhaseShift {
   readonly record: LabResult;
   readonly roundTripNs: number;
@@ -95,11 +108,12 @@ export function phaseShifts(sides: readonly Side[]): PhaseShift[] {
 }
 
 function shiftsInSuite(records: readonly LabResult[]): PhaseShift[] {
-  const threaded = records.filter(({ cells }) => cells.some(({ threads }) => threads > 1));
+  const threaded = records.filter((run) => !lacksItsDistance(run) && run.cells.some(({ threads }) => threads > 1));
   const [usualNs] = distinctRoundTrips(threaded, reportedRoundTripNs);
   return threaded.flatMap((record) => {
-    const roundTripNs = reportedRoundTripNs(record);
-    return roundTripNs === undefined || isSameDistance(roundTripNs, usualNs) ? [] : { record, roundTripNs, usualNs };
+    const roundTripNs = interruptedRoundTripNs(record) ?? reportedRoundTripNs(record);
+    if (roundTripNs === undefined || usualNs === undefined) return [];
+    return isSameDistance(roundTripNs, usualNs) ? [] : { record, roundTripNs, usualNs };
   });
 }
 

@@ -116,16 +116,17 @@ export function machinesText(sides: readonly number[], titles: readonly string[]
 /** `Of 3 findings, 2 hold on both machines and 1 is reversed on laptop.` */
 export function findingsVerdict(findings: readonly ComparedFinding[], comparison: LabComparison): string {
   const titles = comparison.sides.map(({ title }) => title);
-  const byException = Map.groupBy(findings, (finding) => exceptionsIn(finding, titles).at(0));
-  const clauses = [...byException]
-    .sort(([a], [b]) => Number(b === undefined) - Number(a === undefined))
-    .map(([exception, { length }]) => {
-      const [holds, is] = length > 1 ? ['hold', 'are'] : ['holds', 'is'];
-      return {
-        length,
-        text: exception ? `${is} ${exception}` : `${holds} on ${machinesText([...titles.keys()], titles)}`,
-      };
-    });
+  const outcomes = findings.map((finding) => {
+    const measured = [...titles.keys()].filter((side) => finding.factors[side]);
+    // A machine that lacks a finding takes nothing from those that agree on it.
+    const holds = measured.length > 1 && measured.every((side) => exceptionOn(finding, side) === undefined);
+    return { holds, text: holds ? `on ${machinesText(measured, titles)}` : exceptionsIn(finding, titles)[0] };
+  });
+  outcomes.sort((a, b) => Number(b.holds) - Number(a.holds));
+  const clauses = [...Map.groupBy(outcomes, ({ text }) => text)].map(([text, alike]) => {
+    const [singular, plural] = alike[0].holds ? ['holds', 'hold'] : ['is', 'are'];
+    return { length: alike.length, text: `${alike.length > 1 ? plural : singular} ${text}` };
+  });
   const subject = findings.length > 1 ? `${findings.length} findings` : 'finding';
   if (clauses.length === 1) return `The ${subject} ${clauses[0].text}.`;
   return `Of the ${subject}, ${listed(clauses.map(({ length, text }) => `${length} ${text}`))}.`;

@@ -5,8 +5,9 @@
 import { counted } from '../io/counted.ts';
 import { percent, ratioText } from '../io/quantity.ts';
 import { differInMethod } from '../results/format/method.ts';
-import type { Cell } from '../results/format/schema.ts';
+import type { Cell, LabResult } from '../results/format/schema.ts';
 import { paramText } from '../results/text/param-text.ts';
+import { differInDistance } from '../results/values/distances.ts';
 import { whyNoScore } from '../results/values/trial-score.ts';
 import { cpusOf } from '../results/values/usable-cpus.ts';
 import { failureOf } from '../results/values/value.ts';
@@ -129,25 +130,23 @@ function* checkCase(ours: readonly Occurrence[], theirs: readonly Occurrence[], 
     yield before.length === 0 || isWorse ? ['failed', after[0]] : ['failedBefore', before[0]];
   } else if (before.length > 0) yield ['failedBefore', before[0]];
   const [setupBefore, setupAfter] = [ours, theirs].map((cells) => setupsOf(cells, [...ours, ...theirs]));
-  const isOtherMethod = differInMethod(
-    [...ours, ...theirs].map(({ record }) => record),
-    [ours[0].cell],
-  );
+  const runs = [...ours, ...theirs].map(({ record }) => record);
+  const isOtherMethod = differInMethod(runs, [ours[0].cell]);
   const cause = `${against?.isSameCode ? ', same code' : ''}${isOtherMethod ? ', by another measuring method' : ''}`;
   if (against?.verdict === 'slower' && isSameWorkload(ours[0].cell, theirs[0].cell))
-    return yield ['slower', (exclusionIn(theirs)?.word ?? speedText(against)) + cause];
+    return yield ['slower', (exclusionIn(theirs)?.word ?? speedText(against, runs)) + cause];
   if (before.length + after.length > 0) return;
   // A case that counts outcomes has no speed.
   if (ours[0].cell.outcomes !== undefined) return;
   if (against === undefined) return yield ['missing', exclusionIn([...ours, ...theirs])?.word ?? ''];
   if (setupBefore !== setupAfter)
-    return yield ['setup', `${setupBefore} before, now ${setupAfter}; ${speedText(against)}`];
+    return yield ['setup', `${setupBefore} before, now ${setupAfter}; ${speedText(against, runs)}`];
   // Runs of the old code among those of the new one would dilute a slowdown.
   if (differInCode(ours) || differInCode(theirs)) yield ['mixed', ''];
   else if (isOtherMethod) yield ['method', ''];
   else if (against.hasOtherScenario) yield ['scenario', ''];
   if (emptyTrials(theirs) > 0 && emptyTrials(ours) === 0) yield ['stalled', counted(emptyTrials(theirs), 'trial')];
-  if (!against.excludesSlowdown) yield [against.obstacle ?? 'noise', speedText(against)];
+  if (!against.excludesSlowdown) yield [against.obstacle ?? 'noise', speedText(against, runs)];
 }
 
 /** Another workload may be slower without a regression. */
@@ -187,8 +186,10 @@ function* slowerSpeedups(tables: readonly Table[], { name }: NamedSide): Generat
 }
 
 /** `speed 0.107x (0.0996–0.116), round trips 12 % faster` */
-function speedText({ ratio, drift }: Against): string {
+function speedText({ ratio, drift }: Against, runs: readonly LabResult[]): string {
   const speed = `speed ${ratioText(ratio)}`;
+  // The drift is that of the tested trials, whereas the speed is at each side's own distance.
+  if (differInDistance(runs)) return `${speed}, with the CPUs at another distance`;
   if (drift == null) return speed;
   const change = Math.max(drift, 1 / drift) - 1;
   return change < 0.01 ? speed : `${speed}, round trips ${percent(change)} ${drift > 1 ? 'faster' : 'slower'}`;

@@ -90,7 +90,7 @@ export function openingOf(comparison: LabComparison, sides: readonly Side[], lab
   const hasCost = ({ cell, record }: Occurrence): boolean => basicCostsOf(cell, record).length > 0;
   const keyRows = hasOwnCosts && rows.length === 1 && table?.cases?.some(hasCost) ? [] : rows;
   const times = keyTable({ ...comparison, keyRows });
-  const costs = comparison.isSameMachine ? undefined : costTable(sides);
+  const costs = comparison.isSameMachine ? undefined : costTable(sides, titles);
   const below = table ? [isShaded ? undefined : table, costs, findings, times] : [times, costs, findings];
   const tables = [strategies, ...below, meanTable(comparison)].flatMap((own) => (own?.rows.length ? own : []));
   const notices = labs.length > 0 ? noticesAbout([table, findings], shown, sides) : caveats(comparison);

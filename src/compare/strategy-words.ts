@@ -2,6 +2,7 @@
 
 import { counted, listed } from '../io/counted.ts';
 import { shortTimes } from '../io/quantity.ts';
+import { NOISY_MARK } from '../results/caveats/noisy-value.ts';
 import { MAX_TIE_RATIO } from '../results/values/contest.ts';
 import { machinesText } from './findings.ts';
 import { type MachineTable, type MachineValue, sideColumns, withThreadHeadings } from './machine-table.ts';
@@ -87,6 +88,7 @@ export function strategyTable(workloads: readonly BestStrategy[], { sides, noise
   const notes = [
     `Best: the fastest, ${tieText(noiseFloor.ratio)}.`,
     ...workloads.map(({ verdict }) => LEGENDS[verdict]),
+    workloads.flatMap(measuredSides).some(({ isNoisy }) => isNoisy) ? `${NOISY_MARK}: noisy.` : '',
     rows.length > workloads.length ? 'In brackets: how many times as long it takes as that machine’s best.' : '',
     ...differenceLegend(workloads.map(({ differs }) => differs)),
   ];
@@ -94,7 +96,7 @@ export function strategyTable(workloads: readonly BestStrategy[], { sides, noise
 }
 
 function strategyValue(strategy: string, winner: BestStrategy['sides'][number]): MachineValue {
-  if (winner?.best === strategy) return { text: winner.value };
+  if (winner?.best === strategy) return { text: (winner.isNoisy ? NOISY_MARK : '') + winner.value };
   if (winner?.ties.includes(strategy)) return { text: 'tie' };
   const wrong = winner?.wrongChoices.find(({ name }) => name === strategy);
   return wrong?.slowdown ? { text: `(${priceText(wrong)})`, isClear: wrong.isClear } : { text: '–' };

@@ -72,9 +72,7 @@ export function unequalWorkIn(works: readonly Work[]): string | undefined {
   if (workloadOf(works) === 'oversubscribed' && new Set(cpus).size > 1)
     return `The oversubscribed threads ran on different numbers of CPUs (${cpus.join(' against ')})`;
   const distances = works.flatMap(({ distance }) => distance ?? []);
-  if (new Set(distances).size > 1)
-    return `The median pair of CPUs is at different distances (${distances.join(' against ')})`;
-  return undefined;
+  return new Set(distances).size > 1 ? 'The median pair of CPUs is at different distances' : undefined;
 }
 
 /** A geometric mean in which each lab has the same weight, however many cases it has. */

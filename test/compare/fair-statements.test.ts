@@ -29,7 +29,7 @@ test('oversubscribed cases have a mean only on equal numbers of CPUs', async () 
 
 test('all-pairs latencies at different distances are in no mean and no ranking', async () => {
   const { notes, labs, means, tables } = await compare(references('latency', 'laptop', 'xeon-2s'));
-  expect(notes[0]).toMatch(/^The median pair of CPUs is at different distances \(same L3 against other package\)/);
+  expect(notes[0]).toMatch(/^The median pair of CPUs is at different distances, so/);
   expect(labs[0].rankings[0].section).not.toBe('matrix');
   const others = tables.filter(({ quantity, section }) => quantity === 'cost' && section !== 'matrix');
   expect(means.cases).toBe(others.flatMap(({ rows }) => rows).length);

@@ -1,9 +1,13 @@
 /** More input never gives fewer answers, on the gallery's machines. */
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { labsOf } from '../../src/cli/results/with-reference.ts';
 import { answerFor, reconcludedSide } from '../../src/compare/answer.ts';
-import type { Side } from '../../src/compare/read-sides.ts';
+import { readNamed, type Side } from '../../src/compare/read-sides.ts';
 import { referenceNames, referenceSide } from '../../src/compare/reference-runs.ts';
+import { PROJECT } from '../../src/kernel/registry.ts';
+import { shownComparison } from './lab-screens.ts';
 
 const SIMULATED = referenceNames().filter((name) => name.endsWith('.simulated'));
 
@@ -44,4 +48,23 @@ describe.each(['locks', 'counters', 'barriers', 'ringbuf', 'speedup'])('%s on bo
     expect(after.factors).toBeGreaterThanOrEqual(before.factors);
     expect(after.values).toBeGreaterThanOrEqual(before.values);
   });
+});
+
+describe('a folder with a suite and a full run', async () => {
+  const folderOf = (name: string): Promise<Side> => {
+    const paths = globSync(join(PROJECT, 'reports/gallery', name, '{counters,locks,suite}.json*'));
+    return reconcludedSide({ from: name, runs: paths.flatMap((path) => readNamed(path, path)) });
+  };
+  const xeon = await folderOf('xeon-kvm-2c');
+
+  test.each(['epyc-kvm-2c', 'xeon-4s.simulated'])(
+    'has all findings on its page beside %s, and no claim of a guest’s cache',
+    async (name) => {
+      const { labs: compared, page } = await shownComparison([xeon, await folderOf(name)]);
+      const text = await page();
+      expect(compared.find(({ lab }) => lab === 'counters')?.findings.length).toBeGreaterThan(1);
+      expect(text).toContain('backoff makes a CAS loop');
+      expect(text).not.toMatch(/Intel Xeon, medians: same L3/);
+    },
+  );
 });

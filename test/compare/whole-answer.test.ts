@@ -33,6 +33,11 @@ describe('the best strategy', () => {
     expect(screen().filter((line) => /futex +1\.2 ms +4\.8 ms$/.test(line))).toHaveLength(6);
   });
 
+  test('a noisy winner is marked', async () => {
+    const { screen } = await onMachines(ringRun({ 'spsc-cached': noisy(5, 3) }), ringRun({ 'spsc-padded': 5 }));
+    expect(screen().join('\n')).toMatch(/spsc-cached +~\d.*~: noisy/s);
+  });
+
   test('a change in a further table is the headline', async () => {
     const runs = ['ring()', 'ringbuf-js'].map((name) => ringRun({ 'spsc-cached': 20, [name]: 5 }));
     expect((await onMachines(...runs)).paragraphs[0]).toMatch(/differs.*ring\(\) on m0.*20x/);
@@ -72,6 +77,10 @@ test.each([
   [3, 'inconclusive'],
 ])('equal times whose blocks vary by %fx make a finding %s', async (factor, word) => {
   expect((await onMachines(cached, ringRun({ 'spsc-cached': noisy(100, factor) }))).lead).toContain(`${word} on m1`);
+});
+
+test('a finding holds on the machines that measured it', async () => {
+  expect((await onMachines(cached, cached, without(cached, 'spsc-cached'))).lead).toMatch(/holds? on m0 and m1/);
 });
 
 test('a simulation that computes fastest leaves the ratio of the real machines', async () => {

@@ -12,7 +12,10 @@ import { trendNotes } from '../../src/compare/ci/trend-summary.ts';
 import { collect } from '../../src/compare/collect/collect.ts';
 import { timeNs } from '../../src/compare/collect/timings.ts';
 import { summaryNotes } from '../../src/compare/collect/words.ts';
+import { gateOf } from '../../src/compare/compare.ts';
 import { trialTable } from '../../src/compare/csv.ts';
+import { phaseShifts } from '../../src/compare/distances.ts';
+import { costTable } from '../../src/compare/summary.ts';
 import { resultsAfter } from '../../src/course/predict/results.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
@@ -159,13 +162,19 @@ describe('runs of one machine', () => {
     );
   });
 
+  test('say so beside each speed that fails the regression gate', async () => {
+    const { sides, comparison } = await answerFor([near, far].map(({ record }) => sideOf([record])));
+    const gate = gateOf(sides, comparison, [], { isStrict: false });
+    expect(JSON.stringify(gate)).toMatch(/speed 0\.25.*?, with the CPUs at another distance/);
+  });
+
   test('are collected at their common distance, without a run that lacks it', async () => {
     const own = mkdtempSync(join(folder, 'class-'));
     for (const { record } of [near, halves, far, mostlyFar])
       writeFileSync(join(own, `${record.runId}.json`), JSON.stringify(record));
     const { summary, collection } = await collect([own], new AbortController().signal, () => {});
     expect(new Set(summary.machines[0].timings.rankable().map(timeNs).map(Math.round))).toEqual(new Set([10, 240]));
-    expect(summaryNotes(summary, collection).join()).toContain('1 of 4 runs, whose round trip took 60 ns');
+    expect(summaryNotes(summary, collection).join()).toContain('1 run of ringbuf, whose round trip took 60 ns');
   });
 
   test('in a suite share a distance unless a lab would lose cases', () => {
@@ -183,6 +192,12 @@ test('each of two machines names its round trips', async () => {
   const { opening } = await answerFor([sideOf([mostlyFar.record]), sideOf([other])]);
   const texts = opening.tables.flatMap(({ columns }) => columns.map(({ values }) => values[0].text));
   expect(texts).toEqual(expect.arrayContaining(['450 ns (also 60 ns)', '60 ns']));
+});
+
+test('a machine whose labs have different distances names the labs', async () => {
+  const otherLab = { ...far.record, lab: { ...far.record.lab, name: 'other' } };
+  const runs = [near.record, near.record, otherLab];
+  expect(costTable([sideOf(runs)], ['guest']).notes.join()).toMatch(/guest: .* 60 ns, but those of other for 450 ns/);
 });
 
 test('one disturbed block of three does not decide a value', () => {
@@ -204,4 +219,17 @@ test('two suites of one machine get no warning about a lab that has moved to the
   });
   const { comparison } = await answerFor([suiteOf('a', halves.record), suiteOf('b', far.record)]);
   expect(comparison.warnings).toEqual([]);
+});
+
+test('a suite’s lab whose controls were interrupted is a shift, although it has no distance', () => {
+  const cells = far.record.cells.map((cell) => ({
+    ...cell,
+    trials: cell.trials.map((trial) => ({ ...trial, controlNs: 1500 })),
+  }));
+  const runs = [far.record, far.record, { ...far.record, cells }].map((record) => ({
+    path: 'suite',
+    sha256: '',
+    record,
+  }));
+  expect(phaseShifts([{ from: 'suite', runs }])).toMatchObject([{ roundTripNs: 1500, usualNs: FAR }]);
 });

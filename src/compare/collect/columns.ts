@@ -1,8 +1,10 @@
 /** The columns of a collection's summary: the rows of `compare`'s opening table. */
 import { counted } from '../../io/counted.ts';
+import { paramText } from '../../results/text/param-text.ts';
 import { BASIC_COST_IDS, BASIC_COSTS, type BasicCostId } from '../../results/values/basic-costs.ts';
 import { type MainCandidate, mostParallel, mostSuitable } from '../main-case.ts';
 import type { KeyRow } from '../schema.ts';
+import { differingParams } from '../setup-notes.ts';
 import { unequalWorkIn, type Work, withoutCalibrated } from '../workloads.ts';
 import type { Machine } from './collection.ts';
 import { type Timing, timeNs } from './timings.ts';
@@ -45,8 +47,13 @@ export function labColumns(timings: ByMachine<readonly Timing[]>): Column[] {
     if (main === undefined || main.isBasicCost) return [];
     const cited = own.filter((candidate) => candidate.timings.values().some(({ isCited }) => isCited));
     const showsCited = cited.length > 0 && !own.some(({ isBasicCost }) => isBasicCost);
-    return (showsCited ? cited : [main]).map(({ first: { cell, placementLabel }, threads, timings: measured }) => {
-      const name = (showsCited && cell.label) || cell.subject;
+    const shown = showsCited ? cited : [main];
+    const nameOf = ({ cell }: Timing): string => (showsCited && cell.label) || cell.subject;
+    return shown.map(({ first, threads, timings: measured }) => {
+      const { cell, placementLabel } = first;
+      const namesakes = shown.map((other) => other.first).filter((other) => nameOf(other) === nameOf(first));
+      const params = differingParams(namesakes).filter((param) => param in cell.params);
+      const name = [nameOf(first), ...params.map((param) => paramText(param, cell.params[param]))].join(', ');
       return columnOf(
         'lab',
         `${lab}: ${placementLabel ?? `${name}, ${cell.backend}, ${counted(threads, 'thread')}`}`,

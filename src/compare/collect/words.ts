@@ -6,7 +6,7 @@ import { MODEL_ERROR_SENTENCE } from '../../results/caveats/model-error.ts';
 import { METHOD_FACT, METHOD_NOTICE } from '../../results/format/method.ts';
 import { exactDuration } from '../../results/text/param-text.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
-import { otherDistanceNotes } from '../distances.ts';
+import { labDistanceNotes, otherDistanceNotes } from '../distances.ts';
 import { DIFFERS_MARK } from '../summary.ts';
 import { SHARED_COSTS } from '../words.ts';
 import type { Collection, Kind, Machine } from './collection.ts';
@@ -104,7 +104,10 @@ export function summaryNotes({ machines, groups }: Summary, { methods, excluded 
     methods.size > 1 && `${METHOD_FACT}: ${[...methods].sort().join(' against ')}. ${METHOD_NOTICE}`,
     machines.some(({ isSimulated }) => isSimulated) && MODEL_ERROR_SENTENCE,
     machines.some(({ hasBuiltInCosts }) => hasBuiltInCosts) && SHARED_COSTS,
-    ...machines.flatMap(({ records, name }) => otherDistanceNotes(records, name)),
+    ...machines.flatMap(({ records, name }) => [
+      ...labDistanceNotes(records, name),
+      ...otherDistanceNotes(records, name),
+    ]),
     ...[...excluded].map(
       ([reason, titles]) =>
         `${reason}, so such cases of ${listed([...titles].map((title) => `“${title}”`))} are left out.`,

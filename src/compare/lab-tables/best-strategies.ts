@@ -2,7 +2,7 @@
 
 import { rankingsOf } from '../../lab/conclude/experiment/rankings.ts';
 import type { Placed } from '../../lab/conclude/overview-select.ts';
-import { speedOf } from '../../lab/conclude/overview-tables.ts';
+import { isNoisy, speedOf } from '../../lab/conclude/overview-tables.ts';
 import { workloadKey } from '../../lab/plan/experiment.ts';
 import { shadeOf } from '../../report/scoreboard/shades.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
@@ -168,7 +168,9 @@ function judge({ workload, contests: all }: Workload, usual: string, { titles }:
       .sort(worstFirst);
     const ties = own.ties.filter((name) => name !== best);
     const entry = own.rows.get(best) as Placed;
-    return { best, value: statedValue(entry.figure as Figure), threads: threadsOf(entry), ties, wrongChoices };
+    // The confidence interval of a short series is wide however well its runs agree.
+    const mark = own.screen.ofRuns === undefined && isNoisy(entry) && { isNoisy: true };
+    return { best, value: statedValue(entry.figure as Figure), ...mark, threads: threadsOf(entry), ties, wrongChoices };
   });
   const named = [...winners, ...sides.flatMap((own) => own?.wrongChoices.map(({ name }) => name) ?? [])];
   const differs = named.map((name) => differenceIn(casesOf(name))).find(Boolean);

@@ -9,7 +9,7 @@ import { drawView, folded, renderFigure, renderTwin } from '../../report/page/se
 import { distanceOf } from '../../results/text/cpu-distance.ts';
 import { type CpuPlace, orderCpus, placesByCpu } from '../../results/values/cpu-order.ts';
 import { cpusOf, inferLevels } from '../../results/values/latency-groups.ts';
-import { classesOf, type Tour } from '../../results/values/pair-matrix.ts';
+import { shownTour, type Tour } from '../../results/values/pair-matrix.ts';
 import { PUBLISHED_NOTE } from '../../results/values/published-latencies.ts';
 import { type Matrix, matricesHeadline, matricesNote } from './matrices.ts';
 
@@ -45,7 +45,7 @@ function tourOf({ name, pairs: latencies, topology }: Matrix): Tour {
   const pairs = latencies.map(({ cpus, ns }) => {
     return { cpus, ns, spread: null, distance: distanceOf(placeOf.get(cpus[0]), placeOf.get(cpus[1])) };
   });
-  return { name, pairs, classes: classesOf(pairs) };
+  return shownTour(name, pairs, topology);
 }
 
 /** Puts the CPUs of a group side by side in the heat map, however they are numbered. */

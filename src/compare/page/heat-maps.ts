@@ -3,7 +3,7 @@ import { duration } from '../../io/quantity.ts';
 import { heatChart, stepsOf } from '../../report/charts/heat-chart.ts';
 import type { ViewResult } from '../../report/charts/view.ts';
 import { orderCpus } from '../../results/values/cpu-order.ts';
-import { classesOf, pairsAcrossRuns } from '../../results/values/pair-matrix.ts';
+import { pairsAcrossRuns, shownTour } from '../../results/values/pair-matrix.ts';
 import type { LabComparison } from '../schema.ts';
 import type { ComparedSection } from '../sections.ts';
 
@@ -18,12 +18,13 @@ export interface HeatMap extends ViewResult {
 export function heatMapsOf({ rows }: ComparedSection, { sides }: LabComparison): HeatMap[] {
   const row = rows.find(({ cell, result }) => cell.pairs !== undefined && result.against.length > 0);
   const tours = (row?.occurrences ?? []).flatMap((own, side) => {
-    const places = own.at(-1)?.record.machine.topology.places ?? [];
+    const topology = own.at(-1)?.record.machine.topology ?? null;
+    const places = topology?.places ?? [];
     const pairs = pairsAcrossRuns(
       own.map(({ cell }) => cell),
       places,
     );
-    return pairs.length === 0 ? [] : [{ side, places, name: row?.label ?? '', pairs, classes: classesOf(pairs) }];
+    return pairs.length === 0 ? [] : [{ side, places, ...shownTour(row?.label ?? '', pairs, topology) }];
   });
   if (tours.length === 0) return [];
   const steps = stepsOf(tours);

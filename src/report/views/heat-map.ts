@@ -3,14 +3,13 @@
 import { duration } from '../../io/quantity.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { cellName } from '../../results/text/cell-name.ts';
-import { shownDistance } from '../../results/text/cpu-distance.ts';
 import { takeawaysOf } from '../../results/text/words.ts';
 import { type CpuOrder, orderCpus } from '../../results/values/cpu-order.ts';
 import {
-  classesOf,
   type Pair,
   pairsOf,
   type Stranger,
+  shownTour,
   strangersOf,
   type Tour,
 } from '../../results/values/pair-matrix.ts';
@@ -49,13 +48,9 @@ function toursOf(record: LabResult, summary: SectionSummary): [tours: Tour[], ot
     .filter(({ pairs }) => pairs.length > 0)
     .map(({ row, pairs }) => ({ name: cellName(row, summary), backend: row.cell.backend, pairs }))
     .sort((a, b) => Number(a.backend === 'js') - Number(b.backend === 'js'));
-  const renamed = <Own extends { readonly distance: string | null }>(own: Own): Own => ({
-    ...own,
-    distance: shownDistance(own.distance, record.machine.topology),
-  });
   const shown = found.filter(({ backend }) => backend === found[0].backend).slice(0, MOST_TOURS);
   return [
-    shown.map(({ name, pairs }) => ({ name, pairs: pairs.map(renamed), classes: classesOf(pairs).map(renamed) })),
+    shown.map(({ name, pairs }) => shownTour(name, pairs, record.machine.topology)),
     found.filter((one) => !shown.includes(one)).map(({ name }) => name),
   ];
 }

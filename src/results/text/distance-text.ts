@@ -67,7 +67,7 @@ export function suiteDistanceNotice(labs: readonly LabResult[]): string | null {
   const reported = reportedRoundTrips(runs);
   if (reported.length === 0) return null;
   const labsAt = (ns: number): string =>
-    listed(runs.filter((run) => isSameDistance(reportedRoundTripNs(run), ns)).map(({ lab }) => lab.name));
+    listed([...new Set(runs.filter((run) => isSameDistance(reportedRoundTripNs(run), ns)).map(({ lab }) => lab.name))]);
   const exceptions = reported.slice(1).map((ns) => `, but those of ${labsAt(ns)} for ${shortDuration(ns)}`);
   const all = distinctRoundTrips(runs);
   const moved = all.length > 1 ? `The host moved the CPUs between round trips of ${timesText(all)}. ` : '';

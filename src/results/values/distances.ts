@@ -3,7 +3,14 @@
  * only in memory, and can be changed or undone.
  */
 
-import { distancesOf, hasEnoughBlocks, isCovered, isSameDistance, mainDistance } from '../../stats/distances.ts';
+import {
+  distancesOf,
+  hasEnoughBlocks,
+  isCovered,
+  isSameDistance,
+  MAX_ROUND_TRIP_NS,
+  mainDistance,
+} from '../../stats/distances.ts';
 import { median } from '../../stats/median.ts';
 import { sum } from '../../stats/sum.ts';
 import type { Cell, LabResult, Selection, Trial } from '../format/schema.ts';
@@ -70,6 +77,12 @@ export function labsAtOneDistance(runs: Runs): LabResult[] {
 /** Returns the round trip at which a run reports its values, or nothing if its control never ran undisturbed. */
 export function reportedRoundTripNs(record: LabResult): number | undefined {
   return atOneDistance(record).distance?.roundTripNs ?? roundTripsOf(record).at(0);
+}
+
+/** Returns a run's median control if that is too long for a distance. */
+export function interruptedRoundTripNs({ cells }: LabResult): number | undefined {
+  const controls = cells.flatMap(({ trials }) => trials.flatMap(({ controlNs }) => controlNs ?? []));
+  return controls.length > 0 && median(controls) > MAX_ROUND_TRIP_NS ? median(controls) : undefined;
 }
 
 /** Returns the distances at which these runs report. A run whose cases do not depend on it counts only if no other does. */

@@ -2,7 +2,7 @@
 import { mad } from '../../stats/mad.ts';
 import { median } from '../../stats/median.ts';
 import type { Cell } from '../format/schema.ts';
-import { DISTANCES, distanceOf } from '../text/cpu-distance.ts';
+import { DISTANCES, distanceOf, shownDistance } from '../text/cpu-distance.ts';
 import { acrossRuns, caseValue } from './case-value.ts';
 import { type CpuPlace, placesByCpu } from './cpu-order.ts';
 
@@ -86,6 +86,15 @@ export function classesOf(pairs: readonly Pair[]): DistanceClass[] {
 export function spreadOf(pairs: readonly Pair[]): number | null {
   const spreads = pairs.map(({ spread }) => spread).filter((spread) => spread !== null);
   return spreads.length === 0 ? null : median(spreads);
+}
+
+/** Returns the tour with the names of distances that a report shows for this topology. */
+export function shownTour(name: string, pairs: readonly Pair[], topology: { readonly trust: string } | null): Tour {
+  const renamed = <Own extends { readonly distance: string | null }>(own: Own): Own => ({
+    ...own,
+    distance: topology ? shownDistance(own.distance, topology) : own.distance,
+  });
+  return { name, pairs: pairs.map(renamed), classes: classesOf(pairs).map(renamed) };
 }
 
 /** Furthest out first. Compared as ratios, since noise grows with the distance. */
