@@ -16,7 +16,7 @@ export const LEGEND = [
 export function nativeTable(phases: readonly Phase[]): string {
   return phases
     .flatMap((phase, i) => [
-      phaseTitle(phase, phases.length > 1 ? `Phase ${i + 1}: a` : 'A'),
+      phaseTitle(phase, phases.length > 1 ? `Distance ${i + 1}: a` : 'A'),
       ...phase.rows.map(rowText),
     ])
     .join('\n\n');

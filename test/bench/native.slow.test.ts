@@ -30,13 +30,15 @@ test('the ratio is taken over the best peer, with the pauses that suit it', asyn
   expect(costs?.wasm?.ratio?.estimate).toBeCloseTo(0.5);
 });
 
-test('a machine that was quiet and then loud has two phases with ratios of their own', () => {
+test('a machine that was quiet and then loud has two distances with ratios of their own', () => {
   const visits = visitsOf([...Array(8).fill('quiet'), ...Array(8).fill('loud')]);
   const phases = conclude([{ row, entries: ENTRIES }], visits);
-  expect(phases.map(({ share }) => share)).toEqual([0.5, 0.5]);
+  // The last quiet visit may have ended after the move, so it counts at neither distance.
+  const half = visits.length / 2;
+  expect(phases.map(({ share }) => share)).toEqual([half - 1, half].map((count) => count / (visits.length - 1)));
   const [quiet, loud] = phases.map(({ rows: [{ subjects }] }) => subjects[0].costs.js?.ratio?.estimate ?? 0);
   expect(quiet / loud).toBeCloseTo(2);
-  expect(nativeTable(phases)).toMatch(/^Phase 1: a native round trip takes 1\d\d ns \(50 % of the run\)/);
+  expect(nativeTable(phases)).toMatch(/^Distance 1: a native round trip takes 1\d\d ns \(49 % of the run\)/);
 });
 
 test('the table fits 80 columns, with a dash for what was not measured and no interval from few rounds', () => {
@@ -50,7 +52,7 @@ test('the table fits 80 columns, with a dash for what was not measured and no in
   expect(table(5)).toMatch(/^ {2}ringbuf-js +30\.\d +0\.\d+x +–$/m);
 });
 
-test('a note is shown with its row, in the terminal and the docs, if it holds for the run', () => {
+test('a note is shown with its row, if it holds for the run, and the docs have today’s notes', () => {
   const notes = [
     { about: 'slow peer', text: 'It backs off for longer.' },
     { about: 'missing peer', text: 'It was not installed.' },
@@ -63,10 +65,9 @@ test('a note is shown with its row, in the terminal and the docs, if it holds fo
   expect(nativeTable(record.phases)).toMatch(
     /C\+\+: .*\n {2}Note: It backs off for longer\.\n {2}Note: It retries here\.$/,
   );
-  const page = renderNative({ path: 'a.json', record });
-  expect(page.match(/^- \*\*.*/gm)).toEqual([
-    '- **Ring, one item at a time:** It backs off for longer. It retries here.',
-  ]);
+  const renamed = readNativeResult(JSON.stringify(record).replaceAll('"spsc-cached"', '"spsc-adaptive"'));
+  const page = renderNative({ path: 'a.json', record: renamed });
+  expect(page.match(/^- \*\*.*/gm)).toEqual([`- **${row.title}:** ${row.notes?.[0].text}`]);
 });
 
 test('each note is about a subject of its row or one of its C++ peers', () => {
