@@ -17,6 +17,7 @@ import { trialTable } from '../../src/compare/csv.ts';
 import { phaseShifts } from '../../src/compare/distances.ts';
 import { costTable } from '../../src/compare/summary.ts';
 import { resultsAfter } from '../../src/course/predict/results.ts';
+import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
@@ -64,6 +65,14 @@ describe('a live run', () => {
     expect(screen(atOneDistance(record))).toMatch(/67 % .* 450 ns\. At 60 ns, .* 12x/);
     expect(record.cells[0].trials.map(({ block }) => block)).toEqual([0, 1, 2, 3, 4, 5]);
     expect(JSON.stringify(record)).not.toMatch(/"selection"|"distance"/);
+  });
+
+  test('gives no ratio at the other distance from disturbed cases', () => {
+    const cells = mostlyFar.record.cells.map((cell) => ({ ...cell, lostShare: 0.2 }));
+    const subjects = registry.subjects.map(({ spec }) => spec);
+    const { overview } = concluded(ringLab, { ...mostlyFar.record, cells }, subjects);
+    expect(overview?.otherDistance?.roundTripNs).toBe(NEAR);
+    expect(overview?.otherDistance?.headlineRatio).toBeUndefined();
   });
 
   test('makes no trial and no histogram from two distances', () => {

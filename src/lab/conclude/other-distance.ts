@@ -2,6 +2,7 @@
 
 import type { AnySubject } from '../../contract.ts';
 import { shortDuration } from '../../io/quantity.ts';
+import { disturbedCases } from '../../results/caveats/disturbance.ts';
 import type { Finding, Overview } from '../../results/format/schema.ts';
 import { isSeries } from '../../results/format/series-trial.ts';
 import { atDistance } from '../../results/values/distances.ts';
@@ -43,8 +44,9 @@ function entryIn(other: Findings, entry: Entry): Entry | undefined {
   return figure && { ...entry, row, than, figure };
 }
 
-/** Scales a ratio of speeds or times by how much its two cases change. A single trial is enough for that. */
+/** Scales a ratio of speeds or times by how much its two cases change. A single undisturbed trial is enough for that. */
 function ratioIn(other: Findings, found: Findings, { figure }: Finding): number | undefined {
+  if (disturbedCases(found.record).some(({ id }) => figure.cells.includes(id))) return undefined;
   const slowdowns = figure.cells.map(
     (id) => Number(rowWithId(other, id)?.perOpNs) / Number(rowWithId(found, id)?.perOpNs),
   );
