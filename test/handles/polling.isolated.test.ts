@@ -269,6 +269,13 @@ test('probes back off if they succeed, but the partner has to be woken each time
   expect((await simulation.run(500, 200)).polling).toBeLessThan(0.02);
 });
 
+test('a client keeps its long spins while its server sleeps between requests, and uses them once that polls', async () => {
+  const simulation = new Simulation(BLOCKING.ring(), { workUs: 40, wakeUpUs: 100 });
+  await simulation.run(1000, 50);
+  simulation.wakeUpUs = 5;
+  expect((await simulation.run(100)).sleeps).toBeLessThanOrEqual(0.02);
+});
+
 test.for([{ cpus: 1 }, { cpus: 64, quota: 1.5 }])('a barrier of two polls only briefly with %o', async (machine) => {
   Object.assign(host, machine);
   const simulation = new Simulation(atBarrier(), { workUs: 40 });

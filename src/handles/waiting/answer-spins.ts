@@ -3,8 +3,9 @@
  *
  * The items of a stream look like such answers, but polling for them would waste a CPU. They differ in their wake-ups: a
  * client has to wake its server for about every other request while it sleeps itself, and never while it spins. A pipeline's
- * stage wakes its successor equally often either way. So only probes in close succession grant long spins, each further
- * probe halves them, and they run out.
+ * stage wakes its successor equally often either way. So only probes in close succession grant long spins, they run out,
+ * and a probe after one of them cuts the rest to a quarter. Other probes cut nothing: a client and its server stop sleeping
+ * only once both have long spins, and their grants may be far apart.
  */
 
 /** A client pays a few wake-ups for each new grant. */
@@ -16,6 +17,7 @@ export class AnswerSpins {
   /** For so many more waits, a probe counts as a repetition of the last one. */
   #closeWaits = 0;
   #isProbeRepeated = false;
+  #hasSpunSinceProbe = false;
 
   get hasAny(): boolean {
     return this.#left > 0;
@@ -26,7 +28,8 @@ export class AnswerSpins {
     if (isProbe) {
       this.#isProbeRepeated = this.#closeWaits > 0;
       this.#closeWaits = MAX_WAITS_BETWEEN_PROBES + 1;
-      this.#left >>= 1;
+      if (this.#hasSpunSinceProbe) this.#left >>= 2;
+      this.#hasSpunSinceProbe = false;
     } else if (this.#closeWaits > 0) this.#closeWaits--;
   }
 
@@ -36,5 +39,6 @@ export class AnswerSpins {
 
   spend(): void {
     this.#left--;
+    this.#hasSpunSinceProbe = true;
   }
 }
