@@ -70,6 +70,8 @@ test('lab FILE awaits only results, and says which', async () => {
     { code: 'scenario/awaited-thenable', evidence: { subjects: ['awaited'] } },
     { evidence: { subjects: ['rejected'] }, message: expect.stringContaining('no database') },
   ]);
+  const withoutResults = planned.lab.warnings?.([], 2).map(({ message }) => message);
+  expect(withoutResults?.join(), 'a row that has failed').toContain('no database');
 });
 
 test('lab locks FILE', async () => {

@@ -11,7 +11,14 @@ import { distinctFunctions } from '../../results/values/function-views.ts';
 import { medianTrialNs } from '../../results/values/value.ts';
 import { median } from '../../stats/median.ts';
 import { emptyFunctionWarnings } from './empty-function.ts';
-import { callsOf, casesOfRow, type MeasuredFunction, measuredFunctions, totalCalls } from './measured-functions.ts';
+import {
+  callsOf,
+  casesOfRow,
+  type MeasuredFunction,
+  measuredFunctions,
+  namedFunctions,
+  totalCalls,
+} from './measured-functions.ts';
 import type { OpenedRow } from './subjects.ts';
 
 /** A thread has starved if another one makes this many times as many calls of the same function. */
@@ -38,7 +45,7 @@ export function rowWarnings(rows: readonly OpenedRow[], cells: readonly Cell[], 
   const functions = rows.flatMap((row) => measuredFunctions(row, cells));
   const parallel = rows.filter(({ name }) => casesOfRow(name, cells).some(({ threads }) => threads > 1));
   return [
-    ...thenables(rows, cells),
+    ...thenables(rows),
     ...parallel.flatMap(unsharedMemory),
     ...parallel.flatMap((row) => ownWorkers(row, cells)),
     ...unequalFunctions(rows),
@@ -66,9 +73,10 @@ export function ignoredKeys(rows: readonly OpenedRow[]): Warning[] {
   });
 }
 
-function thenables(rows: readonly OpenedRow[], cells: readonly Cell[]): Warning[] {
+/** Failed rows count too, because the first thenable's error may explain their failure. */
+function thenables(rows: readonly OpenedRow[]): Warning[] {
   const functions = rows.flatMap((row) =>
-    measuredFunctions(row, cells).map(({ name, shape }) => ({
+    namedFunctions(row).map(({ name, shape }) => ({
       name,
       subject: row.name,
       verdict: new ThenableVerdict(row.verdictsKey, shape.index),
@@ -87,8 +95,8 @@ function thenables(rows: readonly OpenedRow[], cells: readonly Cell[]): Warning[
       );
     return warning(
       'unawaited-thenable',
-      `The results of ${names} have a then method, but are not awaited, because the first one ${reason}.`,
-      TIME_CALL_ALONE,
+      `The results of ${names} have a then method, but are not awaited, because the first one ${reason}. The times cover only the call, so do not compare them with awaited rows.`,
+      `If you mean to await the result, remove that cause. ${TIME_CALL_ALONE}`,
       { subjects, reason },
     );
   });
