@@ -30,6 +30,7 @@ const DURATION_UNITS = [
 
 /** By the number of decimals. Creating a format takes far longer than using it. */
 const fixedFormats: Intl.NumberFormat[] = [];
+let twoDigitsFormat: Intl.NumberFormat | undefined;
 
 /** Three significant digits without an exponent, with thousands separated: `0.0123`, `1.23`, `123`, `12,345`. */
 export function significant(value: number): string {
@@ -62,7 +63,9 @@ export function duration(ns: number): string {
 
 /** For prose and overviews: `0.77`, `3.0`, `4,800`. */
 export function twoDigits(value: number): string {
-  return value.toLocaleString('en-GB', { minimumSignificantDigits: value === 0 ? 1 : 2, maximumSignificantDigits: 2 });
+  if (value === 0) return '0';
+  twoDigitsFormat ??= new Intl.NumberFormat('en-GB', { minimumSignificantDigits: 2, maximumSignificantDigits: 2 });
+  return twoDigitsFormat.format(value);
 }
 
 /** `120 ns`, `1.2 µs` */

@@ -27,11 +27,15 @@ export function bootstrapMedian(groups: readonly (readonly number[])[], options:
   const { seed, resamples = 10_000, level = 0.95 } = options;
   const random = createRandom(seed);
   const resampler = createMedianResampler(groups);
+  const { estimate } = resampler;
+  // Exact counts are often equal in all trials, and then in all resamples.
+  if (groups.flat().every((value) => value === estimate)) return { estimate, low: estimate, high: estimate };
+
   const picks = new Float64Array(groups.length);
   const replicates = new Float64Array(resamples);
   for (let at = 0; at < resamples; at++) {
     pickGroups(picks, random);
     replicates[at] = resampler.draw(picks, random);
   }
-  return percentileInterval(resampler.estimate, replicates, level);
+  return percentileInterval(estimate, replicates, level);
 }
