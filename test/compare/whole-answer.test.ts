@@ -59,11 +59,13 @@ describe('the best strategy', () => {
     expect(table?.columns.filter(({ side }) => side === null)).toEqual([]);
   });
 
-  test('collect names a change before the findings', async () => {
+  test('collect names a change before the findings, also those of an earlier lab', async () => {
+    const unchanged = concludedFrom(await plannedFor(['counters']), (name) => (name === 'striped' ? 20 : 100));
     const folder = temporaryFolder();
     for (const [at, run] of [cached, ringRun({ 'spsc-padded': 20 })].entries()) {
       const machine = { ...run.machine, id: `m${at}`, label: `m${at}` };
       writeFileSync(join(folder, `${at}.json`), JSON.stringify({ ...run, runId: `${at}`, machine }));
+      writeFileSync(join(folder, `${at}-first.json`), JSON.stringify({ ...unchanged, runId: `${at}-first`, machine }));
     }
     const lines: string[] = [];
     const collected = await collect([folder], new AbortController().signal, () => {});

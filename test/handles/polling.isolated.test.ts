@@ -1,10 +1,14 @@
 /** The waiting policy in virtual time: real objects wait for a modelled partner, and the tests count sleeps. */
+import { MessageChannel } from 'node:worker_threads';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { NEXT_TICKET, READY, ROOM } from '../../src/handles/control.ts';
 import * as library from '../../src/handles/index.ts';
+import { createLink, Link } from '../../src/handles/pool/pool-link.ts';
+import { Posted } from '../../src/handles/pool/pool-values.ts';
 import * as waiters from '../../src/handles/pool/pool-waiter.ts';
 import { Barrier } from '../../src/handles/synchronizers/barrier.ts';
 import { ARRIVALS, arrive, isInRound, WAITS_IN } from '../../src/handles/synchronizers/barrier-kernel.ts';
+import { Caller, forkJoinWords, Member } from '../../src/handles/team/fork-join.ts';
 import { prepare, SHARED, wakeWaiters } from '../../src/handles/waiting/event.ts';
 import * as spin from '../../src/handles/waiting/spin.ts';
 import { Ticket } from '../../src/handles/waiting/ticket.ts';
@@ -352,6 +356,27 @@ test('a team on one CPU backs off, although the other thread has often answered 
   const simulation = new Simulation({ ...exchange, round }, { sharesCpu: true, workUs: 50 });
   await simulation.run(600);
   expect((await simulation.run(600)).polling).toBeLessThan(0.02);
+});
+
+test.for(['caller', 'member'])('a team’s %s polls for 100 µs before it sleeps', (role) => {
+  const words = new Int32Array(new SharedArrayBuffer(4 * forkJoinWords(2)));
+  const caller = new Caller(words, 2);
+  // The caller waits only for a member that is at work.
+  const member = new Member(words, 1, { work: () => caller.join(), receiveData() {} });
+  const simulation = new Simulation(BLOCKING.team());
+  vi.mocked(Atomics.wait).mockImplementation(() => expect.unreachable('asleep'));
+  if (role === 'caller') caller.fork(0);
+  expect(() => member.serve()).toThrow('asleep');
+  expect(simulation.polledUs).toBeCloseTo(100, -1);
+});
+
+test.for([true, false])('a pool probes after posting a value only if its thread was asleep: %s', (isAsleep) => {
+  const [end] = createLink(waiters.createEvent());
+  const { port1 } = new MessageChannel();
+  if (isAsleep) prepare(end.peerEvent, waiters.EVENT, SHARED);
+  new Link(end, port1, () => {}).send(0, new Posted(new Map()));
+  port1.close();
+  expect(spin.polling.hasWoken).toBe(isAsleep);
 });
 
 describe('a call that polls for a mutex', () => {

@@ -37,3 +37,11 @@ test('--verbose keeps the counts that explain the first table', async () => {
   );
   expect(tables.map(({ title }) => title)).toContain('Sleeps');
 });
+
+test('an interrupt before the first table does not print every section instead', async () => {
+  const planned = await planDefault('counters --backend js');
+  const { overview, ...early } = concludedFrom(planned, () => 1e6);
+  const isWhole = (complete: boolean) =>
+    screenOf(planned.lab, { ...early, complete }, { ...planned.request, verbose: false }).isWhole;
+  expect([isWhole(true), isWhole(false)]).toEqual([true, false]);
+});
