@@ -22,6 +22,7 @@ const RELEASED_HASHES: ReadonlyMap<string, string> = new Map([
 const sourcesByPath = new Map<string, Map<string, string>>();
 const moduleHashes = new Map<string, string>();
 const usedHashes = new Map<string, string>();
+const sourceHashes = new Map<string, string>();
 
 /** The library starts the threads of pools and teams with these modules, which nothing imports. */
 const THREAD_STARTER = '/src/handles/threads/worker-entry.ts';
@@ -37,6 +38,11 @@ export function runningSources(path: string): Map<string, string> {
     return specifiers.map((specifier) => fileURLToPath(new URL(specifier, url)));
   });
   return threadSources([path, ...loaded.filter(existsSync)]); // a comment may name a file too
+}
+
+/** Hashes the text of a file and of all that it imports, as they were loaded. */
+export function sourceHash(path: string): string {
+  return cached(sourceHashes, path, () => `sha256:${sha256([...threadSources([path]).values()].join(''))}`);
 }
 
 /** Hashes a file and all that it imports. Earlier versions compare by this hash, so its definition must not change. */

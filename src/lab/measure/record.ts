@@ -1,11 +1,9 @@
 /** From what was measured to the result file's object (schema `lab-result`). */
 
-import { createHash } from 'node:crypto';
 import { basename, sep } from 'node:path';
 import * as hdr from 'hdr-histogram-js';
 import { PROJECT, pathWithin, sourcePath } from '../../io/paths.mjs';
 import { KINDS } from '../../kernel/kinds.ts';
-import { threadSources } from '../../kernel/loader/sources.ts';
 import type { Found, FoundSubject } from '../../kernel/registry.ts';
 import { isOnNode } from '../../machine/pages.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
@@ -13,9 +11,10 @@ import type { Cell, LabResult, Section, Subject, Trial } from '../../results/for
 import { haveSettled } from '../../results/values/settled.ts';
 import { distancesOf } from '../../stats/distances.ts';
 import { median } from '../../stats/median.ts';
+import { sum } from '../../stats/sum.ts';
 import type { Plan, PlannedCell, PlannedSection } from '../plan/plan.ts';
 import { isObject } from '../subject-predicates.ts';
-import { codeHash, importsHash, kernelHash } from './code-hash.ts';
+import { codeHash, importsHash, kernelHash, sourceHash } from './code-hash.ts';
 import { binaryOf } from './compile-plan.ts';
 import { type MeasuredTrial, p99Of } from './measured.ts';
 import { countOutcomes } from './outcomes.ts';
@@ -86,7 +85,7 @@ function recordCell(
     scenario: spec.name,
     scenarioFile: sourceFile(cell.scenario),
     subject: cell.subject.spec.name,
-    subjectHash: cell.subject.hash ?? hashOf(cell.subject.path),
+    subjectHash: cell.subject.hash ?? sourceHash(cell.subject.path),
     subjectCodeHash: cell.subject.hash ?? importsHash(cell.subject.path),
     scenarioCodeHash: importsHash(cell.scenario.path),
     usedCode: usedCodeOf(cell, kernel),
@@ -203,7 +202,7 @@ export function hasSettled({ cell, trials }: CellRun): boolean {
 }
 
 function recordTrial(cell: PlannedCell, trial: MeasuredTrial, i: number): Trial {
-  const samples = trial.threads.flatMap((thread) => [...thread.samples]).filter((ns) => ns >= 0); // as in the histogram
+  const samples = validSamples(trial);
   const seen = countOutcomes(cell, trial.threads).filter(({ times }) => times > 0);
   const figures = figuresOf(cell, trial);
   const counts = Object.fromEntries(seen.map(({ name, times }) => [name, times]));
@@ -211,7 +210,7 @@ function recordTrial(cell: PlannedCell, trial: MeasuredTrial, i: number): Trial 
   const counting = new Set(trial.threads.filter(({ ops }) => ops > 0).map(({ role }) => role));
   const isContest = trial.threads.length > 1 && trial.threads.every(({ role }) => counting.has(role));
   const sampled = cell.scenario.spec.value === 'median-sample' && samples.length > 0;
-  const p99Ns = cell.scenario.spec.perSample ? undefined : p99Of(Int32Array.from(samples));
+  const p99Ns = cell.scenario.spec.perSample ? undefined : p99Of(samples);
   const record: Trial = {
     i,
     block: trial.block,
@@ -276,15 +275,21 @@ function latencyOf(
   return { latency: { ...latency, byDistance } };
 }
 
+function validSamples({ threads }: MeasuredTrial): Int32Array {
+  const valid = new Int32Array(sum(threads.map(({ samples }) => samples.length)));
+  let count = 0;
+  for (const { samples } of threads) for (const ns of samples) if (ns >= 0) valid[count++] = ns;
+  return valid.subarray(0, count);
+}
+
 /** Samples become a histogram here, long after the hot loop: one record() costs some 100 ns. */
 function histogramOf(trials: readonly MeasuredTrial[]): string {
-  const samples = trials.flatMap(({ threads }) => threads.map((thread) => thread.samples));
   const histogram = hdr.build({
     lowestDiscernibleValue: 1,
     highestTrackableValue: 2 ** 31,
     numberOfSignificantValueDigits: 3,
   });
-  for (const one of samples) for (const ns of one) if (ns >= 0) histogram.recordValue(ns);
+  for (const trial of trials) for (const ns of validSamples(trial)) histogram.recordValue(ns);
   return hdr.encodeIntoCompressedBase64(histogram);
 }
 
@@ -318,11 +323,4 @@ export function sourceFile({ path, source = path }: Found<unknown>): string {
 
 function known(value: bigint): number | null {
   return value < 0n ? null : Number(value);
-}
-
-/** Of the subject and all that it imports, as they were loaded. */
-function hashOf(path: string): string {
-  const hash = createHash('sha256');
-  for (const code of threadSources([path]).values()) hash.update(code);
-  return `sha256:${hash.digest('hex')}`;
 }
