@@ -62,7 +62,7 @@ function speed(
 export default {
   name: 'line-state',
   title: 'Cache-line state',
-  question: 'What do load, store, add, exchange and compare-and-swap cost in each state of the cache line?',
+  question: 'What do a load, an atomic add and its fence cost in each state of the cache line?',
   threads: () => [2],
   sizedToMachine: ['poolMB'],
   overview,
