@@ -166,5 +166,7 @@ test('suites open with the basic costs, and give each lab one finding and an ope
   expect(shown.keyRows[0].kind).toBe('basic');
   expect(shown.keyRows.map(({ lab }) => lab)).not.toContain('ringbuf');
   expect(shown.findings?.rows.flatMap(({ name, isHeading }) => (isHeading ? [] : name.split(':')[0]))).toEqual(labs);
-  expect(shown.page()).toMatch(/Ring buffers<\/h2>(?:(?!<details).)*spsc-lamport/s);
+  const page = shown.page();
+  expect(page).toMatch(/Ring buffers<\/h2>(?:(?!<details).)*spsc-lamport/s);
+  expect(page).toContain('Findings of ringbuf');
 });

@@ -125,3 +125,9 @@ test.each([
   const runs = efforts.map((effort) => ({ ...cached, config: { ...cached.config, effort } }));
   expect(labsOf([sideOf(runs)], 'quick').size).toBe(count);
 });
+
+test('a busy machine makes the answer provisional', async () => {
+  const cells = cached.cells.map((cell) => ({ ...cell, lostShare: 0.5 }));
+  const busy = { ...cached, cells, environment: { ...cached.environment, otherLoadPct: 50 } };
+  expect((await onMachines(cached, busy)).lead).toMatch(/^Provisional: /);
+});

@@ -8,7 +8,7 @@ import { printResult, screenOf } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
 import { answerFor, reconcludedSide } from '../../src/compare/answer.ts';
 import { changeOf, trendOf } from '../../src/compare/ci/trend.ts';
-import { trendNotes } from '../../src/compare/ci/trend-summary.ts';
+import { trendNotes, trendTable } from '../../src/compare/ci/trend-summary.ts';
 import { collect } from '../../src/compare/collect/collect.ts';
 import { timeNs } from '../../src/compare/collect/timings.ts';
 import { summaryNotes } from '../../src/compare/collect/words.ts';
@@ -166,6 +166,7 @@ describe('runs of one machine', () => {
   test('say so if they have none', async () => {
     const runs = [near.record, far.record];
     expect(trendNotes(trendOf([sideOf(runs)])).join()).toContain('60 ns → 450 ns');
+    expect(trendTable(trendOf([sideOf(runs)])).rows[0].at(-1)).toContain('distance differed');
     expect((await answerFor(runs.map((run) => sideOf([run])))).comparison.headline).toMatch(
       /differed.* 60 ns .* 450 ns/,
     );
@@ -201,6 +202,12 @@ test('each of two machines names its round trips', async () => {
   const { opening } = await answerFor([sideOf([mostlyFar.record]), sideOf([other])]);
   const texts = opening.tables.flatMap(({ columns }) => columns.map(({ values }) => values[0].text));
   expect(texts).toEqual(expect.arrayContaining(['450 ns (also 60 ns)', '60 ns']));
+});
+
+test('a comparison of machines names the runs that it leaves out for their distance', async () => {
+  const other = { ...far.record, runId: 'other', machine: { ...far.record.machine, id: 'other' } };
+  const { opening } = await answerFor([sideOf([far.record, mostlyFar.record, near.record]), sideOf([other])]);
+  expect(opening.notices.join()).toContain('1 run of ringbuf, whose round trip took 60 ns');
 });
 
 test('a machine whose labs have different distances names the labs', async () => {

@@ -1,6 +1,8 @@
 /** The labs on fences, batching, pinning and waiting answer their questions, and tables compare like with like. */
 import { describe, expect, test } from 'vitest';
+import { sectionCaption } from '../../src/report/page/measurements.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { summarize } from '../../src/results/values/summary.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { inventedScreen } from './invented-screens.ts';
 import { concludedAgain } from './outcomes.ts';
@@ -69,9 +71,12 @@ test.for([
 });
 
 test('only a table that mixes objects with raw algorithms says which rows run WebAssembly', () => {
-  const [mixed, raw] = concludedAgain(recordedRun('structures')).overview!.tables;
+  const record = concludedAgain(recordedRun('structures'));
+  const [mixed, raw] = record.overview!.tables;
   expect(mixed.notes.join()).toMatch(/ring\(mpmc-vyukov\).* WebAssembly/);
   expect(raw.notes.join()).not.toContain('WebAssembly');
+  const ofPage = summarize(record).map((summary) => sectionCaption(record, summary));
+  expect(ofPage.join()).toMatch(/ring\(mpmc-vyukov\).* WebAssembly for atomics/);
 });
 
 test('the screen does not compare protocols across continents, where the leader’s city decides', () => {

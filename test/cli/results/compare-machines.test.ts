@@ -61,6 +61,11 @@ test('screen and page have the price of the wrong choice, and the machines’ ro
   }
 });
 
+test('Markdown opens with the answer', async () => {
+  const { text } = await compared(['a.json', 'b.json'], '--markdown');
+  expect(text.slice(0, text.indexOf('|'))).toMatch(/\btas\b.*\bticket\b/s);
+});
+
 test('given a report, it asks for the result file', async () => {
   await expect(compared(['a.json', 'report.html'])).rejects.toThrow(/HTML.*\.json/);
 });
