@@ -83,7 +83,7 @@ test('in a simulation, only far over near of the same work has the smaller margi
   const [[near, far], [otherNear]] = ['spsc-cached', 'spsc-padded'].map((name) =>
     simulated.cells.filter(({ subject, scenario }) => subject === name && scenario === 'throughput'),
   );
-  expect(minGain(simulated, far, near)).toBe(MODEL_MARGIN.distance);
+  expect(minGain(simulated, far, near)).toBe(1.5);
   expect(minGain(simulated, far, otherNear)).toBe(MODEL_MARGIN.rings);
   expect(minGain(simulated, near, near)).toBe(MODEL_MARGIN.rings);
 });
