@@ -25,6 +25,12 @@ const FEW_GAPS_US = [3, 10, 30, 100, 1000];
 
 /** A program waits in JavaScript, and a wake-up costs the same system calls in both backends. */
 const backends = { wasm: 'thorough' } as const;
+/** One waiter, in a thread that blocks or in an event loop. Latency alone would make spinning look free. */
+const ONE_WAITER = {
+  scenario: 'wake-up',
+  scenarioFor: (subject: EventcountSpec) => (isEventLoop(subject) ? 'wake-up-loop' : 'wake-up'),
+  workload: { table: { name: 'CPU time', quantity: CPU_TIME } },
+};
 const NEVER_PARKS = 'A spinning thread sees the response by itself, so the kernel need not wake it.';
 const USABLE = { subjects: isOwn, over: parks, prefer: spinsFirst };
 
@@ -48,8 +54,7 @@ export default {
       question: 'How soon does a thread that has waited for 100 µs notice a signal, and how much CPU time has it used?',
       setup: 'One thread waits, by spinning, by parking or in its event loop, until another signals it after 100 µs.',
       law: 'a spinning thread burns a CPU, and needs only a cache-line transfer and the time to leave its loop; a parked one is woken by the kernel; the event loop adds to that',
-      scenario: 'wake-up',
-      scenarioFor: (subject) => (isEventLoop(subject) ? 'wake-up-loop' : 'wake-up'),
+      ...ONE_WAITER,
       subjects: (subject) => isEventLoop(subject) || (alwaysWakes(subject) ? 'thorough' : isOwn(subject) || 'default'),
       backends,
       sweep: () => [{ gapUs: 100 }],
@@ -84,7 +89,7 @@ export default {
         'How long must a wait be for parking to burn less than spinning, and how much later does the waiter notice?',
       setup: 'One thread waits for a signal that another sends after a fixed time, from a few microseconds to 1 ms.',
       law: 'CPU time of a spinning wait = its length; of a parked one = two context switches, which cost more after a long sleep',
-      scenario: 'wake-up',
+      ...ONE_WAITER,
       effort: 'default',
       subjects: isOwn,
       backends: { wasm: false },
