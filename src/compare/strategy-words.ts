@@ -32,12 +32,13 @@ function tieText(floor: number): string {
 }
 
 /** Returns the winners where there is no room for their table. Workloads with one outcome share a sentence. */
-export function winnerSentences(workloads: readonly BestStrategy[], titles: readonly string[]): string {
+export function winnerSentences(workloads: readonly BestStrategy[], titles: readonly string[]): string[] {
   const outcomes = Map.groupBy(workloads, (own) =>
     own.verdict === 'unmatched' ? '' : `${OPENINGS[own.verdict]}: ${winnersText(own, titles)}`,
   );
-  const names = (alike: readonly BestStrategy[]) => alike.map((own) => markedName(own.workload, own)).join('; ');
-  return [...outcomes].flatMap(([text, alike]) => (text ? `${text} (${names(alike)}).` : [])).join(' ');
+  const nameOf = ({ workload, differs }: BestStrategy): string =>
+    differs ? `${workload}, with different ${differs}` : workload;
+  return [...outcomes].flatMap(([text, alike]) => (text ? `${text} (${alike.map(nameOf).join('; ')}).` : []));
 }
 
 /** Returns nothing unless two machines have a workload in common. It names the wrong choice that costs the most. */

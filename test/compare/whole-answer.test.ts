@@ -48,6 +48,13 @@ describe('the best strategy', () => {
     expect((await onMachines(...runs)).labs[0].workloads[0].verdict).toBe('differs');
   });
 
+  test('a machine on which both winners tie sides with its faster one', async () => {
+    const runs = [50, 24, 10].map((ns) => ringRun({ 'spsc-cached': 20, 'spsc-padded': ns }));
+    const others = [10, 17, 50].map((ns) => ringRun({ 'spsc-cached': 20, 'spsc-padded': ns }));
+    const bestInMiddle = async (all: LabResult[]) => (await onMachines(...all)).labs[0].workloads[0].sides[1]?.best;
+    expect([await bestInMiddle(runs), await bestInMiddle(others)]).toEqual(['spsc-cached', 'spsc-padded']);
+  });
+
   test('a clear loss is named even if the other machine lacks the winner', async () => {
     const other = ringRun({ 'spsc-cached': 20, 'spsc-padded': 5, 'ring()': 5 });
     expect((await onMachines(without(cached, 'spsc-padded'), other)).paragraphs[0]).toMatch(/m1, spsc-cached .*4\.0x/);

@@ -153,7 +153,11 @@ function judge({ workload, contests: all }: Workload, usual: string, { titles }:
   const common = isChanged ? undefined : shared.find((name) => machines(name) === judges(name).length);
   const contests = common === undefined ? all : judges(common);
 
-  const bestOn = ({ ties }: Contest): string => common ?? shared.find((name) => ties.includes(name)) ?? ties[0];
+  const bestOn = ({ ties }: Contest): string => {
+    const tied = shared.find((name) => ties.includes(name)) ?? ties[0];
+    // Without a common winner, a machine sides with its own fastest row unless another ties on more machines.
+    return common ?? (machines(ties[0]) === machines(tied) ? ties[0] : tied);
+  };
   const winners = [...new Set(contests.map(bestOn))];
   const casesOf = (name: string) => contests.flatMap(({ screen, rows }) => runsOf(screen, rows.get(name)));
   // With a common winner, the other rows that tie on one machine may still lose on another.
