@@ -59,7 +59,7 @@ test('three producers get both lock-free rings as objects, and the default’s c
   const lines: string[] = [];
   const output = { columns: 80, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
   printResult(output, record, screenOf(await findLab('ringbuf'), record, { verbose: false, registry }), {});
-  expect(lines.join('\n')).toMatch(/producers: 3.*mpmc-vyukov/);
+  expect(lines.join('\n')).toMatch(/^In a program, use:\n.*\n.*producers: 3.*mpmc-vyukov/m);
 });
 
 describe('barriers', () => {
@@ -226,4 +226,10 @@ describe('speedup', () => {
       );
     },
   );
+});
+
+test.for([[[150]], [[2, 150]]])('waits of %j µs come with their CPU time', async (gaps) => {
+  const workload = { sections: ['gap'], values: new Map([['gapUs', gaps]]) };
+  const { overview } = await recordWith('waiting', {}, workload, ({ subject }) => (subject === 'pause' ? 500 : 9000));
+  expect(overview!.tables.flatMap(({ title, heads }) => [title, ...heads]).join()).toContain('CPU time');
 });
