@@ -115,7 +115,7 @@ function describeWorkloads(found: Findings): string | undefined {
   const phrases = [
     contended && `${contended.threads} threads contend`,
     data && `protected data: ${data.params.dataLines} cache lines`,
-    think && `think time: ${length(think, 'outsideNs')} per ${length(think, 'insideNs')} inside`,
+    think && `think time: ${length(think, 'outsideNs')} after ${length(think, 'insideNs')} in the lock`,
     long && `long critical section: ${length(long, 'insideNs')}`,
     oversubscribed &&
       `oversubscription: ${oversubscribed.threads} threads on ${counted(cpusOf(oversubscribed, found.record), 'CPU')}`,

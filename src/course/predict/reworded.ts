@@ -36,11 +36,11 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
   ],
   [
     'In JavaScript, a compare-and-swap takes about 30 ns. How long does one update take with raft, if the client and each replica have a thread?',
-    'In JavaScript, an update by a load and a compare-and-swap takes about 100 ns. How long does one update take with raft, if the client and each replica have a thread?',
+    'In JavaScript, an update by a load and a compare-and-swap takes tens of nanoseconds. How long does one update take with raft, if the client and each replica have a thread?',
   ],
   [
     'In JavaScript, a compare-and-swap takes about 100 ns. How long does one update take with raft, if the client and each replica have a thread?',
-    'In JavaScript, an update by a load and a compare-and-swap takes about 100 ns. How long does one update take with raft, if the client and each replica have a thread?',
+    'In JavaScript, an update by a load and a compare-and-swap takes tens of nanoseconds. How long does one update take with raft, if the client and each replica have a thread?',
   ],
   [
     'A program sends each item of an array to another thread and waits for the reply. How much work must an item be, so that at most a tenth of the time is lost: with a spinning thread, with Piscina, with a server in the same LAN?',
@@ -229,6 +229,10 @@ const REWORDED: ReadonlyMap<string, string> = new Map([
   [
     'Rank the four steps by cost: publish, flush, lock acquisition, barrier.',
     'Rank three of the steps by cost: barrier, publish, lock acquisition.',
+  ],
+  [
+    'In JavaScript, an update by a load and a compare-and-swap takes about 100 ns. How long does one update take with raft, if the client and each replica have a thread?',
+    'In JavaScript, an update by a load and a compare-and-swap takes tens of nanoseconds. How long does one update take with raft, if the client and each replica have a thread?',
   ],
 ]);
 
