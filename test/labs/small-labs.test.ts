@@ -1,6 +1,8 @@
 /** The labs on fences, batching, pinning and waiting answer their questions, and tables compare like with like. */
 import { describe, expect, test } from 'vitest';
 import { sectionCaption } from '../../src/report/page/measurements.ts';
+import { boardNotes } from '../../src/report/scoreboard/key.ts';
+import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
@@ -77,6 +79,8 @@ test('only a table that mixes objects with raw algorithms says which rows run We
   expect(raw.notes.join()).not.toContain('WebAssembly');
   const ofPage = summarize(record).map((summary) => sectionCaption(record, summary));
   expect(ofPage.join()).toMatch(/ring\(mpmc-vyukov\).* WebAssembly for atomics/);
+  const board = scoreboardOf(record, summarize(record))!;
+  expect(boardNotes(record, board).join()).toMatch(/ring\(mpmc-vyukov\).* WebAssembly for atomics/);
 });
 
 test('the screen does not compare protocols across continents, where the leader’s city decides', () => {

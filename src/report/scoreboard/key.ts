@@ -1,8 +1,10 @@
 /** The key below the scoreboard, on the page and on the slide. */
+
 import { counted } from '../../io/counted.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import { noisyNote } from '../../results/caveats/noisy-value.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { objectsNote } from '../../results/text/caption.ts';
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import { whyUnranked } from '../../results/values/workloads.ts';
 import { type Scoreboard, scoresIn } from './scoreboard.ts';
@@ -43,6 +45,7 @@ function valueNotes(record: LabResult, { blocks, table }: Scoreboard): string[] 
   const declared = table === undefined ? undefined : record.overview?.tables[table];
   // The scoreboard has its own note on noisy values.
   if (declared) return [declared.caption ?? [], declared.notes].flat().filter((note) => note !== noisyNote(record));
-  const hasThroughput = scoresIn(blocks).some(({ row }) => sumsThreads(row.cell));
-  return hasThroughput ? ['A throughput is shown as time ÷ all threads’ operations.'] : [];
+  const cells = scoresIn(blocks).map(({ row }) => row.cell);
+  const throughput = cells.some(sumsThreads) ? 'A throughput is shown as time ÷ all threads’ operations.' : undefined;
+  return [throughput, objectsNote(record, cells)].filter((note) => note !== undefined);
 }
