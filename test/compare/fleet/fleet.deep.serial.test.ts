@@ -75,12 +75,9 @@ describe.concurrent('a fleet', () => {
     }
   });
 
-  /** Resolves when the machine has measured something. */
+  /** Resolves when the machine has saved its first trials in this folder. */
   function measuring(out: string, machine: string): Promise<void> {
-    const logs = () => (existsSync(out) ? readdirSync(out) : []).filter((name) => name.endsWith(`.${machine}.log`));
-    return until(`${machine} to measure`, () =>
-      logs().some((log) => /^\s*[1-9]\/.*fetch-add/m.test(readFileSync(join(out, log), 'utf8'))),
-    );
+    return until(`${machine} to measure`, () => existsSync(join(out, 'counters')) && resultsIn(out).has(machine));
   }
 
   function resultsIn(out: string): Map<string | null, LabResult> {
@@ -152,10 +149,10 @@ describe.concurrent('a fleet', () => {
 
   test('ssh: when the fleet is killed, the lab stops and keeps its finished cells on the host', async () => {
     const checkout = checkoutAt('left');
-    const { out, fleet } = withoutSharedFolder('killed', checkout);
-    await measuring(out, 'pc2');
-    fleet.kill('SIGKILL');
+    const { fleet } = withoutSharedFolder('killed', checkout);
     const kept = join(checkout, 'reports/fleet');
+    await measuring(kept, 'pc2');
+    fleet.kill('SIGKILL');
     await until('the report', () => existsSync(join(kept, 'index.html')));
     expect(resultsIn(kept).get('pc2')).toMatchObject({ complete: false });
   });
