@@ -172,6 +172,15 @@ describe('runs of one machine', () => {
     );
   });
 
+  test('say so in a trend without a step', () => {
+    const cells = near.record.cells.map((cell) => ({
+      ...cell,
+      trials: cell.trials.map((trial) => ({ ...trial, controlNs: FAR })),
+    }));
+    const moved = { ...far.record, cells };
+    expect(trendTable(trendOf([sideOf([near.record, moved])])).rows[0].at(-1)).toMatch(/^none, .*distance differed/);
+  });
+
   test('say so beside each speed that fails the regression gate', async () => {
     const { sides, comparison } = await answerFor([near, far].map(({ record }) => sideOf([record])));
     const gate = gateOf(sides, comparison, [], { isStrict: false });
