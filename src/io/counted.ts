@@ -1,6 +1,10 @@
+/** Creating a format takes far longer than using it. */
+let countFormat: Intl.NumberFormat | undefined;
+
 /** `1 round`, `12,345 rounds`. For regular plurals. */
 export function counted(value: number, word: string): string {
-  return `${value.toLocaleString('en')} ${word}${value === 1 ? '' : 's'}`;
+  countFormat ??= new Intl.NumberFormat('en');
+  return `${countFormat.format(value)} ${word}${value === 1 ? '' : 's'}`;
 }
 
 /** `1`, `0 and 1`, `0, 2 and 1`. */
