@@ -1,34 +1,13 @@
 /** Each command runs a file whose values record every call that only inspecting them could make, and which fakes all clocks. */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { check } from '../../src/check/js/index.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
 import { codeHash } from '../../src/lab/measure/code-hash.ts';
-import { ended, start } from '../cli/lab-process.ts';
 import { ITEMS, probed, TIMEOUT_S } from '../lab/function/modules.ts';
 import { concludedFrom } from '../lab/invented-experiments.ts';
 import { measurePlanned, measureRows, planRows } from '../lab/scenarios/measure-rows.ts';
-import { temporaryFolder } from '../temporary-folder.ts';
-
-/** A spy also throws, because the model checker writes no real file. */
-const SPIES = `import { appendFileSync } from 'node:fs';
-  const spy = (name) => () => {
-    appendFileSync(new URL('calls.txt', import.meta.url), name + ' ');
-    throw new Error(name + ' was called');
-  };
-  const METHODS = ['then', 'toJSON', 'toString', 'valueOf', 'entries', 'values', Symbol.iterator, Symbol.toPrimitive,
-    Symbol.for('nodejs.util.inspect.custom')];
-  function spied(object, getters = ['lazy', 'options', 'message', 'stack', 'splice', Symbol.toStringTag]) {
-    for (const key of getters) Object.defineProperty(object, key, { get: spy(String(key)), enumerable: true });
-    for (const key of METHODS) object[key] = spy(String(key));
-    return object;
-  }
-  class Table extends Map {}
-  class Data {}
-  spied(Table.prototype, []);
-  spied(Data.prototype);
-  const data = () => Object.assign(new Data(), { table: new Table(), word: new Int32Array(new SharedArrayBuffer(4)) });`;
+import { callsBeside, filesOf, LOCK, save } from './spied-files.ts';
 
 const FAKE_CLOCKS = `import { syncBuiltinESMExports } from 'node:module';
   import timers from 'node:timers/promises';
@@ -46,22 +25,12 @@ const ROW = `export const then = spy('then of the module');
   export const row = spied({ setup: spied(() => data(), []), threads: [spied(run, [])], after() {} });
   export default spied({});`;
 
-const LOCK = `export const then = spy('then of the module');
-  export default spied({ kind: 'lock', create: data, open: ({ word }) => spied({
-    async lock() { while (Atomics.exchange(word, 0, 1)) Atomics.wait(word, 0, 1); },
-    unlock() { Atomics.store(word, 0, 0); Atomics.notify(word, 0); },
-  }) });`;
-
-const filesOf = (text: string) => ({ 'mine.mjs': SPIES + text, 'calls.txt': '' });
-const save = (text: string): string => join(temporaryFolder(filesOf(text)), 'mine.mjs');
-const callsBeside = (file: string): string => readFileSync(join(file, '../calls.txt'), 'utf8');
-
 test('lab FILE awaits only results, and says which', async () => {
   const file = save(`${ROW}${FAKE_CLOCKS}
     export const awaited = { setup() {}, threads: [() => ({ then: (resolve) => resolve(2) })], items: (count) => count };
     const offline = { count: 3, then: (_, reject) => reject(new Error('no database')) };
     export const rejected = { setup() {}, threads: [() => offline], items: ({ count }) => count };`);
-  const planned = await planRows(file, '--threads', '1');
+  const planned = await planRows(file, '--threads', '1', '--pin', 'none');
   const { row, awaited, rejected } = await measurePlanned(planned);
   expect([callsBeside(file), row.error, awaited.error, rejected.error]).toEqual(['', null, null, null]);
   const threads = [awaited, rejected].map(({ trials }) => trials[0].threads[0]);
@@ -76,7 +45,8 @@ test('lab FILE awaits only results, and says which', async () => {
 
 test('lab locks FILE', async () => {
   const file = save(LOCK + FAKE_CLOCKS);
-  const { mine } = await measureRows('locks', file, '--threads', '1', '--section', 'uncontended', '--subjects', 'mine');
+  const flags = ['--threads', '1', '--pin', 'none', '--section', 'uncontended', '--subjects', 'mine'];
+  const { mine } = await measureRows('locks', file, ...flags);
   expect([callsBeside(file), mine.error]).toEqual(['', null]);
 });
 
@@ -95,12 +65,6 @@ test('lab function', async () => {
 test('lab function rejects a module whose then a pool would call', async () => {
   const files = filesOf(`${ITEMS} export const then = spy('then'); export default (item) => item;`);
   await expect(probed(files)).rejects.toThrow(/named then/);
-});
-
-test('stress', async () => {
-  const file = save(LOCK);
-  const { code, stderr } = await ended(start('stress', file, '--minutes', '0.002', '--out', temporaryFolder()));
-  expect([callsBeside(file), code], stderr).toEqual(['', 0]);
 });
 
 test('explore', async () => {
