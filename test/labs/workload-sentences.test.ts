@@ -228,7 +228,7 @@ describe('speedup', () => {
   );
 });
 
-test.for([[[150]], [[2, 150]]])('waits of %j µs come with their CPU time', async (gaps) => {
+test.for([{ gaps: [150] }, { gaps: [2, 150] }])('waits of $gaps µs come with their CPU time', async ({ gaps }) => {
   const workload = { sections: ['gap'], values: new Map([['gapUs', gaps]]) };
   const { overview } = await recordWith('waiting', {}, workload, ({ subject }) => (subject === 'pause' ? 500 : 9000));
   expect(overview!.tables.flatMap(({ title, heads }) => [title, ...heads]).join()).toContain('CPU time');
