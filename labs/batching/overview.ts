@@ -30,8 +30,10 @@ const BATCHES: TableSpec = {
   rows: [PUSH, FLUSH, LOCK, BARRIER],
   columns: atValues('batch', [1, 4, 16, 64, 256, 1024]),
   bars: 'none',
-  note: (found) =>
-    pick(found, BARRIER) && 'For the barrier, whose threads work in parallel: time ÷ one thread’s units.',
+  // It asks the plan, since the barrier may have values at only one of two distances.
+  note: ({ record }) =>
+    record.sections.find(({ id, cells }) => id === BARRIER.section && cells.length > 0) &&
+    'For the barrier, whose threads work in parallel: time ÷ one thread’s units.',
 };
 const KNEES: TableSpec = {
   name: `Smallest batch for ${percent(KNEE_SHARE)} overhead`,

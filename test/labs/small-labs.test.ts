@@ -37,6 +37,37 @@ describe.for(['quick', 'default'] as const)('a %s run', (effort) => {
   });
 });
 
+describe('the table of both distances', () => {
+  /** The host moves the CPUs together during the first block, except for the cases of `unmoved`. */
+  function tablesOf(lab: string, sections: string[], unmoved?: string) {
+    const moved = (run: LabResult): LabResult => ({
+      ...run,
+      // Older formats discard the trials next to a move.
+      schemaVersion: '1.13',
+      cells: run.cells.map((cell) => ({
+        ...cell,
+        trials: cell.trials.map((trial) => {
+          const isNear = trial.block === 0 && cell.subject !== unmoved;
+          return { ...trial, slices: 13, controlNs: isNear ? 60 : 450, ops: trial.ops * (isNear ? 4 : 1) };
+        }),
+      })),
+    });
+    const machine = { shape: {}, sections, choice: { effort: 'quick' as const } };
+    const { tables, otherDistance } = inventedScreen(lab, machine, () => 1000, moved).record.overview!;
+    return { first: tables[0].notes.join(' '), both: otherDistance!.table!.notes.join(' ') };
+  }
+
+  test.for([undefined, 'central'])('keeps the note on the barrier’s divisor (unmoved: %s)', (unmoved) => {
+    expect(tablesOf('batching', ['publishes', 'barriers'], unmoved).both).toMatch(/barrier.*one thread.*when far/);
+  });
+
+  test('omits a note with the figures of one distance', () => {
+    const { first, both } = tablesOf('ringbuf', ['one-at-a-time', 'lock-round-trip'], 'spsc-lamport');
+    expect(first).toContain('Round trips: textbook');
+    expect(both).not.toContain('Round trips: textbook');
+  });
+});
+
 test.for([
   ['x64', /In corr and mp, the compiler/],
   ['arm64', /In corr, the compiler.* In mp, the CPU or the compiler/],

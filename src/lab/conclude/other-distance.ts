@@ -28,9 +28,11 @@ export function otherDistanceOf(
     { name: `${name}, ${its}`, entries: entries.map((entry) => entry && entryIn(other, entry)) },
   ]);
   const filled = rows.filter(({ entries }) => entries.some(Boolean));
-  // The lab's own note and count would be about the reported distance.
+  // The lab's count would be about the reported distance, and so would a note that changes with the distance.
   const { count: _, ...declared } = grid.spec;
-  const note = `The core-to-core round trip took ${shortDuration(distance.roundTripNs)} when ${own}, and ${shortDuration(roundTripNs)} when ${its}.`;
+  const labNote = declared.note?.(found);
+  const roundTrips = `The core-to-core round trip took ${shortDuration(distance.roundTripNs)} when ${own}, and ${shortDuration(roundTripNs)} when ${its}.`;
+  const note = labNote && labNote === declared.note?.(other) ? `${labNote} ${roundTrips}` : roundTrips;
   const spec = { ...declared, note: (): string => note };
   const table = filled.length > grid.rows.length ? tableOf(found, { ...grid, spec, rows: filled }) : undefined;
   const headlineRatio = headline && ratioIn(other, found, headline);
