@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process';
 import { getEventListeners } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { afterAll, expect, expectTypeOf, onTestFinished, test } from 'vitest';
 import { type PoolOptions, pool, transfer } from '../../src/handles/index.ts';
@@ -370,7 +371,7 @@ test('a map whose items are transferred or shrunk meanwhile is rejected, not res
 
 test('pending calls keep the process alive, an idle pool does not, and its threads sleep', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [
-    new URL('pool/idle-calls.mjs', import.meta.url).pathname,
+    fileURLToPath(new URL('pool/idle-calls.mjs', import.meta.url)),
   ]);
   expect(stdout).toBe('printed\ntrue\n');
 });

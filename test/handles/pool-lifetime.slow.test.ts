@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { getEventListeners, once } from 'node:events';
+import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import type { Worker } from 'node:worker_threads';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
@@ -296,7 +297,7 @@ test('80,000 queued maps share one listener of their signal, and are all rejecte
 });
 
 test('the threads of a dropped pool end, after its pending maps', async () => {
-  const program = new URL('pool/dropped.mjs', import.meta.url).pathname;
+  const program = fileURLToPath(new URL('pool/dropped.mjs', import.meta.url));
   const { stdout, stderr } = await promisify(execFile)(process.execPath, ['--expose-gc', program], { timeout: 50_000 });
   expect([stdout, stderr]).toEqual(['finished,2,3\n', '']);
 });
