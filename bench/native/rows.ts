@@ -124,7 +124,7 @@ export const ROWS: readonly NativeRow[] = [
     notes: [
       {
         about: 'adaptive',
-        text: 'A waiter of adaptive polls only every 32 pauses (about 3.7 µs in WebAssembly), so the holder reacquires the lock many times in a row.',
+        text: 'A waiter of adaptive polls only every 32 pauses (about 3.7 µs in WebAssembly), so the holder reacquires the lock many times in a row. The lock is fast because it is unfair.',
       },
     ],
   },

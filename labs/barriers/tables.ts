@@ -1,4 +1,6 @@
 /** The tables of the lab's screen. */
+import { CPUS_BUSY } from '../../src/lab/conclude/counts.ts';
+import { CPU_COLUMN } from '../../src/lab/conclude/longest-wait.ts';
 import {
   type BarrierSpec,
   type Cell,
@@ -67,6 +69,17 @@ export const WORKLOADS: TableSpec = {
   note: describeWorkloads,
 };
 
+/** If some thread is always late, all barriers take about the same time, but their waiters spin or sleep meanwhile. */
+export const CPU_USE: TableSpec = {
+  ...UNEVEN,
+  name: 'With uneven phases',
+  addsUserRows: true,
+  bars: 'none',
+  rows: (found) => (hasCpuTimes(found) ? [...SPINNING_ROWS, ...SLEEPING_ROWS] : []),
+  columns: [CPU_COLUMN],
+  note: () => `${CPUS_BUSY.meaning('episode')}.`,
+};
+
 export const SLEEP_COUNTS: TableSpec = {
   name: 'Sleeps',
   quantity: SLEEPS.quantity,
@@ -77,6 +90,7 @@ export const SLEEP_COUNTS: TableSpec = {
   rows: (found) => (hasPhases(found) && !isSimulated(found.record) ? [{ subject: 'central' }, ...SLEEPING_ROWS] : []),
   columns: [TIGHT_LOOP, UNEVEN, OVERSUBSCRIPTION],
   note: () => `${SLEEPS.meaning('episode')}.`,
+  isInReportOnly: hasCpuTimes,
 };
 
 export const EPISODES: TableSpec = {
@@ -96,6 +110,11 @@ export const FEWER_THREADS: TableSpec = {
   where: ({ cell }, found) => cell.threads < (pick(found, TIGHT_LOOP)?.cell.threads ?? 0),
   rows: (found) => (hasCurveEnds(found) ? [...SPINNING_ROWS, { subject: 'parking', name: 'spin-then-wait' }] : []),
 };
+
+/** Windows and simulated machines have none. */
+function hasCpuTimes(found: Findings): boolean {
+  return found.figure(pick(found, UNEVEN), undefined, {}, CPUS_BUSY.quantity).length > 0;
+}
 
 function hasPhases(found: Findings): boolean {
   return [SHORT, LONG, UNEVEN, SHARED_WITH_WORK].some((column) => pick(found, column));

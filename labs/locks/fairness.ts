@@ -1,4 +1,5 @@
 /** Which locks starve threads. A p99 cannot show that, because a starved thread has few acquisitions. */
+import { WAITS_LOOP } from '../../src/lab/plan/timed-waits.ts';
 import {
   atThreads,
   counted,
@@ -15,15 +16,11 @@ import {
   type SectionSpec,
   sectionFor,
   statedValue,
-  TAIL,
 } from '../../src/lab.ts';
 import { cpusOf } from '../../src/results/values/usable-cpus.ts';
 import { isFutex, isPlainSpinLock, MUTEX, parksInOrder, SHORT } from './subjects.ts';
 
-export const WAITS_AND_SHARES = [
-  { name: 'p99 wait', quantity: TAIL },
-  { name: 'least served thread', quantity: LEAST_SERVED },
-];
+export const SHARE_COLUMN = { name: 'least served thread', quantity: LEAST_SERVED };
 
 const takeaways = [{ figures: extremes, sentence }];
 
@@ -46,7 +43,8 @@ export const fairness: SectionSpec = sectionFor('lock', {
   workload: {
     over: MUTEX,
     isPreferred: () => false,
-    table: [...WAITS_AND_SHARES, { name: 'Jain’s index', quantity: FAIRNESS }],
+    table: [SHARE_COLUMN, { name: 'Jain’s index', quantity: FAIRNESS }],
+    secondLoop: WAITS_LOOP,
     takeaways,
   },
   takeaways,

@@ -1,13 +1,11 @@
 import type { Rows } from '../../src/lab/conclude/findings.ts';
+import { LONGEST_WAIT } from '../../src/lab/conclude/longest-wait.ts';
 import type { Predictions } from '../../src/lab/conclude/predictions.ts';
 import { COST, FAIRNESS } from '../../src/lab/conclude/quantities.ts';
 import { named } from '../../src/lab/subject-predicates.ts';
 
 const contended = (...names: string[]): Rows => ({ section: 'contended', subjects: named(...names), threads: 2 });
 const crowded = (...names: string[]): Rows => ({ section: 'crowded', subjects: named(...names) });
-
-const THREE = ['adaptive', 'futex', 'ticket'];
-const slowestOfThree: Rows = { subjects: named(...THREE), take: 'worst' };
 
 export default {
   1: [{ asks: 'factor', of: { rows: contended('ticket'), than: { section: 'uncontended' }, quantity: COST } }],
@@ -30,20 +28,10 @@ export default {
       of: { rows: crowded('mcs-park'), than: { subjects: named('futex') }, quantity: COST },
     },
   ],
-  5: [
-    {
-      part: 'nothing inside',
-      asks: 'factor',
-      of: { rows: { ...contended(...THREE), threads: 'one-per-cpu' }, than: slowestOfThree },
-    },
-    {
-      part: '20 µs inside',
-      asks: 'factor',
-      within: 1.5,
-      of: {
-        rows: { section: 'section-length', subjects: named(...THREE), params: { insideNs: 20_000 } },
-        than: slowestOfThree,
-      },
-    },
-  ],
+  5: ['ticket', 'futex'].map((part) => ({
+    part,
+    asks: 'time',
+    within: 10,
+    of: { rows: { section: 'costs', subjects: named(part) }, quantity: LONGEST_WAIT },
+  })),
 } satisfies Predictions;

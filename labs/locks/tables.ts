@@ -1,4 +1,5 @@
 /** The tables of the lab's screen. */
+import { COSTS_TABLE } from '../../src/lab/plan/timed-waits.ts';
 import {
   type Cell,
   counted,
@@ -68,6 +69,15 @@ export const WORKLOADS: TableSpec = {
   note: describeWorkloads,
 };
 
+export const COSTS: TableSpec = {
+  ...COSTS_TABLE,
+  addsUserRows: true,
+  rows: rowsFor([...MAIN_LOCKS, 'mutex()']),
+};
+
+/** With fewer CPUs, the curves by thread count have too few points to earn their lines on the screen. */
+const MIN_CPUS_FOR_CURVES = 4;
+
 /** The findings compare these locks. */
 const EXPLAINED = ['tas', 'ttas', 'ttas-backoff', 'ticket', 'mcs-park', 'futex'];
 
@@ -81,6 +91,7 @@ export const HANDOFF_SHARES: TableSpec = {
   rows: (found) => (hasWorkloads(found) && !isSimulated(found.record) ? rowsFor(EXPLAINED) : []),
   columns: [TIGHT_LOOP, DATA, OVERSUBSCRIPTION],
   note: () => `${HANDOFFS.meaning('acquisition')}.`,
+  isInReportOnly: hasCosts,
 };
 
 export const PROGRAMS: TableSpec = {
@@ -96,7 +107,12 @@ export const PROGRAMS: TableSpec = {
     const withCurve = fastestFirst.filter((subject) => curves.some(({ cell }) => cell.subject === subject));
     return rowsFor(hasWorkloads(found) && withCurve.length > 0 ? withCurve : fastestFirst);
   },
+  isInReportOnly: (found) => hasCosts(found) && found.cpus < MIN_CPUS_FOR_CURVES,
 };
+
+function hasCosts(found: Findings): boolean {
+  return pick(found, { section: COSTS_TABLE.section }) !== undefined;
+}
 
 /** A quick run lacks these columns, and shows a table for each of its two workloads instead. */
 function hasWorkloads(found: Findings): boolean {

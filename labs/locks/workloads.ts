@@ -1,4 +1,5 @@
-/** The workloads of the lab's first table that no other section measures. */
+/** The workloads of the lab's tables that no other section measures. */
+import { COSTS_SECTION, WAITS_LOOP } from '../../src/lab/plan/timed-waits.ts';
 import {
   atThreads,
   fastestOf,
@@ -79,4 +80,14 @@ export const thinkTime: SectionSpec = sectionFor('lock', {
     })),
   isMostlyWork,
   takeaways: [fastestOf({ section: 'think-time', over: isFutex })],
+});
+
+export const costs: SectionSpec = sectionFor('lock', {
+  ...COSTS_SECTION,
+  effort: 'default',
+  subjects: (lock) => isObject(lock) || mainLocks(lock),
+  backends: { wasm: false },
+  baseline: isObject,
+  views: ['strategies'],
+  takeaways: WAITS_LOOP.takeaways ?? [],
 });

@@ -19,6 +19,7 @@ import { compareDistances, renderDistanceAccuracy } from './distance-accuracy.ts
 import { jsonSchemas } from './json-schemas.ts';
 import { renderFirstTable, renderScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
+import { renderLockCosts } from './lock-costs.ts';
 import { renderMachineComparison } from './machine-comparison.ts';
 import { medianRun, readHeadlineRuns } from './median-run.ts';
 import { renderModelErrors } from './model-errors.ts';
@@ -51,7 +52,10 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
   const screen = await renderScreen(headline.record);
   return Promise.all([
     whole('docs/catalogue.md', renderCatalogue(subjects)),
-    withBlocks('docs/results.md', { gallery: renderResults(gallery, titles, native, await readSimulated(), ringRuns) }),
+    withBlocks('docs/results.md', {
+      gallery: renderResults(gallery, titles, native, await readSimulated(), ringRuns),
+      costs: await renderLockCosts(),
+    }),
     withBlocks('README.md', { screen: renderFirstTable(headline.record), machines: await renderMachineComparison() }),
     withBlocks('docs/guide/measuring.md', { screen }),
     withBlocks('docs/reference/simulated.md', {

@@ -36,6 +36,9 @@ const TOO_NOISY = ['false-sharing 5 more nanoseconds'];
 /** The question asks why machines differ in this order. */
 const MACHINE_DEPENDENT = ['counters 4'];
 
+/** The Xeon's run has no section that times every acquisition. */
+const ONLY_ON_EPYC = ['locks 5 ticket', 'locks 5 futex'];
+
 const MACHINES = ['xeon-kvm-2c', 'epyc-kvm-2c'];
 
 describe.for(labsWithQuestions())('%s', (lab) => {
@@ -49,7 +52,7 @@ describe.for(labsWithQuestions())('%s', (lab) => {
     const middles = lows.map((low, at) => middleOf(low, highs[at]));
     const marks = await Promise.all([lows, middles, highs].map((typed) => predict(record, typed)));
     for (const [at, asked] of rounds.flatMap((round) => round.asked).entries()) {
-      const isExempt = machine !== MACHINES[0] && MACHINE_DEPENDENT.includes(nameOf(lab, asked));
+      const isExempt = (machine === MACHINES[0] ? ONLY_ON_EPYC : MACHINE_DEPENDENT).includes(nameOf(lab, asked));
       if (!isExempt)
         expectAccepted(
           lab,

@@ -53,10 +53,9 @@ test('the breakdown compares cases of one backend and one workload', async () =>
   );
 });
 
-test('a longest wait comes with its number of samples', async () => {
+test('the fairness view has no waits, which its samples would understate', async () => {
   const { sentence, table } = await published('locks', 'crowded').view('fairness');
-  expect(sentence).toContain('Only some acquisitions are timed');
-  for (const row of table?.rows ?? [[]]) expect(row.at(-1)).toMatch(/^[\d,]+$/);
+  expect([sentence, ...(table?.head ?? [])].join()).toMatch(/^(?!.*wait).*Jain’s index/);
 });
 
 test('the advice on round trips and its section state one interval', () => {

@@ -86,16 +86,15 @@ describe('the locks lab', () => {
     expect(lines.filter((line) => /ttas +30 ns .* 90 ns$/.test(line))).toHaveLength(1);
   });
 
-  test('takes each finding from its own workload, and shows the handoffs', () => {
+  test('takes each finding from its own workload, and keeps the handoffs for the report', () => {
     const findings = record.overview?.findings.map(({ table, figure }) => [table, Math.round(figure.estimate)]);
     expect(findings).toEqual([
       [0, 100],
       [0, 3],
       [0, 1],
     ]);
-    expect(tables).toHaveLength(3);
-    expect(valuesOf(1, 'tas')).toEqual(['10 %', '10 %', '40 %']);
-    expect(record.overview?.choice?.sentence).toContain('calls from JavaScript');
+    const handoffs = record.overview?.tables.find(({ title }) => title === 'Handoffs');
+    expect(handoffs?.rows[0]).toMatchObject({ name: 'tas', values: ['10 %', '10 %', '40 %'] });
   });
 
   test('leaves the lock mostly free in the workload with think time, however many threads there are', () => {

@@ -4,9 +4,12 @@ import { labsWithQuestions, questionsOf } from '../../src/course/predict/find.ts
 export async function predictionKeys(): Promise<Record<string, [question: string, part: string][]>> {
   const labs = await Promise.all(labsWithQuestions().map(questionsOf));
   return Object.fromEntries(
-    labs.map(({ lab, rounds }) => [
+    labs.map(({ lab, rounds, retired }) => [
       lab,
-      rounds.flatMap(({ asked }) => asked.map(({ question, prediction }) => [question.text, prediction.part ?? ''])),
+      [...rounds.flatMap(({ asked }) => asked), ...retired].map(({ question, prediction }) => [
+        question.text,
+        prediction.part ?? '',
+      ]),
     ]),
   );
 }

@@ -50,8 +50,23 @@ test('a quarter of the time is a quarter of the bar, on the page and in the term
 
 test('a clear factor stands at the subject of its sentence', () => {
   const [fast, slow] = table.rows.map(({ cells }) => cells[table.barColumn]!);
-  const labels = (cells: string[], isClear: boolean, barQuantity: 'time' | 'speed') =>
-    tableBars({ ...table, barQuantity, rows: table.rows.slice(0, 2) }, [{ cells, isClear }]).map(({ label }) => label);
+  const times = table.rows.slice(0, 2);
+  const rates = times.map((row) => ({
+    ...row,
+    figures: row.figures.map(
+      (time) => time && { ...time, quantity: 'rate', unit: 'M/s', estimate: 1e3 / time.estimate },
+    ),
+  }));
+  const tables = {
+    time: { ...table, rows: times },
+    speed: {
+      ...table,
+      rows: rates,
+      columns: table.columns.map((column) => ({ ...column, better: 'higher' as const })),
+    },
+  };
+  const labels = (cells: string[], isClear: boolean, shown: 'time' | 'speed') =>
+    tableBars(tables[shown], [{ cells, isClear }]).map(({ label }) => label);
   expect(labels([slow, fast], true, 'time')).toEqual(['', '4.0x']);
   expect(labels([fast, slow], true, 'time')).toEqual(['4.0x as fast', '']);
   expect(labels([fast, slow], true, 'speed')).toEqual(['4.0x', '']);
@@ -66,7 +81,9 @@ test('of two values of one case, the slower has the factor', () => {
 });
 
 test('bars of a derived column do not get the factor of the times', () => {
-  const rows = table.rows.slice(0, 2).map((row) => ({ ...row, cells: [row.name, row.name] }));
+  const rows = table.rows
+    .slice(0, 2)
+    .map((row) => ({ ...row, cells: [row.name, row.name], figures: [row.figures[0], row.figures[0]] }));
   const bars = tableBars({ ...table, rows, barColumn: 1 }, [{ cells: rows.map(({ name }) => name), isClear: true }]);
   expect(bars.map(({ label }) => label)).toEqual(['', '']);
 });

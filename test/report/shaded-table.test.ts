@@ -43,7 +43,7 @@ test('a cell has its time, and a shade that depends on the ratio but not on the 
 });
 
 test('the page and the slide open with the declared table, and the JavaScript workloads follow the advice', async () => {
-  const [declared, handoffs] = locks.overview!.tables;
+  const [declared, costs] = locks.overview!.tables;
   const { page, table: slide } = await renderReport(locks, SOURCE);
   const [opening] = /<h1.*?<h2/s.exec(page)!;
   const [figure] = /<figure.*?<\/figure>/s.exec(opening)!;
@@ -55,8 +55,8 @@ test('the page and the slide open with the declared table, and the JavaScript wo
   expect(heads.slice(-8)).toEqual(declared.rows.map(({ name }) => name));
   expect(groups).toEqual(['unfair spinning', 'FIFO', 'sleeping']);
   expect(figure.match(/(?<=colspan=")\d/g)).toEqual(['3', '3', '2']);
-  expect(opening).toContain(`<b>${handoffs.title}</b>`);
-  expect(opening).not.toContain('mutex()');
+  expect(opening).toContain(`<b>${costs.title}</b>`);
+  expect(figure).not.toContain('mutex()');
   expect(/id="choice".*?<\/section>/s.exec(page)![0]).toMatch(/class="board".*mutex\(\)/s);
 
   expect(slide!.table.rows.map(({ name, values }) => [name, ...values])).toEqual(transposed);

@@ -63,19 +63,20 @@ async function run(args: Arguments): Promise<number> {
 export async function askAndMark(
   output: MarkOutput,
   lines: Pick<TypedLines, 'next' | 'interrupted'>,
-  { lab, handout, rounds }: LabQuestions,
+  { lab, handout, rounds, retired }: LabQuestions,
   { again, folder }: { readonly again: boolean; readonly folder: string },
 ): Promise<number> {
   const answers = new Answers(join(folder, ANSWERS), lab);
   const repeat = commandLine('exercise', `predict ${lab}`);
   for (const [at, round] of rounds.entries()) {
-    const open = round.asked.filter((one) => again || !answers.find(one));
+    const questions = again ? round.asked : answers.withRetired(round.asked, retired);
+    const open = questions.filter((one) => again || !answers.find(one));
     if (open.length > 0 && !(await askRound(output, lines, round, open, answers))) {
       output.line();
       output.line(`Your answers are kept. Go on with ${repeat}`);
       return lines.interrupted ? EXIT.interrupted : EXIT.done;
     }
-    const given = round.asked.flatMap((asked) => {
+    const given = questions.flatMap((asked) => {
       const answer = answers.find(asked);
       return answer ? [{ asked, answer }] : [];
     });

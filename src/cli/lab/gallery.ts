@@ -37,7 +37,7 @@ function withoutExtension(path: string): string {
 
 /** Those of single labs on simulated machines. */
 export function readSimulated(): Promise<GalleryRecord[]> {
-  return Promise.all(runPaths().filter(isSimulated).sort().map(read));
+  return Promise.all(runPaths().filter(isSimulated).sort().map(readRun));
 }
 
 /** The files of single labs and of suites that were simulated. Relative to the project, with `/`. */
@@ -49,7 +49,7 @@ function isSimulated(path: string): boolean {
   return dirname(path).endsWith('.simulated');
 }
 
-async function read(path: string): Promise<GalleryRecord> {
+export async function readRun(path: string): Promise<GalleryRecord> {
   return { path, record: await reconcluded(readResult(readResultFile(join(PROJECT, path)))) };
 }
 
@@ -59,7 +59,7 @@ function runPaths(): string[] {
 
 /** The record of each lab that the docs show. */
 export function readGallery(): Promise<GalleryRecord[]> {
-  return Promise.all(labPaths().map(read));
+  return Promise.all(labPaths().map(readRun));
 }
 
 /** Returns all runs of a lab on the real machines, as their files hold them. */
@@ -71,10 +71,17 @@ export function readRealRuns(lab: string): LabResult[] {
     .map((path) => readResult(readResultFile(join(PROJECT, path))));
 }
 
+/** Returns this run if it has all these sections, or else a run of its lab on another real machine that has them. */
+export async function withSections(record: LabResult, ids: readonly string[]): Promise<LabResult> {
+  const hasAll = ({ sections }: LabResult): boolean => ids.every((id) => sections.some((section) => section.id === id));
+  const other = hasAll(record) ? undefined : readRealRuns(record.lab.name).find(hasAll);
+  return other ? reconcluded(other) : record;
+}
+
 /** A record, and the further runs in the folder of its name. */
 export async function readRepeats(first: GalleryRecord): Promise<GalleryRecord[]> {
   const further = runPaths().filter((other) => dirname(other) === withoutExtension(first.path));
-  return [first, ...(await Promise.all(further.sort().map(read)))];
+  return [first, ...(await Promise.all(further.sort().map(readRun)))];
 }
 
 /** Returns the reference machine's run of `npm run bench:native`. */

@@ -2,7 +2,7 @@
 
 import { rankingsOf } from '../../lab/conclude/experiment/rankings.ts';
 import type { Placed } from '../../lab/conclude/overview-select.ts';
-import { isNoisy, speedOf } from '../../lab/conclude/overview-tables.ts';
+import { isNoisy, isPlainSpeed, speedOf } from '../../lab/conclude/overview-values.ts';
 import { workloadKey } from '../../lab/plan/experiment.ts';
 import { shadeOf } from '../../report/scoreboard/shades.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
@@ -17,7 +17,7 @@ import { differenceIn } from '../key-rows.ts';
 import type { BestStrategy } from '../schema.ts';
 import { standingIn } from '../standing.ts';
 import { worstFirst } from '../strategy-words.ts';
-import { isPlainSpeed, type JoinedColumn, type JoinedGrid, ownColumns, sweptParam, threadsOf } from './joined-grid.ts';
+import { type JoinedColumn, type JoinedGrid, ownColumns, sweptParam, threadsOf } from './joined-grid.ts';
 import { type Machines, runsOf } from './joined-table.ts';
 import { competes, type MachineScreen } from './machine-screen.ts';
 

@@ -38,6 +38,14 @@ export class Answers {
       .findLast(({ answer }) => answer === '' || form.read(answer) !== null);
   }
 
+  /** Returns the questions of a round, with a retired one in place of its successor if only the retired one has an answer. */
+  withRetired(asked: readonly Asked[], retired: readonly Asked[]): Asked[] {
+    return [...Map.groupBy(asked, ({ question }) => question.number)].flatMap(([number, current]) => {
+      const answered = retired.filter((old) => old.question.number === number && this.find(old));
+      return answered.length > 0 && !current.some((part) => this.find(part)) ? answered : current;
+    });
+  }
+
   add({ question, prediction: { part = '' } }: Asked, answer: string): void {
     const text = this.#text();
     const one: Answer = {

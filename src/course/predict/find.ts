@@ -1,9 +1,9 @@
 /** The questions of a lab: their text from its handout, and what they ask for from its `predictions.ts`. */
 
-import { globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { PROJECT } from '../../kernel/registry.ts';
-import type { Prediction, Predictions } from '../../lab/conclude/predictions.ts';
+import type { Prediction, Predictions, RetiredQuestion } from '../../lab/conclude/predictions.ts';
 import { importLabFile } from '../../lab/find.ts';
 import { type Question, type Round, roundsOf } from './handout.ts';
 
@@ -21,6 +21,8 @@ export interface LabQuestions {
   readonly lab: string;
   readonly handout: string;
   readonly rounds: readonly AskedRound[];
+  /** Released handouts asked these in place of today's questions with the same numbers. */
+  readonly retired: readonly Asked[];
 }
 
 /** The folder is the list. */
@@ -40,5 +42,16 @@ export async function questionsOf(lab: string): Promise<LabQuestions> {
       (predictions[question.number] ?? []).map((prediction) => ({ question, prediction })),
     ),
   }));
-  return { lab, handout, rounds };
+  return { lab, handout, rounds, retired: await retiredQuestions(join(folder, 'retired-questions.ts')) };
+}
+
+async function retiredQuestions(path: string): Promise<Asked[]> {
+  const retired = existsSync(path) ? await importLabFile<readonly RetiredQuestion[]>(path) : [];
+  return retired.flatMap(({ predictions, ...question }) => predictions.map((prediction) => ({ question, prediction })));
+}
+
+/** Returns the ids of the sections from which the answers are taken, as far as the predictions name them. */
+export function namedSections({ rounds }: LabQuestions): string[] {
+  const predictions = rounds.flatMap(({ asked }) => asked.map(({ prediction }) => prediction));
+  return predictions.flatMap((own) => ('of' in own && typeof own.of !== 'function' ? (own.of.rows.section ?? []) : []));
 }

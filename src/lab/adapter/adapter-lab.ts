@@ -1,10 +1,14 @@
 /** The lab that compares a user's own objects with each other, with built-in algorithms and with the library's object. */
+
 import type { MeasuredKind, MethodName } from '../../adapter/adapter.ts';
 import { type FoundAdapter, findAsyncMethods, refusal } from '../../adapter/inspect.ts';
 import type { AnySubject } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import type { FoundSubject } from '../../kernel/registry.ts';
+import { CPUS_BUSY } from '../conclude/counts.ts';
+import { starvationFinding } from '../conclude/longest-wait.ts';
 import type { TableSpec } from '../conclude/overview.ts';
+import { COSTS_TABLE, WAITS_LOOP } from '../plan/timed-waits.ts';
 import type { LabSpec, SectionSpec } from '../spec.ts';
 import { isAdapter, isObject } from '../subject-predicates.ts';
 import { type Calls, isAsync, SITUATIONS, type Situation, STRATEGIES } from './situations.ts';
@@ -14,6 +18,15 @@ type Row = FoundSubject & Calls;
 
 /** Every built-in ring has these. */
 const RING_METHODS: readonly MethodName[] = ['tryPush', 'tryPop', 'pushMany', 'popMany'];
+
+/** The files in bench/adapters with the benchmark loops that await each kind's methods. */
+const ASYNC_LOOPS = {
+  lock: ['lock-async.ts', 'lock-waits-async.ts'],
+  rwlock: ['rwlock-async.ts'],
+  barrier: ['barrier-async.ts'],
+  ring: ['ring-async.ts'],
+  counter: [],
+} as const;
 
 interface Rows {
   readonly added: readonly Row[];
@@ -53,27 +66,28 @@ export async function adapterLab(
     if (isAdapter(subject)) return 'yours';
     return isObject(subject) ? 'runs WebAssembly' : (STRATEGIES[kind][subject.name] ?? '');
   };
-  const tables = situations.map(
-    ({ id, title, count }): TableSpec => ({
-      name: title,
-      section: id,
-      columns: [{}],
-      detailOf,
-      ...(count && { count }),
-    }),
-  );
+  const tables = situations.map((situation) => ({ ...tableOf(situation), detailOf }));
   const reference = objects[0][0].spec.name;
+  const findings = tables.flatMap((table, at) =>
+    situations[at].timesWaits ? starvationFinding(table, reference, isAdapter) : [],
+  );
+  const asyncLoops = added.some(isAsync) ? ASYNC_LOOPS[COUNTERPARTS[kind].kind] : [];
   return {
     name: `own-${lab.name}`,
     title: listed([...names, reference]),
     question: `How fast ${names.length > 1 ? 'are' : 'is'} ${listed(names)}?`,
     threads: lab.threads,
     ...(lab.maxThreads && { maxThreads: lab.maxThreads }),
-    own: { subjects, scenarios: added.some(isAsync) ? [await scenarioAt(`${COUNTERPARTS[kind].kind}-async.ts`)] : [] },
+    own: { subjects, scenarios: await Promise.all(asyncLoops.map(scenarioAt)) },
     experiment: { added: names, named: chosen.map(({ spec }) => spec.name) },
-    overview: { tables, findings: [] },
+    overview: { tables, findings },
     sections: situations.map((situation, at) => sectionOf(situation, rows[at])),
   };
+}
+
+function tableOf({ id, title, count, timesWaits }: Situation): TableSpec {
+  if (timesWaits) return COSTS_TABLE;
+  return { name: title, section: id, columns: [{}], count: count ? [count, CPUS_BUSY] : CPUS_BUSY };
 }
 
 async function addedRow(file: FoundAdapter<MeasuredKind>): Promise<Row> {
@@ -112,22 +126,29 @@ function distinct(rows: readonly Row[]): Row[] {
 }
 
 function sectionOf(
-  { scenarioFor, isWantedBy: _, count: __, ...section }: Situation,
+  { scenarioFor, waitsScenarioFor, isWantedBy: _, count: __, timesWaits: ___, ...section }: Situation,
   rows: readonly Row[],
 ): SectionSpec {
-  const scenarios = new Map(rows.map((row) => [row.spec.name, scenarioFor(row)]));
-  // An async scenario has the fewest parameters, and `--param` may set only those that every row takes.
-  const scenario = scenarioFor(rows.find(isAsync) ?? rows[0]) as string;
+  const secondLoop = waitsScenarioFor && { ...WAITS_LOOP, ...loopsOf(rows, waitsScenarioFor) };
   return {
-    ...section,
     question: 'Which of these is fastest?',
+    ...section,
     kind: rows[0].spec.kind,
-    scenario,
-    scenarioFor: ({ name }) => scenarios.get(name) ?? scenario,
-    subjects: ({ name }) => scenarios.has(name),
+    ...loopsOf(rows, scenarioFor),
+    subjects: ({ name }) => rows.some(({ spec }) => spec.name === name),
     backends: { wasm: false },
     baseline: isObject,
     views: ['strategies'],
-    workload: { over: isObject },
+    workload: { over: isObject, ...(secondLoop && { secondLoop }) },
   };
+}
+
+function loopsOf(
+  rows: readonly Row[],
+  loopFor: Situation['scenarioFor'],
+): Pick<SectionSpec, 'scenario' | 'scenarioFor'> {
+  const scenarios = new Map(rows.map((row) => [row.spec.name, loopFor(row)]));
+  // An async scenario has the fewest parameters, and `--param` may set only those that every row takes.
+  const scenario = loopFor(rows.find(isAsync) ?? rows[0]) as string;
+  return { scenario, scenarioFor: ({ name }) => scenarios.get(name) ?? scenario };
 }

@@ -1,9 +1,11 @@
 /** `lab ./file.js`: the lab whose rows are the `{ setup, threads }` exports of a user's files. */
+
 import { MAX_PORT_THREADS } from '../../adapter/ports.ts';
 import type { AnySubject, Params } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import type { FoundScenario } from '../../kernel/registry.ts';
 import { functionGroups, functionTitle, SCENARIO_LAB } from '../../results/values/function-views.ts';
+import { CPUS_BUSY } from '../conclude/counts.ts';
 import type { TableSpec } from '../conclude/overview.ts';
 import { RATE } from '../conclude/quantities.ts';
 import { allowForcedOptimization } from '../harness/final-tier.ts';
@@ -80,6 +82,7 @@ export async function scenarioLab(
       sweeps: x,
       ...(y !== undefined && { params: { [y]: first[y] } }),
       quantity: RATE,
+      count: CPUS_BUSY,
     }),
   );
   return {

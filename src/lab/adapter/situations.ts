@@ -1,8 +1,10 @@
 /** The sections in which each kind of adapter is measured, and the built-in rows that stand beside it. */
+
 import { type MeasuredKind, type MethodName, queueMethods } from '../../adapter/adapter.ts';
 import type { AnySubject } from '../../contract.ts';
 import { type Count, HANDOFFS, SLEEPS } from '../conclude/counts.ts';
 import { atThreads, mostOversubscribed, mostPerCpu } from '../plan/thread-counts.ts';
+import { COSTS_SECTION } from '../plan/timed-waits.ts';
 import type { SectionSpec, SweepContext } from '../spec.ts';
 
 /** How a row is called. */
@@ -14,9 +16,15 @@ export interface Calls {
 }
 
 /** A section without its subjects. */
-export interface Situation extends Pick<SectionSpec, 'id' | 'title' | 'crowds' | 'sweep'> {
+export interface Situation
+  extends Pick<SectionSpec, 'id' | 'title' | 'crowds' | 'sweep'>,
+    Partial<Pick<SectionSpec, 'question' | 'setup' | 'longTrials' | 'isMostlyWork'>> {
   /** What explains the times. */
   readonly count?: Count;
+  /** Its table has the longest wait and the CPU time beside the time. */
+  readonly timesWaits?: true;
+  /** The benchmark loop that times the waits, if a flag chooses this section. */
+  waitsScenarioFor?(calls: Calls): string | undefined;
   /** Returns nothing for a row that lacks the methods. */
   scenarioFor(calls: Calls): string | undefined;
   /** Whether a user's object asks for this section. Absent: if it has a scenario. */
@@ -43,11 +51,13 @@ const OVERSUBSCRIBED = {
   sweep: (context: SweepContext) => atThreads(mostOversubscribed(context)),
 } as const;
 
-const CONTENDED = { scenarioFor: either('contended', 'contended-async'), count: HANDOFFS };
+const waitsScenarioFor = either('waits', 'waits-async');
+const CONTENDED = { scenarioFor: either('contended', 'contended-async'), count: HANDOFFS, waitsScenarioFor };
 const LOCK: readonly Situation[] = [
   { ...ONE_PER_CPU, ...CONTENDED, id: 'contended' },
   { ...UNCONTENDED, scenarioFor: either('uncontended', 'contended-async') },
   { ...OVERSUBSCRIBED, ...CONTENDED },
+  { ...COSTS_SECTION, scenarioFor: waitsScenarioFor, timesWaits: true },
 ];
 
 const SHARING = { scenarioFor: either('sharing', 'sharing-async') };

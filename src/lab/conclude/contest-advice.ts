@@ -45,7 +45,7 @@ function adviceFrom(
     outcome === 'baseline' || (outcome === 'challenger' && !survivesCorrection(found, section, rows));
   const winner = rows[keepsBaseline ? 1 : 0];
   const subject = found.subject(winner);
-  const code = usageOf(subject, winner.cell);
+  const code = subject.isForTeaching ? null : usageOf(subject, winner.cell);
   const condition = subject.name === choice?.name ? undefined : choice?.conditionOf(subject);
   return {
     section: section.id,

@@ -1,7 +1,12 @@
 /** Events that a run counts in the same trials as its times. A table shows the one that explains its rows. */
+
+import { twoDigits } from '../../io/quantity.ts';
 import type { Trial } from '../../results/format/schema.ts';
+import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { cpusBusyIn, hasUncountedThreads, maxCpusBusy } from '../../results/values/cpus-busy.ts';
+import type { Ratio, SummaryRow } from '../../results/values/summary.ts';
 import { perOperation } from '../../results/values/thread-time.ts';
-import { medianOf, type Quantity } from './quantities.ts';
+import { type Compared, medianOf, type Quantity, unpaired } from './quantities.ts';
 
 export interface Count {
   /** The head of its column. */
@@ -9,6 +14,8 @@ export interface Count {
   readonly quantity: Quantity;
   /** Defines it below the table, without a final full stop. @param operation - such as `acquisition`. */
   meaning(operation: string): string;
+  /** Gets the count of each row that has a case, or `undefined` where it is unknown. Absent: any count is worth a column. */
+  isWorthShowing?(counts: readonly (number | undefined)[]): boolean;
 }
 
 export const HANDOFFS: Count = {
@@ -38,6 +45,34 @@ export const RETRIES: Count = {
   },
   meaning: (operation) => `Retries: failed attempts per ${operation}`,
 };
+
+/** It gets a column only if it is known for all rows, and they differ in it. */
+export const CPUS_BUSY: Count = {
+  name: 'CPUs busy',
+  quantity: {
+    id: 'cpus-busy',
+    unit: '',
+    format: twoDigits,
+    measure(found, row, than) {
+      const own = cpusBusyOf(found, row);
+      return than === undefined ? own : unpaired(own, cpusBusyOf(found, than));
+    },
+  },
+  meaning: () => 'CPUs busy is the CPU time of all threads divided by the elapsed time',
+  isWorthShowing(counts) {
+    const known = counts.filter((count) => count !== undefined);
+    return known.length === counts.length && Math.max(...known) >= MAX_TIE_RATIO * Math.min(...known);
+  },
+};
+
+function cpusBusyOf(found: Compared, row: SummaryRow): Ratio | null {
+  const { record } = found;
+  const { cell } = row;
+  if (cell.simulated || hasUncountedThreads(cell, record)) return null;
+  const cpusBusy = medianOf('cpus-busy', '', (trial) => cpusBusyIn(trial, cell, record), maxCpusBusy(cell, record));
+  const figure = cpusBusy.measure(found, row, undefined);
+  return figure && figure.estimate > 0 ? figure : null;
+}
 
 function eventsPerOperation(id: string, eventsOf: (thread: Trial['perThread'][number]) => number | null): Quantity {
   return {

@@ -1,4 +1,5 @@
 /** The one choice of a lab: the library's object, what it costs against the fastest row, and the advice that follows. */
+
 import { counted } from '../../io/counted.ts';
 import { isControl } from '../../results/caveats/ranking-rule.ts';
 import type { Advice, Figure, Overview } from '../../results/format/schema.ts';
@@ -8,12 +9,14 @@ import { type Cells, cellsOf } from '../../results/text/words.ts';
 import { isClearGain, speedupOf } from '../../results/values/contest.ts';
 import { isObject } from '../subject-predicates.ts';
 import { situation } from './advise.ts';
+import { ties } from './experiment/rankings.ts';
 import type { Findings } from './findings.ts';
 import { canAdvise } from './interrupted.ts';
 import type { ChoiceSpec } from './overview.ts';
 import { type Placed, select } from './overview-select.ts';
 import type { Grid } from './overview-tables.ts';
 import { titleOf } from './overview-tables.ts';
+import { showsSpeed } from './overview-values.ts';
 import { usageOf } from './usage.ts';
 
 export interface Chosen {
@@ -30,11 +33,10 @@ interface Rival extends Placed {
 /** Returns nothing unless a table has the object and another row to compare it with. */
 export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSpec): Chosen | undefined {
   const { record } = found;
-  const object = spec.of
-    .flatMap((selector) =>
-      select(found, grids, selector.table, selector).map((entry) => ({ ...entry, lead: selector.lead })),
-    )
-    .at(0);
+  const candidates = spec.of.flatMap(({ lead, when = spec.when, ...selector }) =>
+    select(found, grids, selector.table, selector).map((entry) => ({ ...entry, lead, when })),
+  );
+  const object = candidates.find(({ table }) => !grids[table].spec.isInReportOnly?.(found)) ?? candidates.at(0);
   if (object === undefined || !canAdvise(record, [])) return undefined;
   const { id, threads } = object.row.cell;
   const sections = record.sections.filter(({ cells }) => cells.includes(id));
@@ -55,7 +57,9 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
   // An object can be twice as fast or as slow as its algorithm, so only its own row says what it costs.
   const isMeasured = isObject(measured) || measured.name === spec.name;
   const rowName = object.name === spec.name ? '' : ` Its row here is ${object.name}.`;
-  const isAmbiguous = grids.filter(({ rows }) => rows.some(({ name }) => name === object.name)).length > 1;
+  const hasItsSpeed = ({ name, entries }: Grid['rows'][number]): boolean =>
+    name === object.name && entries.some((entry) => entry && showsSpeed(entry));
+  const isAmbiguous = grids.filter(({ rows }) => rows.some(hasItsSpeed)).length > 1;
   const place = isAmbiguous ? ` in “${grids[object.table].spec.name}”` : '';
   const standIn = isMeasured ? rowName : ` It was not measured; the closest row is ${object.name}${place}.`;
   const costOf = isMeasured ? 'it' : object.name;
@@ -68,8 +72,8 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
   const gain = over && speedupOf(record, object.row, over.row);
   const evidence = gain && isClearGain(record, gain) ? { gain } : { gain: null, closest: (faster ?? rivals[0]).gain };
   const [{ id: section }] = sections;
-  const advice = { section, use: [id], ...evidence, ...situation(found, spec.when, object.row), code };
-  const usable = rivals.find(({ row, gain }) => isClearGain(record, gain) && !found.subject(row).isForTeaching);
+  const advice = { section, use: [id], ...evidence, ...situation(found, object.when, object.row), code };
+  const usable = alternativeAmong(found, rivals, spec);
   if (usable === undefined) return { choice, advice: [advice] };
 
   const { cell } = usable.row;
@@ -81,9 +85,15 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
     cell: cell.id,
     ...(usage && { code: usage }),
   };
-  const when = situation(found, `${spec.when} (${condition ? `only ${condition}` : 'fastest'})`, usable.row);
+  const when = situation(found, `${object.when} (${condition ? `only ${condition}` : 'fastest'})`, usable.row);
   const conditional = { section, use: [cell.id], gain: usable.gain, ...when, ...(usage && { code: usage }) };
   return { choice: { ...choice, alternative }, advice: [advice, conditional] };
+}
+
+/** Returns the fastest rival that clearly beats the object and that a program may use, or a preferred one that ties with it. */
+function alternativeAmong(found: Findings, rivals: readonly Rival[], spec: ChoiceSpec): Rival | undefined {
+  const usable = rivals.filter(({ row, gain }) => isClearGain(found.record, gain) && !found.subject(row).isForTeaching);
+  return usable.find((rival) => spec.prefers?.(found.subject(rival.row)) && ties(found, usable[0], rival)) ?? usable[0];
 }
 
 /** @param faster - the fastest of the rows that are clearly faster than the object. */

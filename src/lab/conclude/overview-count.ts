@@ -1,48 +1,72 @@
-/** The column of a table that shows a measured count. */
+/** The columns of a table that show measured counts. */
 
 import { singular, twoDigits } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
-import type { Figure, OverviewTable } from '../../results/format/schema.ts';
+import type { Figure, OverviewTable, TableColumn } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
-import type { Count } from './counts.ts';
 import type { Findings } from './findings.ts';
+import type { TableSpec } from './overview.ts';
 
 /** Rarer events may be those of the harness, at the start and the end of a trial. */
 const MIN_SHOWN_COUNT = 0.001;
 
 /**
- * Inserts the count after the column with the bars. A simulated run gets none, because the model is fitted to times.
+ * Inserts the counts after the column with the bars, and their notes before the others. A simulated run gets none, because
+ * the model is fitted to times.
  *
  * @param cases - each row's case in that column.
- * @param axis - what the columns differ in.
  */
-export function withCount(
+export function withCounts(
   found: Findings,
   table: OverviewTable,
-  count: Count,
+  { count = [], sweeps = 'threads' }: TableSpec,
   cases: readonly (SummaryRow | undefined)[],
-  axis: string = 'threads',
 ): OverviewTable {
-  const figures = cases.map((row) => found.figure(row, undefined, {}, count.quantity).at(0));
-  const cell = cases.find((_, at) => figures[at] !== undefined)?.cell;
-  if (cell === undefined || isSimulated(found.record)) return table;
+  if (isSimulated(found.record)) return table;
+  const counted = [count]
+    .flat()
+    .map((own) => ({ ...own, figures: cases.map((row) => found.figure(row, undefined, {}, own.quantity).at(0)) }))
+    .filter(({ figures, isWorthShowing }) => {
+      const counts = figures.filter((_, at) => cases[at]).map((figure) => figure?.estimate);
+      return figures.some(Boolean) && (isWorthShowing?.(counts) ?? true);
+    });
+  const cell = cases.find(Boolean)?.cell;
+  if (cell === undefined || counted.length === 0) return table;
 
   const countColumn = table.barColumn + 1;
+  const inserted = <Item>(items: readonly Item[], added: readonly Item[]): Item[] =>
+    items.toSpliced(countColumn, 0, ...added);
+  const columns = counted.map(
+    ({ quantity }): TableColumn => ({ quantity: quantity.id, better: null, isSpeed: false, isCount: true }),
+  );
+  const rows = table.rows.map((row, at) => {
+    const figures = counted.map((own) => own.figures[at]);
+    const ids = figures.map((figure) => figure?.cells[0] ?? null);
+    return {
+      ...row,
+      values: inserted(row.values, figures.map(countText)),
+      cells: inserted(row.cells, ids),
+      figures: inserted(
+        row.figures,
+        figures.map((figure) => figure ?? null),
+      ),
+    };
+  });
   // A row that ignores a swept parameter has its smallest value throughout.
-  const value = Math.max(...cases.map((row) => (row && sweepValue(row.cell, axis)) ?? 0));
-  const scope = table.heads.length > 1 ? `, with ${paramText(axis, value)}` : '';
+  const value = Math.max(...cases.map((row) => (row && sweepValue(row.cell, sweeps)) ?? 0));
+  const scope = table.heads.length > 1 ? `, with ${paramText(sweeps, value)}` : '';
   return {
     ...table,
-    heads: table.heads.toSpliced(countColumn, 0, count.name),
-    rows: table.rows.map((row, at) => ({
-      ...row,
-      values: row.values.toSpliced(countColumn, 0, countText(figures[at])),
-      cells: row.cells.toSpliced(countColumn, 0, figures[at]?.cells[0] ?? null),
-    })),
-    notes: [`${count.meaning(singular(cell.metric.ops))}${scope}.`, ...table.notes],
+    heads: inserted(
+      table.heads,
+      counted.map(({ name }) => name),
+    ),
+    columns: inserted(table.columns, columns),
+    rows,
+    notes: [...counted.map(({ meaning }) => `${meaning(singular(cell.metric.ops))}${scope}.`), ...table.notes],
     countColumn,
   };
 }

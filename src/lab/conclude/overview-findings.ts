@@ -155,7 +155,7 @@ function ask(found: Findings, grids: readonly Grid[], spec: QuestionSpec): Weigh
   const sentence = withCaveats(`${statement.sentence}.`, [figure], cellsOf(found.record));
   // The cause of a speedup over a table's baseline may explain why it is small.
   const hasCause = spec.than === undefined ? direction === 'gain' : supportsCause(found, figure, spec);
-  const cause = hasCause ? statement.cause : undefined;
+  const cause = hasCause || statement.isCauseCounted ? statement.cause : undefined;
   return { sentence, ...(cause && { cause }), figure: statement.figure ?? figure, table: of.table, direction: 'gain' };
 }
 

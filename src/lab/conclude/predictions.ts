@@ -49,6 +49,14 @@ export type Prediction = NumberAsked | RankingAsked | ChoiceAsked | TextAsked;
 /** By the numbers of the handout. */
 export type Predictions = Readonly<Record<number, readonly Prediction[]>>;
 
+/** A question that a released handout asked under this number. Saved answers to it are still marked. */
+export interface RetiredQuestion {
+  readonly number: number;
+  /** As a workspace stores it. */
+  readonly text: string;
+  readonly predictions: readonly Prediction[];
+}
+
 /** One row for each subject. */
 export function eachOf(names: readonly string[], rows: Omit<Rows, 'subjects'>): Record<string, Rows> {
   return Object.fromEntries(names.map((name) => [name, { ...rows, subjects: named(name) }]));

@@ -1,7 +1,7 @@
 /** What can be compared: each is a figure of one row, or of one row in terms of another. */
 import { FEWEST_BLOCKS, minBlocksOf } from '../../results/caveats/doubts.ts';
 import { isDecidedByStalls, typicalP99 } from '../../results/caveats/tail.ts';
-import type { Cell, LabResult, Trial } from '../../results/format/schema.ts';
+import type { Cell, Figure, LabResult, Trial } from '../../results/format/schema.ts';
 import { readLatency } from '../../results/values/latency.ts';
 import type { Ratio, SummaryRow } from '../../results/values/summary.ts';
 import { isTooShortForFairness, MIN_OPERATIONS_PER_THREAD, threadOps } from '../../results/values/thread-shares.ts';
@@ -13,7 +13,7 @@ import { sum } from '../../stats/sum.ts';
 import { wilsonInterval } from '../../stats/wilson.ts';
 
 /** What a quantity needs to know besides the rows. */
-interface Compared {
+export interface Compared {
   readonly record: LabResult;
   readonly resampling: BootstrapOptions;
   ratio(better: SummaryRow | undefined, worse: SummaryRow | undefined): Ratio | null;
@@ -29,7 +29,17 @@ export interface Quantity {
   /** Why a case that was measured can lack it, as a clause. A table then marks the gap and gives this reason. */
   readonly whyUnknown?: string;
   /** `null`: not known. */
-  measure(found: Compared, row: SummaryRow, than: SummaryRow | undefined): Ratio | null;
+  measure(
+    found: Compared,
+    row: SummaryRow,
+    than: SummaryRow | undefined,
+  ): (Ratio & Pick<Figure, 'isLowerBound'>) | null;
+  /** Writes a value for a table, where its unit does not say how. */
+  format?(estimate: number): string;
+  /** It is a time that cannot exceed the length of a trial. */
+  readonly isWithinTrial?: true;
+  /** Returns its value in each trial, which a column with dots needs. */
+  byTrial?(cell: Cell): number[];
 }
 
 /** How many times as fast. */
@@ -55,7 +65,12 @@ export const COST: Quantity = {
 export const RATE: Quantity = {
   id: 'rate',
   unit: 'M/s',
-  measure: (_found, { perOpNs }) => (perOpNs ? { estimate: 1e3 / perOpNs, low: null, high: null } : null),
+  measure(_found, row) {
+    const cost = costOf(row);
+    if (!cost?.estimate) return null;
+    const [high, low] = [cost.low, cost.high].map((ns) => (ns ? 1e3 / ns : null));
+    return { estimate: 1e3 / cost.estimate, low, high };
+  },
 };
 
 /** A rate and a latency have no common value by block. */
@@ -65,7 +80,7 @@ export function unpaired(one: Ratio | null, other: Ratio | null): Ratio | null {
   return {
     estimate: one.estimate / other.estimate,
     low: ends ? Number(one.low) / Number(other.high) : null,
-    high: ends ? Number(one.high) / Number(other.low) : null,
+    high: ends && Number(other.low) > 0 ? Number(one.high) / Number(other.low) : null,
   };
 }
 
@@ -158,6 +173,7 @@ export function medianOf(
   return {
     id,
     unit,
+    byTrial: ({ trials }) => trials.map(value).filter(Number.isFinite),
     measure({ resampling }, { cell }) {
       const blocks = blocksOf(cell)
         .map((trials) => trials.map(value).filter(Number.isFinite))

@@ -112,6 +112,7 @@ function recordCell(
       ...(run.pace && { coldMs: Math.round(run.pace.coldMs) }),
     },
     ...(run.profile.maxOverrunMs !== undefined && { maxOverrunMs: Math.round(run.profile.maxOverrunMs) }),
+    ...(run.startsWorkers && { startsWorkers: true }),
     ...(cell.hasExtraBlocks && { extraBlocks: true }),
     trials: run.trials.map((trial, i) => recorded.get(trial) ?? recordTrial(cell, trial, i)),
     ...(run.tour ? { pairs: run.tour.pairs.filter(({ ns }) => ns.length > 0).map(pairRecord) } : {}),

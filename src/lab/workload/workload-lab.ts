@@ -12,6 +12,7 @@ import { askedRows, experimentOf } from '../plan/experiment.ts';
 import type { LabSpec, SectionSpec } from '../spec.ts';
 import { chosenSection } from './chosen-section.ts';
 import { parametersOf, subjectsOf } from './parameters.ts';
+import { secondLoopSection } from './second-loop.ts';
 import { pointsOf, pointText, sweptNames, type Values } from './values.ts';
 import { curveLabel, scenarioOf, sweepOf } from './workload-sweep.ts';
 
@@ -30,7 +31,8 @@ export function withWorkload(
 ): LabSpec {
   const chosen = lab.sections
     .filter(({ id }) => ids.includes(id))
-    .map((section) => chosenSection(section, registry, choice, values.size > 0));
+    .map((section) => chosenSection(section, registry, choice, values.size > 0))
+    .flatMap((section) => [section, secondLoopSection(section) ?? []].flat());
   if (values.size === 0) return { ...lab, sections: chosen };
   const derived = {
     ...lab,
@@ -83,15 +85,15 @@ function withValues(
     .filter(([name]) => name !== x && name !== y)
     .map(([name, value]) => paramText(name, value));
   const isOversubscribed = crowds && section.x !== 'threads';
+  const name = isOversubscribed && !values.has('threads') ? section.title : ownTitle(section);
   return {
     ...kept,
     ...(isOversubscribed && { crowds }),
     ...(x !== undefined && { x }),
     ...(y !== undefined && { y }),
     id,
-    title: [isOversubscribed && !values.has('threads') ? section.title : 'Your workload', fixed.join(', ')]
-      .filter(Boolean)
-      .join(': '),
+    // A second loop follows its section, whose title has the values.
+    title: section.secondLoopName || fixed.length === 0 ? name : `${name}: ${fixed.join(', ')}`,
     question: section.workload?.takeaways ? section.question : questionOf(x, y),
     subjects: (subject) =>
       tuned.length > 0 ? tuned.includes(subject.name) || isCompared(subject) : section.subjects(subject),
@@ -106,6 +108,10 @@ function withValues(
     takeaways: section.workload?.takeaways ?? (y === undefined ? [] : [winnersOf({ ...candidates, section: id })]),
     custom: { when: `with ${pointText(pointsOf(values)[0])}`, tunables, candidates },
   };
+}
+
+function ownTitle({ secondLoopName }: SectionSpec): string {
+  return secondLoopName === undefined ? 'Your workload' : `Your workload, ${secondLoopName}`;
 }
 
 function questionOf(x: string | undefined, y: string | undefined): string {

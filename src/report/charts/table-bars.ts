@@ -1,8 +1,8 @@
 /** The bars of an overview table, as the page and the slide draw them. */
 import { shortTimes } from '../../io/quantity.ts';
-import type { Figure, LabResult, OverviewTable } from '../../results/format/schema.ts';
+import type { Figure, LabResult, OverviewTable, TableRow } from '../../results/format/schema.ts';
 import { directionOf } from '../../results/values/contest.ts';
-import { barScale, barShares } from '../../results/values/overview-table.ts';
+import { barScale, barShares, barSpeed } from '../../results/values/overview-table.ts';
 
 /** The cases that a sentence is about. */
 export interface Compared {
@@ -30,11 +30,12 @@ export function tableBars(table: OverviewTable, figures: readonly Compared[]): T
   const { rows, barColumn } = table;
   const cited = figures.at(0)?.isClear ? figures[0].cells : [];
   // Two values of one case, such as its latencies at two distances, are stated as the slower against the faster.
-  const slowestFirst = rows.filter(({ size }) => size > 0).sort((a, b) => a.size - b.size);
+  const speedOf = (row: TableRow): number => barSpeed(table, row);
+  const slowestFirst = rows.filter((row) => speedOf(row) > 0).sort((a, b) => speedOf(a) - speedOf(b));
   // A later column of the same case has another quantity, whose factor is not the sentence's.
   const pair = cited.flatMap((id) => slowestFirst.filter(({ cells }) => cells.indexOf(id) === barColumn));
   const [subject, baseline] = pair;
-  const label = pair.length === 2 ? factorText(subject.size / baseline.size, barScale(table).isTime) : '';
+  const label = pair.length === 2 ? factorText(speedOf(subject) / speedOf(baseline), barScale(table).isTime) : '';
   return barShares(table).map((share, at) => ({
     share,
     figure: figures.findIndex(({ cells }) => cells.includes(rows[at].cells[barColumn] ?? '')),

@@ -1,6 +1,8 @@
 /** A table of the overview as the page and the slide draw it. That of the headline has both of its cases. */
+
 import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { shownTable } from '../../results/values/overview-table.ts';
+import { isTime, speedOfFigure } from '../../results/values/table-values.ts';
 
 export function drawnTable(record: LabResult, at: number): OverviewTable {
   const { tables = [], findings = [] } = record.overview ?? {};
@@ -22,14 +24,20 @@ function withBaseline(table: OverviewTable, { figure }: Finding, tables: readonl
   if (source === undefined || source === table || row === undefined || baseline === undefined) return table;
 
   const column = row.cells.indexOf(id);
+  const own = row.figures[column];
   const baselineSpeed = ['speed', 'bandwidth'].includes(figure.quantity) ? 1 / figure.estimate : figure.estimate;
+  // The other table may have another unit, so the finding's ratio gives the bar.
+  const scale = own && isTime(own) ? 1 / baselineSpeed : baselineSpeed;
+  const value = own && { ...own, cells: [baselineId], estimate: scale * own.estimate, low: null, high: null };
+  const inColumn = <Item>(item: Item, empty: Item): Item[] =>
+    table.heads.map((_, at) => (at === column ? item : empty));
   const added = {
     name: baseline.name,
     detail: source.title,
-    // Each table has its own unit of size, so the figure gives the bar.
-    size: column === table.barColumn ? row.size * baselineSpeed : 0,
-    values: table.heads.map((_, at) => (at === column ? baseline.values[baseline.cells.indexOf(baselineId)] : '')),
-    cells: table.heads.map((_, at) => (at === column ? baselineId : null)),
+    size: column === table.barColumn ? speedOfFigure(value) : 0,
+    values: inColumn(baseline.values[baseline.cells.indexOf(baselineId)], ''),
+    cells: inColumn(baselineId, null),
+    figures: inColumn(value, null),
   };
   return { ...table, rows: [...table.rows, added] };
 }

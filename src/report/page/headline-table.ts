@@ -1,6 +1,8 @@
 /** The table of a run's headline, prepared for a slide. */
+
 import { counted } from '../../io/counted.ts';
 import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
+import { barSpeed } from '../../results/values/overview-table.ts';
 import { comparedBy } from '../charts/table-bars.ts';
 import type { TableSlide } from '../charts/table-slide.ts';
 import { boardNotes, SHADES_TITLE, shadeLabels } from '../scoreboard/key.ts';
@@ -48,10 +50,14 @@ function shadedTable(
     size: 0,
     values: scores.map((score) => score?.text ?? ''),
     cells: scores.map((score) => score?.row.cell.id ?? null),
+    figures: scores.map(() => null),
   }));
   const shades = grid.map((scores) => scores.map((score) => score?.shade ?? null));
+  // The slide draws only the texts and their shades.
+  const columns = strategies.map(() => ({ quantity: null, better: null, isSpeed: false }));
+  const notes = boardNotes(record, board);
   return {
-    table: { title, heads: [...strategies], rows, notes: boardNotes(record, board), bars: 'none', barColumn: 0 },
+    table: { title, heads: [...strategies], columns, rows, notes, bars: 'none', barColumn: 0 },
     shading: { shades, groups, keyTitle: SHADES_TITLE, keyLabels: shadeLabels(board) },
   };
 }
@@ -61,7 +67,10 @@ function shortened(table: OverviewTable, compared: readonly string[]): OverviewT
   const { rows, notes } = table;
   if (rows.length <= MAX_ROWS) return table;
   const cited = rows.filter(({ cells }) => compared.some((id) => cells.includes(id)));
-  const kept = [...new Set([...cited, ...rows.toSorted((a, b) => b.size - a.size)])].slice(0, MAX_ROWS);
+  const kept = [...new Set([...cited, ...rows.toSorted((a, b) => barSpeed(table, b) - barSpeed(table, a))])].slice(
+    0,
+    MAX_ROWS,
+  );
   const note = `The report has ${counted(rows.length - MAX_ROWS, 'more row')}.`;
   return { ...table, rows: rows.filter((row) => kept.includes(row)), notes: [...notes, note] };
 }

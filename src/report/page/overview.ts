@@ -9,7 +9,8 @@ import { barScale, captionWithNotes, shownTable } from '../../results/values/ove
 import { summarize } from '../../results/values/summary.ts';
 import { type Compared, comparedBy, type TableBar, tableBars } from '../charts/table-bars.ts';
 import { hasTable, type Scoreboard } from '../scoreboard/scoreboard.ts';
-import { drawnTable } from './drawn-table.ts';
+import { hasDrawnColumns, renderDrawnColumns } from './drawn-columns.ts';
+import { drawnTable, rowWith } from './drawn-table.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
 import { renderScoreboard } from './scoreboard.ts';
@@ -52,8 +53,14 @@ function renderTableAt(record: LabResult, at: number, first: FirstMention): Html
   // The page has the tables in another order than the screen, so each note goes to its first table here.
   const table = drawnTable(record, at);
   const notes = table.notes.map((note) => first.unsaid(note));
+  if (hasDrawnColumns(table)) return renderDrawnColumns({ ...table, notes }, recommendedRow(record));
   const hasDetails = shownTable(record, at).rows.some(({ detail }) => detail !== undefined);
   return renderTable({ ...table, notes }, tableBars(table, figuresOn(record, at)), hasDetails, record, first);
+}
+
+function recommendedRow({ overview }: LabResult): string | undefined {
+  const { tables = [], choice } = overview ?? {};
+  return choice && rowWith(tables[choice.table], choice.cell)?.name;
 }
 
 /** Returns what the page's sentences compare in a table: its findings, or else the choice. */
@@ -83,7 +90,11 @@ export function tablePlaces({ overview, lab }: LabResult, board: Scoreboard | nu
   const declared = board?.table === undefined ? [] : [board.table, ...onBoard];
   const repeated = onBoard.filter((at) => !declared.includes(at));
   // The tables of a scenario's functions show the same trials.
-  const leading = new Set([findings.at(0)?.table ?? 0, 0, ...declared, ...(lab.name === SCENARIO_LAB ? all : [])]);
+  const ofFunctions = lab.name === SCENARIO_LAB ? all : [];
+  // What the fastest strategy pays stands beside its speed.
+  const ofCosts = all.filter((at) => hasDrawnColumns(tables[at]));
+  const explaining = declared.filter((at) => !tables[at].isInReportOnly);
+  const leading = new Set([findings.at(0)?.table ?? 0, 0, ...ofCosts, ...explaining, ...ofFunctions]);
   const opening = [...leading].filter((at) => !repeated.includes(at));
   const conditions = all.filter((at) => ![...opening, ...repeated, choice?.table].includes(at));
   return { opening, conditions, repeated };
@@ -116,6 +127,14 @@ export function conditionsPart(record: LabResult, places: TablePlaces, first: Fi
     ]);
   });
   return { id: 'conditions', title: 'Under other conditions', content, folds };
+}
+
+/** For a page that opens with a chart: the tables of further costs, which no section's chart has. */
+export function costsPart(record: LabResult, first: FirstMention): Part {
+  const tables = (record.overview?.tables ?? []).flatMap((table, at) =>
+    hasDrawnColumns(table) ? renderOverviewTable(record, at, first) : [],
+  );
+  return { id: 'further-costs', title: 'Further costs', content: tables.length > 0 && tables };
 }
 
 /** The first table at both distances, if the host moved the CPUs. */

@@ -23,6 +23,7 @@ import { mainChartOf, openingChart, renderOpening } from './opening.ts';
 import {
   choicePart,
   conditionsPart,
+  costsPart,
   distancesPart,
   OVERVIEW_SHEET,
   renderOverviewTable,
@@ -65,7 +66,7 @@ export async function renderReport(
     distancesPart(record, first),
     { id: 'traffic', title: 'Cache lines as messages', content: renderMessages(record, hasTables, first) },
     ...(hasTables && !isChoiceFirst ? [choicePart(record, places, board, first)] : []),
-    ...(hasTables ? [conditionsPart(record, places, first)] : []),
+    hasTables ? conditionsPart(record, places, first) : costsPart(record, first),
     ...sectionParts(record, summaries, views, above, first, board),
     { id: 'findings', title: 'More findings', ...renderFindings(record, lead, first) },
     { id: 'claims', title: 'Hypotheses', ...renderHypotheses(record, first) },

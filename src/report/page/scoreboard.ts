@@ -117,16 +117,20 @@ function renderScores(scores: readonly Score[], strategies: readonly string[], l
 
 /** The keyboard stops once in each row, at its name. */
 function renderScore(score: Score, { outlined, comparedRows }: Layout): Html {
-  const { row, standing, ratio, shade, text } = score;
+  const { row, standing, shade, text } = score;
   const classes = [standing, shade !== null && `shade-${shade}`, outlined.includes(score) && 'cited']
     .filter(Boolean)
     .join(' ');
-  const tooltip =
-    standing === 'invalid'
-      ? (row.failure ?? text)
-      : `${shortDuration(Number(row.perOpNs))} (${timeText([row.cell])}), ${shortTimes(ratio)} the fastest`;
+  const tooltip = tooltipOf(score);
   if (comparedRows) return html`<td class="${classes}"><span title="${tooltip}">${text}</span></td>`;
   return html`<td class="${classes}"><a href="#${anchor(row.section.id)}" title="${tooltip}" tabindex="-1">${text}</a></td>`;
+}
+
+function tooltipOf({ row, standing, ratio, text, isOtherQuantity }: Score): string {
+  if (standing === 'invalid') return row.failure ?? text;
+  if (standing === 'unordered') return text;
+  if (isOtherQuantity) return `${text}, ${shortTimes(ratio)} the best value of this row`;
+  return `${shortDuration(Number(row.perOpNs))} (${timeText([row.cell])}), ${shortTimes(ratio)} the fastest`;
 }
 
 function renderKey(

@@ -1,10 +1,9 @@
 /** A lab's own table of strategies by workloads as a block of the scoreboard, with the lab's names and order. */
-import { NOISY_MARK } from '../../results/caveats/noisy-value.ts';
 import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { type Workload, type WorkloadCase, workloadOf } from '../../results/values/workloads.ts';
 import type { Block, BoardRow } from './block.ts';
-import { marked, scoresOf } from './scores.ts';
+import { type ColumnValue, marked, type Score, scoresOf, valueScores } from './scores.ts';
 
 /**
  * Returns nothing unless every column compares several strategies.
@@ -28,14 +27,12 @@ export function declaredBlock(
     const workload = workloadOf(record, [...listed, ...failed]);
     if (workload === undefined) return undefined;
 
-    const scores = scoresOf(record, workload).map((score) => {
-      const own = table.rows.find(({ cells }) => cells[column] === score.row.cell.id);
-      const named = { ...score, strategy: own?.name ?? score.strategy };
-      if (own === undefined || score.shade === null) return named;
-      // The table may show speedups instead of times, which have their own noise.
-      const value = own.values[column];
-      return { ...named, isNoisy: value.startsWith(NOISY_MARK), text: marked(value, score.isUndecided) };
+    const { isSpeed, better } = table.columns[column];
+    const own = table.rows.flatMap((row): ColumnValue[] => {
+      const [value, measuredCase] = [row.figures[column], listed.find(({ cell }) => cell.id === row.cells[column])];
+      return measuredCase ? [{ strategy: row.name, row: measuredCase, value, text: row.values[column] }] : [];
     });
+    const scores = isSpeed ? speedScores(record, workload, own) : valueScores(record, own, better);
     rows.push({ name, fastest: workload.ranked[0], scores });
   }
   if (rows.length === 0) return undefined;
@@ -45,4 +42,15 @@ export function declaredBlock(
   const scored = rows.flatMap(({ scores }) => scores.map(({ strategy }) => strategy));
   const groups = [...byGroup].map(([name, { length }]) => ({ name, span: length }));
   return { shared: [], strategies: [...new Set([...declared, ...scored])], rows, ...(groups.length > 1 && { groups }) };
+}
+
+/** The table may show speedups instead of times, which have their own noise. */
+function speedScores(record: LabResult, workload: Workload, values: readonly ColumnValue[]): Score[] {
+  return scoresOf(record, workload).map((score) => {
+    const own = values.find(({ row }) => row.cell.id === score.row.cell.id);
+    if (own === undefined) return score;
+    const named = { ...score, strategy: own.strategy };
+    if (score.shade === null) return named;
+    return { ...named, isNoisy: own.value?.isNoisy === true, text: marked(own.text, score.isUndecided) };
+  });
 }

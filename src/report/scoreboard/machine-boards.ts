@@ -21,7 +21,7 @@ export function alignedBoard(
     ({ name }) => name,
   );
   const rows = [...byName].map(
-    ([name, [other]]) => own.table.rows.find((row) => row.name === name) ?? { ...other, cells: [] },
+    ([name, [other]]) => own.table.rows.find((row) => row.name === name) ?? { ...other, cells: [], figures: [] },
   );
   const table = { ...own.table, rows };
   const summaries = summarize(own.record);

@@ -1,17 +1,19 @@
 /** How each strategy fares against the fastest on one workload. */
+
 import { shortDuration } from '../../io/quantity.ts';
 import { hasWideInterval } from '../../results/caveats/noisy-value.ts';
-import { exclusionOf } from '../../results/caveats/ranking-rule.ts';
-import type { Cell, LabResult } from '../../results/format/schema.ts';
+import { exclusionOf, isRankable } from '../../results/caveats/ranking-rule.ts';
+import type { Cell, LabResult, TableColumn, TableValue } from '../../results/format/schema.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { withDetails } from '../../results/text/row-label.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import { isClearGain, speedupOf } from '../../results/values/contest.ts';
+import { speedOfFigure } from '../../results/values/table-values.ts';
 import { type Workload, type WorkloadCase, whyUnranked } from '../../results/values/workloads.ts';
 import { shadeOf } from './shades.ts';
 
-/** `best`: the fastest, or close to it. */
-export type Standing = 'best' | 'slower' | 'unranked' | 'invalid';
+/** `best`: the fastest, or close to it. `unordered`: the value is neither better nor worse than others, such as a count. */
+export type Standing = 'best' | 'slower' | 'unranked' | 'unordered' | 'invalid';
 
 export const UNDECIDED_MARK = '†';
 
@@ -29,6 +31,13 @@ export interface Score {
   readonly isUndecided: boolean;
   /** Its time with any marks, or why it has none. */
   readonly text: string;
+  /** The value is not the case's time, but another quantity of it. */
+  readonly isOtherQuantity?: true;
+}
+
+/** A value of a lab's own table. */
+export interface ColumnValue extends Pick<Score, 'row' | 'strategy' | 'text'> {
+  readonly value: TableValue | null;
 }
 
 export function scoresOf(record: LabResult, workload: Workload): Score[] {
@@ -37,6 +46,24 @@ export function scoresOf(record: LabResult, workload: Workload): Score[] {
     strategy: strategyName(row.cell, workload),
     ...against(record, row, workload.ranked[0]),
   }));
+}
+
+/** Shades values other than speeds, such as waits, against the best of their own column. */
+export function valueScores(record: LabResult, values: readonly ColumnValue[], better: TableColumn['better']): Score[] {
+  const ordered = values.flatMap(({ value, row }) =>
+    better && value && speedOfFigure(value) > 0 && isRankable(row.cell, record) ? value : [],
+  );
+  const [best] = ordered.toSorted((a, b) => speedOfFigure(b) - speedOfFigure(a));
+  return values.map(({ value, ...own }): Score => {
+    const common = { ...own, isNoisy: false, isUndecided: false, isOtherQuantity: true } as const;
+    if (value === null || !ordered.includes(value)) return { ...common, standing: 'unordered', ratio: 1, shade: null };
+    const [larger, smaller] = better === 'lower' ? [value, best] : [best, value];
+    const shade = shadeOf(larger.estimate, smaller.estimate);
+    const isUndecided = shade > 0 && larger.low !== null && smaller.high !== null && larger.low <= smaller.high;
+    const standing = shade === 0 ? 'best' : 'slower';
+    const text = marked(own.text, isUndecided);
+    return { ...common, standing, ratio: larger.estimate / smaller.estimate, shade, isUndecided, text };
+  });
 }
 
 /** A further case of one algorithm is named by the tunables in which it differs from the first. */

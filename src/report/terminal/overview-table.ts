@@ -3,7 +3,13 @@ import { styleText } from 'node:util';
 import { table, tableWidth } from '../../io/table.ts';
 import { padWidth, printable, rowLines, textWidth, wrapWidth } from '../../io/text-width.ts';
 import { barScaleSentence } from '../../results/values/bar-scale.ts';
-import { barScale, barShares, captionWithNotes, type OverviewTable } from '../../results/values/overview-table.ts';
+import {
+  barScale,
+  barShares,
+  captionWithNotes,
+  type OverviewTable,
+  withColumns,
+} from '../../results/values/overview-table.ts';
 import type { TableOptions } from './table.ts';
 
 const GAP = '  ';
@@ -114,12 +120,8 @@ function maxWidth(texts: readonly string[]): number {
 
 function halves(overview: OverviewTable): OverviewTable[] {
   const middle = Math.ceil(overview.heads.length / 2);
-  return [[0, middle], [middle]].map(([from, to]) => ({
-    ...overview,
-    bars: 'none',
-    heads: overview.heads.slice(from, to),
-    rows: overview.rows.map((row) => ({ ...row, values: row.values.slice(from, to) })),
-  }));
+  const all = [...overview.heads.keys()];
+  return [all.slice(0, middle), all.slice(middle)].map((indices) => withColumns(overview, indices));
 }
 
 /** Returns a bar for each row, or an empty list if the table has no bars at this width. */

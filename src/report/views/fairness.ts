@@ -6,18 +6,17 @@
  */
 
 import { counted } from '../../io/counted.ts';
-import { duration, percent, significant } from '../../io/quantity.ts';
+import { percent, significant } from '../../io/quantity.ts';
 import { hasLowOverlap, medianOperations } from '../../results/caveats/model-error.ts';
 import { listed } from '../../results/text/advice-text.ts';
 import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
 import { seriesColour } from '../../results/text/series-style.ts';
-import { readLatency } from '../../results/values/latency.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
 import { isTooShortForFairness, jainOf, threadOps } from '../../results/values/thread-shares.ts';
 import { jainIndex } from '../../stats/jain.ts';
 import { median } from '../../stats/median.ts';
 import { linearAxis } from '../charts/axis.ts';
-import { greatest, smallest } from '../charts/extremes.ts';
+import { smallest } from '../charts/extremes.ts';
 import { verticalLine } from '../charts/options.ts';
 import { dotRows } from '../charts/row-chart.ts';
 import { stackedBars } from '../charts/stacked-bars.ts';
@@ -31,19 +30,12 @@ interface Contest {
   readonly isSliced: boolean;
   /** Median over the trials. */
   readonly jain: number;
-  /** Of the waits that were timed. `null`: none were, or too few. */
-  readonly longestWaitNs: number | null;
-  readonly sampledWaits: number;
 }
-
-type Waits = Pick<Contest, 'longestWaitNs' | 'sampledWaits'>;
 
 /** More threads than this are drawn as a range: their shares would be slivers. */
 const MOST_PARTS = 8;
 /** With two threads, a share of 55 % has this index. */
 const FAIR = 0.99;
-/** The largest of fewer samples says little about the longest wait, and can even be below the mean. */
-const MIN_SAMPLES = 1000;
 /** Per thread. */
 const MIN_LONG_TERM_OPERATIONS = 1000;
 const MAX_NAMED_CASES = 3;
@@ -64,7 +56,7 @@ export default {
     const most = Math.max(...contests.map(({ shares }) => shares.length));
     const notes = sharedTraits(summary);
     const chart = most > MOST_PARTS ? ranges(contests, notes) : stacks(contests, most, notes);
-    const caveats = `${samplingCaveat(contests, summary)}${omitted}${shortTermCaveat(shown, summary)}`;
+    const caveats = `${omitted}${shortTermCaveat(shown, summary)}`;
     const slices = contests.some(({ isSliced }) => isSliced) ? 'The shares are those within a slice of a trial.' : '';
     return {
       sentence: sentence(contests, summary, short.length > 0) + caveats,
@@ -92,7 +84,6 @@ function contestsOf(rows: readonly SummaryRow[], summary: SectionSummary): Conte
       const trials = row.cell.trials.filter((trial) => trial.ops > 0 && trial.perThread.length >= 2);
       if (trials.length === 0) return [];
       const shares = sharesOf(medianTrials(trials.map(threadOps)));
-      const waits = readLatency(row.cell);
       const name = cellName(row, summary);
       return [
         {
@@ -100,8 +91,6 @@ function contestsOf(rows: readonly SummaryRow[], summary: SectionSummary): Conte
           shares,
           isSliced: trials.some(({ rankedOps }) => rankedOps !== undefined),
           jain: jainOf(row.cell),
-          longestWaitNs: waits !== null && waits.samples >= MIN_SAMPLES ? waits.at(1) : null,
-          sampledWaits: waits?.samples ?? 0,
         },
       ];
     })
@@ -127,24 +116,9 @@ function sentence(contests: readonly Contest[], summary: SectionSummary, isParti
   const [{ name, shares, jain, isSliced }] = contests;
   const [most, least] = [shares[0], shares[shares.length - 1]].map(percent);
   const index = `Jain’s index ${jain.toFixed(3)}`;
-  const fairness =
-    jain >= FAIR
-      ? `${isPartial ? `The ${cases} shown` : `All ${cases}`} are fair in their median trial: ${index}${jain.toFixed(3) === '1.000' ? '' : ' or more'}.`
-      : `${name} ${contests.length > 1 ? 'is least fair:' : 'has'} ${index}, ${least} to ${most} of the operations per thread${isSliced ? ' within a slice' : ''}.`;
-  const timed = contests.flatMap(({ name, longestWaitNs: ns }) => (ns === null ? [] : [{ name, ns }]));
-  if (timed.length === 0) return fairness;
-  const longest = greatest(timed, ({ ns }) => ns);
-  const sparse = contests.filter(hasFewSamples).map(({ name }) => name);
-  const omitted =
-    sparse.length === 0 ? '' : ` The waits of ${listed(sparse, MAX_NAMED_CASES)} are left out: too few samples.`;
-  const among = sparse.length === 0 ? '' : ' among the cases with enough samples';
-  return `${fairness} The longest sampled wait${among} is ${duration(longest.ns)}, with ${longest.name}.${omitted}`;
-}
-
-function samplingCaveat(contests: readonly Contest[], { rows }: SectionSummary): string {
-  if (contests.every(({ longestWaitNs }) => longestWaitNs === null)) return '';
-  const sampled = rows.some(({ cell }) => cell.kind === 'rwlock') ? 'reads' : 'acquisitions';
-  return ` Only some ${sampled} are timed, so longer waits can be missed. A wait includes any time for which a thread was descheduled.`;
+  if (jain >= FAIR)
+    return `${isPartial ? `The ${cases} shown` : `All ${cases}`} are fair in their median trial: ${index}${jain.toFixed(3) === '1.000' ? '' : ' or more'}.`;
+  return `${name} ${contests.length > 1 ? 'is least fair:' : 'has'} ${index}, ${least} to ${most} of the operations per thread${isSliced ? ' within a slice' : ''}.`;
 }
 
 function shortTermCaveat(rows: readonly SummaryRow[], summary: SectionSummary): string {
@@ -155,15 +129,6 @@ function shortTermCaveat(rows: readonly SummaryRow[], summary: SectionSummary): 
   if (short.length === 0) return '';
   const { row, perThread } = smallest(short, (one) => one.perThread);
   return ` Simulated trials show only short-term fairness: the median trial of ${cellName(row, summary)} averages ${counted(Math.round(perThread), 'operation')} per thread.`;
-}
-
-function hasFewSamples({ sampledWaits }: Waits): boolean {
-  return sampledWaits > 0 && sampledWaits < MIN_SAMPLES;
-}
-
-function waitText(waits: Waits): string {
-  if (hasFewSamples(waits)) return 'too few samples';
-  return waits.longestWaitNs === null ? '–' : duration(waits.longestWaitNs);
 }
 
 function stacks(contests: readonly Contest[], most: number, notes: readonly string[]): ChartSpec {
@@ -196,27 +161,16 @@ function ranges(contests: readonly Contest[], notes: readonly string[]): ChartSp
 }
 
 function table(contests: readonly Contest[]): TextTwin {
-  const rows = contests.map(({ name, shares, jain, longestWaitNs, sampledWaits }) => [
+  const rows = contests.map(({ name, shares, jain }) => [
     name,
     String(shares.length),
     jain.toFixed(3),
     percent(shares[shares.length - 1]),
     percent(median(shares)),
     percent(shares[0]),
-    waitText({ longestWaitNs, sampledWaits }),
-    sampledWaits === 0 ? '–' : sampledWaits.toLocaleString('en-GB'),
   ]);
   return {
-    head: [
-      'algorithm',
-      'threads',
-      'Jain’s index, median trial',
-      'smallest share',
-      'median share',
-      'largest share',
-      'longest sampled wait',
-      'samples',
-    ],
+    head: ['algorithm', 'threads', 'Jain’s index, median trial', 'smallest share', 'median share', 'largest share'],
     rows,
   };
 }

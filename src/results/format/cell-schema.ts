@@ -142,6 +142,8 @@ export const cell = z.looseObject({
   }),
   /** For a user's scenario: the most CPU time by which a thread overran a trial, a slice or a warm-up trial. Since 1.10. */
   maxOverrunMs: z.number().nonnegative().optional(),
+  /** A user's code has started a worker or a process, whose CPU time the trials lack. Since 1.14. */
+  startsWorkers: z.literal(true).optional(),
   /** It takes part in the run's extra blocks, if there are any. Since 1.4. */
   extraBlocks: z.literal(true).optional(),
   trials: z.array(trial),

@@ -14,6 +14,8 @@ export const figure = z.looseObject({
   estimate: z.number(),
   low: z.number().nullable(),
   high: z.number().nullable(),
+  /** The trial ended before the measured wait did, so the true value is larger. Since 1.14. */
+  isLowerBound: z.literal(true).optional(),
   /** What `low` and `high` are. Absent: a 95 % interval. */
   range: z.string().optional(),
   /** It is the best of so many comparisons, and its interval is widened for that. From 1.3 to 1.6. */

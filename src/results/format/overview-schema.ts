@@ -4,6 +4,33 @@ import { figure } from './evidence-schema.ts';
 
 const index = z.number().int().nonnegative();
 
+/** A value of a table. Its `cells` are its case and, for a ratio, the baseline. */
+const value = figure.extend({
+  /** Its confidence interval is wide. */
+  isNoisy: z.literal(true).optional(),
+  /** In a user's scenario with several functions: the `index` of the function whose calls it counts. */
+  functionIndex: index.optional(),
+  /** In a column with dots: the value of each trial. */
+  trials: z.array(z.number()).optional(),
+  /** What the value shows, if the report highlights it: `a lock that starved a thread`. */
+  problem: z.string().optional(),
+});
+
+const column = z.looseObject({
+  /** The `quantity` of its values, or `null` if its rows differ in that. */
+  quantity: z.string().nullable(),
+  /** Times are better when lower, and rates and speedups when higher. Other values have no order. */
+  better: z.enum(['lower', 'higher']).nullable(),
+  /** Its values are the cases' own times, rates or speedups, and not percentiles or counts of them. */
+  isSpeed: z.boolean(),
+  /** It counts something in the cases of `barColumn`. */
+  isCount: z.literal(true).optional(),
+  /** How the report draws its values, in a table that has no `bars`. */
+  view: z.enum(['bars', 'dots']).optional(),
+  /** For waits: the typical length of a trial, which limits them. */
+  trialNs: z.number().positive().optional(),
+});
+
 const row = z.looseObject({
   name: z.string(),
   /** What sets it apart from the other rows: `spins, FIFO`. */
@@ -16,6 +43,10 @@ const row = z.looseObject({
   values: z.array(z.string()),
   /** A cell id for each column. */
   cells: z.array(z.string().nullable()),
+  /** A number for each column; `null` where the row has none. Since 1.14. */
+  figures: z.array(value.nullable()).optional(),
+  /** Its values may not be ranked, so it has no bar. Since 1.14. */
+  isUnranked: z.literal(true).optional(),
 });
 
 const table = z.looseObject({
@@ -25,6 +56,8 @@ const table = z.looseObject({
   /** The ids of the sections that measured its values and their baselines. Since 1.9. */
   sections: z.array(z.string()).optional(),
   heads: z.array(z.string()),
+  /** What the values below each head are. Since 1.14. */
+  columns: z.array(column).optional(),
   rows: z.array(row),
   /** What the marks mean, and where a curve ends, in whole sentences. */
   notes: z.array(z.string()),
@@ -39,6 +72,8 @@ const table = z.looseObject({
   countsTransfers: z.literal(true).optional(),
   /** Its rows are strategies and its columns workloads, so the report shades it. Since 1.11. */
   shaded: z.literal(true).optional(),
+  /** The terminal shows it only with `--verbose`. Since 1.14. */
+  isInReportOnly: z.literal(true).optional(),
 });
 
 /** A ratio of two values that the tables show. */

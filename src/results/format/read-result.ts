@@ -2,6 +2,7 @@ import { InvalidResult, parseResult, validResult } from './result-file.ts';
 import { type LabResult, labResult, SCHEMA_NAME } from './schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult, suiteResult } from './suite-result.ts';
 import { upgradeMachine } from './upgrade-machine.ts';
+import { upgradeTables } from './upgrade-tables.ts';
 
 /** Far more than labs plan. With 200,000 in a cell, the statistics alone would take minutes. */
 const MOST_TRIALS = 1000;
@@ -30,13 +31,17 @@ export function readResults(content: string | Buffer): ResultFile {
   if (value.schema === SCHEMA_NAME) return { runs: [validRun(value)], suite: null };
   if (Array.isArray(value.runs)) for (const [at, run] of value.runs.entries()) requireFewTrials(run, `runs[${at}].`);
   const suite = validResult(value, suiteResult) as SuiteResult;
-  const runs = suite.runs.map(upgradeMachine);
+  const runs = suite.runs.map(upgraded);
   return { runs, suite: { ...suite, runs } };
 }
 
 function validRun(value: Record<string, unknown>): LabResult {
   requireFewTrials(value, '');
-  return upgradeMachine(validResult(value, labResult) as LabResult);
+  return upgraded(validResult(value, labResult) as LabResult);
+}
+
+function upgraded(run: LabResult): LabResult {
+  return upgradeTables(upgradeMachine(run));
 }
 
 /** @param place - the path of the run in its file. */

@@ -13,7 +13,7 @@ import { request } from './request-schema.ts';
 import { traffic } from './traffic-schema.ts';
 
 export const SCHEMA_NAME = 'lab-result';
-export const SCHEMA_VERSION = '1.13';
+export const SCHEMA_VERSION = '1.14';
 
 /** A plot with its question: the cells it compares and the views that show them. */
 const section = z.looseObject({
@@ -250,7 +250,8 @@ export type Plain<T> = T extends readonly (infer Item)[]
       : { readonly [K in keyof T as string extends K ? never : K]: Plain<T[K]> }
     : T;
 
-export type LabResult = Omit<Plain<z.infer<typeof labResult>>, 'cells'> & {
+export type LabResult = Omit<Plain<z.infer<typeof labResult>>, 'cells' | 'overview'> & {
+  readonly overview?: Overview | undefined;
   /** In no file: a reader could not draw all conclusions again, and kept those of `lab.version`. */
   readonly hasStoredText?: true;
   /** In no file: the cases have only the trials at one distance between the CPUs (values/distances.ts). */
@@ -261,7 +262,11 @@ export type LabResult = Omit<Plain<z.infer<typeof labResult>>, 'cells'> & {
   readonly cells: readonly Cell[];
 };
 export type StoredRequest = Plain<z.infer<typeof request>>;
-export type Cell = Plain<z.infer<typeof cell>> & { readonly selection?: Selection };
+export type Cell = Plain<z.infer<typeof cell>> & {
+  readonly selection?: Selection;
+  /** In no file: only the calls of the function with this `index` count (values/function-views.ts). */
+  readonly functionIndex?: number;
+};
 /** Each case of a run with a `distance` has it. */
 export interface Selection {
   readonly stored: Pick<Cell, 'trials' | 'pairs' | 'latency'>;
@@ -279,8 +284,22 @@ export type Claim = Plain<z.infer<typeof claim>>;
 export type Answer = Plain<z.infer<typeof answer>>;
 export type Figure = Plain<z.infer<typeof figure>>;
 export type Advice = Plain<z.infer<typeof advice>>;
-export type Overview = Plain<z.infer<typeof overview>>;
-export type OverviewTable = Overview['tables'][number];
+export type StoredOverview = Plain<z.infer<typeof overview>>;
+/** Before 1.14, a table has only the texts of its values. Reading a file adds the rest (upgrade-tables.ts). */
+export type StoredTable = StoredOverview['tables'][number];
+export type TableColumn = NonNullable<StoredTable['columns']>[number];
+export type TableValue = NonNullable<NonNullable<StoredTable['rows'][number]['figures']>[number]>;
+export type TableRow = StoredTable['rows'][number] & { readonly figures: readonly (TableValue | null)[] };
+export type OverviewTable = Omit<StoredTable, 'columns' | 'rows'> & {
+  readonly columns: readonly TableColumn[];
+  readonly rows: readonly TableRow[];
+};
+export type Overview = Omit<StoredOverview, 'tables' | 'otherDistance'> & {
+  readonly tables: readonly OverviewTable[];
+  readonly otherDistance?:
+    | (Omit<NonNullable<StoredOverview['otherDistance']>, 'table'> & { readonly table?: OverviewTable | undefined })
+    | undefined;
+};
 export type Finding = Overview['findings'][number];
 export type Traffic = Plain<z.infer<typeof traffic>>;
 export type TrafficDiagram = Traffic['diagrams'][number];

@@ -1,6 +1,6 @@
 /**
- * What `lab-result` stores about cases (1.3, 1.5), the request (1.4) and the overview (1.11), inferred for older files. Only this module may go by
- * names, wording and the command line: it describes the labs of the versions that wrote those files, and never needs
+ * What `lab-result` stores about cases (1.3, 1.5), the request (1.4) and the overview (1.11), inferred for older files. Only this module and
+ * upgrade-tables.ts may go by names, wording and the command line: they describe the labs of the versions that wrote those files, and never need
  * to learn a new one.
  */
 
@@ -9,7 +9,7 @@ import { fixedParams, rolesOf, threadsOf } from '../values/case-roles.ts';
 import { siteOf } from '../values/case-site.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { crowdedId, ON_TWO_CPUS } from './crowded-section.ts';
-import type { Cell, LabResult, OverviewTable, Section, SectionPlan } from './schema.ts';
+import type { Cell, LabResult, Section, SectionPlan } from './schema.ts';
 
 const SIZED_TO_MACHINE: readonly string[] = [
   ...['threads', 'producers', 'consumers', 'waiters', 'seesAll'],
@@ -64,17 +64,6 @@ export function methodNumberOf({ config: { method = 1 }, lab, schemaVersion }: L
 
 export function statesInverseLaw({ fitsInverseLaw, law }: Section): boolean {
   return fitsInverseLaw ?? /b\s*\/\s*k/.test(law ?? '');
-}
-
-/** Returns whether the column with the bars has times, or ratios of times. */
-export function barsShowTimes({ barQuantity, barColumn, rows }: OverviewTable): boolean {
-  if (barQuantity !== undefined) return barQuantity !== 'speed';
-  return rows.some(({ values, size }) => {
-    const [, digits, unit] = /([\d.,]+)\s?(x|[nµm]?s)$/.exec(values[barColumn] ?? '') ?? [];
-    if (unit !== 'x') return unit !== undefined;
-    // A ratio of times and its speed lie on opposite sides of 1.
-    return size > 0 && (Number(digits.replaceAll(',', '')) - 1) * (size - 1) < 0;
-  });
 }
 
 export function ranksByTime({ overview, lab }: LabResult): boolean {
@@ -151,4 +140,9 @@ function isIndependent({ scenario, subject, params }: Cell, { lab }: LabResult):
 /** Before 1.13, a run made its sliced trials and its conclusions from all distances between its CPUs. */
 export function mixesDistances({ schemaVersion }: LabResult): boolean {
   return Number(schemaVersion.split('.')[1]) < 13;
+}
+
+/** Before 1.14, only the trials of a user's scenario said so. */
+export function startsWorkers({ startsWorkers: stored, trials }: Cell): boolean {
+  return stored ?? trials.some(({ figures }) => (figures?.threadsWithWorkers ?? 0) > 0);
 }

@@ -9,8 +9,9 @@ export function intervalScope(cells: readonly Cell[]): string {
 }
 
 /** Returns `95 % CI 32x–44x within this run` for a ratio. A simulation has none, since its error is the model's. */
-export function scopedInterval({ low, high, label }: Figure, record: LabResult): string {
-  if (isSimulated(record) || low === null || high === null || twoDigits(low) === twoDigits(high)) return '';
+export function scopedInterval({ low, high, label, unit }: Figure, record: LabResult): string {
+  if (unit !== 'x' || isSimulated(record) || low === null || high === null || twoDigits(low) === twoDigits(high))
+    return '';
   const ratio = label === undefined ? '' : `, for ${label}`;
   return `${formatInterval({ low, high }, { format: shortTimes, label: CI })} ${intervalScope(record.cells)}${ratio}`;
 }

@@ -90,7 +90,7 @@ function caseOfFunction(cell: Cell, shape: ThreadFunction): Cell {
     ...cell.selection,
     stored: { ...cell.selection.stored, trials: cell.selection.stored.trials.map(ownPart) },
   };
-  return { ...cell, trials: cell.trials.map(ownPart), ...(selection && { selection }) };
+  return { ...cell, functionIndex: shape.index, trials: cell.trials.map(ownPart), ...(selection && { selection }) };
 }
 
 /** Returns the leading function's view first, or nothing for a run of another lab. The empty controls are in no view. */

@@ -45,6 +45,12 @@ const LOCKS: Example[] = [
   },
   {
     ...LOCK,
+    file: 'lock/waits',
+    smallest: { threads: 1, insideNs: 0, outsideNs: 0, longEvery: 0, longUs: 0 },
+    faults: [...LOST_COUNT, ...FAILED_CALLS, OVERLAP],
+  },
+  {
+    ...LOCK,
     file: 'lock/handover',
     smallest: { threads: 2, insideNs: 0, outsideNs: 0 },
     faults: [...LOST_COUNT, ...FAILED_CALLS, OVERLAP],
@@ -91,7 +97,12 @@ const LOCKS: Example[] = [
     verified: { '*': ['errors', 'failedTries'] },
     faults: [FAILED_UNLOCK, skipped('lock', -1), skipped('lock', 1)],
   },
-  { ...LOCK, file: 'adapters/lock-async', smallest: { threads: 1, insideNs: 0, outsideNs: 0 }, faults: LOST_COUNT },
+  ...['adapters/lock-async', 'adapters/lock-waits-async'].map((file) => ({
+    ...LOCK,
+    file,
+    smallest: { threads: 1, insideNs: 0, outsideNs: 0 },
+    faults: LOST_COUNT,
+  })),
 ];
 
 const [FIRST, SECOND] = [GUARDED, GUARDED + 1];

@@ -53,3 +53,33 @@ test.for([
   );
   expect(marks).toMatchObject([{ verdict, runId: expect.stringMatching(/2$/) }]);
 });
+
+test('a saved answer to a replaced question is marked, and its successor is asked only with --again', async () => {
+  const questions = await questionsOf('locks');
+  const [, round] = questions.rounds;
+  const last = {
+    ...questions,
+    rounds: [{ ...round, asked: round.asked.filter(({ question }) => question.number === 5) }],
+  };
+  const plan = await plannedFor('locks --section contended,section-length --subjects adaptive,futex,ticket'.split(' '));
+  const record = concludedFrom(plan, (name, { params }) => (name === 'ticket' ? 400 : 20) + params.insideNs);
+  const saved = questions.retired.map(({ question, prediction: { part } }) =>
+    JSON.stringify({ lab: 'locks', question: question.text, part, answer: '20x', answeredAt: '2020-01-01T00:00:00Z' }),
+  );
+  const folder = temporaryFolder({
+    'workspace/predictions.ndjson': saved.join('\n'),
+    [`reports/locks/${record.runId}.json`]: JSON.stringify({ ...record, startedAt: '2999-01-01T00:00:00.000Z' }),
+  });
+  const marksOf = async (again: boolean, ...typed: string[]) => {
+    const marks: object[] = [];
+    const output = { columns: 80, colour: false, line() {}, event: (_: string, mark: object) => void marks.push(mark) };
+    await askAndMark(output, { next: async () => typed.shift() ?? null, interrupted: false }, last, { again, folder });
+    return marks;
+  };
+  expect(await marksOf(false)).toMatchObject([
+    { part: 'nothing inside', verdict: 'right' },
+    { part: '20 µs inside', verdict: 'wrong' },
+  ]);
+  await marksOf(true, '50 µs', '50 ms');
+  expect(await marksOf(false)).toMatchObject([{ part: 'ticket' }, { part: 'futex' }]);
+});

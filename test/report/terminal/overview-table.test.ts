@@ -2,15 +2,19 @@ import { expect, test } from 'vitest';
 import { overviewCaption, renderOverviewTable } from '../../../src/report/terminal/overview-table.ts';
 import type { OverviewTable } from '../../../src/results/values/overview-table.ts';
 
+const time = (estimate: number) => ({ cells: [], quantity: 'cost', unit: 'ns', estimate, low: null, high: null });
+const column = { quantity: 'cost', better: 'lower', isSpeed: true } as const;
+
 const latency: OverviewTable = {
   title: 'Latency',
   heads: [''],
+  columns: [column],
   notes: [],
   bars: 'log',
   barColumn: 0,
   rows: [
-    { name: 'function call', size: 1 / 4, values: ['4 ns'], cells: ['call'] },
-    { name: 'new worker', size: 1 / 2e7, values: ['20 ms'], cells: ['worker'] },
+    { name: 'function call', size: 1 / 4, values: ['4 ns'], cells: ['call'], figures: [time(4)] },
+    { name: 'new worker', size: 1 / 2e7, values: ['20 ms'], cells: ['worker'], figures: [time(2e7)] },
   ],
 };
 
@@ -19,13 +23,13 @@ test('the caption gives the direction and the scale only if bars are drawn', () 
   expect(wide).toMatch(/function call +█ +4 ns\n +new worker +█{20} +20 ms/);
   expect(overviewCaption(latency, 80)).toMatch(/Shorter.*logarithmic/);
   expect(overviewCaption({ ...latency, bars: 'linear' }, 80)).not.toContain('logarithmic');
-  expect(overviewCaption({ ...latency, barQuantity: 'speed' }, 80)).toContain('Longer');
+  expect(overviewCaption({ ...latency, columns: [{ ...column, better: 'higher' }] }, 80)).toContain('Longer');
   expect(renderOverviewTable(latency, { columns: 24, colour: false })).not.toContain('█');
   expect(overviewCaption(latency, 24)).toBe('');
 });
 
 test('long heads wrap so that the table stays whole, and each group has one heading', () => {
-  const row = { size: 1, values: ['1 ns', '2 ns'], cells: [null, null] };
+  const row = { size: 1, values: ['1 ns', '2 ns'], cells: [null, null], figures: [time(1), time(2)] };
   const rows = [
     { ...row, name: 'tas', group: 'unfair and spinning' },
     { ...row, name: 'ticket', group: 'FIFO' },

@@ -29,5 +29,8 @@ export function deadCodeFindings(found: Findings, grids: readonly Grid[]): Findi
 export function withDeadCodeLast({ record }: Findings, table: OverviewTable): OverviewTable {
   const isDead = (id: string | null): boolean => mayBeDeadCode(record, cellsOf(record).get(id ?? '')?.subject ?? '');
   const { dead = [], live = [] } = Object.groupBy(table.rows, ({ cells }) => (cells.some(isDead) ? 'dead' : 'live'));
-  return { ...table, rows: [...live, ...dead.map((row) => ({ ...row, detail: 'may be dead code', size: 0 }))] };
+  return {
+    ...table,
+    rows: [...live, ...dead.map((row) => ({ ...row, detail: 'may be dead code', size: 0, isUnranked: true as const }))],
+  };
 }

@@ -2,7 +2,8 @@
 import { askedRows } from '../../plan/experiment.ts';
 import type { Experiment } from '../../spec.ts';
 import type { Findings } from '../findings.ts';
-import { entriesOf, type Grid, showsSpeed, tableOf } from '../overview-tables.ts';
+import { entriesOf, type Grid, tableOf } from '../overview-tables.ts';
+import { showsSpeed } from '../overview-values.ts';
 import { comparisonsIn, type Pair, subjectsOf } from './row-findings.ts';
 
 const MAX_TABLES = 3;

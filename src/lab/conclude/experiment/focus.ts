@@ -12,7 +12,13 @@ import { type Grid, gridsOf } from '../overview-tables.ts';
 import { gridsComparing, withoutRepeatedCurves } from './experiment-grids.ts';
 import { among, speedsIn } from './rankings.ts';
 import { type RowFindings, rowFindings } from './row-findings.ts';
-import { furtherTables, type MeasuredSection, measuredSections, sectionTables } from './section-tables.ts';
+import {
+  furtherTables,
+  furtherTablesOf,
+  type MeasuredSection,
+  measuredSections,
+  sectionTables,
+} from './section-tables.ts';
 import { effectFindings, type ShownSection, sweepContests, sweepFindings, winnerFindings } from './sweep-findings.ts';
 import { workloadChoice } from './workload-choice.ts';
 
@@ -25,6 +31,14 @@ export interface Focus extends RowFindings {
 }
 
 export function focusOf(found: Findings, lab: LabSpec, experiment: Experiment): Focus {
+  const focus = focusOnSpeeds(found, lab, experiment);
+  const ofSecondLoops = measuredSections(found, lab)
+    .filter(({ spec }) => spec.secondLoopName !== undefined)
+    .flatMap((measured) => furtherTablesOf(found, lab, measured, askedRows(experiment)));
+  return { ...focus, grids: [...focus.grids, ...gridsOf(found, ofSecondLoops)] };
+}
+
+function focusOnSpeeds(found: Findings, lab: LabSpec, experiment: Experiment): Focus {
   const asked = askedRows(experiment);
   const { tables = [], choice } = lab.overview ?? {};
   const usual = { grids: gridsOf(found, tables), choice, main: [], further: [] };

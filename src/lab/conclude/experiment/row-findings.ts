@@ -5,20 +5,22 @@ import { withCaveats } from '../../../results/caveats/figure-caveats.ts';
 import { isControl, withholdsItems } from '../../../results/caveats/ranking-rule.ts';
 import type { Figure, Finding } from '../../../results/format/schema.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
+import { asFirstRatio } from '../../../results/text/interval-scope.ts';
 import { paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
 import { subjectName } from '../../../results/text/subject-name.ts';
 import { undecidedOf, undecidedPredicate } from '../../../results/text/undecided.ts';
 import { cellsOf } from '../../../results/text/words.ts';
 import { threadsOf } from '../../../results/values/case-roles.ts';
-import { isClearGain } from '../../../results/values/contest.ts';
+import { isClearGain, MAX_TIE_RATIO } from '../../../results/values/contest.ts';
 import { cpusOf } from '../../../results/values/usable-cpus.ts';
 import { askedRows } from '../../plan/experiment.ts';
 import type { Experiment } from '../../spec.ts';
 import { isAdapter, isObject } from '../../subject-predicates.ts';
+import { CPUS_BUSY } from '../counts.ts';
 import type { Findings } from '../findings.ts';
 import type { Placed } from '../overview-select.ts';
-import { entriesOf, type Grid } from '../overview-tables.ts';
+import { entriesOf, type Grid, tableOf } from '../overview-tables.ts';
 import { among, type Ranking, rankingsIn, speedup } from './rankings.ts';
 
 /** Two values of a ranking. The figure is the speedup of the faster one. */
@@ -122,8 +124,24 @@ function pairFinding(found: Findings, grids: readonly Grid[], pair: Pair, { adde
   const than = `${other}${backend}`;
   const undecided = isClear ? undefined : undecidedOf(figure, cellsOf(found.record));
   const clause = `${name} ${undecided ? undecidedPredicate(undecided, than) : `${predicate} ${than}`}`;
-  const sentence = `With ${settingOf(found, grids[first.table], pair)}, ${clause}${placeOf(grids, [first, second])}.`;
-  return { sentence: withCaveats(sentence, [figure], cellsOf(found.record)), figure, table: first.table };
+  const grid = grids[first.table];
+  const cpuUse = cpuSentence(found, grid, first, second);
+  const sentence = `With ${settingOf(found, grid, pair)}, ${clause}${placeOf(grids, [first, second])}.`;
+  const sentences = [withCaveats(sentence, [figure], cellsOf(found.record)), cpuUse].filter(Boolean).join(' ');
+  return { sentence: sentences, figure: cpuUse ? asFirstRatio(figure) : figure, table: first.table };
+}
+
+/** Says which of two rows keeps more CPUs busy, if their table shows a clear difference. */
+function cpuSentence(found: Findings, grid: Grid, ...pair: readonly [Placed, Placed]): string | undefined {
+  const { columns, rows } = tableOf(found, grid);
+  const column = columns.findIndex(({ quantity }) => quantity === CPUS_BUSY.quantity.id);
+  const isShown = ({ line, row }: Placed): boolean => rows[line].figures[column]?.cells[0] === row.cell.id;
+  if (!pair.every(isShown)) return undefined;
+  const cpusOfRow = ({ line }: Placed): number => Number(rows[line].figures[column]?.estimate);
+  const [busier, other] = pair.toSorted((a, b) => cpusOfRow(b) - cpusOfRow(a));
+  const [ratio] = found.figure(busier.row, other.row, {}, CPUS_BUSY.quantity);
+  if (ratio.estimate < MAX_TIE_RATIO || !isClearGain(found.record, ratio)) return undefined;
+  return `Of the two, ${subjectName(busier.row.cell.subject)} keeps ${statedValue(ratio)} as many CPUs busy.`;
 }
 
 /** A lab may call a row by what it does, but the user knows it by its algorithm. */

@@ -70,6 +70,16 @@ export function furtherTables({ workload }: SectionSpec, { count: _, ...table }:
   return values.map((value) => ({ ...table, ...value, name: `${table.name}: ${value.name}`, bars: 'none' }));
 }
 
+/** Returns the section's further values for each of its tables. */
+export function furtherTablesOf(
+  found: Findings,
+  lab: LabSpec,
+  measured: MeasuredSection,
+  asked: readonly string[],
+): TableSpec[] {
+  return sectionTables(found, lab, measured, asked).flatMap((table) => furtherTables(measured.spec, table));
+}
+
 /** Returns whether a swept parameter applies to a case. A tunable applies only to the algorithms that have it. */
 export function appliesTo(found: Findings, { custom }: SectionSpec, param: string, row: SummaryRow): boolean {
   return !custom?.tunables.includes(param) || param in (found.subject(row).tunables ?? {});

@@ -7,7 +7,7 @@ import { undecidedOf, undecidedPredicate } from '../../../results/text/undecided
 import { cellsOf } from '../../../results/text/words.ts';
 import { speedup, ties } from '../experiment/rankings.ts';
 import type { Findings } from '../findings.ts';
-import { speedOf } from '../overview-tables.ts';
+import { speedOf } from '../overview-values.ts';
 import type { Entrant, SweepStatement } from './points.ts';
 import { beats } from './winners.ts';
 

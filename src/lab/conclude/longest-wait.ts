@@ -1,0 +1,146 @@
+/** What a lock costs besides time: the longest wait for it, and CPU time. bench/lock/waits.ts measures the waits. */
+
+import type { LockSpec } from '../../contract.ts';
+import { listed } from '../../io/counted.ts';
+import type { Cell, Figure, Trial } from '../../results/format/schema.ts';
+import { statedValue } from '../../results/text/figure-text.ts';
+import { subjectName } from '../../results/text/subject-name.ts';
+import type { Ratio, SummaryRow } from '../../results/values/summary.ts';
+import { median } from '../../stats/median.ts';
+import { CPUS_BUSY } from './counts.ts';
+import type { Findings } from './findings.ts';
+import type { Part, QuestionSpec, TableSpec } from './overview.ts';
+import { type Filter, pick, pickAll } from './pick.ts';
+import { type Compared, medianOf, type Quantity, unpaired } from './quantities.ts';
+
+/** The machine's own stalls make even a FIFO lock wait for milliseconds in some trials, but seldom in most of them. */
+const MIN_STARVED_NS = 5e6;
+/** A stall stops the other threads too, so only a thread that each of them has overtaken this often has starved. */
+const MIN_OVERTAKES_PER_THREAD = 100;
+/** A finding needs a wait that is this many times as long as with the fair lock. */
+const MIN_WAIT_RATIO = 5;
+
+const SLEEPER_CAUSE = 'The holder takes an unfair lock again before the waiter has woken up.';
+const GENERAL_CAUSE = 'The thread that releases the lock takes it again before the waiting thread does.';
+
+const MEDIAN_LOG_WAIT = medianOf('log-longest-wait', '', (trial) => Math.log(longestWaitIn(trial)));
+
+/** The median over the trials of each trial's longest wait. */
+export const LONGEST_WAIT: Quantity = {
+  id: 'longest-wait',
+  unit: 'ns',
+  byTrial: longestWaits,
+  ranks: true,
+  isWithinTrial: true,
+  measure(found, row, than) {
+    const wait = medianWait(found, row);
+    if (than !== undefined) return unpaired(wait, medianWait(found, than));
+    return wait && isCutShort(row.cell.trials) ? { ...wait, isLowerBound: true } : wait;
+  },
+};
+
+/** How often other threads acquired the lock during the longest wait. */
+export const TIMES_OVERTAKEN: Quantity = {
+  ...medianOf('times-overtaken', '', ({ figures }) => figures?.overtaken ?? Number.NaN),
+  format: (count) => Number(Math.round(count).toPrecision(2)).toLocaleString('en-GB'),
+};
+
+export const WAIT_COLUMN = {
+  name: 'longest wait',
+  quantity: LONGEST_WAIT,
+  view: 'dots',
+  alarm: { problem: 'a lock that starved a thread', appliesTo: starves },
+} as const satisfies Part;
+export const OVERTAKEN_COLUMN = {
+  name: 'times overtaken',
+  quantity: TIMES_OVERTAKEN,
+  meaning: '“Times overtaken” counts the acquisitions by other threads during the longest wait.',
+} as const satisfies Part;
+export const CPU_COLUMN = { name: CPUS_BUSY.name, quantity: CPUS_BUSY.quantity, view: 'bars' } as const satisfies Part;
+
+export const THREE_COSTS: readonly Part[] = [
+  { name: 'time per acquisition', view: 'bars' },
+  WAIT_COLUMN,
+  OVERTAKEN_COLUMN,
+  CPU_COLUMN,
+];
+
+/** The trials differ by orders of magnitude, so the confidence interval is that of their logarithms. */
+function medianWait(found: Compared, row: SummaryRow): Ratio | null {
+  const logarithm = MEDIAN_LOG_WAIT.measure(found, row, undefined);
+  if (logarithm === null) return null;
+  const [low, high] = [logarithm.low, logarithm.high].map((end) => (end === null ? null : Math.exp(end)));
+  return { estimate: median(longestWaits(row.cell)), low, high };
+}
+
+function longestWaits({ trials }: Cell): number[] {
+  return trials.map(longestWaitIn).filter(Number.isFinite);
+}
+
+function longestWaitIn({ figures }: Trial): number {
+  return figures?.longestWaitNs || Number.NaN;
+}
+
+/** Returns whether the end of the trial cut short a wait from which the median is computed. */
+function isCutShort(trials: readonly Trial[]): boolean {
+  const sorted = trials.filter(longestWaitIn).sort((a, b) => longestWaitIn(a) - longestWaitIn(b));
+  const middle = sorted.slice((sorted.length - 1) >> 1, (sorted.length >> 1) + 1);
+  return middle.some(({ figures }) => figures?.waitCutShort === 1);
+}
+
+/** Returns whether a thread waited long in the typical trial, because the others kept overtaking it. */
+function starves(row: SummaryRow, found: Findings): boolean {
+  const [wait, overtaken] = [LONGEST_WAIT, TIMES_OVERTAKEN].map((own) => own.measure(found, row, undefined));
+  if (wait === null || overtaken === null) return false;
+  const otherThreads = Math.max(1, row.cell.threads - 1);
+  return wait.estimate >= MIN_STARVED_NS && overtaken.estimate >= MIN_OVERTAKES_PER_THREAD * otherThreads;
+}
+
+/**
+ * Returns the finding that some locks starve a thread. A run states it only if they do.
+ *
+ * @param table - it has the column of the longest waits, and names its section.
+ * @param fair - the lock that they are compared with.
+ * @param isSuspect - selects the built-in locks that the finding may name. It may name any of the user's.
+ */
+export function starvationFinding(
+  table: TableSpec,
+  fair: string,
+  isSuspect: (lock: LockSpec) => boolean,
+): QuestionSpec {
+  const lockIn = (found: Findings, row: SummaryRow): LockSpec => found.subject(row) as LockSpec;
+  const waitOf = (found: Findings, row: SummaryRow | undefined): Figure | undefined =>
+    found.figure(row, undefined, {}, LONGEST_WAIT).at(0);
+  const fairWait = (found: Findings): Figure | undefined => waitOf(found, pick(found, { ...table, subject: fair }));
+  const starving: Filter = {
+    where: (row, found) =>
+      (isSuspect(lockIn(found, row)) || found.record.request?.choice.mine?.includes(row.cell.subject) === true) &&
+      starves(row, found) &&
+      Number(waitOf(found, row)?.estimate) >= MIN_WAIT_RATIO * Number(fairWait(found)?.estimate),
+  };
+  return {
+    table,
+    of: { ...starving, take: 'worst' },
+    than: fair,
+    quantity: LONGEST_WAIT,
+    answer({ figure, of, than }, found) {
+      const rows = pickAll(found, { ...table, ...starving });
+      const names = found.record.cells
+        .filter((cell) => rows.some((row) => row.cell.id === cell.id))
+        .map(({ subject }) => subjectName(subject));
+      const wait = waitOf(found, pick(found, { ...table, subject: of.subject })) as Figure;
+      const longest = `${wait.isLowerBound ? 'at least ' : ''}${statedValue(wait)}`;
+      return {
+        sentence: `${listed(names)} can starve a thread: the longest wait was ${longest} with ${of.name}, but only ${than.value} with ${than.name}`,
+        cause: rows.every((row) => sleeps(lockIn(found, row))) ? SLEEPER_CAUSE : GENERAL_CAUSE,
+        isCauseCounted: true,
+        // The sentence states two values of the table, and no ratio that an interval could belong to.
+        figure: { ...figure, low: null, high: null },
+      };
+    },
+  };
+}
+
+function sleeps({ waiting }: LockSpec): boolean {
+  return waiting === 'park' || waiting === 'spin-then-park';
+}

@@ -1,0 +1,81 @@
+/** A table whose columns show different costs of the same cases, each with its own bars or dots. */
+import { type Content, type Html, html } from '../../io/html/html.ts';
+import type { OverviewTable, TableRow, TableValue } from '../../results/format/schema.ts';
+import { statedValue } from '../../results/text/figure-text.ts';
+import { captionWithNotes } from '../../results/values/overview-table.ts';
+import { dotScale, renderDotAxis, renderDots } from './dots.ts';
+import { scrolling } from './section.ts';
+
+/** The cells that follow a column's values. */
+interface Drawing {
+  cell(row: TableRow, tone: string | undefined): Html;
+  readonly foot: Html;
+}
+
+export function hasDrawnColumns({ columns }: OverviewTable): boolean {
+  return columns.some(({ view }) => view !== undefined);
+}
+
+/** @param recommended - the name of the row that the lab recommends. */
+export function renderDrawnColumns(table: OverviewTable, recommended: string | undefined): Html {
+  const { title, heads, columns, rows } = table;
+  const drawings = columns.map((_, column) => drawingOf(table, column));
+  const head = heads.map(
+    (text, column) =>
+      html`<th scope="col" class="number">${text}</th>${drawings[column] && html`<td class="${columns[column].view}"></td>`}`,
+  );
+  const body = rows.map((row) => {
+    const cells = row.values.map((text, column) => {
+      const isAlarming = row.figures[column]?.problem !== undefined;
+      const tone = isAlarming ? 'alarming' : row.name === recommended ? 'compared' : undefined;
+      return html`<td class="number">${isAlarming ? html`<strong>${text}</strong>` : text}</td>${drawings[column]?.cell(row, tone)}`;
+    });
+    return html`<tr><th scope="row"><b>${row.name}</b> <span>${row.detail}</span></th>${cells}</tr>`;
+  });
+  const hasDots = columns.some(({ view }, column) => view === 'dots' && drawings[column]);
+  const foot =
+    hasDots && html`<tfoot><tr><td></td>${drawings.map((drawing) => html`<td></td>${drawing?.foot}`)}</tr></tfoot>`;
+  const content = html`<table><thead><tr><td></td>${head}</tr></thead><tbody>${body}</tbody>${foot}</table>`;
+  return html`<figure class="screen drawn"><p class="caption"><b>${title}</b></p>${scrolling(title, content)}<figcaption>${captionWithNotes(table)} ${keyOf(table, recommended)}</figcaption></figure>`;
+}
+
+function keyOf({ heads, columns, rows }: OverviewTable, recommended: string | undefined): Content {
+  const dotted = heads.filter((_, column) => columns[column].view === 'dots');
+  const problems = new Set(rows.flatMap(({ figures }) => figures.flatMap((value) => value?.problem ?? [])));
+  const sentences = [
+    ...dotted.map((head) => `Each dot is the ${head} in one trial, and the number is their median.`),
+    ...[...problems].map((problem) => `Orange marks ${problem}.`),
+    rows.some(({ name }) => name === recommended) && 'Blue marks the recommended strategy.',
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+function drawingOf({ columns, rows }: OverviewTable, column: number): Drawing | undefined {
+  const { view, trialNs } = columns[column];
+  const values = rows.flatMap(({ figures }) => figures[column] ?? []);
+  if (view === 'bars') return barsOf(values, column);
+  return view === 'dots' ? dotsOf(values, column, trialNs) : undefined;
+}
+
+function barsOf(values: readonly TableValue[], column: number): Drawing {
+  const largest = Math.max(...values.map(({ estimate }) => estimate));
+  return {
+    cell({ figures }, tone) {
+      const share = largest > 0 ? (figures[column]?.estimate ?? 0) / largest : 0;
+      return html`<td class="bars"><svg aria-hidden="true"><rect class="${tone}" width="${(100 * share).toFixed(2)}%" height="100%" rx="2"/></svg></td>`;
+    },
+    foot: html`<td class="bars"></td>`,
+  };
+}
+
+function dotsOf(values: readonly TableValue[], column: number, trialNs: number | undefined): Drawing | undefined {
+  const all = values.flatMap(({ trials = [] }) => trials);
+  if (!all.some((value) => value > 0)) return undefined;
+  const text = (estimate: number): string => statedValue({ ...values[0], estimate }).replace(/\.0+(?= |$)/, '');
+  const scale = dotScale(all, text, trialNs === undefined ? undefined : { value: trialNs, label: 'whole trial' });
+  return {
+    cell: ({ figures }, tone) =>
+      html`<td class="dots">${renderDots(scale, [{ values: figures[column]?.trials ?? [], tone }])}</td>`,
+    foot: html`<td class="dots">${renderDotAxis(scale)}</td>`,
+  };
+}
