@@ -47,10 +47,14 @@ jobs:
 
   history:
     if: github.event_name == 'push'
+    permissions:
+      contents: write # to comment on the commit
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
       - uses: actions/setup-node@v6
         with:
           node-version: 26
@@ -72,10 +76,10 @@ jobs:
           tool: customSmallerIsBetter
           output-file-path: benchmark.json
           external-data-json-path: history/data.json
-          fail-on-alert: true
-      # Also after an alert: otherwise every later push would be compared with the same old run.
+          # The same code can exceed the alert's threshold if the host moves the CPUs, so only the gate fails a build.
+          comment-on-alert: true
+          github-token: ${{ secrets.GITHUB_TOKEN }}
       - uses: actions/cache/save@v6
-        if: ${{ !cancelled() && steps.history.outcome == 'success' }}
         with:
           path: history
           key: ${{ steps.history.outputs.cache-primary-key }}

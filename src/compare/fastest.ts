@@ -5,40 +5,32 @@ import type { Candidate, Place } from './plan-tables.ts';
 import { rankedTime } from './samples.ts';
 import type { FigureWithin } from './schema.ts';
 import { nameIn, sharedSituation } from './sections.ts';
-import { type Standing, standingIn } from './standing.ts';
+import type { NamedEntrant } from './winners.ts';
 
 /** An algorithm on one side. */
-export interface Contender {
-  readonly label: string;
+export interface Contender extends NamedEntrant {
   readonly cell: Cell;
-  readonly runs: readonly Occurrence[];
   readonly time: FigureWithin;
   /** The title of the section that has it, if that is another one. */
   readonly from: string | null;
 }
 
-/** For each side, the algorithms that compete with this case, itself included; the fastest first. */
+/** For each side, the algorithms that compete with this case, itself included. */
 export function contendersOf(row: Candidate, place: Place): Contender[][] {
   const rivals = rivalsOf(row, place, [...place.rows, ...unmatchedAlgorithms(place)]);
   const situation = sharedSituation(rivalsOf(row, place, place.rows));
   return row.occurrences.map((_, side) => {
-    const inSection = rivals.map((one) => ({ label: nameIn(situation, one), runs: one.occurrences[side], from: null }));
+    const inSection = rivals.map((one) => ({ name: nameIn(situation, one), runs: one.occurrences[side], from: null }));
     const measured = inSection.filter(({ runs }) => runs.length > 0);
     const known = new Set(measured.map(({ runs }) => runs[0].cell.subject));
     const elsewhere = alikeInLab(measured.at(0)?.runs ?? [])
       .filter(([{ cell }]) => !known.has(cell.subject))
-      .map((runs) => ({ label: runs[0].cell.subject, runs, from: sectionTitleOf(runs[0]) }));
-    return [...measured, ...elsewhere]
-      .flatMap(({ label, runs, from }) => {
-        const figure = rankedTime(runs);
-        return figure ? [{ label, cell: runs[0].cell, runs, time: figure, from }] : [];
-      })
-      .sort((a, b) => a.time.estimate - b.time.estimate);
+      .map((runs) => ({ name: runs[0].cell.subject, runs, from: sectionTitleOf(runs[0]) }));
+    return [...measured, ...elsewhere].flatMap((own) => {
+      const time = rankedTime(own.runs);
+      return time ? { ...own, cell: own.runs[0].cell, time, cost: time.estimate } : [];
+    });
   });
-}
-
-export function standingAmong(contenders: readonly Contender[], floor: number): Standing {
-  return standingIn(new Map(contenders.map(({ label, runs }) => [label, runs])), floor);
 }
 
 function sectionTitleOf({ cell, record }: Occurrence): string | null {

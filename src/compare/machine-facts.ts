@@ -1,7 +1,9 @@
 /** The facts of machines and software that may explain a difference. */
 
+import { listed } from '../io/counted.ts';
 import { significant } from '../io/quantity.ts';
 import { isSimulated } from '../results/caveats/model-error.ts';
+import { processorKey } from '../results/format/machine-key.ts';
 import { METHOD_FACT, methodOf } from '../results/format/method.ts';
 import type { LabResult } from '../results/format/schema.ts';
 import { roundTripsText } from '../results/text/distance-text.ts';
@@ -120,4 +122,15 @@ function vulnerabilitiesIn({ cpu }: LabResult['machine'], state: RegExp): string
   if (cpu.vulnerabilities === undefined) return null;
   const names = Object.entries(cpu.vulnerabilities).flatMap(([name, text]) => (state.test(text) ? name : []));
   return names.sort().join(', ') || 'none';
+}
+
+/** Returns a sentence if runs that are compared as those of one machine had different processors. */
+export function processorDifference(sides: readonly Side[], titles: readonly string[]): string | undefined {
+  const machines = sides.map(({ runs }) => runs.map(({ record }) => record.machine));
+  if (new Set(machines.flat().map(({ cpu }) => processorKey(cpu))).size < 2) return undefined;
+  const clauses = machines.map((own, side) => {
+    const models = new Set(own.map(({ cpu }) => cpu.model ?? 'an unknown processor'));
+    return `${titles[side]} ran on ${listed([...models])}`;
+  });
+  return `The processors differ, so a change in speed may not come from the code: ${clauses.join(', and ')}. Measure both sides on one machine.`;
 }

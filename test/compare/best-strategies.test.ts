@@ -63,10 +63,16 @@ describe('the verdict', () => {
     expect(await firstOf(cached, { ...cached, 'spsc-lamport': ns })).toMatchObject({ verdict, sides: [{}, { best }] });
   });
 
-  test('a tie that one machine breaks is no change, and gets no further line', async () => {
+  test('a tie that one machine breaks is no change, and only the shared tie is named', async () => {
     const shown = await onMachines(ringRun({ ...cached, 'spsc-lamport': 19.8 }), ringRun(cached));
     expect(verdictsOf(shown)).toEqual(['same', 'same']);
-    expect(shown.paragraphs[0]).toMatch(/^spsc-cached .*1\.25x/);
+    expect(shown.paragraphs[0]).toMatch(/the same ring is among the fastest/);
+    expect(shown.screen().join('\n')).toMatch(/One item at a time +spsc-cached +50 M\/s +50 M\/s/);
+  });
+
+  test('a strategy that is the fastest everywhere needs no table', async () => {
+    const shown = await onMachines(ringRun(cached), ringRun(cached));
+    expect(shown.paragraphs[0]).toMatch(/^spsc-cached is the fastest in both workloads/);
     expect(shown.tables[0]).toBe(shown.table);
   });
 

@@ -53,8 +53,8 @@ test('contention at different thread counts names no faster machine', async () =
   expect(comparison.headline).toContain('share no thread count');
 });
 
-test('algorithms within the noise floor of the fastest are tied', async () => {
-  const plans = [103, 110].map((ns) => ({
+test('the rankings have the ties of the best strategies: those within 1.25x', async () => {
+  const plans = [120, 130].map((ns) => ({
     label: `${ns}`,
     cpus: 2,
     contended: [2],

@@ -87,7 +87,7 @@ describe('one lab', () => {
   test('a sweep names the winner on each side of a crossover', async () => {
     const planned = await plannedFor(['locks', '--subjects', 'tas,ticket', '--param', 'insideNs=10,90']);
     const run = concludedFrom(planned, (name, { params }) => (name === 'tas' ? 100 * params.insideNs : 3000));
-    expect((await onMachines(run, run)).screen().join('\n')).toMatch(/10 ns +tas .*\n.*90 ns +ticket /);
+    expect((await onMachines(run, run)).screen().join('\n')).toMatch(/10 ns +tas\* .*\n.*90 ns +ticket /);
   });
 
   test('a disturbance gets a notice only if it hit a value that is shown', async () => {

@@ -21,21 +21,44 @@ const without = (run: LabResult, name: string) => ({ ...run, cells: run.cells.fi
 const cached = ringRun({ 'spsc-cached': 20 });
 
 describe('the best strategy', () => {
-  test('one that is close everywhere is named once, with its time on each machine', async () => {
+  test('each machine has its fastest time, beside the strategies that tie for it everywhere', async () => {
     const planned = await defaultPlan('locks', '--backend', 'wasm');
     const run = (scale: number) =>
       concludedFrom(planned, (name, { threads }) => {
         if (name === 'futex') return 1.2e6 * scale;
         return (name === (threads > 1 ? 'tas' : 'ticket') ? 1e6 : 3e6) * scale;
       });
-    const { paragraphs, screen } = await onMachines(run(1), run(4));
-    expect(paragraphs[0]).toMatch(/^futex .*1\.25x.* all 6 /);
-    expect(screen().filter((line) => /futex +1\.2 ms +4\.8 ms$/.test(line))).toHaveLength(6);
+    const { paragraphs, screen, comparison } = await onMachines(run(1), run(4));
+    expect(paragraphs[0]).toBe('In all 6 workloads, the same lock is among the fastest on both machines.');
+    expect(screen().filter((line) => /tas\* and futex\* +1\.0 ms +4\.0 ms$/.test(line))).toHaveLength(5);
+    expect(screen(200).join('\n')).toMatch(/in WebAssembly.*ticket and futex\* .*\* .* can starve a thread/s);
+    expect(comparison.bestStrategies?.[0]).toMatchObject({
+      sharedTies: ['ticket', 'futex'],
+      canStarve: ['futex'],
+      sides: [{ best: 'ticket' }, { best: 'ticket', fastest: { name: 'ticket', value: '4.0 ms' } }],
+    });
+  });
+
+  test.each([
+    [['tas', 'ttas', 'mcs'], '3 locks tie'],
+    [[], 'all 8 locks tie'],
+  ])('the ties %j are counted', async (fastest, text) => {
+    const planned = await defaultPlan('locks', '--backend', 'wasm');
+    const run = concludedFrom(planned, (name) => (fastest.some((own) => own === name) ? 1e6 : 3e6));
+    const screen = (await onMachines(run, run)).screen().join('\n');
+    expect(screen).toMatch(new RegExp(`tight loop +${text} `));
+    expect(screen).not.toContain('starve');
+  });
+
+  test('neither mutex() nor a fair lock is said to starve a thread', async () => {
+    const planned = await plannedFor(['locks', '--subjects', 'mutex(),ticket,tas', '--param', 'insideNs=10']);
+    const run = concludedFrom(planned, () => 1000);
+    expect((await onMachines(run, run)).labs[0].workloads[0].canStarve).toEqual(['tas']);
   });
 
   test('a noisy winner is marked', async () => {
     const { screen } = await onMachines(ringRun({ 'spsc-cached': noisy(5, 3) }), ringRun({ 'spsc-padded': 5 }));
-    expect(screen().join('\n')).toMatch(/spsc-cached +~\d.*~: noisy/s);
+    expect(screen().join('\n')).toMatch(/spsc-cached +~\d.*~ The value is noisy/s);
   });
 
   test('a change in a further table is the headline', async () => {

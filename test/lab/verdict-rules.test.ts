@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { supportsCause } from '../../src/lab/conclude/causes.ts';
 import { contestAdvice } from '../../src/lab/conclude/contest-advice.ts';
-import { rankingsOf, ties } from '../../src/lab/conclude/experiment/rankings.ts';
+import { keepsUp, rankingsOf } from '../../src/lab/conclude/experiment/rankings.ts';
 import { canAdvise } from '../../src/lab/conclude/interrupted.ts';
 import { effectOf } from '../../src/lab/conclude/overview-findings.ts';
 import type { Placed } from '../../src/lab/conclude/overview-select.ts';
@@ -29,9 +29,9 @@ test.for([
   [106, false],
   [[124, 1.3], true],
   [[126, 1.3], false],
-] as const)('a row of %j ns ties with one of 100: %s', ([mcs, isTie]) => {
+] as const)('a row of %j ns keeps up with one of 100: %s', ([mcs, isTie]) => {
   const { found, rows } = exactRun({ tas: 100, mcs });
-  expect(ties(found, placed(rows.tas), placed(rows.mcs))).toBe(isTie);
+  expect(keepsUp(found, placed(rows.tas), placed(rows.mcs))).toBe(isTie);
 });
 
 test.for([

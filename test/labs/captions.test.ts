@@ -5,7 +5,7 @@ import { findLab } from '../../src/lab/find.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { OverviewTable } from '../../src/results/format/schema.ts';
 import { workloadPhrases } from '../../src/results/text/workload-text.ts';
-import { contestOf } from '../../src/results/values/contest.ts';
+import { contestOf } from '../../src/results/values/baseline-contest.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
@@ -49,13 +49,13 @@ test('an algorithm is marked for teaching exactly if its description says so', (
   expect(marked.filter(({ control }) => !control)).toEqual(described.filter(({ control }) => !control));
 });
 
-test('a noisy row is no tie if a faster one is clearly slower than the winner', () => {
+test('the advice has the ties that a table shades, however noisy they are', () => {
   const noisy = { ns: 1200, noise: (block: number) => (block % 2 === 0 ? 0.7 : 1 / 0.7) };
   const timings = { futex: 1000, mcs: 1010, ticket: 1150, ttas: noisy };
   const { record } = inventedScreen('locks', CHOOSING, (name) => timings[name as keyof typeof timings] ?? 3000);
   const rows = summarize(record)[0].rows.toSorted((a, b) => Number(a.perOpNs) - Number(b.perOpNs));
   const { ties, inconclusive } = contestOf(record, rows.at(-1)!, rows.slice(0, -1))!;
-  expect([ties, inconclusive].map((own) => own.map(({ label }) => label))).toEqual([['mcs'], ['ttas']]);
+  expect([ties, inconclusive].map((own) => own.map(({ label }) => label))).toEqual([['mcs', 'ticket', 'ttas'], []]);
 });
 
 test('the terminal’s table of a section says that its time is divided among the threads', () => {

@@ -22,7 +22,7 @@ const TIMES: Record<string, ReturnType<Timing>> = {
   'ttas-backoff': 124,
   ticket: 1_100_000,
   mcs: 1200,
-  'mcs-park': { ns: 120, noise },
+  'mcs-park': { ns: 120, noise: (block: number) => noise(5 - block) },
 };
 const locks = runOf('locks', (subject) => TIMES[subject] ?? 100);
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { contestOf } from '../../src/results/values/contest.ts';
+import { contestOf } from '../../src/results/values/baseline-contest.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { sampleCell, sampleRecord } from './sample.ts';

@@ -1,7 +1,8 @@
 /** Who wins, ties or stays undecided against a baseline, with an example on both sides of each boundary. */
 import { expect, test } from 'vitest';
 import { undecidedOf } from '../../src/results/text/undecided.ts';
-import { contestOf, correctedRatio, directionBeyond, outcomeOfGain } from '../../src/results/values/contest.ts';
+import { contestOf } from '../../src/results/values/baseline-contest.ts';
+import { correctedRatio, directionBeyond, outcomeOfGain } from '../../src/results/values/contest.ts';
 import { exactRun, type Times } from '../lab/exact-rows.ts';
 
 const SPEEDUP = { cells: [], quantity: 'speed', unit: 'x' };
@@ -49,15 +50,15 @@ test.for([
   ['a lead beyond the noise floor', { mcs: 94.5 }, ['mcs', '', '']],
   ['a lead within it', { mcs: 96 }, ['tas', 'mcs', '']],
   ['a challenger just behind', { mcs: 104 }, ['tas', 'mcs', '']],
-  ['a challenger clearly behind', { mcs: 106 }, ['tas', '', '']],
+  ['a challenger 1.2x behind', { mcs: 120 }, ['tas', 'mcs', '']],
+  ['a challenger 1.3x behind', { mcs: 130 }, ['tas', '', '']],
   ['a row within the floor of the winner', { mcs: 50, clh: 52 }, ['mcs', 'clh', '']],
-  ['a row beyond it', { mcs: 50, clh: 53 }, ['mcs', '', '']],
+  ['a row 1.24x behind', { mcs: 50, clh: 62 }, ['mcs', 'clh', '']],
+  ['a row 1.26x behind', { mcs: 50, clh: 63 }, ['mcs', '', '']],
   ['a noisy row 1.24x behind', { mcs: 50, clh: [62, 1.3] }, ['mcs', 'clh', '']],
   ['a noisy row 1.26x behind', { mcs: 50, clh: [63, 1.3] }, ['mcs', '', 'clh']],
-  ['a noisy row behind one that lost', { mcs: 50, ttas: 58, clh: [60, 1.3] }, ['mcs', '', 'clh']],
-  ['a noisy row ahead of one that lost', { mcs: 50, clh: [58, 1.3], ttas: 60 }, ['mcs', 'clh', '']],
-  ['ties of a row slightly ahead of the baseline', { mcs: 98, clh: 104 }, ['tas', 'mcs', '']],
-  ['ties of a baseline that is slightly ahead', { mcs: 102, clh: 106 }, ['tas', 'mcs', '']],
+  ['ties of a row slightly ahead of the baseline', { mcs: 96, clh: 124 }, ['tas', 'mcs,clh', '']],
+  ['ties of a baseline that is slightly ahead', { mcs: 102, clh: 127 }, ['tas', 'mcs', '']],
   ['a noisy lead', { mcs: [80, 1.2] }, ['', '', '']],
   ['a lead that is clear alone', { mcs: [80, 1.18] }, ['mcs', '', '']],
   ['the same lead as the best of three', { mcs: [80, 1.18], clh: 300, ttas: 300 }, ['', '', '']],

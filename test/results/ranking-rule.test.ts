@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { exclusionOf, isRankable, sameWorkIn } from '../../src/results/caveats/ranking-rule.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { contestOf } from '../../src/results/values/contest.ts';
+import { contestOf } from '../../src/results/values/baseline-contest.ts';
 import { type SummaryRow, summarize } from '../../src/results/values/summary.ts';
 import { recordedRun } from './recorded-runs.ts';
 

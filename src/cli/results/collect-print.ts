@@ -4,7 +4,16 @@ import type { Collected } from '../../compare/collect/collect.ts';
 import type { Machine } from '../../compare/collect/collection.ts';
 import type { Column } from '../../compare/collect/columns.ts';
 import type { ColumnGroup } from '../../compare/collect/summary.ts';
-import { headline, markedName, outlierText, summaryNotes, timeText } from '../../compare/collect/words.ts';
+import {
+  hasRoundTrips,
+  headline,
+  markedName,
+  outlierText,
+  ROUND_TRIP_HEAD,
+  roundTripText,
+  summaryNotes,
+  timeText,
+} from '../../compare/collect/words.ts';
 import { counted } from '../../io/counted.ts';
 import { table as tableLines, tableWidth } from '../../io/table.ts';
 import { wrapWidth } from '../../io/text-width.ts';
@@ -54,10 +63,12 @@ export function printCollection(output: TextOutput, collected: Collected): void 
 
 function printGroup(output: TextOutput, { title, columns }: ColumnGroup, machines: readonly Machine[]): void {
   const shown = machines.slice(0, MAX_MACHINES);
+  const isVirtual = hasRoundTrips(shown);
   const gridOf = (some: readonly Column[]): string[][] => [
-    ...headLines(['CPUs', ...some.map(({ name }) => name)]),
+    ...headLines([...(isVirtual ? [ROUND_TRIP_HEAD] : []), 'CPUs', ...some.map(({ name }) => name)]),
     ...shown.map((one) => [
       markedName(one),
+      ...(isVirtual ? [roundTripText(one)] : []),
       String(one.machine.topology.cpus),
       ...some.map((column) => timeText(column, one)),
     ]),

@@ -1,3 +1,4 @@
+import { virtualRoundTrips } from '../../results/text/distance-text.ts';
 import { exclusionIn } from '../cases.ts';
 import { distinctCells, type Occurrence } from '../match-cells.ts';
 import type { Side } from '../read-sides.ts';
@@ -6,6 +7,8 @@ import { costsOf, type Sample } from '../samples.ts';
 /** A case, as its first run has it, and its nanoseconds per operation over all runs. */
 export interface CaseTime extends Occurrence, Pick<Sample, 'figure' | 'failure'> {
   readonly runs: number;
+  /** On a virtual machine: the core-to-core round trips at which its runs report. */
+  readonly roundTripsNs: readonly number[];
   /** Why the time is in no mean. */
   readonly excluded: string | undefined;
 }
@@ -16,6 +19,8 @@ export function caseTimes(side: Side): CaseTime[] {
     .filter(([{ cell }]) => cell.outcomes === undefined)
     .map((occurrences) => {
       const { figure, failure, runs } = costsOf(occurrences, false);
-      return { ...occurrences[0], figure, failure, runs: runs.length, excluded: exclusionIn(occurrences)?.word };
+      const roundTripsNs = virtualRoundTrips(occurrences.map(({ record }) => record));
+      const excluded = exclusionIn(occurrences)?.word;
+      return { ...occurrences[0], figure, failure, runs: runs.length, roundTripsNs, excluded };
     });
 }

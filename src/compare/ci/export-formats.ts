@@ -1,6 +1,7 @@
 /** Results in the input formats of continuous benchmarking tools. docs/reference/comparisons.md names the sources. */
 import { counted } from '../../io/counted.ts';
 import { CI, formatInterval, type Notation, singular } from '../../io/quantity.ts';
+import { roundTripPhrase } from '../../results/text/distance-text.ts';
 import { Incomparable } from '../compare.ts';
 import type { FigureWithin } from '../schema.ts';
 import type { CaseTime } from './case-times.ts';
@@ -16,12 +17,18 @@ const EXPORTED: Notation = { format: (end) => String(rounded(end)), hasUnit: tru
 export const EXPORT_FORMATS: Readonly<Record<string, ExportFormat>> = {
   // For its tool `customSmallerIsBetter`.
   'github-action-benchmark': (benchmarks) =>
-    benchmarks.map(({ cell, figure: { estimate, low, high }, runs }) => ({
+    benchmarks.map(({ cell, figure: { estimate, low, high }, runs, roundTripsNs }) => ({
       name: cell.id,
       unit: `ns/${singular(cell.metric.ops)}`,
       value: rounded(estimate),
       ...(low !== null && high !== null && { range: formatInterval({ low, high }, EXPORTED) }),
-      extra: `${counted(runs, 'run')}${cell.simulated ? ', simulated' : ''}`,
+      extra: [
+        counted(runs, 'run'),
+        cell.simulated && 'simulated',
+        roundTripsNs.length > 0 && roundTripPhrase(roundTripsNs),
+      ]
+        .filter(Boolean)
+        .join(', '),
     })),
   // Bencher Metric Format, version 1. Its built-in measure `latency` is in nanoseconds.
   bencher: (benchmarks) =>

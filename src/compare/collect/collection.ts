@@ -5,16 +5,19 @@ import { isBusy } from '../../results/caveats/disturbance.ts';
 import { hasBuiltInCosts, isSimulated } from '../../results/caveats/model-error.ts';
 import { labelMarks } from '../../results/caveats/placement-doubts.ts';
 import { exclusionOf, isRankable } from '../../results/caveats/ranking-rule.ts';
-import { CELL_HEADER, cellLine, csvLine } from '../../results/format/csv.ts';
+import { CELL_HEADER, cellLine, csvLine, withColumns } from '../../results/format/csv.ts';
 import { processorKey } from '../../results/format/machine-key.ts';
 import { methodOf } from '../../results/format/method.ts';
 import type { Cell, LabResult, Section, SectionPlan } from '../../results/format/schema.ts';
 import { planOf } from '../../results/format/upgrade.ts';
+import { virtualRoundTrips } from '../../results/text/distance-text.ts';
 import { type CpuUse, wordedSection } from '../../results/text/thread-wording.ts';
 import type { Ratio } from '../../results/values/compare-cells.ts';
+import { reportedRoundTripNs } from '../../results/values/distances.ts';
 import { reorderedOf, type SeenOutcome } from '../../results/values/outcomes.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
+import { ROUND_TRIP_COLUMN } from '../csv.ts';
 import { functionSplitter } from '../function-cases.ts';
 import { machineNames } from '../machines.ts';
 import { POWER_LIMITS } from '../power-limits.ts';
@@ -26,8 +29,8 @@ import { Timings } from './timings.ts';
 import { type Traits, traitsOf } from './traits.ts';
 import { codeOf } from './unusual-code.ts';
 
-/** The columns of `cells.csv`, then where the run came from. */
-export const COLLECTION_HEADER = withColumns(CELL_HEADER, csvLine(['student', 'file']));
+/** The columns of a lab's cells, then where the run came from, and its round trip. */
+export const COLLECTION_HEADER = withColumns(CELL_HEADER, csvLine(['student', 'file', ROUND_TRIP_COLUMN]));
 
 /** A lab's findings need whole records, so they rest on at most so many. */
 const MAX_RECORDS_PER_LAB = 200;
@@ -50,6 +53,8 @@ export interface Machine {
   readonly traits: Map<string, Traits>;
   readonly timings: Timings;
   readonly records: LabResult[];
+  /** If it is a virtual machine: the core-to-core round trip at which each of its runs reports. */
+  readonly roundTripsNs: number[];
   /** In any of its runs. */
   isBusy: boolean;
   /** What else slowed any of its runs: `battery`, `Rosetta`. */
@@ -147,6 +152,7 @@ export class Collection {
     const machine = this.#machineOf(record, origin);
     machine.files.add(file);
     machine.traits.set(record.lab.name, traitsOf(record));
+    machine.roundTripsNs.push(...virtualRoundTrips([record]));
     machine.isBusy ||= isBusy(record);
     for (const { name, appliesTo } of POWER_LIMITS) if (appliesTo(record)) machine.conditions.add(name);
     if (record.environment.rosetta) machine.conditions.add('Rosetta');
@@ -161,7 +167,7 @@ export class Collection {
     const pooled = hasParts ? sectionsOf(compared, ({ home }) => home) : sections;
     const isEmpty = !pooled.map((section) => this.#addSection(section, compared, machine)).includes(true);
     if (isEmpty) this.empty.push(path);
-    const source = csvLine([student?.name, file]);
+    const source = csvLine([student?.name, file, reportedRoundTripNs(record)]);
     return {
       csv: lines.map((line) => withColumns(line, source)).join(''),
       why: isEmpty ? 'Nothing to compare.' : null,
@@ -189,6 +195,7 @@ export class Collection {
     for (const file of from.files) into.files.add(file);
     for (const [lab, traits] of from.traits) into.traits.set(lab, traits);
     into.records.push(...from.records);
+    into.roundTripsNs.push(...from.roundTripsNs);
     into.timings.merge(from.timings);
     into.isBusy ||= from.isBusy;
     for (const condition of from.conditions) into.conditions.add(condition);
@@ -249,6 +256,7 @@ export class Collection {
       traits: new Map(),
       timings: new Timings(),
       records: [],
+      roundTripsNs: [],
       isBusy: false,
       conditions: new Set<string>(),
       isSimulated: isSimulated(record),
@@ -337,11 +345,6 @@ function move<Value>(
   if (moved === undefined) return;
   values.delete(from);
   values.set(into, kept === undefined ? moved : join(kept, moved));
-}
-
-/** Joins two CSV lines. */
-function withColumns(line: string, more: string): string {
-  return `${line.slice(0, -1)},${more}`;
 }
 
 function known<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {

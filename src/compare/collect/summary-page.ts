@@ -8,7 +8,7 @@ import type { Column } from './columns.ts';
 import { renderAxis, renderDots, scaleOf } from './dots.ts';
 import type { ColumnGroup, Summary } from './summary.ts';
 import type { Line } from './table.ts';
-import { markedName, RATIO_TEXT, timeText } from './words.ts';
+import { hasRoundTrips, markedName, RATIO_TEXT, ROUND_TRIP_HEAD, roundTripText, timeText } from './words.ts';
 
 export function renderSummary({ groups, machines }: Summary, colours: ReadonlyMap<Kind, number>): Content {
   return groups.map((group, at) => [
@@ -42,15 +42,19 @@ function relativeLine({ name, times }: Column): Pick<Line, 'name' | 'figures' | 
 
 function renderTimes({ title, columns }: ColumnGroup, machines: readonly Machine[]): Html {
   const heads = columns.map(({ name }) => html`<th scope="col" class="number">${name}</th>`);
+  const isVirtual = hasRoundTrips(machines);
   const rows = machines.map((one, at) => {
+    const roundTrip =
+      isVirtual &&
+      html`<td class="number" data-value="${one.roundTripsNs.at(0)?.toPrecision(4)}">${roundTripText(one)}</td>`;
     const { cpus } = one.machine.topology;
     const cells = columns.map(
       (column) =>
         html`<td class="number" data-value="${column.times.get(one)?.toPrecision(4)}">${timeText(column, one)}</td>`,
     );
-    return html`<tr><th scope="row" data-value="${at}">${markedName(one)}</th><td class="number" data-value="${cpus}">${cpus}</td>${cells}</tr>`;
+    return html`<tr><th scope="row" data-value="${at}">${markedName(one)}</th>${roundTrip}<td class="number" data-value="${cpus}">${cpus}</td>${cells}</tr>`;
   });
-  const table = html`<table class="sortable"><thead><tr><th scope="col" aria-sort="ascending">Machine</th><th scope="col" class="number">CPUs</th>${heads}</tr></thead>
+  const table = html`<table class="sortable"><thead><tr><th scope="col" aria-sort="ascending">Machine</th>${isVirtual && html`<th scope="col" class="number">${ROUND_TRIP_HEAD}</th>`}<th scope="col" class="number">CPUs</th>${heads}</tr></thead>
 <tbody>${rows}</tbody></table>`;
   return scrolling(title, table);
 }

@@ -1,11 +1,12 @@
 /** Sentences about a collection, for page and terminal. */
 
 import { counted, listed } from '../../io/counted.ts';
-import { duration, scaleFor, shortTimes, significant, times } from '../../io/quantity.ts';
+import { duration, scaleFor, shortDuration, shortTimes, significant, times } from '../../io/quantity.ts';
 import { MODEL_ERROR_SENTENCE } from '../../results/caveats/model-error.ts';
 import { METHOD_FACT, METHOD_NOTICE } from '../../results/format/method.ts';
 import { exactDuration } from '../../results/text/param-text.ts';
 import { BACKEND_NAMES } from '../../results/text/series-style.ts';
+import { distinctDistances } from '../../results/values/distances.ts';
 import { labDistanceNotes, otherDistanceNotes } from '../distances.ts';
 import { DIFFERS_MARK } from '../summary.ts';
 import { SHARED_COSTS } from '../words.ts';
@@ -83,6 +84,17 @@ export function lineName({ name, backend }: Line): string {
 export function markedName({ name, isBusy, conditions }: Machine): string {
   const marks = [...(isBusy ? ['busy'] : []), ...conditions];
   return marks.length > 0 ? `${name} (${marks.join(', ')})` : name;
+}
+
+export const ROUND_TRIP_HEAD = 'core-to-core round trip';
+
+/** Returns whether the machines need a column for their round trips, which only virtual ones have. */
+export function hasRoundTrips(machines: readonly Machine[]): boolean {
+  return machines.some(({ roundTripsNs }) => roundTripsNs.length > 0);
+}
+
+export function roundTripText({ roundTripsNs }: Machine): string {
+  return listed(distinctDistances(roundTripsNs).map((ns) => shortDuration(ns)));
 }
 
 export function timeText({ times, withOtherCode }: Column, machine: Machine): string {

@@ -4,12 +4,15 @@ import { z } from 'zod';
 import { counted } from '../../io/counted.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { cpuCountText } from '../../results/text/cpu-count.ts';
+import { roundTripPhrase, virtualRoundTrips } from '../../results/text/distance-text.ts';
 import { machineIdentity } from '../machines.ts';
 
 export const digest = z.object({
   lab: z.string(),
   startedAt: z.string(),
   machine: z.string(),
+  /** Of a virtual machine: `core-to-core round trip 450 ns`. */
+  roundTrip: z.string().optional(),
   /** Equal for runs of one machine. */
   identity: z.string(),
   headline: z.string(),
@@ -19,12 +22,15 @@ export const digest = z.object({
 
 export type Digest = z.infer<typeof digest>;
 
-export function digestOf({ lab, machine, startedAt, headline, complete, cells }: LabResult): Digest {
+export function digestOf(record: LabResult): Digest {
+  const { lab, machine, startedAt, headline, complete, cells } = record;
+  const roundTripsNs = virtualRoundTrips([record]);
   const failed = cells.filter(({ checks }) => !checks.invariantsHeld).length;
   return {
     lab: lab.name,
     startedAt,
     machine: [machine.label, machine.cpu.model, cpuCountText(machine)].filter((text) => text !== null).join(' · '),
+    ...(roundTripsNs.length > 0 && { roundTrip: roundTripPhrase(roundTripsNs) }),
     identity: createHash('sha256').update(machineIdentity(machine, '')).digest('base64').slice(0, 12),
     headline,
     notes: [...(complete ? [] : ['interrupted']), ...(failed > 0 ? [counted(failed, 'broken cell')] : [])],

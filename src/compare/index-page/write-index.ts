@@ -92,7 +92,7 @@ ${day('to', 'To')}
 }
 
 function renderRun(folder: string, { path, run, isSuite }: Run): Html {
-  const { lab, startedAt, machine, headline, notes } = run;
+  const { lab, startedAt, machine, roundTrip, headline, notes } = run;
   const page = reportPath(path, isSuite ? lab : undefined);
   const summary =
     isSuite &&
@@ -103,7 +103,7 @@ function renderRun(folder: string, { path, run, isSuite }: Run): Html {
 <input type="checkbox" name="${isSuite ? `${path} ${lab}` : path}" aria-label="Compare ${lab}, ${started}">
 <p>${existsSync(join(folder, page)) ? html`<a href="${link(page)}">${lab}</a>` : lab}<br><span class="small">${started}</span></p>
 <div><p>${headline}</p>
-<p class="meta">${[machine, ...notes].join(' · ')}${summary} · <a href="${link(path)}">data</a></p></div>
+<p class="meta">${[machine, roundTrip ?? [], ...notes].flat().join(' · ')}${summary} · <a href="${link(path)}">data</a></p></div>
 </li>`;
 }
 

@@ -1,6 +1,7 @@
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { ChartSpec } from '../../report/charts/view.ts';
 import { renderFigure, type Shown } from '../../report/page/section.ts';
+import { roundTripPhrase } from '../../results/text/distance-text.ts';
 import { seriesColour } from '../../results/text/series-style.ts';
 import type { LabComparison } from '../schema.ts';
 
@@ -15,6 +16,14 @@ export class Figures {
     this.shown.push(shown);
     return renderFigure(shown);
   }
+}
+
+/** The name with the round trip at which the side's values were measured. */
+export function sideHeading(comparison: LabComparison, side: number): Html {
+  const { roundTripsNs } = comparison.sides[side];
+  const roundTrip =
+    roundTripsNs.length > 0 && html` <span class="small round-trip">${roundTripPhrase(roundTripsNs)}</span>`;
+  return html`${sideName(comparison, side)}${roundTrip}`;
 }
 
 /** With a dot in the colour of its series. */

@@ -4,6 +4,7 @@ import { renderMachineBoards } from '../../report/page/scoreboard.ts';
 import { scrolling } from '../../report/page/section.ts';
 import { seriesColour } from '../../results/text/series-style.ts';
 import { barScaleSentence } from '../../results/values/bar-scale.ts';
+import type { ComparedLab } from '../layouts.ts';
 import {
   columnGroups,
   legendOf,
@@ -12,9 +13,8 @@ import {
   type MachineValue,
   valueText,
 } from '../machine-table.ts';
-import type { ComparedLab } from '../opening.ts';
 import type { LabComparison } from '../schema.ts';
-import { sideName } from './figures.ts';
+import { sideHeading, sideName } from './figures.ts';
 
 /** With more machines, the table of winners stands alone. */
 export const MAX_MACHINES_WITH_VALUES = 4;
@@ -27,14 +27,19 @@ export function renderLabTables({ tables, shaded, workloads }: ComparedLab, comp
   const shown = workloads.filter(({ workload }) => shaded.some((values) => values?.table.heads.includes(workload)));
   const machines = shaded.map((values, side) => ({
     values,
-    heading: sideName(comparison, side),
+    heading: sideHeading(comparison, side),
     winners: shown.map(({ verdict, sides }) => (verdict === 'differs' ? sides[side]?.best : undefined)),
   }));
   const rows = shown.map(({ workload, verdict }) => ({ name: workload, differs: verdict === 'differs' }));
   return rendered.with(0, renderMachineBoards(rows, machines));
 }
 
-export function renderMachineTable(table: MachineTable, comparison: LabComparison): Content {
+/** @param nameOf - heads the columns of a side. */
+export function renderMachineTable(
+  table: MachineTable,
+  comparison: LabComparison,
+  nameOf: typeof sideName = sideName,
+): Content {
   const { title, rows, columns, barScale } = table;
   const names = comparison.sides.map((side) => side.title);
   const groups = columnGroups(table).map(({ 0: { head, side }, length }) =>
@@ -42,7 +47,7 @@ export function renderMachineTable(table: MachineTable, comparison: LabCompariso
   );
   const hasGroups = columns.some(({ head, side }) => side !== null && head !== '');
   const heads = columns.map(
-    ({ head, side }) => html`<th scope="col">${side === null ? head : sideName(comparison, side)}</th>`,
+    ({ head, side }) => html`<th scope="col">${side === null ? head : nameOf(comparison, side)}</th>`,
   );
   const body = rows.map(
     ({ name, detail, isHeading }, at) =>

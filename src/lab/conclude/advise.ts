@@ -3,7 +3,7 @@ import type { AnySubject, Backend } from '../../contract.ts';
 import { sameWorkIn } from '../../results/caveats/ranking-rule.ts';
 import type { Advice } from '../../results/format/schema.ts';
 import { worded } from '../../results/text/thread-wording.ts';
-import { type Contest, contestOf } from '../../results/values/contest.ts';
+import { type Contest, contestOf } from '../../results/values/baseline-contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import { isEmpty } from '../../results/values/value.ts';
 import type { AdviceSpec } from './claims.ts';

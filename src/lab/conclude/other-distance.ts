@@ -1,14 +1,17 @@
 /** What a run measured at the distance between its CPUs that it does not report. */
 
 import type { AnySubject } from '../../contract.ts';
-import { shortDuration } from '../../io/quantity.ts';
+import { counted } from '../../io/counted.ts';
+import { shortDuration, singular } from '../../io/quantity.ts';
 import { disturbedCases } from '../../results/caveats/disturbance.ts';
 import type { Finding, Overview } from '../../results/format/schema.ts';
 import { isSeries } from '../../results/format/series-trial.ts';
+import { paramText, paramValue } from '../../results/text/param-text.ts';
 import { atDistance } from '../../results/values/distances.ts';
+import { type AtBothDistances, distanceEffects, MIN_TRIALS_FOR_RATIO } from './distance-effects.ts';
 import { Findings, rowWithId } from './findings.ts';
-import type { Entry } from './overview.ts';
-import { type Grid, tableOf } from './overview-tables.ts';
+import type { Entry, Part, TableSpec } from './overview.ts';
+import { countIn, type Grid, tableOf } from './overview-tables.ts';
 import { COST, SPEED } from './quantities.ts';
 
 /** @param grid - the first table. */
@@ -36,7 +39,29 @@ export function otherDistanceOf(
   const spec = { ...declared, note: (): string => note };
   const table = filled.length > grid.rows.length ? tableOf(found, { ...grid, spec, rows: filled }) : undefined;
   const headlineRatio = headline && ratioIn(other, found, headline);
-  return { roundTripNs, ...(table && { table }), ...(headlineRatio && { headlineRatio }) };
+  const effects = distanceEffects(found, atBothDistances(grid, other, own === 'near'));
+  return { roundTripNs, ...(table && { table }), ...(headlineRatio && { headlineRatio }), ...(effects && { effects }) };
+}
+
+/** Returns the values that the run measured at both distances, column by column. */
+function atBothDistances({ spec, columns, rows }: Grid, other: Findings, isNear: boolean): AtBothDistances[] {
+  return columns.flatMap((part, column) =>
+    rows.flatMap(({ name, entries }) => {
+      const reported = entries[column];
+      const moved = reported && entryIn(other, reported);
+      if (reported === undefined || moved === undefined) return [];
+      const [near, far] = isNear ? [reported, moved] : [moved, reported];
+      return { name, workload: columns.length > 1 ? workloadName(spec, part, reported) : undefined, near, far };
+    }),
+  );
+}
+
+/** A head such as `16` needs its parameter's name, because it no longer stands below the table's title. */
+function workloadName(spec: TableSpec, part: Part, { row: { cell } }: Entry): string | undefined {
+  if (spec.byThreads && !spec.columns?.includes(part))
+    return counted(countIn(spec, cell), singular(spec.countedBy ?? 'threads'));
+  const swept = Object.entries(part.params ?? {}).find(([name]) => paramValue(name, cell.params[name]) === part.name);
+  return swept ? paramText(swept[0], cell.params[swept[0]]) : part.name;
 }
 
 function entryIn(other: Findings, entry: Entry): Entry | undefined {
@@ -46,9 +71,11 @@ function entryIn(other: Findings, entry: Entry): Entry | undefined {
   return figure && { ...entry, row, than, figure };
 }
 
-/** Scales a ratio of speeds or times by how much its two cases change. A single undisturbed trial is enough for that. */
+/** Scales a ratio of speeds or times by how much its two cases change. */
 function ratioIn(other: Findings, found: Findings, { figure }: Finding): number | undefined {
   if (disturbedCases(found.record).some(({ id }) => figure.cells.includes(id))) return undefined;
+  const trialsOf = (id: string): number[] => [found, other].map((own) => rowWithId(own, id)?.cell.trials.length ?? 0);
+  if (Math.min(...figure.cells.flatMap(trialsOf)) < MIN_TRIALS_FOR_RATIO) return undefined;
   const slowdowns = figure.cells.map(
     (id) => Number(rowWithId(other, id)?.perOpNs) / Number(rowWithId(found, id)?.perOpNs),
   );

@@ -9,7 +9,7 @@ import { type Cells, cellsOf } from '../../results/text/words.ts';
 import { isClearGain, speedupOf } from '../../results/values/contest.ts';
 import { isObject } from '../subject-predicates.ts';
 import { situation } from './advise.ts';
-import { ties } from './experiment/rankings.ts';
+import { keepsUp } from './experiment/rankings.ts';
 import type { Findings } from './findings.ts';
 import { canAdvise } from './interrupted.ts';
 import type { ChoiceSpec } from './overview.ts';
@@ -93,7 +93,9 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
 /** Returns the fastest rival that clearly beats the object and that a program may use, or a preferred one that ties with it. */
 function alternativeAmong(found: Findings, rivals: readonly Rival[], spec: ChoiceSpec): Rival | undefined {
   const usable = rivals.filter(({ row, gain }) => isClearGain(found.record, gain) && !found.subject(row).isForTeaching);
-  return usable.find((rival) => spec.prefers?.(found.subject(rival.row)) && ties(found, usable[0], rival)) ?? usable[0];
+  return (
+    usable.find((rival) => spec.prefers?.(found.subject(rival.row)) && keepsUp(found, usable[0], rival)) ?? usable[0]
+  );
 }
 
 /** @param faster - the fastest of the rows that are clearly faster than the object. */

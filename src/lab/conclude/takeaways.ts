@@ -7,7 +7,7 @@ import { sweepValue } from '../../results/text/row-label.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import { cellsOf } from '../../results/text/words.ts';
-import type { Contest } from '../../results/values/contest.ts';
+import type { Contest } from '../../results/values/baseline-contest.ts';
 import { marginOf } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import { type Candidates, contestIn } from './advise.ts';

@@ -145,7 +145,7 @@ async function slicedTrials(
   );
   controls.addControl(await control?.measure());
   const trials: Trials = whole.map(([visit], at) => {
-    const { slices: kept, controlNs } = controls.select(counted[at], !isControlled(visit.cell, plan));
+    const { slices: kept, controlNs } = controls.select(counted[at], !isControlled(visit.run, plan));
     return [visit, { ...sumOfSlices(kept), controlNs, speedsUp: speedsUp(kept) }];
   });
   return trials.filter(([{ run, isLost }]) => isMeasurable(run) && !isLost);

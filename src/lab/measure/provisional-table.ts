@@ -60,7 +60,7 @@ export class ProvisionalTable {
     if (distances.size === 0) return own;
     const runsAt = (ns: number): CellRun[] =>
       own.map((run) =>
-        isControlled(run.cell, this.#plan)
+        isControlled(run, this.#plan)
           ? { ...run, trials: run.trials.filter((trial) => distances.get(trial) === ns) }
           : run,
       );

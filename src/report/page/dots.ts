@@ -1,5 +1,6 @@
 /** A dot for each trial on a logarithmic line, for a cell of a table. Positions are percentages, so the line fits any width. */
 import { type Html, html } from '../../io/html/html.ts';
+import { statedValue } from '../../results/text/figure-text.ts';
 import { logAxis } from '../charts/axis.ts';
 
 const HEIGHT_PX = 24;
@@ -26,7 +27,7 @@ export interface DotGroup {
 }
 
 /** @param values - of all rows that share the scale; at least one is positive. */
-export function dotScale(values: readonly number[], text: DotScale['text'], limit?: DotScale['limit']): DotScale {
+export function dotScale(values: readonly number[], unit: string, limit?: DotScale['limit']): DotScale {
   const positive = [...values, limit?.value ?? 0].filter((value) => value > 0);
   const { min, max, marks } = logAxis(Math.min(...positive), Math.max(...positive), { title: '' });
   const all = marks.map(({ value }) => value);
@@ -37,7 +38,7 @@ export function dotScale(values: readonly number[], text: DotScale['text'], limi
     marks: round.filter((_, at) => at % step === 0),
     limit,
     position: (value) => 4 + (88 * Math.log(Math.max(value, min) / min)) / Math.log(max / min),
-    text,
+    text: (estimate) => statedValue({ cells: [], quantity: '', unit, estimate, low: null, high: null }),
   };
 }
 
@@ -45,7 +46,10 @@ export function renderDotAxis(scale: DotScale): Html {
   const { marks, limit, position, text } = scale;
   const isClear = (value: number): boolean =>
     limit === undefined || Math.abs(position(value) - position(limit.value)) >= MIN_LABEL_GAP_PERCENT;
-  const labels = [...marks.filter(isClear).map((value) => ({ value, label: text(value) })), limit ?? []].flat();
+  const labels = [
+    ...marks.filter(isClear).map((value) => ({ value, label: text(value).replace(/\.0+(?=\D|$)/, '') })),
+    limit ?? [],
+  ].flat();
   const texts = labels.map(({ value, label }) => html`<text x="${percent(scale, value)}" y="14">${label}</text>`);
   return html`<svg height="${HEIGHT_PX}" aria-hidden="true">${texts}</svg>`;
 }

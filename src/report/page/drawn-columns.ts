@@ -1,7 +1,6 @@
 /** A table whose columns show different costs of the same cases, each with its own bars or dots. */
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { OverviewTable, TableRow, TableValue } from '../../results/format/schema.ts';
-import { statedValue } from '../../results/text/figure-text.ts';
 import { captionWithNotes } from '../../results/values/overview-table.ts';
 import { dotScale, renderDotAxis, renderDots } from './dots.ts';
 import { scrolling } from './section.ts';
@@ -71,8 +70,11 @@ function barsOf(values: readonly TableValue[], column: number): Drawing {
 function dotsOf(values: readonly TableValue[], column: number, trialNs: number | undefined): Drawing | undefined {
   const all = values.flatMap(({ trials = [] }) => trials);
   if (!all.some((value) => value > 0)) return undefined;
-  const text = (estimate: number): string => statedValue({ ...values[0], estimate }).replace(/\.0+(?= |$)/, '');
-  const scale = dotScale(all, text, trialNs === undefined ? undefined : { value: trialNs, label: 'whole trial' });
+  const scale = dotScale(
+    all,
+    values[0].unit,
+    trialNs === undefined ? undefined : { value: trialNs, label: 'whole trial' },
+  );
   return {
     cell: ({ figures }, tone) =>
       html`<td class="dots">${renderDots(scale, [{ values: figures[column]?.trials ?? [], tone }])}</td>`,

@@ -13,6 +13,7 @@ import { hasDrawnColumns, renderDrawnColumns } from './drawn-columns.ts';
 import { drawnTable, rowWith } from './drawn-table.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
+import { renderNearAndFar } from './near-and-far.ts';
 import { renderScoreboard } from './scoreboard.ts';
 import { folded, scrolling } from './section.ts';
 import { renderTableSources } from './sources.ts';
@@ -139,12 +140,16 @@ export function costsPart(record: LabResult, first: FirstMention): Part {
 
 /** The first table at both distances, if the host moved the CPUs. */
 export function distancesPart(record: LabResult, first: FirstMention): Part {
-  const table = record.overview?.otherDistance?.table;
-  const content =
-    table !== undefined &&
-    html`<p>The host ran the same code at two distances between the CPUs.</p>
-${renderTable(table, tableBars(table, []), true, record, first)}`;
-  return { id: 'distances', title: 'Near and far', content };
+  const part = { id: 'distances', title: 'Near and far' };
+  const { overview, distance, hasStoredText } = record;
+  const { effects, table, roundTripNs } = overview?.otherDistance ?? {};
+  if (effects && roundTripNs && distance) {
+    const nearAndFar = [roundTripNs, distance.roundTripNs].sort((a, b) => a - b);
+    return { ...part, content: renderNearAndFar(effects, nearAndFar) };
+  }
+  // Conclusions that version 0.15.0 stored have only a table.
+  const isStored = hasStoredText === true && table !== undefined;
+  return { ...part, content: isStored && renderTable(table, tableBars(table, []), true, record, first) };
 }
 
 export function renderChoice({ overview }: LabResult, first: FirstMention): Content {

@@ -7,9 +7,9 @@ import type { Cell, LabResult, TableColumn, TableValue } from '../../results/for
 import { paramText } from '../../results/text/param-text.ts';
 import { withDetails } from '../../results/text/row-label.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
-import { isClearGain, speedupOf } from '../../results/values/contest.ts';
+import { entrantOf, type Rank, rankColumn } from '../../results/values/column-ranking.ts';
 import { speedOfFigure } from '../../results/values/table-values.ts';
-import { type Workload, type WorkloadCase, whyUnranked } from '../../results/values/workloads.ts';
+import type { Workload, WorkloadCase } from '../../results/values/workloads.ts';
 import { shadeOf } from './shades.ts';
 
 /** `best`: the fastest, or close to it. `unordered`: the value is neither better nor worse than others, such as a count. */
@@ -41,10 +41,12 @@ export interface ColumnValue extends Pick<Score, 'row' | 'strategy' | 'text'> {
 }
 
 export function scoresOf(record: LabResult, workload: Workload): Score[] {
+  const ranking = rankColumn(workload.ranked.map((row) => entrantOf(record, row)));
+  const ranks = new Map(ranking.map((rank) => [rank.row, rank]));
   return workload.cases.map((row) => ({
     row,
     strategy: strategyName(row.cell, workload),
-    ...against(record, row, workload.ranked[0]),
+    ...against(record, row, workload.ranked[0], ranks.get(row)),
   }));
 }
 
@@ -53,14 +55,17 @@ export function valueScores(record: LabResult, values: readonly ColumnValue[], b
   const ordered = values.flatMap(({ value, row }) =>
     better && value && speedOfFigure(value) > 0 && isRankable(row.cell, record) ? value : [],
   );
-  const [best] = ordered.toSorted((a, b) => speedOfFigure(b) - speedOfFigure(a));
+  const costOf = ({ estimate }: TableValue): number => (better === 'lower' ? estimate : 1 / estimate);
+  // The cases' trials say nothing about these values, so their own confidence intervals decide.
+  const ranking = rankColumn(ordered.map((value) => ({ value, cost: costOf(value), runs: [] })));
   return values.map(({ value, ...own }): Score => {
     const common = { ...own, isNoisy: false, isUndecided: false, isOtherQuantity: true } as const;
-    if (value === null || !ordered.includes(value)) return { ...common, standing: 'unordered', ratio: 1, shade: null };
-    const [larger, smaller] = better === 'lower' ? [value, best] : [best, value];
-    const shade = shadeOf(larger.estimate, smaller.estimate);
-    const isUndecided = shade > 0 && larger.low !== null && smaller.high !== null && larger.low <= smaller.high;
-    const standing = shade === 0 ? 'best' : 'slower';
+    const rank = ranking.find((other) => other.value === value);
+    if (rank === undefined) return { ...common, standing: 'unordered', ratio: 1, shade: null };
+    const [larger, smaller] = better === 'lower' ? [rank.value, ranking[0].value] : [ranking[0].value, rank.value];
+    const shade = shadeOf(rank);
+    const isUndecided = !rank.isTie && larger.low !== null && smaller.high !== null && larger.low <= smaller.high;
+    const standing = rank.isTie ? 'best' : 'slower';
     const text = marked(own.text, isUndecided);
     return { ...common, standing, ratio: larger.estimate / smaller.estimate, shade, isUndecided, text };
   });
@@ -74,7 +79,13 @@ export function strategyName(cell: Cell, { cases }: Workload): string {
   return withDetails(subjectName(cell.subject), tunables);
 }
 
-function against(record: LabResult, row: WorkloadCase, fastest: WorkloadCase): Omit<Score, 'row' | 'strategy'> {
+/** @param rank - absent if the case cannot win. */
+function against(
+  record: LabResult,
+  row: WorkloadCase,
+  fastest: WorkloadCase,
+  rank: Rank | undefined,
+): Omit<Score, 'row' | 'strategy'> {
   const exclusion = exclusionOf(row.cell, record);
   if (exclusion !== null || !row.perOpNs)
     return {
@@ -88,13 +99,13 @@ function against(record: LabResult, row: WorkloadCase, fastest: WorkloadCase): O
 
   const ratio = row.perOpNs / Number(fastest.perOpNs);
   const time = shortDuration(row.perOpNs);
-  if (whyUnranked(row.cell, record) !== null)
+  if (rank === undefined)
     return { standing: 'unranked', ratio, shade: null, isNoisy: false, isUndecided: false, text: `(${time})` };
 
-  const shade = shadeOf(row.perOpNs, Number(fastest.perOpNs));
-  const standing = shade === 0 ? 'best' : 'slower';
+  const shade = shadeOf(rank);
+  const standing = rank.isTie ? 'best' : 'slower';
   const isNoisy = !row.cell.simulated && hasWideInterval(row);
-  const isUndecided = standing === 'slower' && !isClearGain(record, speedupOf(record, fastest, row));
+  const isUndecided = !rank.isTie && !rank.isBeaten;
   return { standing, ratio, shade, isNoisy, isUndecided, text: marked(isNoisy ? `~${time}` : time, isUndecided) };
 }
 

@@ -1,4 +1,5 @@
 /** The shade of a cell depends only on its ratio to the fastest, so noise cannot colour it. */
+import type { Rank } from '../../results/values/column-ranking.ts';
 import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
 
 /** Shade n + 1 begins above the nth ratio. The page's colours have a `--shade-n` for each. */
@@ -10,9 +11,7 @@ export const SHADE_LABELS: readonly string[] = [
   ...STEPS.map((step) => `>${step.toLocaleString('en-GB')}x`),
 ];
 
-/** Returns 0 for the fastest and those close to it. */
-export function shadeOf(timeNs: number, fastestNs: number): number {
-  // The times are rounded as they are printed, so that equal numbers in a row have one shade.
-  const ratio = Number(timeNs.toPrecision(2)) / Number(fastestNs.toPrecision(2));
-  return STEPS.filter((step) => ratio > step).length;
+/** Returns 0 for the strategies that tie for fastest. */
+export function shadeOf({ isTie, slowdown }: Rank): number {
+  return isTie ? 0 : STEPS.filter((step) => slowdown > step).length;
 }

@@ -96,6 +96,30 @@ const choice = z.looseObject({
   alternative: z.looseObject({ sentence: z.string(), cell: z.string(), code: z.string().optional() }).optional(),
 });
 
+const atDistance = z.looseObject({ estimate: z.number().positive(), trials: z.array(z.number().positive()) });
+
+/** A speed of the first table at both distances between the CPUs. */
+const distanceEffect = z.looseObject({
+  name: z.string(),
+  /** The head of its column, if the table has several. */
+  workload: z.string().optional(),
+  unit: z.string(),
+  near: atDistance,
+  far: atDistance,
+  /** How many times as long it takes when far. It needs two trials at each distance. */
+  slowdown: z.number().positive().optional(),
+  /** The change is larger than a tie, and than the scatter of the trials. */
+  isClear: z.boolean(),
+});
+
+const distanceEffects = z.looseObject({
+  sentence: z.string(),
+  /** Only if the run's counts support it. */
+  cause: z.string().optional(),
+  /** Of a table with several workloads, only those in which some change is clear. */
+  values: z.array(distanceEffect),
+});
+
 export const overview = z.looseObject({
   tables: z.array(table),
   /** The first is the headline. */
@@ -105,6 +129,12 @@ export const overview = z.looseObject({
   ranksByTime: z.boolean().optional(),
   /** If the host moved the CPUs: the headline's ratio at the other distance, and the first table at both. Since 1.13. */
   otherDistance: z
-    .looseObject({ roundTripNs: z.number().positive(), headlineRatio: z.number().optional(), table: table.optional() })
+    .looseObject({
+      roundTripNs: z.number().positive(),
+      headlineRatio: z.number().optional(),
+      table: table.optional(),
+      /** What the report draws. Since 1.14. */
+      effects: distanceEffects.optional(),
+    })
     .optional(),
 });

@@ -300,6 +300,8 @@ export type Overview = Omit<StoredOverview, 'tables' | 'otherDistance'> & {
     | (Omit<NonNullable<StoredOverview['otherDistance']>, 'table'> & { readonly table?: OverviewTable | undefined })
     | undefined;
 };
+export type DistanceEffects = NonNullable<NonNullable<Overview['otherDistance']>['effects']>;
+export type DistanceEffect = DistanceEffects['values'][number];
 export type Finding = Overview['findings'][number];
 export type Traffic = Plain<z.infer<typeof traffic>>;
 export type TrafficDiagram = Traffic['diagrams'][number];

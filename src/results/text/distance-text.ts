@@ -27,6 +27,16 @@ export function roundTripLabel(record: LabResult): string | null {
   return ns === undefined ? null : `round trip ${shortDuration(ns)}`;
 }
 
+/** `core-to-core round trip 450 ns`. It stands beside a machine's name. */
+export function roundTripPhrase(timesNs: readonly number[]): string {
+  return `core-to-core round trip ${timesText(timesNs)}`;
+}
+
+/** Returns the round trips at which these runs report, as far as they are of a virtual machine. */
+export function virtualRoundTrips(runs: readonly LabResult[]): number[] {
+  return reportedRoundTrips(runs.filter(isVirtual));
+}
+
 /** Returns `450 ns (also 60 ns)`: the round trip at which these runs report, and any other that they had. */
 export function roundTripsText(runs: readonly LabResult[]): string | null {
   const reported = reportedRoundTrips(runs);

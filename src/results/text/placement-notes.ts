@@ -5,7 +5,7 @@ import { formatList } from '../../machine/parse-list.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 import { planOf } from '../format/upgrade.ts';
 import { placesByCpu } from '../values/cpu-order.ts';
-import { controlCpus } from '../values/distances.ts';
+import { controlCpus, isAffectedByDistance } from '../values/distances.ts';
 import { landmarkOf } from '../values/thread-landmarks.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { pairName } from './cpu-distance.ts';
@@ -26,7 +26,10 @@ export function placementNotes(record: LabResult): string[] {
 /** @param ordinary - the pinned cases whose placement no label names. */
 function pinningNote(record: LabResult, ordinary: readonly Cell[]): string {
   const pinned = record.cells.filter(({ placement }) => placement.pinned);
-  if (pinned.length === 0) return 'Threads are not pinned.';
+  // Unpinned threads and a row's own workers may run on both CPUs of the control.
+  const label = isAffectedByDistance(record) ? roundTripLabel(record) : null;
+  const roundTrip = label === null ? '' : `, ${label}`;
+  if (pinned.length === 0) return `Threads are not pinned${roundTrip}.`;
   const pair = ordinary.find(({ threads }) => threads === 2)?.placement.cpus.filter((cpu) => cpu !== null);
   if (pair?.length === 2) {
     const places = placesByCpu(record.machine.topology.places ?? []);
@@ -40,8 +43,7 @@ function pinningNote(record: LabResult, ordinary: readonly Cell[]): string {
   }
   const cpus = new Set(pinned.flatMap(({ placement }) => placement.cpus.filter((cpu) => cpu !== null)));
   if (cpus.size === 0) return 'Threads are pinned to each pair of CPUs in turn.';
-  const roundTrip = cpus.size === 2 && controlCpus(record)?.every((cpu) => cpus.has(cpu)) && roundTripLabel(record);
-  return `Pinned threads run on ${cpus.size === 1 ? 'CPU' : 'CPUs'} ${formatList(cpus)}${roundTrip ? `, ${roundTrip}` : ''}.`;
+  return `Pinned threads run on ${cpus.size === 1 ? 'CPU' : 'CPUs'} ${formatList(cpus)}${roundTrip}.`;
 }
 
 function countNotes(record: LabResult, cells: readonly Cell[]): string[] {

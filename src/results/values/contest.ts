@@ -1,7 +1,4 @@
-/**
- * Whether any of several cases beats a fixed baseline. The challenger is picked after seeing the data, so it wins only by
- * Bonferroni's correction. The interval that readers see is that of the pair, as in every table.
- */
+/** Whether one case of a run is clearly faster than another. */
 
 import { MODEL_MARGIN, modelMargin } from '../caveats/model-error.ts';
 import { noiseFloor } from '../caveats/noise-floor.ts';
@@ -12,7 +9,7 @@ import { type Ratio, ratioTo } from './compare-cells.ts';
 import { resamplingOf } from './resampling.ts';
 import type { SummaryRow } from './summary.ts';
 
-/** A case whose estimate is further than this behind another is no tie, even if its interval allows one. */
+/** A strategy that takes up to so many times as long as the fastest ties with it (column-ranking.ts). */
 export const MAX_TIE_RATIO = 1.25;
 
 /** A smaller speedup is noise, or within the error of a simulation. Most of that error cancels in a ratio of far over near. */
@@ -41,67 +38,6 @@ export function directionOf(record: LabResult, figure: Figure): Direction {
   return margin === undefined ? 'unclear' : directionBeyond(figure, margin);
 }
 
-export interface Contest {
-  readonly baseline: SummaryRow;
-  /** The fastest of the others, or a preferred one that ties with it and also beats the baseline. */
-  readonly challenger: SummaryRow;
-  /** The challenger over the baseline, without the correction. */
-  readonly gain: Figure;
-  /** The challenger or the baseline; `null`: the run cannot tell. */
-  readonly winner: SummaryRow | null;
-  /** Not significantly slower than the fastest, and close to it. Without the winner, or else the challenger. */
-  readonly ties: readonly SummaryRow[];
-  /** Measured slower than a tie, but too noisily to rule them out. */
-  readonly inconclusive: readonly SummaryRow[];
-}
-
-/**
- * @param others - fastest first, all with a result.
- * @param isPreferred - wins a tie.
- * @returns `null` where none of the others can be compared with the baseline.
- */
-export function contestOf(
-  record: LabResult,
-  baseline: SummaryRow,
-  others: readonly SummaryRow[],
-  isPreferred: (row: SummaryRow) => boolean = () => false,
-): Contest | null {
-  const above = minGain(record, baseline.cell);
-  const ratio = (row: SummaryRow, than: SummaryRow): Ratio | null => correctedRatio(record, row, than, others.length);
-  const gains = new Map(others.map((row) => [row, ratio(row, baseline)]));
-  const [fastest] = others.filter((row) => gains.get(row));
-  if (fastest === undefined) return null;
-  const beatsBaseline = (row: SummaryRow): boolean => {
-    const gain = gains.get(row);
-    return gain ? directionBeyond(gain, above) === 'gain' : false;
-  };
-  const lead = gains.get(fastest) as Ratio;
-  const best = lead.estimate > 1 ? fastest : baseline;
-  // Without an interval nothing is known to be as fast.
-  const close = [baseline, ...others].filter((row) => row === best || (ratio(best, row)?.low ?? Infinity) <= above);
-  const tied = close.filter((row) => (ratio(best, row)?.estimate ?? 1) <= Math.max(MAX_TIE_RATIO, above));
-  const winners = tied.filter(beatsBaseline);
-  const challenger =
-    winners.find(isPreferred) ??
-    winners[0] ??
-    others.find((row) => isClearGain(record, speedupOf(record, row, baseline))) ??
-    fastest;
-  const gain = speedupOf(record, challenger, baseline) as Figure;
-  const winner = { challenger, baseline, open: null }[outcomeOfGain({ ...gain, ...gains.get(challenger) })];
-  const named = winner === baseline ? [baseline] : [challenger, baseline];
-  // A noisy row is no tie if a faster row has been ruled out.
-  const beaten = [baseline, ...others].filter((row) => !tied.includes(row) && isRankable(row.cell, record));
-  const ties = tied.filter((row) => beaten.every(({ perOpNs }) => Number(perOpNs) >= Number(row.perOpNs)));
-  return {
-    baseline,
-    challenger,
-    gain,
-    winner,
-    ties: ties.filter((row) => !named.includes(row)),
-    inconclusive: close.filter((row) => !ties.includes(row) && !named.includes(row)),
-  };
-}
-
 /** Returns the figure that all views show for this pair; nothing unless both may be ranked. */
 export function speedupOf(record: LabResult, row: SummaryRow, than: SummaryRow): Figure | undefined {
   const ratio = correctedRatio(record, row, than, 1);
@@ -124,8 +60,8 @@ export function outcomeOfGain({ estimate, low, high, required }: Figure): 'chall
 /** How many times better `row` is, with an interval that holds for so many comparisons at once; `null` unless both may be ranked. */
 export function correctedRatio(
   record: LabResult,
-  row: SummaryRow,
-  than: SummaryRow,
+  row: Pick<SummaryRow, 'cell'>,
+  than: Pick<SummaryRow, 'cell'>,
   comparisons: number,
 ): Ratio | null {
   if (!isRankable(row.cell, record) || !isRankable(than.cell, record)) return null;

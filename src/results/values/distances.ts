@@ -15,7 +15,7 @@ import { median } from '../../stats/median.ts';
 import { sum } from '../../stats/sum.ts';
 import type { Cell, LabResult, Selection, Trial } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
-import { mixesDistances } from '../format/upgrade.ts';
+import { mixesDistances, startsWorkers } from '../format/upgrade.ts';
 import { usableCpus } from './usable-cpus.ts';
 import { failureOf } from './value.ts';
 
@@ -104,7 +104,11 @@ export function distinctRoundTrips(
   runs: Runs,
   timesIn: (run: LabResult) => number | readonly number[] | undefined = roundTripsOf,
 ): number[] {
-  const times = runs.flatMap((run) => timesIn(run) ?? []);
+  return distinctDistances(runs.flatMap((run) => timesIn(run) ?? []));
+}
+
+/** Returns the median of these round trips at each distance, beginning with the most frequent one. */
+export function distinctDistances(times: readonly number[]): number[] {
   const groups = [...Map.groupBy(times, (ns) => times.find((other) => isSameDistance(ns, other))).values()];
   return groups.sort((a, b) => b.length - a.length).map((alike) => median(alike));
 }
@@ -144,7 +148,7 @@ function distancesIn(record: LabResult): Record<'likely' | 'certain', ReadonlyMa
 /** A failure counts at any distance. */
 function dependsOnDistance(cell: Cell, record: LabResult): boolean {
   const isTimed = !cell.simulated && !cell.simulatedNetwork && failureOf(cell) === null;
-  return isTimed && isCovered(cell, controlCpus(record), usableCpus(record));
+  return isTimed && isCovered(cell, startsWorkers(cell), controlCpus(record), usableCpus(record));
 }
 
 type Located = Pick<Selection, 'stored' | 'roundTripsNs'>;

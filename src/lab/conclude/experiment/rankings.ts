@@ -3,7 +3,8 @@
 import { sameWorkIn } from '../../../results/caveats/ranking-rule.ts';
 import { mayBeDeadCode } from '../../../results/caveats/scenario-warnings.ts';
 import type { Figure } from '../../../results/format/schema.ts';
-import { isClearGain, MAX_TIE_RATIO, speedupOf } from '../../../results/values/contest.ts';
+import { entrantOf, rankColumn } from '../../../results/values/column-ranking.ts';
+import { speedupOf } from '../../../results/values/contest.ts';
 import { workloadKey } from '../../plan/experiment.ts';
 import type { Findings } from '../findings.ts';
 import type { Entry } from '../overview.ts';
@@ -57,9 +58,10 @@ export function among(entries: readonly Placed[], subjects: readonly string[]): 
   return entries.filter(({ row }) => subjects.includes(row.cell.subject));
 }
 
-/** Returns whether `entry` is close to the fastest value, and not clearly slower. */
-export function ties(found: Findings, fastest: Entry, entry: Entry): boolean {
+/** Returns whether `entry` ties with the fastest value, and is not measurably slower. */
+export function keepsUp(found: Findings, fastest: Entry, entry: Entry): boolean {
   if (entry === fastest) return true;
-  const lead = speedup(found, fastest, entry);
-  return lead !== undefined && lead.estimate <= MAX_TIE_RATIO && !isClearGain(found.record, lead);
+  if (speedup(found, fastest, entry) === undefined) return false;
+  const ranking = rankColumn([fastest, entry].map(({ row }) => entrantOf(found.record, row)));
+  return ranking.some(({ row, isTie, isBeaten }) => row === entry.row && isTie && !isBeaten);
 }

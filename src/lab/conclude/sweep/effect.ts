@@ -5,7 +5,7 @@ import { paramRange, paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
 import { undecidedOf, undecidedPredicate } from '../../../results/text/undecided.ts';
 import { cellsOf } from '../../../results/text/words.ts';
-import { speedup, ties } from '../experiment/rankings.ts';
+import { keepsUp, speedup } from '../experiment/rankings.ts';
 import type { Findings } from '../findings.ts';
 import { speedOf } from '../overview-values.ts';
 import type { Entrant, SweepStatement } from './points.ts';
@@ -28,7 +28,7 @@ export function effectOf(
   const slowest = slower.at(-1);
   if (slowest === undefined) return undefined;
   const ascending = curve.toSorted((a, b) => valueAt(a) - valueAt(b));
-  const best = ascending.find((entry) => ties(found, fastest, entry) && beats(found, entry, slowest)) ?? fastest;
+  const best = ascending.find((entry) => keepsUp(found, fastest, entry) && beats(found, entry, slowest)) ?? fastest;
   const ratio = speedup(found, best, slowest);
   if (ratio === undefined) return undefined;
   // Without `required`, it is no contest between algorithms, and gives no advice.

@@ -5,7 +5,7 @@ import { statedValue } from '../../../results/text/figure-text.ts';
 import { undecidedOf, undecidedPredicate } from '../../../results/text/undecided.ts';
 import { cellsOf } from '../../../results/text/words.ts';
 import { isClearGain } from '../../../results/values/contest.ts';
-import { speedup, ties } from '../experiment/rankings.ts';
+import { keepsUp, speedup } from '../experiment/rankings.ts';
 import type { Findings } from '../findings.ts';
 import { type Entrant, type Point, placeText, rangesOf, type SweepStatement } from './points.ts';
 
@@ -71,7 +71,7 @@ function winsAt(found: Findings, point: Point): Lead[] {
   const { ranking, baseline } = point;
   const better = baseline ? ranking.filter((entrant) => beats(found, entrant, baseline)) : [];
   if (baseline && better.length > 0) {
-    const winners = better.filter((entrant) => ties(found, better[0], entrant));
+    const winners = better.filter((entrant) => keepsUp(found, better[0], entrant));
     return winners.flatMap((winner) => leadOf(found, point, winner, baseline));
   }
   const [fastest, ...others] = ranking;

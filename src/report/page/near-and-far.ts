@@ -1,0 +1,51 @@
+/** The speeds at both distances between the CPUs, with a dot for each trial. */
+import { type Content, type Html, html } from '../../io/html/html.ts';
+import { shortDuration, shortTimes } from '../../io/quantity.ts';
+import type { DistanceEffect, DistanceEffects } from '../../results/format/schema.ts';
+import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { dotScale, renderDotAxis, renderDots } from './dots.ts';
+import { scrolling } from './section.ts';
+
+/** @param roundTripsNs - near and far. */
+export function renderNearAndFar({ sentence, cause, values }: DistanceEffects, roundTripsNs: readonly number[]): Html {
+  const [near, far] = roundTripsNs.map((ns) => shortDuration(ns));
+  const workloads = [...Map.groupBy(values, ({ workload }) => workload).values()];
+  const isUnclear = ({ slowdown, isClear }: DistanceEffect): boolean => isLarge(slowdown) && !isClear;
+  const key = html`<figcaption>Each dot is one trial: blue when near, and orange when far. ${values.some(isUnclear) && 'A question mark means that the trials scatter too much to be sure.'}</figcaption>`;
+  return html`<p><b>${sentence}</b> ${cause}</p>
+<p>The host moved the CPUs during this run. A core-to-core round trip took ${near} when they were near, and ${far} when they were far apart.</p>
+${workloads.length > 0 && html`<figure class="screen drawn near-and-far">${workloads.map(renderWorkload)}${key}</figure>`}`;
+}
+
+function renderWorkload(effects: readonly DistanceEffect[]): Content {
+  const [{ workload = '', unit }] = effects;
+  const trials = effects.flatMap(({ near, far }) => [...near.trials, ...far.trials]);
+  const scale = dotScale(trials, unit);
+  const rows = effects.map((effect) => {
+    const { name, near, far } = effect;
+    const groups = [
+      { values: near.trials, tone: 'compared' },
+      { values: far.trials, tone: 'far' },
+    ];
+    const dots = renderDots(scale, groups, [near.estimate, far.estimate]);
+    const values = [near, far].map(({ estimate }) => html`<td class="number">${scale.text(estimate)}</td>`);
+    return html`<tr><th scope="row"><b>${name}</b></th><td class="dots">${dots}</td>${values}<td class="number">${changeText(effect)}</td></tr>`;
+  });
+  const heads = ['near', 'far', 'when far'].map((head) => html`<th scope="col" class="number">${head}</th>`);
+  const head = html`<tr><th scope="col"><b>${workload}</b></th><td class="dots"></td>${heads}</tr>`;
+  const foot = html`<tr><td></td><td class="dots">${renderDotAxis(scale)}</td><td colspan="3"></td></tr>`;
+  const table = html`<table><thead>${head}</thead><tbody>${rows}</tbody><tfoot>${foot}</tfoot></table>`;
+  return scrolling(['Near and far', workload].filter(Boolean).join(': '), table);
+}
+
+function isLarge(slowdown: number = 1): boolean {
+  return Math.max(slowdown, 1 / slowdown) > MAX_TIE_RATIO;
+}
+
+function changeText({ slowdown, isClear }: DistanceEffect): Content {
+  if (slowdown === undefined) return 'too few trials';
+  if (!isLarge(slowdown)) return 'about the same';
+  const text = slowdown > 1 ? `${shortTimes(slowdown)} slower` : `${shortTimes(1 / slowdown)} faster`;
+  if (!isClear) return `${text}?`;
+  return slowdown < 1 ? html`<b>${text}</b>` : text;
+}
