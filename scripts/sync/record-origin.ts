@@ -4,9 +4,9 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 
 type Origin = GalleryRecord<Pick<LabResult, 'command' | 'startedAt'>>;
 
-/** The command, as a link to its record, and the day. */
+/** The command, as a link to its record, with the version and the day. */
 export function recordLink({ path, record }: Origin): string {
-  return `[\`${record.command}\`](../${path}), ${day(record.startedAt)}`;
+  return `[\`${record.command}\`](../${path}), version ${record.lab.version}, ${day(record.startedAt)}`;
 }
 
 export function platformOf({ cpu, topology, os, runtime }: LabResult['machine']): string {

@@ -82,7 +82,7 @@ function summaryOf(measured: readonly Measured[], faster: readonly Measured[]): 
 
 function slowdownSentence(worst: Measured): string {
   const factor = shortTimes(Number(worst.effect.slowdown));
-  return `The largest slowdown is that of ${worst.name}${inWorkload(worst)}, which takes ${factor} as long as when they are near.`;
+  return `The largest slowdown is ${factor}, for ${worst.name}${inWorkload(worst)}.`;
 }
 
 function inWorkload({ workload }: Measured): string {
@@ -94,7 +94,7 @@ function speedupSentence(faster: readonly Measured[]): string {
   const largest = shortTimes(Math.max(...faster.map(({ effect }) => 1 / Number(effect.slowdown))));
   const names = listed(faster.map(({ name }) => name));
   const predicate = faster.length > 1 ? `are up to ${largest} as fast` : `is ${largest} as fast`;
-  return `When the cores are far apart, ${names} ${predicate}${inWorkload(faster[0])}.`;
+  return `When the cores are far apart, ${names} ${predicate} as when they are near${inWorkload(faster[0])}.`;
 }
 
 /** A core that keeps the cache line for longer hands it over less often, and fewer of its attempts fail. */

@@ -47,5 +47,5 @@ function changeText({ slowdown, isClear }: DistanceEffect): Content {
   if (!isLarge(slowdown)) return 'about the same';
   const text = slowdown > 1 ? `${shortTimes(slowdown)} slower` : `${shortTimes(1 / slowdown)} faster`;
   if (!isClear) return `${text}?`;
-  return slowdown < 1 ? html`<b>${text}</b>` : text;
+  return slowdown < 1 ? html`<em>${text}</em>` : text;
 }
