@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import type { RunOfSeries } from '../src/cli/lab/turn.ts';
 import { createRunId } from '../src/lab/measure/run-id.ts';
 import { RunProcess } from '../src/lab/measure/turns.ts';
-import type { Warning } from '../src/results/format/schema.ts';
+import type { AnyRun, Warning } from '../src/results/format/schema.ts';
 import { summarize } from '../src/results/values/summary.ts';
 import { typicalOf } from './interleave.ts';
 
@@ -82,7 +82,9 @@ export async function alternate(
   }
 
   const { result, stderr } = await labRun.ended();
-  const rows = result ? summarize(result.record)[0].rows : [];
+  // The programs were timed at every distance between the CPUs, so all the lab's trials count too.
+  const record: AnyRun | undefined = result?.record;
+  const rows = record ? summarize(record)[0].rows : [];
   const labNs = subjects.map((subject) => {
     const ns = rows.find(({ cell }) => cell.subject === subject && cell.threads === threads)?.perOpNs;
     if (!ns) throw new Error(`The lab ${words[0]} has no result for ${subject}. ${stderr}`);

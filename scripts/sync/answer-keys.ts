@@ -10,7 +10,7 @@ import { Findings } from '../../src/lab/conclude/findings.ts';
 import type { NumberAsked, Prediction } from '../../src/lab/conclude/predictions.ts';
 import { findLab } from '../../src/lab/find.ts';
 import { withOwn } from '../../src/lab/plan/own-registry.ts';
-import { atDistance, roundTripsOf } from '../../src/results/values/distances.ts';
+import { atDistance, atOneDistance, roundTripsOf } from '../../src/results/values/distances.ts';
 
 /** These answers follow from a calculation, which the handout shows. */
 const CALCULATED = ['pinning 1', 'replication 2', 'replication 3', 'tail 1', 'tail 4'];
@@ -46,7 +46,7 @@ export async function galleryFindings(lab: string, registry: Registry): Promise<
   const subjects = withOwn(await findLab(lab), registry).subjects.map(({ spec }) => spec);
   const records = readRealRuns(lab).flatMap((record) => {
     const roundTripsNs = roundTripsOf(record);
-    return roundTripsNs.length < 2 ? record : roundTripsNs.map((ns) => atDistance(record, ns));
+    return roundTripsNs.length < 2 ? atOneDistance(record) : roundTripsNs.map((ns) => atDistance(record, ns));
   });
   return records.map((record) => new Findings(record, subjects));
 }

@@ -15,6 +15,8 @@ export async function renderLockCosts(): Promise<string> {
   const table = record.overview?.tables.find(({ sections }) => sections?.includes(COSTS_TABLE.section));
   if (table === undefined) throw new Error(`${RUN} lacks the section ${COSTS_TABLE.section}. Record a default run.`);
   const caption = wrapWidth(overviewCaption(table, OPTIONS.columns), OPTIONS.columns);
-  const origin = [recordLink(run), platformOf(record.machine), roundTripLabel(record)].filter(Boolean).join(', ');
+  const origin = [recordLink(run, record.lab.version), platformOf(record.machine), roundTripLabel(record)]
+    .filter(Boolean)
+    .join(', ');
   return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '```', '', `${origin}.`].join('\n');
 }

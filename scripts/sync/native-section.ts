@@ -44,7 +44,7 @@ export function renderNative(run: GalleryRecord<NativeResult>): string {
     table.includes(FEW_ROUNDS) && `${FEW_ROUNDS} There were too few rounds for a confidence interval.`,
     renderNotes(tasks, record),
     phaseNote(phase),
-    `${recordLink(run)}, with ${tools.join(', ')}.`,
+    `${recordLink(run, run.record.crosscore.version)}, with ${tools.join(', ')}.`,
   ]
     .filter(Boolean)
     .join('\n\n');

@@ -5,8 +5,8 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 type Origin = GalleryRecord<Pick<LabResult, 'command' | 'startedAt'>>;
 
 /** The command, as a link to its record, with the version and the day. */
-export function recordLink({ path, record }: Origin): string {
-  return `[\`${record.command}\`](../${path}), version ${record.lab.version}, ${day(record.startedAt)}`;
+export function recordLink({ path, record }: Origin, version: string): string {
+  return `[\`${record.command}\`](../${path}), version ${version}, ${day(record.startedAt)}`;
 }
 
 export function platformOf({ cpu, topology, os, runtime }: LabResult['machine']): string {

@@ -32,7 +32,7 @@ export function renderResults(
 /** The lab's choice is left out, because it refers to the rows of its screen. */
 function renderRecord(one: GalleryRecord, title: string, ringRuns: readonly GalleryRecord[]): string {
   const { record } = one;
-  const origin = [recordLink(one), storedTextNotice([record])];
+  const origin = [recordLink(one, record.lab.version), storedTextNotice([record])];
   const others = record.overview?.findings.slice(1).map(({ sentence }) => `- ${sentence}`) ?? [];
   return [
     `## ${title}`,

@@ -6,28 +6,30 @@ import { decodeText } from '../io/user-file.ts';
 import { NATIVE_SCHEMA_NAME } from '../results/format/native-result.ts';
 import { readResults } from '../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../results/format/result-file.ts';
-import type { LabResult } from '../results/format/schema.ts';
+import type { AnyRun, LabResult, StoredRun } from '../results/format/schema.ts';
 import { handedIn } from './collect/handed-in.ts';
 import { readRun } from './collect/read-run.ts';
 import { hostKey } from './machines.ts';
 
-export interface LoadedRun {
+export interface LoadedRun<Run extends AnyRun = LabResult> {
   readonly path: string;
   /** Of the file's bytes, in hexadecimal. */
   readonly sha256: string;
-  readonly record: LabResult;
+  readonly record: Run;
 }
 
 /** Runs of one machine that were named together. */
-export interface Side {
+export interface Side<Run extends AnyRun = LabResult> {
   /** What the user typed. */
   readonly from: string;
   /** Oldest first. */
-  readonly runs: readonly LoadedRun[];
+  readonly runs: readonly LoadedRun<Run>[];
 }
 
+export type StoredSide = Side<StoredRun>;
+
 export interface SidesRead {
-  readonly sides: readonly Side[];
+  readonly sides: readonly StoredSide[];
   /** One sentence for each file in a folder that is or may be a result, but was left out. */
   readonly problems: readonly string[];
 }
@@ -43,7 +45,7 @@ export async function readSides(
   identify: (machine: LabResult['machine']) => string = hostKey,
 ): Promise<SidesRead> {
   const problems: string[] = [];
-  const sides: Side[] = [];
+  const sides: StoredSide[] = [];
   for (const [from, path] of named) {
     const all = await readRuns(path, from, problems);
     const runs = distinct(all, problems);
@@ -59,8 +61,8 @@ export function splitByLabel({ from, runs }: Side): Side[] {
   return [...Map.groupBy(runs, ({ record }) => record.machine.label).values()].map((own) => ({ from, runs: own }));
 }
 
-async function readRuns(path: string, typed: string, problems: string[]): Promise<LoadedRun[]> {
-  const runs: LoadedRun[] = [];
+async function readRuns(path: string, typed: string, problems: string[]): Promise<LoadedRun<StoredRun>[]> {
+  const runs: LoadedRun<StoredRun>[] = [];
   for await (const file of handedIn(path)) {
     if (file.path === path) return readNamed(path, typed);
     const found = readRun(file);
@@ -86,7 +88,7 @@ function whySkipped(path: string, content: Buffer): string[] {
 }
 
 /** Copies of a run count once. */
-function distinct(all: readonly LoadedRun[], problems: string[]): LoadedRun[] {
+function distinct(all: readonly LoadedRun<StoredRun>[], problems: string[]): LoadedRun<StoredRun>[] {
   return [...Map.groupBy(all, ({ record }) => record.runId).values()].map((copies) => {
     const kept = copies[copies.length - 1];
     for (const { path, record } of copies)
@@ -101,7 +103,7 @@ function distinct(all: readonly LoadedRun[], problems: string[]): LoadedRun[] {
  *
  * @throws InvalidResult that begins with what was typed.
  */
-export function readNamed(path: string, typed: string): LoadedRun[] {
+export function readNamed(path: string, typed: string): LoadedRun<StoredRun>[] {
   try {
     const bytes = readResultFile(path);
     return loaded(path, bytes, readResults(bytes).runs);
@@ -111,7 +113,7 @@ export function readNamed(path: string, typed: string): LoadedRun[] {
   }
 }
 
-function loaded(path: string, bytes: Buffer, records: readonly LabResult[]): LoadedRun[] {
+function loaded(path: string, bytes: Buffer, records: readonly StoredRun[]): LoadedRun<StoredRun>[] {
   const sha256 = createHash('sha256').update(bytes).digest('hex');
   return records.map((record) => ({ path, sha256, record }));
 }

@@ -119,9 +119,9 @@ test('collect, its CSV file, the index and an export name the round trip', async
   expect(renderCollection(collected)).toMatch(/m1<\/th><td[^>]*>450 ns/);
   expect(csv.join('')).toMatch(/0\.json,60\n.*1\.json,450\n/s);
   expect(readFileSync(writeIndex(folder, ['1.json']), 'utf8')).toMatch(/m1 · .* · core-to-core round trip 450 ns/);
-  expect(exportTimes(caseTimes(sideOf([runs[1]])), EXPORT_FORMATS['github-action-benchmark'])).toContainEqual(
-    expect.objectContaining({ extra: '1 run, core-to-core round trip 450 ns' }),
-  );
+  expect(
+    exportTimes(caseTimes(sideOf([atOneDistance(runs[1])])), EXPORT_FORMATS['github-action-benchmark']),
+  ).toContainEqual(expect.objectContaining({ extra: '1 run, core-to-core round trip 450 ns' }));
 });
 
 describe('near and far', () => {

@@ -1,4 +1,5 @@
 /** Texts in a record that would do something where they are shown: in a page, in a browser, in a terminal. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -16,6 +17,7 @@ import { renderPage } from '../../src/report/page/page.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { atOneDistance } from '../../src/results/values/distances.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { HOSTILE, planted } from './fixtures/hostile-texts.ts';
 
@@ -58,7 +60,7 @@ describe('a page', async () => {
     expect(tags.length).toBeGreaterThan(200);
     await fc.assert(
       fc.asyncProperty(anyText, async (text) => {
-        const record = readResult(JSON.stringify(planted(text)));
+        const record = atOneDistance(readResult(JSON.stringify(planted(text))));
         expect(tagsOf(await renderPage(record, source(text)))).toEqual(tags);
       }),
       { numRuns: RUNS, examples: HOSTILE.map((text) => [text]) },

@@ -1,4 +1,5 @@
 /** Result files that are cut off, forged, of the wrong kind, or no files. (Versions, ids and sections: test/results/format/schema.test.ts.) */
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import { lstatSync, mkdirSync, readdirSync, readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +12,8 @@ import { renderPage } from '../../src/report/page/page.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import { InvalidResult } from '../../src/results/format/result-file.ts';
-import type { LabResult } from '../../src/results/format/schema.ts';
+import type { AnyRun } from '../../src/results/format/schema.ts';
+import { atOneDistance } from '../../src/results/values/distances.ts';
 import { callAll } from '../cli/calls.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
@@ -71,7 +73,7 @@ describe('a text', () => {
     const forged = text
       .replace('"complete":true', '"complete":true,"__proto__":{"headline":"forged","forged":true}')
       .replace('"hypervisor":"kvm"', '"hypervisor":"kvm","__proto__":{"forged":true}');
-    const read = readResult(forged) as LabResult & { forged?: unknown };
+    const read = readResult(forged) as AnyRun & { forged?: unknown };
     expect(read).toEqual(record);
     expect([read.forged, read.warnings[0].evidence.forged, ({} as { forged?: unknown }).forged]).toEqual(
       Array(3).fill(undefined),
@@ -99,7 +101,7 @@ describe('a record', () => {
   }
 
   /** The record with something else at one place; `undefined`: nothing. */
-  function changed(path: readonly (string | number)[], to: unknown): LabResult {
+  function changed(path: readonly (string | number)[], to: unknown): AnyRun {
     const copy = JSON.parse(text);
     const owner = path.slice(0, -1).reduce((object, key) => object[key], copy);
     owner[path.at(-1)!] = to;
@@ -182,7 +184,7 @@ describe('a record', () => {
       })),
       sections: record.sections.map((section) => ({ ...section, x: 'constructor' })),
     };
-    const page = await renderPage(readResult(JSON.stringify(forged)), { fileName: 'x', sha256: 'y' });
+    const page = await renderPage(atOneDistance(readResult(JSON.stringify(forged))), { fileName: 'x', sha256: 'y' });
     expect(page).toContain('constructor');
     expect(page).not.toContain('native code');
   });

@@ -5,6 +5,7 @@ import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLab } from '../../src/lab/find.ts';
 import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
+import { atOneDistance } from '../../src/results/values/distances.ts';
 import { subjects } from '../labs/invented-runs.ts';
 import { narrowedRun } from '../labs/narrowed-runs.ts';
 import { comparedIn } from './invented-experiments.ts';
@@ -23,6 +24,6 @@ test.for(['ringbuf', 'locks', 'counters', 'barriers', 'rwlocks', 'structures', '
     }
     expect(pairs.size).toBeGreaterThan(10);
     for (const pair of pairs.values())
-      expect.soft(comparedIn(concluded(lab, narrowedRun(run, pair), subjects))).toEqual(pair);
+      expect.soft(comparedIn(concluded(lab, narrowedRun(atOneDistance(run), pair), subjects))).toEqual(pair);
   },
 );

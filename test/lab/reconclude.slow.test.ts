@@ -1,4 +1,5 @@
 /** A stored run is concluded again where today's lab plans the workload that it measured, and nowhere else. */
+
 import { describe, expect, test } from 'vitest';
 import { concluded, NO_CONCLUSION } from '../../src/lab/conclude/concluded.ts';
 import { reconcluded, reconcludedBy } from '../../src/lab/conclude/reconclude.ts';
@@ -11,7 +12,8 @@ import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import { narrowingFlags } from '../../src/results/format/narrowing.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
-import type { LabResult } from '../../src/results/format/schema.ts';
+import type { AnyRun } from '../../src/results/format/schema.ts';
+import { atOneDistance } from '../../src/results/values/distances.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { registry, subjects } from '../labs/invented-runs.ts';
@@ -65,8 +67,8 @@ async function filesOf(also: Partial<RunRequest> = {}) {
     command: '',
     ...also,
   };
-  const files: LabResult[] = [];
-  const onMeasured = (record: LabResult) => files.push(readResult(JSON.stringify(record)));
+  const files: AnyRun[] = [];
+  const onMeasured = (record: AnyRun) => files.push(readResult(JSON.stringify(record)));
   const { signal } = new AbortController();
   const options = { compiling: SILENT, progress: SILENT, signal, noiseFloor: null, onMeasured };
   onMeasured(await measureLab(planLab(labOf('Old'), request), options));
@@ -74,8 +76,8 @@ async function filesOf(also: Partial<RunRequest> = {}) {
 }
 
 const { checkpoint, trials, result } = await filesOf();
-const read = (record: LabResult, lab = labOf('New')) => reconcludedBy(lab, registry, record);
-const said = ({ takeaways = [] }: LabResult) => takeaways.map(({ answer }) => answer);
+const read = (record: AnyRun, lab = labOf('New')) => reconcludedBy(lab, registry, record);
+const said = ({ takeaways = [] }: AnyRun) => takeaways.map(({ answer }) => answer);
 const fail = () => {
   throw new Error('a bug');
 };
@@ -169,7 +171,7 @@ test.for([
   const choice: Choice = { ...CHOICE, effort: 'default', backends: ['js', 'wasm'], pin };
   for (const lab of (await findLabs()).values()) {
     const request = storedRequest({ choice }, topology, planRun(lab, registry, topology, choice));
-    const record = readResult(JSON.stringify({ ...result, machine, request }));
+    const record = atOneDistance(readResult(JSON.stringify({ ...result, machine, request })));
     expect(workloadHashes(planAgain(lab, registry, record)), lab.name).toEqual(request.workloadHashes);
   }
 });

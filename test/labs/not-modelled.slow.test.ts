@@ -1,4 +1,5 @@
 /** A simulated run neither confirms nor refutes a claim about something that the model lacks. */
+
 import { describe, expect, test } from 'vitest';
 import { printResult } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
@@ -8,6 +9,7 @@ import { Findings } from '../../src/lab/conclude/findings.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { atOneDistance } from '../../src/results/values/distances.ts';
 import { subjects } from './invented-runs.ts';
 import { claimOf, runsOf } from './twin-runs.ts';
 
@@ -18,7 +20,7 @@ describe('unpinned threads that never move', () => {
     expect(claimOf(real, 'threads-move')?.verdict).toBe('did not hold');
     expect(real.claims.filter(({ notModelled }) => notModelled)).toEqual([]);
     // Readers of version 1.1 show `verdict` and `needs`.
-    expect(claimOf(readResult(JSON.stringify(simulated)), 'threads-move')).toMatchObject({
+    expect(claimOf(atOneDistance(readResult(JSON.stringify(simulated))), 'threads-move')).toMatchObject({
       verdict: 'undecided',
       needs: 'a real machine',
       notModelled: 'thread migration',

@@ -8,7 +8,7 @@ import { discover } from '../../src/kernel/registry.ts';
 import type { ClaimSpec } from '../../src/lab/conclude/claims.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
-import type { LabResult } from '../../src/results/format/schema.ts';
+import type { AnyRun } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { tinyRing } from '../tiny-ring.ts';
@@ -22,7 +22,7 @@ const withClaim = (holds: ClaimSpec['holds']): LabSpec => ({
 test('the record is handed over between blocks, and before the analysis', async () => {
   const steps: string[] = [];
   const lab = withClaim(() => (steps.push('analysed') ? [] : []));
-  const onMeasured = (record: LabResult) => {
+  const onMeasured = (record: AnyRun) => {
     const { complete, cells } = readResult(JSON.stringify(record));
     steps.push(`saved ${cells.length} cells, ${complete ? 'complete' : 'incomplete'}`);
   };

@@ -8,6 +8,7 @@ import { countOutcomes } from '../../src/lab/measure/outcomes.ts';
 import type { Choice } from '../../src/lab/plan/plan.ts';
 import { SETTINGS } from '../../src/lab/plan/settings.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
+import { atOneDistance } from '../../src/results/values/distances.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { registry as shipped } from './invented-runs.ts';
@@ -80,7 +81,7 @@ export function scriptedRun(lab: LabSpec, script: Script = {}, options: Partial<
     },
     trial() {},
   };
-  return measureLab(planned, { compiling, progress, signal: stop.signal, noiseFloor, ...options });
+  return measureLab(planned, { compiling, progress, signal: stop.signal, noiseFloor, ...options }).then(atOneDistance);
 }
 
 /** Cells differ from each other by a factor of up to 8, and trials by a few percent. */

@@ -23,11 +23,12 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { timeText } from '../../src/results/text/caption.ts';
 import { placementSentence, smtCaveat } from '../../src/results/text/placement-span.ts';
 import { takeawaysOf } from '../../src/results/text/words.ts';
+import { labsAtOneDistance } from '../../src/results/values/distances.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
 
-const runsIn = (path: string) => readResults(readResultFile(join(PROJECT, path))).runs;
+const runsIn = (path: string) => labsAtOneDistance(readResults(readResultFile(join(PROJECT, path))).runs);
 const runOf = (machine: string, file: string, name = file) => recordedRun(`${machine}.${file}`, name);
 const takeaways = (record: LabResult) => record.sections.flatMap((section) => takeawaysOf(record, section)).join(' ');
 

@@ -9,6 +9,7 @@ import { isBusy } from '../../src/results/caveats/disturbance.ts';
 import { whyBelowLimit, withLimitsChecked } from '../../src/results/caveats/limits.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
+import type { AnyRun } from '../../src/results/format/schema.ts';
 import { figureValue } from '../../src/results/text/figure-text.ts';
 import { paramValue } from '../../src/results/text/param-text.ts';
 import { adviceSentence, cellsOf } from '../../src/results/text/words.ts';
@@ -72,7 +73,7 @@ test.for(RECORDED_LABS)('%s', (lab) => {
 });
 
 test.for(files)('%s is physically possible, undisturbed, and answers the question of each section', (path) => {
-  const record = readResult(readResultFile(join(PROJECT, path)));
+  const record: AnyRun = readResult(readResultFile(join(PROJECT, path)));
   const { cells, sections, answers, takeaways = [], claims } = withLimitsChecked(record);
   expect(cells.flatMap((cell) => failureOf(cell) ?? whyBelowLimit(cell, record) ?? [])).toEqual([]);
   expect(isBusy(record)).toBe(false);

@@ -7,6 +7,7 @@ import { findLab } from '../../src/lab/find.ts';
 import { planAgain } from '../../src/lab/plan/stored-request.ts';
 import { renderTraffic } from '../../src/report/traffic/block.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
 import { chooseCases } from '../../src/simulate/traffic/choose-cases.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 
@@ -15,7 +16,7 @@ const lab = await findLab('counters');
 const registry = await discover();
 const plan = planAgain(lab, registry, measured);
 const { signal } = new AbortController();
-const record = await withTraffic(measured, { plan }, signal);
+const record = await withTraffic<LabResult>(measured, { plan }, signal);
 
 test('one word is drawn with fetch-add, beside the shards', () => {
   expect(record.traffic?.diagrams.map(({ name }) => name)).toEqual(['fetch-add', 'striped', 'per-thread']);
@@ -45,7 +46,7 @@ test('a result without counts has no diagrams', () => {
 
 test('an interrupt during the simulation leaves the result as measured', async () => {
   const stop = new AbortController();
-  const pending = withTraffic(measured, { plan }, stop.signal);
+  const pending = withTraffic<LabResult>(measured, { plan }, stop.signal);
   setImmediate(() => stop.abort());
   expect(await pending).toEqual(measured);
 });
@@ -54,7 +55,7 @@ test('an algorithm that cannot be simulated is listed once, and the others are c
   const broken = planAgain(lab, registry, measured);
   for (const cell of broken.cells.filter(({ subject }) => subject.spec.name === 'striped'))
     Object.assign(cell, { subject: { ...cell.subject, path: `${cell.subject.path}.deleted` } });
-  const partial = await withTraffic(measured, { plan: broken }, signal);
+  const partial = await withTraffic<LabResult>(measured, { plan: broken }, signal);
   expect(partial.cells).toBe(measured.cells);
   expect(partial.notMeasured.slice(measured.notMeasured.length)).toMatchObject([
     { what: 'Cache-line transfers of striped' },

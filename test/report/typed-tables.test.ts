@@ -1,4 +1,5 @@
 /** Readers take a table's quantities and numbers from the result file, and not from its texts or bars. */
+
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
@@ -9,6 +10,7 @@ import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
 import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { atOneDistance } from '../../src/results/values/distances.ts';
 import { barShares } from '../../src/results/values/overview-table.ts';
 import { onMachines } from '../compare/lab-screens.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
@@ -97,6 +99,6 @@ describe('a user’s scenario with two functions', () => {
     expect(old.overview!.tables[1].rows[0].figures).toMatchObject([
       { quantity: 'rate', estimate: expect.closeTo(6, 1), low: null },
     ]);
-    expect(await valuesIn(old)).toEqual(expected);
+    expect(await valuesIn(atOneDistance(old))).toEqual(expected);
   });
 });

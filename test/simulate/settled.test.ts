@@ -1,4 +1,5 @@
 /** A simulated case stops after three trials that agree, and still compares with one that has all six. */
+
 import { expect, test } from 'vitest';
 import { discover } from '../../src/kernel/registry.ts';
 import type { CellSetup } from '../../src/lab/harness/cell.ts';
@@ -8,6 +9,7 @@ import { findDoubts } from '../../src/results/caveats/doubts.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { caseValue } from '../../src/results/values/case-value.ts';
 import { ratioTo } from '../../src/results/values/compare-cells.ts';
+import { atOneDistance } from '../../src/results/values/distances.ts';
 import { SimulatedCell } from '../../src/simulate/cell.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
@@ -51,7 +53,7 @@ function simulate(effort: Effort): Promise<LabResult> {
     progress: { visit() {}, trial() {} },
     signal: new AbortController().signal,
     noiseFloor: null,
-  });
+  }).then(atOneDistance);
 }
 
 const record = await simulate('default');

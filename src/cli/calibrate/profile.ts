@@ -7,7 +7,7 @@ import { writeWhole } from '../../io/write.ts';
 import { findLab } from '../../lab/find.ts';
 import { planLab } from '../../lab/measure/measure.ts';
 import type { RunProgress } from '../../lab/measure/run.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { StoredRun } from '../../results/format/schema.ts';
 import { labsAtOneDistance } from '../../results/values/distances.ts';
 import { simulatedMachine, USUAL } from '../../simulate/machine.ts';
 import { profileFrom } from '../../simulate/profile-from.ts';
@@ -35,7 +35,7 @@ export async function calibrateProfile(file: string): Promise<number> {
     visit: (done, { id }, _what, share) => output.progress.bar(done, id, share),
     trial: () => {},
   };
-  const records: LabResult[] = [];
+  const records: StoredRun[] = [];
   for (const [name, subjects] of Object.entries(MEASURED)) {
     const lab = await findLab(name);
     const request = await readRequest(lab, readArguments(['--subjects', subjects, '--backend', 'wasm'], FLAGS));

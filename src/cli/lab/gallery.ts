@@ -10,7 +10,7 @@ import { reconcluded } from '../../lab/conclude/reconclude.ts';
 import { type NativeResult, readNativeResult } from '../../results/format/native-result.ts';
 import { readResult } from '../../results/format/read-result.ts';
 import { readResultFile } from '../../results/format/result-file.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { AnyRun, LabResult, StoredRun } from '../../results/format/schema.ts';
 
 const FOLDER = 'reports/gallery';
 /** The docs and the lessons show its runs. */
@@ -63,7 +63,7 @@ export function readGallery(): Promise<GalleryRecord[]> {
 }
 
 /** Returns all runs of a lab on the real machines, as their files hold them. */
-export function readRealRuns(lab: string): LabResult[] {
+export function readRealRuns(lab: string): StoredRun[] {
   const isOfLab = (path: string): boolean =>
     [withoutExtension(path), dirname(path)].some((name) => basename(name) === lab);
   return runPaths()
@@ -73,7 +73,7 @@ export function readRealRuns(lab: string): LabResult[] {
 
 /** Returns this run if it has all these sections, or else a run of its lab on another real machine that has them. */
 export async function withSections(record: LabResult, ids: readonly string[]): Promise<LabResult> {
-  const hasAll = ({ sections }: LabResult): boolean => ids.every((id) => sections.some((section) => section.id === id));
+  const hasAll = ({ sections }: AnyRun): boolean => ids.every((id) => sections.some((section) => section.id === id));
   const other = hasAll(record) ? undefined : readRealRuns(record.lab.name).find(hasAll);
   return other ? reconcluded(other) : record;
 }

@@ -1,7 +1,7 @@
 /** Measures a lab for a command: with its progress line, Ctrl-C and stored noise floor. */
 import { dirname } from 'node:path';
 import { type MeasureOptions, measureLab, type PlannedLab } from '../../lab/measure/measure.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { StoredRun } from '../../results/format/schema.ts';
 import type { Output } from '../terminal/output.ts';
 import { calibratedFloor } from './calibrated-floor.ts';
 import { saveTrials } from './save.ts';
@@ -12,7 +12,7 @@ export async function measureInto(
   planned: PlannedLab,
   output: Output,
   options: Pick<MeasureOptions, 'progress' | 'signal' | 'seriesId'>,
-): Promise<LabResult> {
+): Promise<StoredRun> {
   const { machine, settings, request } = planned;
   try {
     return await measureLab(planned, {

@@ -3,7 +3,7 @@
 import { hasFailedAnalysis } from '../../lab/conclude/concluded.ts';
 import { planLab } from '../../lab/measure/measure.ts';
 import type { LabSpec } from '../../lab/spec.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { AnyRun } from '../../results/format/schema.ts';
 import { atOneDistance } from '../../results/values/distances.ts';
 import { summarize } from '../../results/values/summary.ts';
 import { EXIT } from '../terminal/failure.ts';
@@ -46,7 +46,7 @@ export async function runLab(lab: LabSpec, request: LabRequest): Promise<number>
 
 /** 4 beats all others. */
 export function exitCode(
-  record: LabResult,
+  record: AnyRun,
   request: Pick<LabRequest, 'strict' | 'mayFail' | 'mayBeInconclusive'>,
 ): number {
   const cells = record.cells.filter(({ subject }) => !request.mayFail?.includes(subject));

@@ -5,7 +5,7 @@ import { writeIndex } from '../../compare/index-page/write-index.ts';
 import { writeBeforeAnalysis, writeWhole } from '../../io/write.ts';
 import { ForeignPage } from '../../io/write-page.ts';
 import { slidePath, writeReport } from '../../report/page/write-report.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { AnyRun } from '../../results/format/schema.ts';
 
 export interface Saved {
   readonly result?: string;
@@ -19,16 +19,16 @@ export interface Saved {
 }
 
 /** Writes the result file of a run that has no conclusions yet. `saveRun` replaces it. */
-export function saveTrials(out: string, record: LabResult): void {
+export function saveTrials(out: string, record: AnyRun): void {
   writeBeforeAnalysis(resultPath(out, record), `${JSON.stringify(record)}\n`);
 }
 
-function resultPath(out: string, { runId }: LabResult): string {
+function resultPath(out: string, { runId }: AnyRun): string {
   return join(out, `${runId}.json`);
 }
 
 /** Never rejects: the figures are still to be printed. @param out - the folder of the lab's results. */
-export async function saveRun(out: string, record: LabResult): Promise<Saved> {
+export async function saveRun(out: string, record: AnyRun): Promise<Saved> {
   const saved: { -readonly [key in keyof Saved]: Saved[key] } = {};
   const result = resultPath(out, record);
   try {

@@ -3,7 +3,7 @@
 import { replanned } from '../../lab/conclude/reconclude.ts';
 import { importsHash } from '../../lab/measure/code-hash.ts';
 import type { PlannedLab } from '../../lab/measure/measure.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { AnyRun, LabResult } from '../../results/format/schema.ts';
 import { mixesDistances } from '../../results/format/upgrade.ts';
 import { isVirtual } from '../../results/text/distance-text.ts';
 import { atOneDistance } from '../../results/values/distances.ts';
@@ -13,11 +13,11 @@ import { simulateTraffic } from '../../simulate/traffic/traffic.ts';
 import { namedMachine } from './named-machine.ts';
 
 /** Never rejects: what could not be simulated is listed as not measured. */
-export async function withTraffic(
-  record: LabResult,
+export async function withTraffic<Run extends AnyRun>(
+  record: Run,
   { plan }: Pick<PlannedLab, 'plan'>,
   signal: AbortSignal,
-): Promise<LabResult> {
+): Promise<Run> {
   const spec = plan.lab.traffic;
   if (spec === undefined || signal.aborted) return record;
   const notMeasured = [...record.notMeasured];
@@ -30,8 +30,9 @@ export async function withTraffic(
   };
   try {
     const named = record.request?.machine;
-    const machine = named === undefined ? machineOfRun(record) : namedMachine(named);
-    const traffic = await simulateTraffic({ spec, plan, record: atOneDistance(record), machine }, signal, onError);
+    const selected = atOneDistance(record);
+    const machine = named === undefined ? machineOfRun(selected) : namedMachine(named);
+    const traffic = await simulateTraffic({ spec, plan, record: selected, machine }, signal, onError);
     return traffic === undefined ? { ...record, notMeasured } : { ...record, traffic, notMeasured };
   } catch (error) {
     onError('all cases', error as Error);

@@ -2,7 +2,7 @@
 
 import { planLab } from '../../lab/measure/measure.ts';
 import { Turn } from '../../lab/measure/turns.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { StoredRun } from '../../results/format/schema.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { UsageError } from '../terminal/failure.ts';
@@ -15,7 +15,7 @@ import { type Saved, saveRun } from './save.ts';
 import { withTraffic } from './traffic.ts';
 
 export interface RunOfSeries {
-  readonly record: LabResult;
+  readonly record: StoredRun;
   /** An error is its message. */
   readonly saved: Omit<Saved, 'error'> & { readonly error: string | undefined };
 }

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { sidesAtCommonDistance } from '../../compare/distances.ts';
 import { matchSides } from '../../compare/match-cells.ts';
 import { NOISE_MODELS, recordSides } from '../../compare/noise-models.ts';
 import { placesOf, planCosts } from '../../compare/plan-tables.ts';
@@ -123,7 +124,7 @@ async function recordedPairs(words: readonly string[]): Promise<EqualSides[]> {
   const { sides } = await readSides(words.map((word) => [word, fromCaller(word)] as const));
   if (sides.length !== 2)
     throw new UsageError(`Expected runs of one machine in each folder, found ${sides.length} sides.`);
-  const tables = planCosts(placesOf(matchSides(sides, true)), true);
+  const tables = planCosts(placesOf(matchSides(sidesAtCommonDistance(sides), true)), true);
   return tables
     .flatMap(({ rows }) => rows.map(({ samples: [a, b] }) => [a.runs, b.runs] as const))
     .filter(([a, b]) => a.length > 0 && b.length > 0);

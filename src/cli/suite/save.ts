@@ -1,9 +1,11 @@
 /** The end of a suite: its file, its pages and its exit code. */
+
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { writeIndex } from '../../compare/index-page/write-index.ts';
 import { ForeignPage } from '../../io/write-page.ts';
 import { writeReport } from '../../report/page/write-report.ts';
+import type { AnyRun } from '../../results/format/schema.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
 import { exitCode } from '../lab/run.ts';
 import type { Saved } from '../lab/save.ts';
@@ -27,7 +29,7 @@ export async function saveSuite(file: SuiteFile): Promise<Saved> {
 }
 
 /** The most serious of the labs' exit codes. */
-export function exitCodeOf({ runs, notMeasured }: Pick<SuiteResult, 'runs' | 'notMeasured'>): number {
+export function exitCodeOf({ runs, notMeasured }: Pick<SuiteResult<AnyRun>, 'runs' | 'notMeasured'>): number {
   const codes = [
     ...runs.map((record) => exitCode(record, { strict: false })),
     ...notMeasured.map(({ lacks, failed }) => (lacks ? EXIT.done : failed ? EXIT.incorrect : EXIT.interrupted)),

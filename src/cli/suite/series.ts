@@ -6,6 +6,7 @@ import { shellWord } from '../../io/shell-word.ts';
 import { concluded } from '../../lab/conclude/concluded.ts';
 import { mergeRuns } from '../../lab/conclude/merge-runs.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
+import type { StoredRun } from '../../results/format/schema.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
 import { labsAtOneDistance } from '../../results/values/distances.ts';
 import { printRun, printTooFewRuns } from '../lab/series.ts';
@@ -57,7 +58,7 @@ export async function runSeries(
 }
 
 /** A lab that any of them lacks is named as not measured. */
-function mergeSuites(suites: readonly SuiteResult[], { labs }: SuiteRequest): SuiteResult {
+function mergeSuites(suites: readonly SuiteResult<StoredRun>[], { labs }: SuiteRequest): SuiteResult {
   const selected = labsAtOneDistance(suites.flatMap(({ runs }) => runs));
   const runs = labs.flatMap(({ lab, request }) => {
     const own = selected.filter((record) => record.lab.name === lab.name);

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { writeBeforeAnalysis, writeWhole } from '../../io/write.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { StoredRun } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, SUITE_SCHEMA_VERSION, type SuiteResult } from '../../results/format/suite-result.ts';
 
 type Missing = Omit<SuiteResult['notMeasured'][number], 'lab'>;
@@ -13,7 +13,7 @@ export class SuiteFile {
   readonly path: string;
   readonly #suiteId = createRunId();
   readonly #command: string;
-  readonly #runs = new Map<string, LabResult>();
+  readonly #runs = new Map<string, StoredRun>();
   readonly #missing: Map<string, Missing>;
 
   constructor(folder: string, labs: readonly string[], command: string) {
@@ -22,7 +22,7 @@ export class SuiteFile {
     this.#missing = new Map(labs.map((lab) => [lab, NOT_REACHED]));
   }
 
-  get content(): SuiteResult {
+  get content(): SuiteResult<StoredRun> {
     return {
       schema: SUITE_SCHEMA_NAME,
       schemaVersion: SUITE_SCHEMA_VERSION,
@@ -34,7 +34,7 @@ export class SuiteFile {
   }
 
   /** Saves a run in place of the lab's earlier state. A failure to write is left to `write`. */
-  add(record: LabResult): void {
+  add(record: StoredRun): void {
     this.#runs.set(record.lab.name, record);
     this.#missing.delete(record.lab.name);
     writeBeforeAnalysis(this.path, this.#text());

@@ -1,5 +1,7 @@
 /** One run of a series of suites, in a process of its own. */
+
 import { Turn } from '../../lab/measure/turns.ts';
+import type { StoredRun } from '../../results/format/schema.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
 import type { RunOfSeries } from '../lab/turn.ts';
 import type { Arguments } from '../terminal/arguments.ts';
@@ -12,7 +14,7 @@ import { exitCodeOf, saveSuite } from './save.ts';
 import { SuiteFile } from './suite-file.ts';
 
 export interface SuiteOfSeries extends Pick<RunOfSeries, 'saved'> {
-  readonly suite: SuiteResult;
+  readonly suite: SuiteResult<StoredRun>;
 }
 
 export default {

@@ -1,6 +1,6 @@
 /** How the times of a machine's runs develop. */
 import { shortDuration } from '../../io/quantity.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { AnyRun, LabResult } from '../../results/format/schema.ts';
 import { differInDistance, reportedRoundTrips } from '../../results/values/distances.ts';
 import { rankedFigure } from '../case-text.ts';
 import { keyOf } from '../cases.ts';
@@ -36,12 +36,17 @@ export interface Trend {
 }
 
 /** @param machines - a side for each. */
-export function trendOf(machines: readonly Side[]): Trend {
+export function trendOf(machines: readonly Side<AnyRun>[]): Trend {
   const names = machineNames(
     machines.map(({ runs }) => ({ machine: { ...runs[0].record.machine, label: null }, origin: '' })),
   );
   const steps = machines
-    .flatMap(({ runs }, machine) => sidesAtCommonDistance(stepsOf(runs).map((own) => ({ machine, runs: own }))))
+    .flatMap(({ runs }, machine) =>
+      sidesAtCommonDistance(stepsOf(runs).map((own) => ({ from: '', runs: own }))).map((step) => ({
+        ...step,
+        machine,
+      })),
+    )
     .sort((a, b) => a.runs[0].record.startedAt.localeCompare(b.runs[0].record.startedAt));
   const points = steps.flatMap(({ machine, runs }, step) =>
     [...Map.groupBy(runs, ({ record }) => record.lab.name)].map(([lab, own]) => ({

@@ -1,5 +1,5 @@
 /** Holds runs back until the other runs of their machine are read, so that all are merged at one distance between its CPUs. */
-import type { LabResult } from '../../results/format/schema.ts';
+import type { AnyRun, LabResult } from '../../results/format/schema.ts';
 import { atDistance, labsAtOneDistance, reportedRoundTripNs } from '../../results/values/distances.ts';
 import type { Origin } from './origin.ts';
 import { identityAmong, sourceOf } from './same-machine.ts';
@@ -17,7 +17,7 @@ export class RunBatch {
   /** A machine's lab keeps the distance of an earlier batch. */
   readonly #chosenNs = new Map<string, number | undefined>();
 
-  add(record: LabResult, origin: Origin): void {
+  add(record: AnyRun, origin: Origin): void {
     this.#runs.push({ record, origin });
   }
 

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readResult } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { LabResult, StoredRun } from '../../results/format/schema.ts';
 import { atOneDistance } from '../../results/values/distances.ts';
 
 /** Runs have ids that sort by time. */
@@ -18,7 +18,7 @@ export function* resultsAfter(folder: string, moment: string): Generator<LabResu
   }
 }
 
-function readable(path: string): LabResult | null {
+function readable(path: string): StoredRun | null {
   try {
     return readResult(readResultFile(path));
   } catch (error) {

@@ -2,7 +2,7 @@
 
 import type { AnySubject } from '../../contract.ts';
 import { validResult } from '../../results/format/result-file.ts';
-import { conclusion, type LabResult } from '../../results/format/schema.ts';
+import { type AnyRun, conclusion, type LabResult } from '../../results/format/schema.ts';
 import { atOneDistance } from '../../results/values/distances.ts';
 import type { LabSpec } from '../spec.ts';
 import type { Conclusion } from './answers.ts';
@@ -18,7 +18,7 @@ export const NO_CONCLUSION: Conclusion = {
 const ANALYSIS_FAILED = 'analysis/failed';
 
 /** Returns the run at one distance between its CPUs. Never throws: a failure becomes a warning of the record. */
-export function concluded(lab: LabSpec, measured: LabResult, subjects: readonly AnySubject[]): LabResult {
+export function concluded(lab: LabSpec, measured: AnyRun, subjects: readonly AnySubject[]): LabResult {
   const { highlight: _, takeaways: __, overview: ___, ...record } = atOneDistance(measured);
   // A series inherits the warnings of one of its runs.
   const warnings = record.warnings.filter(({ code }) => code !== ANALYSIS_FAILED);
@@ -39,6 +39,6 @@ export function concluded(lab: LabSpec, measured: LabResult, subjects: readonly 
   }
 }
 
-export function hasFailedAnalysis({ warnings }: LabResult): boolean {
+export function hasFailedAnalysis({ warnings }: AnyRun): boolean {
   return warnings.some(({ code }) => code === ANALYSIS_FAILED);
 }

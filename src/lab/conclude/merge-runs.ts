@@ -5,12 +5,12 @@
 
 import * as hdr from 'hdr-histogram-js';
 import { isMisplaced } from '../../results/caveats/placement-doubts.ts';
-import type { Cell, LabResult } from '../../results/format/schema.ts';
+import type { AnyRun, Cell, LabResult } from '../../results/format/schema.ts';
 import type { SeriesTrial } from '../../results/format/series-trial.ts';
 import { atCommonDistance, reportedRoundTrips, sharesOf } from '../../results/values/distances.ts';
 
 /** @param stored - at least one. Cells that an interrupted run has not reached are merged from the others. */
-export function mergeRuns(stored: readonly LabResult[]): LabResult {
+export function mergeRuns(stored: readonly AnyRun[]): LabResult {
   const [runs] = atCommonDistance([stored]);
   const [roundTripNs] = reportedRoundTrips(runs);
   const distance = runs.some((run) => run.distance) && {

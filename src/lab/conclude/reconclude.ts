@@ -6,7 +6,7 @@
 import type { AnySubject } from '../../contract.ts';
 import { discover, type Registry } from '../../kernel/registry.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
-import type { Cell, LabResult, Section } from '../../results/format/schema.ts';
+import type { AnyRun, Cell, LabResult, Section } from '../../results/format/schema.ts';
 import { atOneDistance } from '../../results/values/distances.ts';
 import { findLab } from '../find.ts';
 import { recordSection, sourceFile } from '../measure/record.ts';
@@ -18,13 +18,13 @@ import { concluded, hasFailedAnalysis } from './concluded.ts';
 let discovered: Promise<Registry> | undefined;
 
 /** The run in this version's words, at one distance between its CPUs. Where it keeps conclusions of the version that wrote it, it `hasStoredText`. */
-export async function reconcluded(stored: LabResult): Promise<LabResult> {
+export async function reconcluded(stored: AnyRun): Promise<LabResult> {
   const record = atOneDistance(stored);
   if (record.request === undefined && hasConclusions(record)) return asStored(record);
   return concludedAgain(record, await replanned(record));
 }
 
-export function reconcludedBy(lab: LabSpec, registry: Registry, stored: LabResult): LabResult {
+export function reconcludedBy(lab: LabSpec, registry: Registry, stored: AnyRun): LabResult {
   const record = atOneDistance(stored);
   return concludedAgain(record, replannedBy(lab, registry, record));
 }

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { isForeign, SLIDE_MARK, writePage } from '../../io/write-page.ts';
 import { readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
-import type { LabResult } from '../../results/format/schema.ts';
+import type { AnyRun, LabResult, StoredRun } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult } from '../../results/format/suite-result.ts';
 import { atOneDistance, labsAtOneDistance } from '../../results/values/distances.ts';
 import { cellValues } from '../../results/values/value.ts';
@@ -22,7 +22,7 @@ import { loadView } from './view-folder.ts';
  * @returns the path of the HTML file: the same name with `.html` for `.json` or `.json.gz`.
  * @throws InvalidResult also where the file is valid and asks for what cannot be shown; ForeignPage, WriteFailed.
  */
-export async function writeReport(path: string, content?: LabResult | SuiteResult): Promise<string> {
+export async function writeReport(path: string, content?: AnyRun | SuiteResult<AnyRun>): Promise<string> {
   const bytes = readResultFile(path);
   const source = { fileName: basename(path), sha256: createHash('sha256').update(bytes).digest('hex') };
   const shown = content ?? contentOf(bytes);
@@ -48,7 +48,7 @@ async function writeSuite(path: string, suite: SuiteResult, source: PageSource):
   if (errors.length > 0) throw errors[0];
 }
 
-function contentOf(bytes: Buffer): LabResult | SuiteResult {
+function contentOf(bytes: Buffer): StoredRun | SuiteResult<StoredRun> {
   const { runs, suite } = readResults(bytes);
   return suite ?? runs[0];
 }

@@ -1,5 +1,5 @@
 import { InvalidResult, parseResult, validResult } from './result-file.ts';
-import { type LabResult, labResult, SCHEMA_NAME } from './schema.ts';
+import { type AnyRun, labResult, SCHEMA_NAME, type StoredRun } from './schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult, suiteResult } from './suite-result.ts';
 import { upgradeMachine } from './upgrade-machine.ts';
 import { upgradeTables } from './upgrade-tables.ts';
@@ -13,16 +13,16 @@ const MOST_TRIALS = 1000;
  *
  * @throws InvalidResult naming the first key that is wrong, the version that is too new, or the limit that is passed.
  */
-export function readResult(content: string | Buffer): LabResult {
+export function readResult(content: string | Buffer): StoredRun {
   return validRun(parseResult(content, [SCHEMA_NAME], 'a lab'));
 }
 
 /** What a result file holds. */
 export interface ResultFile {
   /** At least one. */
-  readonly runs: readonly LabResult[];
+  readonly runs: readonly StoredRun[];
   /** `null`: the file of a single lab. */
-  readonly suite: SuiteResult | null;
+  readonly suite: SuiteResult<StoredRun> | null;
 }
 
 /** As `readResult`, for the file of a lab or of a suite. */
@@ -30,17 +30,17 @@ export function readResults(content: string | Buffer): ResultFile {
   const value = parseResult(content, [SCHEMA_NAME, SUITE_SCHEMA_NAME], 'a lab');
   if (value.schema === SCHEMA_NAME) return { runs: [validRun(value)], suite: null };
   if (Array.isArray(value.runs)) for (const [at, run] of value.runs.entries()) requireFewTrials(run, `runs[${at}].`);
-  const suite = validResult(value, suiteResult) as SuiteResult;
+  const suite = validResult(value, suiteResult) as SuiteResult<StoredRun>;
   const runs = suite.runs.map(upgraded);
   return { runs, suite: { ...suite, runs } };
 }
 
-function validRun(value: Record<string, unknown>): LabResult {
+function validRun(value: Record<string, unknown>): StoredRun {
   requireFewTrials(value, '');
-  return upgraded(validResult(value, labResult) as LabResult);
+  return upgraded(validResult(value, labResult) as StoredRun);
 }
 
-function upgraded(run: LabResult): LabResult {
+function upgraded(run: AnyRun): AnyRun {
   return upgradeTables(upgradeMachine(run));
 }
 

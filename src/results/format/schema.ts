@@ -250,7 +250,15 @@ export type Plain<T> = T extends readonly (infer Item)[]
       : { readonly [K in keyof T as string extends K ? never : K]: Plain<T[K]> }
     : T;
 
-export type LabResult = Omit<Plain<z.infer<typeof labResult>>, 'cells' | 'overview'> & {
+/**
+ * A run whose cases have their values at one distance between the CPUs. The property `holds` exists only for the compiler,
+ * which therefore rejects a `StoredRun` here until `atOneDistance` has converted it.
+ */
+export type LabResult = AnyRun & { readonly holds?: 'one distance' };
+/** A run as its file holds it, with the trials of all distances. */
+export type StoredRun = AnyRun & { readonly holds?: 'all distances' };
+/** Either of these. It converts to both, so it is only for code that selects a distance itself, or reads no trials. */
+export type AnyRun = Omit<Plain<z.infer<typeof labResult>>, 'cells' | 'overview'> & {
   readonly overview?: Overview | undefined;
   /** In no file: a reader could not draw all conclusions again, and kept those of `lab.version`. */
   readonly hasStoredText?: true;

@@ -1,6 +1,6 @@
 /** The file `suite-result` 1.0: ordinary results of several labs on one machine. Within 1.x keys are only added. */
 import { z } from 'zod';
-import { type LabResult, labResult, type Plain } from './schema.ts';
+import { type AnyRun, type LabResult, labResult, type Plain } from './schema.ts';
 
 export const SUITE_SCHEMA_NAME = 'suite-result';
 export const SUITE_SCHEMA_VERSION = '1.0';
@@ -35,7 +35,9 @@ export const suiteResult = header
     if (at >= 0) context.addIssue({ code: 'custom', path: ['runs', at], message: `lab ${labs[at]} occurs twice` });
   });
 
-export type SuiteResult = Plain<z.infer<typeof header>> & { readonly runs: readonly LabResult[] };
+export type SuiteResult<Run extends AnyRun = LabResult> = Plain<z.infer<typeof header>> & {
+  readonly runs: readonly Run[];
+};
 
 /** The JSON Schema (draft 2020-12) of a suite's file, for readers in other languages. */
 export function suiteJsonSchema(): Record<string, unknown> {

@@ -13,16 +13,16 @@ import {
 } from '../../stats/distances.ts';
 import { median } from '../../stats/median.ts';
 import { sum } from '../../stats/sum.ts';
-import type { Cell, LabResult, Selection, Trial } from '../format/schema.ts';
+import type { AnyRun, Cell, LabResult, Selection, StoredRun, Trial } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 import { mixesDistances, startsWorkers } from '../format/upgrade.ts';
 import { usableCpus } from './usable-cpus.ts';
 import { failureOf } from './value.ts';
 
-type Runs = readonly LabResult[];
+type Runs = readonly AnyRun[];
 
 /** Returns the run at the distance that covers most of its cases, unless one is selected already or it has only one. */
-export function atOneDistance(record: LabResult): LabResult {
+export function atOneDistance(record: AnyRun): LabResult {
   if (record.distance || roundTripsOf(record).length < 2) return record;
   return atDistance(
     record,
@@ -31,18 +31,22 @@ export function atOneDistance(record: LabResult): LabResult {
 }
 
 /** Returns the run at the distance that has about this round trip. Cases without a trial there get no value. */
-export function atDistance(record: LabResult, wantedNs: number): LabResult {
+export function atDistance(record: AnyRun, wantedNs: number): LabResult {
   const allNs = roundTripsOf(record);
   const roundTripNs = allNs.find((ns) => isSameDistance(ns, wantedNs)) ?? wantedNs;
   if (record.distance?.roundTripNs === roundTripNs) return record;
-  if (allNs.every((ns) => ns === roundTripNs)) return withAllTrials(record);
+  if (allNs.every((ns) => ns === roundTripNs)) return unselected(record);
   const cells = record.cells.map((cell) => selectTrials(cell, cell.selection ?? locate(cell, record), roundTripNs));
   if (cells.every(({ selection }) => selection?.roundTripsNs === undefined)) return record;
   return { ...record, cells, distance: { roundTripNs, shares: sharesOf(record) } };
 }
 
 /** Returns the run as a file holds it. */
-export function withAllTrials(record: LabResult): LabResult {
+export function withAllTrials(record: AnyRun): StoredRun {
+  return unselected(record);
+}
+
+function unselected(record: AnyRun): AnyRun {
   const { distance, cells, ...rest } = record;
   if (distance === undefined) return record;
   return { ...rest, cells: cells.map(({ selection, ...cell }) => ({ ...cell, ...selection?.stored })) };
@@ -75,7 +79,7 @@ export function labsAtOneDistance(runs: Runs): LabResult[] {
 }
 
 /** Returns the round trip at which a run reports its values, or nothing if its control never ran undisturbed. */
-export function reportedRoundTripNs(record: LabResult): number | undefined {
+export function reportedRoundTripNs(record: AnyRun): number | undefined {
   return atOneDistance(record).distance?.roundTripNs ?? roundTripsOf(record).at(0);
 }
 
@@ -95,14 +99,14 @@ export function differInDistance(runs: Runs): boolean {
   return runs.some(isAffectedByDistance) && reportedRoundTrips(runs).length > 1;
 }
 
-export function isAffectedByDistance(record: LabResult): boolean {
+export function isAffectedByDistance(record: AnyRun): boolean {
   return record.cells.some((cell) => dependsOnDistance(cell, record));
 }
 
 /** Returns a round trip for each distance that occurs in these runs, beginning with the one that most of them have. */
 export function distinctRoundTrips(
   runs: Runs,
-  timesIn: (run: LabResult) => number | readonly number[] | undefined = roundTripsOf,
+  timesIn: (run: AnyRun) => number | readonly number[] | undefined = roundTripsOf,
 ): number[] {
   return distinctDistances(runs.flatMap((run) => timesIn(run) ?? []));
 }
@@ -114,14 +118,14 @@ export function distinctDistances(times: readonly number[]): number[] {
 }
 
 /** Returns the round trip at each distance of a run, beginning with the one that has most trials. */
-export function roundTripsOf(record: LabResult): readonly number[] {
+export function roundTripsOf(record: AnyRun): readonly number[] {
   const times = sharesOf(record).map(({ ns }) => ns);
   // The runs of a series were selected before they were merged.
   return !record.distance && record.cells.some(isSeries) ? times.slice(0, 1) : times;
 }
 
 /** Returns the share of a run's trials at each distance, the largest first. */
-export function sharesOf(record: LabResult): NonNullable<LabResult['distance']>['shares'] {
+export function sharesOf(record: AnyRun): NonNullable<LabResult['distance']>['shares'] {
   if (record.distance) return record.distance.shares;
   const { likely } = distancesIn(record);
   const groups = [...Map.groupBy(likely.values(), (ns) => ns)];
@@ -135,7 +139,7 @@ export function controlCpus({ controls }: LabResult): readonly number[] | undefi
 /** Finished cases do not change. */
 const known = new WeakMap<LabResult['cells'], Record<'likely' | 'certain', ReadonlyMap<Trial, number>>>();
 
-function distancesIn(record: LabResult): Record<'likely' | 'certain', ReadonlyMap<Trial, number>> {
+function distancesIn(record: AnyRun): Record<'likely' | 'certain', ReadonlyMap<Trial, number>> {
   let distances = known.get(record.cells);
   if (distances === undefined) {
     const trials = record.cells.flatMap((cell) => cell.trials);

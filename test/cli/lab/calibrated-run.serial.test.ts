@@ -1,9 +1,11 @@
 /** A run that is planned from a command line calibrates its pauses, and its result says how long they took. */
+
 import { expect, test } from 'vitest';
 import { shortDuration } from '../../../src/io/quantity.ts';
 import { compilePlan } from '../../../src/lab/measure/compile-plan.ts';
 import { measureLab, type PlannedLab } from '../../../src/lab/measure/measure.ts';
 import { renderReport } from '../../../src/report/page/page.ts';
+import { atOneDistance } from '../../../src/results/values/distances.ts';
 import { planRows } from '../../lab/scenarios/measure-rows.ts';
 
 const COMMAND = ['ringbuf', '--section', 'one-at-a-time', '--subjects', 'spsc-cached', '--backend', 'wasm'];
@@ -14,7 +16,7 @@ function measureBriefly(planned: PlannedLab, signal: AbortSignal = new AbortCont
   return measureLab(
     { ...planned, settings },
     { compiling, progress: { visit() {}, trial() {} }, signal, noiseFloor: null },
-  );
+  ).then(atOneDistance);
 }
 
 test('on this machine', async () => {

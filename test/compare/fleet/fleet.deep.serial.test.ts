@@ -16,7 +16,7 @@ import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { PROJECT } from '../../../src/io/paths.mjs';
 import { readResult } from '../../../src/results/format/read-result.ts';
-import type { LabResult } from '../../../src/results/format/schema.ts';
+import type { AnyRun } from '../../../src/results/format/schema.ts';
 import { ended, start } from '../../cli/lab-process.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { Daemons, requirePrograms, until } from './daemons.ts';
@@ -80,7 +80,7 @@ describe.concurrent('a fleet', () => {
     return until(`${machine} to measure`, () => existsSync(join(out, 'counters')) && resultsIn(out).has(machine));
   }
 
-  function resultsIn(out: string): Map<string | null, LabResult> {
+  function resultsIn(out: string): Map<string | null, AnyRun> {
     const files = readdirSync(join(out, 'counters')).filter((name) => name.endsWith('.json'));
     const records = files.map((name) => readResult(readFileSync(join(out, 'counters', name), 'utf8')));
     return new Map(records.map((record) => [record.machine.label, record]));

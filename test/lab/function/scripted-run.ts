@@ -1,6 +1,7 @@
 import { prepareLab } from '../../../src/lab/function/prepare.ts';
 import type { Probe, Timing, Variant } from '../../../src/lab/function/protocol.ts';
 import { measureLab, planLab } from '../../../src/lab/measure/measure.ts';
+import { atOneDistance } from '../../../src/results/values/distances.ts';
 import { simulatedHost } from '../../../src/simulate/host.ts';
 import { simulatedMachine } from '../../../src/simulate/machine.ts';
 import { PROBE } from './modules.ts';
@@ -61,5 +62,5 @@ export async function scriptedRun({ ns, wrong = () => 0, machine = 'core:4 pu:1'
       signal: new AbortController().signal,
       noiseFloor: null,
     },
-  );
+  ).then(atOneDistance);
 }
