@@ -63,10 +63,23 @@ export function unwrapMemory(shared: SharedMemory): Memory | undefined {
  */
 export function cloneOmitting<T>(omits: (shared: SharedMemory) => boolean, found: SharedMemory[], clone: () => T): T {
   const outer = cloning;
+  scheduleReset();
   cloning = { omits, found };
   try {
     return clone();
   } finally {
     cloning = outer;
   }
+}
+
+let isResetScheduled = false;
+
+/** A `vm` timeout or Ctrl-C in the REPL skips `finally` blocks, after which every later clone would lack its memories. */
+function scheduleReset(): void {
+  if (isResetScheduled) return;
+  isResetScheduled = true;
+  void Promise.resolve().then(() => {
+    isResetScheduled = false;
+    cloning = undefined;
+  });
 }

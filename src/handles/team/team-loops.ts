@@ -86,8 +86,9 @@ export class TeamLoops {
   readonly #stalls: StallWatcher;
   readonly #sloppyMode: SloppyModeWarning;
   readonly #slowCheck: SlowCheckWarning;
-  /** The team's data for new calls, and that which the threads have. They differ only while loops are pending. */
+  /** The team's data for new calls. */
   #latestData: DataCopy;
+  /** The team's data that all threads have. It is undefined if a `vm` timeout or Ctrl-C has interrupted an update. */
   #installedData: DataCopy | undefined;
   /** The results of the current `collect`, by block. */
   #values: unknown[] = [];
@@ -137,7 +138,10 @@ export class TeamLoops {
 
   run(call: LoopCall): LoopResult {
     this.#requireIdle();
-    if (call.data === undefined) return this.#run(call);
+    if (call.data === undefined) {
+      this.#useTeamData(this.#latestData);
+      return this.#run(call);
+    }
     this.#install('loop', copyOf(call.data));
     try {
       return this.#run(call);
@@ -211,16 +215,17 @@ export class TeamLoops {
 
   /** Between two rounds. */
   #install(scope: Scope, copy: DataCopy | undefined): void {
+    const teamData = scope === 'team' ? copy : this.#installedData;
+    this.#installedData = undefined;
     if (copy) this.#sloppyMode.check(copy);
     this.#data.update(scope, copy);
     this.#threads.postData({ scope, copy });
     this.#caller.announceData();
+    this.#installedData = teamData;
   }
 
   #useTeamData(copy: DataCopy): void {
-    if (copy === this.#installedData) return;
-    this.#installedData = copy;
-    this.#install('team', copy);
+    if (copy !== this.#installedData) this.#install('team', copy);
   }
 
   #endPending(): void {

@@ -73,8 +73,11 @@ async function load({ module, memory, pin, port, self }: MemberStart): Promise<v
   const stalls = new StallWatcher(memory, self);
   const member = new Member(memory.control, self, {
     receiveData() {
-      const { scope, copy }: DataUpdate = receiveMessageOnPort(port)!.message;
-      data.update(scope, copy && new DataCopy(copy.value, { newBytes: copy.newBytes }));
+      // A caller that was interrupted may have posted an update without announcing it, so the port is emptied.
+      for (let received = receiveMessageOnPort(port); received; received = receiveMessageOnPort(port)) {
+        const { scope, copy }: DataUpdate = received.message;
+        data.update(scope, copy && new DataCopy(copy.value, { newBytes: copy.newBytes }));
+      }
     },
     work() {
       try {

@@ -1,5 +1,5 @@
 /** Structured cloning without the global `structuredClone`, which test set-ups often replace with a JSON round trip. */
-import { MessageChannel, receiveMessageOnPort, type Transferable } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, receiveMessageOnPort, type Transferable } from 'node:worker_threads';
 
 /** Its ports have no listeners, so they do not keep the thread alive. */
 let channel: MessageChannel | undefined;
@@ -9,5 +9,13 @@ export function cloneValue<T>(value: T, transfer: readonly Transferable[] = []):
   if (typeof value === 'number') return value;
   channel ??= new MessageChannel();
   channel.port1.postMessage(value, transfer as Transferable[]);
-  return receiveMessageOnPort(channel.port2)!.message;
+  return takeLastMessage(channel.port2) as T;
+}
+
+/** A `vm` timeout or Ctrl-C in the REPL can end a call between its post and its receive, which leaves an older message. */
+function takeLastMessage(port: MessagePort): unknown {
+  let last: unknown;
+  for (let received = receiveMessageOnPort(port); received; received = receiveMessageOnPort(port))
+    last = received.message;
+  return last;
 }
