@@ -28,6 +28,23 @@ export function classOf(array: NumericArray): NumericArrayClass {
   return Reflect.get(globalThis, typeName(array));
 }
 
+/** A typed array in a form that structured clone carries at any offset and length (pool-views.ts). */
+export interface Span {
+  readonly type: string;
+  readonly buffer: ArrayBufferLike;
+  readonly byteOffset: number;
+  readonly length: number;
+}
+
+export function toSpan(array: NumericArray): Span {
+  return { type: typeName(array), buffer: array.buffer, byteOffset: array.byteOffset, length: array.length };
+}
+
+export function fromSpan({ type, buffer, byteOffset, length }: Span): NumericArray {
+  const Class: NumericArrayClass = Reflect.get(globalThis, type);
+  return new Class(buffer, byteOffset, length);
+}
+
 /**
  * The items of a map as they are now. With `into`, a typed array is not copied, unless results would overwrite items other
  * than their own.

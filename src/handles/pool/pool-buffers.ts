@@ -1,7 +1,8 @@
 /** Keeps Buffers Buffers. Structured clone makes a Uint8Array of each, but keeps identities, so a list can name them. */
 import { types } from 'node:util';
+import { requireCloneableView } from './pool-views.ts';
 
-/** The Buffers in a value. It runs none of its getters, as cloning will. */
+/** The Buffers in a value. It runs none of its getters, as cloning will. It throws at a view that cannot be cloned. */
 export function buffersIn(value: unknown): Uint8Array[] {
   const buffers: Uint8Array[] = [];
   const seen = new Set<object>();
@@ -12,6 +13,7 @@ export function buffersIn(value: unknown): Uint8Array[] {
   // A Set's iterator also yields what is added meanwhile.
   for (const object of seen) {
     if (ArrayBuffer.isView(object)) {
+      requireCloneableView(object);
       if (Buffer.isBuffer(object)) buffers.push(object);
     } else if (types.isProxy(object)) continue;
     else if (Array.isArray(object)) Object.values(object).forEach(visit);

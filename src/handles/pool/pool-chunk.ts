@@ -4,10 +4,11 @@ import type { Words } from '../../contract.ts';
 import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { isThenable } from '../thenable.ts';
-import { isShared } from './pool-arrays.ts';
+import { fromSpan, isShared, type NumericArray, toSpan } from './pool-arrays.ts';
 import { isError, type Packed, pack, uncloneableItem } from './pool-errors.ts';
 import type { Chunk, Failure, Results, Target } from './pool-messages.ts';
 import { type Posted, postedFor } from './pool-values.ts';
+import { requireCloneableItem } from './pool-views.ts';
 import { takeTransfer } from './transfer.ts';
 
 type Call = (item: unknown, index: number) => unknown;
@@ -15,6 +16,8 @@ type Call = (item: unknown, index: number) => unknown;
 export class ChunkRun {
   readonly #chunk: Chunk;
   readonly #current: Words;
+  readonly #items: ArrayLike<unknown>;
+  readonly #into: NumericArray | undefined;
   /** The chunk's `into`, if it has one. */
   readonly #results: unknown[];
   /** The errors that the function has returned are apart, so that they keep their fields. */
@@ -26,7 +29,9 @@ export class ChunkRun {
   constructor(chunk: Chunk, current: Words) {
     this.#chunk = chunk;
     this.#current = current;
-    this.#results = (chunk.into as unknown[] | undefined) ?? [];
+    this.#items = Array.isArray(chunk.items) ? chunk.items : fromSpan(chunk.items);
+    this.#into = chunk.into && fromSpan(chunk.into);
+    this.#results = (this.#into as unknown[] | undefined) ?? [];
   }
 
   /** Rejects with what an item throws. */
@@ -34,9 +39,9 @@ export class ChunkRun {
     const began = performance.now();
     // Ends with the chunk: each round adds a result at least.
     for (let pending = this.#callNext(call); pending; pending = this.#callNext(call)) this.#add(await pending);
-    const { into } = this.#chunk;
+    const into = this.#into;
     if (into && !isShared(into)) this.#transfer.add(into.buffer as ArrayBuffer);
-    const results = into?.subarray(0, this.#done) ?? this.#results;
+    const results = into ? toSpan(into.subarray(0, this.#done)) : this.#results;
     const reply: Results = { results, errors: this.#errors, elapsedMs: performance.now() - began };
     return postedFor(target, reply, [...this.#transfer]);
   }
@@ -58,8 +63,8 @@ export class ChunkRun {
    * function into it, and loops in async functions ran at a quarter of their speed.
    */
   #callNext(call: Call): PromiseLike<unknown> | undefined {
-    const { stop, first, items } = this.#chunk;
-    const [current, results] = [this.#current, this.#results];
+    const { stop, first } = this.#chunk;
+    const [items, current, results] = [this.#items, this.#current, this.#results];
     // [relaxed] pairs with the stores in Job and fail: no data depends on it
     if (Atomics.load(stop, 0) !== 0) return undefined;
     // plain: no data depends on `stop`, and V8 reads it anew each time. An atomic load would take as long as a short item
@@ -74,11 +79,12 @@ export class ChunkRun {
   }
 
   #add(result: unknown): void {
-    const { into } = this.#chunk;
+    const into = this.#into;
     if (into && typeof result !== typeof into[0])
       throw typeError(
         `Expected a ${typeof into[0]} as result for the ${typeName(into)}, found ${result === null ? 'null' : typeof result}: return one, or leave out into.`,
       );
+    requireCloneableItem(result, this.#done);
     if (isError(result)) this.#errors.push([this.#done, pack(result)]);
     this.#results[this.#done] = isError(result) ? undefined : this.#unmarked(result); // plain: as in #callNext
     this.#done++;

@@ -1,7 +1,8 @@
 /** Estimates the time that a structured clone of a value takes. It runs none of the value's code. */
 import { types } from 'node:util';
 import { Shared } from '../shared.ts';
-import { getBuffer, isPlain, lookUpGetter } from './pool-encoding.ts';
+import { isPlain, lookUpGetter } from './pool-encoding.ts';
+import { bufferOf } from './pool-views.ts';
 
 /** These are rough times to serialize and deserialize a part. They only choose among copies that give the same value. */
 const OBJECT_NS = 300;
@@ -76,6 +77,7 @@ function searchExceeds(maxNs: number, value: unknown, moved: readonly unknown[])
   for (const [object, weight] of weights) {
     costNs += weight * OBJECT_NS;
     if (costNs > maxNs) break;
+    // Cloning a view copies its whole buffer.
     if (ArrayBuffer.isView(object)) add(bufferOf(object), weight);
     else if (types.isProxy(object)) continue;
     else if (Array.isArray(object)) addElements(object, weight);
@@ -95,11 +97,6 @@ function samplesOf(length: number): number {
 
 function dataOf(object: object, key: PropertyKey): unknown {
   return lookUpGetter.call(object, key) ? undefined : object[key as never];
-}
-
-/** Cloning a view copies its whole buffer. */
-function bufferOf(view: ArrayBufferView): ArrayBufferLike {
-  return types.isTypedArray(view) ? getBuffer.call(view) : Reflect.get(DataView.prototype, 'buffer', view);
 }
 
 function lengthOf(buffer: ArrayBuffer): number {

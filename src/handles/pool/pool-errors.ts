@@ -2,6 +2,7 @@
 import { inspect, types } from 'node:util';
 import { codedError, type ErrorCode } from '../../memory/errors.ts';
 import { cloneValue } from '../threads/clone.ts';
+import { requireCloneableView, requireCloneableViews } from './pool-views.ts';
 
 /** A value in a form that can be posted. It has the same cycles as the value. */
 export type Packed = { readonly value: unknown } | PackedObject;
@@ -42,6 +43,7 @@ export function pack(value: unknown): Packed {
 function packValue(value: unknown, seen: Map<unknown, Packed>): Packed {
   const known = seen.get(value);
   if (known) return known;
+  if (ArrayBuffer.isView(value)) requireCloneableView(value);
   if (Buffer.isBuffer(value)) return { value }; // still a Buffer for `buffersIn`
   const type = typeOf(value);
   if (type === undefined) return { value: cloneValue(value) };
@@ -99,6 +101,7 @@ export function failure(code: ErrorCode, what: string, cause: unknown): Error {
 export function uncloneableItem(values: readonly unknown[], first: number): string | undefined {
   for (const [at, value] of values.entries()) {
     try {
+      requireCloneableViews(value);
       cloneValue(value);
     } catch {
       return `item ${first + at}`;

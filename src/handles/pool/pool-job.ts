@@ -4,10 +4,11 @@ import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../../memory/blocks.ts';
 import type { ErrorCode } from '../../memory/errors.ts';
 import { onAbort } from '../waiting/on-abort.ts';
-import { classOf, isShared, type NumericArray } from './pool-arrays.ts';
+import { classOf, fromSpan, isShared, type NumericArray, toSpan } from './pool-arrays.ts';
 import { failure, uncloneableItem, unpack } from './pool-errors.ts';
 import { CHUNK, type Chunk, FAILED, type Failure, type Results, type Target, type Task } from './pool-messages.ts';
 import { type Posted, postedFor } from './pool-values.ts';
+import { requireCloneableItem } from './pool-views.ts';
 
 /** A chunk's length, by the time that the last items took. The shortest takes longer than a message. */
 const [SHORTEST_MS, LONGEST_MS] = [0.25, 5];
@@ -70,16 +71,23 @@ class Range implements Task {
       buffers.push(part.buffer as ArrayBuffer);
       return part;
     };
-    let items: Chunk['items'];
+    let items: unknown[] | NumericArray;
     if (Array.isArray(job.items)) items = job.items.slice(first, end);
     else items = isShared(job.items) ? job.items.subarray(first, end) : moved(job.items.slice(first, end));
-    let into: Chunk['into'];
+    let into: NumericArray | undefined;
     if (job.into) {
       const Class = classOf(job.into);
       if (isShared(job.into)) into = job.into.subarray(first, end);
       else into = items instanceof Class && !isShared(items) ? items : moved(new Class(end - first));
     }
-    return postedFor(this.target, { stop: job.stop, first, items, into } satisfies Chunk, buffers);
+    if (Array.isArray(items)) items.forEach(requireCloneableItem);
+    const chunk: Chunk = {
+      stop: job.stop,
+      first,
+      items: Array.isArray(items) ? items : toSpan(items),
+      into: into && toSpan(into),
+    };
+    return postedFor(this.target, chunk, buffers);
   }
 
   receive(header: i32, reply: unknown): void {
@@ -179,8 +187,8 @@ export class Job {
   }
 
   store(first: number, { results, errors, elapsedMs }: Results): void {
-    if (!this.into) for (let at = 0; at < results.length; at++) this.#found[first + at] = results[at];
-    else if (!isShared(this.into)) this.into.set(results, first);
+    if (Array.isArray(results)) for (let at = 0; at < results.length; at++) this.#found[first + at] = results[at];
+    else if (this.into && !isShared(this.into)) this.into.set(fromSpan(results), first);
     for (const [at, error] of errors) this.#found[first + at] = unpack(error);
     this.#done += results.length;
     this.#itemsPerMs = results.length / elapsedMs;

@@ -4,6 +4,7 @@ import { attachMemory, cloneOmitting, type SharedMemory, unwrapMemory } from '..
 import { cloneValue } from '../threads/clone.ts';
 import { buffersIn } from './pool-buffers.ts';
 import { Encoded } from './pool-encoding.ts';
+import { requireCloneableViews } from './pool-views.ts';
 import { takeTransfer } from './transfer.ts';
 
 export type Parcel = number | Encoded | Posted;
@@ -106,9 +107,13 @@ export function tryEncoding(encoded: Encoded, value: unknown, target: Encoding):
 export function parcelOf(value: unknown, target: Encoding): Parcel {
   if (typeof value === 'number') return value;
   const moved = takeTransfer(value);
-  if (moved) return postedFor(target, ...moved);
+  if (moved) {
+    requireCloneableViews(value);
+    return postedFor(target, ...moved);
+  }
   const encoded = new Encoded(target.keepsBuffers);
   if (tryEncoding(encoded, value, target)) return encoded;
+  requireCloneableViews(value);
   const posted = postedFor(target, value);
   posted.mayFitInRing = encoded.mayFitIfWaiting;
   return posted;

@@ -1,0 +1,79 @@
+/**
+ * Rejects the views that structured clone would corrupt. V8 keeps only 32 bits of a view's offset and length, and checks
+ * them against 32 bits of the buffer's size. No function here runs a getter of the value.
+ */
+import { types } from 'node:util';
+import { rangeError } from '../../memory/errors.ts';
+import { typeName } from '../../memory/quoted.ts';
+import { cloneValue } from '../threads/clone.ts';
+import { getBuffer, isPlain, lookUpGetter } from './pool-encoding.ts';
+
+/** Every view of a smaller buffer is cloned correctly. */
+const MIN_LARGE_BYTES = 2 ** 32;
+/** A search for nested views ends after this many fields, so that large values are not walked. */
+const MAX_SEARCHED_FIELDS = 32;
+
+/** Checks a value that is a view, and the views in the first fields of its plain objects and short arrays. */
+export function requireCloneableViews(value: unknown): void {
+  if (typeof value !== 'object' || value === null) return;
+  const parts = [value];
+  let fieldsLeft = MAX_SEARCHED_FIELDS;
+  // The search is breadth-first: an array's iterator also yields what is pushed meanwhile.
+  for (const part of parts) {
+    if (ArrayBuffer.isView(part)) requireCloneableView(part);
+    else if (fieldsLeft > 0 && isPlain(part, MAX_SEARCHED_FIELDS)) {
+      for (const key of Object.keys(part)) {
+        if (fieldsLeft-- <= 0) break;
+        const field: unknown = lookUpGetter.call(part, key) ? undefined : part[key as never];
+        if (typeof field === 'object' && field !== null) parts.push(field);
+      }
+    }
+  }
+}
+
+/** Checks an item or a result of a map. Those of a chunk are mostly alike, so only the first is searched for nested views. */
+export function requireCloneableItem(item: unknown, indexInChunk: number): void {
+  if (indexInChunk === 0) requireCloneableViews(item);
+  else if (ArrayBuffer.isView(item)) requireCloneableView(item);
+}
+
+/** @param path - names the view in the error, if it is a part of a team's data. */
+export function requireCloneableView(view: ArrayBufferView, path?: string): void {
+  if (bufferOf(view).byteLength < MIN_LARGE_BYTES || survivesCloning(view)) return;
+  const name = path === undefined ? `A ${typeName(view)}` : `${path} (${typeName(view)})`;
+  throw rangeError(
+    `${name} cannot be sent to another thread, because V8 cannot clone this view of a buffer of 4 GiB or more. Pass the buffer, the offset and the length, and create the view in that thread.`,
+  );
+}
+
+export function bufferOf(view: ArrayBufferView): ArrayBufferLike {
+  return types.isTypedArray(view) ? getBuffer.call(view) : Reflect.get(DataView.prototype, 'buffer', view);
+}
+
+/** Only a trial can tell: a view that tracks the length of a growable buffer survives, and looks like any other. */
+function survivesCloning(view: ArrayBufferView): boolean {
+  // These are read first, because another thread may grow the buffer.
+  const { byteOffset, byteLength } = view;
+  try {
+    const clone = cloneWithoutBytes(view);
+    return clone.byteOffset === byteOffset && clone.byteLength >= byteLength;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the view as it would arrive. A buffer that is not shared is treated as transferred, but stays attached. */
+function cloneWithoutBytes(view: ArrayBufferView): ArrayBufferView {
+  const buffer = bufferOf(view);
+  if (types.isSharedArrayBuffer(buffer)) return cloneValue(view);
+  // A static import would slow down the start of every thread.
+  const { Serializer, Deserializer } = process.getBuiltinModule('node:v8');
+  const serializer = new Serializer();
+  serializer.writeHeader();
+  serializer.transferArrayBuffer(0, buffer);
+  serializer.writeValue(view);
+  const deserializer = new Deserializer(serializer.releaseBuffer());
+  deserializer.readHeader();
+  deserializer.transferArrayBuffer(0, buffer);
+  return deserializer.readValue();
+}
