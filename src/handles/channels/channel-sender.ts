@@ -4,7 +4,7 @@ import { NO_ROOM } from '../../ringbuf/_record.ts';
 import { READY } from '../control.ts';
 import { clearMark, isClosed, lineOf } from '../queues/in-flight.ts';
 import { publish } from '../waiting/publish.ts';
-import { signal } from '../waiting/spin.ts';
+import { polling, signal } from '../waiting/spin.ts';
 import { BUSY, type ChannelParts, RECORD } from './channel-layout.ts';
 import type { Encoded } from './messages.ts';
 
@@ -35,6 +35,7 @@ export class Sender {
       this.#seat = this.#takeSeat();
     }
     publish();
+    polling.hasSent = true;
     const mark = lineOf(this.#seat);
     let isFull = false;
     try {

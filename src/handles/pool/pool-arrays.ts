@@ -2,6 +2,7 @@
 import { types } from 'node:util';
 import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
+import { getName } from './pool-encoding.ts';
 
 /** Any typed array. */
 export interface NumericArray extends ArrayBufferView, ArrayLike<number | bigint> {
@@ -37,7 +38,7 @@ export interface Span {
 }
 
 export function toSpan(array: NumericArray): Span {
-  return { type: typeName(array), buffer: array.buffer, byteOffset: array.byteOffset, length: array.length };
+  return { type: getName.call(array), buffer: array.buffer, byteOffset: array.byteOffset, length: array.length };
 }
 
 export function fromSpan({ type, buffer, byteOffset, length }: Span): NumericArray {

@@ -15,7 +15,7 @@ import {
   REJECTED,
 } from '../queues/in-flight.ts';
 import { publishLater } from '../waiting/publish.ts';
-import { signal } from '../waiting/spin.ts';
+import { polling, signal } from '../waiting/spin.ts';
 import { IN_CALL, type RingCalls, type RingData, ringCalls, stageOf } from './ring-calls.ts';
 
 abstract class RingEnd {
@@ -102,6 +102,7 @@ export class Producer extends RingEnd {
   /** Returns 1, 0 if the ring is full, or REJECTED. */
   push(item: i32): i32 {
     if (this.self < 0 && !this.#enter()) return REJECTED;
+    polling.hasSent = true;
     const result = this.calls.push(this.at, this.controlAt, this.self, this.#mark, item);
     return result === 2 ? 1 : this.#finish(result); // one item and no waiter: a literal is faster than a constant
   }
@@ -109,6 +110,7 @@ export class Producer extends RingEnd {
   /** Pushes as many items from `items[from]` on as fit. Returns their number, or REJECTED. */
   pushMany(items: Words, from: number): i32 {
     if (this.self < 0 && !this.#enter()) return REJECTED;
+    polling.hasSent = true;
     const { control, self } = this;
     const count = Math.min(items.length - from, this.data.capacity); // no more fits at once
     const isStaged = count <= this.stage.length;

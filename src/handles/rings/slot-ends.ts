@@ -15,7 +15,7 @@ import { SLOT_KERNEL } from '../compiled.ts';
 import { CLOSED, READY, ROOM } from '../control.ts';
 import { AWAITED, clearMark, lineOf, REJECTED } from '../queues/in-flight.ts';
 import type { Shared } from '../shared.ts';
-import { signal } from '../waiting/spin.ts';
+import { polling, signal } from '../waiting/spin.ts';
 import { Waiters } from '../waiting/waiters.ts';
 import type { RingData } from './ring-calls.ts';
 import { commit, HEAD, loadWord, release, TAIL } from './slot-kernel.ts';
@@ -211,6 +211,7 @@ export class SlotProducer extends SlotEnd {
     const result = this.calls.commit(this.at, this.controlAt, lineOf(this.seat), tail);
     const isAccepted = result >> 1 !== REJECTED;
     if (isAccepted) this.position = tail;
+    polling.hasSent = true;
     this.endClaim();
     if ((result & AWAITED) !== 0) signal(this.control, READY); // also if rejected: a consumer may wait for the mark
     return isAccepted;

@@ -183,6 +183,7 @@ export class Barrier extends Shared {
       );
     this.#missingSince = undefined;
     publish();
+    polling.hasSent = true;
     if (this.#calls.arrive(this.#controlAt, this.#seatAt, this.threads) !== 0) signal(this.control, READY);
     return seat;
   }

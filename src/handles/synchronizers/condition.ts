@@ -7,7 +7,7 @@ import { createData, handleOf, isHandle, recovered, Shared, type SharedData } fr
 import { nowMs } from '../threads/host.ts';
 import { type AwaitOptions, requireTimeout, signalOf } from '../waiting/limits.ts';
 import { publish } from '../waiting/publish.ts';
-import { signal } from '../waiting/spin.ts';
+import { polling, signal } from '../waiting/spin.ts';
 import type { Attempt } from '../waiting/wait.ts';
 import { Waiters } from '../waiting/waiters.ts';
 import { Mutex } from './mutex.ts';
@@ -93,6 +93,7 @@ export class Condition extends Shared {
    */
   notifyAll(): void {
     publish();
+    polling.hasSent = true;
     Atomics.add(this.control, SEQUENCE, 1); // [seq-cst] before the signal; pairs with the loads in prepare
     signal(this.control, READY);
   }

@@ -6,6 +6,9 @@
  * stage wakes its successor equally often either way. So only probes in close succession grant long spins, they run out,
  * and a probe after one of them cuts the rest to a quarter. Other probes cut nothing: a client and its server stop sleeping
  * only once both have long spins, and their grants may be far apart.
+ *
+ * A wait may use a long spin only if its thread has sent something since the last one (`polling.hasSent` in spin.ts).
+ * Otherwise, a stage that forwards a run of items would spend the grant on the items that it then drops.
  */
 
 /** A client pays a few wake-ups for each new grant. */

@@ -72,6 +72,11 @@ const probes = { short: new PollKind(SPIN_MS), long: new PollKind(PROBE_MS) };
 export const polling = {
   /** Whether this thread has woken another since it last probed. */
   hasWoken: false,
+  /**
+   * Whether this thread has sent anything since it last waited for an answer. If not, it expects none. Senders set it
+   * themselves, because they skip `signal` while the other thread polls.
+   */
+  hasSent: false,
   /** How many calls have had to wait. */
   waits: 0,
   /** How many polls in a row have succeeded. */
@@ -152,9 +157,11 @@ export class Poller {
     const isProbe = polling.hasWoken && pollsLong !== 'never';
     if (isProbe) polling.hasWoken = false;
     this.#answerSpins.noteWait(isProbe);
+    const expectsAnswer = polling.hasSent && pollsLong === 'for-answers';
+    if (expectsAnswer) polling.hasSent = false;
 
     const { short, long } = isProbe ? probes : spins;
-    const mayBeLong = isProbe || pollsLong === 'always' || this.#answerSpins.hasAny;
+    const mayBeLong = isProbe || pollsLong === 'always' || (expectsAnswer && this.#answerSpins.hasAny);
     this.#startMs = mayBeLong || short.resumeAtMs > 0 ? nowMs() : 0;
     if (mayBeLong && long.isDue(this.#startMs)) return long;
     return short.isDue(this.#startMs) ? short : undefined;
