@@ -29,7 +29,7 @@ let startUs = 0;
 beforeEach(() => {
   Object.assign(host, { cpus: 2, quota: Number.POSITIVE_INFINITY, onPause() {} });
   startUs += 1e7;
-  spin.polling.hasWoken = false;
+  Object.assign(spin.polling, { hasWoken: false, hasSent: false });
   for (let success = 0; success < 100; success++) spin.notePollSuccess();
 });
 afterEach(() => vi.restoreAllMocks());
@@ -336,6 +336,47 @@ describe.for<[string, (item: number) => boolean]>([
     await simulation.run(600);
     expect((await simulation.run(800)).sleeps).toBeGreaterThan(0.9);
   });
+});
+
+test('a stage that forwards runs of items does not spin for those that it drops', async () => {
+  const [input, output] = [library.ring(), library.ring()];
+  let sleepsAfterDrops = 0;
+  let item = 0;
+  const round = (): void => {
+    const { sleeps } = simulation;
+    input.pop();
+    const position = item++ % 250;
+    if (position > 20) sleepsAfterDrops += simulation.sleeps - sleeps;
+    if (position >= 20) return;
+    // The successor is asleep for the first two items of a run, and then polls. That grants long spins.
+    if (position < 2) {
+      prepare(output.control, READY, SHARED);
+      vi.mocked(Atomics.notify).mockReturnValueOnce(1);
+    }
+    output.push(1);
+    output.pop();
+  };
+  const stage = { round, control: input.control, takeRequest: () => true, answer: () => input.push(1) };
+  const simulation = new Simulation(stage, { workUs: 70, wakeUpUs: 5 });
+  await simulation.run(1000);
+  expect(sleepsAfterDrops).toBe(4 * 229);
+});
+
+/** Each sends a request without waking anybody. */
+const REQUESTS: Record<string, () => unknown> = {
+  push: () => library.ring().push(1),
+  pushMany: () => library.ring().pushMany(Int32Array.of(1)),
+  'push to a typed ring': () => library.ring({ type: Float64Array }).push(1),
+  send: () => library.channel({ capacity: 64 }).send(1),
+  release: () => library.semaphore(0).release(),
+  notifyAll: () => library.condition(library.mutex()).notifyAll(),
+  'the arrival at a barrier': () => library.barrier(1).wait(),
+};
+
+test.for(Object.entries(REQUESTS))('%s lets its thread expect an answer, also after a lock', ([, request]) => {
+  request();
+  new spin.Poller({ pollsLong: 'never' }).poll(() => true);
+  expect(spin.polling.hasSent).toBe(true);
 });
 
 test('a stage with an item per millisecond polls for far less than a sleep costs', async () => {

@@ -1,0 +1,63 @@
+/** A `vm` timeout or Ctrl-C in the REPL ends a call at any point, without running its `finally` blocks. */
+import { runInNewContext } from 'node:vm';
+import { MessagePort } from 'node:worker_threads';
+import { expect, test } from 'vitest';
+import { pool, ring, team } from '../../src/handles/index.ts';
+import { Posted } from '../../src/handles/pool/pool-values.ts';
+import { cloneValue } from '../../src/handles/threads/clone.ts';
+import { TIMEOUT_MS } from '../timeout.ts';
+
+const FUNCTIONS = new URL(`data:text/javascript,
+  export default (names) => [...names][0];
+  export const read = (from, to, { name }) => name;`);
+
+/** Runs `call`, and lets a timeout end it right after it has posted this number of messages. */
+function interruptAfterPosts(posts: number, call: () => unknown): void {
+  const { postMessage } = MessagePort.prototype;
+  let postsLeft = posts;
+  MessagePort.prototype.postMessage = function (...args): void {
+    postMessage.apply(this, args);
+    if (--postsLeft === 0) for (;;);
+  };
+  try {
+    // On a busy machine, the timeout may come too early, so the call is repeated with a longer one.
+    for (let timeout = 20; postsLeft > 0 && timeout < TIMEOUT_MS; timeout *= 2) {
+      postsLeft = posts;
+      expect(() => runInNewContext('call()', { call }, { timeout })).toThrow('timed out');
+    }
+  } finally {
+    MessagePort.prototype.postMessage = postMessage;
+  }
+}
+
+test('waiting calls of a pool get their own arguments after interrupted copies', async () => {
+  for (const name of ['first stale', 'second stale']) interruptAfterPosts(1, () => cloneValue({ value: [name] }));
+  await using workers = pool({ threads: 1 });
+  const names = ['Ada', 'Barbara', 'Edsger', 'Leslie', 'Maurice'];
+  expect(await Promise.all(names.map((name) => workers.run(new Set([name]), FUNCTIONS)))).toEqual(names);
+});
+
+test('all threads of a team have the same data, wherever an update was interrupted', async () => {
+  await using loops = await team(FUNCTIONS, { threads: 2, data: { name: 'first' } });
+  const range = { to: 2, schedule: 'static' } as const;
+  const readAll = async () => [...loops.collect('read', range), ...(await loops.collectAsync('read', range))];
+  // The first post is the caller's own copy, and one follows for each thread.
+  for (const posts of [1, 2, 3]) {
+    interruptAfterPosts(posts, () => loops.setData({ name: 'interrupted' }));
+    expect(new Set(await readAll()).size, `after post ${posts}`).toBe(1);
+
+    const name = `update ${posts}`;
+    loops.setData({ name });
+    expect(await readAll()).toEqual([name, name, name, name]);
+
+    interruptAfterPosts(posts, () => loops.collect('read', { ...range, data: { name: 'of a loop' } }));
+    expect(await readAll()).toEqual([name, name, name, name]);
+  }
+});
+
+test('objects are cloned with their WebAssembly memory after an interrupted copy', async () => {
+  const numbers = ring();
+  interruptAfterPosts(1, () => new Posted(numbers).snapshot());
+  await undefined;
+  expect(structuredClone(numbers).memory?.memory).toBeInstanceOf(WebAssembly.Memory);
+});
