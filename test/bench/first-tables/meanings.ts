@@ -62,13 +62,15 @@ function reads99Percent(read: string, write: string): Check {
 const unevenPhases: Check = async (cell) => {
   const threads = await callsOf(cell, {}, { stopAfterCalls: 2000 });
   const phases = threads.map(workNsIn);
-  const latest = phases[0].map((_, episode) => Math.max(...phases.map((own) => own[episode])));
   for (const [rank, own] of phases.entries()) {
     expect(callsTo('arriveAndWait', threads[rank])).toHaveLength(own.length + 1);
     const sorted = own.toSorted((a, b) => a - b);
     for (const share of [0.01, 0.25, 0.5, 0.75, 0.99])
       expect(sorted[Math.floor(share * own.length)] / 200_000).toBeCloseTo(share, 1);
-    const shareAsLatest = own.filter((ns, episode) => ns === latest[episode]).length / own.length;
+    // A tie does not count: if all threads had the same phases, none would be late.
+    const isLatest = (ns: number, episode: number): boolean =>
+      phases.every((other) => other === own || other[episode] < ns);
+    const shareAsLatest = own.filter(isLatest).length / own.length;
     expect(shareAsLatest).toBeGreaterThan(0.5 / CPUS);
   }
 };
