@@ -1,5 +1,5 @@
 /** What a writable stream needs of its channel. */
-import type { Cancel } from '../waiting/waiters.ts';
+import type { Cancel } from '../waiting/limits.ts';
 import type { Encoded } from './messages.ts';
 
 /** Records on their way into a channel. */

@@ -1,8 +1,8 @@
 /** The sending end of a channel as a Node.js stream. */
 import { addAbortSignal, Writable } from 'node:stream';
 import { nowMs } from '../threads/host.ts';
+import type { Cancel } from '../waiting/limits.ts';
 import { takeTurn } from '../waiting/turns.ts';
-import type { Cancel } from '../waiting/waiters.ts';
 import type { Batch, Sink } from './channel-sink.ts';
 import { Backlog, cancelFlushAtExit, flush, flushAtExit, flushIfExiting } from './exit-flush.ts';
 import type { Encoded } from './messages.ts';

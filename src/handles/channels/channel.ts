@@ -16,11 +16,18 @@ import { createData } from '../shared.ts';
 import { isThenable } from '../thenable.ts';
 import { nowMs } from '../threads/host.ts';
 import { Backoff } from '../waiting/backoff.ts';
-import { type AwaitOptions, progressOf, requireTimeout, requireTimeoutIfChecked, signalOf } from '../waiting/limits.ts';
+import {
+  type AwaitOptions,
+  type Cancel,
+  progressOf,
+  requireTimeout,
+  requireTimeoutIfChecked,
+  signalOf,
+} from '../waiting/limits.ts';
 import { type ItemWriter, putItem } from '../waiting/put-item.ts';
 import { MAX_BYPASSES } from '../waiting/ticket.ts';
 import type { Attempt } from '../waiting/wait.ts';
-import { type Cancel, type PutAttempt, Waiters } from '../waiting/waiters.ts';
+import { type PutAttempt, Waiters } from '../waiting/waiters.ts';
 import { TICK_MS } from '../waiting/watchdog.ts';
 import { algorithmFor, ChannelBase } from './channel-base.ts';
 import { type ChannelParts, channelLayout, controlCallsOf, recordCallsOf, sharedWordsOf } from './channel-layout.ts';

@@ -58,7 +58,7 @@ export class Selection implements Sleeper {
       this.#subscriptions[index] = subscribe(source, { hasSignal: this.hasSignal, onReady, onError: this.fail });
       this.#ready.push(index);
     }
-    watch(this);
+    const watched = watch(this);
     let failure: unknown;
     try {
       for (;;) {
@@ -72,7 +72,7 @@ export class Selection implements Sleeper {
         });
       }
     } finally {
-      unwatch(this);
+      unwatch(watched);
       unsubscribe();
       for (const subscription of this.#subscriptions) subscription?.end(failure);
     }

@@ -20,6 +20,12 @@ export interface AwaitOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+/** What ends an async call: the caller's signal, or one that an iterator aborts in `return`. */
+export interface Cancel {
+  readonly signal: AbortSignal | undefined;
+  readonly stop?: AbortSignal;
+}
+
 /** Blocking methods call it first: otherwise a wrong timeout would be noticed only when a call has to wait. */
 export function requireTimeout(timeoutMs: number | undefined): void {
   if (timeoutMs !== undefined && !(typeof timeoutMs === 'number' && timeoutMs >= 0)) rejectTimeout(timeoutMs);

@@ -8,6 +8,7 @@ import type { Words } from '../../contract.ts';
 import { codedError } from '../../memory/errors.ts';
 import { hasWorkers, onWorkersChange } from '../threads/threads.ts';
 import { CHECKS_ALL, DEFAULT_TIMEOUT_MS } from './limits.ts';
+import { type Entry, Queue } from './queue.ts';
 
 /** How often a sleeping call checks for dead or unresponsive threads. A tick is never needed to deliver a wake-up. */
 export const TICK_MS = 100;
@@ -26,8 +27,16 @@ export interface Sleeper {
   fail(error: unknown): void;
 }
 
-/** With the milliseconds that each has slept. */
-const sleepers = new Map<Sleeper, number>();
+interface Watched {
+  readonly sleeper: Sleeper;
+  sleptMs: number;
+}
+
+/** What `watch` returns, for `unwatch`. */
+export type Watch = Entry<Watched>;
+
+/** A Map would reallocate its table whenever the last sleeper leaves. */
+const sleepers = new Queue<Watched>();
 const cleanups = new Set<() => void>();
 
 /** A pending `Atomics.waitAsync` does not keep the event loop alive, but a referenced port does. */
@@ -39,26 +48,26 @@ let isTicking = false;
 let graceLeftMs: number | undefined;
 
 export function hasSleepers(): boolean {
-  return sleepers.size > 0;
+  return sleepers.first !== undefined;
 }
 
 export function suspendSleepers(control: Words): void {
-  if (sleepers.size === 0) return; // the usual case, without an iterator
-  for (const sleeper of sleepers.keys()) sleeper.suspend(control);
+  if (!hasSleepers()) return; // the usual case, without an iterator
+  for (const { sleeper } of sleepers) sleeper.suspend(control);
 }
 
-export function watch(sleeper: Sleeper): void {
+export function watch(sleeper: Sleeper): Watch {
   if (!port) setUp();
-  sleepers.set(sleeper, 0);
   // Until the next tick, which finds out whether it is needed.
   if (!isMainThread || sleeper.hasSignal || hasWorkers()) port!.ref();
   scheduleTick();
+  return sleepers.push({ sleeper, sleptMs: 0 });
 }
 
-export function unwatch(sleeper: Sleeper): void {
-  sleepers.delete(sleeper);
+export function unwatch(entry: Watch): void {
+  sleepers.remove(entry);
   graceLeftMs = undefined;
-  if (sleepers.size === 0) port?.unref();
+  if (!hasSleepers()) port?.unref();
 }
 
 /** Calls `cleanup` once, within TICK_MS. It does not keep the process alive. */
@@ -72,24 +81,23 @@ function setUp(): void {
   port = new MessageChannel().port1;
   timer = new Int32Array(new SharedArrayBuffer(4));
   // By the next tick, the last wake-up of a worker that has ended has arrived.
-  onWorkersChange(() => sleepers.size > 0 && port!.ref());
+  onWorkersChange(() => hasSleepers() && port!.ref());
   if (!isMainThread) return;
   process.on('beforeExit', onIdle);
 }
 
 /** Another listener may start new work, so calls fail only when the event loop is empty again after the grace period. */
 function onIdle(): void {
-  if (sleepers.size === 0) return;
-  if (graceLeftMs === 0)
-    for (const sleeper of sleepers.keys()) sleeper.fail(codedError('ERR_CROSSCORE_DEADLOCK', ALONE));
+  if (!hasSleepers()) return;
+  if (graceLeftMs === 0) for (const { sleeper } of sleepers) sleeper.fail(codedError('ERR_CROSSCORE_DEADLOCK', ALONE));
   graceLeftMs = IDLE_GRACE_MS;
   port!.ref();
 }
 
 /** If no worker can end a wait, the main thread lets its event loop run empty: only that shows that no event can either. */
 function keepAlive(): void {
-  const canEnd = (sleeper: Sleeper): boolean => !isMainThread || sleeper.hasSignal || sleeper.canEnd();
-  const isNeeded = [...sleepers.keys()].some(canEnd);
+  const canEnd = ({ sleeper }: Watched): boolean => !isMainThread || sleeper.hasSignal || sleeper.canEnd();
+  const isNeeded = [...sleepers].some(canEnd);
   if (isNeeded) graceLeftMs = undefined;
   if (isNeeded || graceLeftMs) port!.ref();
   else port!.unref();
@@ -106,14 +114,15 @@ function tick(): void {
   for (const cleanup of cleanups) cleanup();
   cleanups.clear();
   if (graceLeftMs) graceLeftMs -= TICK_MS;
-  for (const [sleeper, sleptMs] of sleepers) {
+  for (const watched of sleepers) {
+    const { sleeper } = watched;
     sleeper.tick();
     if (!CHECKS_ALL || sleeper.hasSignal) continue;
-    sleepers.set(sleeper, sleptMs + TICK_MS);
-    if (sleptMs + TICK_MS >= DEFAULT_TIMEOUT_MS) sleeper.fail(codedError('ERR_CROSSCORE_TIMEOUT', TOO_LONG));
+    watched.sleptMs += TICK_MS;
+    if (watched.sleptMs >= DEFAULT_TIMEOUT_MS) sleeper.fail(codedError('ERR_CROSSCORE_TIMEOUT', TOO_LONG));
   }
   keepAlive();
-  if (sleepers.size > 0) scheduleTick();
+  if (hasSleepers()) scheduleTick();
 }
 
 const ALONE =
