@@ -16,7 +16,7 @@ function interruptAfterPosts(posts: number, call: () => unknown): void {
   const { postMessage } = MessagePort.prototype;
   let postsLeft = posts;
   MessagePort.prototype.postMessage = function (...args): void {
-    postMessage.apply(this, args);
+    Reflect.apply(postMessage, this, args);
     if (--postsLeft === 0) for (;;);
   };
   try {
