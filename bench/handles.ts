@@ -13,7 +13,7 @@ import { median } from '../src/stats/median.ts';
 import { createRandom } from '../src/stats/random.ts';
 import { whileItemsArrive } from './handles/event-loop.ts';
 import { byLoops, bySelect, cpuUsPerItem, QUEUES } from './handles/many-queues.ts';
-import { ITEMS_PER_SECOND, measurePipelines } from './handles/pipeline.ts';
+import { ITEMS_PER_SECOND, measurePipelines, READINGS } from './handles/pipeline.ts';
 import { compareReleases, RELEASE_FLAGS } from './handles/releases.ts';
 import { DELAYS_US, ROUNDS, timeWithDelays } from './handles/slow-wake-ups.ts';
 import { LIBRARIES, STARTS, startMs } from './handles/start.ts';
@@ -154,9 +154,10 @@ async function withSlowWakeUps(seed: number): Promise<string[][]> {
 
 async function pipelineBesideMessages(seed: number): Promise<string[][]> {
   const random = createRandom(seed);
-  const rows = [['items/s', 'ring()', 'postMessage', 'speedup']];
-  for (const rate of ITEMS_PER_SECOND)
-    rows.push([rate.toLocaleString('en'), ...withRatio(await measurePipelines(rate, random), 3)]);
+  const rows = [['', 'items/s', 'ring()', 'postMessage', 'speedup']];
+  for (const reading of READINGS)
+    for (const rate of ITEMS_PER_SECOND)
+      rows.push([reading, rate.toLocaleString('en'), ...withRatio(await measurePipelines(rate, reading, random), 3)]);
   return rows;
 }
 

@@ -7,7 +7,8 @@ import { interleave } from '../interleave.ts';
 
 export const ITEMS_PER_SECOND: readonly number[] = [1000, 14_000, 40_000];
 
-const WARM_UP_MS = 500;
+/** V8 optimizes the async path only after tens of thousands of items, and its compiler's CPU time would count. */
+const WARM_UP_MS = 2000;
 const TRIAL_MS = 150;
 const TRIALS = 7;
 /** Follows a trial's items, each of which is 1. */
@@ -16,10 +17,15 @@ const END = 0;
 type End = { readonly queue: Ring } | { readonly port: MessagePort };
 type Link = readonly [sender: End, receiver: End];
 
+/** How a worker reads a ring. With `postMessage`, it always listens for events. */
+export const READINGS = ['for … of', 'for await'] as const;
+type Reading = (typeof READINGS)[number];
+
 interface Stage {
   readonly input: End;
   /** The last stage has none, and reports its count instead. */
   readonly output?: End;
+  readonly reading: Reading;
 }
 
 function ringLink(): Link {
@@ -54,12 +60,12 @@ class Pipeline implements AsyncDisposable {
   readonly #middle: Worker;
   readonly #last: Worker;
 
-  constructor(createLink: () => Link) {
+  constructor(createLink: () => Link, reading: Reading) {
     const [source, input] = createLink();
     const [output, sink] = createLink();
     this.#send = createSender(source);
-    this.#middle = startStage({ input, output });
-    this.#last = startStage({ input: sink });
+    this.#middle = startStage({ input, output, reading });
+    this.#last = startStage({ input: sink, reading });
   }
 
   /** Returns how many CPUs the workers have used. */
@@ -83,15 +89,15 @@ class Pipeline implements AsyncDisposable {
 }
 
 /** Returns the CPUs used in each trial, with `ring()` and with `postMessage`. */
-export async function measurePipelines(itemsPerSecond: number, random: Random): Promise<number[][]> {
-  await using withRings = new Pipeline(ringLink);
-  await using withPorts = new Pipeline(portLink);
+export async function measurePipelines(itemsPerSecond: number, reading: Reading, random: Random): Promise<number[][]> {
+  await using withRings = new Pipeline(ringLink, reading);
+  await using withPorts = new Pipeline(portLink, reading);
   const pipelines = [withRings, withPorts];
   for (const pipeline of pipelines) await pipeline.run(Math.max(...ITEMS_PER_SECOND), WARM_UP_MS);
   return await interleave(pipelines, TRIALS, random, (pipeline) => pipeline.run(itemsPerSecond, TRIAL_MS));
 }
 
-function runStage({ input, output }: Stage): void {
+async function runStage({ input, output, reading }: Stage): Promise<void> {
   let count = 0;
   const countItem = (item: number): void => {
     count += item;
@@ -101,7 +107,8 @@ function runStage({ input, output }: Stage): void {
   };
   const handle = output ? createSender(output) : countItem;
   if ('port' in input) input.port.on('message', handle);
+  else if (reading === 'for await') for await (const item of open(input.queue)) handle(item);
   else for (const item of open(input.queue)) handle(item);
 }
 
-if (!isMainThread) runStage(workerData);
+if (!isMainThread) await runStage(workerData);
