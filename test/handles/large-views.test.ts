@@ -11,7 +11,7 @@ const FUNCTIONS = new URL(`data:text/javascript,
   export const tail = (buffer) => buffer && new Uint8Array(buffer, ${GIB_4}, 8);
   export const fail = (buffer) => { throw Object.assign(new Error('failed'), { view: tail(buffer), size: 8 }) };
   export const extentOfData = (from, to, { view }) => extent(view);
-  export const tailOfData = (from, to, { buffer }) => ({ view: tail(buffer) });`);
+  export const tailOfData = (from, to, { buffer }) => tail(buffer);`);
 const TAIL = new URL(`data:text/javascript,export default (buffer) => buffer && new Uint8Array(buffer, ${GIB_4}, 8)`);
 
 const REJECTION = { name: 'RangeError', code: 'ERR_CROSSCORE_OUT_OF_RANGE', message: expect.stringContaining('4 GiB') };
@@ -68,7 +68,7 @@ describe.skipIf(!buffers)('where buffers of over 4 GiB can be allocated', async 
     test('fails its item of a map', async () => {
       const failure = (item: number) => ({ message: expect.stringContaining(`item ${item} `), cause: REJECTION });
       await expect(workers.map([1, view], FUNCTIONS, { chunk: 2 })).rejects.toMatchObject(failure(1));
-      await expect(workers.map([{ view }], FUNCTIONS)).rejects.toMatchObject(failure(0));
+      await expect(named.map('default', [{ view }])).rejects.toMatchObject(failure(0));
     });
 
     test("is rejected in a team's data", () => {

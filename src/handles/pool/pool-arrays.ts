@@ -3,6 +3,7 @@ import { types } from 'node:util';
 import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { getName } from './pool-encoding.ts';
+import { hasLargeBuffer } from './pool-views.ts';
 
 /** Any typed array. */
 export interface NumericArray extends ArrayBufferView, ArrayLike<number | bigint> {
@@ -30,20 +31,25 @@ export function classOf(array: NumericArray): NumericArrayClass {
 }
 
 /** A typed array in a form that structured clone carries at any offset and length (pool-views.ts). */
-export interface Span {
+export type PortableArray = NumericArray | Span;
+
+interface Span {
   readonly type: string;
   readonly buffer: ArrayBufferLike;
   readonly byteOffset: number;
   readonly length: number;
 }
 
-export function toSpan(array: NumericArray): Span {
+/** A view is cloned faster than a span, so it is replaced only if its buffer is large. */
+export function toPortable(array: NumericArray): PortableArray {
+  if (!hasLargeBuffer(array)) return array;
   return { type: getName.call(array), buffer: array.buffer, byteOffset: array.byteOffset, length: array.length };
 }
 
-export function fromSpan({ type, buffer, byteOffset, length }: Span): NumericArray {
-  const Class: NumericArrayClass = Reflect.get(globalThis, type);
-  return new Class(buffer, byteOffset, length);
+export function fromPortable(array: PortableArray): NumericArray {
+  if (isNumericArray(array)) return array;
+  const Class: NumericArrayClass = Reflect.get(globalThis, array.type);
+  return new Class(array.buffer, array.byteOffset, array.length);
 }
 
 /**

@@ -4,11 +4,11 @@ import type { Words } from '../../contract.ts';
 import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { isThenable } from '../thenable.ts';
-import { fromSpan, isShared, type NumericArray, toSpan } from './pool-arrays.ts';
+import { fromPortable, isShared, type NumericArray, toPortable } from './pool-arrays.ts';
 import { isError, type Packed, pack, uncloneableItem } from './pool-errors.ts';
 import type { Chunk, Failure, Results, Target } from './pool-messages.ts';
 import { type Posted, postedFor } from './pool-values.ts';
-import { requireCloneableItem } from './pool-views.ts';
+import { requireCloneableView } from './pool-views.ts';
 import { takeTransfer } from './transfer.ts';
 
 type Call = (item: unknown, index: number) => unknown;
@@ -29,8 +29,8 @@ export class ChunkRun {
   constructor(chunk: Chunk, current: Words) {
     this.#chunk = chunk;
     this.#current = current;
-    this.#items = Array.isArray(chunk.items) ? chunk.items : fromSpan(chunk.items);
-    this.#into = chunk.into && fromSpan(chunk.into);
+    this.#items = Array.isArray(chunk.items) ? chunk.items : fromPortable(chunk.items);
+    this.#into = chunk.into && fromPortable(chunk.into);
     this.#results = (this.#into as unknown[] | undefined) ?? [];
   }
 
@@ -41,7 +41,7 @@ export class ChunkRun {
     for (let pending = this.#callNext(call); pending; pending = this.#callNext(call)) this.#add(await pending);
     const into = this.#into;
     if (into && !isShared(into)) this.#transfer.add(into.buffer as ArrayBuffer);
-    const results = into ? toSpan(into.subarray(0, this.#done)) : this.#results;
+    const results = into ? toPortable(into.subarray(0, this.#done)) : this.#results;
     const reply: Results = { results, errors: this.#errors, elapsedMs: performance.now() - began };
     return postedFor(target, reply, [...this.#transfer]);
   }
@@ -84,7 +84,7 @@ export class ChunkRun {
       throw typeError(
         `Expected a ${typeof into[0]} as result for the ${typeName(into)}, found ${result === null ? 'null' : typeof result}: return one, or leave out into.`,
       );
-    requireCloneableItem(result, this.#done);
+    requireCloneableView(result);
     if (isError(result)) this.#errors.push([this.#done, pack(result)]);
     this.#results[this.#done] = isError(result) ? undefined : this.#unmarked(result); // plain: as in #callNext
     this.#done++;

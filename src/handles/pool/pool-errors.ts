@@ -43,7 +43,7 @@ export function pack(value: unknown): Packed {
 function packValue(value: unknown, seen: Map<unknown, Packed>): Packed {
   const known = seen.get(value);
   if (known) return known;
-  if (ArrayBuffer.isView(value)) requireCloneableView(value);
+  requireCloneableView(value);
   if (Buffer.isBuffer(value)) return { value }; // still a Buffer for `buffersIn`
   const type = typeOf(value);
   if (type === undefined) return { value: cloneValue(value) };

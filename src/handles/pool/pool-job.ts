@@ -4,11 +4,11 @@ import type { i32, Words } from '../../contract.ts';
 import { allocateWords } from '../../memory/blocks.ts';
 import type { ErrorCode } from '../../memory/errors.ts';
 import { onAbort } from '../waiting/on-abort.ts';
-import { classOf, fromSpan, isShared, type NumericArray, toSpan } from './pool-arrays.ts';
+import { classOf, fromPortable, isShared, type NumericArray, toPortable } from './pool-arrays.ts';
 import { failure, uncloneableItem, unpack } from './pool-errors.ts';
 import { CHUNK, type Chunk, FAILED, type Failure, type Results, type Target, type Task } from './pool-messages.ts';
 import { type Posted, postedFor } from './pool-values.ts';
-import { requireCloneableItem } from './pool-views.ts';
+import { requireCloneableView } from './pool-views.ts';
 
 /** A chunk's length, by the time that the last items took. The shortest takes longer than a message. */
 const [SHORTEST_MS, LONGEST_MS] = [0.25, 5];
@@ -80,12 +80,12 @@ class Range implements Task {
       if (isShared(job.into)) into = job.into.subarray(first, end);
       else into = items instanceof Class && !isShared(items) ? items : moved(new Class(end - first));
     }
-    if (Array.isArray(items)) items.forEach(requireCloneableItem);
+    if (Array.isArray(items)) for (const item of items) requireCloneableView(item);
     const chunk: Chunk = {
       stop: job.stop,
       first,
-      items: Array.isArray(items) ? items : toSpan(items),
-      into: into && toSpan(into),
+      items: Array.isArray(items) ? items : toPortable(items),
+      into: into && toPortable(into),
     };
     return postedFor(this.target, chunk, buffers);
   }
@@ -188,7 +188,7 @@ export class Job {
 
   store(first: number, { results, errors, elapsedMs }: Results): void {
     if (Array.isArray(results)) for (let at = 0; at < results.length; at++) this.#found[first + at] = results[at];
-    else if (this.into && !isShared(this.into)) this.into.set(fromSpan(results), first);
+    else if (this.into && !isShared(this.into)) this.into.set(fromPortable(results), first);
     for (const [at, error] of errors) this.#found[first + at] = unpack(error);
     this.#done += results.length;
     this.#itemsPerMs = results.length / elapsedMs;

@@ -4,7 +4,7 @@ import type { MessagePort } from 'node:worker_threads';
 import type { i32, Words } from '../../contract.ts';
 import type { ErrorCode } from '../../memory/errors.ts';
 import type { Pinning } from '../threads/pinning.ts';
-import type { Span } from './pool-arrays.ts';
+import type { PortableArray } from './pool-arrays.ts';
 import { type Packed, pack } from './pool-errors.ts';
 import type { LinkEnd } from './pool-link.ts';
 import type { Encoding, Parcel } from './pool-values.ts';
@@ -80,14 +80,14 @@ export interface Chunk {
   readonly stop: Words;
   /** The index of the first item. */
   readonly first: number;
-  readonly items: unknown[] | Span;
+  readonly items: unknown[] | PortableArray;
   /** Takes the results, if the map has `into`. It may cover the same elements as `items`. */
-  readonly into: Span | undefined;
+  readonly into: PortableArray | undefined;
 }
 
 export interface Results {
   /** Fewer than the chunk's items if the map was stopped. */
-  readonly results: unknown[] | Span;
+  readonly results: unknown[] | PortableArray;
   /** The results that are errors, by their index in `results`. */
   readonly errors: readonly (readonly [at: number, error: Packed])[];
   readonly elapsedMs: number;

@@ -113,7 +113,7 @@ export function parcelOf(value: unknown, target: Encoding): Parcel {
   }
   const encoded = new Encoded(target.keepsBuffers);
   if (tryEncoding(encoded, value, target)) return encoded;
-  requireCloneableViews(value);
+  if (!encoded.hasManyKeys) requireCloneableViews(value);
   const posted = postedFor(target, value);
   posted.mayFitInRing = encoded.mayFitIfWaiting;
   return posted;

@@ -31,19 +31,21 @@ export function requireCloneableViews(value: unknown): void {
   }
 }
 
-/** Checks an item or a result of a map. Those of a chunk are mostly alike, so only the first is searched for nested views. */
-export function requireCloneableItem(item: unknown, indexInChunk: number): void {
-  if (indexInChunk === 0) requireCloneableViews(item);
-  else if (ArrayBuffer.isView(item)) requireCloneableView(item);
-}
-
-/** @param path - names the view in the error, if it is a part of a team's data. */
-export function requireCloneableView(view: ArrayBufferView, path?: string): void {
-  if (bufferOf(view).byteLength < MIN_LARGE_BYTES || survivesCloning(view)) return;
+/**
+ * Checks a value if it is a view, and does not look into any other.
+ *
+ * @param path - names the view in the error, if it is a part of a team's data.
+ */
+export function requireCloneableView(view: unknown, path?: string): void {
+  if (!ArrayBuffer.isView(view) || !hasLargeBuffer(view) || survivesCloning(view)) return;
   const name = path === undefined ? `A ${typeName(view)}` : `${path} (${typeName(view)})`;
   throw rangeError(
     `${name} cannot be sent to another thread, because V8 cannot clone this view of a buffer of 4 GiB or more. Pass the buffer, the offset and the length, and create the view in that thread.`,
   );
+}
+
+export function hasLargeBuffer(view: ArrayBufferView): boolean {
+  return bufferOf(view).byteLength >= MIN_LARGE_BYTES;
 }
 
 export function bufferOf(view: ArrayBufferView): ArrayBufferLike {

@@ -13,7 +13,7 @@ import { allocateWords } from '../../memory/blocks.ts';
 import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { describe } from '../pool/pool-errors.ts';
-import { requireCloneableViews } from '../pool/pool-views.ts';
+import { requireCloneableView } from '../pool/pool-views.ts';
 import { isThenable } from '../thenable.ts';
 import { nowMs } from '../threads/host.ts';
 import type { Body, BoundBodies } from './bound-bodies.ts';
@@ -157,7 +157,7 @@ function runUnits(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: De
 
 function deliverResult({ name }: Body, deliver: Deliver, block: number, result: unknown): void {
   try {
-    requireCloneableViews(result);
+    requireCloneableView(result);
     deliver(block, result);
   } catch (cause) {
     throw typeError(`The result of ${name}() cannot be cloned: ${describe(cause)}`, { cause });
