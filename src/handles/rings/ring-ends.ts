@@ -29,6 +29,8 @@ abstract class RingEnd {
   declare protected readonly at: number;
   declare protected readonly controlAt: number;
   declare protected readonly withholds: boolean;
+  /** Reading the import itself would add a fifteenth to the time of a push and a pop. */
+  declare protected readonly polling: typeof polling;
   readonly #takeSeat: () => i32;
   /** This thread's number in its role; -1: none yet. */
   #seat: i32 = -1;
@@ -49,6 +51,7 @@ abstract class RingEnd {
     this.controlAt = data.control.byteOffset;
     this.data = data;
     this.withholds = algorithm.spec.publishes === 'several';
+    this.polling = polling;
     this.#takeSeat = takeSeat;
   }
 
@@ -102,7 +105,7 @@ export class Producer extends RingEnd {
   /** Returns 1, 0 if the ring is full, or REJECTED. */
   push(item: i32): i32 {
     if (this.self < 0 && !this.#enter()) return REJECTED;
-    polling.hasSent = true;
+    this.polling.hasSent = true;
     const result = this.calls.push(this.at, this.controlAt, this.self, this.#mark, item);
     return result === 2 ? 1 : this.#finish(result); // one item and no waiter: a literal is faster than a constant
   }
@@ -110,7 +113,7 @@ export class Producer extends RingEnd {
   /** Pushes as many items from `items[from]` on as fit. Returns their number, or REJECTED. */
   pushMany(items: Words, from: number): i32 {
     if (this.self < 0 && !this.#enter()) return REJECTED;
-    polling.hasSent = true;
+    this.polling.hasSent = true;
     const { control, self } = this;
     const count = Math.min(items.length - from, this.data.capacity); // no more fits at once
     const isStaged = count <= this.stage.length;
