@@ -1,8 +1,10 @@
 /** The section "Threads that end" of docs/reference/api.md. To save time, each worker holds many objects at once. */
 import { once } from 'node:events';
 import type { Worker } from 'node:worker_threads';
-import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { barrier, channel, mutex, ring, rwlock, semaphore } from '../../../src/handles/index.ts';
+import { lineOf } from '../../../src/handles/queues/in-flight.ts';
+import { IN_CALL } from '../../../src/handles/rings/ring-calls.ts';
 import { inWorker, start } from '../in-worker.ts';
 import { isPending, settle } from './pending.ts';
 
@@ -29,6 +31,8 @@ describe('after a worker has crashed', () => {
     unusedStep: barrier(2, { replacementTimeoutMs: 0 }),
     patientStep: barrier(2, { replacementTimeoutMs: Number.POSITIVE_INFINITY }),
     replacedStep: barrier(2, { replacementTimeoutMs: 0 }),
+    peeked: ring({ type: { id: 'u8' } }),
+    torn: ring({ producers: 2 }),
     locked: mutex(),
     repairable: mutex({ algorithm: 'recoverable' }),
   };
@@ -37,8 +41,12 @@ describe('after a worker has crashed', () => {
     held.releasedByOther.guard();
     held.releasedByOther.release();
     held.signals.release();
-    const worker = start(held, (data, { open }) => {
+    held.peeked.push({ id: 7 });
+    const worker = start({ ...held, inCall: lineOf(0) + IN_CALL }, (data, { open }) => {
       const own = open(data);
+      own.peeked.peek();
+      own.torn.push(1);
+      own.torn.control[own.inCall] = 1; // plain: this thread's own word, which says that it is pushing a batch
       own.read.readGuard();
       own.written.writeGuard();
       own.locked.lock();
@@ -88,22 +96,53 @@ describe('after a worker has crashed', () => {
     expect(() => held.unused.pop(0)).toThrow(THREAD_ENDED);
   });
 
-  test('a barrier forgets its arrival, and throws unless a replacement has come or may still come', async () => {
-    expect(held.step.wait(0)).toBe(false);
-    const replacement = start(held.replacedStep, (step, { open }) => {
-      Object.assign(globalThis, { step: open(step) });
-      setInterval(() => {}, 1000);
-    });
-    onTestFinished(async () => void (await replacement.terminate()));
-    await once(replacement, 'message');
+  test('its unreleased item goes to the next consumer', () => {
+    expect(held.peeked.pop(0)).toEqual({ id: 7 });
+  });
 
-    const abort = new AbortController();
-    const waiting = [held.patientStep, held.replacedStep].map((step) => step.waitAsync({ signal: abort.signal }));
-    await settle();
-    const failing = [held.step, held.unusedStep].map((step) => expect(step.waitAsync()).rejects.toEqual(THREAD_ENDED));
-    await Promise.all(failing);
-    expect(await isPending(Promise.race(waiting))).toBe(true);
-    abort.abort();
+  test('a ring with its unfinished batch throws after the reachable items', () => {
+    expect(held.torn.pop(0)).toBe(1);
+    expect(() => held.torn.pop(0)).toThrow(THREAD_ENDED);
+  });
+
+  describe('and another has started', () => {
+    const numbers = ring();
+    const laterStep = barrier(2, { replacementTimeoutMs: 0 });
+    let replacement: Worker;
+    beforeAll(async () => {
+      replacement = start({ step: held.replacedStep, numbers, laterStep }, (data, { open }) => {
+        const own = open(data);
+        own.numbers.push(1);
+        own.laterStep.wait(0);
+        setInterval(() => own, 1000);
+      });
+      await once(replacement, 'message');
+    });
+    afterAll(() => replacement.terminate());
+
+    test("leave() with that thread's id frees its slot", () => {
+      expect(() => numbers.push(2)).toThrow(expect.objectContaining({ code: 'ERR_CROSSCORE_THREAD_LIMIT' }));
+      numbers.leave(replacement.threadId);
+      expect(numbers.push(2)).toBe(true);
+    });
+
+    test('a barrier forgets the old arrival, and throws unless a replacement has come or may still come', async () => {
+      expect(held.step.wait(0)).toBe(false);
+      const abort = new AbortController();
+      const waiting = [held.patientStep, held.replacedStep].map((step) => step.waitAsync({ signal: abort.signal }));
+      await settle();
+      const failing = [held.step, held.unusedStep].map((step) =>
+        expect(step.waitAsync()).rejects.toEqual(THREAD_ENDED),
+      );
+      await Promise.all(failing);
+      expect(await isPending(Promise.race(waiting))).toBe(true);
+      abort.abort();
+    });
+
+    test('a barrier also throws after a party was terminated', async () => {
+      await replacement.terminate();
+      await expect(laterStep.waitAsync()).rejects.toEqual(THREAD_ENDED);
+    });
   });
 });
 
@@ -116,6 +155,7 @@ describe('after a worker has finished', () => {
     unused: ring({ requireClose: true }),
     unusedStrict: ring({ requireClose: 'strict' }),
     broadcast: ring({ algorithm: 'broadcast', consumers: 2 }),
+    streamed: channel<string>({ capacity: 1024 }),
   };
 
   beforeAll(async () => {
@@ -128,6 +168,9 @@ describe('after a worker has finished', () => {
       for (const queue of [own.unclosed, own.oneOfTwo, own.left]) queue.push(7);
       own.left.leave();
       own.broadcast.pop();
+      const stream = own.streamed.createWriteStream();
+      stream.cork();
+      stream.write('held');
     });
     await settle();
   });
@@ -142,32 +185,11 @@ describe('after a worker has finished', () => {
     expect([held.oneOfTwo.closed, held.left.closed, held.unused.closed]).toEqual([false, false, false]);
   });
 
+  test('its write stream has sent the chunks that it still held', () => {
+    expect(held.streamed.tryReceive()).toBe('held');
+  });
+
   test('a late consumer of a broadcast ring gets every item', () => {
     expect([held.broadcast.pop(0), held.broadcast.pop(0)]).toEqual([1, 2]);
   });
-});
-
-test('a write stream sends the chunks that it still holds when its thread exits', async () => {
-  const messages = channel<string>({ capacity: 1024 });
-  await inWorker(messages, (data, { open }) => {
-    const stream = open(data).createWriteStream();
-    stream.cork();
-    stream.write('held');
-    process.exit();
-  });
-  expect(messages.tryReceive()).toBe('held');
-});
-
-test("leave() with a thread's id frees its slot", async () => {
-  const numbers = ring();
-  const worker = start(numbers, (data, { open }) => {
-    const own = open(data);
-    own.push(1);
-    setInterval(() => own, 1000);
-  });
-  onTestFinished(async () => void (await worker.terminate()));
-  await once(worker, 'message');
-  expect(() => numbers.push(2)).toThrow(expect.objectContaining({ code: 'ERR_CROSSCORE_THREAD_LIMIT' }));
-  numbers.leave(worker.threadId);
-  expect(numbers.push(2)).toBe(true);
 });

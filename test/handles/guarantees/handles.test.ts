@@ -1,8 +1,10 @@
 /** What docs/reference/api.md promises for all objects. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { counter, latch, open, ring } from '../../../src/handles/index.ts';
+import { barrier, counter, latch, open, ring } from '../../../src/handles/index.ts';
 import { PRODUCERS } from '../../../src/handles/queues/endpoints.ts';
+import { MEMBERS } from '../../../src/handles/shared.ts';
 import { nowMs } from '../../../src/handles/threads/host.ts';
+import { SEAT_WORDS } from '../../../src/handles/threads/seat-layout.ts';
 import { seatedThreads } from '../../../src/handles/threads/seats.ts';
 import { takeTurn } from '../../../src/handles/waiting/turns.ts';
 import { inProcess } from '../in-process.ts';
@@ -42,16 +44,34 @@ test("fake timers affect neither the library's clock nor its turns of the event 
   expect(await isPending(takeTurn())).toBe(false);
 });
 
-test('a blocking call without a timeout throws after 10 s on the main thread', () => {
-  let sleptMs = 0;
-  vi.spyOn(process, 'uptime').mockImplementation(() => sleptMs / 1000);
+/** Lets blocking calls sleep in virtual time, and throws in their place after 25 s. */
+function sleepVirtually(): { sleptMs: number } {
+  const clock = { sleptMs: 0 };
+  vi.spyOn(process, 'uptime').mockImplementation(() => clock.sleptMs / 1000);
   vi.spyOn(Atomics, 'wait').mockImplementation((_words, _at, _value, timeoutMs = Number.POSITIVE_INFINITY) => {
-    sleptMs += timeoutMs;
-    if (sleptMs > 20_000) throw new Error('The call has not ended.');
+    clock.sleptMs += timeoutMs;
+    if (clock.sleptMs > 25_000) throw new Error('The call is still waiting.');
     return 'timed-out';
   });
-  expect(() => latch(1).wait()).toThrow(expect.objectContaining({ code: 'ERR_CROSSCORE_TIMEOUT' }));
-  expect(sleptMs).toBeCloseTo(10_000);
+  return clock;
+}
+
+test.for([
+  ['a latch', () => latch(1)],
+  ['a barrier that no other thread has opened', () => barrier(2)],
+] as const)('a blocking wait at %s throws after 10 s on the main thread', ([, create]) => {
+  const clock = sleepVirtually();
+  expect(() => create().wait()).toThrow(expect.objectContaining({ code: 'ERR_CROSSCORE_TIMEOUT' }));
+  expect(clock.sleptMs).toBeCloseTo(10_000);
+});
+
+test('a barrier keeps waiting while all its threads have it open', () => {
+  const step = barrier(2);
+  // A seat holds its owner's id, so the next one is given to this thread too.
+  step.seats[MEMBERS].copyWithin(SEAT_WORDS, 0, 1); // plain: there is no other thread
+  sleepVirtually();
+  expect(() => step.wait()).toThrow('still waiting');
+  expect(step.replacementTimeoutMs).toBe(3000);
 });
 
 test.concurrent.for(['awaitAlone', 'dropThreads'])('a process ends by itself after %s()', async (scenario) => {

@@ -12,6 +12,14 @@ export function note(value: unknown): void {
   log.push(value);
 }
 
+export function fail(_argument: unknown): never {
+  throw new Error('failed');
+}
+
+export function failAgain(calls: Int32Array): void {
+  if (Atomics.add(calls, 0, 1) > 0) fail(calls); // [relaxed] pairs with this addition in an earlier thread
+}
+
 export async function noteLater(value: unknown): Promise<void> {
   await turn();
   log.push(value);

@@ -1,7 +1,7 @@
 /** What docs/reference/api.md promises for a pool's calls, options and lifetime. The slow tests cover more cases. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { afterAll, afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { type PoolOptions, pool } from '../../../src/handles/index.ts';
+import { type PoolOptions, pool, transfer } from '../../../src/handles/index.ts';
 import { settle } from './pending.ts';
 
 const FUNCTIONS = new URL('pool-functions.ts', import.meta.url);
@@ -77,10 +77,29 @@ describe('a pool of one thread', () => {
     expect(await calls.run('takeLog')).toEqual([]);
   });
 
-  test('rejects the first call beyond threads + maxQueue', async () => {
+  test('rejects the first call beyond threads + maxQueue without transferring its buffers, but no map', async () => {
     const accepted = Array.from({ length: 9 }, () => calls.run('thread'));
-    await expect(calls.run('thread')).rejects.toMatchObject({ name: 'QueueFullError' });
-    await Promise.all(accepted);
+    const bytes = new ArrayBuffer(8);
+    const [rejected, map] = [calls.run('note', transfer(bytes, [bytes])), calls.map('thread', [undefined])];
+    await expect(rejected).rejects.toMatchObject({ name: 'QueueFullError' });
+    expect(bytes.byteLength).toBe(8);
+    await Promise.all([...accepted, map]);
+  });
+
+  test('copies the argument of a broadcast even if it is marked, and rejects the broadcast with its error', async () => {
+    const bytes = new ArrayBuffer(8);
+    await expect(calls.broadcast('fail', transfer(bytes, [bytes]))).rejects.toThrow('failed');
+    expect(bytes.byteLength).toBe(8);
+  });
+
+  test('copies a typed array of items at the call, and rejects a result that `into` cannot hold', async () => {
+    const items = Int8Array.of(1, 2, 3, 4);
+    const map = calls.map('note', items, { chunk: 1 });
+    items.fill(0);
+    await map;
+    expect(await calls.run('takeLog')).toEqual([1, 2, 3, 4]);
+    const logs = workers.module(FUNCTIONS).map('takeLog', items, { into: items });
+    await expect(logs).rejects.toMatchObject({ cause: { code: 'ERR_CROSSCORE_INVALID_ARGUMENT' } });
   });
 
   test('lets concurrent maps take turns, in chunks of the given length', async () => {
@@ -125,13 +144,16 @@ describe('with fake timers', () => {
 
     vi.advanceTimersByTime(999);
     expect(await calls.run('takeLog')).toEqual([]);
+
+    // The thread ends when it is idle, and its successor fails to repeat this broadcast.
+    await calls.broadcast('failAgain', new Int32Array(new SharedArrayBuffer(4)), { replay: true });
     vi.advanceTimersByTime(1000);
-    expect(await calls.run('takeLog')).toEqual(['always']);
+    await expect(calls.run('takeLog')).rejects.toMatchObject({ code: 'ERR_CROSSCORE_THREAD_START_FAILED' });
   });
 
-  test('stuck threads are replaced after a delay that doubles, and terminated after closeTimeoutMs', async () => {
-    const created = poolForTest({ threads: 1, replaceAfterMs: 1000, closeTimeoutMs: 500 });
-    for (const delayMs of [1000, 2000]) {
+  test('stuck threads are replaced after 3 s and then 6 s, and terminated 5 s after close()', async () => {
+    const created = poolForTest({ threads: 1 });
+    for (const delayMs of [3000, 6000]) {
       await abandon(created);
       const before = started;
       const waiting = created.calls.run('thread');
@@ -143,7 +165,9 @@ describe('with fake timers', () => {
     }
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     const closed = created.workers.close();
-    vi.advanceTimersByTime(500);
+    vi.advanceTimersByTime(4999);
+    expect(warn).not.toHaveBeenCalled();
+    vi.advanceTimersByTime(1);
     expect(warn).toHaveBeenCalledOnce();
     await closed;
   });

@@ -150,6 +150,19 @@ describe('a channel', () => {
     expect(accepted).toBe([...messages].length);
   });
 
+  test('times a batch out as a whole, although it makes progress', () => {
+    const messages = channel({ capacity: 1024 });
+    let sleeps = 0;
+    vi.spyOn(process, 'uptime').mockImplementation(() => 0.03 * sleeps);
+    vi.spyOn(Atomics, 'wait').mockImplementation(() => {
+      sleeps++;
+      messages.receiveMany();
+      return 'ok';
+    });
+    expect(messages.sendMany(arrays(100), 100)).toBeLessThan(100);
+    expect(sleeps).toBe(4);
+  });
+
   test('reports the messages of a batch that are sent so far', async () => {
     const onProgress = vi.fn();
     await channel({ capacity: 1024 }).sendManyAsync(arrays(3), { onProgress });

@@ -2,6 +2,8 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { barrier, condition, counter, latch, mutex, once, semaphore } from '../../../src/handles/index.ts';
 import { arrive } from '../../../src/handles/synchronizers/barrier-kernel.ts';
+import { Latch } from '../../../src/handles/synchronizers/latch.ts';
+import { seatedThreads } from '../../../src/handles/threads/seats.ts';
 import { isPending, settle } from './pending.ts';
 
 afterEach(() => void vi.restoreAllMocks());
@@ -72,6 +74,15 @@ describe('a condition', () => {
   });
 });
 
+test('a latch wakes the waiters of all threads', async () => {
+  const done = latch(1);
+  // Each handle sleeps by itself, as that of another thread would.
+  const waiting = Promise.all([done, new Latch({ ...done })].map((handle) => handle.waitAsync()));
+  await settle();
+  done.countDown();
+  expect(await isPending(waiting)).toBe(false);
+});
+
 test('a latch counts several tasks at once, and rejects more than are left', async () => {
   const done = latch(3);
   const waiting = done.waitAsync();
@@ -96,12 +107,24 @@ test('a failed initialization is tried again, and leave() does not end a running
   expect([await first, await second]).toEqual([true, false]);
 });
 
-test('a counter adds negative amounts, and takes a slot again after leave()', () => {
+test('an initialization does not run if another thread completes its own right after the first check', () => {
+  const setup = once();
+  const { load } = Atomics;
+  const spy = vi.spyOn(Atomics, 'load').mockImplementation((words, at) => {
+    spy.mockRestore();
+    const value = load(words, at);
+    setup.run(() => {});
+    return value;
+  });
+  expect(setup.run(() => {})).toBe(false);
+});
+
+test('a counter keeps its sum after leave(), and takes a slot again', () => {
   const total = counter();
-  total.add(-5);
+  total.add(5);
   total.leave();
   total.add(2);
-  expect(total.value).toBe(-3);
+  expect([total.value, seatedThreads(total.seats[1]).length]).toEqual([7, 1]);
 });
 
 describe('a barrier of two', () => {

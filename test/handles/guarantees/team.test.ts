@@ -1,6 +1,6 @@
 /** What docs/reference/api.md promises for a team's options and lifetime. The slow tests cover more cases. */
 import { expect, test } from 'vitest';
-import { team } from '../../../src/handles/index.ts';
+import { ring, team } from '../../../src/handles/index.ts';
 
 const FUNCTIONS = new URL(`data:text/javascript,
   import { isMainThread, resourceLimits } from 'node:worker_threads';
@@ -8,6 +8,12 @@ const FUNCTIONS = new URL(`data:text/javascript,
   export const stackSize = () => resourceLimits.stackSizeMb;
   export const exit = () => isMainThread || process.exit(1);
   export const markStart = (from, to, { starts }) => void (starts[from] = 1);`);
+
+const PUSHING = new URL(`data:text/javascript,
+  import { open } from '${new URL('../../../src/handles/index.ts', import.meta.url)}';
+  let numbers;
+  export const push = (from, to, data) => (numbers ??= open(data)).push(from) && numbers.push(to);
+  export const start = (from) => from;`);
 
 test('a team limits its threads, cuts its ranges as documented, and fails for good once a thread has ended', async () => {
   const starts = new Uint8Array(new SharedArrayBuffer(1000));
@@ -22,8 +28,12 @@ test('a team limits its threads, cuts its ranges as documented, and fails for go
   expect(() => loops.for('start', 1)).toThrow(ended);
 });
 
-test('close() lets the pending loops finish', async () => {
-  const loops = await team(FUNCTIONS, { threads: 1 });
+test('a loop publishes the items that a ring withholds, and close() lets the pending loops finish', async () => {
+  const numbers = ring({ algorithm: 'spsc-batched' });
+  const loops = await team(PUSHING, { threads: 1, data: numbers });
+  await loops.forAsync('push', 1);
+  expect(numbers.size).toBe(2);
+
   const sums = Array.from({ length: 20 }, () => loops.sumAsync('start', { to: 3, grain: 1 }));
   await loops.close();
   expect(await Promise.all(sums)).toEqual(new Array(20).fill(3));
