@@ -17,7 +17,7 @@ const mocking = { ...common, name: 'mocking', include: ['test/handles/polling.is
 const native = {
   ...common,
   name: 'native',
-  include: ['test/handles/*.test.js', 'test/atomics/copy.test.js'],
+  include: ['test/handles/{,guarantees/}*.test.js', 'test/atomics/copy.test.js'],
   // The last two read the sources with the laboratory's tools, which need a newer Node.js.
   exclude: [...mocking.include, '**/*.{slow,deep}.*', '**/algorithm.isolated.*', '**/errors.*'],
   experimental: { viteModuleRunner: false, nodeLoader: false },

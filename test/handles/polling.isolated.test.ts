@@ -98,7 +98,10 @@ class Simulation {
     const isDue = this.nowUs >= this.#untilUs;
     if (this.#partner === 'waking' && isDue) this.#enter('polling', PARTNER_SPIN_US);
     else if (this.#partner === 'working' && isDue) {
+      // The partner stands for another thread, so its answer is nothing that this thread has sent.
+      const { hasSent } = spin.polling;
       this.#exchange.answer();
+      spin.polling.hasSent = hasSent;
       this.#enter('polling', PARTNER_SPIN_US);
     } else if (this.#partner === 'polling') {
       if (this.#exchange.takeRequest()) this.#enter('working', this.workUs);
@@ -358,6 +361,7 @@ test('a stage that forwards runs of items does not spin for those that it drops'
   };
   const stage = { round, control: input.control, takeRequest: () => true, answer: () => input.push(1) };
   const simulation = new Simulation(stage, { workUs: 70, wakeUpUs: 5 });
+  input.popMany(new Int32Array(input.capacity)); // The stage begins without a backlog.
   await simulation.run(1000);
   expect(sleepsAfterDrops).toBe(4 * 229);
 });

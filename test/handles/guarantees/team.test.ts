@@ -11,8 +11,7 @@ const FUNCTIONS = new URL(`data:text/javascript,
 
 const PUSHING = new URL(`data:text/javascript,
   import { open } from '${new URL('../../../src/handles/index.ts', import.meta.url)}';
-  let numbers;
-  export const push = (from, to, data) => (numbers ??= open(data)).push(from) && numbers.push(to);
+  export const push = (from, to, data) => [from, to].forEach((item) => open(data).push(item));
   export const start = (from) => from;`);
 
 test('a team limits its threads, cuts its ranges as documented, and fails for good once a thread has ended', async () => {
