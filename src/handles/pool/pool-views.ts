@@ -1,6 +1,6 @@
 /**
  * Rejects the views that structured clone would corrupt. V8 keeps only 32 bits of a view's offset and length, and checks
- * them against 32 bits of the buffer's size. No function here runs a getter of the value.
+ * them against 32 bits of the buffer's size.
  */
 import { types } from 'node:util';
 import { rangeError } from '../../memory/errors.ts';
@@ -13,7 +13,7 @@ const MIN_LARGE_BYTES = 2 ** 32;
 /** A search for nested views ends after this many fields, so that large values are not walked. */
 const MAX_SEARCHED_FIELDS = 32;
 
-/** Checks a value that is a view, and the views in the first fields of its plain objects and short arrays. */
+/** Checks a value that is a view, and the views in the first fields of its plain objects and short arrays. It skips getters. */
 export function requireCloneableViews(value: unknown): void {
   if (typeof value !== 'object' || value === null) return;
   const parts = [value];
