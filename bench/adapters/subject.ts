@@ -10,11 +10,15 @@ import { viewOf } from '../objects/_view.ts';
 import { Attached } from '../ring/_attached.ts';
 import { toNative } from './thenables.ts';
 
+type PolledQueue = Pick<Methods, 'tryPush' | 'tryPop'>;
+
 /** Scenarios send -1 and 0, which a queue may reserve. */
 export const ITEM_OFFSET = 2;
 
 /** This thread's object. A semaphore has the methods of a lock. */
 export const objects = new Attached<Methods>();
+/** A queue as the loops that poll call it. */
+const polledQueues = new Attached<PolledQueue>();
 let guard: unknown;
 let pushMethod: 'push' | 'tryPush';
 let popMethod: 'pop' | 'tryPop';
@@ -62,11 +66,11 @@ export function arriveAndWait(words: Words, self: i32): void {
 }
 
 export function tryPush(words: Words, self: i32, value: i32): boolean {
-  return Boolean(objects.last.tryPush((value + ITEM_OFFSET) | 0));
+  return Boolean(polledQueues.of(words).tryPush((value + ITEM_OFFSET) | 0));
 }
 
 export function tryPop(words: Words, self: i32, into: Words, at: i32): boolean {
-  const item = objects.last.tryPop();
+  const item = polledQueues.of(words).tryPop();
   if (item === undefined || item === null) return false;
   into[at] = (item as i32) - ITEM_OFFSET; // plain: the caller's words
   return true;
@@ -79,6 +83,15 @@ export function pushOnce(value: i32): unknown {
 
 export function popOnce(): unknown {
   return objects.last[popMethod]();
+}
+
+/** As `pushOnce`, for a loop with two queues. */
+export function pushTo(words: Words, value: i32): unknown {
+  return objects.of(words)[pushMethod](value + ITEM_OFFSET);
+}
+
+export function popFrom(words: Words): unknown {
+  return objects.of(words)[popMethod]();
 }
 
 export function isRefused(result: unknown): boolean {
@@ -106,7 +119,7 @@ export function popMany(words: Words, self: i32, into: Words, at: i32, count: i3
 }
 
 export function flush(words: Words, self: i32): void {
-  objects.last.flush?.();
+  objects.of(words).flush?.();
 }
 
 const RELEASES: readonly MethodName[] = ['unlock', 'release', 'readUnlock', 'writeUnlock'];
@@ -123,6 +136,16 @@ function withNativeReleases(object: Methods): Methods {
   } satisfies Partial<Methods> as Methods;
 }
 
+/** If a queue lacks a synchronous `tryPush` or `tryPop`, the method that may wait takes its place. */
+function asPolled(queue: Methods, asyncMethods: readonly MethodName[]): PolledQueue {
+  const has = (name: keyof PolledQueue): boolean => typeof queue[name] === 'function' && !asyncMethods.includes(name);
+  if (has('tryPush') && has('tryPop')) return queue;
+  return {
+    tryPush: has('tryPush') ? (item) => queue.tryPush(item) : (item) => !wasFull('push', queue.push(item)),
+    tryPop: has('tryPop') ? () => queue.tryPop() : () => queue.pop(),
+  };
+}
+
 async function attach(words: Words, connection: unknown): Promise<void> {
   const { kind, opened } = await openConnection(connection as Connection);
   const asLock = { lock: () => opened.acquire(), unlock: (permit: unknown) => opened.release(permit) };
@@ -130,6 +153,7 @@ async function attach(words: Words, connection: unknown): Promise<void> {
   const { asyncMethods = [] } = connection as Connection;
   const hasAsyncRelease = asyncMethods.some((name) => RELEASES.includes(name));
   objects.add(words, hasAsyncRelease ? withNativeReleases(object) : object);
+  if (kind === 'queue') polledQueues.add(words, asPolled(opened, asyncMethods));
   pushMethod = typeof opened.push === 'function' ? 'push' : 'tryPush';
   popMethod = typeof opened.pop === 'function' ? 'pop' : 'tryPop';
 }

@@ -1,4 +1,4 @@
-/** Loads a user's module and reports what it is or, given its shape, which methods are async.
+/** Loads a user's module and reports what it is or, given its shape, how its object behaves.
  * The module may change globals, leave timers behind or never return. */
 
 import { parentPort, workerData } from 'node:worker_threads';
@@ -11,6 +11,7 @@ import { withPlace } from './error-place.ts';
 import { load } from './load.ts';
 import { type Scenario, scenariosIn } from './scenario.ts';
 import { type Host, type Inspected, inspectExports, type ScenarioShape } from './shape.ts';
+import { sharesState } from './shares-state.ts';
 
 const HOST: Host = {
   clone(value) {
@@ -22,15 +23,16 @@ const HOST: Host = {
 
 const port = parentPort!;
 port.ref(); // an async method may wait without keeping the thread alive
-const { prepared, shape } = workerData;
+const { prepared, shape, probe } = workerData;
 if (shape) writeOutputDirectly(STDERR); // a method may log why it throws
 const inspected = await load(prepared)
   .then(({ exports }) => inspect(exports))
   .catch((error): Inspected => ({ complaints: [withPlace(error, `It throws ${error}`)] }));
 port.postMessage({ inspected });
 
-async function inspect(exports: unknown): Promise<Inspected | string[]> {
-  if (shape) return asyncMethods(adapterIn(exports), shape);
+async function inspect(exports: unknown): Promise<Inspected | string[] | { sharesState: boolean }> {
+  if (probe === 'async-methods') return asyncMethods(adapterIn(exports), shape);
+  if (probe === 'two-instances') return { sharesState: await sharesState(adapterIn(exports), shape) };
   const found = inspectExports(exports, HOST);
   if (!('scenarios' in found)) return found;
   const scenarios: ScenarioShape[] = [];

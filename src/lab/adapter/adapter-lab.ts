@@ -1,10 +1,11 @@
 /** The lab that compares a user's own objects with each other, with built-in algorithms and with the library's object. */
 
 import type { MeasuredKind, MethodName } from '../../adapter/adapter.ts';
-import { type FoundAdapter, findAsyncMethods, refusal } from '../../adapter/inspect.ts';
+import { allowsTwoInstances, type FoundAdapter, findAsyncMethods, refusal } from '../../adapter/inspect.ts';
 import type { AnySubject } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import type { FoundSubject } from '../../kernel/registry.ts';
+import type { Warning } from '../../results/format/schema.ts';
 import { CPUS_BUSY } from '../conclude/counts.ts';
 import { starvationFinding } from '../conclude/longest-wait.ts';
 import type { TableSpec } from '../conclude/overview.ts';
@@ -24,7 +25,7 @@ const ASYNC_LOOPS = {
   lock: ['lock-async.ts', 'lock-waits-async.ts'],
   rwlock: ['rwlock-async.ts'],
   barrier: ['barrier-async.ts'],
-  ring: ['ring-async.ts'],
+  ring: ['ring-async.ts', 'ping-pong-async.ts'],
   counter: [],
 } as const;
 
@@ -58,9 +59,10 @@ export async function adapterLab(
   const strategies = named !== null || added.every(isAsync) ? [] : rowsNamed(Object.keys(STRATEGIES[kind]));
 
   const situations = SITUATIONS[kind].filter(({ isWantedBy, scenarioFor }) => added.some(isWantedBy ?? scenarioFor));
-  const rows = situations.map((situation, at) =>
-    rowsIn(situation, { added, objects, builtIn: at === 0 ? [...chosen, ...strategies] : chosen }),
-  );
+  const rows = situations.map((situation, at) => {
+    const hasStrategies = at === 0 || situation.hasStrategies;
+    return rowsIn(situation, { added, objects, builtIn: hasStrategies ? [...chosen, ...strategies] : chosen });
+  });
   const subjects = distinct(rows.flat());
   const detailOf = (subject: AnySubject): string => {
     if (isAdapter(subject)) return 'yours';
@@ -79,6 +81,7 @@ export async function adapterLab(
     threads: lab.threads,
     ...(lab.maxThreads && { maxThreads: lab.maxThreads }),
     own: { subjects, scenarios: await Promise.all(asyncLoops.map(scenarioAt)) },
+    earlyWarnings: added.filter(({ isSingleton }) => isSingleton).map(noRoundTrip),
     experiment: { added: names, named: chosen.map(({ spec }) => spec.name) },
     overview: { tables, findings },
     sections: situations.map((situation, at) => sectionOf(situation, rows[at])),
@@ -93,11 +96,22 @@ function tableOf({ id, title, count, timesWaits }: Situation): TableSpec {
 async function addedRow(file: FoundAdapter<MeasuredKind>): Promise<Row> {
   const asyncMethods = await findAsyncMethods(file);
   const { kind, methods } = file.shape;
+  const isSingleton = kind === 'queue' && !(await allowsTwoInstances(file));
   if (asyncMethods.length > 0 && COUNTERPARTS[kind].async === undefined)
     throw refusal(file.path, [
       `No lab measures a ${kind} whose methods return promises. Export it as a scenario instead.`,
     ]);
-  return { ...(await userSubject(file, asyncMethods)), methods, asyncMethods };
+  return { ...(await userSubject(file, asyncMethods)), methods, asyncMethods, isSingleton };
+}
+
+function noRoundTrip({ spec: { name } }: Row): Warning {
+  return {
+    code: 'scenario/single-instance',
+    severity: 'warn',
+    message: `The round trip of ${name} is not measured, because two instances of it do not work independently.`,
+    cure: 'Let each call of create() return a new queue, and keep the variables of open() inside that function.',
+    evidence: { subject: name },
+  };
 }
 
 async function objectRows({ shape }: FoundAdapter<MeasuredKind>, row: Row): Promise<Row[]> {
@@ -126,7 +140,15 @@ function distinct(rows: readonly Row[]): Row[] {
 }
 
 function sectionOf(
-  { scenarioFor, waitsScenarioFor, isWantedBy: _, count: __, timesWaits: ___, ...section }: Situation,
+  {
+    scenarioFor,
+    waitsScenarioFor,
+    isWantedBy: _,
+    count: __,
+    timesWaits: ___,
+    hasStrategies: ____,
+    ...section
+  }: Situation,
   rows: readonly Row[],
 ): SectionSpec {
   const secondLoop = waitsScenarioFor && { ...WAITS_LOOP, ...loopsOf(rows, waitsScenarioFor) };

@@ -13,6 +13,8 @@ export interface Calls {
   readonly methods: readonly MethodName[];
   /** Those that return a promise. */
   readonly asyncMethods: readonly MethodName[];
+  /** A user's queue fails if a second instance is open. */
+  readonly isSingleton?: boolean;
 }
 
 /** A section without its subjects. */
@@ -25,6 +27,8 @@ export interface Situation
   readonly timesWaits?: true;
   /** The benchmark loop that times the waits, if a flag chooses this section. */
   waitsScenarioFor?(calls: Calls): string | undefined;
+  /** It has the built-in strategies even if it is not the first section. */
+  readonly hasStrategies?: boolean;
   /** Returns nothing for a row that lacks the methods. */
   scenarioFor(calls: Calls): string | undefined;
   /** Whether a user's object asks for this section. Absent: if it has a scenario. */
@@ -111,6 +115,17 @@ const QUEUE: readonly Situation[] = [
     scenarioFor: (calls) => (hasSync(calls, 'tryPush', 'tryPop') ? 'throughput' : undefined),
   },
   {
+    id: 'round-trip',
+    title: 'Round trip',
+    setup:
+      'One thread sends an integer, and another thread returns it through a second instance of the queue. Both threads poll, unless the queue has only methods that wait.',
+    hasStrategies: true,
+    scenarioFor(calls) {
+      if (calls.isSingleton) return undefined;
+      return isAsync(calls) ? 'ping-pong-async' : 'ping-pong';
+    },
+  },
+  {
     id: 'batches',
     title: 'Batches',
     scenarioFor: (calls) => (hasSync(calls, 'pushMany', 'popMany') ? 'batches' : undefined),
@@ -135,7 +150,7 @@ export const SITUATIONS: Readonly<Record<MeasuredKind, readonly Situation[]>> = 
   queue: QUEUE,
 };
 
-/** The algorithms that the first section has without `--subjects`, with what sets each apart. */
+/** The algorithms that the first section and a round trip have without `--subjects`, with what sets each apart. */
 export const STRATEGIES: Readonly<Record<MeasuredKind, Readonly<Record<string, string>>>> = {
   lock: { tas: 'any order, spins', futex: 'backs off, may sleep' },
   semaphore: {},

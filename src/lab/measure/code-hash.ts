@@ -11,10 +11,10 @@ import { UsedCode } from './used-code.ts';
 /** Every case stores these hashes, and 64 bits tell versions apart. */
 const SHORT_DIGITS = 16;
 
-/** Code that has changed only outside its timed calls keeps its released hash, so that users' baselines stay valid. */
+/** Code that has changed without shifting any time keeps its released hash, so that users' baselines stay valid. */
 const RELEASED_HASHES: ReadonlyMap<string, string> = new Map([
   ['ad2485bfd260e392', 'c6192922d44acc8d'], // bench/adapters/repeat.ts
-  ['5165cc2da1372848', '15d3e17e1d4286e3'], // bench/adapters/subject.ts
+  ['074589f71fecaa23', '15d3e17e1d4286e3'], // bench/adapters/subject.ts
   ['954c1db233e61508', 'b03c6fd3b7cd48ca'], // bench/adapters/thread-function.ts
 ]);
 

@@ -107,6 +107,8 @@ function echoingRing(_params: Params, current: () => Thread) {
       into[at] = (current().rank === 0 ? sent.at(-1) : sent.shift()) as number;
       return true;
     },
+    blockingPush: (_ring: Words, _self: number, item: number) => current().rank === 1 || sent.push(item),
+    blockingPop: () => (current().rank === 0 ? sent.at(-1) : sent.shift()),
   };
 }
 
@@ -241,6 +243,15 @@ const RINGS: Example[] = [
       { name: 'returns another item', method: 'tryPop', rank: 0, calls: [1, 32, LAST_CALL], isError: true },
       ({ args: [, , into, at] }) => [into, at],
     ),
+  },
+  {
+    ...RING,
+    file: 'adapters/ping-pong-async',
+    subject: echoingRing,
+    order: 'ascending',
+    smallest: { capacitySlots: 2 },
+    verified: { '*': ['items'], ping: ['errors'] },
+    faults: wrongResult('blockingPop', { rank: 0, calls: [1, 32, LAST_CALL] }),
   },
 ];
 

@@ -34,11 +34,13 @@ vi.mock('../../../src/atomics/steps-for.ts', () => ({ stepsFor: (ns: number) => 
 vi.mock('../../../src/atomics/clock.ts', () => ({ nowNs: () => running.trial.nowNs() }));
 vi.mock('../../../src/atomics/pause.ts', () => ({ pause: () => running.trial.pause() }));
 vi.mock('../../../bench/adapters/subject.ts', () => ({
-  objects: { last: subject },
+  objects: { last: subject, of: () => subject },
   ITEM_OFFSET: 0,
   isRefused: () => false,
   pushOnce: (item: number) => subject.blockingPush(null, 0, item),
   popOnce: subject.blockingPop,
+  pushTo: (_ring: unknown, item: number) => subject.blockingPush(null, 0, item),
+  popFrom: subject.blockingPop,
 }));
 
 const EXAMPLES: Example[] = [...locks, ...structures, ...rings, ...signals, ...work];
