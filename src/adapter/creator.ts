@@ -1,14 +1,14 @@
 /** Calls an adapter's `create` in a worker, so that the module's timers, output and globals stay out of the main thread. */
 
 import { fileURLToPath } from 'node:url';
-import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { moduleUrl } from '../io/paths.mjs';
+import { MessageChannel, receiveMessageOnPort } from 'node:worker_threads';
 import { ContractError } from '../kernel/registry.ts';
 import { runningTime } from '../machine/threads/running-time.ts';
 import type { CreateOptions } from './adapter.ts';
 import type { AdapterSource } from './connection.ts';
 import type { PortPlace } from './ports.ts';
 import type { SetupOptions } from './scenario.ts';
+import { startThread } from './start-thread.ts';
 import { loadFailure, threadFailure } from './thread-failure.ts';
 
 export interface Created {
@@ -30,7 +30,7 @@ const POLL_MS = 100;
 export async function startCreator(source: AdapterSource): Promise<Creator> {
   const { port1, port2: port } = new MessageChannel();
   const replies = new Int32Array(new SharedArrayBuffer(4));
-  const worker = new Worker(moduleUrl(new URL('./creator-worker.ts', import.meta.url)), {
+  const worker = startThread(new URL('./creator-worker.ts', import.meta.url), {
     workerData: { source, port, replies },
     transferList: [port],
     execArgv: ['--no-warnings'],

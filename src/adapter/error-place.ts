@@ -1,6 +1,7 @@
 import { basename, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { PROJECT, pathWithin } from '../io/paths.mjs';
+import { messageOf } from './thrown.ts';
 
 const OWN_FOLDERS = ['src', 'bench', 'dist'].map((folder) => join(PROJECT, folder));
 
@@ -8,7 +9,7 @@ const OWN_FOLDERS = ['src', 'bench', 'dist'].map((folder) => join(PROJECT, folde
 export const FRAME = /^\s+at (?:.*? \((?=.*\)$)|async )?(.+):(\d+):\d+\)?$/;
 
 /** The error's message, with the innermost place in a user's file: `bad state (my-lock.js:10)`. */
-export function withPlace(error: unknown, message: string = (error as Error)?.message ?? String(error)): string {
+export function withPlace(error: unknown, message: string = messageOf(error)): string {
   const stack = String((error as Error)?.stack);
   for (const frame of stack.split('\n')) {
     const [, file = '', line] = FRAME.exec(frame) ?? [];

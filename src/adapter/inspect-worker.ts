@@ -12,6 +12,7 @@ import { load } from './load.ts';
 import { type Scenario, scenariosIn } from './scenario.ts';
 import { type Host, type Inspected, inspectExports, type ScenarioShape } from './shape.ts';
 import { sharesState } from './shares-state.ts';
+import { thrownText } from './thrown.ts';
 
 const HOST: Host = {
   clone(value) {
@@ -27,7 +28,7 @@ const { prepared, shape, probe } = workerData;
 if (shape) writeOutputDirectly(STDERR); // a method may log why it throws
 const inspected = await load(prepared)
   .then(({ exports }) => inspect(exports))
-  .catch((error): Inspected => ({ complaints: [withPlace(error, `It throws ${error}`)] }));
+  .catch((error): Inspected => ({ complaints: [withPlace(error, `It throws ${thrownText(error)}`)] }));
 port.postMessage({ inspected });
 
 async function inspect(exports: unknown): Promise<Inspected | string[] | { sharesState: boolean }> {

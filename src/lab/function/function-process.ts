@@ -45,7 +45,7 @@ class FunctionProcess {
     this.tsx = tsx;
     const preloads = tsx ? [import.meta.resolve('tsx')] : [];
     if (tsx?.forcesEsm) preloads.push(own('child/force-esm.ts').href);
-    const child = fork(own('child/main.ts'), {
+    const child = fork(own('child/entry.ts'), {
       cwd,
       execArgv: ['--no-warnings', NO_MAGLEV_INLINING, ...preloads.flatMap((url) => ['--import', url])],
       env: { ...(tsx?.tsconfig && { TSX_TSCONFIG_PATH: tsx.tsconfig }), ...process.env },

@@ -2,5 +2,6 @@
 import { workerData } from 'node:worker_threads';
 import { useSources } from '../../kernel/loader/hooks.mjs';
 
-useSources(workerData);
+useSources(workerData.sources);
+if (workerData.loadsUserFile) await import('../../adapter/real-globals.ts');
 export default (await import('./worker.ts')).default;

@@ -4,6 +4,7 @@ import { PROJECT, pathWithin } from '../../io/paths.mjs';
 import type { FoundSubject } from '../../kernel/registry.ts';
 
 const OWN_FOLDERS = ['src', 'bench'].map((folder) => join(PROJECT, folder));
+const ADAPTERS = join(PROJECT, 'bench/adapters');
 
 /** A kept worker may never collect the memory of its visits. */
 const MAX_KEPT_MIB = 4;
@@ -12,6 +13,11 @@ const MAX_KEPT_MIB = 4;
 export function needsFreshWorkers({ path, spec }: FoundSubject, megabytes: number): boolean {
   const isUsers = OWN_FOLDERS.every((folder) => pathWithin(folder, path) === null);
   return isUsers || spec.peer?.isolation === 'visit' || megabytes > MAX_KEPT_MIB;
+}
+
+/** Returns whether the subject calls a user's file, or is a baseline that is called in the same way. */
+export function isAdapterSubject({ path }: FoundSubject): boolean {
+  return pathWithin(ADAPTERS, path) !== null;
 }
 
 /**

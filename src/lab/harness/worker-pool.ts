@@ -14,6 +14,7 @@ import { NO_MAGLEV_INLINING } from './final-tier.ts';
 import type { Command, CrewTask, Mailbox, Reply } from './task.ts';
 
 const WORKER = join(sourcePath(import.meta.dirname), 'worker.ts');
+const REAL_GLOBALS = join(sourcePath(import.meta.dirname), '../../adapter/real-globals.ts');
 
 /** Workers start when a case first asks for them. */
 export class WorkerPool {
@@ -26,6 +27,12 @@ export class WorkerPool {
   isDestroyed = false;
   #piscina: Piscina | undefined;
   readonly #workers = new Map<string, PooledWorker>();
+  readonly #loadsUserFile: boolean;
+
+  /** @param loadsUserFile - the workers load ordinary JavaScript, which may replace their globals. */
+  constructor(loadsUserFile: boolean = false) {
+    this.#loadsUserFile = loadsUserFile;
+  }
 
   /** @param name - from `workerNames`. */
   worker(name: string): PooledWorker {
@@ -57,7 +64,7 @@ export class WorkerPool {
     setFlagsFromString(NO_MAGLEV_INLINING); // a worker takes no V8 flags of its own
     return new Piscina({
       filename: new URL('entry.mjs', import.meta.url).href,
-      workerData: threadSources([WORKER]),
+      workerData: { sources: threadSources([WORKER, REAL_GLOBALS]), loadsUserFile: this.#loadsUserFile },
       minThreads: 0,
       maxThreads: Number.MAX_SAFE_INTEGER,
       idleTimeout: Number.POSITIVE_INFINITY,

@@ -2,12 +2,29 @@
 import { subscribe } from 'node:diagnostics_channel';
 import { getHeapSpaceStatistics } from 'node:v8';
 import { MessagePort, receiveMessageOnPort } from 'node:worker_threads';
+import { asPlainError } from '../../adapter/thrown.ts';
 import { useSources } from '../../kernel/loader/hooks.mjs';
 import { setImmediate as immediate } from './real-clock.ts';
 import type { Command, Mailbox, Reply } from './task.ts';
 import { openVisit, type ThreadVisit } from './thread-visit.ts';
 
-export default async function serve(mailbox: Mailbox): Promise<never> {
+/** A user's module may replace it with a mock. */
+const { memoryUsage } = process;
+
+/** Node.js copies what ends a thread to the main thread, and only a plain error is sure to keep its message. */
+export default async function run(mailbox: Mailbox): Promise<never> {
+  process.on('uncaughtException', (thrown) => {
+    // A user's module may handle these itself.
+    if (process.listenerCount('uncaughtException') === 1) throw asPlainError(thrown);
+  });
+  try {
+    return await serve(mailbox);
+  } catch (thrown) {
+    throw asPlainError(thrown);
+  }
+}
+
+async function serve(mailbox: Mailbox): Promise<never> {
   process.setMaxListeners(0); // each instance of the library listens for the thread's exit
   let openedBytes = 0;
   let hasChildren = false;
@@ -34,7 +51,7 @@ export default async function serve(mailbox: Mailbox): Promise<never> {
       for (const one of visit.task.transferred) if (one instanceof MessagePort) one.close();
     }
     await immediate(); // what the visit has left in the event loop must not run in another's trial
-    const { heapTotal, heapUsed, external } = process.memoryUsage();
+    const { heapTotal, heapUsed, external } = memoryUsage();
     const reply: Reply = {
       pinning: visit.pinning(),
       heapBytes: heapTotal,

@@ -1,7 +1,8 @@
 /** The worker threads of the stress rounds of a user's module. */
-import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
 import type { Prepared } from '../../../adapter/prepare.ts';
-import { moduleUrl } from '../../../io/paths.mjs';
+import { startThread } from '../../../adapter/start-thread.ts';
+import { thrownText } from '../../../adapter/thrown.ts';
 import type { Reply, Task } from './worker.ts';
 
 interface Thread {
@@ -36,7 +37,7 @@ export class Threads {
 
   #start(name: string): Thread {
     const { port1, port2 } = new MessageChannel();
-    const worker = new Worker(moduleUrl(new URL('./worker.ts', import.meta.url)), {
+    const worker = startThread(new URL('./worker.ts', import.meta.url), {
       workerData: { prepared: this.#prepared, port: port2 },
       transferList: [port2],
       execArgv: ['--no-warnings'],
@@ -49,7 +50,7 @@ export class Threads {
       thread.onReply(thread.end);
     };
     port1.on('message', (reply) => thread.onReply(reply));
-    worker.on('error', (error) => end(`${name} threw ${error}`));
+    worker.on('error', (error) => end(`${name} threw ${thrownText(error)}`));
     worker.on('exit', (code) => end(`${name} ended with exit code ${code}.`));
     this.#started.set(name, thread);
     return thread;

@@ -3,6 +3,7 @@ import { type MessagePort, workerData } from 'node:worker_threads';
 import { adapterIn, type CreateOptions, type Methods } from '../../../adapter/adapter.ts';
 import { load } from '../../../adapter/load.ts';
 import type { Prepared } from '../../../adapter/prepare.ts';
+import { thrownText } from '../../../adapter/thrown.ts';
 import { pause } from '../../../atomics/pause.ts';
 import { pinThisThread } from '../../../machine/affinity.ts';
 import { createRandom } from '../../../stats/random.ts';
@@ -34,7 +35,7 @@ port.on('message', async (task: Task) => {
     port.postMessage('create' in task ? { shared: adapter.create(task.create) } : await play(task.part));
   } catch (error) {
     const who = 'create' in task ? 'create()' : `Thread ${task.part.options.thread}`;
-    port.postMessage({ wrong: error instanceof Violated ? error.message : `${who} threw ${error}` });
+    port.postMessage({ wrong: error instanceof Violated ? error.message : `${who} threw ${thrownText(error)}` });
   }
 });
 

@@ -1,5 +1,6 @@
 /** Two ways to measure one pass over the items. */
 import { performance } from 'node:perf_hooks';
+import { isThenable } from '../../../handles/thenable.ts';
 import { nowMs, realTimers } from '../../harness/real-clock.ts';
 import type { List } from './load.ts';
 
@@ -13,7 +14,7 @@ export interface Measured {
 export async function timed(pass: Pass): Promise<Measured> {
   const startMs = nowMs();
   const mapped = pass();
-  const results = mapped instanceof Promise ? await mapped : mapped;
+  const results = isThenable(mapped) ? await mapped : mapped;
   return { results, ms: nowMs() - startMs };
 }
 
