@@ -7,7 +7,7 @@ import { types } from 'node:util';
 import type { ThenableVerdict } from '../../src/adapter/thenable-verdict.ts';
 import { isThenable } from '../../src/handles/thenable.ts';
 import { awaitOnce, replaceFunction } from './call-loops.ts';
-import { tryAwaiting } from './first-thenable.ts';
+import { tryAwaiting, waitForReport } from './first-thenable.ts';
 import { calls } from './thread-call.ts';
 
 type Run = typeof calls.last.run;
@@ -55,7 +55,9 @@ function applyVerdict(result: unknown, run: Run, verdict: ThenableVerdict): unkn
   const { isAwaited } = verdict;
   if (isAwaited !== undefined) {
     replaceFunction(isAwaited ? (shared, thread) => toNative(run(shared, thread)) : run);
-    return isAwaited ? toNative(result) : result;
+    if (isAwaited) return toNative(result);
+    const waiting = hasThen(result) && !types.isPromise(result) ? waitForReport(result) : undefined;
+    return waiting ? awaitOnce(waiting) : result;
   }
   if (!hasThen(result)) return result;
   // A promise of another realm is native too.

@@ -6,6 +6,7 @@ import { countsItems } from '../../src/adapter/scenario.ts';
 import { ThenableVerdict } from '../../src/adapter/thenable-verdict.ts';
 import type { Peer, Words } from '../../src/contract.ts';
 import { EmptyResults } from './empty-results.ts';
+import { failOnRejections } from './rejections.ts';
 import { inspectFirstCalls, inspectResult } from './thenables.ts';
 import { calls } from './thread-call.ts';
 
@@ -30,7 +31,9 @@ async function attach(words: Words, connection: unknown): Promise<void> {
   const items = countsItems(scenario) ? scenario.items?.bind(scenario) : undefined;
   const emptyResults = new EmptyResults(new Set(threads).size > 1, inspectResult);
   calls.add(words, { run, shared, thread, items, emptyResults });
-  inspectFirstCalls(new ThenableVerdict(source.verdictsKey as string, threads.indexOf(run)));
+  const verdict = new ThenableVerdict(source.verdictsKey as string, threads.indexOf(run));
+  inspectFirstCalls(verdict);
+  await failOnRejections(verdict);
 }
 
 /** What a measured thread needs of the descriptor. */

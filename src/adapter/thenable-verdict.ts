@@ -4,6 +4,8 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 const UNDECIDED = 0;
 const AWAITED = 1;
 const NOT_AWAITED = 2;
+/** The thenables were not awaited, and their library has reported a rejection. */
+const FAILED = 3;
 
 const REASON_BYTES = 240;
 
@@ -37,6 +39,10 @@ export class ThenableVerdict {
     return state === UNDECIDED ? undefined : state === AWAITED;
   }
 
+  get hasFailed(): boolean {
+    return Atomics.load(this.#state, 0) === FAILED; // [relaxed] pairs with the store in fail
+  }
+
   /** Why the thenables are not awaited. Read it between trials. */
   get reason(): string {
     return this.#reason.toString().replaceAll('\0', ''); // plain: published by the writer's add to FINISHED
@@ -48,6 +54,11 @@ export class ThenableVerdict {
 
   decline(reason: string): void {
     if (this.#decide(NOT_AWAITED)) this.#reason.write(reason); // plain: only the deciding thread writes
+  }
+
+  /** Call it only after a thread has declined. */
+  fail(): void {
+    Atomics.store(this.#state, 0, FAILED); // [relaxed] pairs with the loads in isAwaited and hasFailed
   }
 
   #decide(state: number): boolean {

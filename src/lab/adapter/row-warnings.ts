@@ -45,7 +45,7 @@ export function rowWarnings(rows: readonly OpenedRow[], cells: readonly Cell[], 
   const functions = rows.flatMap((row) => measuredFunctions(row, cells));
   const parallel = rows.filter(({ name }) => casesOfRow(name, cells).some(({ threads }) => threads > 1));
   return [
-    ...thenables(rows),
+    ...thenables(rows, cells),
     ...parallel.flatMap(unsharedMemory),
     ...parallel.flatMap((row) => ownWorkers(row, cells)),
     ...unequalFunctions(rows),
@@ -73,8 +73,8 @@ export function ignoredKeys(rows: readonly OpenedRow[]): Warning[] {
   });
 }
 
-/** Failed rows count too, because the first thenable's error may explain their failure. */
-function thenables(rows: readonly OpenedRow[]): Warning[] {
+/** Failed rows count too, because the first thenable's error may explain their failure, unless it is that failure. */
+function thenables(rows: readonly OpenedRow[], cells: readonly Cell[]): Warning[] {
   const functions = rows.flatMap((row) =>
     namedFunctions(row).map(({ name, shape }) => ({
       name,
@@ -82,7 +82,10 @@ function thenables(rows: readonly OpenedRow[]): Warning[] {
       verdict: new ThenableVerdict(row.verdictsKey, shape.index),
     })),
   );
-  const decided = functions.filter(({ verdict }) => verdict.isAwaited !== undefined);
+  const failedRows = new Set(cells.filter(({ error }) => error !== undefined).map(({ subject }) => subject));
+  const decided = functions.filter(
+    ({ subject, verdict }) => verdict.isAwaited !== undefined && !(verdict.hasFailed && failedRows.has(subject)),
+  );
   return [...Map.groupBy(decided, ({ verdict }) => verdict.reason)].flatMap(([reason, group]) => {
     const names = listed(group.map(({ name }) => name));
     const subjects = [...new Set(group.map(({ subject }) => subject))];
@@ -95,7 +98,7 @@ function thenables(rows: readonly OpenedRow[]): Warning[] {
       );
     return warning(
       'unawaited-thenable',
-      `The results of ${names} have a then method, but are not awaited, because the first one ${reason}. The times cover only the call, so do not compare them with awaited rows.`,
+      `The results of ${names} have a then method, but are not awaited, because the first one ${reason}. The times cover only the call, so they are compared only with other rows that are not awaited.`,
       `If you mean to await the result, remove that cause. ${TIME_CALL_ALONE}`,
       { subjects, reason },
     );

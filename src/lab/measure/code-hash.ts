@@ -15,7 +15,7 @@ const SHORT_DIGITS = 16;
 const RELEASED_HASHES: ReadonlyMap<string, string> = new Map([
   ['ad2485bfd260e392', 'c6192922d44acc8d'], // bench/adapters/repeat.ts
   ['074589f71fecaa23', '15d3e17e1d4286e3'], // bench/adapters/subject.ts
-  ['954c1db233e61508', 'b03c6fd3b7cd48ca'], // bench/adapters/thread-function.ts
+  ['9aa624763108c62f', 'b03c6fd3b7cd48ca'], // bench/adapters/thread-function.ts
 ]);
 
 /** A run is recorded after every block. */
