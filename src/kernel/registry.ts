@@ -25,6 +25,8 @@ export interface Found<Spec> {
   readonly functions?: readonly { readonly name: string; readonly index: number }[];
   /** For a user's scenario: whether `setup` returns shared memory with its first parameters. */
   readonly sharesMemory?: boolean;
+  /** For a user's scenario: whether its threads have decided not to await the thenables of some function. */
+  readonly isUnawaited?: () => boolean;
   /** A likely cause and its remedy, for the message about a thread that hangs. */
   readonly hangHint?: string;
 }

@@ -86,6 +86,7 @@ export async function openRow(row: ScenarioRow, params: Params): Promise<OpenedR
     source: file.path,
     hash: hashOf(file.prepared),
     functions,
+    isUnawaited: () => functions.some(({ index }) => new ThenableVerdict(verdictsKey, index).isAwaited === false),
     ...(mayMissEvents(file.prepared) && { hangHint: KEEP_LISTENING }),
   };
   try {

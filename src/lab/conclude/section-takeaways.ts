@@ -1,7 +1,7 @@
 /** The one sentence of each section: the lab's own, else a finding about its cases, else one that needs no particular algorithm. */
 
 import { singular } from '../../io/quantity.ts';
-import { isRankable } from '../../results/caveats/ranking-rule.ts';
+import { canWin } from '../../results/caveats/ranking-rule.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { Figure, Finding, LabResult } from '../../results/format/schema.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
@@ -81,7 +81,7 @@ function substitute(found: Findings, section: SectionSpec, findings: readonly Fi
 
 /** Calls a case the fastest only if it clearly beats the next one. */
 function fastestCase(found: Findings, id: string): TakeawaySpec {
-  const [row, next] = pickAll(found, { section: id, where: ({ cell }) => isRankable(cell, found.record) });
+  const [row, next] = pickAll(found, { section: id, where: ({ cell }) => canWin(cell, found.record) });
   const [section] = found.record.sections.filter((one) => one.id === id);
   return {
     figures: () =>

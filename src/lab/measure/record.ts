@@ -96,6 +96,7 @@ function recordCell(
     params: cell.params,
     threads: cell.threads,
     ...(cell.subject.functions && { functions: [...cell.subject.functions] }),
+    ...(cell.subject.isUnawaited?.() && { unawaited: true }),
     placement: {
       policy: cell.placement.policy,
       cpus: [...cell.placement.cpus],

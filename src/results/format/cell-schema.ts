@@ -108,6 +108,8 @@ export const cell = z.looseObject({
     .array(z.looseObject({ name: z.string(), index: z.number().int().nonnegative() }))
     .min(1)
     .optional(),
+  /** A user's scenario returned thenables that were not awaited, so the times cover only the calls. Since 1.14. */
+  unawaited: z.literal(true).optional(),
   placement: z.looseObject({
     policy: z.string(),
     cpus: z.array(number),

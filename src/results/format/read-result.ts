@@ -3,6 +3,7 @@ import { type AnyRun, labResult, SCHEMA_NAME, type StoredRun } from './schema.ts
 import { SUITE_SCHEMA_NAME, type SuiteResult, suiteResult } from './suite-result.ts';
 import { upgradeMachine } from './upgrade-machine.ts';
 import { upgradeTables } from './upgrade-tables.ts';
+import { upgradeUnawaited } from './upgrade-unawaited.ts';
 
 /** Far more than labs plan. With 200,000 in a cell, the statistics alone would take minutes. */
 const MOST_TRIALS = 1000;
@@ -41,7 +42,7 @@ function validRun(value: Record<string, unknown>): StoredRun {
 }
 
 function upgraded(run: AnyRun): AnyRun {
-  return upgradeTables(upgradeMachine(run));
+  return upgradeTables(upgradeUnawaited(upgradeMachine(run)));
 }
 
 /** @param place - the path of the run in its file. */

@@ -1,6 +1,6 @@
 /** The analysis of sweeps as findings about the tables of a user's run. */
 import { withCaveats } from '../../../results/caveats/figure-caveats.ts';
-import { isControl } from '../../../results/caveats/ranking-rule.ts';
+import { canWin, isControl } from '../../../results/caveats/ranking-rule.ts';
 import type { Figure, Finding } from '../../../results/format/schema.ts';
 import { oversubscriptionText } from '../../../results/text/oversubscription.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
@@ -129,7 +129,7 @@ export function sweepContests(found: Findings, screen: readonly Grid[], swept: S
 
 function columnRankings(found: Findings, screen: readonly Grid[], { grids }: ShownSection): Ranking[] {
   return grids.flatMap((grid) => {
-    const rankings = rankingsIn(found, screen, grid);
+    const rankings = rankingsIn(found, screen, grid).filter(([{ row }]) => canWin(row.cell, found.record));
     return grid.columns.flatMap((_, at) => rankings.filter(([{ column }]) => column === at).slice(0, 1));
   });
 }

@@ -1,0 +1,66 @@
+/** How a user's row fails on real threads. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { messageOf } from '../../../src/adapter/thrown.ts';
+import { recordCells } from '../../../src/lab/measure/record.ts';
+import { temporaryFolder } from '../../temporary-folder.ts';
+import { measurePlanned, measureRows, planRows } from './measure-rows.ts';
+
+const FLAGS = ['--threads', '1', '--pin', 'none', '--section', 'calls'];
+
+/** Such a promise begins its work at once. Its library reports a rejection that nothing handles, after some turns of the event loop. */
+const LIBRARY = `const row = (call) => ({ setup: () => 0, threads: [call] });
+  function eager(reason, turns = 50) {
+    let onRejected;
+    const promise = { then: (_, callback) => void (onRejected = callback) };
+    const settle = () => (onRejected ? onRejected(reason) : process.emit('unhandledRejection', reason, promise));
+    const work = (left) => setImmediate(() => (left > 0 ? work(left - 1) : settle()));
+    work(turns);
+    return promise;
+  }`;
+
+const save = (text: string): string => join(temporaryFolder({ 'rows.js': LIBRARY + text }), 'rows.js');
+
+test('a reported rejection fails its row with one message, but a lazy query is measured', async () => {
+  const file = save(`process.on('unhandledRejection', () => {});
+    export const started = row(() => eager(new Error('no such file')));
+    export const lazy = row(() => ({ then: (_, reject) => reject(new Error('no database')) }));`);
+  const planned = await planRows(file, ...FLAGS);
+  const runs = await measurePlanned(planned);
+  expect([runs.started.error, runs.lazy.error]).toEqual([expect.stringContaining('no such file'), null]);
+
+  const { cells } = recordCells(planned.plan, Object.values(runs));
+  expect(cells.find(({ subject }) => subject === 'lazy')?.unawaited).toBe(true);
+  const warnings = planned.lab.warnings?.(cells).filter(({ code }) => code.endsWith('thenable'));
+  expect(warnings?.map(({ evidence }) => evidence.subjects)).toEqual([['lazy']]);
+});
+
+test('a rejection that a call leaves behind fails its row, but one from loading the file does not', async () => {
+  const file = save(`eager(new Error('while loading'), 0);
+    let timer;
+    const report = () => process.emit('unhandledRejection', new Error('forgotten'), {});
+    export const forgetful = row(() => void (timer ??= setTimeout(report)));
+    export const correct = row(() => new Promise(setImmediate));`);
+  const { forgetful, correct } = await measureRows(file, ...FLAGS);
+  expect([forgetful.error, correct.error]).toEqual([expect.stringContaining('forgotten'), null]);
+});
+
+test('a failure shows the message of an object that is no Error', async () => {
+  const file = save(`class DriverError { retry = () => {}; get message() { return 'disk is full'; } }
+    const fail = () => { throw new DriverError(); };
+    export const inCall = row(fail);
+    export const inTimer = row(() => new Promise(() => setImmediate(fail)));`);
+  const { inCall, inTimer } = await measureRows(file, ...FLAGS);
+  for (const { error } of [inCall, inTimer]) expect(error).toContain('failed: disk is full');
+});
+
+test.for([
+  [new TypeError('wrong'), 'wrong'],
+  [new RangeError(), 'RangeError'],
+  [new AggregateError([new Error('refused')]), 'refused'],
+  [{ message: 'plain' }, 'plain'],
+  [Object.assign(Object.create(null), { status: 404 }), 'status: 404'],
+  [undefined, 'undefined'],
+] as const)('thrown value %# has a readable message', ([thrown, expected]) => {
+  expect(messageOf(thrown)).toContain(expected);
+});
