@@ -5,6 +5,7 @@ import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { functionViews } from '../../results/values/function-views.ts';
 import { distancesOf, mainDistance } from '../../stats/distances.ts';
+import { withUnrankedLast } from '../conclude/experiment/unranked-rows.ts';
 import { Findings } from '../conclude/findings.ts';
 import type { TableSpec } from '../conclude/overview.ts';
 import { overviewTables } from '../conclude/overview-tables.ts';
@@ -75,7 +76,9 @@ export class ProvisionalTable {
       const record = this.#recordOf(runs);
       const view = functionViews(record).at(0)?.record;
       const table = { ...spec, name: view?.sections[0].title ?? spec.name };
-      return overviewTables({ tables: [table] }, new Findings(view ?? record, this.#subjects)).at(0);
+      const found = new Findings(view ?? record, this.#subjects);
+      const shown = overviewTables({ tables: [table] }, found).at(0);
+      return shown && withUnrankedLast(found, shown);
     } catch {
       return undefined; // a lab's bug must not cost the trials, and the final analysis reports it
     }
