@@ -1,6 +1,7 @@
 /** Which cells stand in which table, and what is computed from them. */
 
 import { labelMarks } from '../results/caveats/placement-doubts.ts';
+import { differInAwaiting } from '../results/caveats/unawaited.ts';
 import type { Cell, LabResult, Section } from '../results/format/schema.ts';
 import { planOf } from '../results/format/upgrade.ts';
 import { paramText } from '../results/text/param-text.ts';
@@ -62,14 +63,16 @@ type IsNew = (...rows: readonly Candidate[]) => boolean;
 
 function planSpeedups(place: Place, wanted: string | null, isNew: IsNew): PlannedTable[] {
   const { reference, referenceFor, isSweepOfOne } = referencesOf(place, wanted);
-  const others = place.rows.filter(
-    (row) =>
-      row !== referenceFor(row) && !isExcluded(row) && !isExcluded(referenceFor(row)) && isNew(row, referenceFor(row)),
-  );
+  const others = place.rows.filter((row) => haveSpeedup(row, referenceFor(row)) && isNew(row, referenceFor(row)));
   const name = withBackend(isSweepOfOne ? sweptName(reference) : reference.label, reference.cell);
   return tableOf(place, 'speedup', name, others, (row, side) =>
     speedupsOf(row.occurrences[side], referenceFor(row).occurrences[side]),
   );
+}
+
+function haveSpeedup(row: Candidate, reference: Candidate): boolean {
+  if (row === reference || isExcluded(row) || isExcluded(reference)) return false;
+  return !differInAwaiting([row.cell, reference.cell]);
 }
 
 function isExcluded({ occurrences }: Candidate): boolean {
