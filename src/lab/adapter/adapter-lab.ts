@@ -139,18 +139,8 @@ function distinct(rows: readonly Row[]): Row[] {
   return [...Map.groupBy(rows, ({ spec }) => spec.name).values()].map(([first]) => first);
 }
 
-function sectionOf(
-  {
-    scenarioFor,
-    waitsScenarioFor,
-    isWantedBy: _,
-    count: __,
-    timesWaits: ___,
-    hasStrategies: ____,
-    ...section
-  }: Situation,
-  rows: readonly Row[],
-): SectionSpec {
+function sectionOf(situation: Situation, rows: readonly Row[]): SectionSpec {
+  const { scenarioFor, waitsScenarioFor, isWantedBy, count, timesWaits, hasStrategies, ...section } = situation;
   const secondLoop = waitsScenarioFor && { ...WAITS_LOOP, ...loopsOf(rows, waitsScenarioFor) };
   return {
     question: 'Which of these is fastest?',
