@@ -34,7 +34,7 @@ export function printFailure(
   const rows = story ? storyText(story, Math.min(output.columns, MOST_COLUMNS), maxEvents) : [];
   rows.push(...printedText(printed, output.columns, maxEvents));
   if (!isFullTrace && printed.length > MAX_PRINTED_LINES) rows.push('--full-trace shows earlier calls.');
-  if (line === undefined && !isOverBudget) paragraph(output, property, 'bold');
+  if (line === undefined && !isOverBudget) paragraph(output, `Required: ${property}`, 'bold');
   paragraph(output, sentence.replace(basename(path), toCaller(path))); // terminals open it with a click
   const isHole = sentence.includes(TODO);
   if (line && !isHole) output.line(`${String(line).padStart(5)} | ${printable(lineOf(path, line))}`);

@@ -13,6 +13,7 @@ import { hasDrawnColumns, renderDrawnColumns } from './drawn-columns.ts';
 import { drawnTable, rowWith } from './drawn-table.ts';
 import type { FirstMention } from './first-mention.ts';
 import type { Part } from './frame.ts';
+import { headlineIsFinding } from './lead.ts';
 import { renderNearAndFar } from './near-and-far.ts';
 import { renderScoreboard } from './scoreboard.ts';
 import { folded, scrolling } from './section.ts';
@@ -28,7 +29,9 @@ const MAX_BAR_CHART_COLUMNS = 2;
 /** The interval and the cause of the headline, whose sentence the page has above. */
 export function renderHeadlineCause(record: LabResult, first: FirstMention): Content {
   const headline = record.overview?.findings.at(0);
-  return headline !== undefined && html`<p>${first.unsaid(headline.cause ?? '')} ${interval(headline, record)}</p>`;
+  if (headline === undefined) return false;
+  const sentence = !headlineIsFinding(record) && `${headline.sentence} `;
+  return html`<p>${sentence}${first.unsaid(headline.cause ?? '')} ${interval(headline, record)}</p>`;
 }
 
 /** A table with the findings that rest on it, other than the headline. @param board - it replaces the table that it shows. */

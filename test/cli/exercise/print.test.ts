@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { printFailure, printRung } from '../../../src/cli/exercise/print.ts';
+import type { RungResult } from '../../../src/course/climb.ts';
 import type { Failed } from '../../../src/course/exercise.ts';
 import { exerciseFolders, exerciseIn } from '../../../src/course/find.ts';
 import { judgeFile } from '../../../src/course/judge-file.ts';
@@ -35,7 +36,7 @@ test('a failure: what should have held, what happened, what was printed, and eve
   for (const [i, lines] of printed.entries())
     for (const line of lines) expect(textWidth(line), line).toBeLessThanOrEqual(widths[i]);
   const text = printed[1].join('\n');
-  expect(text).toMatch(/^The token comes back.*\nAfter 1 round of 2 nodes .* it came back with\s4\./);
+  expect(text).toMatch(/^Required: The token comes back.*\nAfter 1 round of 2 nodes .* it came back with\s4\./);
   expect(text).toContain('log: hop \ufffd[2J x x');
   expect(text).toMatch(/^ +ms +n0 +n1$/m);
 });
@@ -52,4 +53,11 @@ test('a file that does not load fails no check', async () => {
   const lines: string[] = [];
   printRung({ line: (text = '') => lines.push(text), columns: 80, colour: false }, result);
   expect(lines).toEqual(['  FAIL loading the file']);
+});
+
+test('the rule of a failed stage reads as a requirement, and not as a fact', () => {
+  const lines: string[] = [];
+  const output = { line: (text = '') => lines.push(text), columns: 80, colour: false };
+  printFailure(output, 'mine.ts', { property: 'The ring works.' } as RungResult, { sentence: 'It hangs.' } as Failed);
+  expect(lines.slice(0, 2)).toEqual(['Required: The ring works.', 'It hangs.']);
 });
