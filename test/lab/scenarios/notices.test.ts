@@ -43,7 +43,7 @@ test('an interrupted run without a recommendation has each interval below its co
   const measured = concludedFrom(planned, (name) => ({ a: 1000, b: noisy })[name] ?? 1);
   const record = concluded(planned.lab, { ...measured, complete: false }, []);
   const lines: string[] = [];
-  printEvidence(outputTo(lines), record, screenOf(planned.lab, record, { ...planned.request, verbose: false }));
+  printResult(outputTo(lines), record, screenOf(planned.lab, record, { ...planned.request, verbose: false }), {});
   expect(record.headline).toMatch(/^No recommendation yet/);
   expect(lines[lines.findIndex((line) => line.includes('(95 % CI ')) - 1]).toBe(sentences(record)[0]);
 });
