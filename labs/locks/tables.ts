@@ -64,7 +64,7 @@ export const WORKLOADS: TableSpec = {
   columns: [ONE_THREAD, TIGHT_LOOP, DATA, THINK_TIME, LONG_SECTION, OVERSUBSCRIPTION],
   groupOf({ fairness, waiting }: LockSpec) {
     if (fairness === 'fifo') return 'FIFO';
-    return waiting === 'spin' ? 'unfair spinning' : 'sleeping';
+    return waiting === 'spin' ? 'unfair spinning' : 'unfair sleeping';
   },
   note: describeWorkloads,
 };

@@ -3,7 +3,7 @@
 import { shortDuration, shortTimes } from '../io/quantity.ts';
 import { type ComparedFinding, FACTOR } from './findings.ts';
 import type { BestStrategy } from './schema.ts';
-import { nounsFor, winnersText } from './strategy-words.ts';
+import { namedTies, nounsFor, winnersText } from './strategy-words.ts';
 
 export interface Verdicts {
   readonly workloads: readonly BestStrategy[];
@@ -78,7 +78,8 @@ function workloadClause(workload: BestStrategy, where: string, titles: readonly 
   const place = `in “${workload.workload}”${where}`;
   if (workload.verdict === 'differs') return `the best strategy differs ${place} (${winnersText(workload, titles)})`;
   const machines = titles.length > 2 ? 'all machines' : 'both machines';
-  return `the same ${nounsFor([workload]).one} is among the fastest on ${machines} ${place}`;
+  const [name = `the same ${nounsFor([workload]).one}`] = namedTies(workload);
+  return `${name} is among the fastest on ${machines} ${place}`;
 }
 
 function findingClause({ sentence, factors }: ComparedFinding, side: number): string {

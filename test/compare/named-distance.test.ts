@@ -66,7 +66,8 @@ describe('a comparison of machines', () => {
   test('says if the other distance gives another verdict', async () => {
     const run = rings(3, LAMPORT, CACHED);
     const [sentence, ...more] = await sentenceFor(run);
-    const verdict = run.distance?.roundTripNs === 60 ? /450 ns, the best strategy differs/ : /60 ns, the same ring/;
+    const verdict =
+      run.distance?.roundTripNs === 60 ? /450 ns, the best strategy differs/ : /60 ns, spsc-cached is among/;
     expect([sentence, more]).toEqual([expect.stringMatching(/^The answer depends on .* of m0: /), []]);
     expect(sentence).toMatch(verdict);
   });

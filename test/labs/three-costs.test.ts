@@ -139,6 +139,16 @@ test.for([
   },
 );
 
+test('a user’s lock that wins by starving a thread says so right after the headline', async () => {
+  const planned = await plannedFor(['locks', save('mine.js', OWN_LOCK), save('other.js', OWN_LOCK)]);
+  const measured = concludedFrom(planned, (name) => (name === 'mine' ? 30_000 : 90_000));
+  const record = concluded(planned.lab, withWaits(measured, { mine: STARVED }), subjects);
+  expect(sentences(record).slice(0, 2)).toEqual([
+    expect.stringMatching(/mine is 3\.0x as fast/),
+    expect.stringMatching(/^mine can starve a thread/),
+  ]);
+});
+
 test('no code is printed for a lock that is only for teaching', async () => {
   const planned = await plannedFor(['locks', save('mine.js', OWN_LOCK), '--subjects', 'tas', '--param', 'threads=1']);
   const record = concludedFrom(planned, (name) => (name === 'tas' ? 10 : 100));
@@ -171,7 +181,7 @@ describe('CPU time', () => {
 
   test('a user’s benchmark shows it if the rows differ by 1.25x', () => {
     expect([0.3, 0.79, 0.81].map((share) => cpusIn(run(share)))).toEqual([['2.0', '0.60'], ['2.0', '1.6'], []]);
-    expect(sentences(run(0.3))[0]).toMatch(/3\.0x as fast.* polls keeps 3\.3x as many CPUs/);
+    expect(sentences(run(0.3))[0]).toMatch(/3\.0x as fast.* polls keeps 2\.0 CPUs busy, and sleeps keeps 0\.60/);
   });
 
   test.for<[string, (cell: Cell) => Cell]>([

@@ -53,7 +53,7 @@ test('the page and the slide open with the declared table, and the JavaScript wo
   const transposed = declared.heads.map((head, at) => [head, ...declared.rows.map(({ values }) => marked(values[at]))]);
   expect(rows).toEqual(transposed);
   expect(heads.slice(-8)).toEqual(declared.rows.map(({ name }) => name));
-  expect(groups).toEqual(['unfair spinning', 'FIFO', 'sleeping']);
+  expect(groups).toEqual(['unfair spinning', 'FIFO', 'unfair sleeping']);
   expect(figure.match(/(?<=colspan=")\d/g)).toEqual(['3', '3', '2']);
   expect(opening).toContain(`<b>${costs.title}</b>`);
   expect(figure).not.toContain('mutex()');

@@ -35,6 +35,8 @@ async function run(args: Arguments): Promise<number> {
   if (times.length === 0)
     throw new UsageError('No case in these results has a time: export the results of another lab.');
   process.stdout.write(`${JSON.stringify(exportTimes(times, format), null, 2)}\n`);
+  for (const { cell } of times.filter((time) => time.cell.unawaited && time.failure === null))
+    process.stderr.write(`${printable(`${cell.id} was not awaited, so its time covers only the call.`)}\n`);
   const failed = times.filter(({ failure }) => failure !== null);
   for (const { cell, failure } of failed) process.stderr.write(`${printable(`${cell.id} failed: ${failure}`)}\n`);
   if (failed.length > 0) return EXIT.incorrect;

@@ -116,6 +116,10 @@ export function summaryNotes({ machines, groups }: Summary, { methods, excluded 
     methods.size > 1 && `${METHOD_FACT}: ${[...methods].sort().join(' against ')}. ${METHOD_NOTICE}`,
     machines.some(({ isSimulated }) => isSimulated) && MODEL_ERROR_SENTENCE,
     machines.some(({ hasBuiltInCosts }) => hasBuiltInCosts) && SHARED_COSTS,
+    // Without a table of times, no column has the round trips.
+    ...(groups.length > 0 ? [] : machines.filter((one) => hasRoundTrips([one]))).map(
+      (one) => `The values of ${one.name} are for a ${ROUND_TRIP_HEAD} of ${roundTripText(one)}.`,
+    ),
     ...machines.flatMap(({ records, name }) => [
       ...labDistanceNotes(records, name),
       ...otherDistanceNotes(records, name),

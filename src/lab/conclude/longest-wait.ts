@@ -123,6 +123,7 @@ export function starvationFinding(
     of: { ...starving, take: 'worst' },
     than: fair,
     quantity: LONGEST_WAIT,
+    isWarning: true,
     answer({ figure, of, than }, found) {
       const rows = pickAll(found, { ...table, ...starving });
       const names = found.record.cells

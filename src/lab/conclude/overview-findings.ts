@@ -29,6 +29,7 @@ interface Weighed extends Finding {
   readonly isNotable?: boolean;
   /** It is absent or reversed, and later findings do not displace it. */
   readonly keepsPlace?: boolean;
+  readonly isWarning?: boolean;
 }
 
 /** Returns every finding whose two values the tables have, in the order in which they get a place on the screen. */
@@ -54,7 +55,8 @@ export function statedFindings(weighed: readonly Weighed[]): Finding[] {
   const notable = weighed.filter(({ direction, isNotable }) => direction !== 'unclear' || isNotable);
   const stated = notable.length === 0 ? weighed.slice(0, 1) : notable.slice(0, MAX_FINDINGS);
   return sortedByOutcome(stated, ({ direction }) => direction).map(
-    ({ direction: _direction, isNotable: _isNotable, keepsPlace: _keepsPlace, ...finding }) => finding,
+    ({ direction: _direction, isNotable: _isNotable, keepsPlace: _keepsPlace, isWarning: _isWarning, ...finding }) =>
+      finding,
   );
 }
 
@@ -65,7 +67,8 @@ export function leadingWith(
   further: readonly Finding[],
 ): Finding[] {
   const decided = statedFindings(weighed.filter(({ direction }) => direction !== 'unclear'));
-  const byCases = Map.groupBy([...main, ...decided, ...further], comparisonKey);
+  const warnings = statedFindings(weighed.filter(({ isWarning }) => isWarning));
+  const byCases = Map.groupBy([...main.toSpliced(1, 0, ...warnings), ...decided, ...further], comparisonKey);
   return [...byCases.values()].slice(0, MAX_FINDINGS).map((alike) => {
     const cause = alike.find((finding) => finding.cause)?.cause;
     return { ...alike[0], ...(cause && { cause }) };
@@ -156,7 +159,14 @@ function ask(found: Findings, grids: readonly Grid[], spec: QuestionSpec): Weigh
   // The cause of a speedup over a table's baseline may explain why it is small.
   const hasCause = spec.than === undefined ? direction === 'gain' : supportsCause(found, figure, spec);
   const cause = hasCause || statement.isCauseCounted ? statement.cause : undefined;
-  return { sentence, ...(cause && { cause }), figure: statement.figure ?? figure, table: of.table, direction: 'gain' };
+  return {
+    sentence,
+    ...(cause && { cause }),
+    figure: statement.figure ?? figure,
+    table: of.table,
+    isWarning: spec.isWarning === true,
+    direction: 'gain',
+  };
 }
 
 /** The interval of a ratio of speeds allows for a disturbance. Nothing bounds its effect on other quantities, such as a p99. */

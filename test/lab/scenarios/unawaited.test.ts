@@ -1,6 +1,7 @@
 /** A row that was not awaited is ranked only against others of its kind. The trials are invented. */
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
+import exportCommand from '../../../src/cli/results/export.ts';
 import { answerFor } from '../../../src/compare/answer.ts';
 import { changeOf, trendOf } from '../../../src/compare/ci/trend.ts';
 import { Collection } from '../../../src/compare/collect/collection.ts';
@@ -15,6 +16,7 @@ import { isRankable } from '../../../src/results/caveats/ranking-rule.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';
 import { type Cell, type LabResult, SCHEMA_VERSION } from '../../../src/results/format/schema.ts';
 import { ratioTo } from '../../../src/results/values/compare-cells.ts';
+import { streamsOf } from '../../cli/in-process.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { concludedFrom, plannedFor } from '../invented-experiments.ts';
 
@@ -165,6 +167,12 @@ describe('in a comparison', () => {
       );
     const tables = tablesOf(collection).map(({ lines }) => lines.map(({ median }) => Math.round(median / 1e6)));
     expect(tables).toEqual([[1, 1], [10]]);
+  });
+
+  test('an export warns of it', async () => {
+    const folder = temporaryFolder({ 'run.json': JSON.stringify(run(two, { a: 1000, b: 10 }, 'b')) });
+    const { stderr } = await streamsOf(exportCommand, folder, '--format', 'bencher');
+    expect(stderr).toMatch(/^\S*\/b\/\S* was not awaited[^\n]*\n$/);
   });
 
   test('a trend shows no gain from it', () => {

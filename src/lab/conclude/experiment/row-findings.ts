@@ -1,11 +1,11 @@
 /** The findings that compare the rows which the user has named or added. */
 
 import { counted } from '../../../io/counted.ts';
+import { twoDigits } from '../../../io/quantity.ts';
 import { withCaveats } from '../../../results/caveats/figure-caveats.ts';
 import { isControl, withholdsItems } from '../../../results/caveats/ranking-rule.ts';
 import type { Figure, Finding } from '../../../results/format/schema.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
-import { asFirstRatio } from '../../../results/text/interval-scope.ts';
 import { paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
 import { subjectName } from '../../../results/text/subject-name.ts';
@@ -130,7 +130,7 @@ function pairFinding(found: Findings, grids: readonly Grid[], pair: Pair, { adde
   const cpuUse = cpuSentence(found, grid, first, second);
   const sentence = `With ${settingOf(found, grid, pair)}, ${clause}${placeOf(grids, [first, second])}.`;
   const sentences = [withCaveats(sentence, [figure], cellsOf(found.record)), cpuUse].filter(Boolean).join(' ');
-  return { sentence: sentences, figure: cpuUse ? asFirstRatio(figure) : figure, table: first.table };
+  return { sentence: sentences, figure, table: first.table };
 }
 
 /** Says which of two rows keeps more CPUs busy, if their table shows a clear difference. */
@@ -143,7 +143,9 @@ function cpuSentence(found: Findings, grid: Grid, ...pair: readonly [Placed, Pla
   const [busier, other] = pair.toSorted((a, b) => cpusOfRow(b) - cpusOfRow(a));
   const [ratio] = found.figure(busier.row, other.row, {}, CPUS_BUSY.quantity);
   if (ratio.estimate < MAX_TIE_RATIO || !isClearGain(found.record, ratio)) return undefined;
-  return `Of the two, ${subjectName(busier.row.cell.subject)} keeps ${statedValue(ratio)} as many CPUs busy.`;
+  const [name, otherName] = [busier, other].map(({ row }) => subjectName(row.cell.subject));
+  const [cpus, otherCpus] = [busier, other].map((own) => twoDigits(cpusOfRow(own)));
+  return `On average, ${name} keeps ${cpus} CPUs busy, and ${otherName} keeps ${otherCpus}.`;
 }
 
 /** A lab may call a row by what it does, but the user knows it by its algorithm. */
