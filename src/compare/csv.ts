@@ -1,28 +1,23 @@
 /** The runs of all sides as tables for pandas and R. */
 
 import { placementMarks } from '../results/caveats/placement-doubts.ts';
-import { CELL_HEADER, cellLine, csvLine, paramsText, withColumns } from '../results/format/csv.ts';
-import { reportedRoundTripNs, withAllTrials } from '../results/values/distances.ts';
+import { CELL_HEADER, cellLine, csvLine, paramsText } from '../results/format/csv.ts';
+import { withAllTrials } from '../results/values/distances.ts';
 import { resamplingOf } from '../results/values/resampling.ts';
 import { trialValue } from '../results/values/value.ts';
 import { figuresOf } from './collect/figures.ts';
 import type { LoadedRun } from './read-sides.ts';
 
-/** The last column of the tables of cells: the core-to-core round trip at which a run reports its values. */
-export const ROUND_TRIP_COLUMN = 'round_trip_ns';
-
 /** A line for each cell and section of each run. */
 export function* cellTable(runs: readonly LoadedRun[]): Generator<string> {
-  yield withColumns(CELL_HEADER, csvLine([ROUND_TRIP_COLUMN]));
+  yield CELL_HEADER;
   for (const { record } of runs) {
     const cells = new Map(record.cells.map((cell) => [cell.id, cell]));
-    const roundTrip = csvLine([reportedRoundTripNs(record)]);
     for (const section of record.sections) {
       const baseline = cells.get(section.baseline ?? '') ?? null;
       for (const id of section.cells) {
         const cell = cells.get(id);
-        if (cell === undefined) continue;
-        yield withColumns(cellLine(figuresOf(cell, baseline, resamplingOf(record)), { section }, record), roundTrip);
+        if (cell) yield cellLine(figuresOf(cell, baseline, resamplingOf(record)), { section }, record);
       }
     }
   }

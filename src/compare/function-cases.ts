@@ -1,6 +1,8 @@
 /** Runs of a user's scenarios as comparisons take them: a case for each function, and no empty control. */
+
 import { isControl } from '../results/caveats/ranking-rule.ts';
 import type { AnyRun, Cell, LabResult } from '../results/format/schema.ts';
+import { overviewOf } from '../results/format/upgrade-tables.ts';
 import {
   type FunctionGroup,
   type FunctionView,
@@ -31,7 +33,9 @@ export function functionSplitter(records: readonly AnyRun[]): <Run extends AnyRu
       .filter((cell) => !isControl(cell, record))
       .map((cell) => ({ functions: known.get(cell.subject) ?? UNKNOWN_FUNCTION, ...withAwaiting(cell, record) }));
     const views = functionViews({ ...record, cells }, groups).map((view) => renamed(view, groups[0]));
-    return { ...record, cells: views.flatMap((view) => view.cells), sections: views.flatMap((view) => view.sections) };
+    const sections = views.flatMap((view) => view.sections);
+    // An old file's tables can be read only against its original cases.
+    return { ...record, overview: overviewOf(record), cells: views.flatMap((view) => view.cells), sections };
   };
 }
 

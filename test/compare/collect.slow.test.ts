@@ -8,6 +8,7 @@ import { renderCollection } from '../../src/compare/collect/page.ts';
 import { outlierText } from '../../src/compare/collect/words.ts';
 import { CELL_HEADER, cellLine } from '../../src/results/format/csv.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { reportedRoundTripNs } from '../../src/results/values/distances.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { outcomeCell } from '../report/outcome-cells.ts';
 import { suiteOf } from '../results/sample-suite.ts';
@@ -93,7 +94,7 @@ test('a run counts once, and one with other figures under the same id is named',
   expect(collection.duplicates.map(({ isEqual }) => isEqual)).toEqual([true, false]);
   expect(collection.unfinished.size).toBe(1);
   const lines = csv.trimEnd().split('\n');
-  expect(lines[0]).toBe(`${CELL_HEADER.trimEnd()},student,file`);
+  expect(lines[0]).toBe(`${CELL_HEADER.trimEnd()},student,file,round_trip_ns`);
   expect(lines).toHaveLength(1 + 2 * run.cells.length);
 });
 
@@ -182,7 +183,7 @@ test('runs are named after the student in their path, and those who handed in no
     { who: 'roerick', reasons: [expect.stringContaining('an empty file')] },
     { who: 'yuli', reasons: ['yuli_503_text.html: Not a result file.'] },
   ]);
-  expect(collected.csv).toContain(',Anna Müller,moodle.zip/Anna Müller_11_assignsubmission_file/run.json\n');
+  expect(collected.csv).toContain(',Anna Müller,moodle.zip/Anna Müller_11_assignsubmission_file/run.json,');
   expect(renderCollection(collected)).toContain('<b>yuli</b>');
 });
 
@@ -225,7 +226,9 @@ test("the table has the values, ratios and intervals of each run's report", asyn
   const run = runOf('a');
   const { csv } = await collectFiles({ 'a.json': bytes(run) });
   const [summary] = summarize(run);
-  const expected = summary.rows.map((row) => `${cellLine(row, summary, run).trimEnd()},,a.json`);
+  const expected = summary.rows.map(
+    (row) => `${cellLine(row, summary, run).trimEnd()},,a.json,${reportedRoundTripNs(run) ?? ''}`,
+  );
   expect(csv.trimEnd().split('\n').slice(1)).toEqual(expected);
 });
 

@@ -23,6 +23,8 @@ const TOLERANCE = 1.35;
 const TOLERANCE_WITH_CURVES = 1.5;
 /** A larger machine also repeats some labs' first table with two threads. */
 const TWO_THREADS_S = 6;
+/** The lock lab also times every acquisition, in trials that cannot be sliced. */
+const COSTS_S = 7;
 
 const registry = await discover();
 const labs = await findLabs();
@@ -36,7 +38,8 @@ for (const [machine, synthetic] of Object.entries(MACHINES)) {
         expect(cells.length, effort).toBeGreaterThan(0);
         const seconds = expectedS(settingsFor(effort, cells, cpus), cells, cpus);
         const tolerance = effort === 'default' && cpus > 2 ? TOLERANCE_WITH_CURVES : TOLERANCE;
-        const extraS = sections.some(({ spec }) => spec.id === 'two-threads') ? TWO_THREADS_S : 0;
+        const has = (id: string) => sections.some(({ spec }) => spec.id === id);
+        const extraS = (has('two-threads') ? TWO_THREADS_S : 0) + (has('costs') && cpus > 16 ? COSTS_S : 0);
         expect(seconds, `${effort}, ${cells.length} cells`).toBeLessThan(tolerance * BUDGET_S[effort] + extraS);
       }
     });

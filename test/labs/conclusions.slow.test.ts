@@ -30,7 +30,7 @@ test('where mutex() is last of eight, screen and page say what it costs, and sti
     code: expect.stringContaining('mutex()'),
     alternative: {
       // tas is for teaching only.
-      sentence: 'Consider ttas only with a pinned CPU for each thread.',
+      sentence: expect.stringMatching(/^Consider ttas only with a pinned CPU for each thread, .* can starve/),
       code: expect.stringContaining('locks/ttas'),
     },
   });

@@ -33,8 +33,8 @@ const UNMEASURED = [
 /** Their confidence intervals are wider than the tolerance. */
 const TOO_NOISY = ['false-sharing 5 more nanoseconds'];
 
-/** The question asks why machines differ in this order. */
-const MACHINE_DEPENDENT = ['counters 4'];
+/** The first asks why machines differ in this order. For the second, a ring between near CPUs pays even for the shortest unit. */
+const MACHINE_DEPENDENT = ['counters 4', 'speedup 6 length with ring-per-worker'];
 
 /** The Xeon's run has no section that times every acquisition. */
 const ONLY_ON_EPYC = ['locks 5 ticket', 'locks 5 futex'];
@@ -49,9 +49,10 @@ describe.for(labsWithQuestions())('%s', (lab) => {
     const rounds = await handoutRounds(lab);
     const lows = rounds.flatMap(({ answers }) => answers);
     const highs = rounds.flatMap(({ upperAnswers }) => upperAnswers);
-    const middles = lows.map((low, at) => middleOf(low, highs[at]));
+    const questions = rounds.flatMap((round) => round.asked);
+    const middles = lows.map((low, at) => middleOf(low, highs[at], questions[at]));
     const marks = await Promise.all([lows, middles, highs].map((typed) => predict(record, typed)));
-    for (const [at, asked] of rounds.flatMap((round) => round.asked).entries()) {
+    for (const [at, asked] of questions.entries()) {
       const isExempt = (machine === MACHINES[0] ? ONLY_ON_EPYC : MACHINE_DEPENDENT).includes(nameOf(lab, asked));
       if (!isExempt)
         expectAccepted(
@@ -106,10 +107,11 @@ async function predict(run: LabResult, typed: string[]): Promise<Partial<Mark>[]
   return marks;
 }
 
-/** A range of factors can be wider than the tolerances of its two ends. Other keys yield their lower end. */
-function middleOf(low: string, high: string): string {
-  if (![low, high].every((end) => /^[\d.]+x$/.test(end))) return low;
-  return `${Math.sqrt(Number.parseFloat(low) * Number.parseFloat(high)).toFixed(2)}x`;
+/** A range of factors or counts can be wider than the tolerances of its two ends. Other keys yield their lower end. */
+function middleOf(low: string, high: string, { prediction }: Asked): string {
+  const form = prediction.asks === 'of 100' ? /^[\d.]+$/ : /^[\d.]+x$/;
+  if (![low, high].every((end) => form.test(end))) return low;
+  return `${Math.sqrt(Number.parseFloat(low) * Number.parseFloat(high)).toFixed(2)}${low.endsWith('x') ? 'x' : ''}`;
 }
 
 function nameOf(lab: string, { question, prediction }: Asked): string {

@@ -61,7 +61,12 @@ export function runOf(lab: LabSpec, command: string, on: ClassMachine): { record
     const like = mostSimilar(recorded, { scenario: scenario.spec.name, subject: subject.spec.name, backend, params });
     return { ns: like?.perOpNs ?? 100 };
   });
-  const invented = withFigures(timed, (cell) => mostSimilar(recorded, cell)?.cell.trials[0]?.figures ?? null);
+  // The recorded runs have no case that times every acquisition.
+  const invented = withFigures(timed, (cell) =>
+    cell.scenario === 'waits'
+      ? { longestWaitNs: 60_000, overtaken: 1 }
+      : (mostSimilar(recorded, cell)?.cell.trials[0]?.figures ?? null),
+  );
   // Only the recorded trials have realistic CPU times.
   const cells = invented.cells.map((cell) => {
     const same = mostSimilar(recorded, cell)?.cell;

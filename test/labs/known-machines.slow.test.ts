@@ -74,7 +74,9 @@ describe.each([
       const record = run(name, machine, (subject, { threads }) => (times[subject] ?? 150_000) / threads);
       expect(fastestNamed(record), record.headline).toBe(expected);
       const screen = screenOf(labs.get(name)!, record, { verbose: false, registry });
-      const { rows } = screen.tables[record.overview!.choice!.table];
+      const { rows } = screen.tables.find(
+        ({ title }) => title === record.overview!.tables[record.overview!.choice!.table].title,
+      )!;
       const maxThreads = name === 'structures' ? 16 : Infinity;
       for (const subject of curves) {
         const curve = shownCurve(record, screen.tables, subject);
@@ -84,7 +86,9 @@ describe.each([
       // These times refute most hypotheses. The title takes three more lines.
       const lines = linesOf((output) => printResult(output, { ...record, claims: [] }, screen, {}));
       // A table of workloads comes on top of the usual 40 lines (docs/development.md).
-      const maxLines = screen.tables[0].shaded ? lines.indexOf('') + 37 : 50;
+      // With four or more CPUs, the lock lab shows its three costs as well as its curves.
+      const costLines = screen.tables.some(({ sections }) => sections?.includes('costs')) ? 4 : 0;
+      const maxLines = screen.tables[0].shaded ? lines.indexOf('') + 37 + costLines : 50;
       expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(maxLines);
     }
   });
@@ -144,6 +148,8 @@ test.each(['locks', 'speedup', 'rwlocks'])(
       .map(({ times }) => Math.max(...times.values()) / Math.min(...times.values()));
     for (const speeds of [compared, collected])
       expect(new Set(speeds.map((one) => one?.toFixed(1)))).toEqual(new Set(['2.0']));
-    expect(linesOf((output) => printComparisonScreen(output, answer)).length).toBeLessThan(40);
+    // Without a sole winner, the table of ties comes on top of the lab's own table.
+    const tieLines = answer.opening.tables[1] === answer.opening.table ? 6 : 0;
+    expect(linesOf((output) => printComparisonScreen(output, answer)).length).toBeLessThan(40 + tieLines);
   },
 );

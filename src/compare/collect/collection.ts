@@ -6,7 +6,7 @@ import { hasBuiltInCosts, isSimulated } from '../../results/caveats/model-error.
 import { labelMarks } from '../../results/caveats/placement-doubts.ts';
 import { exclusionOf, isRankable } from '../../results/caveats/ranking-rule.ts';
 import { NOT_AWAITED } from '../../results/caveats/unawaited.ts';
-import { CELL_HEADER, cellLine, csvLine, withColumns } from '../../results/format/csv.ts';
+import { CELL_HEADER, cellLine, csvLine } from '../../results/format/csv.ts';
 import { processorKey } from '../../results/format/machine-key.ts';
 import { methodOf } from '../../results/format/method.ts';
 import type { Cell, LabResult, Section, SectionPlan } from '../../results/format/schema.ts';
@@ -19,7 +19,6 @@ import { reportedRoundTripNs } from '../../results/values/distances.ts';
 import { reorderedOf, type SeenOutcome } from '../../results/values/outcomes.ts';
 import { resamplingOf } from '../../results/values/resampling.ts';
 import { type Case, casesOf, cpuUseOf, type Occurrence } from '../cases.ts';
-import { ROUND_TRIP_COLUMN } from '../csv.ts';
 import { functionSplitter } from '../function-cases.ts';
 import { machineNames } from '../machines.ts';
 import { POWER_LIMITS } from '../power-limits.ts';
@@ -31,8 +30,8 @@ import { Timings } from './timings.ts';
 import { type Traits, traitsOf } from './traits.ts';
 import { codeOf } from './unusual-code.ts';
 
-/** The columns of a lab's cells, then where the run came from, and its round trip. */
-export const COLLECTION_HEADER = withColumns(CELL_HEADER, csvLine(['student', 'file', ROUND_TRIP_COLUMN]));
+/** The columns of `cells.csv`, then where the run came from, and its round trip. */
+export const COLLECTION_HEADER = withColumns(CELL_HEADER, csvLine(['student', 'file', 'round_trip_ns']));
 
 /** A lab's findings need whole records, so they rest on at most so many. */
 const MAX_RECORDS_PER_LAB = 200;
@@ -364,6 +363,11 @@ function move<Value>(
   if (moved === undefined) return;
   values.delete(from);
   values.set(into, kept === undefined ? moved : join(kept, moved));
+}
+
+/** Joins two CSV lines. */
+function withColumns(line: string, more: string): string {
+  return `${line.slice(0, -1)},${more}`;
 }
 
 function known<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {

@@ -2,6 +2,7 @@
 
 import { type Content, type Html, html } from '../../io/html/html.ts';
 import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
+import { overviewOf, tablesOf } from '../../results/format/upgrade-tables.ts';
 import { findingInterval } from '../../results/text/interval-scope.ts';
 import { barScaleText } from '../../results/values/bar-scale.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
@@ -83,8 +84,8 @@ export interface TablePlaces {
   readonly repeated: readonly number[];
 }
 
-export function tablePlaces({ overview, lab }: LabResult, board: Scoreboard | null): TablePlaces {
-  const { tables = [], findings = [], choice } = overview ?? {};
+export function tablePlaces(record: LabResult, board: Scoreboard | null): TablePlaces {
+  const { tables = [], findings = [], choice } = overviewOf(record) ?? {};
   const all = [...tables.keys()];
   const illustrates = (at: number): boolean =>
     at === choice?.table ||
@@ -94,7 +95,7 @@ export function tablePlaces({ overview, lab }: LabResult, board: Scoreboard | nu
   const declared = board?.table === undefined ? [] : [board.table, ...onBoard];
   const repeated = onBoard.filter((at) => !declared.includes(at));
   // The tables of a scenario's functions show the same trials.
-  const ofFunctions = lab.name === SCENARIO_LAB ? all : [];
+  const ofFunctions = record.lab.name === SCENARIO_LAB ? all : [];
   // What the fastest strategy pays stands beside its speed.
   const ofCosts = all.filter((at) => hasDrawnColumns(tables[at]));
   const explaining = declared.filter((at) => !tables[at].isInReportOnly);
@@ -135,7 +136,7 @@ export function conditionsPart(record: LabResult, places: TablePlaces, first: Fi
 
 /** For a page that opens with a chart: the tables of further costs, which no section's chart has. */
 export function costsPart(record: LabResult, first: FirstMention): Part {
-  const tables = (record.overview?.tables ?? []).flatMap((table, at) =>
+  const tables = tablesOf(record).flatMap((table, at) =>
     hasDrawnColumns(table) ? renderOverviewTable(record, at, first) : [],
   );
   return { id: 'further-costs', title: 'Further costs', content: tables.length > 0 && tables };
@@ -144,8 +145,8 @@ export function costsPart(record: LabResult, first: FirstMention): Part {
 /** The first table at both distances, if the host moved the CPUs. */
 export function distancesPart(record: LabResult, first: FirstMention): Part {
   const part = { id: 'distances', title: 'Near and far' };
-  const { overview, distance, hasStoredText } = record;
-  const { effects, table, roundTripNs } = overview?.otherDistance ?? {};
+  const { distance, hasStoredText } = record;
+  const { effects, table, roundTripNs } = overviewOf(record)?.otherDistance ?? {};
   if (effects && roundTripNs && distance) {
     const nearAndFar = [roundTripNs, distance.roundTripNs].sort((a, b) => a - b);
     return { ...part, content: renderNearAndFar(effects, nearAndFar) };

@@ -1,7 +1,9 @@
 /** The report of one run as one HTML file that needs no network: renders from the record alone. */
+
 import { renderDocument } from '../../io/html/document.ts';
 import { type Content, html } from '../../io/html/html.ts';
 import type { LabResult } from '../../results/format/schema.ts';
+import { tablesOf } from '../../results/format/upgrade-tables.ts';
 import { hasCounts } from '../../results/values/overview-table.ts';
 import { showsShape } from '../charts/marks.ts';
 import type { CaptionedChart } from '../charts/picture.ts';
@@ -91,6 +93,6 @@ export async function renderReport(
 function renderMessages(record: LabResult, hasTables: boolean, first: FirstMention): Content {
   const diagrams = renderTraffic(record);
   if (diagrams === false || hasTables) return diagrams;
-  const tables = record.overview?.tables ?? [];
+  const tables = tablesOf(record);
   return [tables.map((table, at) => hasCounts(table, record) && renderOverviewTable(record, at, first)), diagrams];
 }

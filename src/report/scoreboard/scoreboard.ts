@@ -1,7 +1,9 @@
 /** The table of workloads by strategies with which a report opens. */
+
 import { isControl } from '../../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult, OverviewTable } from '../../results/format/schema.ts';
 import { ranksByTime } from '../../results/format/upgrade.ts';
+import { overviewOf } from '../../results/format/upgrade-tables.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
 import { isOpenLoop } from '../../results/values/load.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
@@ -61,7 +63,7 @@ function declaredBoard(
   summaries: readonly SectionSummary[],
   workloads: readonly Workload[],
 ): Scoreboard | undefined {
-  const { tables = [], choice } = record.overview ?? {};
+  const { tables = [], choice } = overviewOf(record) ?? {};
   const table = tables.findIndex(({ shaded }) => shaded);
   const block = table < 0 ? undefined : declaredBlock(record, tables[table], summaries, workloads);
   if (block === undefined) return undefined;

@@ -37,7 +37,7 @@ export const MODEL_ERRORS = {
 export const MODEL_MARGIN = { usual: 1.6, rings: 2.9, distance: 1.5 } as const;
 
 /** The dissemination barrier's simulated ratio of far over near is this many times that of the gallery's EPYC. */
-export const BARRIER_DISTANCE_ERROR = 2.5;
+export const BARRIER_DISTANCE_ERROR = 2.7;
 
 /** A simulation whose time misses the run's by more was in another state, such as lockstep. Ordinary ones miss it by up to 1.7x. */
 export const MAX_SIMULATION_MISS = 2;

@@ -75,8 +75,3 @@ export function paramsText({ params }: Cell): string {
     .map(([name, value]) => `${name}=${value}`)
     .join(' ');
 }
-
-/** Joins two lines. */
-export function withColumns(line: string, more: string): string {
-  return `${line.slice(0, -1)},${more}`;
-}

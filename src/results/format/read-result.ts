@@ -2,7 +2,6 @@ import { InvalidResult, parseResult, validResult } from './result-file.ts';
 import { type AnyRun, labResult, SCHEMA_NAME, type StoredRun } from './schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult, suiteResult } from './suite-result.ts';
 import { upgradeMachine } from './upgrade-machine.ts';
-import { upgradeTables } from './upgrade-tables.ts';
 import { upgradeUnawaited } from './upgrade-unawaited.ts';
 
 /** Far more than labs plan. With 200,000 in a cell, the statistics alone would take minutes. */
@@ -42,7 +41,7 @@ function validRun(value: Record<string, unknown>): StoredRun {
 }
 
 function upgraded(run: AnyRun): AnyRun {
-  return upgradeTables(upgradeUnawaited(upgradeMachine(run)));
+  return upgradeUnawaited(upgradeMachine(run));
 }
 
 /** @param place - the path of the run in its file. */

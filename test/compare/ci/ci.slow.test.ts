@@ -37,7 +37,13 @@ test("both exports have the report's time of each case in nanoseconds, in the sh
     expect(bencher[cell.id]).toEqual([{ measures: { latency: { value, lower_value, upper_value } } }]);
     expect(lower_value <= value && value <= upper_value).toBe(true);
     const range = `95 % CI ${lower_value} to ${upper_value}`;
-    expect(action[at]).toEqual({ name: cell.id, unit: 'ns/item', value, range, extra: '1 run' });
+    expect(action[at]).toEqual({
+      name: cell.id,
+      unit: 'ns/item',
+      value,
+      range,
+      extra: '1 run, core-to-core round trip 150 ns',
+    });
   }
 });
 
@@ -59,7 +65,7 @@ test('an export names failed cases and unreadable files, and merges machines onl
     stderr: expect.stringContaining('cut.json'),
   });
   expect(apart).toMatchObject({ code: 3, stdout: '', stderr: expect.stringContaining('--same-machine') });
-  expect(JSON.parse(merged.stdout)[0].extra).toBe('5 runs');
+  expect(JSON.parse(merged.stdout)[0].extra).toBe('5 runs, core-to-core round trip 150 ns');
   expect(unknown).toMatchObject({ code: 2, stderr: expect.stringContaining('did you mean bencher?') });
 });
 
@@ -186,5 +192,5 @@ test.for([
     series({ name: 'a', runs: 1, machine: { label } }),
     series({ name: 'bb', runs: 1, machine: { id: 'b' } }),
   ];
-  expect(renderMarkdown(await answerFor(sides))).toContain(`\n- ${expected}: 1 run`);
+  expect(renderMarkdown(await answerFor(sides))).toContain(`\n- ${expected} (core-to-core round trip 150 ns): 1 run`);
 });

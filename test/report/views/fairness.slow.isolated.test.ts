@@ -23,7 +23,7 @@ test('fairness: shares from the most served to the least, the least fair cell fi
   expect(datasets[0].data[0].x).toBeCloseTo(70, 3);
   expect(datasets[3].data[0].x).toBeCloseTo(10, 3);
   expect(datasets[4].data.map(({ figure }) => figure)).toEqual(['0.481', '1.000']);
-  expect(table?.rows[0]).toEqual(['tas', '4', '0.481', '10.0 %', '10.0 %', '70 %', '–', '–']);
+  expect(table?.rows[0]).toEqual(['tas', '4', '0.481', '10.0 %', '10.0 %', '70 %']);
 });
 
 test('fairness: with more than eight threads in a cell, ranges against the even share', async () => {
@@ -54,7 +54,7 @@ test('fairness: one thread alone has nothing to share', async () => {
   expect(table?.rows).toHaveLength(1);
 });
 
-test('fairness: the largest of a few samples is not given as a longest wait', async () => {
+test('fairness: the largest sampled wait is not given as a longest wait', async () => {
   const sampled = (subject: string, ns: number, samples: number) => {
     const waits = histogram();
     waits.recordValueWithCount(ns, samples);
@@ -63,13 +63,8 @@ test('fairness: the largest of a few samples is not given as a longest wait', as
   };
   const cells = [sampled('tas', 500, 1000), sampled('ticket', 900, 7)];
   const { sentence, table } = await build('fairness', recordOf(cells, { x: null, views: ['fairness'] }));
-  expect(sentence).toContain('enough samples is 500 ns, with tas. The waits of ticket are left out: too few samples.');
-  expect(table?.rows.map((row) => row.slice(-2))).toEqual([
-    ['500 ns', '1,000'],
-    ['too few samples', '7'],
-  ]);
-  const alone = await build('fairness', recordOf(cells.slice(1), { x: null, views: ['fairness'] }));
-  expect(alone.sentence).not.toContain('wait');
+  expect(sentence).not.toContain('wait');
+  expect(table?.rows.flat()).not.toContain('500 ns');
 });
 
 test('fairness: the shares of a sliced trial are those within a slice', async () => {
