@@ -143,6 +143,10 @@ function isForTeaching({ subject }: Cell) {
   return registry.subjects.some(({ spec }) => spec.name === subject && spec.isForTeaching);
 }
 
+function isUnfair({ subject }: Cell) {
+  return registry.subjects.some(({ spec }) => spec.name === subject && 'fairness' in spec && spec.fairness === 'none');
+}
+
 function expectOneChoice(record: LabResult) {
   const { choice, tables } = record.overview!;
   if (choice === undefined) return;
@@ -157,13 +161,13 @@ function expectOneChoice(record: LabResult) {
 
   const { rows: shown } = tables[choice.table];
   const column = shown.map(({ cells }) => cells.indexOf(choice.cell)).find((at) => at >= 0)!;
-  // The cost may be stated against an algorithm for teaching or an undecided lead. Neither is the alternative.
+  // The cost may be stated against an algorithm for teaching, an unfair lock or an undecided lead. None is the alternative.
   const undecided = shown.find(({ name }) => choice.sentence.includes(` ${name}, measured `));
   const rival = (undecided ?? shown.find(({ name }) => choice.sentence.endsWith(` ${name}.`)))?.cells[column];
   const measured = summarize(record).flatMap(({ rows }) => rows);
   const [fastest, object] = [rival, choice.cell].map((id) => measured.find(({ cell }) => cell.id === id));
-  const cost =
-    fastest && (undecided || isForTeaching(fastest.cell)) ? speedupOf(record, fastest, object!) : advice[1]?.gain;
+  const isPassedOver = fastest && (undecided || isForTeaching(fastest.cell) || isUnfair(fastest.cell));
+  const cost = isPassedOver ? speedupOf(record, fastest, object!) : advice[1]?.gain;
   expectFromTables(choice.sentence, cost ?? undefined, tables, [threads]);
 
   const faster = shownSummaries(record)
@@ -205,7 +209,9 @@ export function expectAgreement(record: LabResult) {
     // One interval follows the sentence, so it must say which ratio it is for.
     const ratios = sentence.match(RATIO) ?? [];
     if (ratios.length > 1) expect(figure.label, sentence).toBeDefined();
-    if (cause !== undefined) expect(isClearGain(record, figure), sentence).toBe(true);
+    // Starvation rests on a large ratio and on the count of overtakes, and has no interval.
+    if (figure.quantity === 'longest-wait') expect(figure.estimate, sentence).toBeGreaterThanOrEqual(5);
+    else if (cause !== undefined) expect(isClearGain(record, figure), sentence).toBe(true);
   }
   if (findings.length > 0) {
     expect(`${record.headline}.`).toBe(findings[0].sentence);
