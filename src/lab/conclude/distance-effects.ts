@@ -82,7 +82,7 @@ function summaryOf(measured: readonly Measured[], faster: readonly Measured[]): 
 
 function slowdownSentence(worst: Measured): string {
   const factor = shortTimes(Number(worst.effect.slowdown));
-  return `The largest slowdown is ${factor}, for ${worst.name}${inWorkload(worst)}.`;
+  return `The largest measured slowdown is ${factor}, for ${worst.name}${inWorkload(worst)}.`;
 }
 
 function inWorkload({ workload }: Measured): string {
@@ -94,7 +94,9 @@ function speedupSentence(faster: readonly Measured[]): string {
   const largest = shortTimes(Math.max(...faster.map(({ effect }) => 1 / Number(effect.slowdown))));
   const names = listed(faster.map(({ name }) => name));
   const predicate = faster.length > 1 ? `are up to ${largest} as fast` : `is ${largest} as fast`;
-  return `When the cores are far apart, ${names} ${predicate} as when they are near${inWorkload(faster[0])}.`;
+  const { workload } = faster[0];
+  const place = workload === undefined ? '' : `In “${workload}”, `;
+  return `${place}${names} ${predicate} when the cores are far apart as when they are near.`;
 }
 
 /** A core that keeps the cache line for longer hands it over less often, and fewer of its attempts fail. */
@@ -104,7 +106,7 @@ function causeOf(found: Findings, { name, near, far }: Measured): string | undef
     if (whenNear === undefined || whenFar === undefined) continue;
     if (whenNear < MIN_EVENTS_PER_OPERATION || whenNear <= MAX_TIE_RATIO * whenFar) continue;
     const evidence = `${name} has ${twoDigits(whenFar)} ${events} per ${singular(near.row.cell.metric.ops)} when far, and ${twoDigits(whenNear)} when near`;
-    return `A distant core takes longer to fetch the cache line, so its owner keeps it for longer: ${evidence}.`;
+    return `The speedup arises because a core keeps the cache line for longer while a distant one fetches it: ${evidence}.`;
   }
   return undefined;
 }
