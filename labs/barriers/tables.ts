@@ -38,10 +38,10 @@ export const WAITING: TableSpec = {
   count: SLEEPS,
   addsUserRows: true,
   rows: ({ record }) => [
-    { subject: 'central', name: 'spin, then nap', detail: 'central' },
+    { subject: 'central', name: 'mostly spin', detail: 'central' },
     // A quick run has no other barrier, and a table for this one would repeat the rest.
     ...(record.config.effort === 'quick' ? [{ subject: 'dissemination' }] : []),
-    { ...AT_ONCE, name: 'Atomics.wait', detail: 'spins=0' },
+    { ...AT_ONCE, name: 'Atomics.wait', detail: 'sleeps at once' },
     { ...SPINS_FIRST, name: 'spin, then wait', detail: 'parking' },
     { subject: 'barrier()' },
   ],
@@ -55,7 +55,7 @@ const SHORT: Part = { ...SHORT_PHASES, name: 'short phases' };
 const LONG: Part = { ...LONG_PHASES, name: 'long phases' };
 const UNEVEN: Part = { name: 'uneven phases', sections: ['uneven-phases'] };
 const OVERSUBSCRIPTION: Part = { ...SHARED_CPUS, name: 'oversubscription' };
-const SHARED_WITH_WORK: Part = { name: 'work on shared CPUs', sections: ['long-phases-oversubscribed'] };
+const SHARED_WITH_WORK: Part = { name: 'long phases on shared CPUs', sections: ['long-phases-oversubscribed'] };
 
 export const WORKLOADS: TableSpec = {
   name: 'Barriers by workload',
@@ -66,7 +66,8 @@ export const WORKLOADS: TableSpec = {
   rows: (found) => (hasPhases(found) ? [...SPINNING_ROWS, ...SLEEPING_ROWS] : []),
   columns: [TIGHT_LOOP, SHORT, LONG, UNEVEN, OVERSUBSCRIPTION, SHARED_WITH_WORK],
   groupOf: ({ waiting }: BarrierSpec) => (waiting === 'spin' ? 'spinning' : 'sleeping'),
-  note: describeWorkloads,
+  valuesAre: 'time per phase',
+  reportNote: describeWorkloads,
 };
 
 /** If some thread is always late, all barriers take about the same time, but their waiters spin or sleep meanwhile. */
@@ -77,7 +78,6 @@ export const CPU_USE: TableSpec = {
   bars: 'none',
   rows: (found) => (hasCpuTimes(found) ? [...SPINNING_ROWS, ...SLEEPING_ROWS] : []),
   columns: [CPU_COLUMN],
-  note: () => `${CPUS_BUSY.meaning('episode')}.`,
 };
 
 export const SLEEP_COUNTS: TableSpec = {
@@ -89,13 +89,14 @@ export const SLEEP_COUNTS: TableSpec = {
   // The simulator's model is fitted to times, not to counts.
   rows: (found) => (hasPhases(found) && !isSimulated(found.record) ? [{ subject: 'central' }, ...SLEEPING_ROWS] : []),
   columns: [TIGHT_LOOP, UNEVEN, OVERSUBSCRIPTION],
-  note: () => `${SLEEPS.meaning('episode')}.`,
+  note: () => `${SLEEPS.meaning('barrier crossing')}.`,
   isInReportOnly: hasCpuTimes,
 };
 
 export const EPISODES: TableSpec = {
   ...CURVES,
   name: 'Time per episode',
+  screenName: 'Barrier algorithms',
   maxCounts: 5,
   countsTransfers: true,
   where: (_, found) => !hasCurveEnds(found),
@@ -105,6 +106,7 @@ export const EPISODES: TableSpec = {
 export const FEWER_THREADS: TableSpec = {
   ...CURVES,
   name: 'Time on fewer CPUs',
+  valuesAre: 'per barrier crossing',
   maxCounts: 5,
   addsUserRows: true,
   where: ({ cell }, found) => cell.threads < (pick(found, TIGHT_LOOP)?.cell.threads ?? 0),
@@ -141,7 +143,7 @@ function describeWorkloads(found: Findings): string | undefined {
     ...phases,
     oversubscribed &&
       `oversubscription: ${oversubscribed.threads} threads on ${counted(cpusOf(oversubscribed, found.record), 'CPU')}`,
-    shared && `work on shared CPUs: the same, with phases of ${length(shared)}`,
+    shared && `long phases on shared CPUs: the same, with phases of ${length(shared)}`,
   ].filter(Boolean);
   return `${phrases.join('; ')}.`;
 }

@@ -27,13 +27,14 @@ const BARRIER_CAUSE = 'The threads wait for each other once per batch.';
 
 const BATCHES: TableSpec = {
   name: 'Time per unit, by batch size',
+  valuesAre: '',
   rows: [PUSH, FLUSH, LOCK, BARRIER],
   columns: atValues('batch', [1, 4, 16, 64, 256, 1024]),
   bars: 'none',
   // It asks the plan, since the barrier may have values at only one of two distances.
   note: ({ record }) =>
     record.sections.find(({ id, cells }) => id === BARRIER.section && cells.length > 0) &&
-    'For the barrier, whose threads work in parallel: time ÷ one thread’s units.',
+    'The barrier’s threads work in parallel, so its time is per unit of one thread.',
 };
 const KNEES: TableSpec = {
   name: `Smallest batch for ${percent(KNEE_SHARE)} overhead`,
@@ -44,7 +45,7 @@ const KNEES: TableSpec = {
     { ...BATCHED, name: 'units', quantity: KNEE_UNITS, text: (_, { estimate }) => kneeText(estimate) },
   ],
   bars: 'none',
-  note: () => 'From a fit of a + b/k to the time per unit.',
+  reportNote: () => 'These values come from a fit of a + b/k to the time per unit in batches of k.',
 };
 
 export const overview: OverviewSpec = {

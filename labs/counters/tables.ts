@@ -17,6 +17,8 @@ import { atomicAddNote } from './atomic-add.ts';
 
 export const SHARDED = { subject: ['counter()', 'per-thread'] };
 export const ONE_WORD = { subject: ['counter(fetch-add)', 'fetch-add'] };
+/** It runs the same code as `counter()`. */
+const SIZED_COUNTER = ['counter(threads)'];
 
 /** This table and the next two show the runs that have no think time: quick ones, and those of older versions. */
 export const STRATEGIES: TableSpec = {
@@ -30,15 +32,16 @@ export const STRATEGIES: TableSpec = {
   note: atomicAddNote,
   rows: [
     { subject: 'cas-loop', detail: 'CAS on one word' },
-    { subject: 'cas-backoff', detail: '+ backs off' },
+    { subject: 'cas-backoff', detail: 'CAS with backoff' },
     { subject: 'fetch-add', detail: 'add to one word' },
-    { subject: 'striped', detail: '+ shards' },
-    { subject: 'per-thread', detail: '+ plain stores' },
+    { subject: 'striped', detail: 'atomic shards' },
+    { subject: 'per-thread', detail: 'plain shards' },
   ],
 };
 export const PROGRAMS: TableSpec = {
   name: 'From JavaScript',
   simulatedName: 'Scaling',
+  omits: SIZED_COUNTER,
   section: 'adding',
   quantity: RATE,
   rows: [SHARDED, { subject: ['counter(striped)', 'striped'] }, ONE_WORD],
@@ -47,6 +50,7 @@ export const PROGRAMS: TableSpec = {
 };
 export const READS: TableSpec = {
   name: 'With 99 % reads',
+  omits: SIZED_COUNTER,
   quantity: RATE,
   rows: [
     { ...ONE_WORD, detail: 'one word' },
@@ -79,7 +83,8 @@ export const WORKLOADS: TableSpec = {
     if (cells !== 'one') return 'sharded';
     return progress === 'blocking' ? 'one word, blocking' : 'one word, lock-free';
   },
-  note: describeWorkloads,
+  note: simulationNote,
+  reportNote: describeWorkloads,
 };
 
 export const RETRY_COUNTS: TableSpec = {
@@ -90,12 +95,15 @@ export const RETRY_COUNTS: TableSpec = {
   bars: 'none',
   rows: (found) => (isSimulated(found.record) ? [] : rowsFor(found, CAS_LOOPS)),
   columns: [TIGHT_LOOP, SHORT_THINK_TIME, THINK_TIME],
-  note: (found) => [`${RETRIES.meaning('addition')}.`, atomicAddNote(found)].filter(Boolean).join(' '),
+  valuesAre: 'failed attempts per addition',
+  note: atomicAddNote,
+  reportNote: () => `${RETRIES.meaning('addition')}.`,
 };
 
 /** The first table has the ends of these curves. */
 export const FEWER_THREADS: TableSpec = {
   name: 'Time on fewer CPUs',
+  valuesAre: 'per addition of any thread',
   sections: ADDING.sections,
   byThreads: true,
   maxCounts: 5,
@@ -108,6 +116,7 @@ export const FEWER_THREADS: TableSpec = {
 export const OBJECTS: TableSpec = {
   name: 'counter() by workload',
   replaces: [PROGRAMS, READS],
+  omits: SIZED_COUNTER,
   bars: 'none',
   rows: (found) =>
     hasThinkTime(found)
@@ -139,7 +148,10 @@ function describeWorkloads(found: Findings): string {
     short && `short think time: ${thinkTimeOf(short)}`,
     long && `mostly think time: ${thinkTimeOf(long)}`,
   ];
-  const workloads = `${phrases.filter(Boolean).join('; ')}.`;
+  return `${phrases.filter(Boolean).join('; ')}.`;
+}
+
+function simulationNote(found: Findings): string | undefined {
   const lacksRetries = isSimulated(found.record) && pick(found, { ...ADDING, subject: CAS_LOOPS });
-  return lacksRetries ? `${workloads} The simulation does not model the ${CAS_RETRIES}.` : workloads;
+  return lacksRetries ? `The simulation does not model the ${CAS_RETRIES}.` : undefined;
 }

@@ -19,6 +19,7 @@ const BY_DISTANCE = {
   columns: BACKEND_COLUMNS.toReversed(),
   countsTransfers: true,
   addsUserRows: false,
+  valuesAre: 'elapsed time per write',
 } as const;
 const ADDS: TableSpec = { ...BY_DISTANCE, name: 'Atomic add, by distance between 2 writers', section: 'atomic-adds' };
 const STORES: TableSpec = {
@@ -33,12 +34,12 @@ export const overview: OverviewSpec = {
     padding(
       ADDS,
       'atomic adds',
-      'Variables on one cache line make it move between the cores, although neither is shared.',
+      'The two variables are on the same cache line, which moves between the cores although neither variable is shared.',
     ),
     padding(
       STORES,
       'plain stores',
-      'A plain store needs the cache line too, but several can wait in the store buffer for one transfer.',
+      'A plain store needs the cache line too, but several stores can wait in the store buffer for one transfer.',
     ),
   ],
 };

@@ -42,7 +42,7 @@ export const overview: OverviewSpec = {
       of: { section: 'hop' },
       than: callTo('same-thread'),
       sentence: (ratio) => `A message to a spinning thread takes ${ratio} as long as a function call`,
-      cause: 'It needs an atomic operation, and a cache line from the other core.',
+      cause: 'The message needs an atomic operation and a cache line from the other core.',
     },
     {
       ...common,

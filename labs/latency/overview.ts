@@ -31,11 +31,13 @@ const ONE_WAY: Quantity = {
 
 const BY_DISTANCE: TableSpec = {
   name: 'Handoff by distance, median of all pairs',
+  valuesAre: 'time in one direction',
   section: 'matrix',
   rows: byDistance,
 };
 const METHODS: TableSpec = {
   name: 'Handoff between spinning threads',
+  valuesAre: 'time in one direction',
   section: 'methods',
   quantity: ONE_WAY,
   columns: BACKEND_COLUMNS.toReversed(),
@@ -69,7 +71,7 @@ export const overview: OverviewSpec = {
       of: HANDOFF,
       than: { section: 'own' },
       sentence: (ratio, handoff) =>
-        `A cache-line handoff (half a ping-pong round trip) takes ${handoff.value && `${handoff.value}, `}${ratio} as long as a local compare-and-swap`,
+        `A cache-line handoff (half a ping-pong round trip) takes ${handoff.value && `${handoff.value}, which is `}${ratio} as long as a local compare-and-swap`,
       cause: 'The operation waits for its cache line to arrive from the other core.',
     },
     {
@@ -93,7 +95,7 @@ function slowestDistance({ figure, direction, of: slow, than: fast }: Verdict): 
   // Slow cores that share a cache can be the slowest pair, although they are the nearest.
   const isFarther = DISTANCES.indexOf(slow.name) > DISTANCES.indexOf(fast.name);
   return {
-    sentence: `A cache-line handoff takes ${statedValue(figure)} as long at “${slow.name}” as at “${fast.name}”: ${slow.value} against ${fast.value}`,
+    sentence: `A cache-line handoff takes ${statedValue(figure)} as long between the slowest pairs of CPUs (${slow.name}, ${slow.value}) as between the fastest (${fast.name}, ${fast.value})`,
     cause: isFarther ? 'The line crosses every link between the two caches.' : undefined,
   };
 }

@@ -6,8 +6,8 @@ import { inState } from './takeaways.ts';
 const PREPARATIONS: Readonly<Record<State, string>> = {
   own: 'this core wrote it',
   shared: 'both cores read it',
-  exclusive: 'the other read it',
-  modified: 'the other wrote it',
+  exclusive: 'the other core read it',
+  modified: 'the other core wrote it',
   memory: 'not used recently',
 };
 
@@ -40,14 +40,14 @@ export const overview: OverviewSpec = {
       than: { subject: 'add', params: inState('own') },
       sentence: (ratio) =>
         `An atomic add takes ${ratio} as long on a cache line that another core has modified as on a local one`,
-      cause: 'It waits until the line has moved from the other core’s cache.',
+      cause: 'The add waits until the line has moved from the other core’s cache.',
     },
     {
       ...common,
       of: { subject: 'add', params: inState('shared') },
       than: { subject: 'load', params: inState('shared') },
       sentence: (ratio) => `On a line that both cores have read, an atomic add takes ${ratio} as long as a load`,
-      cause: 'A reader uses its own copy, whereas a writer must first invalidate the other one.',
+      cause: 'A reader uses its own copy, whereas a writer must first invalidate the other core’s copy.',
     },
     {
       ...common,
@@ -56,7 +56,7 @@ export const overview: OverviewSpec = {
       sentence: (ratio) =>
         `On a shared line, an atomic add, which includes a fence, takes ${ratio} as long as a plain load and store`,
       cause:
-        'It waits until the other copy is invalid, whereas a plain store waits in the store buffer while its thread goes on.',
+        'The atomic add waits until the other copy is invalid, whereas a plain store waits in the store buffer while its thread goes on.',
     },
   ],
 };

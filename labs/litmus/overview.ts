@@ -2,7 +2,7 @@ import { percent } from '../../src/io/quantity.ts';
 import type { OverviewSpec } from '../../src/lab/conclude/overview.ts';
 import { reorderedOf } from '../../src/results/values/outcomes.ts';
 import type { SummaryRow } from '../../src/results/values/summary.ts';
-import { causesNote } from './causes.ts';
+import { compilerNote, storeBufferNote } from './causes.ts';
 
 export const overview: OverviewSpec = {
   tables: [
@@ -11,7 +11,9 @@ export const overview: OverviewSpec = {
       notModelled: 'memory reordering',
       bars: 'none',
       text: reordered,
-      note: causesNote,
+      valuesAre: 'share of the runs',
+      reportNote: storeBufferNote,
+      note: compilerNote,
       rows: (found) => found.record.subjects.map(({ name, title }) => ({ subject: name, detail: title.toLowerCase() })),
       columns: [
         { name: 'plain', section: 'plain' },

@@ -27,10 +27,10 @@ export const EMPTY: TableSpec = {
   countsTransfers: true,
   rows: ({ cpus }) => [
     { subject: 'ticket', detail: 'FIFO order, spins' },
-    ...(cpus >= MANY_THREADS ? [{ subject: 'mcs', detail: '+ a flag per waiter' }] : []),
+    ...(cpus >= MANY_THREADS ? [{ subject: 'mcs', detail: 'FIFO, a flag per waiter' }] : []),
     { subject: 'tas', detail: 'any order, spins' },
-    { subject: 'ttas', detail: '+ reads first' },
-    { subject: 'ttas-backoff', detail: '+ backs off' },
+    { subject: 'ttas', detail: 'like tas, reads first' },
+    { subject: 'ttas-backoff', detail: 'like ttas, backs off' },
     { subject: 'futex', detail: 'backs off, may sleep' },
   ],
 };
@@ -39,9 +39,9 @@ export const CROWDED: TableSpec = {
   name: 'Oversubscribed',
   columns: [{ section: 'crowded' }],
   rows: [
-    { subject: 'ticket', detail: 'FIFO order, spins, naps' },
+    { subject: 'ticket', detail: 'FIFO order, mostly spins' },
     { subject: 'mcs-park', detail: 'FIFO order, sleeps' },
-    { subject: 'tas', detail: 'any order, spins, naps' },
+    { subject: 'tas', detail: 'any order, mostly spins' },
     { subject: 'futex', detail: 'any order, sleeps' },
   ],
 };
@@ -66,7 +66,7 @@ export const WORKLOADS: TableSpec = {
     if (fairness === 'fifo') return 'FIFO';
     return waiting === 'spin' ? 'unfair spinning' : 'unfair sleeping';
   },
-  note: describeWorkloads,
+  reportNote: describeWorkloads,
 };
 
 export const COSTS: TableSpec = {
@@ -83,6 +83,7 @@ const EXPLAINED = ['tas', 'ttas', 'ttas-backoff', 'ticket', 'mcs-park', 'futex']
 
 export const HANDOFF_SHARES: TableSpec = {
   name: 'Handoffs',
+  valuesAre: 'share of the acquisitions',
   quantity: HANDOFFS.quantity,
   prefersWasm: true,
   addsUserRows: true,
@@ -96,6 +97,7 @@ export const HANDOFF_SHARES: TableSpec = {
 
 export const PROGRAMS: TableSpec = {
   name: '200 ns inside and 1 µs outside',
+  screenName: '200 ns in the lock, 1 µs outside',
   sections: ['choosing', 'scaling'],
   byThreads: true,
   addsUserRows: true,

@@ -44,7 +44,7 @@ export const BARRIER: Way = {
   name: 'barrier',
   section: 'distance-barrier',
   subject: 'dissemination',
-  operation: 'A barrier episode',
+  operation: 'A barrier crossing',
   modelError: `The model overstates the barrier’s ratio, by ${BARRIER_DISTANCE_ERROR}x for two threads on an EPYC`,
 };
 export const FIFO_LOCK: Way = {
@@ -75,11 +75,15 @@ export const DISTANCE: TableSpec = {
   rows,
   // A run fills only the far column of its own boundary.
   columns: [{ ...NEAR, name: 'near' }, ...BOUNDARIES.map(farColumn), RATIO],
-  note(found) {
+  valuesAre: 'time per operation',
+  meaning: 'Near threads share an L3 cache; otherwise, half of them have moved away.',
+  note: (found) =>
+    WAYS.flatMap((way) => modelErrorOf(found, way) ?? [])
+      .map((sentence) => `${sentence}.`)
+      .join(' ') || undefined,
+  reportNote(found) {
     const group = pick(found, { sections: [BARRIER.section, FIFO_LOCK.section] });
-    const threads = group && group.cell.threads > 2 ? ` Barriers and locks have ${group.cell.threads} threads.` : '';
-    const errors = WAYS.flatMap((way) => modelErrorOf(found, way) ?? []).map((sentence) => ` ${sentence}.`);
-    return `Near: all threads share an L3 cache. Far: half of them move away.${threads}${errors.join('')}`;
+    return group && group.cell.threads > 2 ? `Barriers and locks have ${group.cell.threads} threads.` : undefined;
   },
 };
 

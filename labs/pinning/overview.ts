@@ -26,6 +26,7 @@ const LOCKS: readonly Part[] = [
 
 const PINNING: TableSpec = {
   name: 'Time per operation',
+  valuesAre: '',
   sections: ['round-trip', 'ring', 'lock', 'own-work', 'independent'],
   notModelled: 'thread migration',
   bars: 'none',

@@ -24,11 +24,13 @@ export const overview: OverviewSpec = {
     UPDATE,
     {
       name: 'Three replicas (* simulated)',
+      screenName: 'Three replicas',
+      valuesAre: '',
       rows: PROTOCOLS.map(({ spec }) => ({ detail: spec.family, subject: spec.name })),
       bars: 'none',
       columns: [
-        { name: 'on threads', section: 'threads' },
-        { name: 'pause after a crash*', section: 'faults', params: { fault: 1 } },
+        { name: 'on threads', screenName: 'time per update on threads', section: 'threads' },
+        { name: 'pause after a crash*', screenName: 'pause after a crash', section: 'faults', params: { fault: 1 } },
       ],
     },
   ],
@@ -53,7 +55,7 @@ export const overview: OverviewSpec = {
       than: ON_THREADS,
       quantity: COST,
       sentence: (ratio) => `On three simulated continents, Raft takes ${ratio} as long as on threads`,
-      cause: 'It waits for a majority of the replicas, which spans two continents.',
+      cause: 'Raft waits for a majority of the replicas, and any majority spans two continents.',
     },
   ],
 };

@@ -47,24 +47,30 @@ export const lockRoundTrip: SectionSpec = sectionFor('ring', {
 export function lockFinding({ figure, of }: Verdict, found: Findings): Statement {
   const rings = bothRings(found, 'one-at-a-time', of.backend);
   const throughput = versus(found, ...rings);
-  const latency = versus(found, ...bothRings(found, ROUND_TRIP, of.backend));
+  const roundTrips = bothRings(found, ROUND_TRIP, of.backend);
+  const latency = versus(found, ...roundTrips);
   const backend = of.simulated ? 'the simulation' : BACKEND_NAMES[of.backend];
   const speed = `In ${backend}, the ring under a lock ${outcomeText(throughput, 'the textbook ring')}`;
-  const roundTrip = latencyClause(latency);
+  const roundTrip = latencyClause(found, latency, roundTrips);
   // The same backoff delays a single item, so a run without a longer round trip has not shown it.
   const showsBackoff = latency.kind === 'loss' && !lacksSecondCore(found);
   const [stated = figure] = throughput.kind === 'loss' ? found.figure(...rings, {}, COST) : [];
   return {
     sentence: roundTrip ? joinClauses([speed, throughput], [roundTrip, latency]) : speed,
     figure: roundTrip ? { ...stated, label: 'the stream of items' } : stated,
-    cause: showsBackoff ? 'While one side backs off from the lock, the other works in a batch.' : undefined,
+    cause: showsBackoff ? 'While one thread backs off from the lock, the other handles a batch of items.' : undefined,
   };
 }
 
 /** Round trips that do not clearly differ are left to the table's note. */
-function latencyClause({ kind, figure }: Outcome): string | undefined {
-  if (kind === 'loss') return `its round trip takes ${statedValue(figure)} as long`;
-  return kind === 'gain' ? `its round trip is ${statedValue(figure)} as fast` : undefined;
+function latencyClause(
+  found: Findings,
+  { kind }: Outcome,
+  rings: readonly (SummaryRow | undefined)[],
+): string | undefined {
+  if (kind !== 'loss' && kind !== 'gain') return undefined;
+  const [locked, textbook] = rings.map((row) => statedValue(found.figure(row)[0]));
+  return `it answers a single request ${kind === 'loss' ? 'later' : 'sooner'}: after ${locked} instead of ${textbook}`;
 }
 
 /** The table of throughputs has no room for a column of these two times. */
@@ -72,7 +78,7 @@ export function roundTripNote(found: Findings): string | undefined {
   const backend = pick(found, { section: ROUND_TRIP, backend: 'wasm' }) ? 'wasm' : 'js';
   const [locked, textbook] = bothRings(found, ROUND_TRIP, backend).map((row) => found.figure(row).at(0));
   if (locked === undefined || textbook === undefined) return undefined;
-  return `Round trips: textbook ${statedValue(textbook)}, lock ${statedValue(locked)}.`;
+  return `A request and its response take ${statedValue(textbook)} through textbook rings, and ${statedValue(locked)} through rings under a lock.`;
 }
 
 function bothRings(

@@ -55,6 +55,7 @@ export const LOOP_SECTION: SectionSpec = sectionFor('call', {
 
 export const LOOP_TABLE: TableSpec = {
   name: 'Speedup by length of a loop',
+  valuesAre: 'over a plain loop',
   section: 'loops',
   bars: 'none',
   than: { subject: PLAIN },

@@ -1,5 +1,14 @@
 /** The tables of the lab's screen. */
-import { atValues, type Findings, type Part, pick, pickAll, type SummaryRow, type TableSpec } from '../../src/lab.ts';
+import {
+  atValues,
+  counted,
+  type Findings,
+  type Part,
+  pick,
+  pickAll,
+  type SummaryRow,
+  type TableSpec,
+} from '../../src/lab.ts';
 import { ONE_THREAD, PICTURE } from './limits.ts';
 
 export const INDEX = 'shared-index';
@@ -14,12 +23,19 @@ const OTHER_JOBS: readonly Part[] = [
   { name: 'merge sort', section: 'merge-sort' },
 ];
 
-const CURVES = { subject: INDEX, where: isShownCount, than: ONE_THREAD, byThreads: true } as const;
+const CURVES = {
+  subject: INDEX,
+  where: isShownCount,
+  than: ONE_THREAD,
+  byThreads: true,
+  valuesAre: 'speedup over one thread',
+} as const;
 
 /** This table and the next show the runs that lack the table of workloads: quick ones, and those of older versions. */
 export const JOBS: TableSpec = {
   ...CURVES,
   name: 'Speedup',
+  valuesAre: 'over one thread',
   sections: [PICTURE.section, 'equal-units', 'sha-256', 'histogram', 'merge-sort'],
   rows: (found) => [
     ...[SHARES, INDEX, ...otherNamedSubjects(found)].map(pictureRow),
@@ -30,6 +46,7 @@ export const JOBS: TableSpec = {
 };
 export const UNITS: TableSpec = {
   name: 'Speedup by length of a unit',
+  valuesAre: 'over a plain loop',
   section: 'unit-length',
   backend: 'wasm',
   bars: 'none',
@@ -52,7 +69,8 @@ export const WORKLOADS: TableSpec = {
   rows: (found) =>
     hasWorkloads(found) ? [SHARES, INDEX, 'guided', 'range-stealing'].map((subject) => ({ subject })) : [],
   columns: [UNEVEN, ...LENGTHS.map((part) => ({ ...part, section: 'unit-length', name: `${part.name} units` }))],
-  note: (found) => `${mostThreads(found)} threads; uneven work: the rows of a Mandelbrot image.`,
+  valuesAre: (found) => `${counted(mostThreads(found), 'thread')} against a plain loop`,
+  reportNote: () => 'The uneven work is the rows of a Mandelbrot image.',
 };
 
 /** The first table has the ends of these curves. */
@@ -69,6 +87,7 @@ export const FEWER_THREADS: TableSpec = {
 /** Only a user who names such thread counts asks about them. */
 export const OVERSUBSCRIBED: TableSpec = {
   name: 'Oversubscribed, with units of 10 µs',
+  valuesAre: 'speedup over a plain loop',
   section: 'equal-units',
   prefersWasm: true,
   bars: 'none',

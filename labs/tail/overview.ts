@@ -6,6 +6,7 @@ const LATENCIES = [{ name: 'p99', quantity: TAIL }, { name: 'median' }];
 
 const HEDGING: TableSpec = {
   name: 'Hedging: a copy goes to a backup',
+  valuesAre: 'latency of a request',
   section: 'hedging',
   rows: eachCase({ section: 'hedging' }),
   columns: [...LATENCIES, { name: 'extra load', quantity: EXTRA_LOAD }],
@@ -13,6 +14,7 @@ const HEDGING: TableSpec = {
 };
 const STALL: TableSpec = {
   name: 'A server stalls for 10 ms',
+  valuesAre: 'latency of a request',
   section: 'omission',
   rows: eachCase({ section: 'omission' }),
   columns: LATENCIES,
@@ -24,6 +26,7 @@ export const overview: OverviewSpec = {
   tables: [
     {
       name: 'Servers per request; 1 % of replies are slow',
+      valuesAre: '',
       section: 'fan-out',
       rows: atValues('servers', [1, 2, 4, 8, 16, 32]),
       columns: [{ name: 'slow requests', quantity: SLOW_SHARE }, ...LATENCIES],

@@ -91,7 +91,7 @@ beforeEach(() => vi.resetAllMocks());
 test('lab prints and simulates the distance that most blocks had', async () => {
   vi.mocked(measureLab).mockResolvedValueOnce(await storedRun(RINGS, 2));
   const screen = oneLine(await outputOf(lab, ...RINGS, '--quick', '--out', temporaryFolder()));
-  expect(screen).toMatch(/67 % of it, with a round trip of 450 ns\. At 60 ns, .* 12x instead of 24x/);
+  expect(screen).toMatch(/round trip of 450 ns\. For 33 % .* 60 ns.* 12x instead of 24x/);
   expect(simulatedRoundTrips()).toEqual([FAR]);
 });
 

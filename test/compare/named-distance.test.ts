@@ -13,7 +13,7 @@ import { gateOf } from '../../src/compare/compare.ts';
 import { writeIndex } from '../../src/compare/index-page/write-index.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import type { Cell, LabResult, Trial } from '../../src/results/format/schema.ts';
-import { distanceNotice } from '../../src/results/text/distance-text.ts';
+import { otherDistanceRatio } from '../../src/results/text/distance-text.ts';
 import { placementNotes } from '../../src/results/text/placement-notes.ts';
 import { atOneDistance, withAllTrials } from '../../src/results/values/distances.ts';
 import { inventedScreen } from '../labs/invented-screens.ts';
@@ -145,7 +145,7 @@ describe('near and far', () => {
     const times = [{ 'spsc-cached': 100 }, { 'spsc-cached': 25 }] as const;
     const [one, two] = [1, 2].map((blocks) => rings(blocks, ...times));
     expect(effectsOf(one).values.flatMap(({ slowdown }) => slowdown ?? [])).toEqual([]);
-    expect([one, two].map((run) => /ratio/.test(`${distanceNotice(run)}`))).toEqual([false, true]);
+    expect([one, two].map((run) => otherDistanceRatio(run) !== null)).toEqual([false, true]);
   });
 
   const locks = (figures?: Host['figures']) =>
@@ -190,5 +190,5 @@ test.for([
   });
   const run = atOneDistance({ ...stored, cells: stored.cells.map(alone) });
   expect(run.cells[0].trials).toHaveLength(trials);
-  expect(placementNotes(run)[0].includes('round trip 450 ns')).toBe(startsWorkers);
+  expect(placementNotes(run)[0].includes('round trip of 450 ns')).toBe(startsWorkers);
 });

@@ -60,9 +60,9 @@ test.for(['barriers', 'locks', 'counters', 'ringbuf', 'delegation', 'waiting'])(
 
 test('the faster of two named rows is advised, with its condition', () => {
   const record = narrowed('structures', ['chase-lev', 'deque-futex']);
-  expect(record.headline).toMatch(/^With 2 threads, chase-lev is \S+ as fast as deque-futex/);
+  expect(record.headline).toMatch(/^With 2 threads \(in JavaScript\), chase-lev is \S+ as fast as deque-futex/);
   expect(recommended(record)).toEqual(['chase-lev']);
-  expect(record.answers[0].note).toContain('Consider chase-lev only if no thread but its owner pushes.');
+  expect(record.answers[0].note).toContain('Use chase-lev only if no thread but its owner pushes.');
 });
 
 test('rows that did different work are not compared', () => {
@@ -96,24 +96,24 @@ test('--param advises the options that suit the workload', async () => {
 
 test('a gain over a sequential baseline names the threads of the winner', async () => {
   const { headline } = await withParam('unitNs=10', 'speedup', 'unit-length', 'static-split');
-  expect(headline).toContain('with 2 threads, static-split is 2.0x');
+  expect(headline).toContain('With 2 threads, static-split is 2.0x');
 });
 
 test('the time of an algorithm is not given as that of the object', () => {
   const { sentence } = narrowed('counters', ['fetch-add', 'per-thread']).overview!.choice!;
-  expect(sentence).toMatch(/It was not measured.* per-thread is the fastest row/);
+  expect(sentence).toMatch(/It was not measured.* per-thread was the fastest/);
 });
 
 test('the object is called the fastest row only if no row is faster, however slightly', async () => {
   const sentenceWith = async (rivalNs: number) =>
     (await withParam('insideNs=50', 'rwlocks', 'choosing-lock', 'rw-ticket', rivalNs)).overview?.choice?.sentence;
-  expect(await sentenceWith(400)).toMatch(/is the fastest row in “.+”/);
-  expect(await sentenceWith(196)).toContain('the fastest row, rw-ticket, is not clearly faster');
-  expect(await sentenceWith(100)).toContain('2.0x as long as the fastest row, rw-ticket');
+  expect(await sentenceWith(400)).toMatch(/it was the fastest/);
+  expect(await sentenceWith(196)).toContain('the fastest alternative, rw-ticket, is not clearly faster');
+  expect(await sentenceWith(100)).toContain('2.0x as long as rw-ticket');
 });
 
 test('the winners of a sweep keep their condition', async () => {
-  const note = 'Consider rw-ticket only with a pinned CPU for each thread.';
+  const note = 'Use rw-ticket only if each thread is pinned to its own CPU.';
   expect((await withParam('insideNs=0,50')).advice).toMatchObject([
     { when: 'with critical section 0 ns', note },
     { when: 'with critical section 50 ns', note },

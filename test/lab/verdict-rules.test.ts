@@ -102,10 +102,10 @@ function choiceAmong(times: Times, control?: string) {
 }
 
 test.for([
-  [101, /it is the fastest row/, false],
+  [101, /it was the fastest/, false],
   [99, /mcs, is not clearly faster/, false],
   [96, /mcs, is not clearly faster/, false],
-  [94, /as long as the fastest row, mcs/, true],
+  [94, /as long as mcs/, true],
 ] as const)('the choice of 100 ns beside a row of %i', ([mcs, sentence, hasAlternative]) => {
   const { choice } = choiceAmong({ mcs }).overview!;
   expect(choice?.sentence).toMatch(sentence);
@@ -206,7 +206,7 @@ test.for([
 
 test('a control is neither the choice’s rival nor its alternative', () => {
   const { choice } = choiceAmong({ mcs: 200, ttas: 10 }, 'ttas').overview!;
-  expect(choice?.sentence).toMatch(/it is the fastest row/);
+  expect(choice?.sentence).toMatch(/it was the fastest/);
   expect(choice?.alternative).toBeUndefined();
 });
 

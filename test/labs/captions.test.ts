@@ -21,7 +21,7 @@ test.for([
   ['ringbuf', 0, 'WebAssembly; 1024 slots, backoff of 32 pauses (2.4 µs); items/s.'],
   ['false-sharing', 0, 'WebAssembly and JavaScript; tight loop; time ÷ all threads’ additions.'],
   ['rwlocks', 1, 'JavaScript; 1 µs inside, 1 µs outside; time ÷ all threads’ acquisitions.'],
-  ['barriers', 0, 'JavaScript; tight loop; time per episode.'],
+  ['barriers', 0, 'JavaScript; tight loop; time per barrier crossing.'],
 ] as const)('table %#, of %s, has its backend, workload and unit', async ([lab, at, caption]) => {
   expect((await tablesOf(lab))[at].caption).toBe(caption);
 });
@@ -34,13 +34,15 @@ test('a caption has what the user has set, even for some rows only, and nothing 
 });
 
 test('only a table in which spinning threads share CPUs says that they nap', async () => {
-  const tables = (await tablesOf('barriers')).filter(({ notes }) => notes.some((note) => note.includes('nap')));
+  const tables = (await tablesOf('barriers')).filter(({ notes }) =>
+    notes.some((note) => note.includes('sleeps briefly')),
+  );
   expect(tables.map(({ title }) => title)).toEqual(['How to wait']);
 });
 
 test('the alternative is the fastest lock that is not for teaching only', () => {
   const { text } = inventedScreen('locks', CHOOSING, (name) => ({ tas: 700, ticket: 1000 })[name] ?? 2100);
-  expect(text).toContain('3.0x as long as the fastest row, tas. Consider ticket only');
+  expect(text).toContain('ticket is 2.1x as fast as mutex(), but use it only');
 });
 
 test('an algorithm is marked for teaching exactly if its description says so', () => {

@@ -30,7 +30,7 @@ test('where mutex() is last of eight, screen and page say what it costs, and sti
     code: expect.stringContaining('mutex()'),
     alternative: {
       // tas is for teaching only.
-      sentence: expect.stringMatching(/^Consider ttas only with a pinned CPU for each thread, .* can starve/),
+      sentence: expect.stringMatching(/^Consider ttas only if each thread is pinned to its own CPU, .* can starve/),
       code: expect.stringContaining('locks/ttas'),
     },
   });
@@ -55,7 +55,7 @@ test('the code on the screen is the object’s, even if a spin lock is far faste
   expect(text.slice(text.indexOf('import '))).toBe("import { mutex } from 'crosscore'; const lock = mutex();");
   expect(record.advice?.map(({ when }) => when)).toEqual([
     'for short critical sections 1 µs apart, with one thread per CPU',
-    'for short critical sections 1 µs apart, with one thread per CPU (only with a pinned CPU for each thread)',
+    'for short critical sections 1 µs apart, with one thread per CPU (only if each thread is pinned to its own CPU)',
   ]);
 });
 
@@ -68,7 +68,7 @@ test('a lock that is clearly faster is named, although the fastest one is too no
   expect(record.overview?.tables[0].rows[0].values.at(-1)).toMatch(/^~/);
   expect(record.overview?.tables[0].notes).toEqual([
     expect.stringContaining('mutex()'),
-    '~ Noisy: its 95 % CI within this run spans over 2x.',
+    '~ marks a noisy value, whose 95 % CI within this run spans over 2x.',
   ]);
 });
 

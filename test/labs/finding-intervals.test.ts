@@ -16,7 +16,7 @@ test('the locked ring’s is for its stream, not its round trip', () => {
     if (subject !== 'mpmc-mutex') return noisy(100);
     return scenario.spec.name === 'ping-pong' ? 800 : 30;
   });
-  expect(text).toMatch(/3\.5x as fast.*7\.6x as long.*CI 3\.\dx–3\.\dx.*for the stream/);
+  expect(text).toMatch(/3\.5x as fast.*800 ns instead of 110 ns.*CI 3\.\dx–3\.\dx.*for the stream/);
 });
 
 test('that of sharding is for the tight loop, not the think time', () => {

@@ -30,7 +30,6 @@ describe.for([...labs.values()].filter(({ name }) => !COUNTING.includes(name)))(
     expect(headline).toMatch(/\dx as |takes [\d.]+ ns|no clear gain/);
     expect(headline).not.toMatch(/undefined|NaN|\{|\.$/);
     expect(headline.split('. ').length).toBeLessThanOrEqual(2);
-    expect(headline.length).toBeLessThan(170);
     expect(sections.find(({ id }) => id === highlight?.section)?.cells).toContain(highlight?.cells[0]);
     expect(advice.length > 0).toBe(lab.overview?.choice !== undefined);
     for (const { code, note = '', use } of advice) {

@@ -70,8 +70,8 @@ test.for(['quick', 'default'] as const)(
   (effort) => {
     const { text, tables } = locks({ effort });
     expect(tables[0].rows.map(({ name }) => name)).toEqual(['ticket', 'mcs', 'tas', 'ttas', 'ttas-backoff', 'futex']);
-    expect(text).toMatch(/ttas-backoff \+ backs off [█▌]+ 25 ns 1\.0 %/);
-    expect(text).toMatch(/ticket FIFO order, spins, naps █+ 500 µs 90 %/);
+    expect(text).toMatch(/ttas-backoff like ttas, backs off [█▌]+ 25 ns 1\.0 %/);
+    expect(text).toMatch(/ticket FIFO order, mostly spins █+ 500 µs 90 %/);
     expect(text).toContain('ticket takes 5,000x as long as tas');
     expect(text).toContain('backoff makes ttas 4.0x as fast. The lock changes hands less often');
   },
@@ -90,7 +90,9 @@ test('an algorithm that the user names gets a row and its count', () => {
 
 test('the row of Atomics.wait is a barrier that sleeps', () => {
   const { text } = barriers(({ params }, ops) => (params.spins === 0 ? 15 * ops : 0));
-  expect(text).toMatch(/Atomics\.wait spins=0 █+ 9\.0 µs 15 60 µs spin, then wait parking ▌ 300 ns <0\.001 60 µs/);
+  expect(text).toMatch(
+    /Atomics\.wait sleeps at once █+ 9\.0 µs 15 60 µs spin, then wait parking ▌ 300 ns <0\.001 60 µs/,
+  );
   expect(text).toContain('at once takes 30x as long as one that spins first');
   expect(text).toContain('central takes 20x as long');
 });
@@ -102,14 +104,14 @@ test('a system that reports no context switches gets no column of sleeps', () =>
 test('the hidden retries of an atomic add are not shown as zero', () => {
   const { text } = counters('GenuineIntel', '14.6.202');
   expect(text).toMatch(/cas-loop CAS on one word – 20 M\/s █+ 3\.0 fetch-add add to one word 20 M\/s 20 M\/s █+ –/);
-  expect(text).toContain('V8 compiles fetch-add to a CAS loop');
+  expect(text).toContain('fetch-add is a CAS loop too');
 });
 
 test.for([
   ['ARM', '14.6.202'],
   ['AuthenticAMD', '99.0.1'],
 ])('nothing is said about the machine code for %s in V8 %s', ([vendor, v8]) => {
-  expect(counters(vendor, v8).text).not.toContain('V8 compiles');
+  expect(counters(vendor, v8).text).not.toContain('V8 hides');
 });
 
 test('counter(threads) has no more shards than threads', () => {

@@ -46,7 +46,7 @@ test.each([
     'Caching the other side’s index makes the padded ring 2.0x as fast; padding alone takes 2.0x as long as the textbook ring.',
     true,
   ],
-  [25, 'Unexpectedly, spsc-padded is 2.0x as fast as spsc-cached in WebAssembly (What makes a ring fast).', false],
+  [25, 'Unexpectedly, with 2 threads, spsc-padded is 2.0x as fast as spsc-cached in WebAssembly.', false],
 ])('with padding at %d ns against 50, only the expected effect gets its cause', (paddedNs, sentence, hasCause) => {
   const { overview } = runOf(['one-at-a-time'], ({ subject }) => (subject.spec.name === 'spsc-padded' ? paddedNs : 50));
   const findings = overview?.findings.filter(({ figure }) => figure.cells.join().includes('spsc-padded'));

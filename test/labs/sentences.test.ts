@@ -35,12 +35,13 @@ describe('rings', () => {
     const timeOf = (time: Time, { subject, scenario }: Cell) =>
       subject === 'mpmc-mutex' && (scenario === 'ping-pong' ? 3000 : time);
     inEachOutcome((time) => said(ladder, (cell) => timeOf(time, cell)), 'backs off from the lock', {
-      faster: /is 4\.0x as fast as the textbook ring, but its round trip takes 3\.0x as long\./,
-      'slightly faster': /is 1\.1x as fast as the textbook ring, but its round trip/,
-      equal: /is about as fast as the textbook ring, but its round trip/,
-      slower: /takes 4\.0x as long as the textbook ring, and its round trip/,
-      'undecided, faster': /measured 1\.6x as fast .* to decide\. Its round trip takes 3\.0x/,
-      'undecided, slower': /took 1\.6x as long .* to decide\. Its round trip takes 3\.0x/,
+      faster:
+        /is 4\.0x as fast as the textbook ring, but it answers a single request later: after 3\.0 µs instead of 1\.0 µs\./,
+      'slightly faster': /is 1\.1x as fast as the textbook ring, but it answers a single request later/,
+      equal: /is about as fast as the textbook ring, but it answers a single request later/,
+      slower: /takes 4\.0x as long as the textbook ring, and it answers a single request later/,
+      'undecided, faster': /measured 1\.6x as fast .* to decide\. It answers a single request later/,
+      'undecided, slower': /took 1\.6x as long .* to decide\. It answers a single request later/,
     });
   });
 
@@ -50,14 +51,14 @@ describe('rings', () => {
       faster: /makes the padded ring 4\.0x as fast/,
       'slightly faster': /makes the padded ring 1\.1x as fast/,
       equal: /gives the padded ring no clear speedup/,
-      slower: /Unexpectedly, spsc-padded is 4\.0x as fast as spsc-cached/,
+      slower: /Unexpectedly, with 2 threads, spsc-padded is 4\.0x as fast as spsc-cached/,
       'undecided, faster': /spsc-cached measured 1\.6x as fast as spsc-padded/,
       'undecided, slower': /spsc-padded measured 1\.6x as fast as spsc-cached/,
     });
   });
 
   test('the note on batches has no factor', () => {
-    const notes = ladder.overview?.tables.flatMap((table) => table.notes).filter((note) => /batch/i.test(note));
+    const notes = ladder.overview?.tables.flatMap((table) => table.notes).filter((note) => /batch rates/i.test(note));
     expect(notes).toEqual([expect.not.stringMatching(/\d|double|halve|twice/)]);
   });
 
@@ -90,7 +91,7 @@ describe('rings', () => {
   ])('a longer path explains $farNs ns far against 1,000 near: $hasCause', ({ farNs, hasCause }) => {
     const run = runOf('ringbuf', { shape: { l3PerNode: 2, coresPerL3: 2 } }, ['distance', 'distance-round-trip']);
     const text = said(run, ({ placement }) => placement.cpus.some((cpu) => Number(cpu) >= 2) && farNs);
-    expect(text).toMatch(/A round trip takes 3\.[03]x as long/);
+    expect(text).toMatch(/A request and its response take 3\.[03]x as long/);
     expect(text.includes('a longer path')).toBe(hasCause);
   });
 });
@@ -107,7 +108,7 @@ describe('locks', () => {
       faster: /backoff makes ttas 4\.0x as fast/,
       'slightly faster': /backoff makes ttas 1\.1x as fast/,
       equal: /backoff gives ttas no clear speedup/,
-      slower: /Unexpectedly, ttas is 4\.0x as fast as ttas-backoff/,
+      slower: /Unexpectedly, with 2 threads, ttas is 4\.0x as fast as ttas-backoff/,
       'undecided, faster': /ttas-backoff measured 1\.6x as fast as ttas/,
       'undecided, slower': /ttas measured 1\.6x as fast as ttas-backoff/,
     });

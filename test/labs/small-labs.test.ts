@@ -63,8 +63,8 @@ describe('the table of both distances', () => {
 
   test('omits a note with the figures of one distance', () => {
     const { first, both } = tablesOf('ringbuf', ['one-at-a-time', 'lock-round-trip'], 'spsc-lamport');
-    expect(first).toContain('Round trips: textbook');
-    expect(both).not.toContain('Round trips: textbook');
+    expect(first).toContain('through textbook rings');
+    expect(both).not.toContain('through textbook rings');
   });
 });
 
@@ -82,14 +82,14 @@ test.for([
 
 test('a table with both backends gives the spin before a nap for each', () => {
   const withPauses = (record: LabResult): LabResult => ({ ...record, pauseNs: { js: 30, wasm: 100 } });
-  const { text } = inventedScreen('pinning', { shape: {}, sections: ['round-trip', 'lock'] }, () => 1000, withPauses);
-  expect(text).toContain('90 µs in JavaScript and 300 µs in WebAssembly');
+  const { tables } = inventedScreen('pinning', { shape: {}, sections: ['round-trip', 'lock'] }, () => 1000, withPauses);
+  expect(tables.flatMap(({ notes }) => notes).join()).toContain('90 µs in JavaScript and 300 µs in WebAssembly');
 });
 
 test('a table names the naps that a spinner took although it had a CPU', () => {
   const [shortWait, longWaits] = concludedAgain(recordedRun('waiting')).overview!.tables;
-  expect(shortWait.notes.join()).not.toContain('nap');
-  expect(longWaits.notes.join()).toContain('nap');
+  expect(shortWait.notes.join()).not.toContain('sleeps briefly');
+  expect(longWaits.notes.join()).toContain('sleeps briefly');
 });
 
 test.for([

@@ -23,11 +23,11 @@ describe('the ring lab', () => {
     const { tables, record } = screenWith(50);
     expect(tables[0].rows.slice(4).map(({ name, values }) => [name, values[0]])).toEqual([
       ['spsc-adaptive', '10 M/s'],
-      ['mpmc-mutex', '20 M/s'],
-      ['mpmc-vyukov', '10 M/s'],
       ['spsc-fastforward', '10 M/s'],
+      ['mpmc-vyukov', '10 M/s'],
+      ['mpmc-mutex', '20 M/s'],
     ]);
-    expect(tables[0].notes.join()).toMatch(/textbook 100 ns.*lock 500 ns/);
+    expect(tables[0].notes.join()).toMatch(/100 ns through textbook.*500 ns through rings under a lock/);
     expect(record.headline).toMatch(/^Caching.* 4\.0x/);
     expect(record.overview?.findings.flatMap(({ figure }) => figure.cells).join()).not.toContain('packed');
   });
@@ -42,14 +42,14 @@ describe('the ring lab', () => {
       const finding = aboutLock(screenWith(ns));
       expect(finding?.sentence).toMatch(outcome);
       expect(finding?.figure.estimate).toBeCloseTo(Math.max(ns / 100, 100 / ns));
-      expect(finding?.sentence).toMatch(/WebAssembly.*round trip takes 5\.0x/);
+      expect(finding?.sentence).toMatch(/WebAssembly.*after 500 ns instead of 100 ns/);
       expect(finding?.figure.label, 'its interval is not the round trip’s').toMatch(/stream/);
       expect(finding?.cause !== undefined).toBe(hasCause);
     },
   );
 
   test('names the backend that it measured', () => {
-    expect(aboutLock(screenWith(50, 100, ['js']))?.sentence).toMatch(/JavaScript.*5\.0x/);
+    expect(aboutLock(screenWith(50, 100, ['js']))?.sentence).toMatch(/JavaScript.*after 500 ns/);
   });
 
   test('shows the placements only if they differ', () => {

@@ -59,7 +59,7 @@ test('three producers get both lock-free rings as objects, and the default’s c
   const lines: string[] = [];
   const output = { columns: 80, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
   printResult(output, record, screenOf(await findLab('ringbuf'), record, { verbose: false, registry }), {});
-  expect(lines.join('\n')).toMatch(/^In a program, use:\n.*\n.*producers: 3.*mpmc-vyukov/m);
+  expect(lines.join('\n')).toMatch(/^In your own program, use:\n.*\n.*producers: 3.*mpmc-vyukov/m);
 });
 
 describe('barriers', () => {
@@ -74,7 +74,7 @@ describe('barriers', () => {
     const counted = withCounts(run, 'voluntarySwitches', (cell) => (isAtOnce(cell) ? 1 : sleeps));
     const [headline] = findingsOf(counted, (cell) => (isAtOnce(cell) ? 30_000 : 1000));
     expect(headline).toMatch(/^In a tight loop .* 30x as long/);
-    expect(headline.includes('avoids the sleep')).toBe(isSaid);
+    expect(headline.includes('A short spin avoids')).toBe(isSaid);
   });
 
   test.for([
@@ -138,7 +138,7 @@ describe('counters', () => {
     ['faster', 'faster', /4\.0x as fast; with 100 ns of think time, it is 4\.0x as fast as cas-loop\./],
     ['faster', 'undecided, faster', /4\.0x as fast\. While/],
     ['equal', 'slower', /backoff gives a CAS loop no clear speedup\.$/],
-    ['slower', 'slower', /^Unexpectedly, cas-loop is 4\.0x as fast/],
+    ['slower', 'slower', /^Unexpectedly, with 2 threads \(tight loop\), cas-loop is 4\.0x as fast/],
     ['undecided, faster', 'slower', /too noisy to decide\.$/],
   ] as const)('backoff is %s in a tight loop, and %s with think time', ([tight, thinking, expected]) => {
     expect(backoffFinding(0.01, OUTCOMES[tight], OUTCOMES[thinking])).toMatch(expected);
@@ -161,7 +161,7 @@ describe('counters', () => {
     const workload = { sections: ['adding'], values: new Map([['thinkNs', [0, 1000, 10_000]]]) };
     const nsOf = ({ subject, params }: Cell) => (costs[subject] ?? 50) + params.thinkNs;
     expect(await runWith('counters', { backends: ['js'] }, workload, nsOf)).toEqual([
-      expect.stringMatching(/counter\(\) is 10x as fast as .*; from think time 1 µs on, all rows are within 4\.\d %/),
+      expect.stringMatching(/counter\(\) is 10x as fast as .*; with think time 1 µs or more, all are within 4\.\d %/),
       expect.stringMatching(/counter\(\) is 2\.0x as fast as counter\(striped\)/),
     ]);
   });

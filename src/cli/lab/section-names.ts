@@ -16,13 +16,18 @@ export function sectionList(lab: LabSpec, text: string): string[] {
   const ids: string[] = [];
   while (parts.length > 0) {
     // A title may have commas, so the longest name wins.
-    const matches = parts.map((_, at) => names.get(normalize(parts.slice(0, at + 1).join())));
+    const matches = parts.map((_, at) => lookUp(names, parts.slice(0, at + 1).join()));
     const last = matches.findLastIndex((match) => match !== undefined);
     if (last < 0) throw unknownSection(lab, parts[0].trim());
     ids.push(...(matches[last] ?? []));
     parts.splice(0, last + 1);
   }
   return [...new Set(ids)];
+}
+
+/** On the screen, a table's title ends with its unit and backend in parentheses. */
+function lookUp(names: ReadonlyMap<string, readonly string[]>, title: string): readonly string[] | undefined {
+  return names.get(normalize(title)) ?? names.get(normalize(title.replace(/\([^()]*\)\s*$/, '')));
 }
 
 /** Of equal names, the later entry wins: an id before a table's title, and that before a section's. */
@@ -32,10 +37,10 @@ function namesOf({ sections, overview }: LabSpec): Map<string, readonly string[]
     for (const name of [title, title + ON_TWO_CPUS, crowdedTitle(title), `${title}, by ${paramName(x ?? 'threads')}`])
       names.set(normalize(name), [id]);
   for (const table of overview?.tables ?? []) {
-    const { name, simulatedName = name, countedBy = 'threads' } = table;
+    const { name, simulatedName = name, screenName = name, countedBy = 'threads' } = table;
     const ids = declaredSections(table).filter((id) => sections.some((section) => section.id === id));
     if (ids.length === 0) continue;
-    for (const title of [name, simulatedName])
+    for (const title of [name, simulatedName, screenName])
       for (const shown of [title, `${title}, by ${countedBy}`]) names.set(normalize(shown), ids);
   }
   for (const { id } of sections) names.set(normalize(id), [id]);

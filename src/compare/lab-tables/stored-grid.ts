@@ -4,7 +4,8 @@ import { CPUS_BUSY, HANDOFFS, RETRIES, SLEEPS } from '../../lab/conclude/counts.
 import { type Findings, rowWithId } from '../../lab/conclude/findings.ts';
 import { LONGEST_WAIT, TIMES_OVERTAKEN } from '../../lab/conclude/longest-wait.ts';
 import type { Entry, Part } from '../../lab/conclude/overview.ts';
-import { countText, type Grid } from '../../lab/conclude/overview-tables.ts';
+import type { Grid } from '../../lab/conclude/overview-grid.ts';
+import { countText } from '../../lab/conclude/overview-tables.ts';
 import { COST, FAIRNESS, LEAST_SERVED, type Quantity, RATE, SPEED, TAIL } from '../../lab/conclude/quantities.ts';
 import type { LabResult, OverviewTable, TableColumn, TableValue } from '../../results/format/schema.ts';
 import { tablesOf } from '../../results/format/upgrade-tables.ts';

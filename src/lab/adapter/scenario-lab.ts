@@ -78,6 +78,7 @@ export async function scenarioLab(
   const tables = functionGroups(rows.map(({ shape }) => shape.functions)).map(
     (group): TableSpec => ({
       name: functionTitle(operations, group),
+      valuesAre: 'per second',
       section: SECTION,
       sweeps: x,
       ...(y !== undefined && { params: { [y]: first[y] } }),

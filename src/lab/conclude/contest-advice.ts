@@ -53,7 +53,7 @@ function adviceFrom(
     ...(keepsBaseline ? { gain: null, closest: gain } : { gain }),
     when: situationOf(rows, section),
     ...(code && { code }),
-    ...(condition && { note: `Consider ${subjectName(subject.name)} only ${condition}.` }),
+    ...(condition && { note: `Use ${subjectName(subject.name)} only ${condition}.` }),
     ...(subject.isForTeaching && { note: `${subjectName(subject.name)} is for teaching and comparison only.` }),
   };
 }

@@ -21,14 +21,14 @@ export interface Count {
 export const HANDOFFS: Count = {
   name: 'handoffs',
   quantity: medianOf('changed-hands', 'share', ({ figures }) => figures?.changedHands ?? Number.NaN),
-  meaning: (operation) => `Handoffs: ${operation}s by another thread than the last holder`,
+  meaning: (operation) => `Handoffs are the ${operation}s in which the lock passed to another thread`,
 };
 
 /** Only Linux reports a thread's context switches. */
 export const SLEEPS: Count = {
   name: 'sleeps',
   quantity: eventsPerOperation('sleeps', ({ voluntarySwitches }) => voluntarySwitches),
-  meaning: (operation) => `Sleeps: voluntary context switches per ${operation}`,
+  meaning: (operation) => `Sleeps are voluntary context switches per ${operation}`,
 };
 
 const FAILED_TRIES = eventsPerOperation('failed-attempts', ({ failedTries }) => failedTries);
@@ -43,7 +43,7 @@ export const RETRIES: Count = {
       return retries?.estimate === 0 ? null : retries;
     },
   },
-  meaning: (operation) => `Retries: failed attempts per ${operation}`,
+  meaning: (operation) => `Retries are failed attempts per ${operation}`,
 };
 
 /** It gets a column only if it is known for all rows, and they differ in it. */
@@ -58,7 +58,7 @@ export const CPUS_BUSY: Count = {
       return than === undefined ? own : unpaired(own, cpusBusyOf(found, than));
     },
   },
-  meaning: () => 'CPUs busy is the CPU time of all threads divided by the elapsed time',
+  meaning: () => '“CPUs busy” is CPU time divided by elapsed time',
   isWorthShowing(counts) {
     const known = counts.filter((count) => count !== undefined);
     return known.length === counts.length && Math.max(...known) >= MAX_TIE_RATIO * Math.min(...known);

@@ -10,8 +10,9 @@ import { cellsOf } from '../../results/text/words.ts';
 import { isClearGain, speedupOf } from '../../results/values/contest.ts';
 import type { Findings } from './findings.ts';
 import { canAdvise } from './interrupted.ts';
+import type { Grid } from './overview-grid.ts';
 import { inPlannedOrder, type Placed, select } from './overview-select.ts';
-import type { Grid } from './overview-tables.ts';
+import { workloadSuffix } from './workload-name.ts';
 
 /** A whole lab without a finding lacks something of the machine, which its first takeaway says. */
 export function narrowedFinding(found: Findings, grids: readonly Grid[]): Finding[] {
@@ -29,7 +30,7 @@ export function fastestRowFinding(found: Findings, grids: readonly Grid[]): Find
     const columns = [...Map.groupBy(entries, ({ column }) => column).values()];
     // The column with the bars goes first: a curve's last, or else the table's first.
     for (const column of spec.byThreads ? columns : columns.toReversed()) {
-      const finding = findingIn(found, spec.name, column);
+      const finding = findingIn(found, grids, column);
       if (finding !== undefined) return canAdvise(record, [finding.figure]) ? [finding] : [];
     }
   }
@@ -37,7 +38,7 @@ export function fastestRowFinding(found: Findings, grids: readonly Grid[]): Find
 }
 
 /** @param column - fastest first. */
-function findingIn(found: Findings, tableName: string, column: readonly Placed[]): Finding | undefined {
+function findingIn(found: Findings, grids: readonly Grid[], column: readonly Placed[]): Finding | undefined {
   const { record } = found;
   const planned = inPlannedOrder(found, column);
   const baseline = planned.find(({ row }) => row.cell.baseline) ?? planned[0];
@@ -54,6 +55,6 @@ function findingIn(found: Findings, tableName: string, column: readonly Placed[]
   const figure = speedupOf(record, faster.row, slower.row);
   if (figure === undefined) return undefined;
   const threads = Math.max(base.threads, rival.row.cell.threads); // a sequential baseline has one
-  const text = `In “${tableName}” with ${counted(threads, 'thread')}, ${speedupClause(figure, faster.name, slower.name, cellsOf(record))}.`;
+  const text = `With ${counted(threads, 'thread')}${workloadSuffix(grids, [faster, slower])}, ${speedupClause(figure, faster.name, slower.name, cellsOf(record))}.`;
   return { sentence: withCaveats(text, [figure], cellsOf(record)), figure, table: baseline.table };
 }

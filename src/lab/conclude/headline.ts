@@ -13,7 +13,7 @@ import { fastestRowFinding } from './fastest-row.ts';
 import type { Findings } from './findings.ts';
 import { canAdvise } from './interrupted.ts';
 import type { Chosen } from './overview-choice.ts';
-import type { Grid } from './overview-tables.ts';
+import type { Grid } from './overview-grid.ts';
 import { pick } from './pick.ts';
 import type { Takeaway } from './section-takeaways.ts';
 import { usageOf } from './usage.ts';

@@ -54,9 +54,15 @@ export const WAIT_COLUMN = {
 export const OVERTAKEN_COLUMN = {
   name: 'times overtaken',
   quantity: TIMES_OVERTAKEN,
-  meaning: '“Times overtaken” counts the acquisitions by other threads during the longest wait.',
+  meaning: '“Times overtaken” refers to the longest wait.',
+  reportNote: () => 'A waiting thread is overtaken whenever another thread acquires the lock.',
 } as const satisfies Part;
-export const CPU_COLUMN = { name: CPUS_BUSY.name, quantity: CPUS_BUSY.quantity, view: 'bars' } as const satisfies Part;
+export const CPU_COLUMN = {
+  name: CPUS_BUSY.name,
+  quantity: CPUS_BUSY.quantity,
+  view: 'bars',
+  meaning: `${CPUS_BUSY.meaning('')}.`,
+} as const satisfies Part;
 
 export const THREE_COSTS: readonly Part[] = [
   { name: 'time per acquisition', view: 'bars' },

@@ -11,7 +11,8 @@ import { atDistance } from '../../results/values/distances.ts';
 import { type AtBothDistances, distanceEffects, MIN_TRIALS_FOR_RATIO } from './distance-effects.ts';
 import { Findings, rowWithId } from './findings.ts';
 import type { Entry, Part, TableSpec } from './overview.ts';
-import { countIn, type Grid, tableOf } from './overview-tables.ts';
+import type { Grid } from './overview-grid.ts';
+import { countIn, tableOf } from './overview-tables.ts';
 import { COST, SPEED } from './quantities.ts';
 
 /** @param grid - the first table. */
@@ -32,11 +33,10 @@ export function otherDistanceOf(
   ]);
   const filled = rows.filter(({ entries }) => entries.some(Boolean));
   // The lab's count would be about the reported distance, and so would a note that changes with the distance.
-  const { count: _, ...declared } = grid.spec;
-  const labNote = declared.note?.(found);
+  const { count: _, note, reportNote, ...declared } = grid.spec;
+  const labNotes = [note, reportNote].map((own) => own?.(found) === own?.(other) && own?.(found));
   const roundTrips = `The core-to-core round trip took ${shortDuration(distance.roundTripNs)} when ${own}, and ${shortDuration(roundTripNs)} when ${its}.`;
-  const note = labNote && labNote === declared.note?.(other) ? `${labNote} ${roundTrips}` : roundTrips;
-  const spec = { ...declared, note: (): string => note };
+  const spec = { ...declared, note: (): string => [...labNotes, roundTrips].filter(Boolean).join(' ') };
   const table = filled.length > grid.rows.length ? tableOf(found, { ...grid, spec, rows: filled }) : undefined;
   const headlineRatio = headline && ratioIn(other, found, headline);
   const effects = distanceEffects(found, atBothDistances(grid, other, own === 'near'));

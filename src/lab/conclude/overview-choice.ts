@@ -6,17 +6,15 @@ import type { Advice, Figure, Overview } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { undecidedOf } from '../../results/text/undecided.ts';
 import { type Cells, cellsOf } from '../../results/text/words.ts';
-import { isClearGain, speedupOf } from '../../results/values/contest.ts';
+import { isClearGain, MAX_TIE_RATIO, speedupOf } from '../../results/values/contest.ts';
 import { isObject } from '../subject-predicates.ts';
 import { situation } from './advise.ts';
 import { keepsUp } from './experiment/rankings.ts';
 import type { Findings } from './findings.ts';
 import { canAdvise } from './interrupted.ts';
 import type { ChoiceSpec } from './overview.ts';
+import type { Grid } from './overview-grid.ts';
 import { type Placed, select } from './overview-select.ts';
-import type { Grid } from './overview-tables.ts';
-import { titleOf } from './overview-tables.ts';
-import { showsSpeed } from './overview-values.ts';
 import { usageOf } from './usage.ts';
 
 export interface Chosen {
@@ -56,18 +54,14 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
     '';
   // An object can be twice as fast or as slow as its algorithm, so only its own row says what it costs.
   const isMeasured = isObject(measured) || measured.name === spec.name;
-  const rowName = object.name === spec.name ? '' : ` Its row here is ${object.name}.`;
-  const hasItsSpeed = ({ name, entries }: Grid['rows'][number]): boolean =>
-    name === object.name && entries.some((entry) => entry && showsSpeed(entry));
-  const isAmbiguous = grids.filter(({ rows }) => rows.some(hasItsSpeed)).length > 1;
-  const place = isAmbiguous ? ` in “${grids[object.table].spec.name}”` : '';
-  const standIn = isMeasured ? rowName : ` It was not measured; the closest row is ${object.name}${place}.`;
-  const costOf = isMeasured ? 'it' : object.name;
   const lead = typeof object.lead === 'function' ? object.lead(threads) : object.lead;
-  const clause = costClause(costOf, titleOf(grids[object.table]), rivals[0], faster, cellsOf(record));
-  const cost = `${lead ?? `With ${counted(threads, 'thread')}`}, ${clause}`;
-  const sentence = `In a program, use ${spec.name}: ${spec.reason}.${standIn} ${cost}.`;
-  const choice = { sentence, cell: id, code, table: object.table };
+  const workload = lead ?? `With ${counted(threads, 'thread')}`;
+  const recommendation = `In your own program, use ${spec.name}, because ${spec.reason}.`;
+  const cost = `${workload}, ${costClause(isMeasured ? 'it' : object.name, rivals[0], faster, cellsOf(record))}.`;
+  const sentence = [recommendation, standInSentence(spec.name, object.name, isMeasured), cost]
+    .filter(Boolean)
+    .join(' ');
+  const choice = { sentence, onScreen: recommendation, cell: id, code, table: object.table };
   const over = rivals.find(({ row }) => row.cell.subject === spec.over);
   const gain = over && speedupOf(record, object.row, over.row);
   const evidence = gain && isClearGain(record, gain) ? { gain } : { gain: null, closest: (faster ?? rivals[0]).gain };
@@ -80,14 +74,16 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
   const subject = found.subject(usable.row);
   const condition = spec.conditionOf(subject);
   const usage = usageOf(subject, cell);
+  const speedup = `${workload}, ${usable.name} is ${statedValue(usable.gain)} as fast as ${object.name}`;
   const alternative = {
-    sentence: `Consider ${usable.name} ${condition ? `only ${condition}` : 'for this workload'}.`,
+    sentence: condition ? `${speedup}, but use it only ${condition}.` : `${speedup}.`,
     cell: cell.id,
     ...(usage && { code: usage }),
   };
+  const onScreen = usable.gain.estimate >= MAX_TIE_RATIO ? `${recommendation} ${alternative.sentence}` : recommendation;
   const when = situation(found, `${object.when} (${condition ? `only ${condition}` : 'fastest'})`, usable.row);
   const conditional = { section, use: [cell.id], gain: usable.gain, ...when, ...(usage && { code: usage }) };
-  return { choice: { ...choice, alternative }, advice: [advice, conditional] };
+  return { choice: { ...choice, onScreen, alternative }, advice: [advice, conditional] };
 }
 
 /** Returns the fastest rival that clearly beats the object and that a program may use, or a preferred one that ties with it. */
@@ -98,13 +94,18 @@ function alternativeAmong(found: Findings, rivals: readonly Rival[], spec: Choic
   );
 }
 
+/** Says what was measured in place of the object, if its row has another name. */
+function standInSentence(object: string, row: string, isMeasured: boolean): string | undefined {
+  if (!isMeasured) return `It was not measured itself, and the most similar algorithm is ${row}.`;
+  return row === object ? undefined : `It was measured as ${row}.`;
+}
+
 /** @param faster - the fastest of the rows that are clearly faster than the object. */
-function costClause(name: string, table: string, fastest: Rival, faster: Rival | undefined, cells: Cells): string {
-  if (faster !== undefined)
-    return `${name} takes ${statedValue(faster.gain)} as long as ${faster === fastest ? 'the fastest row, ' : ''}${faster.name}`;
-  if (fastest.gain.estimate <= 1) return `${name} is the fastest row in “${table}”`;
+function costClause(name: string, fastest: Rival, faster: Rival | undefined, cells: Cells): string {
+  if (faster !== undefined) return `${name} takes ${statedValue(faster.gain)} as long as ${faster.name}`;
+  if (fastest.gain.estimate <= 1) return `${name} was the fastest`;
   const undecided = undecidedOf(fastest.gain, cells);
-  if (undecided) return `the fastest row, ${fastest.name}, measured ${undecided.factor} as fast${undecided.caveat}`;
+  if (undecided) return `${fastest.name} measured ${undecided.factor} as fast${undecided.caveat}`;
   const verdict = fastest.row.cell.simulated ? 'leads by less than the simulation’s error' : 'is not clearly faster';
-  return `the fastest row, ${fastest.name}, ${verdict}`;
+  return `the fastest alternative, ${fastest.name}, ${verdict}`;
 }

@@ -3,6 +3,7 @@
 import { singular, twoDigits } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { Figure, OverviewTable, TableColumn } from '../../results/format/schema.ts';
+import { operationsText } from '../../results/text/caption.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
@@ -57,7 +58,10 @@ export function withCounts(
   });
   // A row that ignores a swept parameter has its smallest value throughout.
   const value = Math.max(...cases.map((row) => (row && sweepValue(row.cell, sweeps)) ?? 0));
-  const scope = table.heads.length > 1 ? `, with ${paramText(sweeps, value)}` : '';
+  const scope = table.heads.length > 1 ? ` (with ${paramText(sweeps, value)})` : '';
+  const operation = singular(operationsText([cell]));
+  const meanings = counted.map(({ meaning }) => `${meaning(operation)}${scope}.`);
+  const { onScreen } = table;
   return {
     ...table,
     heads: inserted(
@@ -66,7 +70,8 @@ export function withCounts(
     ),
     columns: inserted(table.columns, columns),
     rows,
-    notes: [...counted.map(({ meaning }) => `${meaning(singular(cell.metric.ops))}${scope}.`), ...table.notes],
+    notes: [...meanings, ...table.notes],
+    ...(onScreen && { onScreen: { ...onScreen, notes: [...onScreen.notes, ...meanings] } }),
     countColumn,
   };
 }

@@ -1,5 +1,6 @@
 /** The findings of a lab: ratios of two values on its screen, with their causes. */
 
+import { counted } from '../../io/counted.ts';
 import { shortTimes } from '../../io/quantity.ts';
 import { IDLE_MACHINE, isDistorted, lostShareOf } from '../../results/caveats/disturbance.ts';
 import { withCaveats } from '../../results/caveats/figure-caveats.ts';
@@ -15,10 +16,11 @@ import { supportsCause } from './causes.ts';
 import type { Findings } from './findings.ts';
 import { canAdvise } from './interrupted.ts';
 import type { FindingSpec, Named, QuestionSpec } from './overview.ts';
+import type { Grid } from './overview-grid.ts';
 import { sharesOneCpu } from './overview-scheduling.ts';
 import { type Placed, select } from './overview-select.ts';
-import type { Grid } from './overview-tables.ts';
 import { COST, type Quantity, SPEED, unpaired } from './quantities.ts';
+import { workloadSuffix } from './workload-name.ts';
 
 const MAX_FINDINGS = 3;
 
@@ -87,7 +89,7 @@ function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weig
   const [figure, inverse] = [ratioOf(found, of, than, spec.quantity), ratioOf(found, than, of, spec.quantity)];
   if (figure === undefined) return undefined;
   const effect = effectOf(found, pair, figure, spec);
-  if (effect === 'disturbed') return withheld(grids, pair, figure);
+  if (effect === 'disturbed') return withheld(pair, figure);
   const { record, floor } = found;
   const finish = (text: string): string => withCaveats(`${text}.`, [figure], cellsOf(record));
   const { table } = of;
@@ -114,13 +116,21 @@ function weigh(found: Findings, grids: readonly Grid[], spec: FindingSpec): Weig
   }
   const stated = direction === 'loss' ? (inverse ?? figure) : figure;
   const clause = statedClause(stated, cellsOf(record), floor, marginOf(record, stated));
-  const { name } = grids[table].spec;
-  const sentence = finish(direction === 'loss' ? `Unexpectedly, ${clause} (${name})` : `${name}: ${clause}`);
+  const setting = `${threadsText(pair)}${workloadSuffix(grids, pair, true)}`;
+  const sentence = finish(
+    direction === 'loss' ? `Unexpectedly, with ${setting}, ${clause}` : `With ${setting}, ${clause}`,
+  );
   const hasFactor =
     direction === 'unclear' && figure.cells.length > 1 && undecidedOf(figure, cellsOf(record)) !== undefined;
   const rulesOutGain = isAbsent && Number(figure.high) <= MAX_TIE_RATIO;
   const keepsPlace = direction === 'loss' && spec.absent !== undefined;
   return { sentence, figure: stated, table, direction, isNotable: hasFactor || rulesOutGain, keepsPlace };
+}
+
+function threadsText(pair: readonly Placed[]): string {
+  const counts = pair.map(({ row }) => row.cell.threads);
+  const most = counted(Math.max(...counts), 'thread');
+  return new Set(counts).size === 1 ? most : `up to ${most}`;
 }
 
 export type Effect = Direction | 'absent' | 'disturbed';
@@ -153,7 +163,7 @@ function ask(found: Findings, grids: readonly Grid[], spec: QuestionSpec): Weigh
   const undecided = direction === 'unclear' ? undecidedOf(figure, cellsOf(found.record)) : undefined;
   const statement = spec.answer({ figure, direction, undecided, of: named(of), than: named(than) }, found);
   if (statement === undefined) return undefined;
-  if (mayBeDisturbance(found, pair, figure, spec)) return withheld(grids, pair, figure);
+  if (mayBeDisturbance(found, pair, figure, spec)) return withheld(pair, figure);
 
   const sentence = withCaveats(`${statement.sentence}.`, [figure], cellsOf(found.record));
   // The cause of a speedup over a table's baseline may explain why it is small.
@@ -181,9 +191,10 @@ function mayBeDisturbance(
   return !isSpeed && isDistorted(figure, record);
 }
 
-function withheld(grids: readonly Grid[], [{ table }]: readonly Placed[], figure: Figure): Weighed {
-  const sentence = `${grids[table].spec.name}: the trials were too disturbed for a finding, which needs ${IDLE_MACHINE}.`;
-  return { sentence, figure, table, direction: 'unclear' };
+function withheld([of, than]: readonly Placed[], figure: Figure): Weighed {
+  const ratio = of.name === than.name ? `for ${of.name}` : `of ${of.name} to ${than.name}`;
+  const sentence = `The trials were too disturbed to trust the ratio ${ratio}. That needs ${IDLE_MACHINE}.`;
+  return { sentence, figure, table: of.table, direction: 'unclear' };
 }
 
 export function pairOf(

@@ -22,7 +22,7 @@ export function sharesOneCpu({ record }: Findings, entries: readonly Entry[]): b
 
 export function napNote(found: Findings, entries: readonly Entry[]): string | undefined {
   if (!entries.some((entry) => naps(found, entry))) return undefined;
-  return `Spinning threads nap after ${spinText(found.record, entries)}.`;
+  return `A spinning thread sleeps briefly after ${spinText(found.record, entries)}.`;
 }
 
 /** The built-in algorithms bound their spinning (src/atomics/backoff.ts), which matters on a shared CPU and in long waits. */

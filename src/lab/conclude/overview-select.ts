@@ -2,7 +2,8 @@
 import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Findings } from './findings.ts';
 import type { Entry, Selector, TableSpec } from './overview.ts';
-import { entriesOf, type Grid, merged } from './overview-tables.ts';
+import type { Grid } from './overview-grid.ts';
+import { entriesOf, merged } from './overview-tables.ts';
 import { showsSpeed, speedOf } from './overview-values.ts';
 import { pickAll } from './pick.ts';
 import { COST, type Quantity } from './quantities.ts';

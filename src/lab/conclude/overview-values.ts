@@ -63,7 +63,7 @@ export function storedValue(found: Findings, entry: Entry | undefined): TableVal
   };
 }
 
-export function storedColumn({ view }: Part, entries: readonly Entry[]): TableColumn {
+export function storedColumn({ view, screenName }: Part, entries: readonly Entry[]): TableColumn {
   const figures = entries.map(({ figure }) => figure);
   // A comparison replaces the text of single values that it cannot rank.
   const isSpeed =
@@ -74,7 +74,9 @@ export function storedColumn({ view }: Part, entries: readonly Entry[]): TableCo
     quantity: commonQuantity(figures),
     better: betterOf(figures),
     isSpeed,
+    ...(entries.every(({ row: { cell } }) => cell.simulated || cell.simulatedNetwork) && { isSimulated: true }),
     ...(view && { view }),
+    ...(screenName && { screenHead: screenName }),
     ...(trialsNs.length > 0 && { trialNs: median(trialsNs) }),
   };
 }

@@ -7,11 +7,8 @@ import { type SummaryRow, summarize } from '../../results/values/summary.ts';
 import { type Workload, workloadsOf } from '../../results/values/workloads.ts';
 import type { Findings } from './findings.ts';
 import type { Entry } from './overview.ts';
-
-export interface GridRow {
-  readonly name: string;
-  readonly entries: readonly (Entry | undefined)[];
-}
+import type { GridRow } from './overview-grid.ts';
+import { showsSpeed } from './overview-values.ts';
 
 /** An experiment builds a table for each section, and a thorough run has hundreds of cases to group. */
 const known = new WeakMap<Findings, Workload[]>();
@@ -19,13 +16,9 @@ const known = new WeakMap<Findings, Workload[]>();
 /**
  * Adds each missing winner below the rows that it beats.
  *
- * @param showsSpeed - tells the values by which rows win.
+ * @param omitted - algorithms that are never added.
  */
-export function withWinners(
-  found: Findings,
-  declared: readonly GridRow[],
-  showsSpeed: (entry: Entry) => boolean,
-): GridRow[] {
+export function withWinners(found: Findings, declared: readonly GridRow[], omitted: readonly string[] = []): GridRow[] {
   const { record } = found;
   const workloads = known.get(found) ?? workloadsOf(record, summarize(record));
   known.set(found, workloads);
@@ -38,7 +31,8 @@ export function withWinners(
     if (rivals.length < 2) continue;
 
     const shown = rivals.flatMap((row) => entryIn(row) ?? []);
-    const added = hiddenWinners(found, workload, shown).flatMap((subject) => {
+    const candidates = workload.ranked.filter(({ cell }) => !omitted.includes(cell.subject));
+    const added = hiddenWinners(found, candidates, shown).flatMap((subject) => {
       const models = rivals[0].entries.map((_, column) => rivals.map(({ entries }) => entries[column]).find(Boolean));
       const entries = models.map((model) => model && counterpart(found, workloads, model, subject));
       return entries.some(Boolean) ? { name: nameLike(rivals[0], shown[0], subject), entries } : [];
@@ -49,7 +43,7 @@ export function withWinners(
 }
 
 /** Returns the first strategy that clearly beats all entries. The fastest comes with it, even if its own lead is noisy. */
-function hiddenWinners({ record }: Findings, { ranked }: Workload, entries: readonly Entry[]): string[] {
+function hiddenWinners({ record }: Findings, ranked: readonly SummaryRow[], entries: readonly Entry[]): string[] {
   // A table of speedups shows its baseline too.
   const shown = entries.flatMap(({ row, than }) => (than ? [row, than] : [row]));
   const shortestNs = Math.min(...shown.map(({ perOpNs }) => perOpNs ?? Infinity));

@@ -16,8 +16,13 @@ export function sweptColumns({ record }: Findings, cases: readonly SummaryRow[],
     const [{ cell }] = cases.filter((row) => sweepValue(row.cell, axis) === value);
     const cpus = cpusOf(cell, record);
     const sharesCpus = axis === 'threads' && value > cpus;
-    const name = textOf(axis, value) + (sharesCpus ? ` on ${counted(cpus, 'CPU')}` : '');
-    return { ...filterAt(cases, axis, value), name };
+    const onCpus = sharesCpus ? ` on ${counted(cpus, 'CPU')}` : '';
+    const isBareCount = axis === 'threads' && values.length > 1;
+    return {
+      ...filterAt(cases, axis, value),
+      name: textOf(axis, value) + onCpus,
+      ...(isBareCount && { screenName: paramText(axis, value) + onCpus }),
+    };
   });
 }
 

@@ -108,12 +108,23 @@ export function functionLab(context: Context, { threads, chunks, chunkThreads, s
 
 function overviewOf(chunks: readonly number[]): OverviewSpec {
   const isPlain: Filter['where'] = ({ cell }) => !cell.params.chunk;
-  const threaded = { subjects: isThreaded, where: isPlain, byThreads: true } as const;
+  const threaded = { subjects: isThreaded, where: isPlain, byThreads: true, valuesAre: '' } as const;
   return {
     tables: [
-      { name: 'Time per item on the main thread', section: 'threads', subjects: (call: CallSpec) => !isThreaded(call) },
+      {
+        name: 'Time per item on the main thread',
+        valuesAre: '',
+        section: 'threads',
+        subjects: (call: CallSpec) => !isThreaded(call),
+      },
       { ...threaded, name: 'Time per item', section: 'threads' },
-      { name: 'Time per item, by chunk size', section: 'chunks', columns: atValues('chunk', chunks), bars: 'none' },
+      {
+        name: 'Time per item, by chunk size',
+        valuesAre: '',
+        section: 'chunks',
+        columns: atValues('chunk', chunks),
+        bars: 'none',
+      },
       { ...threaded, name: 'Start-up time', section: 'start-up' },
       { ...threaded, name: 'Longest stall of the event loop', section: 'event-loop' },
     ],

@@ -13,6 +13,7 @@ const HOLD_NS = 20_000;
 /** A lab adds its rows. */
 export const COSTS_TABLE = {
   name: 'Two threads that hold the lock for 20 µs at a time',
+  valuesAre: '',
   section: 'costs',
   columns: THREE_COSTS,
   bars: 'none',

@@ -10,7 +10,7 @@ import { storedTextNotice } from '../../results/caveats/stored-text.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { recommendedId } from '../../results/text/advice-text.ts';
 import { cpuCountText } from '../../results/text/cpu-count.ts';
-import { distanceNotice, roundTripLabel } from '../../results/text/distance-text.ts';
+import { distanceNotice, otherDistanceRatio, roundTripLabel } from '../../results/text/distance-text.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import { failureOf } from '../../results/values/value.ts';
 import { showsShape } from '../charts/marks.ts';
@@ -130,7 +130,7 @@ function notices(record: LabResult): string[] {
   return [
     isSimulated(record) && simulationNotice([record]),
     disturbanceNotice(record),
-    distanceNotice(record),
+    [distanceNotice(record), otherDistanceRatio(record)].filter(Boolean).join(' ') || null,
     ...record.warnings.filter(isScenarioWarning).map(warningText),
     !record.complete && 'The run was interrupted; the report shows the trials that finished.',
     failed > 0 &&

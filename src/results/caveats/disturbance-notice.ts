@@ -3,7 +3,7 @@ import { counted, listed } from '../../io/counted.ts';
 import { NOTABLE_LOAD_PCT } from '../../machine/environment/warnings.ts';
 import { formatInOrder } from '../../machine/parse-list.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
-import { subjectName } from '../text/subject-name.ts';
+import { caseName } from '../text/cell-name.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { disturbedCases, isBusy, lostShareOf } from './disturbance.ts';
 
@@ -17,13 +17,14 @@ export function disturbanceNotice(record: LabResult): string | null {
   if (cases.length === 0) return null;
   const pct = Math.round(100 * Math.max(...cases.map((cell) => lostShareOf(cell, record))));
   const hasEvidence = cases.some(({ lostShare }) => lostShare !== undefined);
-  const loss = hasEvidence ? `up to ${pct} % of the time from ${casesText(cases, record)}` : `${pct} % of the CPU time`;
+  const loss = hasEvidence
+    ? `up to ${pct} % of the CPU time in ${casesText(cases, record)}`
+    : `${pct} % of the CPU time`;
   const cause = `${causeOf(record)} took ${loss}`;
-  const widening = hasEvidence ? ' The confidence intervals of their ratios within the run allow for that.' : '';
+  const widening = hasEvidence ? ' The confidence intervals allow for that.' : '';
   const remedy = freeCpusText(cases, record);
   if (!isBusy(record)) return `During the run, ${cause}, so times may be off.${widening}${remedy ?? ''}`;
-  const effect =
-    'Times may be far off and rankings wrong, so all results are provisional and no hypothesis about them is decided.';
+  const effect = 'Times may be far off and rankings wrong, so all results are provisional.';
   return `The machine was busy: ${cause}. ${effect}${remedy ?? ' Repeat the run on an idle machine.'}`;
 }
 
@@ -39,18 +40,14 @@ function causeOf({ environment, machine, config }: LabResult): string {
 }
 
 function casesText(cases: readonly Cell[], record: LabResult): string {
-  if (cases.length === record.cells.length) return 'every case';
-  const count = `${cases.length} of ${counted(record.cells.length, 'case')}`;
+  if (cases.length === record.cells.length) return 'every benchmark case';
+  const count = `${cases.length} of ${counted(record.cells.length, 'benchmark case')}`;
   const isOversubscribed = (cell: Cell): boolean => cell.threads > cpusOf(cell, record);
   const worstFirst = cases.toSorted((a, b) => lostShareOf(b, record) - lostShareOf(a, record));
   const names = [
     ...new Set(worstFirst.map((cell) => (isOversubscribed(cell) ? 'oversubscribed cases' : caseName(cell)))),
   ];
   return `${count} (${listed(names.length > MAX_NAMED ? [...names.slice(0, MAX_NAMED), 'others'] : names)})`;
-}
-
-function caseName({ subject, threads, params }: Cell): string {
-  return `${subjectName(subject)} with ${counted(Math.max(threads, params.threads ?? 1), 'thread')}`;
 }
 
 /** Other CPUs help only if a disturbed case was pinned to a busy one, and if threads can still run in parallel there. */

@@ -12,5 +12,5 @@ export function hasWideInterval({ low, high }: { readonly low: number | null; re
 }
 
 export function noisyNote({ cells }: LabResult): string {
-  return `${NOISY_MARK} Noisy: its ${CI} ${intervalScope(cells)} spans over ${MAX_QUIET_SPAN}x.`;
+  return `${NOISY_MARK} marks a noisy value, whose ${CI} ${intervalScope(cells)} spans over ${MAX_QUIET_SPAN}x.`;
 }

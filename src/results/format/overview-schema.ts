@@ -25,8 +25,12 @@ const column = z.looseObject({
   isSpeed: z.boolean(),
   /** It counts something in the cases of `barColumn`. */
   isCount: z.literal(true).optional(),
+  /** Its values are simulated. The terminal leaves it out beside measured columns. */
+  isSimulated: z.literal(true).optional(),
   /** How the report draws its values, in a table that has no `bars`. */
   view: z.enum(['bars', 'dots']).optional(),
+  /** The terminal prints this in place of its head: `8 threads` for `8`. */
+  screenHead: z.string().optional(),
   /** For waits: the typical length of a trial, which limits them. */
   trialNs: z.number().positive().optional(),
 });
@@ -61,6 +65,8 @@ const table = z.looseObject({
   rows: z.array(row),
   /** What the marks mean, and where a curve ends, in whole sentences. */
   notes: z.array(z.string()),
+  /** The terminal prints this in place of the title, the caption and the notes, which come in order of importance. Since 1.14. */
+  onScreen: z.looseObject({ title: z.string(), notes: z.array(z.string()) }).optional(),
   bars: z.enum(['linear', 'log', 'none']),
   /** The column that the bars show. */
   barColumn: index,
@@ -89,6 +95,8 @@ const finding = z.looseObject({
 const choice = z.looseObject({
   /** Names the library's object, why it is the default, and what it costs against the fastest row. */
   sentence: z.string(),
+  /** The terminal prints this instead: what to use, why, and an alternative if that is much faster. Since 1.14. */
+  onScreen: z.string().optional(),
   cell: z.string(),
   code: z.string(),
   table: index,

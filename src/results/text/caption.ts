@@ -29,9 +29,13 @@ function sweptThreads(record: LabResult, cells: readonly Cell[], chosen: readonl
 
 function backendText(record: LabResult, cells: readonly Cell[]): string {
   const backends = new Set(cells.map(({ backend, simulated }) => (simulated ? 'Simulated' : BACKEND_NAMES[backend])));
+  return `${[...backends].join(' and ')}${isUnpinnedAmongPinned(record, cells) ? ', unpinned' : ''}`;
+}
+
+/** Returns whether none of these cases was pinned, although others of the run were. */
+export function isUnpinnedAmongPinned(record: LabResult, cells: readonly Cell[]): boolean {
   const isPinned = ({ placement }: Cell): boolean => placement.pinned;
-  const isUnpinned = !cells.some(isPinned) && record.cells.some(isPinned);
-  return `${[...backends].join(' and ')}${isUnpinned ? ', unpinned' : ''}`;
+  return !cells.some(isPinned) && record.cells.some(isPinned);
 }
 
 /** An object can be several times as fast as its raw algorithm in JavaScript, so a table with both names the difference. */
@@ -51,7 +55,10 @@ export function timeText(cells: readonly Cell[]): string {
   return `time per ${singular(operations)}`;
 }
 
+/** Result files have the name on the left. */
+const PLAIN_OPERATIONS: ReadonlyMap<string, string> = new Map([['episodes', 'barrier crossings']]);
+
 export function operationsText(cells: readonly Cell[]): string {
   const [name = 'operations', ...others] = new Set(cells.map(({ metric }) => metric.ops));
-  return others.length === 0 ? name : 'operations';
+  return others.length === 0 ? (PLAIN_OPERATIONS.get(name) ?? name) : 'operations';
 }

@@ -1,10 +1,17 @@
 /** Names of a section's cells in charts and sentences, without what all of them have in common. */
 
-import type { Section } from '../format/schema.ts';
+import { counted } from '../../io/counted.ts';
+import type { Cell, Section } from '../format/schema.ts';
 import type { SectionSummary, SummaryRow } from '../values/summary.ts';
 import { paramText } from './param-text.ts';
 import { partsOf, withDetails } from './row-label.ts';
 import { backendName } from './series-style.ts';
+import { subjectName } from './subject-name.ts';
+
+/** Names a case outside of its section: `futex with 8 threads`. */
+export function caseName({ subject, threads, params }: Cell): string {
+  return `${subjectName(subject)} with ${counted(Math.max(threads, params.threads ?? 1), 'thread')}`;
+}
 
 /** `spsc-cached (batch 16)` */
 export function sweptLabel({ label, x }: Pick<SummaryRow, 'label' | 'x'>, section: Section): string {

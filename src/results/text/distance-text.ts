@@ -21,10 +21,16 @@ export function isVirtual({ machine, distance }: LabResult): boolean {
   return machine.topology.trust === 'virtual' || distance !== undefined;
 }
 
-/** Returns `round trip 450 ns`, or `null` on a physical machine and without a control. */
+/** Returns `core-to-core round trip 450 ns`, or `null` on a physical machine and without a control. */
 export function roundTripLabel(record: LabResult): string | null {
   const ns = isVirtual(record) ? reportedRoundTripNs(record) : undefined;
-  return ns === undefined ? null : `round trip ${shortDuration(ns)}`;
+  return ns === undefined ? null : roundTripPhrase([ns]);
+}
+
+/** Returns `, with a core-to-core round trip of 450 ns`, or an empty string where a run has no such label. */
+export function roundTripClause(record: LabResult): string {
+  const ns = isVirtual(record) ? reportedRoundTripNs(record) : undefined;
+  return ns === undefined ? '' : `, with a core-to-core round trip of ${shortDuration(ns)}`;
 }
 
 /** `core-to-core round trip 450 ns`. It stands beside a machine's name. */
@@ -47,28 +53,40 @@ export function roundTripsText(runs: readonly LabResult[]): string | null {
 
 /** Returns the one notice of a run with several distances, or `null`. */
 export function distanceNotice(record: LabResult): string | null {
-  const { distance, cells, overview } = record;
+  const { distance, cells } = record;
   if (distance === undefined) return null;
   const { roundTripNs, shares } = distance;
   const allNs = distinctRoundTrips([record]);
-  const moved = `The host moved the CPUs during this ${cells.some(isSeries) ? 'series' : 'run'}.`;
-  const roundTrip = `a round trip of ${shortDuration(roundTripNs)}`;
+  const run = cells.some(isSeries) ? 'series' : 'run';
   if (record.hasStoredText && mixesDistances(record))
-    return `${moved} The stored conclusions mix round trips of ${timesText(allNs)}. The measurements of each section are for ${roundTrip}.`;
+    return `The hypervisor moved the CPUs during this ${run}. The stored conclusions mix core-to-core round trips of ${timesText(allNs)}. The measurements of each section are for ${shortDuration(roundTripNs)}.`;
 
-  const pct = Math.round(
-    100 * sum(shares.filter(({ ns }) => isSameDistance(ns, roundTripNs)).map(({ share }) => share)),
-  );
+  const reportedShare = sum(shares.filter(({ ns }) => isSameDistance(ns, roundTripNs)).map(({ share }) => share));
+  const pct = Math.max(1, Math.round(100 * (1 - reportedShare)));
+  const otherNs = allNs.filter((ns) => !isSameDistance(ns, roundTripNs));
   const hasMoreCpus = cells.some((cell) => cpusOf(cell, record) > 2);
-  const values = hasMoreCpus ? `Values on CPUs ${listed(controlCpus(record) ?? [])}` : 'These values';
-  const { roundTripNs: otherNs, headlineRatio } = overview?.otherDistance ?? {};
-  const other =
-    otherNs && headlineRatio && overview?.findings.length
-      ? `At ${shortDuration(otherNs)}, the headline’s ratio is about ${ratioText(headlineRatio, overview.findings[0].figure.estimate)}.`
-      : `The rest had ${timesText(allNs.filter((ns) => !isSameDistance(ns, roundTripNs)))}.`;
+  const cpus = hasMoreCpus ? `CPUs ${listed(controlCpus(record) ?? [])}` : 'the CPUs';
   const lacking = cells.filter(({ selection }) => selection && selection.blocks !== 'enough').length;
-  const omitted = lacking > 0 ? ` Findings leave out ${counted(lacking, 'case')} with too few trials.` : '';
-  return `${moved} ${values} are for ${pct} % of it, with ${roundTrip}. ${other}${omitted}`;
+  const sentences = [
+    `For ${pct} % of the ${run}, the hypervisor placed ${cpus} ${directionText(otherNs, roundTripNs)} (${roundTripPhrase(otherNs)}).`,
+    hasMoreCpus ? 'Those trials are left out of the results for these CPUs.' : 'Those trials are left out here.',
+    lacking > 0 && `The conclusions ignore ${counted(lacking, 'benchmark case')} with too few remaining trials.`,
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+/** Says what the first finding's ratio was at the other distance. Returns `null` if the run cannot tell. */
+export function otherDistanceRatio({ distance, overview }: LabResult): string | null {
+  const { roundTripNs: otherNs, headlineRatio } = overview?.otherDistance ?? {};
+  const first = overview?.findings.at(0);
+  if (!distance || !otherNs || !headlineRatio || !first) return null;
+  const direction = directionText([otherNs], distance.roundTripNs);
+  return `While the CPUs were ${direction}, the ratio was about ${ratioText(headlineRatio, first.figure.estimate)}.`;
+}
+
+function directionText(otherNs: readonly number[], reportedNs: number): string {
+  if (otherNs.every((ns) => ns > reportedNs)) return 'further apart';
+  return otherNs.every((ns) => ns < reportedNs) ? 'closer together' : 'at other distances';
 }
 
 /** Returns the notice for the labs of a suite, or `null` on a physical machine. */

@@ -9,10 +9,10 @@ import { controlCpus, isAffectedByDistance } from '../values/distances.ts';
 import { landmarkOf } from '../values/thread-landmarks.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { pairName } from './cpu-distance.ts';
-import { isVirtual, roundTripLabel } from './distance-text.ts';
+import { isVirtual, roundTripClause } from './distance-text.ts';
 import { splitDomains } from './placement-span.ts';
 
-/** `Pinned threads; pairs on CPUs 0 and 1 (same L3).`, then a sentence for each thread count that is placed in a notable way. */
+/** Says where pairs of threads ran, and adds a sentence for each thread count that is placed in a notable way. */
 export function placementNotes(record: LabResult): string[] {
   if (record.cells.every(({ trials }) => trials.length === 0)) return [];
   // The labels of a section that compares placements name them.
@@ -27,23 +27,25 @@ export function placementNotes(record: LabResult): string[] {
 function pinningNote(record: LabResult, ordinary: readonly Cell[]): string {
   const pinned = record.cells.filter(({ placement }) => placement.pinned);
   // Unpinned threads and a row's own workers may run on both CPUs of the control.
-  const label = isAffectedByDistance(record) ? roundTripLabel(record) : null;
-  const roundTrip = label === null ? '' : `, ${label}`;
-  if (pinned.length === 0) return `Threads are not pinned${roundTrip}.`;
+  const roundTrip = isAffectedByDistance(record) ? roundTripClause(record) : '';
+  if (pinned.length === 0) return `Threads ran without pinning${roundTrip}.`;
+  const cpus = new Set(pinned.flatMap(({ placement }) => placement.cpus.filter((cpu) => cpu !== null)));
   const pair = ordinary.find(({ threads }) => threads === 2)?.placement.cpus.filter((cpu) => cpu !== null);
   if (pair?.length === 2) {
-    const places = placesByCpu(record.machine.topology.places ?? []);
-    const isControlled = pair.every((cpu) => controlCpus(record)?.includes(cpu));
-    const measured = isControlled ? roundTripLabel(record) : null;
-    const distance = isVirtual(record)
-      ? null
-      : pairName(places.get(pair[0]), places.get(pair[1]), record.machine.cpu.kinds.length);
-    if (measured) return `Pinned threads; pairs on CPUs ${listed(pair)}, ${measured}.`;
-    return `Pinned threads; pairs on CPUs ${listed(pair)}${distance === null ? '' : ` (${distance})`}.`;
+    const opening = cpus.size > 2 ? 'Threads were pinned, and pairs of them ran on' : 'Threads were pinned to';
+    return `${opening} CPUs ${listed(pair)}${pairDistance(record, pair)}.`;
   }
-  const cpus = new Set(pinned.flatMap(({ placement }) => placement.cpus.filter((cpu) => cpu !== null)));
-  if (cpus.size === 0) return 'Threads are pinned to each pair of CPUs in turn.';
-  return `Pinned threads run on ${cpus.size === 1 ? 'CPU' : 'CPUs'} ${formatList(cpus)}${roundTrip}.`;
+  if (cpus.size === 0) return 'Threads were pinned to each pair of CPUs in turn.';
+  const list = cpus.size === 2 ? listed([...cpus].sort((a, b) => a - b)) : formatList(cpus);
+  return `Threads were pinned to ${cpus.size === 1 ? 'CPU' : 'CPUs'} ${list}${roundTrip}.`;
+}
+
+/** A guest's topology does not say where its CPUs are, so a virtual machine has only the measured round trip. */
+function pairDistance(record: LabResult, pair: readonly number[]): string {
+  if (isVirtual(record)) return pair.every((cpu) => controlCpus(record)?.includes(cpu)) ? roundTripClause(record) : '';
+  const places = placesByCpu(record.machine.topology.places ?? []);
+  const distance = pairName(places.get(pair[0]), places.get(pair[1]), record.machine.cpu.kinds.length);
+  return distance === null ? '' : ` (${distance})`;
 }
 
 function countNotes(record: LabResult, cells: readonly Cell[]): string[] {
@@ -52,7 +54,10 @@ function countNotes(record: LabResult, cells: readonly Cell[]): string[] {
     ({ threads }) => threads,
   );
   return [...byThreads].flatMap(([threads, [cell]]) => {
-    const where = cell.placement.split ? `half on each of ${splitDomains(record)}` : landmarkOf(cell, record);
-    return where === undefined ? [] : `${counted(threads, 'thread')}: ${where}.`;
+    const count = counted(threads, 'thread');
+    if (cell.placement.split) return `With ${count}, half of them ran on each of ${splitDomains(record)}.`;
+    const landmark = landmarkOf(cell, record);
+    if (landmark === undefined) return [];
+    return cell.placement.pinned ? `${count} fill ${landmark}.` : `${count} are ${landmark}.`;
   });
 }

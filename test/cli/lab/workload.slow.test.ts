@@ -101,7 +101,7 @@ test('one swept parameter gives a curve that names the crossover, at the middle 
   const { record, page } = await run('--param insideNs=0,50,10us,100us');
   expect(new Set(record.cells.map(({ params }) => params.outsideNs))).toEqual(new Set([100]));
   expect(record.headline).toBe(
-    'With critical section 0 ns to 50 ns, ttas is 1.5x to 1.7x as fast as futex; with critical section 10 µs to 100 µs, no row is clearly faster than futex',
+    'With critical section 0 ns to 50 ns, ttas is 1.5x to 1.7x as fast as futex; with critical section 10 µs to 100 µs, nothing is clearly faster than futex',
   );
   expect(page).toContain('<figure id="s-curve-custom-curves">');
   expect(page).not.toContain('as fast with critical section');
@@ -110,7 +110,7 @@ test('one swept parameter gives a curve that names the crossover, at the middle 
 test('two give a table of the winners', async () => {
   const { record, page } = await run('--param insideNs=0,100us --param outsideNs=0,50');
   expect(record.headline).toBe(
-    'With critical section 0 ns and think time 0 ns to 50 ns, ttas is 2.0x to 3.0x as fast as futex; with critical section 100 µs and think time 0 ns to 50 ns, no row is clearly faster than futex',
+    'With critical section 0 ns and think time 0 ns to 50 ns, ttas is 2.0x to 3.0x as fast as futex; with critical section 100 µs and think time 0 ns to 50 ns, nothing is clearly faster than futex',
   );
   const [row] = /<th scope="row">50 ns outside<.*?<\/tr>/.exec(page)!;
   expect(row.split(/<.*?>/).filter(Boolean)).toEqual(['50 ns outside', '* 100 ns', '450 ns', '200 ns']);

@@ -38,14 +38,15 @@ test('an interrupted run prints the usual screen and one more line', () => {
   expect(interrupted).toEqual([...whole, expect.stringContaining('Interrupted')]);
 });
 
-test('an interrupted run without a recommendation has each interval below its comparison', () => {
+test('an interrupted run without a recommendation has each interval in its comparison', () => {
   const noisy = { ns: 1000, noise: (block: number) => (block % 2 ? 1.4 : 1 / 1.4) };
   const measured = concludedFrom(planned, (name) => ({ a: 1000, b: noisy })[name] ?? 1);
   const record = concluded(planned.lab, { ...measured, complete: false }, []);
   const lines: string[] = [];
   printResult(outputTo(lines), record, screenOf(planned.lab, record, { ...planned.request, verbose: false }), {});
   expect(record.headline).toMatch(/^No recommendation yet/);
-  expect(lines[lines.findIndex((line) => line.includes('(95 % CI ')) - 1]).toBe(sentences(record)[0]);
+  const withIntervals = lines.filter((line) => line.includes('(95 % CI '));
+  expect(withIntervals.map((line) => line.replace(/ \(95 % CI .*?\)/, ''))).toEqual([sentences(record)[0]]);
 });
 
 test('an ignored parameter is named before the run, and not again', () => {

@@ -2,7 +2,8 @@
 import { askedRows } from '../../plan/experiment.ts';
 import type { Experiment } from '../../spec.ts';
 import type { Findings } from '../findings.ts';
-import { entriesOf, type Grid, tableOf } from '../overview-tables.ts';
+import type { Grid } from '../overview-grid.ts';
+import { entriesOf, tableOf } from '../overview-tables.ts';
 import { showsSpeed } from '../overview-values.ts';
 import { comparisonsIn, type Pair, subjectsOf } from './row-findings.ts';
 

@@ -8,8 +8,9 @@ import { speedupOf } from '../../../results/values/contest.ts';
 import { workloadKey } from '../../plan/experiment.ts';
 import type { Findings } from '../findings.ts';
 import type { Entry } from '../overview.ts';
+import type { Grid } from '../overview-grid.ts';
 import { type Placed, select } from '../overview-select.ts';
-import { barColumnOf, type Grid } from '../overview-tables.ts';
+import { barColumnOf } from '../overview-tables.ts';
 import { isFaulty } from './failures.ts';
 
 /** Values of one column that did the same work, one for each algorithm, fastest first. */

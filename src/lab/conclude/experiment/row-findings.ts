@@ -19,8 +19,10 @@ import type { Experiment } from '../../spec.ts';
 import { isAdapter, isObject } from '../../subject-predicates.ts';
 import { CPUS_BUSY } from '../counts.ts';
 import type { Findings } from '../findings.ts';
+import type { Grid } from '../overview-grid.ts';
 import type { Placed } from '../overview-select.ts';
-import { entriesOf, type Grid, tableOf } from '../overview-tables.ts';
+import { tableOf } from '../overview-tables.ts';
+import { workloadSuffix } from '../workload-name.ts';
 import { among, type Ranking, rankingsIn, speedup } from './rankings.ts';
 
 /** Two values of a ranking. The figure is the speedup of the faster one. */
@@ -128,7 +130,7 @@ function pairFinding(found: Findings, grids: readonly Grid[], pair: Pair, { adde
   const clause = `${name} ${undecided ? undecidedPredicate(undecided, than) : `${predicate} ${than}`}`;
   const grid = grids[first.table];
   const cpuUse = cpuSentence(found, grid, first, second);
-  const sentence = `With ${settingOf(found, grid, pair)}, ${clause}${placeOf(grids, [first, second])}.`;
+  const sentence = `With ${settingOf(found, grid, pair)}${workloadSuffix(grids, [first, second])}, ${clause}.`;
   const sentences = [withCaveats(sentence, [figure], cellsOf(found.record)), cpuUse].filter(Boolean).join(' ');
   return { sentence: sentences, figure, table: first.table };
 }
@@ -161,24 +163,4 @@ function settingOf({ record }: Findings, { spec }: Grid, { faster, slower }: Pai
   const value = paramText(axis, sweepValue(cell, axis) ?? 0);
   const cpus = cpusOf(cell, record);
   return cell.threads > cpus ? `${value} on ${counted(cpus, 'CPU')}` : value;
-}
-
-/** Names the table, the column, the row and the backend of a comparison, as far as the screen has several for its algorithms. */
-function placeOf(grids: readonly Grid[], entries: readonly Placed[]): string {
-  const [{ table, column, row }] = entries;
-  const { spec, columns, rows } = grids[table];
-  const isCurve = spec.byThreads || spec.sweeps !== undefined;
-  const title = (row.cell.simulated && spec.simulatedName) || spec.name;
-  const rowCount = ({ row: { cell } }: Placed): number =>
-    rows.filter((line) => line.entries.some((entry) => entry?.row.cell.subject === cell.subject)).length;
-  const variant = entries.find((entry) => rowCount(entry) > 1);
-  const hasJavaScript = grids.flatMap(entriesOf).some((entry) => entry.row.cell.backend === 'js');
-  const isWasm = entries.every((entry) => entry.row.cell.backend === 'wasm');
-  const parts = [
-    grids.length > 1 && title,
-    !isCurve && columns[column].name,
-    variant && `row “${variant.name}”`,
-    isWasm && hasJavaScript && columns[column].backend === undefined && 'WebAssembly',
-  ];
-  return parts.some(Boolean) ? ` (${parts.filter(Boolean).join(', ')})` : '';
 }

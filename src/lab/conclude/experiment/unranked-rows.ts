@@ -7,8 +7,8 @@ import { statedValue } from '../../../results/text/figure-text.ts';
 import { cellsOf } from '../../../results/text/words.ts';
 import { pointText } from '../../workload/values.ts';
 import type { Findings } from '../findings.ts';
+import type { Grid } from '../overview-grid.ts';
 import { type Placed, select } from '../overview-select.ts';
-import type { Grid } from '../overview-tables.ts';
 
 type Row = OverviewTable['rows'][number];
 

@@ -3,7 +3,8 @@ import type { CustomWorkload } from '../../spec.ts';
 import { isObject } from '../../subject-predicates.ts';
 import type { Findings } from '../findings.ts';
 import type { ChoiceSpec } from '../overview.ts';
-import { entriesOf, type Grid } from '../overview-tables.ts';
+import type { Grid } from '../overview-grid.ts';
+import { entriesOf } from '../overview-tables.ts';
 import { versus } from '../pick.ts';
 
 export function workloadChoice(

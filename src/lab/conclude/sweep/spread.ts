@@ -37,10 +37,10 @@ export function spreadOf(
   const close = later.slice(later.findLastIndex((point) => point.figure.estimate > MAX_TIE_RATIO) + 1);
   if (close.length === 0) {
     const last = later[later.length - 1];
-    const gap = `the fastest and the slowest row measured ${statedValue(last.figure)} apart`;
+    const gap = `the fastest and the slowest differ by ${statedValue(last.figure)}`;
     return { text: `${opening}; with ${last.at}, ${gap}`, figure };
   }
   const spread = Math.max(MIN_STATED_SPREAD, ...close.map((point) => point.figure.estimate - 1));
-  const where = close.length > 1 ? `from ${close[0].at} on` : `with ${close[0].at}`;
-  return { text: `${opening}; ${where}, all rows are within ${percent(spread)}`, figure };
+  const where = close.length > 1 ? `with ${close[0].at} or more` : `with ${close[0].at}`;
+  return { text: `${opening}; ${where}, all are within ${percent(spread)} of each other`, figure };
 }

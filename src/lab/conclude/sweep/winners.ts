@@ -111,8 +111,8 @@ function tieText(found: Findings, tied: readonly Point[]): string {
   const unbeaten = ({ ranking, baseline }: Point): Entrant[] =>
     baseline ? [baseline] : ranking.filter((entrant) => !ranking.some((other) => beats(found, other, entrant)));
   const leaders = commonNames(tied.map(unbeaten));
-  if (leaders.length === 0 || leaders.length === names.length) return 'no row is clearly the fastest';
-  return `no row is clearly faster than ${leaders.join(' or ')}`;
+  if (leaders.length === 0 || leaders.length === names.length) return 'none of them is clearly the fastest';
+  return `nothing is clearly faster than ${leaders.join(' or ')}`;
 }
 
 function commonNames(groups: readonly (readonly { readonly name: string }[])[]): string[] {

@@ -1,0 +1,78 @@
+/** The sentences below a table. The report has all of them, and the screen only those that a reader needs. */
+
+import { listed } from '../../io/counted.ts';
+import { superlinear } from '../../results/caveats/figure-caveats.ts';
+import { NOISY_MARK, noisyNote } from '../../results/caveats/noisy-value.ts';
+import { objectsNote } from '../../results/text/caption.ts';
+import type { Findings } from './findings.ts';
+import type { Entry } from './overview.ts';
+import type { Grid } from './overview-grid.ts';
+import { napNote, sharesOneCpu } from './overview-scheduling.ts';
+import { isNoisy, LOWER_BOUND_NOTE } from './overview-values.ts';
+import { pickAll } from './pick.ts';
+
+export interface TableNotes {
+  readonly inReport: string[];
+  /** The most important comes first, because the screen has room for only two lines. */
+  readonly onScreen: string[];
+}
+
+/** @param barThreads - the thread count of the column with the bars. */
+export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[], barThreads: number): TableNotes {
+  const { record } = found;
+  const { spec, columns } = grid;
+  const hasNoisyValue = entries.some(isNoisy);
+  const marks = [
+    ...entries.flatMap(({ figure, part }) => (figure ? [] : `? marks an unknown value: ${part.quantity?.whyUnknown}.`)),
+    entries.some(({ figure }) => figure?.isLowerBound) && LOWER_BOUND_NOTE,
+  ];
+  const limits = [
+    sharesOneCpu(found, entries) && 'The threads share one CPU, so no cache line moves between cores.',
+    spec.note?.(found),
+    ...superlinearNotes(grid),
+    stopsShort(found, grid, barThreads) &&
+      `The measured thread counts end at ${barThreads}, short of the ${found.cpus} CPUs.`,
+  ];
+  const parts = [spec, ...columns];
+  const meanings = parts.map(({ meaning }) => meaning);
+  const cells = entries.map(({ row }) => row.cell);
+  const settings = [
+    objectsNote(record, cells),
+    napNote(found, entries),
+    ...parts.map((part) => part.reportNote?.(found)),
+  ];
+  return {
+    inReport: distinct([hasNoisyValue && noisyNote(record), ...marks, ...limits, ...meanings, ...settings]),
+    onScreen: distinct([hasNoisyValue && `${NOISY_MARK} marks a noisy value.`, ...marks, ...limits, ...meanings]),
+  };
+}
+
+function distinct(notes: readonly (string | false | undefined)[]): string[] {
+  return [...new Set(notes.filter((note) => typeof note === 'string'))];
+}
+
+/** Returns whether the curves end before all CPUs are in use, and no other table continues them. */
+function stopsShort(found: Findings, { spec }: Grid, threads: number): boolean {
+  if (!spec.byThreads || threads >= found.cpus) return false;
+  const later = pickAll(found, { ...spec, where: ({ cell }) => cell.threads > threads && cell.threads <= found.cpus });
+  return later.length === 0;
+}
+
+/** Rows with the same explanation share a note. */
+function superlinearNotes({ rows }: Grid): string[] {
+  return [...Map.groupBy(rows, superlinearCaveat)].flatMap(([caveat, alike]) =>
+    caveat === null ? [] : `${listed(alike.map(({ name }) => name))}: ${caveat}`,
+  );
+}
+
+/** Explains a speedup that exceeds its thread count in the two digits that a table prints. */
+function superlinearCaveat({ entries }: Grid['rows'][number]): string | null {
+  const comparisons = entries
+    .filter((entry) => entry !== undefined)
+    // A column's baseline need not be its section's: each length of a unit has its own plain loop.
+    .flatMap(({ row, than, figure }) =>
+      figure && than ? { figure, cell: row.cell, than: { ...than.cell, baseline: true } } : [],
+    )
+    .filter(({ figure, cell }) => Number(figure.estimate.toPrecision(2)) > cell.threads);
+  return superlinear(comparisons);
+}

@@ -1,0 +1,59 @@
+/** The tables of a lab's default screen. They have a title that says what was measured, and at most two lines of notes. */
+import { wrapWidth } from '../../io/text-width.ts';
+import { barScale, captionWithNotes, type OverviewTable, withColumns } from '../../results/values/overview-table.ts';
+
+/** Notes are chosen for this width, so that every terminal shows the same facts. */
+const NOTE_COLUMNS = 80;
+const MAX_NOTE_LINES = 2;
+
+const LOG_SCALE_NOTE = 'The bars have a logarithmic scale.';
+const MISSING_VALUE = '–';
+const MISSING_VALUE_NOTE = 'A dash means that there is no measurement.';
+
+export interface ScreenTable {
+  readonly table: OverviewTable;
+  readonly notes: readonly string[];
+}
+
+/** A note stands only below the first table that needs it. What does not fit is left to the report and to `--verbose`. */
+export function screenTables(tables: readonly OverviewTable[]): ScreenTable[] {
+  const stated = new Set<string>();
+  return tables.map(withoutSimulatedColumns).map((table) => {
+    // Files before `lab-result` 1.14 have only the report's texts.
+    if (table.onScreen === undefined) return { table, notes: [captionWithNotes(table)] };
+    const candidates = [...table.onScreen.notes, ...layoutNotes(table)];
+    const notes = fittingNotes(candidates.filter((note) => !stated.has(note)));
+    for (const note of notes) stated.add(note);
+    const heads = table.heads.map((head, at) => table.columns[at].screenHead ?? head);
+    return { table: { ...table, title: table.onScreen.title, heads }, notes };
+  });
+}
+
+/** Returns a line for each note if they all have room, because that is easier to read than a paragraph. */
+export function noteParagraphs(notes: readonly string[]): readonly string[] {
+  return lineCount(notes) <= MAX_NOTE_LINES ? notes : [notes.join(' ')];
+}
+
+/** A table that is simulated throughout keeps its columns, because its title says so. */
+function withoutSimulatedColumns(table: OverviewTable): OverviewTable {
+  const measured = [...table.columns.keys()].filter((at) => !table.columns[at].isSimulated);
+  return measured.length === 0 || measured.length === table.columns.length ? table : withColumns(table, measured);
+}
+
+function layoutNotes(table: OverviewTable): string[] {
+  const isLogarithmic = table.bars !== 'none' && barScale(table).isLogarithmic;
+  const hasGaps = table.rows.some(({ values }) => values.includes(MISSING_VALUE));
+  return [...(isLogarithmic ? [LOG_SCALE_NOTE] : []), ...(hasGaps ? [MISSING_VALUE_NOTE] : [])];
+}
+
+/** The first note is the most important, so it stays even if a lab has made it too long. */
+function fittingNotes(candidates: readonly string[]): string[] {
+  const notes: string[] = [];
+  for (const note of candidates)
+    if (notes.length === 0 || lineCount([[...notes, note].join(' ')]) <= MAX_NOTE_LINES) notes.push(note);
+  return notes;
+}
+
+function lineCount(paragraphs: readonly string[]): number {
+  return paragraphs.flatMap((text) => wrapWidth(text, NOTE_COLUMNS)).length;
+}

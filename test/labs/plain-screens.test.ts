@@ -1,0 +1,121 @@
+/** The rules of a default screen: few facts in whole sentences, while `--verbose` and the report keep the rest. */
+
+import { describe, expect, test } from 'vitest';
+import { printResult, screenOf } from '../../src/cli/lab/print.ts';
+import { sectionList } from '../../src/cli/lab/section-names.ts';
+import type { Output } from '../../src/cli/terminal/output.ts';
+import { concluded } from '../../src/lab/conclude/concluded.ts';
+import { findLabs } from '../../src/lab/find.ts';
+import { renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
+import { screenTables } from '../../src/report/terminal/screen-tables.ts';
+import type { LabResult } from '../../src/results/format/schema.ts';
+import { withInterval } from '../../src/results/text/interval-scope.ts';
+import { atOneDistance } from '../../src/results/values/distances.ts';
+import { captionWithNotes, shownTables } from '../../src/results/values/overview-table.ts';
+import { recordedRun } from '../results/recorded-runs.ts';
+import { registry, subjects } from './invented-runs.ts';
+import { inventedScreen, MACHINES } from './invented-screens.ts';
+
+const labs = await findLabs();
+const OPTIONS = { columns: 80, colour: false };
+/** It includes the notices. A table of workloads comes on top. */
+const MAX_LINES = 44;
+
+function screenFor(record: LabResult, verbose = false) {
+  const screen = screenOf(labs.get(record.lab.name)!, record, { verbose, registry });
+  const lines: string[] = [];
+  const line = (text = '') => void lines.push(...text.split('\n'));
+  printResult({ ...OPTIONS, isTerminal: true, line } as unknown as Output, record, screen, {});
+  return { tables: screen.tables, lines, text: lines.join(' ').replaceAll(/\s+/g, ' ') };
+}
+
+function recorded(name: string): LabResult {
+  const run = atOneDistance(recordedRun(name));
+  return concluded(labs.get(run.lab.name)!, run, subjects);
+}
+
+const WITH_WORKLOADS = ['locks', 'barriers', 'counters', 'speedup'];
+const everyWorkload = (name: string) =>
+  inventedScreen(name, MACHINES['two CPUs'], (subject) => 100 * subject.length).record;
+const RUNS = [
+  ...[...labs.keys()].map((name) => [`the recorded ${name}`, () => recorded(name)] as const),
+  ...WITH_WORKLOADS.map((name) => [`${name} with every workload`, () => everyWorkload(name)] as const),
+];
+
+describe.for(RUNS)('%s', ([, recordOf]) => {
+  test('fits its lines, with at most two below each table', () => {
+    const { tables, lines } = screenFor(recordOf());
+    const bodies = screenTables(tables).map(({ table }) => renderOverviewTable(table, OPTIONS).split('\n').length);
+    const blocks = lines.join('\n').split('\n\n');
+    for (const [at, body] of bodies.entries()) expect(blocks[at].split('\n').length - body).toBeLessThanOrEqual(2);
+    expect(lines.length).toBeLessThanOrEqual(MAX_LINES + (tables[0].shaded ? bodies[0] : 0));
+  });
+
+  test('names the backend of each table, and has no jargon of the layout', () => {
+    const { tables, text } = screenFor(recordOf());
+    for (const { table } of screenTables(tables))
+      expect([table.title, ...table.heads].join()).toMatch(/JavaScript|WebAssembly/);
+    expect(text).not.toMatch(/headline|\bfinding|(?:fastest|closest|its|no) row|Refuted|\bnaps?\b|episode|÷|\*/i);
+    for (const { title } of tables) expect(text).not.toContain(`“${title}”`);
+  });
+
+  test('leaves nothing out of --verbose', () => {
+    const record = recordOf();
+    const { text } = screenFor(record, true);
+    const { choice } = record.overview!;
+    const facts = [...shownTables(record).map(captionWithNotes), choice?.sentence, choice?.alternative?.sentence];
+    for (const fact of facts) expect(text).toContain(fact ?? '');
+  });
+
+  test('has titles that --section accepts', () => {
+    const record = recordOf();
+    const lab = labs.get(record.lab.name)!;
+    for (const { title, onScreen } of record.overview!.tables)
+      expect(sectionList(lab, onScreen!.title)).toEqual(sectionList(lab, title));
+  });
+});
+
+test.for([
+  ['epyc/ringbuf-1', 'transfers*'],
+  ['replication', 'pause after a crash'],
+])('only --verbose has the simulated columns of %s', ([name, head]) => {
+  const record = recorded(name);
+  expect([false, true].map((verbose) => screenFor(record, verbose).text.includes(head))).toEqual([false, true]);
+});
+
+test('only --verbose has a refuted hypothesis', () => {
+  const run = recorded('speedup');
+  const refuted = { ...run.claims[0], title: 'Pigs fly', verdict: 'did not hold' as const };
+  const record = { ...run, claims: [refuted] };
+  expect([false, true].map((verbose) => screenFor(record, verbose).text.includes('Pigs fly'))).toEqual([false, true]);
+});
+
+test.for([
+  [120, false],
+  [130, true],
+] as const)('beside a mutex() of %i ns, the recommendation mentions a lock of 100 ns: %s', ([mutexNs, isMentioned]) => {
+  const machine = { shape: {}, sections: ['choosing'] };
+  const { record, text } = inventedScreen(
+    'locks',
+    machine,
+    (name) => ({ ticket: 100, 'mutex()': mutexNs })[name] ?? 500,
+  );
+  expect(record.overview?.choice?.alternative?.sentence).toContain('ticket');
+  expect(text.split('In your own program')[1].includes('ticket')).toBe(isMentioned);
+});
+
+test('counter({ threads }) stays off the screen, even if it measures faster than counter()', () => {
+  const nsOf = (name: string) => ({ 'counter(threads)': 1, 'counter()': 2 })[name] ?? 50;
+  const { record, text } = inventedScreen('counters', MACHINES['two CPUs'], nsOf);
+  expect(text).not.toContain('counter({ threads })');
+  expect(screenFor(record, true).text).toMatch(/counter\((?:\{ threads \}|threads)\)/);
+});
+
+test.for([
+  [undefined, 'a is 2.0x as fast as b. A caveat.', 'a is 2.0x as fast as b (95 % CI 1.5x–2.5x). A caveat.'],
+  [undefined, 'Batch; a is 2.0x as fast.', 'Batch; a is 2.0x as fast (95 % CI 1.5x–2.5x).'],
+  ['the first ratio', 'a is 2.0x as fast; b is 9.0x.', 'a is 2.0x as fast (95 % CI 1.5x–2.5x); b is 9.0x.'],
+] as const)('an interval follows the clause with its ratio: %s, %s', ([label, sentence, expected]) => {
+  const figure = { cells: [], quantity: 'speed', unit: 'x', estimate: 2, low: 1.5, high: 2.5, ...(label && { label }) };
+  expect(withInterval(sentence, figure, recorded('latency'))).toBe(expected);
+});
