@@ -118,7 +118,7 @@ export default {
   useWhen: 'critical sections are short and throughput matters; with long ones it parks like any other mutex',
   restrictions: [
     'not starvation-free',
-    'a waiting thread may notice a free lock up to about 1 µs late',
+    'a waiting thread may notice a free lock up to 32 pauses late (a few microseconds)',
     'locking twice deadlocks',
   ],
   sources: [
