@@ -17,9 +17,9 @@ import { renderCompiled } from './compiled.ts';
 import { readDeclarations } from './declarations.ts';
 import { compareDistances, renderDistanceAccuracy } from './distance-accuracy.ts';
 import { jsonSchemas } from './json-schemas.ts';
-import { renderFirstTable, renderScreen } from './lab-screen.ts';
+import { renderRingExcerpt, renderScreen } from './lab-screen.ts';
 import { lessonFiles } from './lessons/lessons.ts';
-import { renderLockCosts } from './lock-costs.ts';
+import { renderLockCosts, renderLockCostsExcerpt } from './lock-costs.ts';
 import { renderMachineComparison } from './machine-comparison.ts';
 import { medianRun, readHeadlineRuns } from './median-run.ts';
 import { renderModelErrors } from './model-errors.ts';
@@ -56,7 +56,11 @@ export async function generateFiles(): Promise<GeneratedFile[]> {
       gallery: renderResults(gallery, titles, native, await readSimulated(), ringRuns),
       costs: await renderLockCosts(),
     }),
-    withBlocks('README.md', { screen: renderFirstTable(headline.record), machines: await renderMachineComparison() }),
+    withBlocks('README.md', {
+      screen: renderRingExcerpt(headline.record),
+      costs: await renderLockCostsExcerpt(),
+      machines: await renderMachineComparison(),
+    }),
     withBlocks('docs/guide/measuring.md', { screen }),
     withBlocks('docs/reference/simulated.md', {
       errors: renderModelErrors(),

@@ -6,9 +6,19 @@ import { discover } from '../../src/kernel/registry.ts';
 import { findLab } from '../../src/lab/find.ts';
 import { overviewCaption, renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { tablesOf } from '../../src/results/format/upgrade-tables.ts';
 import { shownTable } from '../../src/results/values/overview-table.ts';
+import { withRows } from './table-excerpt.ts';
 
 const OPTIONS = { columns: 80, colour: false };
+/** The steps from the textbook ring to the fastest one. */
+const README_RINGS: readonly string[] = [
+  'spsc-lamport',
+  'spsc-padded',
+  'spsc-cached-packed',
+  'spsc-cached',
+  'spsc-adaptive',
+];
 
 export async function renderScreen(record: LabResult): Promise<string> {
   const [lab, registry] = await Promise.all([findLab(record.lab.name), discover()]);
@@ -21,8 +31,18 @@ export async function renderScreen(record: LabResult): Promise<string> {
 /** Returns the screen's first table and its first finding. */
 export function renderFirstTable(record: LabResult): string {
   const table = shownTable(record, 0);
-  const { sentence = '', cause = '' } = record.overview?.findings.at(0) ?? {};
   const caption = wrapWidth(overviewCaption(table, OPTIONS.columns), OPTIONS.columns);
+  return withMainResult([renderOverviewTable(table, OPTIONS), ...caption], record);
+}
+
+/** Returns five rings of the ring lab's first table, with only their measured speeds, and its first finding. */
+export function renderRingExcerpt(record: LabResult): string {
+  const [table] = tablesOf(record);
+  return withMainResult([renderOverviewTable(withRows(table, README_RINGS), OPTIONS)], record);
+}
+
+function withMainResult(table: readonly string[], record: LabResult): string {
+  const { sentence = '', cause = '' } = record.overview?.findings.at(0) ?? {};
   const reason = wrapWidth(cause, OPTIONS.columns - 2).map((line) => `  ${line}`);
-  return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '', sentence, ...reason, '```'].join('\n');
+  return ['```text', ...table, '', sentence, ...reason, '```'].join('\n');
 }

@@ -1,22 +1,45 @@
 /** The lock lab's table of three costs, from the gallery's run on the EPYC. */
 import { readRun } from '../../src/cli/lab/gallery.ts';
 import { wrapWidth } from '../../src/io/text-width.ts';
+import { TIMES_OVERTAKEN } from '../../src/lab/conclude/longest-wait.ts';
 import { COSTS_TABLE } from '../../src/lab/plan/timed-waits.ts';
 import { overviewCaption, renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
-import { roundTripLabel } from '../../src/results/text/distance-text.ts';
+import type { LabResult, OverviewTable } from '../../src/results/format/schema.ts';
+import { roundTripPhrase, virtualRoundTrips } from '../../src/results/text/distance-text.ts';
+import { withColumns } from '../../src/results/values/overview-table.ts';
 import { platformOf, recordLink } from './record-origin.ts';
+import { withRows } from './table-excerpt.ts';
 
 const RUN = 'reports/gallery/epyc-kvm-2c/locks.json';
 const OPTIONS = { columns: 80, colour: false };
+/** An unfair and a FIFO spinlock, an unfair lock that sleeps, and the library's lock. The README's text describes them. */
+const README_LOCKS: readonly string[] = ['tas', 'ticket', 'futex', 'mutex()'];
 
 export async function renderLockCosts(): Promise<string> {
   const run = await readRun(RUN);
   const { record } = run;
+  const table = costsTable(record);
+  const caption = wrapWidth(overviewCaption(table, OPTIONS.columns), OPTIONS.columns);
+  const roundTripsNs = virtualRoundTrips([record]);
+  const origin = [
+    recordLink(run, record.lab.version),
+    platformOf(record.machine),
+    ...(roundTripsNs.length > 0 ? [roundTripPhrase(roundTripsNs)] : []),
+  ].join(', ');
+  return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '```', '', `${origin}.`].join('\n');
+}
+
+/** Returns the time, the longest wait and the busy CPUs of four locks, for the README. */
+export async function renderLockCostsExcerpt(): Promise<string> {
+  const table = withRows(costsTable((await readRun(RUN)).record), README_LOCKS);
+  const costs = [...table.columns.keys()].filter((at) => table.columns[at].quantity !== TIMES_OVERTAKEN.id);
+  const isCutShort = table.rows.some(({ figures }) => figures.some((figure) => figure?.isLowerBound));
+  const notes = isCutShort ? ['≥ means that a thread was still waiting when the trial ended.'] : [];
+  return ['```text', renderOverviewTable(withColumns(table, costs), OPTIONS), ...notes, '```'].join('\n');
+}
+
+function costsTable(record: LabResult): OverviewTable {
   const table = record.overview?.tables.find(({ sections }) => sections?.includes(COSTS_TABLE.section));
   if (table === undefined) throw new Error(`${RUN} lacks the section ${COSTS_TABLE.section}. Record a default run.`);
-  const caption = wrapWidth(overviewCaption(table, OPTIONS.columns), OPTIONS.columns);
-  const origin = [recordLink(run, record.lab.version), platformOf(record.machine), roundTripLabel(record)]
-    .filter(Boolean)
-    .join(', ');
-  return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '```', '', `${origin}.`].join('\n');
+  return table;
 }

@@ -4,6 +4,8 @@ import { expect, test } from 'vitest';
 import { ROWS } from '../../bench/native/rows.ts';
 import { PROBES, renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
+import { renderRingExcerpt } from '../../scripts/sync/lab-screen.ts';
+import { renderLockCostsExcerpt } from '../../scripts/sync/lock-costs.ts';
 import { cachingSpeedup, medianRun, readHeadlineRuns } from '../../scripts/sync/median-run.ts';
 import { platformOf } from '../../scripts/sync/record-origin.ts';
 import { renderResults } from '../../scripts/sync/results-page.ts';
@@ -101,6 +103,21 @@ test.each(['README.md', 'docs/results.md'])('%s shows the median run of the ring
   const text = readFileSync(join(PROJECT, path), 'utf8');
   expect(text).toContain(`makes the padded ring ${speedup}x as fast`);
   expect(text).toMatch(new RegExp(`of ${ringRuns.length} runs`, 'i'));
+});
+
+test('the README shows five rings without simulated columns or a footnote', () => {
+  const [table] = renderRingExcerpt(medianRun(ringRuns).record).split('\n\n');
+  const lines = table.split('\n');
+  expect(lines.filter((line) => line.startsWith('  spsc-'))).toHaveLength(5);
+  expect(lines.at(-1)).toContain('spsc-adaptive');
+  expect(table).not.toContain('*');
+});
+
+test('the README shows the three costs of the locks that its text describes', async () => {
+  const excerpt = await renderLockCostsExcerpt();
+  for (const text of ['longest', 'busy', '  tas ', '  ticket ', '  futex ', '  mutex() '])
+    expect(excerpt).toContain(text);
+  expect(excerpt).not.toContain('overtaken');
 });
 
 test('of two middle runs, the one with the lower speedup is shown', () => {
