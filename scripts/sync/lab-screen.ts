@@ -5,6 +5,7 @@ import { wrapWidth } from '../../src/io/text-width.ts';
 import { discover } from '../../src/kernel/registry.ts';
 import { findLab } from '../../src/lab/find.ts';
 import { overviewCaption, renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
+import { screenTables } from '../../src/report/terminal/screen-tables.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { tablesOf } from '../../src/results/format/upgrade-tables.ts';
 import { shownTable } from '../../src/results/values/overview-table.ts';
@@ -37,8 +38,8 @@ export function renderFirstTable(record: LabResult): string {
 
 /** Returns five rings of the ring lab's first table, with only their measured speeds, and its first finding. */
 export function renderRingExcerpt(record: LabResult): string {
-  const [table] = tablesOf(record);
-  return withMainResult([renderOverviewTable(withRows(table, README_RINGS), OPTIONS)], record);
+  const [{ table }] = screenTables([withRows(tablesOf(record)[0], README_RINGS)]);
+  return withMainResult([renderOverviewTable(table, OPTIONS)], record);
 }
 
 function withMainResult(table: readonly string[], record: LabResult): string {

@@ -2,10 +2,12 @@
 import { readRun } from '../../src/cli/lab/gallery.ts';
 import { wrapWidth } from '../../src/io/text-width.ts';
 import { TIMES_OVERTAKEN } from '../../src/lab/conclude/longest-wait.ts';
+import { LOWER_BOUND_NOTE } from '../../src/lab/conclude/overview-values.ts';
 import { COSTS_TABLE } from '../../src/lab/plan/timed-waits.ts';
 import { overviewCaption, renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
+import { screenTables } from '../../src/report/terminal/screen-tables.ts';
 import type { LabResult, OverviewTable } from '../../src/results/format/schema.ts';
-import { roundTripPhrase, virtualRoundTrips } from '../../src/results/text/distance-text.ts';
+import { roundTripLabel } from '../../src/results/text/distance-text.ts';
 import { withColumns } from '../../src/results/values/overview-table.ts';
 import { platformOf, recordLink } from './record-origin.ts';
 import { withRows } from './table-excerpt.ts';
@@ -20,21 +22,18 @@ export async function renderLockCosts(): Promise<string> {
   const { record } = run;
   const table = costsTable(record);
   const caption = wrapWidth(overviewCaption(table, OPTIONS.columns), OPTIONS.columns);
-  const roundTripsNs = virtualRoundTrips([record]);
-  const origin = [
-    recordLink(run, record.lab.version),
-    platformOf(record.machine),
-    ...(roundTripsNs.length > 0 ? [roundTripPhrase(roundTripsNs)] : []),
-  ].join(', ');
+  const origin = [recordLink(run, record.lab.version), platformOf(record.machine), roundTripLabel(record)]
+    .filter(Boolean)
+    .join(', ');
   return ['```text', renderOverviewTable(table, OPTIONS), ...caption, '```', '', `${origin}.`].join('\n');
 }
 
 /** Returns the time, the longest wait and the busy CPUs of four locks, for the README. */
 export async function renderLockCostsExcerpt(): Promise<string> {
-  const table = withRows(costsTable((await readRun(RUN)).record), README_LOCKS);
+  const [{ table }] = screenTables([withRows(costsTable((await readRun(RUN)).record), README_LOCKS)]);
   const costs = [...table.columns.keys()].filter((at) => table.columns[at].quantity !== TIMES_OVERTAKEN.id);
   const isCutShort = table.rows.some(({ figures }) => figures.some((figure) => figure?.isLowerBound));
-  const notes = isCutShort ? ['≥ means that a thread was still waiting when the trial ended.'] : [];
+  const notes = isCutShort ? [LOWER_BOUND_NOTE] : [];
   return ['```text', renderOverviewTable(withColumns(table, costs), OPTIONS), ...notes, '```'].join('\n');
 }
 

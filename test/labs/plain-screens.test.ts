@@ -1,6 +1,7 @@
 /** The rules of a default screen: few facts in whole sentences, while `--verbose` and the report keep the rest. */
 
 import { describe, expect, test } from 'vitest';
+import { readRun } from '../../src/cli/lab/gallery.ts';
 import { printResult, screenOf } from '../../src/cli/lab/print.ts';
 import { sectionList } from '../../src/cli/lab/section-names.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
@@ -76,10 +77,10 @@ describe.for(RUNS)('%s', ([, recordOf]) => {
 });
 
 test.for([
-  ['epyc/ringbuf-1', 'transfers*'],
+  ['ringbuf', 'transfers*'],
   ['replication', 'pause after a crash'],
-])('only --verbose has the simulated columns of %s', ([name, head]) => {
-  const record = recorded(name);
+])('only --verbose has the simulated columns of %s', async ([name, head]) => {
+  const { record } = await readRun(`reports/gallery/epyc-kvm-2c/${name}.json`);
   expect([false, true].map((verbose) => screenFor(record, verbose).text.includes(head))).toEqual([false, true]);
 });
 

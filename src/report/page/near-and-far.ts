@@ -13,7 +13,7 @@ export function renderNearAndFar({ sentence, cause, values }: DistanceEffects, r
   const isUnclear = ({ slowdown, isClear }: DistanceEffect): boolean => isLarge(slowdown) && !isClear;
   const key = html`<figcaption>Each dot is one trial: blue when near, and orange when far. ${values.some(isUnclear) && 'A question mark means that the trials scatter too much to be sure.'}</figcaption>`;
   return html`<p><b>${sentence}</b> ${cause}</p>
-<p>The host moved the CPUs during this run. A core-to-core round trip took ${near} when they were near, and ${far} when they were far apart.</p>
+<p>The hypervisor moved the CPUs during this run. A core-to-core round trip took ${near} when they were near, and ${far} when they were far apart.</p>
 ${workloads.length > 0 && html`<figure class="screen drawn near-and-far">${workloads.map(renderWorkload)}${key}</figure>`}`;
 }
 
