@@ -9,8 +9,7 @@ import type { SectionSummary } from '../../results/values/summary.ts';
 
 const INDENT = '  ';
 const MIN_NAME_WIDTH = 16;
-const NOTE =
-  'latency from the time when an item was due; p50, p99: of the median trial; worst: the highest p99 of any trial; CPU: of the consumer';
+const NOTE = 'Latency counts from when an item was due, and CPU use is the consumer’s.';
 
 export function renderLoadTable(
   summary: SectionSummary,
@@ -25,7 +24,7 @@ export function renderLoadTable(
       ? [[INDENT + name], ...curve.map((point) => line(INDENT + paramText(x, point.row.x ?? 0), point))]
       : curve.map((point) => line(name, point)),
   );
-  const body = table(withWrappedNames([['', 'p50', 'p99', 'worst', 'CPU'], ...lines], columns), { columns });
+  const body = table(withWrappedNames([['', 'p50', 'p99', 'worst p99', 'CPU use'], ...lines], columns), { columns });
   const paint = (style: 'bold' | 'dim', text: string): string =>
     colour ? styleText(style, text, { validateStream: false }) : text;
   const indented = (text: string): string[] =>

@@ -182,14 +182,13 @@ function split(grid: Grid, parts: readonly Part[], columns: number): Grid[] {
   });
 }
 
-/** `time per item; x = speedup over ringbuf-js in JavaScript; ? = inconclusive` */
+/** Says what the times and the ratios are. */
 function noteOf({ baseline, rows }: SectionSummary, parts: readonly Part[]): string {
-  const time = timeText(rows.map(({ cell }) => cell));
+  const values = `The values are the ${timeText(rows.map(({ cell }) => cell))}`;
   const backends = [...new Set(rows.map(({ cell }) => backendName(cell)))];
   if (baseline === null || !parts.includes(ratioText))
-    return `${time}${backends.length === 1 ? `, in ${backends[0]}` : ''}`;
-  const open = rows.some(({ ratio, verdict }) => ratio !== null && verdict === 'inconclusive')
-    ? '; ? = inconclusive'
-    : '';
-  return `${time}; x = speedup over ${baseline.label} in ${backendName(baseline.cell)}${open}`;
+    return `${values}${backends.length === 1 ? `, in ${backends[0]}` : ''}.`;
+  const isOpen = rows.some(({ ratio, verdict }) => ratio !== null && verdict === 'inconclusive');
+  const ratios = `A ratio is the speedup over ${baseline.label} in ${backendName(baseline.cell)}`;
+  return `${values}. ${ratios}${isOpen ? ', and ? marks an inconclusive one' : ''}.`;
 }

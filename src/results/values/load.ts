@@ -84,7 +84,9 @@ const FLOOR_MARK = '* ';
 
 /** Explains the mark of `p99Text`; empty without a floor. */
 export function floorNote([first]: readonly LoadPoint[]): string {
-  return first?.floorNs ? `${FLOOR_MARK}${BY_MACHINE} (p99 ${duration(first.floorNs)}), so not ranked` : '';
+  return first?.floorNs
+    ? `${FLOOR_MARK}This p99 is ${BY_MACHINE} (${duration(first.floorNs)}), and is not ranked.`
+    : '';
 }
 
 export function cpuText({ cpuShare }: LoadPoint): string {

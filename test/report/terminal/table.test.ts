@@ -24,7 +24,9 @@ test('a line has the cost, the speedup and the throughput in both backends, best
   const costs = lines.flatMap((line) => line.match(/^ {2}\S+ +([\d.]+) ns/)?.[1] ?? []).map(Number);
   expect(costs.length).toBeGreaterThan(5);
   expect(costs).toEqual([...costs].sort((a, b) => a - b));
-  expect(unwrapped(table(single, 90))).toMatch(/time per item; x = speedup over \S+ in JavaScript; \? = inconclusive/);
+  expect(unwrapped(table(single, 90))).toMatch(
+    /time per item\. A ratio is the speedup over \S+ in JavaScript, and \? marks an inconclusive one/,
+  );
 });
 
 test('a sweep has a column for each value of its parameter', () => {
@@ -63,7 +65,7 @@ test('a narrow table loses the throughput, then the speedups, and says so', () =
   expect(unwrapped(table(single, 60))).toContain('Not shown at this width: throughput.');
   const narrow = unwrapped(table(single, 36));
   expect(narrow).toContain('Not shown at this width: speedups, throughput');
-  expect(narrow).not.toContain('x = speedup');
+  expect(narrow).not.toContain('is the speedup');
 });
 
 test('a table of one row has no speedups', () => {
@@ -95,6 +97,6 @@ test('a trial without an operation explains the missing speedups', () => {
     );
   expect(textWith(other)).toContain(`No speedup for ${other.label}: 1 of ${other.n} trials finished no operation.`);
   expect(textWith(single.baseline!)).toContain(`No speedup over ${single.baseline!.label}: 1 of`);
-  expect(textWith(single.baseline!)).not.toContain('? = inconclusive');
+  expect(textWith(single.baseline!)).not.toContain('an inconclusive one');
   expect(table(single)).not.toContain('No speedup');
 });
