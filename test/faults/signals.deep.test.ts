@@ -35,7 +35,7 @@ async function measuring(lab: ChildProcess): Promise<void> {
   let said = '';
   lab.stderr?.on('data', (text: string) => {
     said += text;
-    if (/^[1-9]\d %.*spsc-/m.test(said)) resolve();
+    if (/[1-9]\d % done/.test(said)) resolve();
   });
   lab.once('close', () => reject(new Error(`The lab ended before it measured: ${said}`)));
   await promise;

@@ -88,7 +88,7 @@ async function measureOnce(request: CalibrationRequest, output: Output, signal: 
     visit: (done, { id }, _what, share) => output.progress.bar(done, id, share),
     trial: () => {},
   };
-  const cells = await measureCalibration(request, output.progress, progress, signal);
+  const cells = await measureCalibration(request, output.progress.compiling(), progress, signal);
   output.progress.end();
   return [[...cells]];
 }
@@ -100,7 +100,7 @@ async function measureSeries(
   output: Output,
   signal: AbortSignal,
 ): Promise<Cell[][]> {
-  await compilePlan(request.calibration.plan, output.progress); // once for all runs, which find the kernels in the cache
+  await compilePlan(request.calibration.plan, output.progress.compiling()); // once for all runs, which find the kernels in the cache
   const { results, lost } = await runInTurns<Cell[]>([{ argv: ['calibrate-turn', ...argv] }], request, output, signal);
   if (lost.length === 0) return [...results];
   throw new CalibrationFailed(`No noise floor: a run ended without a result. ${lost[0].stderr}`.trim());

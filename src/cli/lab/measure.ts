@@ -17,7 +17,7 @@ export async function measureInto(
   try {
     return await measureLab(planned, {
       ...options,
-      compiling: output.progress,
+      compiling: output.progress.compiling(),
       noiseFloor: calibratedFloor(output, machine, { ...settings, pin: request.choice.pin }, dirname(out)),
       onStart: () => output.handleInterrupts(),
       onMeasured: (trials) => saveTrials(out, trials),

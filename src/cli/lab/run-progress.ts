@@ -17,7 +17,7 @@ export function runProgress(output: Output, shares?: ExpectedDuration['shares'])
     ]);
   return {
     visit(done, { id }, what, elapsedShare) {
-      progress.bar(done, progress.isRedrawn ? what : id, shares ? share : elapsedShare);
+      progress.bar(done, what, shares ? share : elapsedShare);
       const visit = visits.get(id) ?? 0;
       visits.set(id, visit + 1);
       share += shares?.get(id)?.at(visit) ?? 0;

@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path';
 import { concluded } from '../../lab/conclude/concluded.ts';
+import type { CompileProgress } from '../../lab/measure/compile-plan.ts';
 import { type MeasureOptions, measureLab, type PlannedLab, planLab } from '../../lab/measure/measure.ts';
 import type { RunProgress } from '../../lab/measure/run.ts';
 import { MIN_VISITS } from '../../lab/plan/budget.ts';
@@ -10,6 +11,7 @@ import { labsAtOneDistance, withAllTrials } from '../../results/values/distances
 import { calibratedFloor } from '../lab/calibrated-floor.ts';
 import { runProgress } from '../lab/run-progress.ts';
 import type { Output } from '../terminal/output.ts';
+import type { Progress } from '../terminal/progress.ts';
 import type { SuiteRequest } from './request.ts';
 import type { SuiteFile } from './suite-file.ts';
 
@@ -34,8 +36,7 @@ export async function prepareLabs(
 ): Promise<PreparedLab[]> {
   const prepared: PreparedLab[] = [];
   const errors: unknown[] = [];
-  // In a log, the progress of each lab's compilation would be ten lines.
-  const shown = progress.isRedrawn ? progress : { step() {}, end() {} };
+  const shown = unlessLogged(progress);
   for (const { lab, request } of labs)
     try {
       const planned = hasBudget ? planLab(lab, request) : shortened(planLab(lab, request));
@@ -53,6 +54,17 @@ export async function prepareLabs(
     }
   if (prepared.length === 0) throw errors[0];
   return prepared;
+}
+
+/** The suite's log has one line for preparing all labs. */
+function unlessLogged(progress: Progress): CompileProgress {
+  return progress.isRedrawn ? progress : { step() {}, end() {} };
+}
+
+/** The suite's log has one line for each lab, and none for the progress within it. */
+function labProgress(output: Output): RunProgress {
+  const progress = runProgress(output);
+  return output.progress.isRedrawn ? progress : { ...progress, visit() {} };
 }
 
 function shortened(planned: PlannedLab): PlannedLab {
@@ -89,13 +101,13 @@ export async function measureLabs(
   for (const [at, planned] of labs.entries()) {
     if (signal.aborted) break;
     const { lab, machine, plan, settings, request } = planned;
-    output.line(`${at + 1}/${labs.length}  ${lab.title}`);
+    output.line(`Lab ${at + 1} of ${labs.length}: ${lab.title}`);
     output.event('lab', { lab: lab.name, cells: plan.cells.length, blocks: settings.blocks });
     // Why a calibration is not used is the same for all labs.
     const floorOutput = at === 0 ? output : { line() {}, columns: output.columns };
     try {
       const record = await measureLab(planned, {
-        compiling: output.progress,
+        compiling: unlessLogged(output.progress),
         signal,
         noiseFloor: calibratedFloor(
           floorOutput,
@@ -105,7 +117,7 @@ export async function measureLabs(
         ),
         onMeasured: (trials) => file.add(trials),
         ...series,
-        progress: series ? withinSuite(series.progress, at, labs.length) : runProgress(output),
+        progress: series ? withinSuite(series.progress, at, labs.length) : labProgress(output),
       });
       file.add(record);
       output.event('result', { record });

@@ -27,7 +27,7 @@ async function run(args: Arguments): Promise<number> {
   const output = new Output(args.has('json'), stop);
   const names = request.labs.map(({ lab }) => lab.name);
   const file = new SuiteFile(request.out, names, request.command);
-  process.stderr.write('Preparing the labs; the first run compiles their kernels.\n');
+  process.stderr.write('Preparing the labs. The first run also compiles them to WebAssembly.\n');
   const labs = await prepareLabs(request, file, output);
   if (request.runs === 1) output.handleInterrupts('finished labs and cases');
   const { seed, runs } = request;

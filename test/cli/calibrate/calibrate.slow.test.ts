@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { ended, start } from '../lab-process.ts';
 
-const isSecondTenth = (text: string) => /^[1-9]\d %.*calibrate\//m.test(text);
+const isSecondQuarter = (text: string) => /[1-9]\d % done/.test(text);
 
 test('a calibration that is stopped stores nothing, says so, and ends with 130', async () => {
   const out = temporaryFolder();
@@ -12,10 +12,10 @@ test('a calibration that is stopped stores nothing, says so, and ends with 130',
   const end = ended(run);
   let seen = '';
   run.stderr?.on('data', (text: string) => {
-    // Once. The second tenth has begun, so threads are at work. Lines may come in parts.
-    const early = isSecondTenth(seen);
+    // Once. The second quarter has begun, so threads are at work. Lines may come in parts.
+    const early = isSecondQuarter(seen);
     seen += text;
-    if (!early && isSecondTenth(seen)) process.kill(-run.pid!, 'SIGINT'); // as a terminal does: to the whole group
+    if (!early && isSecondQuarter(seen)) process.kill(-run.pid!, 'SIGINT'); // as a terminal does: to the whole group
   });
   const { code, stdout, stderr } = await end;
   expect(stderr).toMatch(/Interrupted: nothing was stored\.\n$/);

@@ -59,7 +59,7 @@ export default { kind: 'lock', create: () => new SharedArrayBuffer(4), open: () 
   const flags = '--quick --budget 5 --section uncontended --runs 1'.split(' ');
   const module = join(folder, 'mine.mjs');
   const { stderr } = await runLab('locks', module, ...flags, '--out', folder, '--node', process.execPath);
-  expect(stderr.slice(stderr.lastIndexOf('run 2 of 2'))).toContain('locked once\n');
+  expect(stderr.slice(stderr.lastIndexOf('% done'))).toContain('locked once\n');
 });
 
 test('threads do not inherit a real-time priority', ({ skip }) => {

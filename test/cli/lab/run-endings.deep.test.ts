@@ -16,7 +16,7 @@ test('Ctrl-C ends a run with 130, keeps finished cells and says so; the record i
   const lab = startLab(...SHORT, '--out', out);
   const end = ended(lab);
   lab.stderr?.on('data', (text: string) => {
-    if (/^[1-9]\d %.*ringbuf\//m.test(text)) process.kill(-lab.pid!, 'SIGINT'); // as a terminal does: to the whole group
+    if (/[1-9]\d % done/.test(text)) process.kill(-lab.pid!, 'SIGINT'); // as a terminal does: to the whole group
   });
   const { code, stdout, stderr } = await end;
   expect(stderr).toContain('kept');
@@ -32,7 +32,7 @@ test('Ctrl-C ends a series with 130; each run keeps its finished cells in a file
   const lab = startLab(...SHORT, '--runs', '2', '--out', out);
   const end = ended(lab);
   lab.stderr?.on('data', (text: string) => {
-    if (/^[3-9]\d %.*run \d of 2/m.test(text)) process.kill(-lab.pid!, 'SIGINT');
+    if (/[3-9]\d % done/.test(text)) process.kill(-lab.pid!, 'SIGINT');
   });
   const { code, stdout, stderr } = await end;
   expect(stderr).toContain('kept');

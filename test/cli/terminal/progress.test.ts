@@ -13,7 +13,7 @@ test('the time left follows the share of the finished steps, and not the time of
   clock.mockReturnValue(70_000);
   progress.step(10, 20, 'even');
   progress.bar(12, 'uneven', 0.25);
-  expect(lines).toEqual(['10/20, about 10 s left  even\n', '25 %, about 30 s left  uneven\n']);
+  expect(lines).toEqual(['10/20, about 10 s left  even\n', 'Measuring: 25 % done, about 30 s left\n']);
 });
 
 test('a pause of the process does not lengthen the time left', () => {
@@ -32,6 +32,14 @@ test('a pause of the process does not lengthen the time left', () => {
   }
   progress.end();
   expect(lines.at(-1)).toBe('15/20, about 1 s left  case\n');
+});
+
+test('compiling takes one line in a log', () => {
+  const lines: string[] = [];
+  const compiling = new Progress({ write: (text: string) => lines.push(text) } as never).compiling();
+  for (let built = 1; built <= 20; built++) compiling.step(built, 20, 'kernel');
+  compiling.end();
+  expect(lines).toHaveLength(1);
 });
 
 describe('a bar', () => {
@@ -91,15 +99,25 @@ describe('a bar', () => {
     expect(written.at(-1)).not.toContain('row');
   });
 
-  test('logs each tenth once, even if the estimate goes back', () => {
+  test('logs each quarter once, even if the estimate goes back', () => {
     const { progress, written } = drawnIn({ isTTY: false });
-    for (const share of [0.31, 0.28, 0.33, 0.5]) progress.bar(2, 'case', share);
-    expect(written.map((line) => Number.parseInt(line, 10))).toEqual([25, 31, 50]);
+    for (const share of [0.31, 0.24, 0.43, 0.5, 0.75, 1]) progress.bar(2, 'case', share);
+    expect(written.map((line) => Number(/\d+/.exec(line)))).toEqual([25, 50, 75]);
+  });
+
+  test('logs a line every five minutes of a long run', () => {
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+    const { progress, written } = drawnIn({ isTTY: false });
+    for (const minutes of [4, 6, 7]) {
+      clock.mockReturnValue(60_000 * minutes);
+      progress.bar(2, 'case', 0.3);
+    }
+    expect(written).toHaveLength(2);
   });
 
   test('is one line in a log, and beside a pipe', () => {
     const line = '25 %  Locks: ticket, 2 threads, in WebAssembly';
-    expect(drawnIn({ isTTY: false }).written).toEqual([`${line}\n`]);
+    expect(drawnIn({ isTTY: false }).written).toEqual(['Measuring: 25 % done\n']);
     expect(drawnIn({}, true).lines).toEqual([line]);
   });
 });

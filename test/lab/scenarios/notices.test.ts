@@ -103,7 +103,7 @@ test('no time is announced before every case has warmed up', async () => {
   printMachine(outputTo(lines), swept, await expectedDuration(swept, progress));
   progress.bar(swept.plan.cells.length - 1, 'first block', 0.2);
   progress.bar(swept.plan.cells.length, 'second block', 0.4);
-  expect(lines.filter((line) => /\d (?:s|min)\b/.test(line))).toEqual([expect.stringContaining('second block')]);
+  expect(lines.filter((line) => /\d (?:s|min)\b/.test(line))).toEqual([expect.stringContaining('40 %')]);
 });
 
 test('a row that hangs in once() is told to use on()', async () => {
