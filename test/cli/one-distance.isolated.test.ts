@@ -117,7 +117,7 @@ test.for([
   const handoffs = await storedRun(HANDOFFS, blocks);
   vi.mocked(measureLab).mockResolvedValueOnce(halves).mockResolvedValueOnce(handoffs);
   const screen = oneLine(await outputOf(suite, '--labs', 'ringbuf,latency', '--out', out));
-  expect(screen).toContain(`These values are for a core-to-core round trip of ${blocks > 0 ? NEAR : FAR} ns.`);
+  expect(screen).toContain(`The labs ran with a core-to-core round trip of ${blocks > 0 ? NEAR : FAR} ns.`);
   expect(screen).toContain(gain);
 
   const path = fileIn(out, 'suite*/*.json');

@@ -23,8 +23,9 @@ export function secondsOf(labs: readonly PreparedLab[]): number {
 
 export function printPlan(output: Output, labs: readonly PreparedLab[], { seed, runs }: SuiteRequest): void {
   printTitle(output, 'Suite', labs[0]);
-  const what = `${runs > 1 ? `${runs} runs of ` : ''}${counted(labs.length, 'lab')}`;
-  paragraph(output, `${what}, about ${roughly(runs * secondsOf(labs))}, seed ${seed}`, 'dim');
+  const repeats = runs > 1 ? ` ${runs} times` : '';
+  const time = roughly(runs * secondsOf(labs));
+  paragraph(output, `Running ${counted(labs.length, 'lab')}${repeats} takes about ${time} (seed ${seed}).`, 'dim');
   output.line();
 }
 
@@ -47,7 +48,7 @@ function printBasicCosts(output: Output, { runs }: SuiteResult): void {
   const rows = basicCostsIn(runs).map(({ name, ns, method }) => [name, duration(ns), method]);
   if (rows.length === 0) return;
   output.line();
-  paragraph(output, BASIC_COSTS_TITLE, 'bold');
+  paragraph(output, `${BASIC_COSTS_TITLE}: time per operation, in WebAssembly`, 'bold');
   for (const line of table(rows, { columns: output.columns, indent: 2, wrapLast: true })) output.line(line);
 }
 

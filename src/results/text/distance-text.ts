@@ -76,12 +76,24 @@ export function suiteDistanceNotice(labs: readonly LabResult[]): string | null {
   const runs = labs.filter((run) => isVirtual(run) && isAffectedByDistance(run));
   const reported = reportedRoundTrips(runs);
   if (reported.length === 0) return null;
-  const labsAt = (ns: number): string =>
-    listed([...new Set(runs.filter((run) => isSameDistance(reportedRoundTripNs(run), ns)).map(({ lab }) => lab.name))]);
-  const exceptions = reported.slice(1).map((ns) => `, but those of ${labsAt(ns)} for ${shortDuration(ns)}`);
-  const all = distinctRoundTrips(runs);
-  const moved = all.length > 1 ? `The host moved the CPUs between round trips of ${timesText(all)}. ` : '';
-  return `${moved}These values are for a core-to-core round trip of ${shortDuration(reported[0])}${exceptions.join('')}.`;
+  const [usualNs, ...otherNs] = reported;
+  if (otherNs.length > 0) {
+    const exceptions = otherNs.map((ns) => {
+      const names = new Set(
+        runs.filter((run) => isSameDistance(reportedRoundTripNs(run), ns)).map(({ lab }) => lab.name),
+      );
+      return `The ${listed([...names])} ${names.size > 1 ? 'labs' : 'lab'} ran with a core-to-core round trip of ${shortDuration(ns)}.`;
+    });
+    return `The hypervisor moved the CPUs. ${exceptions.join(' ')} In the other labs, the round trip took ${shortDuration(usualNs)}.`;
+  }
+
+  const usual = `The labs ran with a core-to-core round trip of ${shortDuration(usualNs)}.`;
+  const omitted = distinctRoundTrips(runs).filter((ns) => !isSameDistance(ns, usualNs));
+  if (omitted.length === 0) return usual;
+  let placement = 'at other distances';
+  if (omitted.every((ns) => ns > usualNs)) placement = 'further apart';
+  if (omitted.every((ns) => ns < usualNs)) placement = 'closer together';
+  return `${usual} For part of the time, the hypervisor placed the CPUs ${placement} (${timesText(omitted)}). Those trials are left out here.`;
 }
 
 function timesText(timesNs: readonly number[]): string {

@@ -32,7 +32,7 @@ test('a suite writes one result file, a summary, a report for each lab and the i
     ['ladder', 'my desk', true],
   ]);
   for (const { headline } of runs) expect(stdout.replaceAll('\n', ' ')).toContain(headline);
-  expect(stdout).toMatch(/^2 labs, about \d+ (s|min), seed 1$/m);
+  expect(stdout).toMatch(/^Running 2 labs takes about \d+ (s|min) \(seed 1\)\.$/m);
   expect(stdout).toContain(`File to send: ${join(out, 'suite', suiteId)}.json`);
 });
 
@@ -59,5 +59,5 @@ test('--runs writes a file for each run, with one series id and seeds of their o
   const runs = files.flatMap((file) => readResults(readFileSync(join(out, 'suite', file))).runs);
   expect(runs.map(({ config }) => config.seed).sort()).toEqual([1, 2]);
   expect(runs[0].seriesId).toBe(runs[1].seriesId);
-  expect(stdout).toMatch(/^2 runs of 1 lab, .*^Run 2: /ms);
+  expect(stdout).toMatch(/^Running 1 lab 2 times .*^Run 2: /ms);
 });
