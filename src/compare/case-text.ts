@@ -22,7 +22,7 @@ export function measuredText(
 
 /** @param names - of all sides. */
 export function speedHead(side: number, names: readonly string[]): string {
-  return names.length > 2 ? `speed of ${names[side]}` : 'speed';
+  return names.length > 2 ? `speed of ${names[side]}` : 'relative speed';
 }
 
 /** Compares a side with the first one, on one machine. */

@@ -3,13 +3,14 @@
 import type { Backend } from '../contract.ts';
 import { counted, listed } from '../io/counted.ts';
 import { shortTimes } from '../io/quantity.ts';
+import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { type Direction, directionBeyond } from '../results/values/contest.ts';
 import { ratioOfMeans } from '../stats/welch.ts';
 import { spanOf } from './collect/shared-case.ts';
 import { type MachineTable, type MachineValue, sideColumns, withThreadHeadings } from './machine-table.ts';
 import { meanFactor, type SampledFactor } from './run-variation.ts';
 import type { KeyRow, LabComparison } from './schema.ts';
-import { differenceLegend, markedName } from './summary.ts';
+import { differenceLegend, mainBackend, markedName, withOtherBackend } from './summary.ts';
 
 /** It stands for each machine's factor in a finding's sentence. */
 export const FACTOR = 'N times';
@@ -38,6 +39,8 @@ const EXCEPTIONS = ['reversed', 'absent', OTHER_THREADS, 'inconclusive', 'not me
 
 const MAX_NAMED_MACHINES = 3;
 
+const CLEARLY_LARGER = 'A factor is clearly larger if the machines differ in it by more than their runs vary.';
+
 /** A factor changes with the threads, so only an equal count can reverse a finding. */
 function exceptionOn({ factors, isQuestion }: ComparedFinding, side: number): (typeof EXCEPTIONS)[number] | undefined {
   const factor = factors[side];
@@ -55,32 +58,31 @@ export function findingsTable(findings: readonly ComparedFinding[], comparison: 
   const factors = findings.flatMap((finding) => finding.factors);
   const largest = findings.map((finding) => clearlyLargest(finding, comparison));
   const verdicts = {
-    head: 'larger on',
+    head: 'clearly larger on',
     side: null,
     values: largest.map((side) => ({ text: '', winners: side === null ? [] : [side], isClear: true })),
-    note: 'Larger on: the factors differ by more than runs vary.',
   };
   const columns = sideColumns(comparison.sides, findings, factorValue);
-  const marks = [
-    factors.some((factor) => factor?.verdict === 'unclear') && '?: inconclusive.',
-    factors.includes(undefined) && '–: not measured.',
-  ];
+  const backend = mainBackend(factors.map((factor) => factor?.backend));
+  const marks = factors.some((factor) => factor?.verdict === 'unclear') ? ['? marks an inconclusive result.'] : [];
   const table = {
-    title: 'Findings, with N on each machine',
-    rows: findings.map((finding) => ({ name: findingName(finding, comparison) })),
+    title: `Conclusions, with the factor N on each machine${backend ? `, in ${BACKEND_NAMES[backend]}` : ''}`,
+    rows: findings.map((finding) => ({ name: findingName(finding, backend, comparison) })),
     columns: largest.some((side) => side !== null) ? [...columns, verdicts] : columns,
-    notes: [...marks.filter((mark) => mark !== false), ...differenceLegend(findings.map(({ differs }) => differs))],
+    notes: [...marks, ...differenceLegend(findings.map(({ differs }) => differs))],
+    background: largest.some((side) => side !== null) ? [CLEARLY_LARGER] : [],
     cases: factors.flatMap((factor) => factor?.cases.flat() ?? []),
   };
   return withThreadHeadings(table, (row, side) => findings[row].factors[side]?.threads);
 }
 
-/** It gives the backends if the machines differ in them. */
-function findingName(finding: ComparedFinding, { sides }: LabComparison): string {
+/** It gives the backends unless all machines used `main`. */
+function findingName(finding: ComparedFinding, main: Backend | undefined, { sides }: LabComparison): string {
   const { sentence, factors } = finding;
   const inJs = sides.filter((_, side) => factors[side]?.backend === 'js').map(({ title }) => title);
   const isMixed = inJs.length > 0 && factors.some((factor) => factor?.backend === 'wasm');
-  return markedName(isMixed ? `${sentence} (JavaScript only on ${listed(inJs)})` : sentence, finding);
+  if (isMixed) return markedName(`${sentence} (JavaScript only on ${listed(inJs)})`, finding);
+  return markedName(withOtherBackend(sentence, factors.find(Boolean)?.backend, main), finding);
 }
 
 function factorValue(finding: ComparedFinding, side: number): MachineValue {
@@ -88,7 +90,9 @@ function factorValue(finding: ComparedFinding, side: number): MachineValue {
   if (factor === undefined) return { text: '–' };
   const isClear = factor.verdict !== 'unclear';
   const text = shortTimes(factor.estimate) + (isClear ? '' : '?');
-  return { text, isClear, details: ['reversed', 'absent'].filter((word) => word === exceptionOn(finding, side)) };
+  const exception = exceptionOn(finding, side);
+  if (exception === 'absent') return { text, isClear, details: ['no effect'] };
+  return { text, isClear, details: exception === 'reversed' ? [exception] : [] };
 }
 
 /** Returns the side whose factor exceeds all the others by more than the variation between runs, on equal work. */
@@ -113,29 +117,38 @@ export function machinesText(sides: readonly number[], titles: readonly string[]
   return listed(sides.map((side) => titles[side]));
 }
 
-/** `Of 3 findings, 2 hold on both machines and 1 is reversed on laptop.` */
+/** `Of the lab’s 3 conclusions, 2 hold on both machines, and 1 is reversed on laptop.` */
 export function findingsVerdict(findings: readonly ComparedFinding[], comparison: LabComparison): string {
   const titles = comparison.sides.map(({ title }) => title);
   const outcomes = findings.map((finding) => {
     const measured = [...titles.keys()].filter((side) => finding.factors[side]);
     // A machine that lacks a finding takes nothing from those that agree on it.
     const holds = measured.length > 1 && measured.every((side) => exceptionOn(finding, side) === undefined);
-    return { holds, text: holds ? `on ${machinesText(measured, titles)}` : exceptionsIn(finding, titles)[0] };
+    if (holds) return { holds, text: `on ${machinesText(measured, titles)}` };
+    const [{ word, machines }] = exceptionsIn(finding, titles);
+    if (word === 'not measured') return { holds, text: `tested only on ${machinesText(measured, titles)}` };
+    if (word === 'absent') return { holds, text: `unconfirmed on ${machines} (no such effect was found)` };
+    return { holds, text: `${word} on ${machines}` };
   });
   outcomes.sort((a, b) => Number(b.holds) - Number(a.holds));
   const clauses = [...Map.groupBy(outcomes, ({ text }) => text)].map(([text, alike]) => {
     const [singular, plural] = alike[0].holds ? ['holds', 'hold'] : ['is', 'are'];
     return { length: alike.length, text: `${alike.length > 1 ? plural : singular} ${text}` };
   });
-  const subject = findings.length > 1 ? `${findings.length} findings` : 'finding';
-  if (clauses.length === 1) return `The ${subject} ${clauses[0].text}.`;
-  return `Of the ${subject}, ${listed(clauses.map(({ length, text }) => `${length} ${text}`))}.`;
+  const subject = findings.length > 1 ? `${findings.length} conclusions` : 'conclusion';
+  const source = comparison.labs.length > 1 ? 'labs’' : 'lab’s';
+  if (clauses.length === 1) return `The ${source} ${subject} ${clauses[0].text}.`;
+  const counts = clauses.map(({ length, text }) => `${length} ${text}`);
+  return `Of the ${source} ${subject}, ${counts.slice(0, -1).join(', ')}, and ${counts.at(-1)}.`;
 }
 
-function exceptionsIn(finding: ComparedFinding, titles: readonly string[]): string[] {
+function exceptionsIn(
+  finding: ComparedFinding,
+  titles: readonly string[],
+): { word: (typeof EXCEPTIONS)[number]; machines: string }[] {
   const sides = Map.groupBy(titles.keys(), (side) => exceptionOn(finding, side));
   return EXCEPTIONS.flatMap((word) =>
-    sides.has(word) ? `${word} on ${machinesText(sides.get(word) ?? [], titles)}` : [],
+    sides.has(word) ? { word, machines: machinesText(sides.get(word) ?? [], titles) } : [],
   );
 }
 
@@ -147,7 +160,9 @@ export function findingSummary(finding: ComparedFinding, titles: readonly string
   const details = [
     counted(factors.length, 'machine') + (counts.size > 1 ? ` with ${spanOf(counts, 'thread')}` : ''),
     ...(finding.differs ? [`different ${finding.differs}`] : []),
-    ...exceptionsIn(finding, titles),
+    ...exceptionsIn(finding, titles).map(({ word, machines }) => `${word} on ${machines}`),
   ];
-  return `${finding.sentence.replace(FACTOR, [...range].join(' to '))} (${details.join('; ')}).`;
+  // The answer to a question can be the opposite in JavaScript.
+  const backend = finding.isQuestion && factors.every((factor) => factor.backend === 'wasm') ? ' in WebAssembly' : '';
+  return `${finding.sentence.replace(FACTOR, [...range].join(' to '))}${backend} (${details.join('; ')}).`;
 }

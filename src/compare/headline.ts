@@ -1,5 +1,5 @@
 /** The answer with which a comparison opens. */
-import { counted } from '../io/counted.ts';
+import { counted, listed } from '../io/counted.ts';
 import { times } from '../io/quantity.ts';
 import { verdictSentences } from './machine-verdict.ts';
 import { basisText } from './mean-words.ts';
@@ -31,30 +31,31 @@ function differenceText({ keyRows, means }: LabComparison): string {
   return isUnfair ? 'The parameters differ as well as the machines. ' : '';
 }
 
-const NOTHING_TIMED = 'No case has a result on two sides.';
+const NOTHING_TIMED = 'No benchmark has two results that could be compared.';
 const OTHER_SCENARIO = 'The benchmark loop has changed, so these times do not show whether an algorithm has.';
 const NO_EQUAL_WORK = 'These runs do not show which machine is faster, since they share no thread count.';
-const NO_MEAN = 'No case has a result with the same parameters on all sides, so there is no mean speed.';
-const NOTHING_IN_COMMON = 'No case can be compared on all sides.';
+const NO_MEAN = 'No benchmark has a result with the same parameters in all runs, so there is no mean speed.';
+const NOTHING_IN_COMMON = 'No benchmark can be compared across all machines.';
 
-/** `after against before, 20 cases: 3 slower, 17 same.`; with single runs, the mean ratio. */
+const VERDICT_WORDS = { slower: 'slower', faster: 'faster', same: 'unchanged', inconclusive: 'inconclusive' };
+
+/** Counts the verdicts, or gives the mean ratio of single runs. */
 function changeText({ sides, tables, means }: LabComparison): string {
   const costs = tables.flatMap(({ quantity, rows }) => (quantity === 'cost' ? rows : []));
   const sentences = sides.flatMap(({ name, title }, at) => {
     const against = costs.flatMap((row) => row.against.filter(({ side }) => side === name));
     if (against.length === 0) return [];
-    const cases = counted(against.length, 'case');
     if (against.every(({ ratio }) => ratio.low === null)) {
       const speed = means.speed[at];
       if (speed === null) return NO_MEAN;
       if (means.otherCode?.isLeftOut === false) return OTHER_SCENARIO;
-      return `${title} is ${times(speed)} as fast as ${sides[0].title} (${basisText(means)}; a verdict needs repeated runs).`;
+      return `On average, ${title} is ${times(speed)} as fast as ${sides[0].title} (${basisText(means)}). Only repeated runs can show whether that is more than noise.`;
     }
     const counts = (['slower', 'faster', 'same', 'inconclusive'] as const).flatMap((word) => {
       const found = against.filter(({ verdict }) => verdict === word).length;
-      return found > 0 ? `${found} ${word}` : [];
+      return found > 0 ? `${found} ${found > 1 ? 'are' : 'is'} ${VERDICT_WORDS[word]}` : [];
     });
-    return `${title} against ${sides[0].title}, ${cases}: ${counts.join(', ')}.`;
+    return `Of ${counted(against.length, 'benchmark')} in ${title}, compared with ${sides[0].title}, ${listed(counts)}.`;
   });
   return [...new Set(sentences)].join(' ') || NOTHING_TIMED;
 }

@@ -7,8 +7,8 @@ import { type ComparedFinding, findingsTable, findingsVerdict } from './findings
 import { leadSentence } from './headline.ts';
 import type { MachineTable } from './machine-table.ts';
 import type { OtherAnswer } from './other-answers.ts';
-import type { BestStrategy, KeyRow, LabComparison } from './schema.ts';
-import { strategyTable } from './strategy-table.ts';
+import type { KeyRow, LabComparison } from './schema.ts';
+import { type ShownStrategy, strategyTable } from './strategy-table.ts';
 import { soleWinner, strategyAnswer } from './strategy-words.ts';
 import { keyTable, meanTable, shownRows } from './summary.ts';
 
@@ -16,7 +16,7 @@ import { keyTable, meanTable, shownRows } from './summary.ts';
 export interface ComparedLab {
   readonly lab: string;
   readonly tables: readonly MachineTable[];
-  readonly workloads: readonly BestStrategy[];
+  readonly workloads: readonly ShownStrategy[];
   /** Its first table on each side, if the lab shades it. */
   readonly shaded: readonly (MachineValues | undefined)[];
   /** The columns of that table that are no speeds. */
@@ -84,9 +84,8 @@ function oneLabLayout(comparison: LabComparison, lab: ComparedLab): Layout {
 function tablesWithWinners(comparison: LabComparison, lab: ComparedLab): Layout['tables'] {
   const { workloads, shaded, otherValues } = lab;
   const [table] = lab.tables;
-  // A shaded table is too wide for several machines. Its title says what values other than times are.
-  if (shaded.length > 0)
-    return [strategyTable(workloads, comparison, table.barScale?.isTime ? undefined : table.title), otherValues];
+  // A shaded table is too wide for several machines.
+  if (shaded.length > 0) return [strategyTable(workloads, comparison), otherValues];
   // The answer names a sole winner, whose values are in the lab's own table.
   return soleWinner(workloads) ? [table] : [strategyTable(workloads, comparison), table];
 }

@@ -15,6 +15,7 @@ import type { LabComparison } from './schema.ts';
 /** `null`: not recorded. */
 type Fact = (record: LabResult) => string | number | null | undefined;
 
+export const ROUND_TRIP_FACT = 'CPU round trip';
 export const UNMITIGATED_FACT = 'Unmitigated vulnerabilities';
 
 /** How Linux begins the state of a vulnerability. With `mitigations=off`, most are unmitigated. */
@@ -70,7 +71,7 @@ export function differingFacts(sides: readonly Side[], isSameMachine: boolean): 
       joined(runs.map(({ record }) => (name in HOST_FACTS && isSimulated(record) ? null : fact(record)))),
     ),
   }));
-  const roundTrips = { name: 'CPU round trip', values: sides.map((side) => roundTripsText(recordsOf(side))) };
+  const roundTrips = { name: ROUND_TRIP_FACT, values: sides.map((side) => roundTripsText(recordsOf(side))) };
   return [
     ...facts.filter(({ values }) => new Set(values).size > 1),
     ...(roundTrips.values.some((value) => value !== null) ? [roundTrips] : []),

@@ -1,4 +1,6 @@
 /** A table with a column for each machine, for the terminal, the page and Markdown. */
+import { NOISY_MARK } from '../results/caveats/noisy-value.ts';
+import { withDetails } from '../results/text/row-label.ts';
 import type { BarScale } from '../results/values/bar-scale.ts';
 import type { Occurrence } from './cases.ts';
 
@@ -25,20 +27,30 @@ export interface MachineColumn {
   readonly values: readonly MachineValue[];
   /** A narrow terminal may leave it out, with its note. */
   readonly isOptional?: boolean;
+  /** It explains a mark in the column. */
   readonly note?: string;
+  /** The default screen leaves the column out, with its note. */
+  readonly isDetail?: true;
   /** Its values are words, which are aligned left and may wrap. */
   readonly isText?: true;
 }
 
 export interface MachineTable {
   readonly title: string;
+  /** The quantity and the backend, if neither the title nor the heads give them. The `background` repeats them. */
+  readonly measure?: string;
   readonly rows: readonly { readonly name: string; readonly detail?: string | undefined; readonly isHeading?: true }[];
   readonly columns: readonly MachineColumn[];
   readonly barScale?: BarScale;
+  /** They explain its marks, or prevent a misreading. With those of its columns, they must fit two lines of a screen. */
   readonly notes: readonly string[];
+  /** Settings and rules, which the default screen leaves out. */
+  readonly background?: readonly string[];
   /** The cases behind its values, which decide the notices that apply. */
   readonly cases?: readonly Occurrence[];
 }
+
+export const NOISY_NOTE = `${NOISY_MARK} marks a noisy value.`;
 
 /** `laptop 2.2x`. @param names - of all sides. */
 export function valueText({ text, winners = [] }: MachineValue, names: readonly string[]): string {
@@ -66,7 +78,7 @@ export function withThreadHeadings(
     const implied = heading ?? counts.map(() => counts.find(Boolean));
     if (counts.some((count, column) => count !== undefined && count !== implied[column])) {
       heading = counts;
-      rows.push({ name: 'Threads', isHeading: true });
+      rows.push({ name: 'With this many threads', isHeading: true });
       for (const [column, { values }] of columns.entries()) values.push({ text: `${counts[column] ?? ''}` });
     }
     rows.push(row);
@@ -80,6 +92,13 @@ export function columnGroups({ columns }: MachineTable): MachineColumn[][] {
   return starts.map((start, at) => columns.slice(start, starts[at + 1]));
 }
 
-export function legendOf({ notes, columns }: MachineTable): string {
-  return [...new Set([...notes, ...columns.map(({ note }) => note)])].filter(Boolean).join(' ');
+/** Returns the table as the default screen shows it. */
+export function screenTable(table: MachineTable): MachineTable {
+  const title = withDetails(table.title, table.measure ? [table.measure] : []);
+  return { ...table, title, columns: table.columns.filter(({ isDetail }) => !isDetail), background: [] };
+}
+
+export function legendOf({ notes, columns, background = [] }: MachineTable): string {
+  const dash = columns.some(({ values }) => values.some(({ text }) => text === '–')) && 'A dash means no result.';
+  return [...new Set([...notes, ...columns.map(({ note }) => note), dash, ...background])].filter(Boolean).join(' ');
 }

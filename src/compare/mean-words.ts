@@ -14,12 +14,12 @@ const PRINTED_DIGITS = 3;
 export const MEANS_NOTE =
   'Means are geometric, over the cases that every side measured, and each lab has the same weight. Independent work: the threads have data of their own. Contending: they share a lock, a counter, a barrier or a queue, and the speed is their total throughput.';
 
-/** `geometric mean of 12 cases in 3 labs` */
+/** `geometric mean of 12 benchmarks in 3 labs` */
 export function basisText({ cases, labs }: Pick<Mean, 'cases' | 'labs'>): string {
-  return cases === 1 ? '1 case' : `geometric mean of ${cases} cases${labs > 1 ? ` in ${labs} labs` : ''}`;
+  return cases === 1 ? '1 benchmark' : `geometric mean of ${cases} benchmarks${labs > 1 ? ` in ${labs} labs` : ''}`;
 }
 
-/** `after is 1.3x as fast as before (geometric mean of 12 cases).` A mean is no verdict, so machines get none. */
+/** `after is 1.3x as fast as before (geometric mean of 12 benchmarks).` A mean is no verdict, so machines get none. */
 export function meanSentences(means: Means, { sides, isSameMachine }: Context): string[] {
   if (!isSameMachine || !means.hasEqualThreads) return [];
   return means.speed.flatMap((own, side) =>

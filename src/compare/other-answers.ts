@@ -1,6 +1,8 @@
 /** The verdicts that change if the CPUs of a virtual machine are at their other distance. */
 
-import { shortDuration, shortTimes } from '../io/quantity.ts';
+import { counted } from '../io/counted.ts';
+import { shortTimes } from '../io/quantity.ts';
+import { roundTripPhrase } from '../results/text/distance-text.ts';
 import { type ComparedFinding, FACTOR } from './findings.ts';
 import type { BestStrategy } from './schema.ts';
 import { namedTies, nounsFor, winnersText } from './strategy-words.ts';
@@ -14,12 +16,18 @@ export interface Verdicts {
 export interface OtherAnswer extends Verdicts {
   readonly side: number;
   readonly roundTripNs: number;
+  /** Whether that round trip is shorter than the reported one. */
+  readonly isCloser: boolean;
   /** The side differs from the others in some verdict, and has too few trials at the other distance to repeat that one. */
   readonly hasOpenDifference: boolean;
 }
 
 /** Returns what is decided at both distances of a side, and differently. */
-export function changedVerdicts(reported: Verdicts, other: Verdicts, side: number): Omit<OtherAnswer, 'roundTripNs'> {
+export function changedVerdicts(
+  reported: Verdicts,
+  other: Verdicts,
+  side: number,
+): Omit<OtherAnswer, 'roundTripNs' | 'isCloser'> {
   const workloads = reported.workloads.map((before) => {
     const after = other.workloads.find(({ workload }) => workload === before.workload);
     // A strategy that lacks trials at the other distance might have won there.
@@ -50,7 +58,7 @@ function isDecided(workload: BestStrategy | undefined): boolean {
   return workload?.verdict === 'same' || workload?.verdict === 'differs';
 }
 
-/** Returns at most one sentence for each machine. It names the first change, and counts the others. */
+/** Returns at most one paragraph for each machine. It names the first change, and counts the others. */
 export function otherDistanceSentences(
   labs: readonly { readonly lab: string; readonly otherAnswers: readonly OtherAnswer[] }[],
   titles: readonly string[],
@@ -59,29 +67,35 @@ export function otherDistanceSentences(
     otherAnswers.map((answer) => ({ ...answer, where: labs.length > 1 ? ` of the ${lab} lab` : '' })),
   );
   return [...Map.groupBy(answers, ({ side }) => side)].flatMap(([side, own]) => {
-    const [first, ...others] = own.flatMap(({ workloads, findings, where, roundTripNs }) =>
+    const [first, ...others] = own.flatMap((answer) =>
       [
-        ...workloads.map((workload) => workloadClause(workload, where, titles)),
-        ...findings.map((finding) => findingClause(finding, side)),
-      ].map((clause) => `at a core-to-core round trip of ${shortDuration(roundTripNs)}, ${clause}`),
+        ...answer.workloads.map((workload) => workloadSentence(workload, answer.where, titles)),
+        ...answer.findings.map((finding) => findingSentence(finding, side)),
+      ].map((sentence) => `${moveSentence(answer, titles)} Those trials are left out here. ${sentence}`),
     );
-    const distance = `the distance between the CPUs of ${titles[side]}`;
-    const more = `, and ${others.length} more ${others.length > 1 ? 'verdicts change' : 'verdict changes'}`;
-    if (first !== undefined) return `The answer depends on ${distance}: ${first}${others.length > 0 ? more : ''}.`;
+    const more = others.length > 0 ? ` ${counted(others.length, 'other result')} changed too.` : '';
+    if (first !== undefined) return first + more;
     const open = own.find(({ hasOpenDifference }) => hasOpenDifference);
     if (open === undefined) return [];
-    return `This answer may depend on ${distance}: it had other speeds at a core-to-core round trip of ${shortDuration(open.roundTripNs)}, but too few trials there for a verdict.`;
+    return `${moveSentence(open, titles)} That changed its speeds, but there were too few such trials to tell whether the machines then still differ.`;
   });
 }
 
-function workloadClause(workload: BestStrategy, where: string, titles: readonly string[]): string {
-  const place = `in “${workload.workload}”${where}`;
-  if (workload.verdict === 'differs') return `the best strategy differs ${place} (${winnersText(workload, titles)})`;
-  const machines = titles.length > 2 ? 'all machines' : 'both machines';
-  const [name = `the same ${nounsFor([workload]).one}`] = namedTies(workload);
-  return `${name} is among the fastest on ${machines} ${place}`;
+function moveSentence({ side, isCloser, roundTripNs }: OtherAnswer, titles: readonly string[]): string {
+  const placement = isCloser ? 'closer together' : 'further apart';
+  return `For part of the time, the hypervisor placed the CPUs of ${titles[side]} ${placement} (${roundTripPhrase([roundTripNs])}).`;
 }
 
-function findingClause({ sentence, factors }: ComparedFinding, side: number): string {
-  return `its finding is “${sentence.replace(FACTOR, shortTimes(Number(factors[side]?.estimate)))}”`;
+function workloadSentence(workload: BestStrategy, where: string, titles: readonly string[]): string {
+  const place = `the workload “${workload.workload}”${where}`;
+  const { one } = nounsFor([workload]);
+  if (workload.verdict === 'differs')
+    return `In them, the fastest ${one} for ${place} was ${winnersText(workload, titles)}.`;
+  const machines = titles.length > 2 ? 'all machines' : 'both machines';
+  const [name = `one ${one}`] = namedTies(workload);
+  return `In them, ${name} was among the fastest for ${place} on ${machines}.`;
+}
+
+function findingSentence({ sentence, factors }: ComparedFinding, side: number): string {
+  return `In them, the conclusion was: “${sentence.replace(FACTOR, shortTimes(Number(factors[side]?.estimate)))}”.`;
 }

@@ -1,21 +1,19 @@
 /** The table of each workload's fastest strategies, with a column for each machine. */
 
 import { listed } from '../io/counted.ts';
+import { shortTimes } from '../io/quantity.ts';
+import type { Entry } from '../lab/conclude/overview.ts';
 import { NOISY_MARK } from '../results/caveats/noisy-value.ts';
 import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { MAX_TIE_RATIO } from '../results/values/contest.ts';
-import { type MachineTable, type MachineValue, sideColumns, withThreadHeadings } from './machine-table.ts';
+import { quantityText } from './lab-tables/quantity-words.ts';
+import { type MachineTable, type MachineValue, NOISY_NOTE, sideColumns, withThreadHeadings } from './machine-table.ts';
 import type { BestStrategy, LabComparison, Winner } from './schema.ts';
-import { measuredSides, namedTies, nounsFor, priceText, tieCountText } from './strategy-words.ts';
+import { measuredSides, namedTies, nounsFor, tieCountText } from './strategy-words.ts';
 import { differenceLegend, markedName } from './summary.ts';
 
-const MARKS = { differs: '≠ ', inconclusive: '? ', same: '', unmatched: '' };
-const LEGENDS = {
-  differs: '≠ The best strategy differs.',
-  inconclusive: '? The runs do not show whether it differs.',
-  same: '',
-  unmatched: '',
-};
+/** With the lab's values from which it was judged. */
+export type ShownStrategy = BestStrategy & { readonly entries: readonly Entry[] };
 
 interface Line {
   readonly workload: BestStrategy;
@@ -25,18 +23,18 @@ interface Line {
   valueOn(winner: Winner): MachineValue;
 }
 
-/** @param quantity - what the values are, if they are not times or rates: `Speedup by workload`. */
 export function strategyTable(
-  workloads: readonly BestStrategy[],
+  workloads: readonly ShownStrategy[],
   { sides, noiseFloor }: LabComparison,
-  quantity?: string,
+  heading: string = 'Workload',
 ): MachineTable {
   const lines = workloads.flatMap(linesOf);
   const { one } = nounsFor(workloads);
   const [backend, ...otherBackends] = new Set(workloads.map((own) => BACKEND_NAMES[own.backend]));
   const rows = lines.map(({ workload, isFirst }) => {
     const name = workload.workload + (otherBackends.length > 0 ? ` (${BACKEND_NAMES[workload.backend]})` : '');
-    return { name: isFirst ? markedName(MARKS[workload.verdict] + name, workload) : '' };
+    const doubt = workload.verdict === 'inconclusive' ? ' (inconclusive)' : '';
+    return { name: isFirst ? markedName(name + doubt, workload) : '' };
   });
   // A single asterisk also marks the workloads with different code.
   const unfairMark = workloads.some(({ differs }) => differs) ? '**' : '*';
@@ -47,22 +45,27 @@ export function strategyTable(
   });
   const values = sideColumns(sides, lines, (line, side) => {
     const winner = line.workload.sides[side];
-    return winner ? line.valueOn(winner) : { text: '–' };
+    return winner ? line.valueOn(winner) : { text: 'no result' };
   });
   const limit = Number(Math.max(MAX_TIE_RATIO, 1 + noiseFloor.ratio).toFixed(2));
   const notes = [
-    `Each value is that of the machine’s fastest ${one}. To tie, a ${one} must be within ${limit}x of it on every machine.`,
     lines.some((line) => line.names.some((name) => starves(line, name)))
       ? `${unfairMark} This ${one} is unfair: it can starve a thread.`
       : '',
-    ...workloads.map(({ verdict }) => LEGENDS[verdict]),
-    lines.length > workloads.length ? 'A number in brackets says how many times as long it takes as the fastest.' : '',
-    workloads.flatMap(measuredSides).some(({ fastest }) => fastest.isNoisy) ? `${NOISY_MARK} The value is noisy.` : '',
+    workloads.flatMap(measuredSides).some(({ fastest }) => fastest.isNoisy) ? NOISY_NOTE : '',
     ...differenceLegend(workloads.map(({ differs }) => differs)),
   ];
-  const title = (quantity ?? 'Workload') + (otherBackends.length > 0 ? '' : `, in ${backend}`);
-  const columns = [{ head: `fastest ${one}`, side: null, values: texts, isText: true } as const, ...values];
-  return withThreadHeadings({ title, rows, columns, notes }, (row, side) => lines[row].workload.sides[side]?.threads);
+  const background = [
+    `Each value is that of the machine’s fastest ${one}. To tie, a ${one} must be within ${limit}x of it on every machine.`,
+  ];
+  const title = otherBackends.length > 0 ? heading : `${heading}, in ${backend}`;
+  const quantity = quantityText(workloads.flatMap(({ entries }) => entries)) ?? '';
+  const columns = [
+    { head: `fastest ${one}`, side: null, values: texts, isText: true } as const,
+    ...values.map((column) => ({ ...column, head: quantity })),
+  ];
+  const table = { title, rows, columns, notes, background };
+  return withThreadHeadings(table, (row, side) => lines[row].workload.sides[side]?.threads);
 }
 
 /** Without a common winner, each machine's fastest strategy has a line, with its value there and its price elsewhere. */
@@ -85,5 +88,6 @@ function fastestValue({ fastest }: Winner): MachineValue {
 function priceOf(strategy: string, { ties, wrongChoices }: Winner): MachineValue {
   if (ties.includes(strategy)) return { text: 'tie' };
   const wrong = wrongChoices.find(({ name }) => name === strategy);
-  return wrong?.slowdown ? { text: `(${priceText(wrong)})`, isClear: wrong.isClear } : { text: '–' };
+  if (!wrong?.slowdown) return { text: 'no result' };
+  return { text: `${wrong.isClear ? '' : 'maybe '}${shortTimes(wrong.slowdown)} slower`, isClear: wrong.isClear };
 }

@@ -42,10 +42,11 @@ export function tieCountText(workload: BestStrategy): string {
   return `${isAll ? 'all ' : ''}${length} ${nounsFor([workload]).many} tie`;
 }
 
-/** `futex on laptop; mcs on server` */
+/** `futex on laptop, but mcs on server` */
 export function winnersText({ sides }: BestStrategy, titles: readonly string[]): string {
   const byWinner = [...Map.groupBy(sides.keys(), (side) => sides[side]?.fastest.name)];
-  return byWinner.flatMap(([name, own]) => (name ? `${name} on ${machinesText(own, titles)}` : [])).join('; ');
+  const clauses = byWinner.flatMap(([name, own]) => (name ? `${name} on ${machinesText(own, titles)}` : []));
+  return [clauses.slice(0, -1).join(', '), clauses.at(-1)].filter(Boolean).join(', but ');
 }
 
 /** Returns the winners where there is no room for their table. Workloads with one outcome share a sentence. */
@@ -74,19 +75,21 @@ export function strategyAnswer(all: readonly BestStrategy[], titles: readonly st
   if (unmatched.length === all.length) return null;
   const worst = worstChoice(differs.length > 0 ? differs : inconclusive, titles);
   if (differs.length > 0 && worst !== undefined) {
-    const count = all.length > 1 ? `${differs.length} of ${all.length} workloads, ` : '';
-    const most = `${count}${differs.length > 1 ? 'most in ' : ''}${worst.where}`;
-    return `The best strategy differs in ${most}: ${winnersText(worst.workload, titles)}. ${worst.price}.`;
+    const winners = winnersText(worst.workload, titles);
+    if (all.length === 1) return `The best strategy differs in ${worst.where}: it is ${winners}. ${worst.price}.`;
+    const count = `The best strategy differs in ${differs.length} of ${all.length} workloads.`;
+    const most = differs.length > 1 ? ', where the choice matters most' : '';
+    return `${count} In ${worst.where}${most}, it is ${winners}. ${worst.price}.`;
   }
 
   const loss = worst?.isClear ? ` ${worst.price} in ${worst.where}.` : '';
   if (same.length === 0) return `These runs do not show whether the best strategy differs.${loss}`;
-  const clauses = [
-    agreementText(same, all.length, titles),
-    inconclusive.length > 0 && `${inconclusive.length} ${inconclusive.length > 1 ? 'are' : 'is'} inconclusive`,
-    unmatched.length > 0 && `${unmatched.length} ${unmatched.length > 1 ? 'have' : 'has'} no counterpart`,
+  const sentences = [
+    `${agreementText(same, all.length, titles)}.`,
+    inconclusive.length > 0 && `For ${counted(inconclusive.length, 'other workload')}, the runs are inconclusive.`,
+    unmatched.length > 0 && `Only one machine measured ${counted(unmatched.length, 'other workload')}.`,
   ];
-  return `${clauses.filter(Boolean).join('; ')}.${loss}`;
+  return sentences.filter(Boolean).join(' ') + loss;
 }
 
 /** @param total - the number of all workloads. */
@@ -95,12 +98,14 @@ function agreementText(same: readonly BestStrategy[], total: number, titles: rea
   const sides = [...new Set(winners.map(({ side }) => side))];
   const isComplete = winners.length === same.length * sides.length;
   const machines = isComplete ? machinesText(sides, titles) : 'every machine that measured it';
-  const whole = [`“${same[0].workload}”`, 'both workloads'][same.length - 1] ?? `all ${same.length} workloads`;
+  const whole =
+    [`the workload “${same[0].workload}”`, 'both workloads'][same.length - 1] ?? `all ${same.length} workloads`;
   const scope = same.length < total ? counted(same.length, 'workload') : whole;
   const winner = soleWinner(same);
   if (winner !== undefined) return `${winner} is the fastest in ${scope} on ${machines}`;
-  const agreement = `the same ${nounsFor(same).one} is among the fastest on ${machines}`;
-  return `In ${scope}, ${agreement}`;
+  const each = `Each of ${same.length < total ? '' : 'the '}${same.length} workloads`;
+  const subject = same.length > 1 ? each : `The workload “${same[0].workload}”`;
+  return `${subject} has a ${nounsFor(same).one} that is among the fastest on ${machines}`;
 }
 
 interface WorstChoice {
@@ -119,11 +124,7 @@ function worstChoice(workloads: readonly BestStrategy[], titles: readonly string
   const { workload, side, name, best, isClear } = worst;
   const caveat = workload.differs ? `, with different ${workload.differs} on the machines` : '';
   const counts = new Set(measuredSides(workload).map(({ threads }) => threads));
-  const threads = counts.size > 1 ? ` with ${listed([...counts])} threads` : '';
-  const price = `On ${titles[side]}, ${name} takes ${priceText(worst)} as long as ${best}`;
-  return { workload, where: `“${workload.workload}”${threads}${caveat}`, price, isClear };
-}
-
-export function priceText({ slowdown, isClear }: WrongChoice): string {
-  return `${shortTimes(Number(slowdown))}${isClear ? '' : '?'}`;
+  const threads = counts.size > 1 ? ` (the machines ran it with ${listed([...counts])} threads)` : '';
+  const price = `On ${titles[side]}, ${name} ${isClear ? 'takes' : 'may take'} ${shortTimes(Number(worst.slowdown))} as long as ${best}`;
+  return { workload, where: `the workload “${workload.workload}”${threads}${caveat}`, price, isClear };
 }

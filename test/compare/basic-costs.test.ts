@@ -74,7 +74,7 @@ test('the load from memory is a local one, in any order of the cases', () => {
 describe('the verdict', () => {
   test('names the cost that differs most, and does not take an unclear one for equal', async () => {
     expect((await compare(usual, slowAtomics)).headline).toMatch(
-      /^a is 4\.0x as fast as b at atomic operations \(assumed 95 % CI [^)]+\); neither is clearly faster at computing on all CPUs\. The other basic costs differ less\.$/,
+      /^a is 4\.0x as fast as b at atomic operations \(assumed 95 % CI [^)]+\)\. Neither machine is clearly faster at computing on all CPUs\. The other basic costs differ less\.$/,
     );
   });
 
@@ -94,12 +94,12 @@ describe('the verdict', () => {
       usual,
       machine('c', { 'compare-exchange': 4, 'cas-one-line': 2, 'shared-index': 1.4 }),
     );
-    expect(headline).toMatch(/and 1\.4x at computing on all CPUs \([^)]+\)\.$/);
+    expect(headline).toMatch(/and 1\.4x as fast at computing on all CPUs \([^)]+\)\.$/);
   });
 
   test('names computing on one CPU if only that is clear', async () => {
     const { headline } = await compare(usual, machine('c', { 'compare-exchange': 4, sequential: 1.4 }));
-    expect(headline).toContain('and 1.4x at computing on one CPU');
+    expect(headline).toContain('and 1.4x as fast at computing on one CPU');
   });
 
   test('has no winner if no difference is clear', async () => {
@@ -130,7 +130,9 @@ describe('the verdict', () => {
     const other = machine('c', { 'compare-exchange': 4 }, (cell) => (cell.kind === 'operation' ? edit(cell) : cell));
     const comparison = await compare(usual, other);
     expect(comparison.headline).not.toContain('atomic');
-    expect(comparison.screen).toMatch(/atomic operation \* +6\.\d+ ns +24\.\d ns/);
+    expect(comparison.screen).toMatch(
+      /atomic operation \* +a compare-and-swap on a local cache line +6\.\d+ ns +24\.\d ns/,
+    );
     expect(comparison.screen).toContain(`different ${differs}.`);
   });
 });
@@ -168,8 +170,8 @@ test('battery power, Rosetta and SMT are named', async () => {
   };
   const text = caveats(await compare([desktop], [laptop])).join(' ');
   expect(text).toContain('laptop ran on battery power');
-  expect(text).toContain('Hardware threads per core: 1 against 2.');
-  expect(text).toMatch(/Architecture: .* against .* under Rosetta\./);
+  expect(text).toContain('hardware threads per core is 1 for desktop, but 2 for laptop.');
+  expect(text).toMatch(/architecture is .* for desktop, but .* under Rosetta for laptop\./);
   expect(summaryOf(collectionOf([desktop, laptop])).machines.map(markedName)).toEqual([
     'desktop',
     'laptop (battery, Rosetta)',
@@ -189,7 +191,7 @@ test('turbo, Low Power Mode and mitigations=off are named, but not the mitigatio
   const safe = under({ turbo: true }, affected('a', { l1tf, meltdown: 'Mitigation: PTI' }));
   const unsafe = under({ turbo: false, lowPowerMode: true }, affected('b', { l1tf, meltdown: 'Vulnerable' }));
   const text = caveats(await compare(safe, unsafe)).join(' ');
-  expect(text).toContain('Unmitigated vulnerabilities: none against meltdown. Turbo: on against off.');
+  expect(text).toContain('vulnerabilities are none for a, but meltdown for b. Turbo mode is on for a, but off for b.');
   expect(text).toContain('b ran in Low Power Mode');
   expect(caveats(await compare(safe, affected('c', {}))).join(' ')).not.toMatch(/mitigat/i);
 });
@@ -198,7 +200,7 @@ test('the screen says why four runs do not decide a 2x slowdown', async () => {
   const runsAt = (ns: number): LabResult[] =>
     [0, 1, 2, 3].map((run) => runOn({ label: 'a', cpus: 2, contended: [2], costNs: () => ns + run }));
   expect((await compare(runsAt(100), runsAt(200))).screen).toMatch(
-    /\d inconclusive: a verdict needs 5 runs on each side/,
+    /\d results? (is|are) inconclusive because a verdict needs 5 runs of each version/,
   );
 });
 
@@ -211,7 +213,7 @@ describe('one suite of each machine', () => {
 
   test('decides 1.2x in computing, but neither 1.2x in atomic operations nor 2x in handoffs', async () => {
     expect(await clearRows(slower)).toEqual(['basic speedup', 'lab speedup', 'all-cpus speedup']);
-    expect((await compare(usual, slower)).screen).toContain('their assumed 95 % CI.');
+    expect((await compare(usual, slower)).screen).toMatch(/\(95 % CI\).*the confidence intervals assume/s);
   });
 
   test.each([{ otherLoadPct: 15 }, { otherLoadPct: null }, { power: 'battery' }, { lowPowerMode: true }])(

@@ -66,7 +66,7 @@ describe('the verdict', () => {
   test('a tie that one machine breaks is no change, and only the shared tie is named', async () => {
     const shown = await onMachines(ringRun({ ...cached, 'spsc-lamport': 19.8 }), ringRun(cached));
     expect(verdictsOf(shown)).toEqual(['same', 'same']);
-    expect(shown.paragraphs[0]).toMatch(/the same ring is among the fastest/);
+    expect(shown.paragraphs[0]).toMatch(/has a ring that is among the fastest/);
     expect(shown.screen().join('\n')).toMatch(/One item at a time +spsc-cached +50 M\/s +50 M\/s/);
   });
 
@@ -132,7 +132,9 @@ describe('the verdict', () => {
     const locks = (best: string) =>
       concludedFrom(quickLocks, (name, { threads }) => (name === (threads > 2 ? best : 'tas') ? 50 : 200));
     const shown = await onMachines(...['futex', 'ticket'].map((best) => [ringRun(cached), locks(best)]));
-    expect(shown.lead).toMatch(/^The best strategy differs in 1 of 4 [^.]*locks[^.]*futex on m0; ticket on m1/);
+    expect(shown.lead).toMatch(
+      /^The best strategy differs in 1 of 4 workloads\. [^.]*locks[^.]*futex on m0, but ticket on m1/,
+    );
     expect(shown.tables[0].rows).toHaveLength(2);
     expect(labComparison.parse(shown.comparison).bestStrategies).toHaveLength(4);
   });
@@ -141,9 +143,9 @@ describe('the verdict', () => {
     const runs = [10, 10, 10, 50, 50, 80].map((ns) => ringRun({ ...cached, 'spsc-lamport': ns }));
     const lines = (await onMachines(...runs)).screen(columns);
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
-    expect(lines.join('\n')).toMatch(/^ +spsc-cached +\(2\.0x\)/m);
+    expect(lines.join('\n')).toMatch(/^ +spsc-cached +2\.0x slower/m);
     expect(lines.join('\n')).toMatch(/^ +spsc-cached .*50 M\/s$/m);
-    expect(lines.join('\n')).toMatch(/≠ One item.*\(4\.0x\)$/m);
+    expect(lines.join('\n')).toMatch(/One item.*4\.0x slower$/m);
   });
 });
 

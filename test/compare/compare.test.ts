@@ -24,7 +24,9 @@ test('one machine, five runs a side: the slower subject is found, and nothing el
   expect(verdicts.length).toBeGreaterThan(8);
   expect(verdicts.filter(([isSlow, verdict]) => (verdict === 'slower') !== isSlow)).toEqual([]);
   expect(comparison.sides.map(({ inputs }) => inputs.length)).toEqual([5, 5]);
-  expect(comparison.headline).toMatch(/^new against old, \d+ cases: \d+ slower, \d+ same\.$/);
+  expect(comparison.headline).toMatch(
+    /^Of \d+ benchmarks in new, compared with old, 1 is slower and \d+ are unchanged\.$/,
+  );
 });
 
 test('a check that failed in one of five runs leaves no figure: wrong results have no speed', () => {
@@ -55,7 +57,7 @@ test('one run a side: figures, but no verdict, and how to get one', () => {
     new Set(['inconclusive runs']),
   );
   expect(against[0].ratio).toMatchObject({ low: null, high: null });
-  expect(remarks(comparison).join(' ')).toContain('needs 5 runs on each side');
+  expect(remarks(comparison).join(' ')).toContain('needs 5 runs of each version');
 });
 
 test('older files without controls, and sides in different phases, have no verdict', () => {
@@ -73,7 +75,9 @@ test('sides that share a phase in all runs but one are not said to have run in d
   );
   const comparison = compareSides([old, { ...steady, runs: steady.runs.with(4, slow.runs[4]) }], OPTIONS);
   expect(comparison.tables[0].rows[0].against[0]).toMatchObject({ obstacle: 'phase', moreRuns: 1 });
-  expect(caveats(comparison).join(' ')).toContain('fewer than 5 runs of a side had a core-to-core round trip like');
+  expect(caveats(comparison).join(' ')).toContain(
+    'fewer than 5 runs of one version had a core-to-core round trip like',
+  );
 });
 
 test('a simulated machine has no phases, so its runs need no controls for a verdict', () => {
@@ -182,12 +186,27 @@ test('a claim that a simulation does not model contradicts no other side, and is
 });
 
 test.each([
-  [[44], '1 inconclusive: the runs scatter too much. About 44 more runs on each side would decide it.'],
-  [[1], '1 inconclusive: the runs scatter too much. About 1 more run on each side would decide it.'],
-  [[9, 3], '2 inconclusive: the runs scatter too much. About 9 more runs on each side would decide them.'],
-  [[9, 3, 5], '3 inconclusive: the runs scatter too much. About 5 more runs on each side would decide 2 of them.'],
-  [[9, null], '2 inconclusive: the runs scatter too much. About 9 more runs on each side would decide 1 of them.'],
-  [[null], '1 inconclusive: the runs scatter too much.'],
+  [
+    [44],
+    '1 result is inconclusive because the runs scatter too much. About 44 more runs of each version would decide it.',
+  ],
+  [
+    [1],
+    '1 result is inconclusive because the runs scatter too much. About 1 more run of each version would decide it.',
+  ],
+  [
+    [9, 3],
+    '2 results are inconclusive because the runs scatter too much. About 9 more runs of each version would decide them.',
+  ],
+  [
+    [9, 3, 5],
+    '3 results are inconclusive because the runs scatter too much. About 5 more runs of each version would decide 2 of them.',
+  ],
+  [
+    [9, null],
+    '2 results are inconclusive because the runs scatter too much. About 9 more runs of each version would decide 1 of them.',
+  ],
+  [[null], '1 result is inconclusive because the runs scatter too much.'],
 ])('the runs that comparisons still need are told for as many as they would decide: %j', (needed, sentence) => {
   const comparison = compareSides([series({ name: 'old', runs: 5 }), series({ name: 'new', runs: 5 })], OPTIONS);
   const [table] = comparison.tables;

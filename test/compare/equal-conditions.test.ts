@@ -109,7 +109,7 @@ test('one lab’s comparison has the round trips, and no other basic cost', asyn
     return sideOf([{ ...runs[0].record, controls, pauseNs: { js: controlNs / 6, wasm: 116 } }]);
   });
   const screen = (await shownComparison(sides)).screen().join('\n');
-  expect(screen).toMatch(/round trip 90 ns.*round trip 300 ns/s);
+  expect(screen).toMatch(/round trip 90 ns.*\(300 ns\)/s);
   expect(screen).not.toMatch(/pause in|atomic add/);
 });
 

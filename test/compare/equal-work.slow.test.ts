@@ -86,7 +86,7 @@ describe('machines of different sizes', () => {
   test('get no row for contention without a shared count, but advice', () => {
     const apart = [machine('small', [1, 8]), machine('large', [1, 48])];
     expect(tableOf(apart).filter((row) => row.startsWith('Contending'))).toEqual([]);
-    expect(caveats(compare(apart)).join(' ')).toMatch(/Contending: the runs share no thread count/);
+    expect(caveats(compare(apart)).join(' ')).toMatch(/The runs share no thread count for contended work/);
   });
 });
 
@@ -213,7 +213,7 @@ describe('the confidence interval of the headline', () => {
     expect(leadSentence(comparison)).toMatch(
       /a is 1\.2x as fast as b \(assumed 95 % CI 0\.8\d–1\.\d, so either may be faster\)/,
     );
-    expect(caveats(comparison).join(' ')).toMatch(/With one run of a, .*--runs 6/);
+    expect(caveats(comparison).join(' ')).toMatch(/A single run of a cannot .*--runs 6/);
   });
 
   test('comes from the runs where there are several', () => {
@@ -246,7 +246,7 @@ describe('the confidence interval of the headline', () => {
       return high! / low!;
     });
     expect(after).toBeCloseTo(before);
-    expect(caveats(mixed).join(' ')).toMatch(/^Where a case has fewer than 3 runs, /);
+    expect(caveats(mixed).join(' ')).toMatch(/^Fewer than 3 runs cannot /);
   });
 
   test('comes with a warning if a run was interrupted', () => {

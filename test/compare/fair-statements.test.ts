@@ -78,7 +78,7 @@ test('differing verdicts come with each side’s measurement, criterion and thre
 test('simulated sides come with the limits of the model, and without confidence intervals', async () => {
   const sides = references('locks', 'desktop', 'xeon-2s');
   const comparison = await compare(sides);
-  expect(caveats(comparison).join(' ')).toContain('share their instruction costs');
+  expect(caveats(comparison).join(' ')).toContain('the same instruction times');
   expect(remarks(comparison).join(' ')).toContain('counts as a full core');
   expect(withoutLibraries(renderComparison(await answerFor(sides)))).not.toContain('in brackets');
 });

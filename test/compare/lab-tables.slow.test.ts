@@ -1,7 +1,9 @@
 /** Every lab's tables can be joined, whatever the machines. */
 import { expect, test } from 'vitest';
+import { findingSummary } from '../../src/compare/findings.ts';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
+import { BACKEND_NAMES } from '../../src/results/text/series-style.ts';
 import { RECORDED_LABS, recordedRun } from '../results/recorded-runs.ts';
 import { onMachines } from './lab-screens.ts';
 import { withoutLibraries } from './page-text.ts';
@@ -24,11 +26,13 @@ test.each(RECORDED_LABS)('%s has the values and factors of its own screen, besid
 });
 
 test.each([
-  ['speedup', 'wasm', /as fast as sequential in WebAssembly$/],
-  ['pinning', 'js', /as fast as unpinned$/],
+  ['speedup', 'wasm', /as fast as sequential in WebAssembly \(/],
+  ['pinning', 'js', /as fast as unpinned \(/],
 ])('the answer to the question of %s names its backend, %s, unless that is JavaScript', async (lab, backend, end) => {
   const run = await reconcluded(referenceSide('xeon-kvm-2c', new Set([lab]))!.runs[0].record);
-  const [answer] = (await onMachines(run, recordedRun(lab))).labs[0].findings;
+  const shown = await onMachines(run, recordedRun(lab));
+  const [answer] = shown.labs[0].findings;
   expect(answer.factors[0]?.backend).toBe(backend);
-  expect(answer.sentence).toMatch(end);
+  expect(findingSummary(answer, ['m0', 'm1'])).toMatch(end);
+  expect(shown.findings?.title).toContain(BACKEND_NAMES[answer.factors[0]!.backend]);
 });

@@ -123,7 +123,7 @@ describe('2 against 64 CPUs', () => {
     const shown = await onMachines(await counters(64, '--threads', '1,64'), await counters(2));
     expect(factorsOf(shown)).toEqual([130, 4]);
     expect(shown.findings?.rows[0].isHeading).toBe(true);
-    expect(textsOf(shown.findings, 'Threads')).toEqual(['64', '2']);
+    expect(textsOf(shown.findings, 'With this many threads')).toEqual(['64', '2']);
     expect(largestOf(shown)).toBe(null);
     expect(shown.table?.columns.map(({ side }) => side)).not.toContain(null);
   });

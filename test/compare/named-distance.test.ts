@@ -61,14 +61,16 @@ const rings = (nearBlocks: number, far: Times, near = far) => runOn('ringbuf', {
 describe('a comparison of machines', () => {
   const other = rings(0, CACHED);
   const sentenceFor = async (run: LabResult) =>
-    (await onMachines(run, other)).paragraphs.filter((text) => text.includes('distance'));
+    (await onMachines(run, other)).paragraphs.filter((text) => text.includes('hypervisor'));
 
   test('says if the other distance gives another verdict', async () => {
     const run = rings(3, LAMPORT, CACHED);
     const [sentence, ...more] = await sentenceFor(run);
     const verdict =
-      run.distance?.roundTripNs === 60 ? /450 ns, the best strategy differs/ : /60 ns, spsc-cached is among/;
-    expect([sentence, more]).toEqual([expect.stringMatching(/^The answer depends on .* of m0: /), []]);
+      run.distance?.roundTripNs === 60
+        ? /further apart.*450 ns.* on m0, but /
+        : /closer together.*60 ns.*spsc-cached was among/;
+    expect([sentence, more]).toEqual([expect.stringMatching(/placed the CPUs of m0 /), []]);
     expect(sentence).toMatch(verdict);
   });
 
@@ -78,14 +80,14 @@ describe('a comparison of machines', () => {
   });
 
   test('gives no verdict from too few trials, but says that a difference may rest on the distance', async () => {
-    expect(await sentenceFor(rings(2, LAMPORT, CACHED))).toEqual([expect.stringMatching(/may depend.*60 ns.*too few/)]);
+    expect(await sentenceFor(rings(2, LAMPORT, CACHED))).toEqual([expect.stringMatching(/60 ns.*too few/)]);
   });
 
   test('has each round trip beside its machine, in every format', async () => {
     const { screen, markdown, page } = await onMachines(rings(6, CACHED), other);
     const texts = [screen(200).join('\n'), markdown().split('|')[0], page().replaceAll(/<[^>]*>/g, ' ')];
     for (const text of texts)
-      expect(text).toMatch(/m0\W+core-to-core round trip 60 ns.*m1\W+core-to-core round trip 450 ns/s);
+      expect(text).toMatch(/m0\W+core-to-core round trip 60 ns.*m1\W+(core-to-core round trip )?450 ns/s);
   });
 });
 

@@ -51,7 +51,7 @@ test('where the main section failed on a side, the headline is about the next on
     return sideOf([{ ...run, cells }]);
   });
   expect((await compare(sides)).headline).toContain('With 8 threads on each machine, 100 is 2.0x as fast as 200');
-  expect(caveats(await compare(sides))).toContain('2 cases failed on another side, but not on 100.');
+  expect(caveats(await compare(sides))).toContain('2 benchmarks worked for 100, but failed for 200.');
 });
 
 test('runs that only count outcomes compare by their reorderings, but pass no gate', async () => {
@@ -112,7 +112,7 @@ test('with several labs, each has the same weight, and its cases in the page’s
 test('single runs of one machine give a mean ratio, and say that it is no verdict', async () => {
   const sides = [1, 2].map((factor) => series({ name: `v${factor}`, runs: 1, factor: () => factor }));
   expect((await compare(sides)).headline).toMatch(
-    /^v2 is 0\.(49|50)\dx as fast as v1 \(geometric mean of \d+ cases; a verdict needs repeated runs\)\.$/,
+    /^On average, v2 is 0\.(49|50)\dx as fast as v1 \(geometric mean of \d+ benchmarks\)\. Only repeated runs can [^.]+\.$/,
   );
 });
 

@@ -29,7 +29,7 @@ describe('the best strategy', () => {
         return (name === (threads > 1 ? 'tas' : 'ticket') ? 1e6 : 3e6) * scale;
       });
     const { paragraphs, screen, comparison } = await onMachines(run(1), run(4));
-    expect(paragraphs[0]).toBe('In all 6 workloads, the same lock is among the fastest on both machines.');
+    expect(paragraphs[0]).toBe('Each of the 6 workloads has a lock that is among the fastest on both machines.');
     expect(screen().filter((line) => /tas\* and futex\* +1\.0 ms +4\.0 ms$/.test(line))).toHaveLength(5);
     expect(screen(200).join('\n')).toMatch(/in WebAssembly.*ticket and futex\* .*\* .* can starve a thread/s);
     expect(comparison.bestStrategies?.[0]).toMatchObject({
@@ -58,7 +58,7 @@ describe('the best strategy', () => {
 
   test('a noisy winner is marked', async () => {
     const { screen } = await onMachines(ringRun({ 'spsc-cached': noisy(5, 3) }), ringRun({ 'spsc-padded': 5 }));
-    expect(screen().join('\n')).toMatch(/spsc-cached +~\d.*~ The value is noisy/s);
+    expect(screen().join('\n')).toMatch(/spsc-cached +~\d.*~ marks a noisy value/s);
   });
 
   test('a change in a further table is the headline', async () => {
@@ -100,15 +100,15 @@ describe('the best strategy', () => {
     const lines: string[] = [];
     const collected = await collect([folder], new AbortController().signal, () => {});
     printCollection({ columns: 200, colour: false, line: (text = '') => lines.push(text) }, collected);
-    expect(lines[lines.indexOf('Findings') + 1]).toMatch(/differs: spsc-cached on m0; spsc-padded on m1/);
+    expect(lines[lines.indexOf('Findings') + 1]).toMatch(/differs: spsc-cached on m0, but spsc-padded on m1/);
   });
 });
 
 test.each([
-  [1.02, 'absent'],
-  [3, 'inconclusive'],
-])('equal times whose blocks vary by %fx make a finding %s', async (factor, word) => {
-  expect((await onMachines(cached, ringRun({ 'spsc-cached': noisy(100, factor) }))).lead).toContain(`${word} on m1`);
+  [1.02, 'unconfirmed on m1 (no such effect'],
+  [3, 'inconclusive on m1'],
+])('equal times whose blocks vary by %fx make a finding %s', async (factor, phrase) => {
+  expect((await onMachines(cached, ringRun({ 'spsc-cached': noisy(100, factor) }))).lead).toContain(phrase);
 });
 
 test('a finding holds on the machines that measured it', async () => {
@@ -137,7 +137,7 @@ describe('barriers', async () => {
 
   test('an answer on which both machines agree holds, even if it is a tie', () => {
     expect(pair.labs[0].findings.some(({ factors }) => Math.abs(factors[0]!.estimate - 1) < 0.01)).toBe(true);
-    expect(pair.paragraphs[1]).toMatch(/^The \d findings hold/);
+    expect(pair.paragraphs[1]).toMatch(/^The lab’s \d conclusions hold/);
   });
 
   test('a third machine with only WebAssembly leaves the tables of two in JavaScript', async () => {

@@ -10,7 +10,7 @@ import type { Cell } from '../../results/format/schema.ts';
 import { paramName } from '../../results/text/param-text.ts';
 import { worded } from '../../results/text/thread-wording.ts';
 import { cpuUseOf } from '../cases.ts';
-import type { BestStrategy } from '../schema.ts';
+import type { ShownStrategy } from '../strategy-table.ts';
 import { standingOf } from '../winners.ts';
 import { type JoinedColumn, type JoinedGrid, ownColumns, sweptParam } from './joined-grid.ts';
 import { type Machines, runsOf } from './joined-table.ts';
@@ -18,7 +18,7 @@ import { judgeWorkload, type MachineStanding, type Workload } from './judge-work
 import { competes, type MachineScreen } from './machine-screen.ts';
 
 /** Returns the workloads of the lab's first table, and of each further table that lacks a common winner somewhere. */
-export function bestStrategies(grids: readonly JoinedGrid[], context: Machines): BestStrategy[] {
+export function bestStrategies(grids: readonly JoinedGrid[], context: Machines): ShownStrategy[] {
   // A quick run may show a table for each workload instead of the lab's table of all workloads.
   const declared = context.screens.flatMap(({ overview }) => overview?.tables ?? []);
   const first = declared.find(({ replaces }) => replaces?.includes(grids[0].spec))?.replaces ?? [grids[0].spec];
@@ -28,7 +28,7 @@ export function bestStrategies(grids: readonly JoinedGrid[], context: Machines):
     const workloads = workloadsIn(grid, context).filter((own) => !listed.some((set) => cellsIn(own).isSubsetOf(set)));
     // A table's second backend lacks many rows, so it adds only the workloads that it decides.
     const judged = workloads
-      .map((own) => judgeWorkload(own, context.titles.length))
+      .map((own) => ({ ...judgeWorkload(own, context.titles.length), entries: own.entries }))
       .filter(({ verdict }) => grid.suffix === undefined || verdict === 'same' || verdict === 'differs');
     const isFirst = first.includes(grid.spec);
     if (!isFirst && judged.every(({ verdict }) => verdict === 'same' || verdict === 'unmatched')) return [];
@@ -42,7 +42,7 @@ function cellsIn({ standings }: Workload): Set<Cell> {
   return new Set(standings.flatMap(({ rows }) => [...rows.values()].map(({ runs }) => runs[0].cell)));
 }
 
-function workloadsIn(grid: JoinedGrid, context: Machines): Workload[] {
+function workloadsIn(grid: JoinedGrid, context: Machines): (Workload & Pick<ShownStrategy, 'entries'>)[] {
   const { screens } = context;
   // The rows of a lab without a choice, such as the states of a cache line, are no alternatives.
   if (screens.some(({ overview }) => overview && (!overview.choice || overview.ranksByTime === false))) return [];
@@ -60,8 +60,8 @@ function workloadsIn(grid: JoinedGrid, context: Machines): Workload[] {
         const admitted = own.filter((entry) => [null, allowed].includes(weaknessOf(entry, screen)));
         return admitted.length > 1 ? standingOn(screen, admitted, context) : [];
       });
-      const workload = allowed ? `${name}, even if it ${allowed}` : name;
-      return standings.length > 0 ? { workload, standings } : [];
+      const workload = allowed ? `${name}, also allowing a strategy that ${allowed}` : name;
+      return standings.length > 0 ? { workload, standings, entries: [...rankings.values()].flat() } : [];
     });
   });
 }

@@ -57,7 +57,7 @@ test('screen and page have the price of the wrong choice, and the machines’ ro
   for (const shown of [text, page.replaceAll(/<(script|style).*?<\/\1>|<[^>]*>/gs, ' ')]) {
     const words = shown.replaceAll(/\s+/g, ' ');
     expect(words).toMatch(/\btas\D*3\.0x/);
-    expect(words).toMatch(/Alpha\W+core-to-core round trip 170 ns.*Beta\W+core-to-core round trip 430 ns/);
+    expect(words).toMatch(/Alpha\W+core-to-core round trip 170 ns.*Beta\W+(core-to-core round trip )?430 ns/);
   }
 });
 

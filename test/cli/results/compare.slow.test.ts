@@ -98,7 +98,7 @@ test('exit codes tell regressions, missing verdicts and files that cannot be com
     1 + 6 * seriesRun({ name: 'old', runs: 1 }, 0).cells.flatMap((cell) => cell.trials).length,
   );
   const [regression, , noVerdict, machines, hostile, same, ...refused] = ends;
-  expect(regression.stdout).toMatch(/slow against old, \d+ cases: \d+ slower\./);
+  expect(regression.stdout).toMatch(/Of \d+ benchmarks in slow, compared with old, \d+ are slower\./);
   expect(regression.stderr).toMatch(/broken\.json: Expected JSON/);
   expect(noVerdict.stderr).toContain('No regression can be confirmed or excluded');
   expect(machines.stderr).toContain('Expected runs of one machine');
@@ -134,7 +134,7 @@ test('labels on one host change neither isSameMachine, nor the summary of a gate
     ['compare', mixed, '--json'],
   ]);
   expect(gate.code).toBe(1);
-  expect(gate.stdout).toMatch(/def456 against abc123, \d+ cases: \d+ slower\./);
+  expect(gate.stdout).toMatch(/Of \d+ benchmarks in def456, compared with abc123, \d+ are slower\./);
   const compared = others.map(({ stdout }) => labComparison.parse(JSON.parse(stdout)));
   expect(compared.map(({ isSameMachine }) => isSameMachine)).toEqual([true, true, true]);
   expect(compared.map(({ sides }) => sides.map(({ title, inputs }) => `${title}: ${inputs.length}`))).toEqual([
