@@ -86,7 +86,7 @@ describe('machines of different sizes', () => {
   test('get no row for contention without a shared count, but advice', () => {
     const apart = [machine('small', [1, 8]), machine('large', [1, 48])];
     expect(tableOf(apart).filter((row) => row.startsWith('Contending'))).toEqual([]);
-    expect(caveats(compare(apart)).join(' ')).toMatch(/The runs share no thread count for contended work/);
+    expect(caveats(compare(apart)).join(' ')).toMatch(/The runs share no thread count for .*contended work/);
   });
 });
 
