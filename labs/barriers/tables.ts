@@ -38,7 +38,7 @@ export const WAITING: TableSpec = {
   count: SLEEPS,
   addsUserRows: true,
   rows: ({ record }) => [
-    { subject: 'central', name: 'mostly spin', detail: 'central' },
+    { subject: 'central', name: 'spin, then nap', screenName: 'mostly spin', detail: 'central' },
     // A quick run has no other barrier, and a table for this one would repeat the rest.
     ...(record.config.effort === 'quick' ? [{ subject: 'dissemination' }] : []),
     { ...AT_ONCE, name: 'Atomics.wait', detail: 'sleeps at once' },
@@ -55,7 +55,11 @@ const SHORT: Part = { ...SHORT_PHASES, name: 'short phases' };
 const LONG: Part = { ...LONG_PHASES, name: 'long phases' };
 const UNEVEN: Part = { name: 'uneven phases', sections: ['uneven-phases'] };
 const OVERSUBSCRIPTION: Part = { ...SHARED_CPUS, name: 'oversubscription' };
-const SHARED_WITH_WORK: Part = { name: 'long phases on shared CPUs', sections: ['long-phases-oversubscribed'] };
+const SHARED_WITH_WORK: Part = {
+  name: 'work on shared CPUs',
+  screenName: 'long phases on shared CPUs',
+  sections: ['long-phases-oversubscribed'],
+};
 
 export const WORKLOADS: TableSpec = {
   name: 'Barriers by workload',
@@ -143,7 +147,7 @@ function describeWorkloads(found: Findings): string | undefined {
     ...phases,
     oversubscribed &&
       `oversubscription: ${oversubscribed.threads} threads on ${counted(cpusOf(oversubscribed, found.record), 'CPU')}`,
-    shared && `long phases on shared CPUs: the same, with phases of ${length(shared)}`,
+    shared && `work on shared CPUs: the same, with phases of ${length(shared)}`,
   ].filter(Boolean);
   return `${phrases.join('; ')}.`;
 }

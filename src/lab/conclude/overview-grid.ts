@@ -12,5 +12,6 @@ export interface Grid {
 
 export interface GridRow {
   readonly name: string;
+  readonly screenName?: string | undefined;
   readonly entries: readonly (Entry | undefined)[];
 }

@@ -34,7 +34,7 @@ export interface BasicCost {
 
 export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
   computing: {
-    name: 'computing a row',
+    name: 'Mandelbrot row',
     activity: 'computing on one CPU',
     method: 'one row of a Mandelbrot image, on one thread',
     lab: 'speedup',

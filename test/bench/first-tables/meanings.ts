@@ -252,7 +252,7 @@ export const MEANINGS: Record<string, Record<string, readonly Check[]>> = {
     'long phases': [onAllCpus, repeats(WAIT, 100_000)],
     'uneven phases': [onAllCpus, unevenPhases],
     oversubscription: [sharesCpus, repeats(WAIT)],
-    'long phases on shared CPUs': [sharesCpus, repeats(WAIT, 100_000)],
+    'work on shared CPUs': [sharesCpus, repeats(WAIT, 100_000)],
     'Atomics.wait': [runs({ name: 'parking' }), sets({ spins: 0 })],
     'spin-then-wait': [runs({ name: 'parking' }), ({ params }) => expect(params.spins).toBeGreaterThan(0)],
   },
