@@ -30,7 +30,7 @@ describe('named rows', () => {
   test('a difference within the noise floor is explained, and its backend is named', async () => {
     const record = await experiment(words('locks --subjects tas,futex'), (name) => (name === 'tas' ? 2000 : 2080));
     const screen = screenText(record);
-    expect(screen).toMatch(/not clearly faster.*, WebAssembly\)/);
+    expect(screen).toMatch(/\(in WebAssembly\), .*not clearly faster/);
     expect(screen).toContain('The difference may be within the noise floor of 5.0 %.');
     expect(screen).not.toContain('import ');
   });
@@ -41,7 +41,7 @@ describe('named rows', () => {
       return threads > 4 ? 40_000 : 2000;
     });
     expect(sentences(record).slice(0, 2)).toEqual([
-      expect.stringContaining('With 4 threads, ticket is 2.0x as fast as tas'),
+      expect.stringContaining('With 4 threads (in WebAssembly), ticket is 2.0x as fast as tas'),
       expect.stringContaining('With 16 threads on 4 CPUs, tas is 10x as fast as ticket'),
     ]);
   });

@@ -152,7 +152,7 @@ describe('an expected effect', () => {
 
   test.for([
     { mcs: 100, sentence: /^No gain\.$/ },
-    { mcs: 50, sentence: /^Unexpectedly, mcs is 2\.0x as fast as tas/ },
+    { mcs: 50, sentence: /^Unexpectedly, with 2 threads, mcs is 2\.0x as fast as tas/ },
   ])('keeps its place without its cause if mcs takes $mcs ns and tas 100', ({ mcs, sentence }) => {
     const findings = findingsFor(runWith({ tas: 100, mcs, clh: 600 }), { ...expected, absent }, ...others);
     expect(findings.map((finding) => finding.sentence)).toEqual(['A.', 'B.', expect.stringMatching(sentence)]);

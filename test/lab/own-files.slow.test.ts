@@ -30,9 +30,9 @@ describe('adapters', () => {
       (name) => times[name],
     );
     expect(sentences(record)).toEqual([
-      'With 4 threads, new-lock is 2.0x as fast as old-lock (One thread per CPU).',
-      'With 4 threads, new-lock is 1.5x as fast as tas (One thread per CPU).',
-      'With 4 threads, new-lock takes 2.0x as long as mutex(), which runs WebAssembly (One thread per CPU).',
+      'With 4 threads, new-lock is 2.0x as fast as old-lock.',
+      'With 4 threads, new-lock is 1.5x as fast as tas.',
+      'With 4 threads, new-lock takes 2.0x as long as mutex(), which runs WebAssembly.',
     ]);
   });
 

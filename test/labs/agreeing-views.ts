@@ -100,11 +100,10 @@ function expectFromOneColumn(ratio: string, { heads, rows }: OverviewTable) {
 
 /** The ring lab's finding on the lock has a second ratio, whose two times stand in a note. */
 function expectFromRoundTrips(clause: string, tables: readonly OverviewTable[]) {
-  const note = tables.flatMap(({ notes }) => notes).find((text) => text.startsWith('Round trips'))!;
-  const [textbook, lock] = note.match(/[\d.,]+ [nµm]s/g)!.map((text) => timesOf(text)!);
-  const [slow, fast] = clause.startsWith('takes') ? [lock, textbook] : [textbook, lock];
-  const [least, most] = timesOf(clause.match(RATIO)![0])!;
-  expect(least <= fast[1] / slow[0] && fast[0] / slow[1] <= most, `${clause} ${note}`).toBe(true);
+  const note = tables.flatMap(({ notes }) => notes).find((text) => text.includes('through textbook rings'))!;
+  const [textbook, lock] = note.match(/[\d.,]+ [nµm]s/g)!;
+  expect(clause).toContain(`after ${lock} instead of ${textbook}`);
+  expect(clause.startsWith('later'), `${clause} ${note}`).toBe(timesOf(lock)![0] > timesOf(textbook)![0]);
 }
 
 function expectLongerIsFaster({ rows, barColumn, barQuantity, title }: OverviewTable) {
@@ -177,12 +176,11 @@ function expectOneChoice(record: LabResult) {
   if (faster.some(({ cell }) => !isForTeaching(cell))) expect(choice.alternative, choice.sentence).toBeDefined();
 }
 
-function statementsOf({ overview }: LabResult): string[] {
+function statementsOf({ overview }: LabResult, isWhole = true): string[] {
   const { findings, choice } = overview!;
   const texts = [
     ...findings.flatMap(({ sentence, cause }) => [sentence, cause]),
-    choice?.sentence,
-    choice?.alternative?.sentence,
+    ...(isWhole ? [choice?.sentence, choice?.alternative?.sentence] : [choice?.onScreen]),
     choice?.code,
   ];
   return texts.filter((text) => text !== undefined);
@@ -201,7 +199,7 @@ export function expectAgreement(record: LabResult) {
   for (const { sentence, cause, figure, table } of findings) {
     const cells = record.cells.filter(({ id }) => figure.cells.includes(id));
     const counts = cells.flatMap(({ threads, placement }) => [threads, new Set(placement.cpus).size]);
-    const [claim, latency] = sentence.split(/(?:, and its|, but its|\. Its) round trip /);
+    const [claim, latency] = sentence.split(/(?:, and it|, but it|\. It) answers a single request /);
     const [, ...later] = claim.match(RATIO) ?? [];
     for (const ratio of later) expectFromOneColumn(ratio, tables[table]);
     expectFromTables(claim, figure, tables, counts);
@@ -222,9 +220,12 @@ export function expectAgreement(record: LabResult) {
   // After a comparison of named rows, only the page has the choice.
   const { choice: request, workload } = record.request ?? {};
   const comparesRows = request?.subjects && findings.length > 0 && Object.keys(workload?.values ?? {}).length === 0;
-  const screen = screenText(record);
-  for (const statement of statementsOf(comparesRows ? { ...record, overview: { tables, findings } } : record))
-    expect(screen).toContain(statement);
+  const shown = comparesRows ? { ...record, overview: { tables, findings } } : record;
+  // A screen puts a confidence interval into its sentence.
+  const withoutIntervals = (text: string) => text.replaceAll(/ \(95\s%\sCI[^)]*\)/g, '');
+  const screen = withoutIntervals(screenText(record));
+  const isWhole = !screen.includes('Add --verbose');
+  for (const statement of statementsOf(shown, isWhole)) expect(screen).toContain(withoutIntervals(statement));
 }
 
 export function screenText(record: LabResult) {

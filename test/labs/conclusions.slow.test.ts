@@ -26,32 +26,36 @@ test.for(['ringbuf', 'locks', 'counters', 'barriers'])(`the views of %s agree, w
 test('where mutex() is last of eight, screen and page say what it costs, and still have its code', async () => {
   const record = await reconcluded(recordedRun('xeon/locks'));
   expect(record.overview?.choice).toMatchObject({
-    sentence: expect.stringContaining('it takes 1.3x as long as the fastest row, tas.'),
+    sentence: expect.stringContaining('it takes 1.3x as long as tas.'),
     code: expect.stringContaining('mutex()'),
     alternative: {
       // tas is for teaching only.
-      sentence: expect.stringMatching(/^Consider ttas only if each thread is pinned to its own CPU, .* can starve/),
+      sentence: expect.stringMatching(
+        /ttas is 1\.2x as fast .* only if each thread is pinned to its own CPU, .* may starve/,
+      ),
       code: expect.stringContaining('locks/ttas'),
     },
   });
   await expectPageAgreement(record);
 });
 
-test('a row that stands in for the object is named with its table, if others have it too', async () => {
+test('a row that stands in for the object is named with its workload, if other tables have it too', async () => {
   const [{ record }] = referenceSide('xeon-2s.simulated', new Set(['locks']))!.runs;
   const { overview } = await reconcluded(record);
-  expect(overview?.choice?.sentence).toContain('the closest row is futex in “200 ns inside and 1 µs outside”.');
+  expect(overview?.choice?.sentence).toContain('algorithm is futex. With 88 threads (200 ns inside and 1 µs outside)');
 });
 
 test('a raw ring that beats ring() is offered with what it lacks', () => {
   const machine = { ...LAPTOP, sections: ['one-at-a-time'] };
   const { text } = inventedScreen('ringbuf', machine, (name) => (name === 'spsc-cached' ? 50 : 100));
-  expect(text).toContain('Consider spsc-cached only if you need no blocking or async calls');
+  expect(text).toContain(
+    'spsc-cached is 2.0x as fast as ring(), but use it only if you need no blocking or async calls',
+  );
 });
 
 test('the code on the screen is the object’s, even if a spin lock is far faster', () => {
   const { text, record } = inventedScreen('locks', { ...LAPTOP, sections }, (name) => (name === 'mcs' ? 100 : 550));
-  expect(text).toContain('by 16 threads, it takes 5.5x as long as the fastest row, mcs.');
+  expect(text).toContain('by 16 threads, mcs is 5.5x as fast as mutex()');
   expect(text.slice(text.indexOf('import '))).toBe("import { mutex } from 'crosscore'; const lock = mutex();");
   expect(record.advice?.map(({ when }) => when)).toEqual([
     'for short critical sections 1 µs apart, with one thread per CPU',
@@ -67,8 +71,8 @@ test('a lock that is clearly faster is named, although the fastest one is too no
   expect(record.overview?.choice?.sentence).toContain('it takes 2.0x as long as ticket.');
   expect(record.overview?.tables[0].rows[0].values.at(-1)).toMatch(/^~/);
   expect(record.overview?.tables[0].notes).toEqual([
-    expect.stringContaining('mutex()'),
     '~ marks a noisy value, whose 95 % CI within this run spans over 2x.',
+    expect.stringContaining('mutex()'),
   ]);
 });
 
@@ -124,7 +128,7 @@ test('a count that is split between sockets is named, and no peak is derived fro
     { ...MACHINES['a quota of 4 CPUs on two sockets'], sections },
     (_, { threads }, span) => (span('package') > 1 ? 700 : 1200 / threads),
   );
-  expect(text).toContain('4 threads: half on each of two sockets.');
+  expect(text).toContain('With 4 threads, half of them ran on each of two sockets.');
   expect(scalingSentence(new Findings(record, subjects), { sections, subject: 'mutex()' })).toBe(
     'With mutex(), 3 threads are 3.0x as fast as one.',
   );
@@ -170,5 +174,5 @@ test('a p99 that cannot be had says why', () => {
     }),
   );
   expect(tables[0].rows[0].values[0]).toBe('?');
-  expect(text).toContain('? Unknown: a p99 needs 100 timed operations');
+  expect(text).toContain('? marks an unknown value: a p99 needs 100 timed operations');
 });

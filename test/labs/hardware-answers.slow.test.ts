@@ -103,7 +103,7 @@ describe('pinning', () => {
     inventedScreen('pinning', { ...machine, sections: ['ring', 'round-trip', 'independent'] }, timing);
 
   test.for([
-    ['smt', /no clear speedup or slowdown for independent work on 8 threads\. \(95 % CI 0\.8\d?x–1\.2x/, 'SMT pair'],
+    ['smt', /no clear speedup or slowdown for independent work on 8 threads \(95 % CI 0\.8\d?x–1\.2x/, 'SMT pair'],
     ['hybrid', /no clear speedup or slowdown for independent work on 6 threads/, 'slow cores'],
     ['sockets', /slows down independent work on 16 threads: it takes 2\.0 µs, against 1\.0 µs/, 'far apart'],
   ] as const)('leads with pinned against unpinned: %s', ([name, independent, row]) => {
@@ -142,7 +142,7 @@ describe('numa', () => {
     const sections = ['latency', 'bandwidth', 'handover', 'contended'];
     const { record, text } = inventedScreen('numa', { ...USUAL.sockets, sections }, numaTiming);
     expect(text).toMatch(
-      /^Random load .* local memory 10 GB\/s 40 GB\/s remote memory, node 1 10 GB\/s 20 GB\/s WebAssembly; [^.]*throughput\. Locks/,
+      /^Random load .* local memory 10 GB\/s 40 GB\/s remote memory, node 1 10 GB\/s 20 GB\/s Locks/,
     );
     expect(record.overview?.findings.slice(0, 2).map(({ sentence }) => sentence)).toEqual([
       'A load from remote memory takes 1.4x as long as from local memory: 140 ns against 100 ns.',

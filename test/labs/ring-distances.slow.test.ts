@@ -42,17 +42,17 @@ test.for([
   expect(rows.flatMap(({ values }) => values)).not.toContain('–');
   expect(lines.length).toBeLessThanOrEqual(49);
   const isPinned = name !== 'a Mac';
-  expect(text).toContain(isPinned ? 'Pinned threads; pairs on CPUs 0 and 1 (same L3).' : 'Threads are not pinned.');
+  expect(text).toMatch(isPinned ? /Threads were pinned.* CPUs 0 and 1 \(same L3\)\./ : /Threads ran without pinning\./);
 });
 
 test('pinning is a finding only where it clearly helps, and a tie supports no advice', () => {
   const machine = { shape: {}, sections: laterSections };
   expect(inventedScreen('ringbuf', machine, byDistance(4)).text).toContain(
-    'Pinned at “same L3”, a ring is 4.0x as fast as unpinned.',
+    'With pinned threads (same L3), a ring is 4.0x as fast as with unpinned ones',
   );
-  expect(inventedScreen('ringbuf', machine, byDistance(1)).text).not.toMatch(/as unpinned|Leave the threads/);
+  expect(inventedScreen('ringbuf', machine, byDistance(1)).text).not.toMatch(/as with unpinned|Leave the threads/);
   expect(inventedScreen('ringbuf', { ...desktop, sections: laterSections }, byDistance(1)).text).toContain(
-    'A round trip takes 3.0x as long at “another L3”',
+    'take 3.0x as long between the slowest pair of CPUs (another L3)',
   );
 });
 
@@ -67,7 +67,7 @@ test('a pair that could not be pinned has no row, and no advice rests on it', ()
 
 test.for([
   [40, 'With 15 producers, the ring without a lock is 5.0x as fast as one under a mutex.'],
-  [1000, 'Unexpectedly, ring(mpmc-mutex) is 5.0x as fast as ring(mpmc-vyukov)'],
+  [1000, 'Unexpectedly, with 16 threads, ring(mpmc-mutex) is 5.0x as fast as ring(mpmc-vyukov)'],
 ] as const)('producers are columns, with a finding for a lock-free ring of %d ns', ([lockFreeNs, sentence]) => {
   const { tables, text } = inventedScreen(
     'ringbuf',

@@ -66,7 +66,7 @@ test('a p99 near the jitter is marked in the table, and the chart draws the floo
   }));
   const record = { ...measured, cells };
   const table = renderTable(summarize(record)[0], { columns: 100, colour: false });
-  expect(table).toMatch(/\* 1\.0\d µs.*jitter \(p99 800 ns\)/s);
+  expect(table).toMatch(/\* 1\.0\d µs.*jitter \(800 ns\)/s);
   expect(table).not.toMatch(/\* 5\./);
   expect(await renderPage(record, { fileName: 'run.json', sha256: '' })).toContain('"yMin":800');
 });

@@ -40,7 +40,7 @@ test('each column has its statistic of the trials, in the terminal and on the pa
   const summary = { ...whole, rows: whole.rows.filter((row) => row.cell.id === cell.id) };
 
   const text = renderLoadTable(summary, { columns: 120, colour: false });
-  expect(text).toMatch(/p50 +p99 +worst +CPU\n.* 200 ns[ *]+400 ns +900 ns +25 %/);
+  expect(text).toMatch(/p50 +p99 +worst p99 +CPU use\n.* 200 ns[ *]+400 ns +900 ns +25 %/);
   const [, , p50, , p99, range, cpu] = load.build(record, summary.section, summary).table!.rows[0];
   expect([p50, p99, range, cpu]).toEqual(['200 ns', expect.stringContaining('400 ns'), '200 ns to 900 ns', '25 %']);
 });

@@ -16,6 +16,7 @@ import type { ChoiceSpec } from './overview.ts';
 import type { Grid } from './overview-grid.ts';
 import { type Placed, select } from './overview-select.ts';
 import { usageOf } from './usage.ts';
+import { asPhrase } from './workload-name.ts';
 
 export interface Chosen {
   readonly choice: NonNullable<Overview['choice']>;
@@ -55,7 +56,9 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
   // An object can be twice as fast or as slow as its algorithm, so only its own row says what it costs.
   const isMeasured = isObject(measured) || measured.name === spec.name;
   const lead = typeof object.lead === 'function' ? object.lead(threads) : object.lead;
-  const workload = lead ?? `With ${counted(threads, 'thread')}`;
+  // An algorithm that stands in for the object may be in several tables.
+  const table = isMeasured ? '' : ` (${asPhrase(grids[object.table].spec.name)})`;
+  const workload = lead ?? `With ${counted(threads, 'thread')}${table}`;
   const recommendation = `In your own program, use ${spec.name}, because ${spec.reason}.`;
   const cost = `${workload}, ${costClause(isMeasured ? 'it' : object.name, rivals[0], faster, cellsOf(record))}.`;
   const sentence = [recommendation, standInSentence(spec.name, object.name, isMeasured), cost]

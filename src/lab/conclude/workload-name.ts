@@ -47,7 +47,7 @@ function similarIn({ rows }: Grid, { row: { cell } }: Placed): Entry[] {
   return entries.filter(({ row }) => row.cell.subject === cell.subject && row.cell.threads === cell.threads);
 }
 
-/** An abbreviation or a name such as `WebAssembly` keeps its capital. */
-function asPhrase(title: string): string {
+/** Returns a title for use within a sentence. An abbreviation or a name such as `WebAssembly` keeps its capital. */
+export function asPhrase(title: string): string {
   return title.replace(/^[A-Z](?=[a-z-]*\b)/, (initial) => initial.toLowerCase());
 }
