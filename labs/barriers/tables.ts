@@ -54,7 +54,7 @@ const TIGHT_LOOP: Part = { ...CPU_EACH, name: 'tight loop', isMain: true };
 const SHORT: Part = { ...SHORT_PHASES, name: 'short phases' };
 const LONG: Part = { ...LONG_PHASES, name: 'long phases' };
 const UNEVEN: Part = { name: 'uneven phases', sections: ['uneven-phases'] };
-const OVERSUBSCRIPTION: Part = { ...SHARED_CPUS, name: 'oversubscription' };
+const OVERSUBSCRIPTION: Part = { ...SHARED_CPUS, name: 'oversubscription', screenName: 'tight loop on shared CPUs' };
 const SHARED_WITH_WORK: Part = {
   name: 'work on shared CPUs',
   screenName: 'long phases on shared CPUs',

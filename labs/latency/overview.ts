@@ -71,7 +71,7 @@ export const overview: OverviewSpec = {
       of: HANDOFF,
       than: { section: 'own' },
       sentence: (ratio, handoff) =>
-        `A cache-line handoff (half a ping-pong round trip) takes ${handoff.value && `${handoff.value}, which is `}${ratio} as long as a local compare-and-swap`,
+        `A cache-line handoff (one way, by compare-and-swap) takes ${handoff.value && `${handoff.value}, which is `}${ratio} as long as a local compare-and-swap`,
       cause: 'The operation waits for its cache line to arrive from the other core.',
     },
     {

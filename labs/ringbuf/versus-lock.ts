@@ -70,7 +70,7 @@ function latencyClause(
 ): string | undefined {
   if (kind !== 'loss' && kind !== 'gain') return undefined;
   const [locked, textbook] = rings.map((row) => statedValue(found.figure(row)[0]));
-  return `it answers a single request ${kind === 'loss' ? 'later' : 'sooner'}: after ${locked} instead of ${textbook}`;
+  return `a request and its response take ${kind === 'loss' ? 'longer' : 'less time'}: ${locked} instead of ${textbook}`;
 }
 
 /** The table of throughputs has no room for a column of these two times. */

@@ -12,7 +12,6 @@ import {
 
 const LOOPS_NS = [1000, 10_000, 100_000, 1_000_000];
 const PLAIN = 'plain-loop';
-const OBJECTS = ['team()', 'pool()'];
 
 export const TEAM_CODE = [
   "import { team } from 'crosscore';",
@@ -55,10 +54,14 @@ export const LOOP_SECTION: SectionSpec = sectionFor('call', {
 
 export const LOOP_TABLE: TableSpec = {
   name: 'Speedup by length of a loop',
-  valuesAre: 'over a plain loop',
+  screenName: 'Speedup by a loop’s duration on one thread',
+  valuesAre: '',
   section: 'loops',
   bars: 'none',
   than: { subject: PLAIN },
-  rows: OBJECTS.map((subject) => ({ subject })),
+  rows: [
+    { subject: 'team()', detail: 'divides the loop' },
+    { subject: 'pool()', detail: 'sends tasks as messages' },
+  ],
   columns: atValues('loopNs', LOOPS_NS),
 };

@@ -55,7 +55,12 @@ export const UNITS: TableSpec = {
   columns: LENGTHS,
 };
 
-export const UNEVEN: Part = { name: 'uneven work', section: PICTURE.section, isMain: true };
+export const UNEVEN: Part = {
+  name: 'uneven work',
+  screenName: 'uneven work (Mandelbrot)',
+  section: PICTURE.section,
+  isMain: true,
+};
 
 export const WORKLOADS: TableSpec = {
   name: 'Speedup by workload',

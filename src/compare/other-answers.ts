@@ -73,7 +73,7 @@ export function otherDistanceSentences(
         ...answer.findings.map((finding) => findingSentence(finding, side)),
       ].map((sentence) => `${moveSentence(answer, titles)} Those trials are left out here. ${sentence}`),
     );
-    const more = others.length > 0 ? ` ${counted(others.length, 'other result')} changed too.` : '';
+    const more = others.length > 0 ? ` ${counted(others.length, 'other result')} would change too.` : '';
     if (first !== undefined) return first + more;
     const open = own.find(({ hasOpenDifference }) => hasOpenDifference);
     if (open === undefined) return [];
@@ -90,12 +90,12 @@ function workloadSentence(workload: BestStrategy, where: string, titles: readonl
   const place = `the workload “${workload.workload}”${where}`;
   const { one } = nounsFor([workload]);
   if (workload.verdict === 'differs')
-    return `In them, the fastest ${one} for ${place} was ${winnersText(workload, titles)}.`;
+    return `With them, the machines would disagree on ${place}: the fastest ${one} would be ${winnersText(workload, titles)}.`;
   const machines = titles.length > 2 ? 'all machines' : 'both machines';
   const [name = `one ${one}`] = namedTies(workload);
-  return `In them, ${name} was among the fastest for ${place} on ${machines}.`;
+  return `With them, ${name} would win or tie for ${place} on ${machines}.`;
 }
 
 function findingSentence({ sentence, factors }: ComparedFinding, side: number): string {
-  return `In them, the conclusion was: “${sentence.replace(FACTOR, shortTimes(Number(factors[side]?.estimate)))}”.`;
+  return `With them, the conclusion would be: “${sentence.replace(FACTOR, shortTimes(Number(factors[side]?.estimate)))}”.`;
 }

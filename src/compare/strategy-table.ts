@@ -3,6 +3,7 @@
 import { listed } from '../io/counted.ts';
 import { shortTimes } from '../io/quantity.ts';
 import type { Entry } from '../lab/conclude/overview.ts';
+import { fitsBelowTable } from '../report/terminal/screen-tables.ts';
 import { NOISY_MARK } from '../results/caveats/noisy-value.ts';
 import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { MAX_TIE_RATIO } from '../results/values/contest.ts';
@@ -55,16 +56,16 @@ export function strategyTable(
     workloads.flatMap(measuredSides).some(({ fastest }) => fastest.isNoisy) ? NOISY_NOTE : '',
     ...differenceLegend(workloads.map(({ differs }) => differs)),
   ];
-  const background = [
-    `Each value is that of the machine’s fastest ${one}. To tie, a ${one} must be within ${limit}x of it on every machine.`,
-  ];
+  const rule = `The fastest ${one}’s value is shown. A tie is within ${limit}x on every machine.`;
+  // The marks come first, because a screen has room for only two lines.
+  const hasRoom = fitsBelowTable([...notes, rule]);
   const title = otherBackends.length > 0 ? heading : `${heading}, in ${backend}`;
   const quantity = quantityText(workloads.flatMap(({ entries }) => entries)) ?? '';
   const columns = [
     { head: `fastest ${one}`, side: null, values: texts, isText: true } as const,
     ...values.map((column) => ({ ...column, head: quantity })),
   ];
-  const table = { title, rows, columns, notes, background };
+  const table = { title, rows, columns, notes: hasRoom ? [...notes, rule] : notes, background: [rule] };
   return withThreadHeadings(table, (row, side) => lines[row].workload.sides[side]?.threads);
 }
 

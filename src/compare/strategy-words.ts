@@ -103,9 +103,9 @@ function agreementText(same: readonly BestStrategy[], total: number, titles: rea
   const scope = same.length < total ? counted(same.length, 'workload') : whole;
   const winner = soleWinner(same);
   if (winner !== undefined) return `${winner} is the fastest in ${scope} on ${machines}`;
-  const each = `Each of ${same.length < total ? '' : 'the '}${same.length} workloads`;
-  const subject = same.length > 1 ? each : `The workload “${same[0].workload}”`;
-  return `${subject} has a ${nounsFor(same).one} that is among the fastest on ${machines}`;
+  const each = `each of ${same.length < total ? '' : 'the '}${same.length} workloads`;
+  const workloads = same.length > 1 ? each : `the workload “${same[0].workload}”`;
+  return `For ${workloads}, the same ${nounsFor(same).one} wins or ties on ${machines}`;
 }
 
 interface WorstChoice {

@@ -133,7 +133,7 @@ describe('the verdict', () => {
     expect(comparison.screen).toMatch(
       /atomic operation \* +a compare-and-swap on a local cache line +6\.\d+ ns +24\.\d ns/,
     );
-    expect(comparison.screen).toContain(`different ${differs}.`);
+    expect(comparison.screen).toMatch(new RegExp(`The runs used different .*${differs}\\.`));
   });
 });
 
@@ -273,7 +273,7 @@ describe('the outliers of a collection', () => {
 
   test('include a single basic cost, but not its usual variation, or another case', () => {
     expect(outliersAmong([{}, {}, { 'store-two-lines': 50 }, { 'cas-one-line': 2 }, { park: 4 }])).toEqual([
-      expect.stringContaining('m4: 4.0x the median time in “two wake-ups”.'),
+      expect.stringContaining('m4: 4.0x the median time in “wake-up round trip”.'),
     ]);
   });
 });

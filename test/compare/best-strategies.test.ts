@@ -66,7 +66,7 @@ describe('the verdict', () => {
   test('a tie that one machine breaks is no change, and only the shared tie is named', async () => {
     const shown = await onMachines(ringRun({ ...cached, 'spsc-lamport': 19.8 }), ringRun(cached));
     expect(verdictsOf(shown)).toEqual(['same', 'same']);
-    expect(shown.paragraphs[0]).toMatch(/has a ring that is among the fastest/);
+    expect(shown.paragraphs[0]).toMatch(/the same ring wins or ties/);
     expect(shown.screen().join('\n')).toMatch(/One item at a time +spsc-cached +50 M\/s +50 M\/s/);
   });
 

@@ -46,9 +46,9 @@ describe.each([
     expect(lines.filter((line) => line.length > 80 || /\bA +B\b/.test(line))).toEqual([]);
   });
 
-  test('leaves the rule for ties to the page', async () => {
+  test('gives the rule for ties, and so does the page', async () => {
     const { screen, page } = await onMachines(...runs);
-    expect(screen(200).join('\n')).not.toContain('To tie');
-    expect(page()).toContain('To tie');
+    expect(screen(200).join('\n')).toContain('A tie is within 1.25x');
+    expect(page()).toContain('A tie is within 1.25x');
   });
 });

@@ -29,7 +29,7 @@ describe('the best strategy', () => {
         return (name === (threads > 1 ? 'tas' : 'ticket') ? 1e6 : 3e6) * scale;
       });
     const { paragraphs, screen, comparison } = await onMachines(run(1), run(4));
-    expect(paragraphs[0]).toBe('Each of the 6 workloads has a lock that is among the fastest on both machines.');
+    expect(paragraphs[0]).toBe('For each of the 6 workloads, the same lock wins or ties on both machines.');
     expect(screen().filter((line) => /tas\* and futex\* +1\.0 ms +4\.0 ms$/.test(line))).toHaveLength(5);
     expect(screen(200).join('\n')).toMatch(/in WebAssembly.*ticket and futex\* .*\* .* can starve a thread/s);
     expect(comparison.bestStrategies?.[0]).toMatchObject({

@@ -32,7 +32,7 @@ describe('adapters', () => {
     expect(sentences(record)).toEqual([
       'With 4 threads, new-lock is 2.0x as fast as old-lock.',
       'With 4 threads, new-lock is 1.5x as fast as tas.',
-      'With 4 threads, new-lock takes 2.0x as long as mutex(), which runs WebAssembly.',
+      'With 4 threads, new-lock takes 2.0x as long as mutex(), which uses WebAssembly inside.',
     ]);
   });
 

@@ -102,8 +102,8 @@ function expectFromOneColumn(ratio: string, { heads, rows }: OverviewTable) {
 function expectFromRoundTrips(clause: string, tables: readonly OverviewTable[]) {
   const note = tables.flatMap(({ notes }) => notes).find((text) => text.includes('through textbook rings'))!;
   const [textbook, lock] = note.match(/[\d.,]+ [nµm]s/g)!;
-  expect(clause).toContain(`after ${lock} instead of ${textbook}`);
-  expect(clause.startsWith('later'), `${clause} ${note}`).toBe(timesOf(lock)![0] > timesOf(textbook)![0]);
+  expect(clause).toContain(`: ${lock} instead of ${textbook}`);
+  expect(clause.startsWith('longer'), `${clause} ${note}`).toBe(timesOf(lock)![0] > timesOf(textbook)![0]);
 }
 
 function expectLongerIsFaster({ rows, barColumn, barQuantity, title }: OverviewTable) {
@@ -199,7 +199,7 @@ export function expectAgreement(record: LabResult) {
   for (const { sentence, cause, figure, table } of findings) {
     const cells = record.cells.filter(({ id }) => figure.cells.includes(id));
     const counts = cells.flatMap(({ threads, placement }) => [threads, new Set(placement.cpus).size]);
-    const [claim, latency] = sentence.split(/(?:, and it|, but it|\. It) answers a single request /);
+    const [claim, latency] = sentence.split(/(?:, and a|, but a|\. A) request and its response take /);
     const [, ...later] = claim.match(RATIO) ?? [];
     for (const ratio of later) expectFromOneColumn(ratio, tables[table]);
     expectFromTables(claim, figure, tables, counts);

@@ -42,7 +42,7 @@ test('only a table in which spinning threads share CPUs says that they nap', asy
 
 test('the alternative is the fastest lock that is not for teaching only', () => {
   const { text } = inventedScreen('locks', CHOOSING, (name) => ({ tas: 700, ticket: 1000 })[name] ?? 2100);
-  expect(text).toContain('ticket is 2.1x as fast as mutex(), but use it only');
+  expect(text).toContain('ticket is 2.1x as fast as mutex(), but use ticket only');
 });
 
 test('an algorithm is marked for teaching exactly if its description says so', () => {

@@ -49,7 +49,7 @@ test('a raw ring that beats ring() is offered with what it lacks', () => {
   const machine = { ...LAPTOP, sections: ['one-at-a-time'] };
   const { text } = inventedScreen('ringbuf', machine, (name) => (name === 'spsc-cached' ? 50 : 100));
   expect(text).toContain(
-    'spsc-cached is 2.0x as fast as ring(), but use it only if you need no blocking or async calls',
+    'spsc-cached is 2.0x as fast as ring(), but use spsc-cached only if you need no blocking or async calls',
   );
 });
 

@@ -35,7 +35,7 @@ test('the page has the headline’s table, then the ladder of rings, and calls p
     'spsc-adaptive',
   ]);
   expect(programs).toEqual(['ring()', 'ring(spsc-adaptive)', 'ringbuf.js', 'postMessage']);
-  expect(tables[1]).toContain('padding only');
+  expect(tables[1]).toContain('padded indices');
   expect(page.slice(page.indexOf('<main'), page.indexOf('id="method"'))).not.toMatch(/post-message(?!\.ts)/);
   expect(singles.headline).toContain('25x as fast as postMessage');
 });

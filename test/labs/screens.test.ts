@@ -54,7 +54,7 @@ test.for([...labs.keys()])('%s says what to do on one screen', (name) => {
   const record = anew(withSteadyControl(recordedRun(name)));
   const screen = printed(record);
   expect(screen.replaceAll(/\s+/g, ' ')).toMatch(DECISIONS[name]);
-  expect(screen).toMatch(/Threads (?:were pinned|ran without pinning)/);
+  expect(screen).toMatch(/Threads were pinned|Pinned threads ran|Threads ran without pinning/);
   expect(screen).not.toMatch(/threads pay|undefined|NaN|\d\n *(?:[nµm]s|%)/);
   for (const columns of [40, 80]) {
     const wide = printed(record, columns)

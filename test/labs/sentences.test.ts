@@ -36,12 +36,12 @@ describe('rings', () => {
       subject === 'mpmc-mutex' && (scenario === 'ping-pong' ? 3000 : time);
     inEachOutcome((time) => said(ladder, (cell) => timeOf(time, cell)), 'backs off from the lock', {
       faster:
-        /is 4\.0x as fast as the textbook ring, but it answers a single request later: after 3\.0 µs instead of 1\.0 µs\./,
-      'slightly faster': /is 1\.1x as fast as the textbook ring, but it answers a single request later/,
-      equal: /is about as fast as the textbook ring, but it answers a single request later/,
-      slower: /takes 4\.0x as long as the textbook ring, and it answers a single request later/,
-      'undecided, faster': /measured 1\.6x as fast .* to decide\. It answers a single request later/,
-      'undecided, slower': /took 1\.6x as long .* to decide\. It answers a single request later/,
+        /is 4\.0x as fast as the textbook ring, but a request and its response take longer: 3\.0 µs instead of 1\.0 µs\./,
+      'slightly faster': /is 1\.1x as fast as the textbook ring, but a request and its response take longer/,
+      equal: /is about as fast as the textbook ring, but a request and its response take longer/,
+      slower: /takes 4\.0x as long as the textbook ring, and a request and its response take longer/,
+      'undecided, faster': /measured 1\.6x as fast .* to decide\. A request and its response take longer/,
+      'undecided, slower': /took 1\.6x as long .* to decide\. A request and its response take longer/,
     });
   });
 

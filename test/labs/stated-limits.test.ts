@@ -33,7 +33,7 @@ test('an exact count keeps all its digits, and an estimate does not', () => {
 });
 
 test('a headline says what its time includes', () => {
-  expect(anew(stored('latency')).headline).toContain('half a ping-pong round trip');
+  expect(anew(stored('latency')).headline).toContain('one way');
   expect(anew(stored('numa')).headline).toContain('including any TLB miss');
 });
 

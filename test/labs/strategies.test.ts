@@ -42,14 +42,14 @@ describe('the ring lab', () => {
       const finding = aboutLock(screenWith(ns));
       expect(finding?.sentence).toMatch(outcome);
       expect(finding?.figure.estimate).toBeCloseTo(Math.max(ns / 100, 100 / ns));
-      expect(finding?.sentence).toMatch(/WebAssembly.*after 500 ns instead of 100 ns/);
+      expect(finding?.sentence).toMatch(/WebAssembly.*longer: 500 ns instead of 100 ns/);
       expect(finding?.figure.label, 'its interval is not the round trip’s').toMatch(/stream/);
       expect(finding?.cause !== undefined).toBe(hasCause);
     },
   );
 
   test('names the backend that it measured', () => {
-    expect(aboutLock(screenWith(50, 100, ['js']))?.sentence).toMatch(/JavaScript.*after 500 ns/);
+    expect(aboutLock(screenWith(50, 100, ['js']))?.sentence).toMatch(/JavaScript.*longer: 500 ns/);
   });
 
   test('shows the placements only if they differ', () => {

@@ -133,9 +133,21 @@ describe('counters', () => {
   };
 
   test.for([
-    ['faster', 'slower', /4\.0x as fast; with 100 ns of think time, it gains nothing\. .* keeps the cache line/],
-    ['faster', 'slightly faster', /4\.0x as fast; with 100 ns of think time, it gains little or nothing\./],
-    ['faster', 'faster', /4\.0x as fast; with 100 ns of think time, it is 4\.0x as fast as cas-loop\./],
+    [
+      'faster',
+      'slower',
+      /4\.0x as fast; with 100 ns of think time between additions, it is slower\. .* keeps the cache line/,
+    ],
+    [
+      'faster',
+      'slightly faster',
+      /4\.0x as fast; with 100 ns of think time between additions, it gains little or nothing\./,
+    ],
+    [
+      'faster',
+      'faster',
+      /4\.0x as fast; with 100 ns of think time between additions, it is 4\.0x as fast as cas-loop\./,
+    ],
     ['faster', 'undecided, faster', /4\.0x as fast\. While/],
     ['equal', 'slower', /backoff gives a CAS loop no clear speedup\.$/],
     ['slower', 'slower', /^Unexpectedly, with 2 threads \(tight loop\), cas-loop is 4\.0x as fast/],

@@ -49,13 +49,14 @@ export const WAIT_COLUMN = {
   name: 'longest wait',
   quantity: LONGEST_WAIT,
   view: 'dots',
+  meaning: 'Waits include pauses by the OS.',
   alarm: { problem: 'a lock that starved a thread', appliesTo: starves },
 } as const satisfies Part;
 export const OVERTAKEN_COLUMN = {
   name: 'times overtaken',
   quantity: TIMES_OVERTAKEN,
-  meaning: '“Times overtaken” refers to the longest wait.',
-  reportNote: () => 'A waiting thread is overtaken whenever another thread acquires the lock.',
+  screenName: 'times overtaken in that wait',
+  reportNote: () => '“Times overtaken” counts the acquisitions by other threads during the longest wait.',
 } as const satisfies Part;
 export const CPU_COLUMN = {
   name: CPUS_BUSY.name,

@@ -79,7 +79,7 @@ export function choiceOf(found: Findings, grids: readonly Grid[], spec: ChoiceSp
   const usage = usageOf(subject, cell);
   const speedup = `${workload}, ${usable.name} is ${statedValue(usable.gain)} as fast as ${object.name}`;
   const alternative = {
-    sentence: condition ? `${speedup}, but use it only ${condition}.` : `${speedup}.`,
+    sentence: condition ? `${speedup}, but use ${usable.name} only ${condition}.` : `${speedup}.`,
     cell: cell.id,
     ...(usage && { code: usage }),
   };

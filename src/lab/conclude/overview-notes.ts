@@ -4,12 +4,17 @@ import { listed } from '../../io/counted.ts';
 import { superlinear } from '../../results/caveats/figure-caveats.ts';
 import { NOISY_MARK, noisyNote } from '../../results/caveats/noisy-value.ts';
 import { objectsNote } from '../../results/text/caption.ts';
+import { sumsThreads } from '../../results/values/thread-shares.ts';
 import type { Findings } from './findings.ts';
 import type { Entry } from './overview.ts';
 import type { Grid } from './overview-grid.ts';
 import { napNote, sharesOneCpu } from './overview-scheduling.ts';
 import { isNoisy, LOWER_BOUND_NOTE } from './overview-values.ts';
 import { pickAll } from './pick.ts';
+import { COST } from './quantities.ts';
+
+/** With two threads, such a time is half of what one operation takes. The report's caption has the formula. */
+const SUMMED_NOTE = 'The elapsed time is divided by the operations of all threads together.';
 
 export interface TableNotes {
   readonly inReport: string[];
@@ -36,6 +41,9 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
   const parts = [spec, ...columns];
   const meanings = parts.map(({ meaning }) => meaning);
   const cells = entries.map(({ row }) => row.cell);
+  const sumsTimes = entries.some(
+    ({ row, than, figure }) => !than && figure?.quantity === COST.id && sumsThreads(row.cell),
+  );
   const settings = [
     objectsNote(record, cells),
     napNote(found, entries),
@@ -43,7 +51,13 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
   ];
   return {
     inReport: distinct([hasNoisyValue && noisyNote(record), ...marks, ...limits, ...meanings, ...settings]),
-    onScreen: distinct([hasNoisyValue && `${NOISY_MARK} marks a noisy value.`, ...marks, ...limits, ...meanings]),
+    onScreen: distinct([
+      hasNoisyValue && `${NOISY_MARK} marks a noisy value.`,
+      ...marks,
+      ...limits,
+      ...meanings,
+      sumsTimes && SUMMED_NOTE,
+    ]),
   };
 }
 

@@ -50,9 +50,12 @@ function layoutNotes(table: OverviewTable): string[] {
 /** The first note is the most important, so it stays even if a lab has made it too long. */
 function fittingNotes(candidates: readonly string[]): string[] {
   const notes: string[] = [];
-  for (const note of candidates)
-    if (notes.length === 0 || lineCount([[...notes, note].join(' ')]) <= MAX_NOTE_LINES) notes.push(note);
+  for (const note of candidates) if (notes.length === 0 || fitsBelowTable([...notes, note])) notes.push(note);
   return notes;
+}
+
+export function fitsBelowTable(notes: readonly string[]): boolean {
+  return lineCount([notes.filter(Boolean).join(' ')]) <= MAX_NOTE_LINES;
 }
 
 function lineCount(paragraphs: readonly string[]): number {

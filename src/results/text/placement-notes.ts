@@ -29,15 +29,21 @@ function pinningNote(record: LabResult, ordinary: readonly Cell[]): string {
   // Unpinned threads and a row's own workers may run on both CPUs of the control.
   const roundTrip = isAffectedByDistance(record) ? roundTripClause(record) : '';
   if (pinned.length === 0) return `Threads ran without pinning${roundTrip}.`;
+  const pinnedTo = showsUnpinned(record) ? 'Pinned threads ran on' : 'Threads were pinned to';
   const cpus = new Set(pinned.flatMap(({ placement }) => placement.cpus.filter((cpu) => cpu !== null)));
   const pair = ordinary.find(({ threads }) => threads === 2)?.placement.cpus.filter((cpu) => cpu !== null);
   if (pair?.length === 2) {
-    const opening = cpus.size > 2 ? 'Threads were pinned, and pairs of them ran on' : 'Threads were pinned to';
+    const opening = cpus.size > 2 ? 'Threads were pinned, and pairs of them ran on' : pinnedTo;
     return `${opening} CPUs ${listed(pair)}${pairDistance(record, pair)}.`;
   }
   if (cpus.size === 0) return 'Threads were pinned to each pair of CPUs in turn.';
   const list = cpus.size === 2 ? listed([...cpus].sort((a, b) => a - b)) : formatList(cpus);
-  return `Threads were pinned to ${cpus.size === 1 ? 'CPU' : 'CPUs'} ${list}${roundTrip}.`;
+  return `${pinnedTo} ${cpus.size === 1 ? 'CPU' : 'CPUs'} ${list}${roundTrip}.`;
+}
+
+function showsUnpinned({ cells, overview }: LabResult): boolean {
+  const shown = new Set(overview?.tables.flatMap(({ rows }) => rows.flatMap((row) => row.cells)));
+  return cells.some(({ id, placement, simulatedNetwork }) => shown.has(id) && !placement.pinned && !simulatedNetwork);
 }
 
 /** A guest's topology does not say where its CPUs are, so a virtual machine has only the measured round trip. */

@@ -78,7 +78,7 @@ export const BASIC_COSTS: Readonly<Record<BasicCostId, BasicCost>> = {
     runVariation: 0.4,
   },
   'wake-up': {
-    name: 'two wake-ups',
+    name: 'wake-up round trip',
     activity: 'wake-ups',
     method: 'a round trip between two parked threads',
     lab: 'latency',

@@ -123,7 +123,7 @@ function pairFinding(found: Findings, grids: readonly Grid[], pair: Pair, { adde
   // Without a verdict, the interval must be that of the first row over the second.
   const figure = isClear ? pair.figure : (speedup(found, first, second) ?? pair.figure);
   const isUnequal = isAdapter(found.subject(first.row)) && isObject(found.subject(second.row));
-  const backend = isUnequal ? ', which runs WebAssembly' : '';
+  const backend = isUnequal ? ', which uses WebAssembly inside' : '';
   const [name, other] = [first, second].map(({ row }) => subjectName(row.cell.subject));
   const than = `${other}${backend}`;
   const undecided = isClear ? undefined : undecidedOf(figure, cellsOf(found.record));

@@ -67,7 +67,13 @@ export function sectionTables(
 export function furtherTables({ workload }: SectionSpec, { count: _, ...table }: TableSpec): TableSpec[] {
   const values = [workload?.table ?? []].flat();
   if (values.length > 0 && table.sweeps === undefined) return [{ ...table, columns: values, bars: 'none' }];
-  return values.map((value) => ({ ...table, ...value, name: `${table.name}: ${value.name}`, bars: 'none' }));
+  return values.map((value) => ({
+    ...table,
+    ...value,
+    name: `${table.name}: ${value.name}`,
+    screenName: undefined,
+    bars: 'none',
+  }));
 }
 
 /** Returns the section's further values for each of its tables. */
