@@ -70,7 +70,6 @@ export const WORKLOADS: TableSpec = {
   rows: (found) => (hasPhases(found) ? [...SPINNING_ROWS, ...SLEEPING_ROWS] : []),
   columns: [TIGHT_LOOP, SHORT, LONG, UNEVEN, OVERSUBSCRIPTION, SHARED_WITH_WORK],
   groupOf: ({ waiting }: BarrierSpec) => (waiting === 'spin' ? 'spinning' : 'sleeping'),
-  valuesAre: 'time per phase',
   reportNote: describeWorkloads,
 };
 
@@ -93,14 +92,14 @@ export const SLEEP_COUNTS: TableSpec = {
   // The simulator's model is fitted to times, not to counts.
   rows: (found) => (hasPhases(found) && !isSimulated(found.record) ? [{ subject: 'central' }, ...SLEEPING_ROWS] : []),
   columns: [TIGHT_LOOP, UNEVEN, OVERSUBSCRIPTION],
-  note: () => `${SLEEPS.meaning('barrier crossing')}.`,
+  note: () => `${SLEEPS.meaning('phase')}.`,
   isInReportOnly: hasCpuTimes,
 };
 
 export const EPISODES: TableSpec = {
   ...CURVES,
   name: 'Time per episode',
-  screenName: 'Barrier algorithms',
+  screenName: 'Algorithms in a tight loop',
   maxCounts: 5,
   countsTransfers: true,
   where: (_, found) => !hasCurveEnds(found),
@@ -110,7 +109,7 @@ export const EPISODES: TableSpec = {
 export const FEWER_THREADS: TableSpec = {
   ...CURVES,
   name: 'Time on fewer CPUs',
-  valuesAre: 'per barrier crossing',
+  valuesAre: 'per phase',
   maxCounts: 5,
   addsUserRows: true,
   where: ({ cell }, found) => cell.threads < (pick(found, TIGHT_LOOP)?.cell.threads ?? 0),

@@ -9,5 +9,5 @@ export function atomicAddNote({ record: { machine, cells } }: Findings): string 
   const isX86 = /Intel|AMD/.test(machine.cpu.vendor ?? machine.cpu.model ?? '');
   const isInspected = Number.parseInt(machine.runtime.v8, 10) <= LAST_INSPECTED_V8;
   if (!isMeasured || !isX86 || !isInspected) return undefined;
-  return 'On x86-64, fetch-add is a CAS loop too, but V8 hides its retries.';
+  return 'On x86-64, V8 compiles fetch-add to a CAS loop with uncounted retries.';
 }

@@ -34,8 +34,8 @@ export const STRATEGIES: TableSpec = {
     { subject: 'cas-loop', detail: 'CAS on one word' },
     { subject: 'cas-backoff', detail: 'CAS with backoff' },
     { subject: 'fetch-add', detail: 'add to one word' },
-    { subject: 'striped', detail: 'atomic shards' },
-    { subject: 'per-thread', detail: 'plain shards' },
+    { subject: 'striped', detail: 'shards, atomic adds' },
+    { subject: 'per-thread', detail: 'shards, non-atomic adds' },
   ],
 };
 export const PROGRAMS: TableSpec = {
@@ -54,7 +54,7 @@ export const READS: TableSpec = {
   quantity: RATE,
   rows: [
     { ...ONE_WORD, detail: 'one word' },
-    { ...SHARDED, detail: 'plain shards' },
+    { ...SHARDED, detail: 'shards, non-atomic adds' },
   ],
   columns: [{ section: 'read-heavy' }],
 };
@@ -122,8 +122,8 @@ export const OBJECTS: TableSpec = {
     hasThinkTime(found)
       ? [
           { subject: 'counter(fetch-add)', detail: 'one word' },
-          { subject: 'counter(striped)', detail: 'atomic shards' },
-          { subject: 'counter()', detail: 'plain shards' },
+          { subject: 'counter(striped)', detail: 'shards, atomic adds' },
+          { subject: 'counter()', detail: 'shards, non-atomic adds' },
         ]
       : [],
   columns: [ONE_THREAD, TIGHT_LOOP, MOSTLY_READS],

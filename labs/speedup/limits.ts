@@ -56,7 +56,7 @@ export function wholeSpeedup({ figure, direction, undecided, of, than }: Verdict
   if ((figure.low ?? 0) > of.threads * (1 + found.floor)) return { sentence };
   const minLinear = MIN_LINEAR_EFFICIENCY * of.threads;
   if (figure.estimate >= minLinear && (figure.low ?? 0) >= minLinear / MAX_TIE_RATIO)
-    return { sentence, cause: 'That is nearly linear: the number of CPUs in use is the limit.' };
+    return { sentence, cause: `That is nearly linear: ${of.threads} CPUs can give at most ${of.threads}x.` };
   // The control waits for its slowest thread, so it understates unequal CPUs.
   const areEqual = slow === 0 && of.threads % cores === 0;
   return { sentence, cause: areEqual ? limitByControl(found, of) : undefined };

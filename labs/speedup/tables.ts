@@ -105,6 +105,8 @@ export const OVERSUBSCRIBED: TableSpec = {
 export const FURTHER_JOBS: TableSpec = {
   ...CURVES,
   name: `Other jobs with ${INDEX}`,
+  screenName: `Speedup of ${INDEX} on other jobs`,
+  valuesAre: 'over one thread',
   sections: ['sha-256', 'histogram', 'merge-sort'],
   rows: (found) => (hasWorkloads(found) ? OTHER_JOBS : []),
 };

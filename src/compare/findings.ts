@@ -60,7 +60,7 @@ export function findingsTable(findings: readonly ComparedFinding[], comparison: 
   const verdicts = {
     head: 'clearly larger on',
     side: null,
-    values: largest.map((side) => ({ text: '', winners: side === null ? [] : [side], isClear: true })),
+    values: largest.map((side, at) => largestValue(side, findings[at], comparison)),
   };
   const columns = sideColumns(comparison.sides, findings, factorValue);
   const backend = mainBackend(factors.map((factor) => factor?.backend));
@@ -74,6 +74,17 @@ export function findingsTable(findings: readonly ComparedFinding[], comparison: 
     cases: factors.flatMap((factor) => factor?.cases.flat() ?? []),
   };
   return withThreadHeadings(table, (row, side) => findings[row].factors[side]?.threads);
+}
+
+/** Factors can be compared only if several machines measured them with the same code. */
+function largestValue(
+  side: number | null,
+  { factors, differs }: ComparedFinding,
+  { sides }: LabComparison,
+): MachineValue {
+  if (side !== null) return { text: '', winners: [side], isClear: true };
+  if (differs || factors.filter(Boolean).length < 2) return { text: '' };
+  return { text: sides.length > 2 ? 'none' : 'neither' };
 }
 
 /** It gives the backends unless all machines used `main`. */

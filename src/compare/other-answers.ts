@@ -1,6 +1,5 @@
 /** The verdicts that change if the CPUs of a virtual machine are at their other distance. */
 
-import { counted } from '../io/counted.ts';
 import { shortTimes } from '../io/quantity.ts';
 import { roundTripPhrase } from '../results/text/distance-text.ts';
 import { type ComparedFinding, FACTOR } from './findings.ts';
@@ -73,7 +72,10 @@ export function otherDistanceSentences(
         ...answer.findings.map((finding) => findingSentence(finding, side)),
       ].map((sentence) => `${moveSentence(answer, titles)} Those trials are left out here. ${sentence}`),
     );
-    const more = others.length > 0 ? ` ${counted(others.length, 'other result')} would change too.` : '';
+    const more =
+      others.length > 0
+        ? ` ${others.length} more ${others.length > 1 ? 'winners or conclusions' : 'winner or conclusion'} would change too.`
+        : '';
     if (first !== undefined) return first + more;
     const open = own.find(({ hasOpenDifference }) => hasOpenDifference);
     if (open === undefined) return [];
@@ -90,12 +92,12 @@ function workloadSentence(workload: BestStrategy, where: string, titles: readonl
   const place = `the workload “${workload.workload}”${where}`;
   const { one } = nounsFor([workload]);
   if (workload.verdict === 'differs')
-    return `With them, the machines would disagree on ${place}: the fastest ${one} would be ${winnersText(workload, titles)}.`;
+    return `If only those trials counted, the machines would disagree on ${place}: the fastest ${one} would be ${winnersText(workload, titles)}.`;
   const machines = titles.length > 2 ? 'all machines' : 'both machines';
   const [name = `one ${one}`] = namedTies(workload);
-  return `With them, ${name} would win or tie for ${place} on ${machines}.`;
+  return `If only those trials counted, ${name} would win or tie for ${place} on ${machines}.`;
 }
 
 function findingSentence({ sentence, factors }: ComparedFinding, side: number): string {
-  return `With them, the conclusion would be: “${sentence.replace(FACTOR, shortTimes(Number(factors[side]?.estimate)))}”.`;
+  return `If only those trials counted, the conclusion would be: “${sentence.replace(FACTOR, shortTimes(Number(factors[side]?.estimate)))}”.`;
 }

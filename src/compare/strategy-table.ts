@@ -13,8 +13,8 @@ import type { BestStrategy, LabComparison, Winner } from './schema.ts';
 import { measuredSides, namedTies, nounsFor, tieCountText } from './strategy-words.ts';
 import { differenceLegend, markedName } from './summary.ts';
 
-/** With the lab's values from which it was judged. */
-export type ShownStrategy = BestStrategy & { readonly entries: readonly Entry[] };
+/** With the lab's values from which it was judged, and the workload's name in the JSON file. */
+export type ShownStrategy = BestStrategy & { readonly entries: readonly Entry[]; readonly storedName: string };
 
 interface Line {
   readonly workload: BestStrategy;
@@ -42,7 +42,8 @@ export function strategyTable(
   const starves = ({ workload }: Line, name: string): boolean => workload.canStarve.includes(name);
   const texts = lines.map((line) => {
     const marked = line.names.map((name) => (starves(line, name) ? name + unfairMark : name));
-    return { text: marked.length > 0 ? listed(marked) : tieCountText(line.workload) };
+    if (marked.length === 0) return { text: tieCountText(line.workload) };
+    return { text: marked.length > 1 ? `${listed(marked)} tie` : marked[0] };
   });
   const values = sideColumns(sides, lines, (line, side) => {
     const winner = line.workload.sides[side];
@@ -56,7 +57,7 @@ export function strategyTable(
     workloads.flatMap(measuredSides).some(({ fastest }) => fastest.isNoisy) ? NOISY_NOTE : '',
     ...differenceLegend(workloads.map(({ differs }) => differs)),
   ];
-  const rule = `The fastest ${one}’s value is shown. A tie is within ${limit}x on every machine.`;
+  const rule = `Values are the fastest ${one}’s. Those within ${limit}x of it on every machine tie.`;
   // The marks come first, because a screen has room for only two lines.
   const hasRoom = fitsBelowTable([...notes, rule]);
   const title = otherBackends.length > 0 ? heading : `${heading}, in ${backend}`;

@@ -133,7 +133,9 @@ describe('the verdict', () => {
     expect(comparison.screen).toMatch(
       /atomic operation \* +a compare-and-swap on a local cache line +6\.\d+ ns +24\.\d ns/,
     );
-    expect(comparison.screen).toMatch(new RegExp(`The runs used different .*${differs}\\.`));
+    expect(comparison.screen).toMatch(
+      differs === 'code' ? 'different versions of this algorithm or benchmark.' : `different ${differs}.`,
+    );
   });
 });
 

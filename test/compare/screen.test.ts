@@ -48,7 +48,7 @@ describe.each([
 
   test('gives the rule for ties, and so does the page', async () => {
     const { screen, page } = await onMachines(...runs);
-    expect(screen(200).join('\n')).toContain('A tie is within 1.25x');
-    expect(page()).toContain('A tie is within 1.25x');
+    expect(screen(200).join('\n')).toContain('within 1.25x of it on every machine tie');
+    expect(page()).toContain('within 1.25x of it on every machine tie');
   });
 });

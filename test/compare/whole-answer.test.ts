@@ -21,6 +21,15 @@ const without = (run: LabResult, name: string) => ({ ...run, cells: run.cells.fi
 const cached = ringRun({ 'spsc-cached': 20 });
 
 describe('the best strategy', () => {
+  test('keeps the released name of a workload in JSON, although the screen rewords it', async () => {
+    const run = ringRun({ 'spsc-adaptive': 5 });
+    const { screen, comparison } = await onMachines(run, run);
+    expect(screen(200).join('\n')).toContain('delays items until flush()');
+    expect(comparison.bestStrategies?.map(({ workload }) => workload)).toContain(
+      'One item at a time, even if it withholds items',
+    );
+  });
+
   test('each machine has its fastest time, beside the strategies that tie for it everywhere', async () => {
     const planned = await defaultPlan('locks', '--backend', 'wasm');
     const run = (scale: number) =>
@@ -30,7 +39,7 @@ describe('the best strategy', () => {
       });
     const { paragraphs, screen, comparison } = await onMachines(run(1), run(4));
     expect(paragraphs[0]).toBe('For each of the 6 workloads, the same lock wins or ties on both machines.');
-    expect(screen().filter((line) => /tas\* and futex\* +1\.0 ms +4\.0 ms$/.test(line))).toHaveLength(5);
+    expect(screen().filter((line) => /tas\* and futex\* tie +1\.0 ms +4\.0 ms$/.test(line))).toHaveLength(5);
     expect(screen(200).join('\n')).toMatch(/in WebAssembly.*ticket and futex\* .*\* .* can starve a thread/s);
     expect(comparison.bestStrategies?.[0]).toMatchObject({
       sharedTies: ['ticket', 'futex'],

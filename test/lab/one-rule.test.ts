@@ -94,9 +94,9 @@ test('--param advises the options that suit the workload', async () => {
   expect(record.answers[0].code).toContain("algorithm: 'fetch-add'");
 });
 
-test('a gain over a sequential baseline names the threads of the winner', async () => {
+test('a gain over a sequential baseline names the workload and the threads of the winner', async () => {
   const { headline } = await withParam('unitNs=10', 'speedup', 'unit-length', 'static-split');
-  expect(headline).toContain('With 2 threads, static-split is 2.0x');
+  expect(headline).toMatch(/^With 2 threads \(your workload: .*10 ns.*\), static-split is 2\.0x/);
 });
 
 test('the time of an algorithm is not given as that of the object', () => {

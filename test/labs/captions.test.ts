@@ -21,7 +21,7 @@ test.for([
   ['ringbuf', 0, 'WebAssembly; 1024 slots, backoff of 32 pauses (2.4 µs); items/s.'],
   ['false-sharing', 0, 'WebAssembly and JavaScript; tight loop; time ÷ all threads’ additions.'],
   ['rwlocks', 1, 'JavaScript; 1 µs inside, 1 µs outside; time ÷ all threads’ acquisitions.'],
-  ['barriers', 0, 'JavaScript; tight loop; time per barrier crossing.'],
+  ['barriers', 0, 'JavaScript; tight loop; time per phase.'],
 ] as const)('table %#, of %s, has its backend, workload and unit', async ([lab, at, caption]) => {
   expect((await tablesOf(lab))[at].caption).toBe(caption);
 });

@@ -104,14 +104,14 @@ test('a system that reports no context switches gets no column of sleeps', () =>
 test('the hidden retries of an atomic add are not shown as zero', () => {
   const { text } = counters('GenuineIntel', '14.6.202');
   expect(text).toMatch(/cas-loop CAS on one word – 20 M\/s █+ 3\.0 fetch-add add to one word 20 M\/s 20 M\/s █+ –/);
-  expect(text).toContain('fetch-add is a CAS loop too');
+  expect(text).toContain('V8 compiles fetch-add to a CAS loop');
 });
 
 test.for([
   ['ARM', '14.6.202'],
   ['AuthenticAMD', '99.0.1'],
 ])('nothing is said about the machine code for %s in V8 %s', ([vendor, v8]) => {
-  expect(counters(vendor, v8).text).not.toContain('V8 hides');
+  expect(counters(vendor, v8).text).not.toContain('V8 compiles');
 });
 
 test('counter(threads) has no more shards than threads', () => {

@@ -5,7 +5,7 @@ import type { Placed } from '../../lab/conclude/overview-select.ts';
 import { isPlainSpeed, speedOf } from '../../lab/conclude/overview-values.ts';
 import { workloadKey } from '../../lab/plan/experiment.ts';
 import { isControl } from '../../results/caveats/ranking-rule.ts';
-import { weakerGuarantee } from '../../results/caveats/weaker-guarantee.ts';
+import { WITHHOLDS_ITEMS, weakerGuarantee } from '../../results/caveats/weaker-guarantee.ts';
 import type { Cell } from '../../results/format/schema.ts';
 import { paramName } from '../../results/text/param-text.ts';
 import { worded } from '../../results/text/thread-wording.ts';
@@ -28,13 +28,18 @@ export function bestStrategies(grids: readonly JoinedGrid[], context: Machines):
     const workloads = workloadsIn(grid, context).filter((own) => !listed.some((set) => cellsIn(own).isSubsetOf(set)));
     // A table's second backend lacks many rows, so it adds only the workloads that it decides.
     const judged = workloads
-      .map((own) => ({ ...judgeWorkload(own, context.titles.length), entries: own.entries }))
+      .map((own) => ({
+        ...judgeWorkload(own, context.titles.length),
+        entries: own.entries,
+        storedName: own.storedName,
+      }))
       .filter(({ verdict }) => grid.suffix === undefined || verdict === 'same' || verdict === 'differs');
     const isFirst = first.includes(grid.spec);
     if (!isFirst && judged.every(({ verdict }) => verdict === 'same' || verdict === 'unmatched')) return [];
     listed.push(...workloads.map(cellsIn));
     const table = isFirst || grid.spec.byThreads ? '' : `${grid.spec.name}, `;
-    return judged.map((own) => ({ ...own, workload: table + own.workload + (grid.suffix ?? '') }));
+    const inTable = (name: string): string => table + name + (grid.suffix ?? '');
+    return judged.map((own) => ({ ...own, workload: inTable(own.workload), storedName: inTable(own.storedName) }));
   });
 }
 
@@ -42,7 +47,10 @@ function cellsIn({ standings }: Workload): Set<Cell> {
   return new Set(standings.flatMap(({ rows }) => [...rows.values()].map(({ runs }) => runs[0].cell)));
 }
 
-function workloadsIn(grid: JoinedGrid, context: Machines): (Workload & Pick<ShownStrategy, 'entries'>)[] {
+function workloadsIn(
+  grid: JoinedGrid,
+  context: Machines,
+): (Workload & Pick<ShownStrategy, 'entries' | 'storedName'>)[] {
   const { screens } = context;
   // The rows of a lab without a choice, such as the states of a cache line, are no alternatives.
   if (screens.some(({ overview }) => overview && (!overview.choice || overview.ranksByTime === false))) return [];
@@ -60,10 +68,25 @@ function workloadsIn(grid: JoinedGrid, context: Machines): (Workload & Pick<Show
         const admitted = own.filter((entry) => [null, allowed].includes(weaknessOf(entry, screen)));
         return admitted.length > 1 ? standingOn(screen, admitted, context) : [];
       });
-      const workload = allowed ? `${name}, also allowing a strategy that ${allowed}` : name;
-      return standings.length > 0 ? { workload, standings, entries: [...rankings.values()].flat() } : [];
+      const names = namesOf(name, column, allowed);
+      return standings.length > 0 ? { ...names, standings, entries: [...rankings.values()].flat() } : [];
     });
   });
+}
+
+/** The JSON file keeps the released name of a workload, whereas the screen and the page word it as the lab does. */
+function namesOf(
+  name: string,
+  { part }: JoinedColumn,
+  weakness: string | null,
+): Pick<ShownStrategy, 'workload' | 'storedName'> {
+  const shown = name === part.name ? (part.screenName ?? name) : name;
+  if (weakness === null) return { workload: shown, storedName: name };
+  const plain = weakness === WITHHOLDS_ITEMS ? 'delays items until flush()' : weakness;
+  return {
+    workload: `${shown}, also allowing a strategy that ${plain}`,
+    storedName: `${name}, even if it ${weakness}`,
+  };
 }
 
 /** Returns a column in which each machine has its most threads, if their curves end at different counts. */

@@ -12,15 +12,23 @@ import type { Findings } from './findings.ts';
 import { canAdvise } from './interrupted.ts';
 import type { Grid } from './overview-grid.ts';
 import { inPlannedOrder, type Placed, select } from './overview-select.ts';
-import { workloadSuffix } from './workload-name.ts';
+import { asPhrase, workloadSuffix } from './workload-name.ts';
 
 /** A whole lab without a finding lacks something of the machine, which its first takeaway says. */
 export function narrowedFinding(found: Findings, grids: readonly Grid[]): Finding[] {
   return narrowingFlags(found.record).some((flag) => flag !== '--quick') ? fastestRowFinding(found, grids) : [];
 }
 
-/** Returns one finding from the first table that compares algorithms, or none. */
-export function fastestRowFinding(found: Findings, grids: readonly Grid[]): Finding[] {
+/**
+ * Returns one finding from the first table that compares algorithms, or none.
+ *
+ * @param isRequested - the user has asked for these tables, so their titles describe the workload.
+ */
+export function fastestRowFinding(
+  found: Findings,
+  grids: readonly Grid[],
+  isRequested: boolean = found.record.request?.workload !== undefined,
+): Finding[] {
   const { record } = found;
   for (const { spec } of grids) {
     // The sentence names a thread count, which means nothing on a simulated network.
@@ -30,7 +38,7 @@ export function fastestRowFinding(found: Findings, grids: readonly Grid[]): Find
     const columns = [...Map.groupBy(entries, ({ column }) => column).values()];
     // The column with the bars goes first: a curve's last, or else the table's first.
     for (const column of spec.byThreads ? columns : columns.toReversed()) {
-      const finding = findingIn(found, grids, column);
+      const finding = findingIn(found, grids, column, isRequested);
       if (finding !== undefined) return canAdvise(record, [finding.figure]) ? [finding] : [];
     }
   }
@@ -38,7 +46,12 @@ export function fastestRowFinding(found: Findings, grids: readonly Grid[]): Find
 }
 
 /** @param column - fastest first. */
-function findingIn(found: Findings, grids: readonly Grid[], column: readonly Placed[]): Finding | undefined {
+function findingIn(
+  found: Findings,
+  grids: readonly Grid[],
+  column: readonly Placed[],
+  isRequested: boolean,
+): Finding | undefined {
   const { record } = found;
   const planned = inPlannedOrder(found, column);
   const baseline = planned.find(({ row }) => row.cell.baseline) ?? planned[0];
@@ -55,6 +68,9 @@ function findingIn(found: Findings, grids: readonly Grid[], column: readonly Pla
   const figure = speedupOf(record, faster.row, slower.row);
   if (figure === undefined) return undefined;
   const threads = Math.max(base.threads, rival.row.cell.threads); // a sequential baseline has one
-  const text = `With ${counted(threads, 'thread')}${workloadSuffix(grids, [faster, slower])}, ${speedupClause(figure, faster.name, slower.name, cellsOf(record))}.`;
+  const workload = isRequested
+    ? ` (${asPhrase(grids[baseline.table].spec.name)})`
+    : workloadSuffix(grids, [faster, slower]);
+  const text = `With ${counted(threads, 'thread')}${workload}, ${speedupClause(figure, faster.name, slower.name, cellsOf(record))}.`;
   return { sentence: withCaveats(text, [figure], cellsOf(record)), figure, table: baseline.table };
 }

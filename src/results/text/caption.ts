@@ -56,7 +56,7 @@ export function timeText(cells: readonly Cell[]): string {
 }
 
 /** Result files have the name on the left. */
-const PLAIN_OPERATIONS: ReadonlyMap<string, string> = new Map([['episodes', 'barrier crossings']]);
+const PLAIN_OPERATIONS: ReadonlyMap<string, string> = new Map([['episodes', 'phases']]);
 
 export function operationsText(cells: readonly Cell[]): string {
   const [name = 'operations', ...others] = new Set(cells.map(({ metric }) => metric.ops));

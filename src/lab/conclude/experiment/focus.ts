@@ -112,5 +112,5 @@ function onWorkload(
   const { custom } = first.spec;
   const choice = declared && custom && workloadChoice(found, speeds[0], declared, custom);
   const { main, further } = rowFindings(found, speeds, experiment);
-  return { grids, choice, main: main.length > 0 ? main : fastestRowFinding(found, speeds), further };
+  return { grids, choice, main: main.length > 0 ? main : fastestRowFinding(found, speeds, true), further };
 }
