@@ -13,6 +13,7 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { withInterval } from '../../src/results/text/interval-scope.ts';
 import { atOneDistance } from '../../src/results/values/distances.ts';
 import { captionWithNotes, shownTables } from '../../src/results/values/overview-table.ts';
+import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { registry, subjects } from './invented-runs.ts';
 import { inventedScreen, MACHINES } from './invented-screens.ts';
@@ -115,8 +116,20 @@ test('counter({ threads }) stays off the screen, even if it measures faster than
 test.for([
   [undefined, 'a is 2.0x as fast as b. A caveat.', 'a is 2.0x as fast as b (95 % CI 1.5x–2.5x). A caveat.'],
   [undefined, 'Batch; a is 2.0x as fast.', 'Batch; a is 2.0x as fast (95 % CI 1.5x–2.5x).'],
+  [
+    'the largest ratio',
+    'a is 2.0x as fast; b ties.',
+    'a is 2.0x as fast; b ties. For the largest ratio, the 95 % CI is 1.5x–2.5x.',
+  ],
   ['the first ratio', 'a is 2.0x as fast; b is 9.0x.', 'a is 2.0x as fast (95 % CI 1.5x–2.5x); b is 9.0x.'],
 ] as const)('an interval follows the clause with its ratio: %s, %s', ([label, sentence, expected]) => {
   const figure = { cells: [], quantity: 'speed', unit: 'x', estimate: 2, low: 1.5, high: 2.5, ...(label && { label }) };
   expect(withInterval(sentence, figure, recorded('latency'))).toBe(expected);
+});
+
+test('a sweep of a parameter names its threads, and the column with the bars', async () => {
+  const planned = await plannedFor(['barriers', '--param', 'workNs=0,500', '--threads', '2']);
+  const [table] = concludedFrom(planned, (name) => 1000 * name.length).overview!.tables;
+  expect(table.onScreen?.title).toContain('2 threads');
+  expect(table.onScreen?.notes.join()).toMatch(/The bars show the values with .*500 ns/);
 });

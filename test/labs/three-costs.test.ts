@@ -204,3 +204,8 @@ describe('CPU time', () => {
     expect(cpus).toMatchObject({ quantity: 'cpus-busy', estimate: 4, high: 4 });
   });
 });
+
+test('a fair lock’s wait that the trial cut short is stated as a lower bound', () => {
+  const { record } = locks({ futex: STARVED, ticket: [FAIR[0], 2, true] });
+  expect(starvation(record)?.sentence).toContain('at least 100 µs with ticket');
+});

@@ -66,7 +66,7 @@ export async function adapterLab(
   const subjects = distinct(rows.flat());
   const detailOf = (subject: AnySubject): string => {
     if (isAdapter(subject)) return 'yours';
-    return isObject(subject) ? 'WebAssembly inside' : (STRATEGIES[kind][subject.name] ?? '');
+    return isObject(subject) ? 'ours, uses WebAssembly' : (STRATEGIES[kind][subject.name] ?? '');
   };
   const tables = situations.map((situation) => ({ ...tableOf(situation), detailOf }));
   const reference = objects[0][0].spec.name;

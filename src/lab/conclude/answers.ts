@@ -32,7 +32,14 @@ export function decisionOf(
 
 export function answerFrom({ headline, figures, notes, code }: Decision, question: string, cells: Cells): Answer {
   const note = notes.filter(Boolean).join('\n');
-  const answer = { question, answer: '', figures, template: headline, ...(note && { note }), ...(code && { code }) };
+  const answer = {
+    question,
+    answer: headline,
+    figures,
+    template: headline,
+    ...(note && { note }),
+    ...(code && { code }),
+  };
   return { ...answer, answer: answerSentence(answer, cells) };
 }
 

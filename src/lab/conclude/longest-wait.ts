@@ -138,8 +138,9 @@ export function starvationFinding(
         .map(({ subject }) => subjectName(subject));
       const wait = waitOf(found, pick(found, { ...table, subject: of.subject })) as Figure;
       const longest = `${wait.isLowerBound ? 'at least ' : ''}${statedValue(wait)}`;
+      const fairClause = fairWait(found)?.isLowerBound ? `and at least ${than.value}` : `but only ${than.value}`;
       return {
-        sentence: `${listed(names)} can starve a thread: the longest wait was ${longest} with ${of.name}, but only ${than.value} with ${than.name}`,
+        sentence: `${listed(names)} can starve a thread: the longest wait was ${longest} with ${of.name}, ${fairClause} with ${than.name}`,
         cause: rows.every((row) => sleeps(lockIn(found, row))) ? SLEEPER_CAUSE : GENERAL_CAUSE,
         isCauseCounted: true,
         // The sentence states two values of the table, and no ratio that an interval could belong to.

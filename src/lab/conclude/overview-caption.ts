@@ -33,11 +33,18 @@ export function screenTitle(found: Findings, grid: Grid, title: string, entries:
   const cells = entries.map(({ row }) => row.cell);
   const details = [
     typeof valuesAre === 'string' ? valuesAre : valuesAre(found),
+    sweepThreads(grid, cells),
     ...chosenSettings(found.record, cells).filter((setting) => !title.includes(setting)),
     backendPhrase(grid, title, cells),
     isUnpinnedAmongPinned(found.record, cells) && 'unpinned',
   ].filter(Boolean);
   return details.length === 0 ? title : `${title} (${details.join(', ')})`;
+}
+
+/** The columns of a sweep name another parameter, so its title gives the thread count. */
+function sweepThreads({ spec: { sweeps } }: Grid, cells: readonly Cell[]): string | undefined {
+  const [threads, ...others] = new Set(cells.map((cell) => cell.threads));
+  return sweeps === undefined || sweeps === 'threads' || others.length > 0 ? undefined : counted(threads, 'thread');
 }
 
 /** Returns the values of `--param` that are the same throughout the table. */

@@ -4,6 +4,8 @@ import { listed } from '../../io/counted.ts';
 import { superlinear } from '../../results/caveats/figure-caveats.ts';
 import { NOISY_MARK, noisyNote } from '../../results/caveats/noisy-value.ts';
 import { objectsNote } from '../../results/text/caption.ts';
+import { paramText } from '../../results/text/param-text.ts';
+
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import type { Findings } from './findings.ts';
 import type { Entry } from './overview.ts';
@@ -22,8 +24,9 @@ export interface TableNotes {
   readonly onScreen: string[];
 }
 
-/** @param barThreads - the thread count of the column with the bars. */
-export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[], barThreads: number): TableNotes {
+export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[], barColumn: number): TableNotes {
+  const [barEntry] = grid.rows.flatMap((row) => row.entries[barColumn] ?? []);
+  const { threads } = barEntry.row.cell;
   const { record } = found;
   const { spec, columns } = grid;
   const hasNoisyValue = entries.some(isNoisy);
@@ -35,8 +38,8 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
     sharesOneCpu(found, entries) && 'The threads share one CPU, so no cache line moves between cores.',
     spec.note?.(found),
     ...superlinearNotes(grid),
-    stopsShort(found, grid, barThreads) &&
-      `The measured thread counts end at ${barThreads}, short of the ${found.cpus} CPUs.`,
+    stopsShort(found, grid, threads) &&
+      `The measured thread counts end at ${threads}, short of the ${found.cpus} CPUs.`,
   ];
   const parts = [spec, ...columns];
   const meanings = parts.map(({ meaning }) => meaning);
@@ -57,8 +60,16 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
       ...limits,
       ...meanings,
       sumsTimes && SUMMED_NOTE,
+      barsNote(grid, barColumn),
     ]),
   };
+}
+
+/** The winner of a sweep may differ from that of the column with the bars. */
+function barsNote({ spec: { sweeps, bars }, columns, rows }: Grid, barColumn: number): string | undefined {
+  if (sweeps === undefined || sweeps === 'threads' || bars === 'none') return undefined;
+  if (columns.length < 2 || rows.length < 2) return undefined;
+  return `The bars show the values with ${paramText(sweeps, columns[barColumn].params?.[sweeps] ?? 0)}.`;
 }
 
 function distinct(notes: readonly (string | false | undefined)[]): string[] {

@@ -59,10 +59,11 @@ export function renderTable(
   const parts = allParts.filter((_, at) => at === 0 || fits(whole, allParts.slice(0, at + 1), columns));
   const failures = failureLines(rows, statedFailures);
   const hidden = allParts.slice(parts.length).map((part) => (part === rateText ? 'throughput' : 'speedups'));
+  const hasValues = summary.rows.some(({ failure }) => failure === null);
   return [
     ...split(whole, parts, columns).flatMap((grid) => gridLines(section, grid, parts, { columns, colour })),
     ...[...failures, ...missingRatios(summary)].flatMap((text) => indented(text, columns)),
-    ...indented(noteOf(summary, parts), columns).map((text) => paint(colour, 'dim', text)),
+    ...(hasValues ? indented(noteOf(summary, parts), columns) : []).map((text) => paint(colour, 'dim', text)),
     ...(hidden.length === 0
       ? []
       : indented(`Not shown at this width: ${hidden.join(', ')}. The report has all columns.`, columns)),

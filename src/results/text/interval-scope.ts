@@ -37,7 +37,8 @@ export function findingInterval({ sentence, figure }: Finding, record: LabResult
 export function withInterval(text: string, figure: Figure, record: LabResult): string {
   const interval = text.includes(CI) ? '' : ratioInterval(figure, record);
   if (interval === '') return text;
-  const isFirstOfTwo = figure.label === FIRST_RATIO;
-  const ratio = figure.label === undefined || isFirstOfTwo ? '' : ` for ${figure.label}`;
-  return text.replace(isFirstOfTwo ? /; |\. |\.?$/ : /\. |\.?$/, (stop) => ` (${interval}${ratio})${stop}`);
+  const { label } = figure;
+  if (label !== undefined && label !== FIRST_RATIO)
+    return `${text} For ${label}, the ${interval.replace(CI, `${CI} is`)}.`;
+  return text.replace(label === FIRST_RATIO ? /; |\. |\.?$/ : /\. |\.?$/, (stop) => ` (${interval})${stop}`);
 }

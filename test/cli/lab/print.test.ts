@@ -45,7 +45,7 @@ async function announced(own: number, slowdown = 1): Promise<number> {
   );
   // The clock decides how many trials these runs have.
   expect(lines[1]).not.toMatch(/\d trials|headline/);
-  const [, time, unit] = / takes about (\d+) (s|min) /.exec(lines[1]) ?? [];
+  const [, time, unit] = / needs about (\d+) (s|min) /.exec(lines[1]) ?? [];
   return Number(time) * (unit === 'min' ? 60 : 1);
 }
 

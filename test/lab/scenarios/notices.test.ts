@@ -112,3 +112,10 @@ test('a row that hangs in once() is told to use on()', async () => {
   const cell = new OpenCell({ subject, scenario, params, cpus: [null, null], kernel: null }, 200);
   await expect(cell.trial(1).finally(() => cell.close())).rejects.toThrow(/hanging.* on\(\)/);
 });
+
+test('a failure quotes the braces of an error message', () => {
+  const measured = run([0.5, 0.5]);
+  const error = 'expected {} but got {a}';
+  const cells = measured.cells.map((cell) => (cell.subject === 'a' ? { ...cell, error } : cell));
+  expect(concluded(planned.lab, { ...measured, cells }, []).headline).toContain(error);
+});
