@@ -42,7 +42,11 @@ test.for([
   expect(rows.flatMap(({ values }) => values)).not.toContain('–');
   expect(lines.length).toBeLessThanOrEqual(49);
   const isPinned = name !== 'a Mac';
-  expect(text).toMatch(isPinned ? /Threads were pinned.* CPUs 0 and 1 \(same L3\)\./ : /Threads ran without pinning\./);
+  expect(text).toMatch(
+    isPinned
+      ? /(?:Threads were pinned|Pinned threads ran).* CPUs 0 and 1 \(same L3\)\./
+      : /Threads ran without pinning\./,
+  );
 });
 
 test('pinning is a finding only where it clearly helps, and a tie supports no advice', () => {
