@@ -1,5 +1,6 @@
 import type { RunProgress } from '../../lab/measure/run.ts';
 import { barsNote, renderOverviewTable } from '../../report/terminal/overview-table.ts';
+import { screenTables } from '../../report/terminal/screen-tables.ts';
 import type { OverviewTable } from '../../results/format/schema.ts';
 import type { Output } from '../terminal/output.ts';
 import type { ExpectedDuration } from './expected-duration.ts';
@@ -9,12 +10,14 @@ export function runProgress(output: Output, shares?: ExpectedDuration['shares'])
   const { progress } = output;
   let share = 0;
   const visits = new Map<string, number>();
-  const showTable = (table: OverviewTable): void =>
+  const showTable = (stored: OverviewTable): void => {
+    const [{ table }] = screenTables([stored]);
     progress.showBelow((columns) => [
       'Provisional, from the trials so far:',
       ...renderOverviewTable(table, { columns, colour: output.colour }).split('\n'),
       barsNote(table, columns),
     ]);
+  };
   return {
     visit(done, { id }, what, elapsedShare) {
       progress.bar(done, what, shares ? share : elapsedShare);
