@@ -161,7 +161,7 @@ function expectOneChoice(record: LabResult) {
   const { rows: shown } = tables[choice.table];
   const column = shown.map(({ cells }) => cells.indexOf(choice.cell)).find((at) => at >= 0)!;
   // The cost may be stated against an algorithm for teaching, an unfair lock or an undecided lead. None is the alternative.
-  const undecided = shown.find(({ name }) => choice.sentence.includes(` ${name}, measured `));
+  const undecided = shown.find(({ name }) => choice.sentence.includes(` ${name} measured `));
   const rival = (undecided ?? shown.find(({ name }) => choice.sentence.endsWith(` ${name}.`)))?.cells[column];
   const measured = summarize(record).flatMap(({ rows }) => rows);
   const [fastest, object] = [rival, choice.cell].map((id) => measured.find(({ cell }) => cell.id === id));
