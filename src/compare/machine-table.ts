@@ -1,5 +1,4 @@
 /** A table with a column for each machine, for the terminal, the page and Markdown. */
-import { NOISY_MARK } from '../results/caveats/noisy-value.ts';
 import { withDetails } from '../results/text/row-label.ts';
 import type { BarScale } from '../results/values/bar-scale.ts';
 import type { Occurrence } from './cases.ts';
@@ -49,8 +48,6 @@ export interface MachineTable {
   /** The cases behind its values, which decide the notices that apply. */
   readonly cases?: readonly Occurrence[];
 }
-
-export const NOISY_NOTE = `${NOISY_MARK} marks a noisy value.`;
 
 /** `laptop 2.2x`. @param names - of all sides. */
 export function valueText({ text, winners = [] }: MachineValue, names: readonly string[]): string {

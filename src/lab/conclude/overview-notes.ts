@@ -2,10 +2,9 @@
 
 import { listed } from '../../io/counted.ts';
 import { superlinear } from '../../results/caveats/figure-caveats.ts';
-import { NOISY_MARK, noisyNote } from '../../results/caveats/noisy-value.ts';
+import { NOISY_NOTE, noisyNote } from '../../results/caveats/noisy-value.ts';
 import { objectsNote } from '../../results/text/caption.ts';
 import { paramText } from '../../results/text/param-text.ts';
-
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import type { Findings } from './findings.ts';
 import type { Entry } from './overview.ts';
@@ -55,7 +54,7 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
   return {
     inReport: distinct([hasNoisyValue && noisyNote(record), ...marks, ...limits, ...meanings, ...settings]),
     onScreen: distinct([
-      hasNoisyValue && `${NOISY_MARK} marks a noisy value.`,
+      hasNoisyValue && NOISY_NOTE,
       ...marks,
       ...limits,
       ...meanings,

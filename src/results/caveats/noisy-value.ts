@@ -6,6 +6,7 @@ import { intervalScope } from '../text/interval-scope.ts';
 const MAX_QUIET_SPAN = 2;
 
 export const NOISY_MARK = '~';
+export const NOISY_NOTE = `${NOISY_MARK} marks a noisy value.`;
 
 export function hasWideInterval({ low, high }: { readonly low: number | null; readonly high: number | null }): boolean {
   return low !== null && high !== null && high > MAX_QUIET_SPAN * low;

@@ -108,10 +108,7 @@ export function suiteDistanceNotice(labs: readonly LabResult[]): string | null {
   const usual = `The labs ran with a core-to-core round trip of ${shortDuration(usualNs)}.`;
   const omitted = distinctRoundTrips(runs).filter((ns) => !isSameDistance(ns, usualNs));
   if (omitted.length === 0) return usual;
-  let placement = 'at other distances';
-  if (omitted.every((ns) => ns > usualNs)) placement = 'further apart';
-  if (omitted.every((ns) => ns < usualNs)) placement = 'closer together';
-  return `${usual} For part of the time, the hypervisor placed the CPUs ${placement} (${timesText(omitted)}). Those trials are left out here.`;
+  return `${usual} For part of the time, the hypervisor placed the CPUs ${directionText(omitted, usualNs)} (${timesText(omitted)}). Those trials are left out here.`;
 }
 
 function timesText(timesNs: readonly number[]): string {
