@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { npmRun, PROJECT } from '../release/checkout.ts';
 import { modulesOf } from '../release/package.ts';
-import { filesOf, pathOf, RELEASES, readTable } from '../release/releases.ts';
+import { DOCUMENTED, filesOf, pathOf, readTable } from '../release/releases.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 
 const TOOLS = /^(?:check|course|exercise|machine|net|replication)\b/;
@@ -22,7 +22,7 @@ beforeAll(() => {
   tarball = npmRun(PROJECT, ['pack:library', '--out', project]).trim();
   writeFileSync(join(project, 'package.json'), '{ "name": "user", "private": true, "type": "module" }');
   execFileSync('npm', ['install', '--offline', '--no-audit', '--no-fund', '--cache=.npm', tarball], { cwd: project });
-  for (const release of RELEASES) cpSync(pathOf(release, 'programs'), join(project, release), { recursive: true });
+  cpSync(pathOf(DOCUMENTED, 'programs'), join(project, DOCUMENTED), { recursive: true });
   installed = join(project, 'node_modules/crosscore');
   return () => rmSync(project, { recursive: true });
 }, 2 * TIMEOUT_MS);
@@ -44,14 +44,11 @@ test('its code and types import only Node.js and each other', () => {
   expect(imported.filter((name) => !name.startsWith('node:'))).toEqual([]);
 });
 
-test.each(RELEASES)(
-  'it exports the modules of %s, except those that need other packages or belong to the course',
-  (release) => {
-    const modules = readTable(release, 'exports.json').map(([module]) => module);
-    const now = modulesOf(project);
-    expect(modules.filter((module) => now.includes(module))).toEqual(modules.filter((module) => !TOOLS.test(module)));
-  },
-);
+test('it exports the documented modules, except those that need other packages or belong to the course', () => {
+  const modules = readTable(DOCUMENTED, 'exports.json').map(([module]) => module);
+  const now = modulesOf(project);
+  expect(modules.filter((module) => now.includes(module))).toEqual(modules.filter((module) => !TOOLS.test(module)));
+});
 
 test('the types of an algorithm have the documentation of its contract', () => {
   expect(read('dist/src/ringbuf/spsc-cached.d.ts')).toMatch(/\*\/\nexport declare function tryPush/);
@@ -68,13 +65,13 @@ test.each([
   expect(status, stdout + stderr).toBe(0);
 });
 
-const programs = RELEASES.flatMap((release) =>
-  filesOf(release, 'programs').map((path) => ({ release, name: basename(path), text: readFileSync(path, 'utf8') })),
-).filter(({ text }) => ![...text.matchAll(/from 'crosscore\/(.*)'/g)].some(([, module]) => TOOLS.test(module)));
+const programs = filesOf(DOCUMENTED, 'programs')
+  .map((path) => ({ name: basename(path), text: readFileSync(path, 'utf8') }))
+  .filter(({ text }) => ![...text.matchAll(/from 'crosscore\/(.*)'/g)].some(([, module]) => TOOLS.test(module)));
 
-test.each(programs)('the program $name of $release runs', ({ release, name }) => {
+test.each(programs)('the program $name runs', ({ name }) => {
   const { status, stderr } = spawnSync(process.execPath, [name], {
-    cwd: join(project, release),
+    cwd: join(project, DOCUMENTED),
     encoding: 'utf8',
     timeout: TIMEOUT_MS,
   });

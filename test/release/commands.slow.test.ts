@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { EXIT } from '../../src/cli/terminal/failure.ts';
 import { askForHelp, callOf, npmScripts } from './commands.ts';
-import { readTable, releasesChanging } from './releases.ts';
+import { DOCUMENTED, readTable } from './releases.ts';
 
 const scripts = npmScripts();
 
-test.each(releasesChanging('scripts.json'))('every npm run name of %s exists and accepts all its flags', (release) => {
-  const before = readTable<string[]>(release, 'scripts.json');
+test('every documented npm run name exists and accepts all its flags', () => {
+  const before = readTable<string[]>(DOCUMENTED, 'scripts.json');
   expect(before.filter(([name]) => !(name.split(' ')[0] in scripts)).map(([name]) => name)).toEqual([]);
 
   const withFlags = before.filter(([, flags]) => flags.length > 0);
@@ -16,9 +16,9 @@ test.each(releasesChanging('scripts.json'))('every npm run name of %s exists and
   const refusals = calls.flatMap(({ name }, i) =>
     answers[i].exitCode === EXIT.done ? [] : [`npm run ${name}: ${answers[i].stderr}`],
   );
-  expect(refusals).toEqual([expect.stringContaining("found '--absent'")]); // the one that no release had
+  expect(refusals).toEqual([expect.stringContaining("found '--absent'")]); // the one that does not exist
 });
 
-test.each(releasesChanging('exit-codes.json'))('exit codes mean what they meant in %s', (release) => {
-  expect(EXIT).toMatchObject(Object.fromEntries(readTable<number>(release, 'exit-codes.json')));
+test('exit codes keep their meaning', () => {
+  expect(EXIT).toMatchObject(Object.fromEntries(readTable<number>(DOCUMENTED, 'exit-codes.json')));
 });

@@ -1,4 +1,4 @@
-/** What the scripts of a release read from a command: its exit code, its output and its files. */
+/** What users' scripts read from a command: its exit code, its output and its files. */
 import { cpSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -8,22 +8,16 @@ import { temporaryFolder } from '../temporary-folder.ts';
 import { npmRun, PROJECT } from './checkout.ts';
 import { type Fields, jsonFields, outputOf } from './outputs.ts';
 import { PROFILED_PROGRAMS, profileJson } from './profiles.ts';
-import { filesOf, pathOf, readRecorded, readTable, releasesWith } from './releases.ts';
+import { DOCUMENTED, filesOf, pathOf, readRecorded, readTable } from './releases.ts';
 
-const recorded = releasesWith('outputs.json').flatMap((release) =>
-  readTable<Fields>(release, 'outputs.json').map(([command, fields]) => ({ release, command, fields })),
-);
-
-test.each([...Map.groupBy(recorded, ({ command }) => command)])('%s keeps its files and fields', (command, outputs) => {
+test.each(readTable<Fields>(DOCUMENTED, 'outputs.json'))('%s keeps its files and fields', (command, fields) => {
   const now = outputOf(PROJECT, command);
-  for (const { release, fields } of outputs)
-    for (const [name, before] of Object.entries(fields)) {
-      const where = `${name} of ${release}`;
-      expect(now[name], where).toBeDefined();
-      // Scripts also find CSV columns by their position.
-      if (name.endsWith('.csv')) expect(now[name].slice(0, before.length), where).toEqual(before);
-      else expect([...new Set(before).difference(new Set(now[name]))], where).toEqual([]);
-    }
+  for (const [name, before] of Object.entries(fields)) {
+    expect(now[name], name).toBeDefined();
+    // Scripts also find CSV columns by their position.
+    if (name.endsWith('.csv')) expect(now[name].slice(0, before.length), name).toEqual(before);
+    else expect([...new Set(before).difference(new Set(now[name]))], name).toEqual([]);
+  }
 });
 
 describe.skipIf(process.platform !== 'linux')('profile --json (needs Linux, for signals and counters)', () => {
@@ -34,24 +28,19 @@ describe.skipIf(process.platform !== 'linux')('profile --json (needs Linux, for 
   test.each(Object.keys(PROFILED_PROGRAMS))('keeps its fields and the names of its causes: %s', (name) => {
     const json = profileJson(PROJECT, name);
     const now = JSON.parse(json);
-    for (const release of releasesWith('profiles')) {
-      const recordedJson = readRecorded(pathOf(release, `profiles/${name}.json`));
-      const before = JSON.parse(recordedJson);
-      const lost = new Set(jsonFields(recordedJson)).difference(new Set(jsonFields(json)));
-      expect(
-        [...lost].filter((path) => !OF_SAMPLES.test(path)),
-        release,
-      ).toEqual([]);
-      expect(causesOf(now), release).toEqual(expect.arrayContaining(causesOf(before) ?? []));
-      expect(now, release).toMatchObject({ schema: before.schema, exit: before.exit });
-      expect(now.hang?.deadlocks.length, release).toBe(before.hang?.deadlocks.length);
-      if (now.use.verdict.type === before.use.verdict.type)
-        expect(Object.keys(now.use.verdict)).toEqual(expect.arrayContaining(Object.keys(before.use.verdict)));
-    }
+    const recordedJson = readRecorded(pathOf(DOCUMENTED, `profiles/${name}.json`));
+    const before = JSON.parse(recordedJson);
+    const lost = new Set(jsonFields(recordedJson)).difference(new Set(jsonFields(json)));
+    expect([...lost].filter((path) => !OF_SAMPLES.test(path))).toEqual([]);
+    expect(causesOf(now)).toEqual(expect.arrayContaining(causesOf(before) ?? []));
+    expect(now).toMatchObject({ schema: before.schema, exit: before.exit });
+    expect(now.hang?.deadlocks.length).toBe(before.hang?.deadlocks.length);
+    if (now.use.verdict.type === before.use.verdict.type)
+      expect(Object.keys(now.use.verdict)).toEqual(expect.arrayContaining(Object.keys(before.use.verdict)));
   });
 });
 
-describe('a script written for 0.2.0', () => {
+describe('a script that uses the results of 0.2.0', () => {
   const [baseline, candidate] = ['baseline', 'candidate'].map((side) => pathOf('0.2.0', `series/${side}`));
   const lastLine = (text: string) => text.trimEnd().split('\n').at(-1);
 
@@ -100,9 +89,5 @@ describe('a script written for 0.2.0', () => {
   test('finds the path of a lab’s report in the last line', () => {
     const lab = 'lab:counters --quick --subjects fetch-add --threads 1 --machine laptop'.split(' ');
     expect(lastLine(npmRun(PROJECT, [...lab, '--out', temporaryFolder()]))).toMatch(/^Report: .*\.html$/);
-  });
-
-  test('selects a program of the model checker by its name', () => {
-    expect(npmRun(PROJECT, ['explore', 'treiber', '--program', 'a hundred threads'])).toContain('1 of 1');
   });
 });

@@ -5,31 +5,16 @@ import { extname, join } from 'node:path';
 import { npmRun } from './checkout.ts';
 import { pathOf } from './releases.ts';
 
-/**
- * Commands that succeed and have the same fields on every machine. OUT is an empty folder, and the other words in capitals
- * are the inputs of `outputOf`.
- */
-export const PARSED_COMMANDS = [
-  'compare BEFORE AFTER --fail-on regression --json --out OUT',
-  'compare EPYC XEON --json --out OUT',
-  'collect BEFORE --out OUT',
-  'export BEFORE --format bencher',
-  'export BEFORE --format github-action-benchmark',
-  'lab:counters --quick --subjects fetch-add --threads 1,2 --machine laptop --seed 1 --json --out OUT',
-  'topology --from node:2 --json',
-  'explore tas --quick --seed 1 --json',
-  'mutants tas --json',
-  'nemesis abd --seeds 2 --json',
-  'exercise grade SUBMISSION --single --quick --out OUT',
-];
-
 /** By `stdout` or the name of a file: the paths of its JSON fields, or its CSV columns. Empty for other text. */
 export type Fields = Readonly<Record<string, readonly string[]>>;
 
 /** What a result file says about the host. */
 const OF_HOST = /\.record\.(?:machine|environment|warnings)\b./;
 
-/** @throws if the command fails. */
+/**
+ * @param command - one that has the same fields on every machine. OUT is an empty folder, and the other words in capitals are its inputs.
+ * @throws if the command fails.
+ */
 export function outputOf(checkout: string, command: string): Fields {
   const folder = mkdtempSync(join(tmpdir(), 'crosscore-'));
   try {

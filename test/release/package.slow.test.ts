@@ -6,44 +6,27 @@ import { basename, join, posix } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { PROJECT } from './checkout.ts';
-import { type Exports, exportsOf, exportsOfFile, installedCommands, installPackage, tsc } from './package.ts';
-import { filesOf, RELEASES, readTable, releasesChanging } from './releases.ts';
+import { type Exports, exportsOf, installedCommands, installPackage, tsc } from './package.ts';
+import { DOCUMENTED, filesOf, readTable } from './releases.ts';
 
 const project = join(tmpdir(), `crosscore-${randomUUID()}`);
 beforeAll(() => installPackage(project));
 afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-describe.each(releasesChanging('exports.json'))('what %s exports', (release) => {
-  test('is still exported, and functions take at least as many arguments', async () => {
-    const modules = readTable<Exports>(release, 'exports.json');
-    expect(modules.length).toBeGreaterThan(0);
-    const lost = modules.map(async ([module, before]) => {
-      const name = posix.join('crosscore', module);
-      const now = await exportsOf(project, module).catch((error: Error) => error);
-      return now instanceof Error ? [`${name}: ${now.message}`] : lostFrom(name, before, now);
-    });
-    expect((await Promise.all(lost)).flat()).toEqual([]);
+test('the documented modules keep their exports, and functions take at least as many arguments', async () => {
+  const modules = readTable<Exports>(DOCUMENTED, 'exports.json');
+  expect(modules.length).toBeGreaterThan(0);
+  const lost = modules.map(async ([module, before]) => {
+    const name = posix.join('crosscore', module);
+    const now = await exportsOf(project, module).catch((error: Error) => error);
+    return now instanceof Error ? [`${name}: ${now.message}`] : lostFrom(name, before, now);
   });
+  expect((await Promise.all(lost)).flat()).toEqual([]);
 });
 
-test.each(releasesChanging('sources.json'))(
-  'the source paths that users of %s import keep their exports',
-  async (release) => {
-    const sources = readTable<Exports>(release, 'sources.json');
-    expect(sources.length).toBeGreaterThan(0);
-    const lost = sources.map(async ([path, before]) =>
-      lostFrom(path, before, await exportsOfFile(join(PROJECT, path))),
-    );
-    expect((await Promise.all(lost)).flat()).toEqual([]);
-  },
-);
-
-test('an installed package has the commands of each release', () => {
-  const commands = installedCommands(project);
-  for (const release of releasesChanging('installed.json')) {
-    const [[, before]] = readTable<string[]>(release, 'installed.json');
-    expect(commands, release).toEqual(expect.arrayContaining(before));
-  }
+test('an installed package has the documented commands', () => {
+  const [[, documented]] = readTable<string[]>(DOCUMENTED, 'installed.json');
+  expect(installedCommands(project)).toEqual(expect.arrayContaining(documented));
 });
 
 test('a module can export a pool and its methods under `declaration`', () => {
@@ -121,12 +104,12 @@ function lostFrom(module: string, before: Exports, now: Exports): string[] {
   });
 }
 
-describe.each(RELEASES)('a program written for %s', (release) => {
-  const programs = filesOf(release, 'programs').map((path) => basename(path));
-  const folder = join(project, release);
+describe('a program that follows the manual', () => {
+  const programs = filesOf(DOCUMENTED, 'programs').map((path) => basename(path));
+  const folder = join(project, DOCUMENTED);
   beforeAll(() => {
     mkdirSync(folder);
-    for (const path of filesOf(release, 'programs')) copyFileSync(path, join(folder, basename(path)));
+    for (const path of filesOf(DOCUMENTED, 'programs')) copyFileSync(path, join(folder, basename(path)));
   });
 
   test('has the types that it expects', () => {

@@ -74,8 +74,8 @@ export async function exportsOf(folder: string, module: string): Promise<Exports
   return exportsOfFile(path);
 }
 
-/** @param path - a source file, or a compiled one beside its declarations. */
-export async function exportsOfFile(path: string): Promise<Exports> {
+/** @param path - a compiled file beside its declarations. */
+async function exportsOfFile(path: string): Promise<Exports> {
   const { default: spec, ...named } = (await import(pathToFileURL(path).href)) as Record<string, object>;
   const members = Object.entries(spec ?? {}).map(([name, value]) => [`default.${name}`, value] as const);
   return Object.fromEntries([

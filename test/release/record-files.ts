@@ -1,6 +1,6 @@
 /** Runs the commands of a checkout as a user does, and keeps the files that they write in the folder of a release. */
 import { copyFileSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, posix } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { chromium, type Page } from 'playwright-core';
@@ -8,7 +8,6 @@ import { solvedStub } from '../../src/course/stub.ts';
 import { download, goTo, grade } from '../browser/course-page.ts';
 import { npmRun, PROJECT } from './checkout.ts';
 import { gradesOf, PAGE_LAB, shownWork, WRITTEN_FIELD } from './course-page.ts';
-import { PROFILED_PROGRAMS, profileJson } from './profiles.ts';
 
 /** The exercise that the learner has started, and taken a hint for, but not solved. */
 const UNFINISHED = '13.1';
@@ -52,24 +51,6 @@ export function recordWorkspace(checkout: string, release: string): void {
   mkdirSync(join(release, 'first-answers'));
   for (const name of readdirSync(join(workspace, '.first')))
     copyFileSync(join(workspace, '.first', name), join(release, 'first-answers', `${name}.txt`));
-}
-
-/** A lock that a user has copied to `own/mine.ts`, with its imports adjusted. */
-export function recordCopiedAlgorithm(checkout: string, release: string): void {
-  const source = readFileSync(join(checkout, 'src/locks/mcs.ts'), 'utf8');
-  const copy = source.replaceAll(/(?<= from ')\.[^']+/g, (imported) => posix.join('../src/locks', imported));
-  writeFileSync(join(release, 'mine.ts.txt'), copy.replace("name: 'mcs'", "name: 'mine'"));
-}
-
-/** A teacher's exercise and a replication protocol: the examples of the guides. */
-export function recordGuideExamples(checkout: string, release: string): void {
-  const examplesOf = (guide: string): string[] =>
-    [...readFileSync(join(checkout, 'docs', guide), 'utf8').matchAll(/^```ts\n(.*?)^```/gms)].map(([, code]) => code);
-  const [solution, grader] = examplesOf('reference/writing-exercises.md');
-  mkdirSync(join(release, 'own-exercise'));
-  writeFileSync(join(release, 'own-exercise/solution.ts.txt'), solution);
-  writeFileSync(join(release, 'own-exercise/exercise.ts.txt'), grader);
-  writeFileSync(join(release, 'protocol.ts.txt'), examplesOf('guide/replication.md')[0]);
 }
 
 /** A student's download from the course's page, the points for it, and what the browser stores and shows. */
@@ -118,12 +99,6 @@ async function workOnPage(page: Page): Promise<void> {
   for (const [at, input] of inputs.entries()) await input.fill(PREDICTIONS[at] || '1');
   await page.getByRole('button', { name: 'Show the recorded result' }).first().press('Enter');
   await page.getByRole('textbox', { name: 'Your explanation' }).first().fill('Each write moves the cache line.');
-}
-
-export function recordProfiles(checkout: string, release: string): void {
-  mkdirSync(join(release, 'profiles'));
-  for (const name of Object.keys(PROFILED_PROGRAMS))
-    writeFileSync(join(release, 'profiles', `${name}.json`), profileJson(checkout, name));
 }
 
 export function recordResults(checkout: string, release: string): void {

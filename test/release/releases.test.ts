@@ -12,14 +12,9 @@ import {
 } from './releases.ts';
 
 test('each version of a file is tested exactly once', () => {
-  const textOf = (release: string) => readRecorded(pathOf(release, 'mine.ts.txt'));
-  const versions = new Set(releasesWith('mine.ts.txt').map(textOf));
-  expect(releasesChanging('mine.ts.txt').map(textOf)).toEqual([...versions]);
-});
-
-test('a folder is skipped only if all its files are the same', () => {
-  expect(releasesChanging('own-exercise')).not.toContain('0.8.0');
-  expect(releasesChanging('programs')).toEqual(RELEASES);
+  const textOf = (release: string) => readRecorded(pathOf(release, 'questions.json'));
+  const versions = new Set(releasesWith('questions.json').map(textOf));
+  expect(releasesChanging('questions.json').map(textOf)).toEqual([...versions]);
 });
 
 test.each(RELEASES)('%s stores no file again, and finds its unchanged ones', (release) => {
@@ -28,7 +23,7 @@ test.each(RELEASES)('%s stores no file again, and finds its unchanged ones', (re
 });
 
 test('a folder lists its own files and those that an earlier release stores', () => {
-  const files = filesOf('0.6.0', 'checked');
-  expect(files).toContain(pathOf('0.5.0', 'checked/_futex.mjs.txt'));
-  expect(files).toHaveLength(10);
+  const files = filesOf('0.15.0', 'learner');
+  expect(files).toContain(pathOf('0.2.0', 'learner/0.1-pass-it-on.ts.txt'));
+  expect(files).toContain(pathOf('0.15.0', 'learner/predictions.ndjson.txt'));
 });

@@ -7,6 +7,9 @@ import { withSlashes } from '../on-this-system.ts';
 /** Released versions, oldest first: each has a folder here. */
 export const RELEASES = sort(readdirSync(import.meta.dirname).filter((name) => /^\d/.test(name)));
 
+/** The folder with programs that follow the manual, and with the names that they rely on. It is read like a release's. */
+export const DOCUMENTED = 'documented';
+
 export const UNCHANGED_LIST = 'unchanged.json';
 
 /** Maps the name of a file to the earlier release that stores the same bytes under that name. */

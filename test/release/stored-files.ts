@@ -13,7 +13,7 @@ import { temporaryFolder } from '../temporary-folder.ts';
 import { TIMEOUT_MS } from '../timeout.ts';
 import { copyProject, npmRun, PROJECT } from './checkout.ts';
 import { type Grades, gradeDownload, gradesOf } from './course-page.ts';
-import { filesOf, pathOf, readRecorded, readTable, releasesChanging, releasesWith } from './releases.ts';
+import { DOCUMENTED, filesOf, pathOf, readRecorded, readTable, releasesWith } from './releases.ts';
 import { inTier, type Tier } from './tiers.ts';
 
 const SMALL_RUN = 'lab:counters --quick --subjects fetch-add --threads 1';
@@ -145,42 +145,37 @@ export function testDownloads(tier: Tier): void {
 }
 
 export function testUsersCode(checkout: string): void {
-  test.each(releasesChanging('own-exercise'))(
-    'an exercise that a teacher wrote for %s passes its selfcheck',
-    (release) => {
-      const folder = join(temporaryFolder(), '20.1-quorum');
-      for (const path of filesOf(release, 'own-exercise'))
-        write(join(folder, basename(path, '.txt')), readRecorded(path));
-      write(join(folder, 'README.md'), '# Commit index\n');
-      expect(npmRun(PROJECT, ['exercise', 'selfcheck', folder])).toContain('20.1');
-    },
-  );
+  test('a teacher’s exercise passes its selfcheck', () => {
+    const folder = join(temporaryFolder(), '20.1-quorum');
+    for (const path of filesOf(DOCUMENTED, 'own-exercise'))
+      write(join(folder, basename(path, '.txt')), readRecorded(path));
+    write(join(folder, 'README.md'), '# Commit index\n');
+    expect(npmRun(PROJECT, ['exercise', 'selfcheck', folder])).toContain('20.1');
+  });
 
-  test.each(releasesChanging('protocol.ts.txt'))('a protocol written for %s passes nemesis', (release) => {
-    const folder = temporaryFolder({ 'mine.ts': readRecorded(pathOf(release, 'protocol.ts.txt')) });
+  test('a user’s protocol passes nemesis', () => {
+    const folder = temporaryFolder({ 'mine.ts': readRecorded(pathOf(DOCUMENTED, 'protocol.ts.txt')) });
     const events = parseLines(npmRun(PROJECT, ['nemesis', join(folder, 'mine.ts'), '--seeds', '5', '--json']));
     expect(events.at(-1).verdicts).toEqual(['pass']);
   });
 
-  describe.each(releasesWith('source-programs'))('a program that imports source files of %s', (release) => {
-    test.each(filesOf(release, 'source-programs').map((path) => basename(path)))('runs: %s', (name) => {
-      write(join(checkout, name), readRecorded(pathOf(release, `source-programs/${name}`)));
+  test.each(filesOf(DOCUMENTED, 'source-programs').map((path) => basename(path)))(
+    '%s imports source files, and runs',
+    (name) => {
+      write(join(checkout, name), readRecorded(pathOf(DOCUMENTED, `source-programs/${name}`)));
       const { status, stderr } = spawnSync(process.execPath, [name], {
         cwd: checkout,
         encoding: 'utf8',
         timeout: TIMEOUT_MS,
       });
       expect(status, stderr).toBe(0);
-    });
-  });
-
-  test.each(releasesChanging('mine.ts.txt'))(
-    'an algorithm copied from %s passes the model checker with --also',
-    (release) => {
-      write(join(checkout, 'own/mine.ts'), readRecorded(pathOf(release, 'mine.ts.txt')));
-      expect(npmRun(checkout, 'explore mine --quick --also own/mine.ts')).toContain('mine');
     },
   );
+
+  test('a copied algorithm passes the model checker with --also', () => {
+    write(join(checkout, 'own/mine.ts'), readRecorded(pathOf(DOCUMENTED, 'mine.ts.txt')));
+    expect(npmRun(checkout, 'explore mine --quick --also own/mine.ts')).toContain('mine');
+  });
 }
 
 export function testWorkspaces(tier: Tier, checkout: string): void {

@@ -1,14 +1,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { npmRun } from './checkout.ts';
-import { newCheckout, testCopiedLabs } from './copied-labs.ts';
-import { pathOf, readRecorded } from './releases.ts';
-
-testCopiedLabs('default');
+import { copyProject, npmRun } from '../release/checkout.ts';
+import { pathOf, readRecorded } from '../release/releases.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
 
 test('a lab that cannot be loaded stops only itself', () => {
-  const checkout = newCheckout();
+  const checkout = temporaryFolder();
+  copyProject(checkout);
   const broken = {
     counters: "import '../../src/lab/absent.ts';",
     unparsable: 'export default {',

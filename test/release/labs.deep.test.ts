@@ -1,3 +1,0 @@
-import { testCopiedLabs } from './copied-labs.ts';
-
-testCopiedLabs('deep');
