@@ -5,7 +5,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 /** The folder with the running src/. */
@@ -73,22 +73,6 @@ const ORIGINS = [
   ...['counters', 'barriers', 'eventcounts', 'synchronizers'].map((folder) => `src/atomics/${folder}`),
 ];
 
-/** The folders whose files have moved to these subfolders. Users' labs import them by their released paths. */
-const MOVED = new Map([
-  [join(PROJECT, 'src/lab'), ['conclude', 'measure', 'plan']],
-  [join(PROJECT, 'src/machine'), ['environment', 'memory', 'placement', 'threads', 'topology']],
-  [join(PROJECT, 'src/results'), ['caveats', 'format', 'text', 'values']],
-]);
-
-/**
- * @param {string} path - of a source in a released version.
- * @returns {string | undefined}
- */
-function movedSource(path) {
-  const subfolders = MOVED.get(dirname(path)) ?? [];
-  return subfolders.map((folder) => join(dirname(path), folder, basename(path))).find(existsSync);
-}
-
 /**
  * The source of crosscore that a user's file imports: as `crosscore/atomics/layout`, by its `importUrl`, or by a relative
  * path that led to it before the file was copied or moved, such as `../atomics/layout.ts`. `null` for any other import.
@@ -102,14 +86,12 @@ export function ownSource(specifier, importer) {
   if (specifier === 'crosscore') return join(sources, 'handles/index.ts');
   if (specifier.startsWith('crosscore/')) {
     const path = join(sources, `${specifier.slice('crosscore/'.length)}.ts`);
-    return existsSync(path) ? path : (movedSource(path) ?? null);
+    return existsSync(path) ? path : null;
   }
   if (specifier.startsWith(PROJECT_URL) && /^[^?#]*\.ts$/.test(specifier)) return fileURLToPath(specifier);
   if (!specifier.startsWith('.') || importer.startsWith(sources)) return null;
   const named = resolve(dirname(importer), specifier);
   if (existsSync(named)) return null;
-  const moved = movedSource(named);
-  if (moved) return moved;
   const candidates = [...new Set(ORIGINS.map((folder) => join(PROJECT, folder, specifier)))].filter(
     (path) => path.startsWith(sources) && existsSync(path),
   );

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { screenOf } from '../../src/cli/lab/print.ts';
 import { FLAGS, readRunRequest } from '../../src/cli/lab/request.ts';
 import { readArguments } from '../../src/cli/terminal/arguments.ts';
-import { declaresOldFields } from '../../src/lab/compat/conclude.ts';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { planLab } from '../../src/lab/measure/measure.ts';
@@ -32,7 +31,6 @@ async function withParam(
   const lab = labs.get(name)!;
   const flags = ['--section', section, '--threads', '2', '--param', param];
   const planned = await planLab(lab, await readRunRequest(lab, readArguments(flags, FLAGS)));
-  expect(declaresOldFields(planned.lab)).toBe(false);
   const record = recordOf(planned, ({ subject }) => ({ ns: subject.spec.name === winner ? winnerNs : 200 }));
   return concluded(planned.lab, { ...record, command: `npm run lab:${name} -- ${flags.join(' ')}` }, subjects);
 }
@@ -40,10 +38,6 @@ async function withParam(
 function recommended({ advice = [], cells }: LabResult) {
   return advice.map((entry) => cells.find(({ id }) => id === recommendedId(entry))?.subject);
 }
-
-test('no built-in lab takes the path for older labs', () => {
-  expect([...labs.values()].filter(declaresOldFields).map(({ name }) => name)).toEqual([]);
-});
 
 test.for(['barriers', 'locks', 'counters', 'ringbuf', 'delegation', 'waiting'])(
   'naming all algorithms of %s keeps its choice',

@@ -40,7 +40,6 @@ function sectionOf(id: string, outsideNs: number, words: string): SectionSpec {
     sweep: () => [{ threads: 2, outsideNs }],
     label: (_, { name }) => `${name}, ${words}`,
     takeaways: [said],
-    answers: [{ ...said, question: words }],
   };
 }
 
@@ -94,7 +93,8 @@ test('a reworded lab leaves none of its old words', () => {
 
 test('the checkpoint of a killed run is concluded, and stays incomplete', () => {
   expect(checkpoint).toMatchObject({ ...NO_CONCLUSION, complete: false });
-  expect(read(checkpoint)).toMatchObject({ headline: 'New first', complete: false });
+  expect(said(read(checkpoint))).toContain('New first.');
+  expect(read(checkpoint).complete).toBe(false);
 });
 
 test('a failed analysis is repeated, and loses its warning', () => {
@@ -118,7 +118,7 @@ test('a further section changes nothing, unless the headline needs it', () => {
   const lab = labOf('New');
   const added = sectionOf('third', 2000, 'New');
   expect(read(result, { ...lab, sections: [...lab.sections, added] })).toEqual(read(result));
-  const sections = [...lab.sections.map((section) => ({ ...section, answers: [] })), added];
+  const sections = [...lab.sections.map((section) => ({ ...section, takeaways: [] })), added];
   expect(read(result, { ...lab, sections })).toMatchObject({ headline: 'Old first', hasStoredText: true });
 });
 

@@ -1,13 +1,10 @@
 /** What the labs conclude, held against their own tables. agreeing-views.slow.test.ts has all labs, machines and stored runs. */
 import { describe, expect, test } from 'vitest';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
-import { Findings } from '../../src/lab/conclude/findings.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
-import { adviceByThreads, scalingSentence } from '../../src/lab.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { expectAgreement, expectPageAgreement } from './agreeing-views.ts';
-import { subjects } from './invented-runs.ts';
 import { inventedScreen, MACHINES, randomRun } from './invented-screens.ts';
 import { storedRuns } from './stored-runs.ts';
 
@@ -122,45 +119,13 @@ describe.for(['locks', 'barriers', 'counters', 'rwlocks', 'structures', 'delegat
   },
 );
 
-test('a count that is split between sockets is named, and no peak is derived from it', () => {
-  const { text, record } = inventedScreen(
+test('a count that is split between sockets is named', () => {
+  const { text } = inventedScreen(
     'locks',
     { ...MACHINES['a quota of 4 CPUs on two sockets'], sections },
     (_, { threads }, span) => (span('package') > 1 ? 700 : 1200 / threads),
   );
   expect(text).toContain('With 4 threads, half of them ran on each of two sockets.');
-  expect(scalingSentence(new Findings(record, subjects), { sections, subject: 'mutex()' })).toBe(
-    'With mutex(), 3 threads are 3.0x as fast as one.',
-  );
-});
-
-test('the scaling sentence names a peak only against measured counts', () => {
-  const timing = (_: string, { threads }: { threads: number }) => (threads > 8 ? 600 : 1200 / Math.min(threads, 4));
-  const { record } = inventedScreen('locks', { shape: { coresPerL3: 16 }, sections }, timing);
-  expect(scalingSentence(new Findings(record, subjects), { sections, subject: 'mutex()' })).toBe(
-    'With mutex(), 4 threads are 4.0x as fast as one, and 2.0x as fast as 16.',
-  );
-});
-
-test('adviceByThreads gives a user’s lab a choice for each column', () => {
-  const { record } = inventedScreen('barriers', { shape: { coresPerL3: 16 }, sections }, (subject, { threads }) =>
-    subject === 'dissemination' ? 100 : 100 * threads,
-  );
-  const advice = adviceByThreads(new Findings(record, subjects), {
-    table: { name: '', section: 'scaling', byThreads: true },
-    usual: 'barrier()',
-    noun: 'barrier',
-    isWorthwhile: (_, savedNs) => savedNs >= 1000,
-    riskOf: ({ name }) => `${name} spins.`,
-  });
-  expect(advice).toMatchObject({
-    keepsDefault: false,
-    notes: ['dissemination spins.'],
-    code: expect.stringContaining('dissemination'),
-  });
-  expect(advice?.headline).toBe(
-    'As the barrier, use barrier() with 2, 4 and 8 threads, and dissemination with 16 threads: with 16 threads, dissemination is 16x as fast as barrier()',
-  );
 });
 
 test('a p99 that cannot be had says why', () => {

@@ -4,7 +4,6 @@ import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
-import { named } from '../../src/lab/subject-predicates.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 
@@ -51,50 +50,4 @@ test('on two NUMA nodes, numa and latency give remote against local', () => {
   expect(concluded(latency, handoffs).headline).toBe(
     'A cache-line handoff takes 4.0x as long between the slowest pairs of CPUs (other package, 120 ns) as between the fastest (same L3, 30 ns)',
   );
-});
-
-describe('the advice that a user’s lab declares', () => {
-  const { own: _, overview: __, ...builtIn } = labs.get('ringbuf') as LabSpec;
-  const declared = {
-    when: 'as a raw ring that publishes each item',
-    subjects: named('spsc-lamport', 'spsc-padded', 'spsc-cached'),
-    over: named('spsc-cached'),
-  };
-  const ringbuf = { ...builtIn, sections: [{ ...builtIn.sections[0], advice: [declared] }] };
-  const invented = invent(ringbuf, ONE_NODE, 'quick');
-  /** @param ns - by `subject/backend`; all others take 100 ns. */
-  const advised = (ns: Record<string, number>, noisy = '') =>
-    concluded(
-      ringbuf,
-      recordOf(invented, ({ subject: { spec }, backend }) => ({
-        ns: ns[`${spec.name}/${backend}`] ?? 100,
-        noise: (block) => (spec.name === noisy ? [0.3, 1, 3][block % 3] : 1),
-      })),
-    );
-
-  test('follows JavaScript, not WebAssembly', () => {
-    const { headline, advice } = advised({ 'spsc-padded/wasm': 1, 'spsc-cached/js': 50 });
-    expect(headline).toBe(
-      'Keep spsc-cached as a raw ring that publishes each item: it is 2.0x as fast as spsc-lamport',
-    );
-    expect(advice?.[0].code).toContain('createRing(spscCached');
-  });
-
-  test('keeps the baseline in a tie, and states no gain over a slower rival', () => {
-    expect(advised({ 'spsc-cached/js': 10, 'spsc-lamport/js': 10.2, 'spsc-padded/js': 51 }).headline).toBe(
-      'Keep spsc-cached as a raw ring that publishes each item: no alternative is significantly faster',
-    );
-  });
-
-  test('keeps the default if noise hides a large difference', () => {
-    const record = advised({ 'spsc-cached/js': 10, 'spsc-lamport/js': 15 }, 'spsc-lamport');
-    expect(record.headline).toMatch(/^No recommendation .* 1\.5x .* too noisy/);
-  });
-
-  test('says so if only the other backend was measured', () => {
-    const record = recordOf(invented, spread);
-    const inWasm = (id: string) => id.includes('/wasm/');
-    const sections = record.sections.map((section) => ({ ...section, cells: section.cells.filter(inWasm) }));
-    expect(concluded(ringbuf, { ...record, sections }).advice?.[0].note).toContain('runs it in JavaScript');
-  });
 });

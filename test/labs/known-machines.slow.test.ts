@@ -11,7 +11,7 @@ import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
-import { payingThreads, pick, takeoverOf, versus } from '../../src/lab.ts';
+import { pick, versus } from '../../src/lab.ts';
 import type { Cell, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
 import { sideOf } from '../compare/series.ts';
 import type { SyntheticMachine } from '../machine/synthetic-machine.ts';
@@ -94,15 +94,13 @@ describe.each([
   });
 });
 
-test('the advice knows where a lock saturates, and from which count another one wins', () => {
+test('two locks are compared at each thread count', () => {
   const mutexNs = (threads: number) => (threads > 4 ? 900 : 1200 / threads);
   const record = run('locks', SIXTEEN, (subject, { threads }) =>
     subject === 'mcs' ? 1200 / Math.min(threads, 4) : mutexNs(threads),
   );
   const found = new Findings(record, subjects);
   const usual = { section: 'scaling', subject: 'mutex()' };
-  expect(takeoverOf(found, { usual })).toMatchObject({ counts: [8, 16], rival: { cell: { subject: 'mcs' } } });
-  expect(payingThreads(found, usual)).toMatch(/\b4 threads/);
 
   const at = (subject: string, threads: number) => pick(found, { ...usual, subject, threads });
   const pairs = [

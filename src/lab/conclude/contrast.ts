@@ -3,10 +3,8 @@
 import type { AnySubject, Backend } from '../../contract.ts';
 import type { Figure } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
-import { scopedInterval } from '../../results/text/interval-scope.ts';
 import { backendName } from '../../results/text/series-style.ts';
 import { cellsOf } from '../../results/text/words.ts';
-import { directionBeyond } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings, Rows } from './findings.ts';
 import { COST, type Quantity } from './quantities.ts';
@@ -42,21 +40,6 @@ export function contrastOf<S extends AnySubject>(
 /** `41 ns against 4.6 ns`, of the figures of `contrast`. */
 export function bothValues([, one, other]: readonly Figure[]): string {
   return `${statedValue(one)} against ${statedValue(other)}`;
-}
-
-/**
- * Whether the whole interval of a ratio is beyond the noise floor, on either side of 1.
- *
- * @public Copies of released labs import it.
- */
-export function isSignificant(figure: Figure, { floor }: Findings): boolean {
-  return directionBeyond(figure, 1 + floor) !== 'unclear';
-}
-
-/** Follows the ratio in a headline: ` (95 % CI 32x–44x within this run)`. Empty in a simulation, whose error is the model's. */
-export function confidence(figure: Figure, { record }: Findings): string {
-  const text = scopedInterval(figure, record);
-  return text === '' ? '' : ` (${text})`;
 }
 
 /** `WebAssembly`: the backend of a figure's first case. */

@@ -69,6 +69,3 @@ export function nextOver(rows: Rows, at: number): Measured {
     return far ? found.figure(far, near, {}, COST) : [];
   };
 }
-
-/** Labs of 0.4.0 import it from here. @public */
-export { named } from '../subject-predicates.ts';

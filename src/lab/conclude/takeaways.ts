@@ -10,8 +10,8 @@ import { cellsOf } from '../../results/text/words.ts';
 import type { Contest } from '../../results/values/baseline-contest.ts';
 import { marginOf } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
-import { type Candidates, contestIn } from './advise.ts';
-import type { Comparison, TakeawaySpec } from './claims.ts';
+import { contestIn } from './advise.ts';
+import type { Candidates, Comparison, TakeawaySpec } from './claims.ts';
 import type { Findings } from './findings.ts';
 
 export interface FastestSpec<S extends AnySubject = AnySubject> extends Candidates<S> {

@@ -9,7 +9,7 @@ export function intervalScope(cells: readonly Cell[]): string {
 }
 
 /** Returns `95 % CI 32x–44x within this run` for a ratio. A simulation has none, since its error is the model's. */
-export function scopedInterval(figure: Figure, record: LabResult): string {
+function scopedInterval(figure: Figure, record: LabResult): string {
   const interval = ratioInterval(figure, record);
   const ratio = figure.label === undefined ? '' : `, for ${figure.label}`;
   return interval && `${interval} ${intervalScope(record.cells)}${ratio}`;

@@ -62,13 +62,8 @@ export function loadPoints({ rows }: Pick<SectionSummary, 'rows'>): LoadPoint[] 
   });
 }
 
-/**
- * The CPU clock is read just outside the timed part, so a thread that never sleeps shows slightly more than all of it. Labs of
- * 0.5.0 import it.
- *
- * @public
- */
-export function cpuShareOf({ trials }: Cell): number | null {
+/** The CPU clock is read just outside the timed part, so a thread that never sleeps shows slightly more than all of it. */
+function cpuShareOf({ trials }: Cell): number | null {
   const threads = trials.flatMap(({ perThread }) => perThread).filter(({ studied }) => studied !== false);
   if (threads.some(({ cpuNs }) => cpuNs === null)) return null;
   const cpuNs = threads.reduce((sum, thread) => sum + (thread.cpuNs ?? 0), 0);

@@ -30,7 +30,7 @@ const lab: LabSpec = {
       scenario: 'contended',
       x: 'outsideNs',
       sweep: () => [0, 100, 1000].map((outsideNs) => ({ threads: 2, outsideNs })),
-      advice: [{ over: named('futex') }],
+      baseline: named('futex'),
       claims: [{ id: 'c', title: 'c', law: 'c', holds: [] }],
     }),
   ],
@@ -90,9 +90,11 @@ describe('values', () => {
   });
 });
 
-test('fixed values give advice for that workload, and none of the lab’s own conclusions', async () => {
+test('fixed values give a finding about that workload, and none of the lab’s own conclusions', async () => {
   const { record } = await run('--param insideNs=50 --param outsideNs=0');
-  expect(record.headline).toBe('Use ttas with critical section 50 ns, think time 0 ns: it is 2.0x as fast as futex');
+  expect(record.headline).toBe(
+    'With 2 threads (your workload: critical section 50 ns, think time 0 ns), ttas is 2.0x as fast as futex',
+  );
   expect(record.cells).toHaveLength(3);
   expect(record.claims).toEqual([]);
 });
@@ -107,13 +109,13 @@ test('one swept parameter gives a curve that names the crossover, at the middle 
   expect(page).not.toContain('as fast with critical section');
 });
 
-test('two give a table of the winners', async () => {
+test('two give a shaded table', async () => {
   const { record, page } = await run('--param insideNs=0,100us --param outsideNs=0,50');
   expect(record.headline).toBe(
     'With critical section 0 ns and think time 0 ns to 50 ns, ttas is 2.0x to 3.0x as fast as futex; with critical section 100 µs and think time 0 ns to 50 ns, nothing is clearly faster than futex',
   );
-  const [row] = /<th scope="row">50 ns outside<.*?<\/tr>/.exec(page)!;
-  expect(row.split(/<.*?>/).filter(Boolean)).toEqual(['50 ns outside', '* 100 ns', '450 ns', '200 ns']);
+  const [row] = /<th scope="row"><a [^>]*>50 ns outside<.*?<\/tr>/.exec(page)!;
+  expect(row.split(/<.*?>/).filter(Boolean)).toEqual(['50 ns outside', '100 ns', '450 ns', '200 ns']);
 });
 
 test('a tunable is swept for the algorithms that have it, beside the baseline', async () => {
