@@ -10,9 +10,6 @@ import { type FoundPuzzle, plannedOf } from './puzzle.ts';
 /** By the puzzle's name: a function that returns a schedule, a link of the page, or HOLDS. */
 export type Schedules = Readonly<Record<string, (() => unknown) | undefined>>;
 
-/** @public */
-export { HOLDS };
-
 export function sessionOf(puzzle: FoundPuzzle): Session {
   const planned = plannedOf(puzzle);
   return new Session({ ...planned, ...prepared(planned.program, planned) });

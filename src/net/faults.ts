@@ -49,8 +49,8 @@ export type Fault =
 const KINDS: readonly Fault['kind'][] = ['drop', 'duplicate', 'delay', 'partition', 'crash', 'pause', 'skew'];
 
 /**
- * Faults other than crashes may name absent nodes or have an empty period, and then have no effect: released programs may
- * rely on that.
+ * Faults other than crashes may name absent nodes or have an empty period, and then have no effect, so that several
+ * topologies can share one list.
  *
  * @throws RangeError if a fault is malformed, or a crash cannot happen as written.
  */
@@ -71,8 +71,7 @@ export function checkFaults(faults: readonly Fault[], topology: Topology): void 
   }
 }
 
-/** @public */
-export function isActive(fault: Fault, nowMs: number): boolean {
+function isActive(fault: Fault, nowMs: number): boolean {
   return fault.startMs <= nowMs && nowMs < endMsOf(fault);
 }
 
@@ -136,8 +135,8 @@ export function isPaused(faults: readonly Fault[], node: string, nowMs: number):
   return faults.some((fault) => fault.kind === 'pause' && fault.nodes.includes(node) && isActive(fault, nowMs));
 }
 
-/** Healing neither ends nor prevents it. @public */
-export function isForever(fault: Fault): boolean {
+/** Healing neither ends nor prevents it. */
+function isForever(fault: Fault): boolean {
   return fault.kind === 'crash' && fault.forever === true;
 }
 
