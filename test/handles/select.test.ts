@@ -73,15 +73,6 @@ test('a loop does not repeat its waits at idle queues', async () => {
   expect(waitAsync.mock.calls.length).toBeLessThan((50 * queues.length) / 2);
 });
 
-test('takes from a handle whose copy of the package has no subscriptions, as 0.4.0', async () => {
-  const jobs = channel();
-  Object.assign(Reflect.get(jobs, 'source').call(jobs).waiters, { subscribe: undefined });
-  setTimeout(() => jobs.send(1), 2);
-  expect(await select([jobs])).toEqual({ index: 0, value: 1 });
-  setTimeout(() => jobs.close(), 2);
-  expect(await select([jobs])).toBeUndefined();
-});
-
 test('takes nothing after an abort, and leaves no listener', async () => {
   const queues = [channel(), channel()];
   const controller = new AbortController();

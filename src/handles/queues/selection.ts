@@ -1,7 +1,7 @@
 /** A call of `select` that sleeps. Wake-ups only mark a queue as ready; one loop makes all attempts, so it takes one item. */
 import { isInWorker, recover, type Shared } from '../shared.ts';
 import { onAbort } from '../waiting/on-abort.ts';
-import type { Subscriber, Subscription } from '../waiting/subscription.ts';
+import type { Subscription } from '../waiting/subscription.ts';
 import type { Attempt } from '../waiting/wait.ts';
 import type { Waiters } from '../waiting/waiters.ts';
 import { type Sleeper, unwatch, watch } from '../waiting/watchdog.ts';
@@ -55,7 +55,8 @@ export class Selection implements Sleeper {
         this.#ready.push(index);
         this.#resume?.();
       };
-      this.#subscriptions[index] = subscribe(source, { hasSignal: this.hasSignal, onReady, onError: this.fail });
+      const subscriber = { hasSignal: this.hasSignal, onReady, onError: this.fail };
+      this.#subscriptions[index] = source.waiters.subscribe(source.take, subscriber);
       this.#ready.push(index);
     }
     const watched = watch(this);
@@ -109,19 +110,4 @@ export class Selection implements Sleeper {
     this.#error = error;
     this.#resume?.();
   };
-}
-
-function subscribe({ waiters, take }: Source, subscriber: Subscriber): Subscription<unknown> {
-  if (waiters.subscribe) return waiters.subscribe(take, subscriber);
-  // The handle is from a copy of 0.4.0. A wait that never succeeds holds the turn there, and reports each wake-up.
-  const stop = new AbortController();
-  let hasTurn = false;
-  const report = (): undefined => {
-    hasTurn = true;
-    subscriber.onReady();
-  };
-  waiters
-    .wait(report, { signal: subscriber.hasSignal ? stop.signal : undefined, stop: stop.signal })
-    .catch(subscriber.onError);
-  return { next: () => (hasTurn ? take() : undefined), end: () => stop.abort() };
 }

@@ -8,8 +8,8 @@ export interface WaitWatcher {
    * @param users - returns the ids of the running threads that have opened the object.
    */
   check(call: string, waitedMs: number, users: () => readonly number[]): void;
-  /** Whether the loop has failed or was aborted. The watcher of an earlier version lacks it. */
-  isLoopStopped?(): boolean;
+  /** Whether the loop has failed or was aborted. */
+  isLoopStopped(): boolean;
   /** The call has stopped waiting. */
   end(): void;
 }
