@@ -15,53 +15,6 @@ export const EXERCISES_FLAG = {
   what: 'add your own exercises from this folder; those in exercises/ are found without it',
 } as const;
 
-/**
- * The exercises of each release, oldest first, where later ones have similar names. A part of a name that identified an
- * exercise in one release keeps its meaning.
- */
-const RELEASED_IDS: readonly (readonly string[])[] = [
-  ['0.1', '1.2', '2.2', '3.1', '4.3', '5.1', '6.1', '7.1', '9.2', '10.1', '11.3', '13.1', '15.2', '16.1'],
-  [
-    '0.1',
-    '1.1',
-    '1.2',
-    '2.2',
-    '2.3',
-    '3.1',
-    '4.2',
-    '4.3',
-    '4.4',
-    '5.1',
-    '5.4',
-    '6.1',
-    '6.3',
-    '7.1',
-    '7.2',
-    '7.4',
-    '8.2',
-    '9.2',
-    '9.3',
-    '10.1',
-    '10.3',
-    '11.2',
-    '11.3',
-    '12.1',
-    '12.2',
-    '12.3',
-    '13.1',
-    '13.3',
-    '14.1',
-    '14.3',
-    '15.1',
-    '15.2',
-    '16.1',
-    '16.4',
-  ],
-];
-
-/** The exercises that 0.6.0 did not have. */
-const ADDED_IDS: readonly string[] = ['0.2', '2.4', '2.5', '2.6', '5.5'];
-
 /** The folders of all exercises, by number. An own exercise replaces one of the course with the same number. */
 export function knownFolders(args?: Arguments): string[] {
   const typed = args?.text('exercises');
@@ -94,7 +47,7 @@ function idOf(folder: string): string {
 }
 
 /**
- * By id, by name, by a part that only one name has or had, or by the path of its folder.
+ * By id, by name, by a part that only one name has, or by the path of its folder.
  *
  * @param others - words that are also valid in its place.
  */
@@ -106,10 +59,7 @@ export function folderOf(word: string, folders: readonly string[], others: reado
   // An id is never a part of another: 0.3 is not 10.3.
   const isPart = word.length > 2 && !/^\d+\.\d+$/.test(word);
   const having = folders.filter((_, i) => isPart && names[i].includes(word.toLowerCase()));
-  const released = RELEASED_IDS.map((ids) => having.filter((folder) => ids.includes(idOf(folder))));
-  const older = having.filter((folder) => !ADDED_IDS.includes(idOf(folder)));
-  const unique = [having, older, ...released].find(({ length }) => length === 1);
-  if (unique) return unique[0];
+  if (having.length === 1) return having[0];
   if (having.length > 1)
     throw new UsageError(`'${word}' is in the names of exercises ${listed(having.map(idOf))}. Name one by its number.`);
   if (/[/\\]/.test(word)) throw new UsageError(`${word} is no exercise: there is no exercise.ts in it.`);

@@ -6,23 +6,20 @@ import { listed } from '../../io/counted.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/failure.ts';
 import { assignedExercises } from './assignment.ts';
-import { folderOf, knownFolders } from './choose.ts';
+import { knownFolders } from './choose.ts';
 
 export interface PageContents {
   readonly exercises: readonly FoundExercise[];
   readonly labs: readonly string[];
   readonly lessons: readonly Lesson[];
-  /** The names of labs that were taken for exercises, as in earlier versions. */
-  readonly shadowedLabs: readonly string[];
 }
 
 /** Without a word, it is the whole course. */
 export async function pageContents(words: readonly string[], args: Arguments): Promise<PageContents> {
   const [folders, labs, lessons] = [knownFolders(args), labsWithQuestions(), findLessons()];
-  if (words.length === 0)
-    return { exercises: await Promise.all(folders.map(exerciseIn)), labs, lessons, shadowedLabs: [] };
+  if (words.length === 0) return { exercises: await Promise.all(folders.map(exerciseIn)), labs, lessons };
 
-  const full = words.map((word) => (labs.includes(word) && !isExercise(word, folders) ? `lab:${word}` : word));
+  const full = words.map((word) => (labs.includes(word) ? `lab:${word}` : word));
   const named = (kind: string, known: readonly string[]): string[] => {
     const names = full.filter((word) => word.startsWith(`${kind}:`)).map((word) => word.slice(kind.length + 1));
     const unknown = names.find((name) => !known.includes(name));
@@ -38,16 +35,5 @@ export async function pageContents(words: readonly string[], args: Arguments): P
     labs: named('lab', labs),
     lessons: lessons.filter(({ number }) => numbers.includes(number)),
     exercises: await assignedExercises(others, args),
-    shadowedLabs: others.filter((word) => labs.includes(word)),
   };
-}
-
-function isExercise(word: string, folders: readonly string[]): boolean {
-  try {
-    folderOf(word, folders);
-    return true;
-  } catch (error) {
-    if (error instanceof UsageError) return false;
-    throw error;
-  }
 }

@@ -35,7 +35,7 @@ async function run(args: Arguments): Promise<number> {
   if (!/\.html?$/i.test(typed ?? ''))
     throw new UsageError(`Name the HTML file to write, as in ${commandLine('exercise', page.examples[0])}.`);
   const isWhole = words.length === 0;
-  const { exercises, labs, lessons, shadowedLabs } = await pageContents(words, args);
+  const { exercises, labs, lessons } = await pageContents(words, args);
   // The other subcommands start faster without these.
   const { browserCourse, COURSE_MARK } = await import('../../course/browser/write/course-page.ts');
   const { readGallery, withSections } = await import('../lab/gallery.ts');
@@ -59,8 +59,6 @@ async function run(args: Arguments): Promise<number> {
     output,
     `Wrote ${toCaller(path)}: ${contents}, ${size}. Open it in a browser, or put it on any web server.`,
   );
-  for (const lab of shadowedLabs)
-    paragraph(output, `'${lab}' is taken as part of an exercise's name. For the lab, write lab:${lab}.`, 'yellow');
   for (const { id, addresses } of omitted) {
     const advice = 'A link needs a web address, and an image must be a local file.';
     paragraph(output, `The page lacks what the handout of ${id} refers to: ${listed(addresses)}. ${advice}`, 'yellow');
