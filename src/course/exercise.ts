@@ -138,8 +138,6 @@ export interface Challenge {
   readonly contrast?: {
     readonly name: string;
     params(cpus: number): Params;
-    /** An earlier release measured these. Its results are matched by case id, so they are still measured, without a column. */
-    readonly releasedParams?: Params;
   };
 }
 

@@ -2,7 +2,7 @@
 
 import { ContractError } from '../../kernel/registry.ts';
 import { HANDOFFS, SLEEPS } from '../../lab/conclude/counts.ts';
-import type { OverviewSpec, Part, TableSpec } from '../../lab/conclude/overview.ts';
+import type { OverviewSpec, TableSpec } from '../../lab/conclude/overview.ts';
 import { findLab } from '../../lab/find.ts';
 import type { LabSpec, SectionSpec } from '../../lab/spec.ts';
 import type { Figure, LabResult } from '../../results/format/schema.ts';
@@ -71,24 +71,16 @@ function sectionsOf({ target, tunables, contrast }: Challenge, { kind, scenario,
     id: CONTRAST,
     title: `Another workload: ${contrast.name}`,
     question: 'What is left of your gain?',
-    sweep: ({ cpus }) =>
-      [contrast.params(cpus), contrast.releasedParams ?? []].flat().map((own) => ({ ...params, ...own })),
+    sweep: ({ cpus }) => [{ ...params, ...contrast.params(cpus) }],
   };
   return [main, second];
 }
 
 function overviewOf({ target, count, contrast }: Challenge): OverviewSpec {
-  const contrastColumn: Part | undefined = contrast && {
-    section: CONTRAST,
-    name: contrast.name,
-    where: ({ cell }, { cpus }) =>
-      !contrast.releasedParams ||
-      Object.entries(contrast.params(cpus)).every(([name, value]) => cell.params[name] === value),
-  };
   const table: TableSpec = {
     name: 'Make it faster',
     rows: [{ subject: FIRST, name: 'first answer' }, { subject: CURRENT, name: 'current answer' }, { subject: target }],
-    columns: [{ section: MAIN, name: 'time' }, ...(contrastColumn ? [contrastColumn] : [])],
+    columns: [{ section: MAIN, name: 'time' }, ...(contrast ? [{ section: CONTRAST, name: contrast.name }] : [])],
     countsTransfers: true,
     ...(count && { count: COUNTS[count] }),
   };

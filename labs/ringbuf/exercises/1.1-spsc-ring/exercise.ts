@@ -83,11 +83,7 @@ export default defineExercise<RingSpec>({
     section: 'one-at-a-time',
     target: 'spsc-cached',
     // This ring is nearly always full or empty, so the benchmark's usual backoff would be most of its time.
-    contrast: {
-      name: '2 slots',
-      params: () => ({ capacitySlots: 2, pauses: 1 }),
-      releasedParams: { capacitySlots: 2 },
-    },
+    contrast: { name: '2 slots', params: () => ({ capacitySlots: 2, pauses: 1 }) },
   },
   hints: [
     'Give every word exactly one writer. What must the producer know about the consumer to tell that the ring is full, and what must the consumer know to tell that it is empty?',
