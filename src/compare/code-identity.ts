@@ -1,10 +1,7 @@
 /** Decides whether two cases ran the same code, by the most exact hashes that both files have. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { CALIBRATED_PAUSE_NS } from '../kernel/pause-calibration.ts';
 import { pauseNsOf } from '../results/values/pause-time.ts';
 import type { Occurrence } from './cases.ts';
-import { equivalentLoop } from './reoptimized-rows.ts';
 
 /** The hashes of a subject or a scenario. */
 interface PartCode {
@@ -20,36 +17,16 @@ export interface CaseCode {
   readonly pause?: { readonly isCalibrated: boolean; readonly fitsCalibration: boolean };
 }
 
-/** By backend and `earlierKey`: the hash of the used code, for files that lack it. scripts/earlier-hashes.ts writes it. */
-export type EarlierHashes = Record<string, Record<string, string>>;
-
-export const EARLIER_HASHES_FILE = join(import.meta.dirname, 'earlier-hashes.json');
-
-/** Before this version of Node.js, `pause()` runs a substitute for `Atomics.pause`, which earlier releases lacked. */
-const MIN_NODE_WITH_PAUSE = 24;
-
 /** A pause of fixed loads that was this close to the calibrated time gave the same results. */
 const MAX_PAUSE_RATIO = 1.15;
-
-let earlierHashes: EarlierHashes | undefined;
-
-export function earlierKey(codeHash: string): string {
-  return codeHash.slice(-16);
-}
 
 /** Returns `null` for files without hashes. */
 export function caseCode({ cell, record }: Occurrence): CaseCode | null {
   const { subjectCodeHash, scenarioCodeHash, usedCode, backend } = cell;
   if (!subjectCodeHash || !scenarioCodeHash) return null;
-  const nodeMajor = Number.parseInt(record.machine.runtime.node.replace(/^v/, ''), 10);
-  const lookUp = (codeHash: string): string | undefined => {
-    if (backend === 'js' && nodeMajor < MIN_NODE_WITH_PAUSE) return undefined;
-    earlierHashes ??= JSON.parse(readFileSync(EARLIER_HASHES_FILE, 'utf8')) as EarlierHashes;
-    return earlierHashes[backend]?.[earlierKey(codeHash)];
-  };
   return {
-    subject: { imported: subjectCodeHash, used: usedCode?.subject ?? lookUp(subjectCodeHash) },
-    scenario: { imported: scenarioCodeHash, used: equivalentLoop(usedCode?.scenario) ?? lookUp(scenarioCodeHash) },
+    subject: { imported: subjectCodeHash, used: usedCode?.subject },
+    scenario: { imported: scenarioCodeHash, used: usedCode?.scenario },
     kernel: usedCode?.kernel,
     ...(backend === 'wasm' && !cell.simulated && { pause: pauseOf({ cell, record }) }),
   };

@@ -7,9 +7,8 @@ import { sampleRecord } from '../results/sample.ts';
 
 const sample = sampleRecord();
 
-function run(fields: Partial<Cell>, node: string = '26.0.0'): Occurrence {
-  const machine = { ...sample.machine, runtime: { ...sample.machine.runtime, node } };
-  return { cell: { ...sample.cells[0], backend: 'wasm', ...fields }, record: { ...sample, machine } };
+function run(fields: Partial<Cell>): Occurrence {
+  return { cell: { ...sample.cells[0], backend: 'wasm', ...fields }, record: sample };
 }
 
 const usedCode = { subject: 'ring', scenario: 'loop', kernel: 'bytes' };
@@ -35,28 +34,6 @@ test.each<[string, Partial<Cell>, boolean, boolean]>([
   const codes = [runs[0], ...runs].map(({ cell, record }) => codeOf([cell], record));
   const unusual = withUnusualCode(new Map(codes.entries()), (code) => new Set(code === null ? [] : [code]));
   expect(unusual).toEqual(isOtherCode ? [2] : []);
-});
-
-/** As 0.6.0 and 0.8.0 stored it. Between them, only the JavaScript copy loop changed. */
-const SPSC_CACHED = [
-  'sha256:429b92af77f81ae1d5f960382fc810a20d4329d674852f48fb31066fb1985a70',
-  'sha256:dd75ea0bdb3b8177b11b72c4e1da0f8d64231b0d1d0f8dd1768ec1befef0055d',
-];
-
-test.each([
-  ['wasm', false],
-  ['js', true],
-] as const)('the ring of two earlier releases differs in %s: %s', (backend, differs) => {
-  expect(differInCode(SPSC_CACHED.map((subjectCodeHash) => run({ backend, subjectCodeHash })))).toBe(differs);
-});
-
-test.each([
-  ['26.0.0', false],
-  ['22.12.0', true],
-])('an earlier JavaScript run on Node.js %s is judged by all its imports: %s', (node, differs) => {
-  const earlier = run({ backend: 'js', subjectCodeHash: SPSC_CACHED[1] }, node);
-  const later = run({ backend: 'js', usedCode: { subject: 'afc22d5ded07c03a', scenario: 'loop' } }, node);
-  expect(differInCode([earlier, later])).toBe(differs);
 });
 
 test.each([
