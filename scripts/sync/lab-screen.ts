@@ -7,7 +7,6 @@ import { findLab } from '../../src/lab/find.ts';
 import { overviewCaption, renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
 import { screenTables } from '../../src/report/terminal/screen-tables.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { tablesOf } from '../../src/results/format/upgrade-tables.ts';
 import { shownTable } from '../../src/results/values/overview-table.ts';
 import { withRows } from './table-excerpt.ts';
 
@@ -38,7 +37,7 @@ export function renderFirstTable(record: LabResult): string {
 
 /** Returns five rings of the ring lab's first table, with only their measured speeds, and its first finding. */
 export function renderRingExcerpt(record: LabResult): string {
-  const [{ table }] = screenTables([withRows(tablesOf(record)[0], README_RINGS)]);
+  const [{ table }] = screenTables([withRows(record.overview!.tables[0], README_RINGS)]);
   return withMainResult([renderOverviewTable(table, OPTIONS)], record);
 }
 

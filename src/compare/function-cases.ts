@@ -2,7 +2,6 @@
 
 import { isControl } from '../results/caveats/ranking-rule.ts';
 import type { AnyRun, Cell, LabResult } from '../results/format/schema.ts';
-import { overviewOf } from '../results/format/upgrade-tables.ts';
 import {
   type FunctionGroup,
   type FunctionView,
@@ -34,8 +33,7 @@ export function functionSplitter(records: readonly AnyRun[]): <Run extends AnyRu
       .map((cell) => ({ functions: known.get(cell.subject) ?? UNKNOWN_FUNCTION, ...withAwaiting(cell, record) }));
     const views = functionViews({ ...record, cells }, groups).map((view) => renamed(view, groups[0]));
     const sections = views.flatMap((view) => view.sections);
-    // An old file's tables can be read only against its original cases.
-    return { ...record, overview: overviewOf(record), cells: views.flatMap((view) => view.cells), sections };
+    return { ...record, cells: views.flatMap((view) => view.cells), sections };
   };
 }
 

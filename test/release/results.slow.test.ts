@@ -4,8 +4,14 @@ import { readResult, readResults } from '../../src/results/format/read-result.ts
 import { pathOf, readRecorded, releasesWith } from './releases.ts';
 import { RESULTS, testReports } from './results.ts';
 
+/** Reading adds what a file's version did not store, and corrects the method that 0.7.0 stored. */
+function storedIn(text: string): object {
+  const isOf07 = text.includes('"1.6"') && text.includes('"0.7.0"');
+  return JSON.parse(text, (key, value) => (isOf07 && key === 'method' && value === 2 ? 3 : value));
+}
+
 test.each(RESULTS)('$name is read with every key and value', ({ text }) => {
-  expect(readResult(text)).toEqual(JSON.parse(text));
+  expect(readResult(text)).toMatchObject(storedIn(text));
 });
 
 test.each(releasesWith('native.json.gz'))('the native-result of %s is read with every key and value', (release) => {
@@ -15,7 +21,7 @@ test.each(releasesWith('native.json.gz'))('the native-result of %s is read with 
 
 test.each(releasesWith('suite.json.gz'))('the suite-result of %s is read with every key and value', (release) => {
   const text = readRecorded(pathOf(release, 'suite.json.gz'));
-  expect(readResults(Buffer.from(text)).suite).toEqual(JSON.parse(text));
+  expect(readResults(Buffer.from(text)).suite).toMatchObject(storedIn(text));
 });
 
 test('this tier renders several files of each format version', () => {

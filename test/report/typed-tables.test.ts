@@ -10,7 +10,6 @@ import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
 import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { tablesOf } from '../../src/results/format/upgrade-tables.ts';
 import { atOneDistance } from '../../src/results/values/distances.ts';
 import { barShares } from '../../src/results/values/overview-table.ts';
 import { onMachines } from '../compare/lab-screens.ts';
@@ -97,7 +96,7 @@ describe('a user’s scenario with two functions', () => {
         key === 'columns' || (key === 'figures' && value[0]?.functionIndex >= 0) ? undefined : value,
       ),
     );
-    expect(tablesOf(atOneDistance(old))[1].rows[0].figures).toMatchObject([
+    expect(old.overview!.tables[1].rows[0].figures).toMatchObject([
       { quantity: 'rate', estimate: expect.closeTo(6, 1), low: null },
     ]);
     expect(await valuesIn(atOneDistance(old))).toEqual(expected);

@@ -74,7 +74,7 @@ test('sweep: the law that made the data is found again', async () => {
 
 test('sweep: no law, no curve', async () => {
   const { section, ...rest } = summaries[1];
-  const { datasets, table } = await build('sweep', { ...rest, section: { ...section, law: null } });
+  const { datasets, table } = await build('sweep', { ...rest, section: { ...section, fitsInverseLaw: false } });
   expect(datasets.some(({ type }) => type === 'line')).toBe(false);
   expect(table?.head).not.toContain('a, ns');
 });

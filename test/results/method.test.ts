@@ -2,11 +2,13 @@ import { expect, test } from 'vitest';
 import { setupWarnings } from '../../src/compare/setup-notes.ts';
 import { differInMethod, METHOD } from '../../src/results/format/method.ts';
 import { type LabResult, SCHEMA_VERSION } from '../../src/results/format/schema.ts';
+import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { sampleRecord } from './sample.ts';
 
 function runOf(version: string, schemaVersion: string, method: number): LabResult {
   const record = sampleRecord();
-  return { ...record, schemaVersion, lab: { ...record.lab, version }, config: { ...record.config, method } };
+  const stored = { ...record, schemaVersion, lab: { ...record.lab, version }, config: { ...record.config, method } };
+  return upgradeRun(stored);
 }
 
 test.each([

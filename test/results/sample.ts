@@ -212,6 +212,7 @@ function createSample(seed: number): LabResult {
       title: 'What batching pays',
       question: 'How does the cost of an item fall when several are published together?',
       law: 'ns per item = a + b/k',
+      fitsInverseLaw: true,
       scenario: 'batch',
       views: ['sweep'],
       cells: ids(batches),

@@ -8,7 +8,6 @@ import type { Grid } from '../../lab/conclude/overview-grid.ts';
 import { countText } from '../../lab/conclude/overview-tables.ts';
 import { COST, FAIRNESS, LEAST_SERVED, type Quantity, RATE, SPEED, TAIL } from '../../lab/conclude/quantities.ts';
 import type { LabResult, OverviewTable, TableColumn, TableValue } from '../../results/format/schema.ts';
-import { tablesOf } from '../../results/format/upgrade-tables.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import { median } from '../../stats/median.ts';
 import { storedId } from '../function-cases.ts';
@@ -82,7 +81,7 @@ function storedQuantity(
 }
 
 function valueIn(run: LabResult, title: string, row: string, head: string): TableValue | null | undefined {
-  const table = tablesOf(run).find((own) => own.title === title);
+  const table = run.overview?.tables.find((own) => own.title === title);
   return table?.rows.find(({ name }) => name === row)?.figures[table.heads.indexOf(head)];
 }
 

@@ -1,12 +1,11 @@
 /** A table of the overview as the page and the slide draw it. That of the headline has both of its cases. */
 
 import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
-import { overviewOf } from '../../results/format/upgrade-tables.ts';
 import { shownTable } from '../../results/values/overview-table.ts';
 import { isTime, speedOfFigure } from '../../results/values/table-values.ts';
 
 export function drawnTable(record: LabResult, at: number): OverviewTable {
-  const { tables = [], findings = [] } = overviewOf(record) ?? {};
+  const { tables = [], findings = [] } = record.overview ?? {};
   const headline = findings.at(0);
   const table = shownTable(record, at);
   return headline?.table === at ? withBaseline(table, headline, tables) : table;

@@ -4,7 +4,6 @@ import { counted } from '../../io/counted.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import { noisyNote } from '../../results/caveats/noisy-value.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { tablesOf } from '../../results/format/upgrade-tables.ts';
 import { objectsNote } from '../../results/text/caption.ts';
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import { whyUnranked } from '../../results/values/workloads.ts';
@@ -43,7 +42,7 @@ export function boardNotes(record: LabResult, board: Scoreboard): string[] {
 }
 
 function valueNotes(record: LabResult, { blocks, table }: Scoreboard): string[] {
-  const declared = table === undefined ? undefined : tablesOf(record)[table];
+  const declared = table === undefined ? undefined : record.overview?.tables[table];
   // The scoreboard has its own note on noisy values.
   if (declared) return [declared.caption ?? [], declared.notes].flat().filter((note) => note !== noisyNote(record));
   const cells = scoresIn(blocks).map(({ row }) => row.cell);

@@ -1,7 +1,6 @@
 /** How the cost of one operation depends on the swept parameter, with the law y = a + b/k where the section states it. */
 
 import { percent, significant, singular } from '../../io/quantity.ts';
-import { statesInverseLaw } from '../../results/format/upgrade.ts';
 import { paramWords } from '../../results/text/param-text.ts';
 import { algorithmColour, seriesDash } from '../../results/text/series-style.ts';
 import { fitLine } from '../../results/values/inverse-law.ts';
@@ -20,9 +19,9 @@ export default {
   title: 'Cost per operation',
   isCurve: true,
   build(record, section, summary) {
-    const series = seriesOf(summary, { withZero: !statesInverseLaw(section) });
+    const series = seriesOf(summary, { withZero: !section.fitsInverseLaw });
     if (series.length === 0) return noChart('no parameter was swept');
-    const fits = statesInverseLaw(section) ? fitsOf(series, resamplingOf(record)) : new Map();
+    const fits = section.fitsInverseLaw ? fitsOf(series, resamplingOf(record)) : new Map();
     const curves = [...fits].map(([one, fit]) => curve(one, fit, sweptValues(series)));
     const notes = fits.size === 0 ? [] : ['curves: fit of a + b/k'];
     return {

@@ -2,7 +2,6 @@
 
 import { isSimulated } from '../caveats/model-error.ts';
 import type { Cell, LabResult } from './schema.ts';
-import { methodNumberOf } from './upgrade.ts';
 
 /** `config.method` of new runs. Raise it with any change of the harness that shifts times. */
 export const METHOD = 4;
@@ -18,6 +17,10 @@ const NAMES: Readonly<Record<number, string>> = {
 
 export const METHOD_FACT = 'Measuring method';
 export const METHOD_NOTICE = 'That alone can change the times of the same code.';
+
+function methodNumberOf({ config }: LabResult): number {
+  return config.method ?? 1;
+}
 
 /** `2 (steady state)`; `null` for a simulation, which the harness does not measure. */
 export function methodOf(record: LabResult): string | null {

@@ -1,8 +1,7 @@
 import { InvalidResult, parseResult, validResult } from './result-file.ts';
-import { type AnyRun, labResult, SCHEMA_NAME, type StoredRun } from './schema.ts';
+import { labResult, SCHEMA_NAME, type StoredRun } from './schema.ts';
 import { SUITE_SCHEMA_NAME, type SuiteResult, suiteResult } from './suite-result.ts';
-import { upgradeMachine } from './upgrade-machine.ts';
-import { upgradeUnawaited } from './upgrade-unawaited.ts';
+import { upgradeRun } from './upgrade-run.ts';
 
 /** Far more than labs plan. With 200,000 in a cell, the statistics alone would take minutes. */
 const MOST_TRIALS = 1000;
@@ -31,17 +30,13 @@ export function readResults(content: string | Buffer): ResultFile {
   if (value.schema === SCHEMA_NAME) return { runs: [validRun(value)], suite: null };
   if (Array.isArray(value.runs)) for (const [at, run] of value.runs.entries()) requireFewTrials(run, `runs[${at}].`);
   const suite = validResult(value, suiteResult) as SuiteResult<StoredRun>;
-  const runs = suite.runs.map(upgraded);
+  const runs = suite.runs.map(upgradeRun);
   return { runs, suite: { ...suite, runs } };
 }
 
 function validRun(value: Record<string, unknown>): StoredRun {
   requireFewTrials(value, '');
-  return upgraded(validResult(value, labResult) as StoredRun);
-}
-
-function upgraded(run: AnyRun): AnyRun {
-  return upgradeUnawaited(upgradeMachine(run));
+  return upgradeRun(validResult(value, labResult) as StoredRun);
 }
 
 /** @param place - the path of the run in its file. */

@@ -9,16 +9,7 @@ import { functionViews } from '../values/function-views.ts';
 import { betterOf, commonQuantity, speedOfFigure } from '../values/table-values.ts';
 import { isPlausibleNs } from '../values/trial-score.ts';
 import { cellValues, nsPerOp, valuesByBlock } from '../values/value.ts';
-import type {
-  AnyRun,
-  Cell,
-  LabResult,
-  Overview,
-  OverviewTable,
-  StoredTable,
-  TableColumn,
-  TableValue,
-} from './schema.ts';
+import type { AnyRun, Cell, OverviewTable, StoredTable, TableColumn, TableValue } from './schema.ts';
 import { mixesDistances } from './upgrade.ts';
 
 /** Another version may have estimated a stored value slightly differently. */
@@ -46,31 +37,17 @@ const SPEED_QUANTITIES: ReadonlyMap<string, string> = new Map([
 type Values = readonly (TableValue | null)[];
 type Cases = ReadonlyMap<string, Cell>;
 
-const upgraded = new WeakMap<Overview, Overview>();
-
-/** Returns a run's overview with the numbers of its tables. A run that was read from a file still equals that file. */
-export function overviewOf(record: LabResult): Overview | undefined {
-  const { overview } = record;
-  if (overview === undefined) return undefined;
-  const known = upgraded.get(overview) ?? withAllNumbers(overview, record);
-  upgraded.set(overview, known);
-  return known;
-}
-
-export function tablesOf(record: LabResult): readonly OverviewTable[] {
-  return overviewOf(record)?.tables ?? [];
-}
-
-function withAllNumbers(overview: Overview, record: LabResult): Overview {
+export function upgradeTables(run: AnyRun): AnyRun {
+  if (run.overview === undefined) return run;
   let readings: Cases[] | undefined;
   const upgrade = (table: StoredTable): OverviewTable => {
     if (hasNumbers(table)) return table;
-    readings ??= readingsOf(record);
+    readings ??= readingsOf(run);
     return withNumbers(table, readings);
   };
-  const { tables, otherDistance } = overview;
+  const { tables, otherDistance } = run.overview;
   const other = otherDistance?.table && { otherDistance: { ...otherDistance, table: upgrade(otherDistance.table) } };
-  return { ...overview, tables: tables.map(upgrade), ...other };
+  return { ...run, overview: { ...run.overview, tables: tables.map(upgrade), ...other } };
 }
 
 function hasNumbers(table: StoredTable): table is OverviewTable {
@@ -79,7 +56,7 @@ function hasNumbers(table: StoredTable): table is OverviewTable {
 }
 
 /** Returns each set of cases that a table may show: those of the run, or those of one function of a user's scenario. */
-function readingsOf(run: LabResult): Cases[] {
+function readingsOf(run: AnyRun): Cases[] {
   const record: AnyRun = mixesDistances(run) ? withAllTrials(run) : atOneDistance(run);
   const views = functionViews(record).map((view) => view.record);
   return [...views, record].map(({ cells }) => new Map(cells.map((cell) => [cell.id, cell])));

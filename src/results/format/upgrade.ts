@@ -1,6 +1,6 @@
 /**
  * What `lab-result` stores about cases (1.3, 1.5), the request (1.4) and the overview (1.11), inferred for older files. Only this module and
- * upgrade-tables.ts may go by names, wording and the command line: they describe the labs of the versions that wrote those files, and never need
+ * the steps of upgrade-run.ts may go by names, wording and the command line: they describe the labs of the versions that wrote those files, and never need
  * to learn a new one.
  */
 
@@ -55,15 +55,6 @@ export function planOf(section: Section, record: LabResult): SectionPlan {
   const plan = plans.get(section) ?? inferPlan(section, record);
   inferred.set(record, plans.set(section, plan));
   return plan;
-}
-
-/** Release 0.7.0 measured by method 3, but stored 2. Earlier builds of that version, which wrote format 1.5, did use 2. */
-export function methodNumberOf({ config: { method = 1 }, lab, schemaVersion }: LabResult): number {
-  return method === 2 && lab.version === '0.7.0' && schemaVersion === '1.6' ? 3 : method;
-}
-
-export function statesInverseLaw({ fitsInverseLaw, law }: Section): boolean {
-  return fitsInverseLaw ?? /b\s*\/\s*k/.test(law ?? '');
 }
 
 export function ranksByTime({ overview, lab }: LabResult): boolean {
@@ -140,9 +131,4 @@ function isIndependent({ scenario, subject, params }: Cell, { lab }: LabResult):
 /** Before 1.13, a run made its sliced trials and its conclusions from all distances between its CPUs. */
 export function mixesDistances({ schemaVersion }: LabResult): boolean {
   return Number(schemaVersion.split('.')[1]) < 13;
-}
-
-/** Before 1.14, only the trials of a user's scenario said so. */
-export function startsWorkers({ startsWorkers: stored, trials }: Cell): boolean {
-  return stored ?? trials.some(({ figures }) => (figures?.threadsWithWorkers ?? 0) > 0);
 }

@@ -3,7 +3,6 @@
 import type { Interval } from '../../stats/interval.ts';
 import type { InverseFit } from '../../stats/inverse-fit.ts';
 import type { LabResult, Section } from '../format/schema.ts';
-import { statesInverseLaw } from '../format/upgrade.ts';
 import { fitLine } from './inverse-law.ts';
 import { resamplingOf } from './resampling.ts';
 import { type Series, seriesOf } from './series.ts';
@@ -49,7 +48,7 @@ export function kneeText(units: number): string {
 
 function fitAll(record: LabResult): (BatchCost | NoKnee)[] {
   return summarize(record)
-    .filter(({ section }) => statesInverseLaw(section))
+    .filter(({ section }) => section.fitsInverseLaw)
     .flatMap((summary) => {
       const { section } = summary;
       const lines = seriesOf(summary);

@@ -2,7 +2,6 @@
 import { median } from '../../stats/median.ts';
 import { sum } from '../../stats/sum.ts';
 import type { Cell, LabResult, Trial } from '../format/schema.ts';
-import { startsWorkers } from '../format/upgrade.ts';
 import { cpusOf } from './usable-cpus.ts';
 
 /** If the process's other threads keep more CPUs busy than this, they probably do a part of the case's work. */
@@ -20,7 +19,7 @@ export function maxCpusBusy(cell: Cell, record: LabResult): number {
 
 /** Returns whether threads that the harness does not time work for the case, such as its own workers or Node.js's thread pool. */
 export function hasUncountedThreads(cell: Cell, record: LabResult): boolean {
-  if (startsWorkers(cell) || cell.limits?.hasOtherThreads) return true;
+  if (cell.startsWorkers || cell.limits?.hasOtherThreads) return true;
   const isUserCode = record.subjects.some(({ name, facts }) => name === cell.subject && facts.peer === 'adapter');
   if (!isUserCode || cell.trials.length === 0) return false;
 

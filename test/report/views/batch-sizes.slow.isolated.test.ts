@@ -27,7 +27,7 @@ const record = {
   ...plain,
   sections: STEPS.map(([id], at) => ({
     ...plain.sections[0],
-    ...{ id, title: id, law: 'a + b/k', cells: cells[at].map((cell) => cell.id) },
+    ...{ id, title: id, law: 'a + b/k', fitsInverseLaw: true, cells: cells[at].map((cell) => cell.id) },
   })),
 };
 
