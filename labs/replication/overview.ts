@@ -23,14 +23,13 @@ export const overview: OverviewSpec = {
   tables: [
     UPDATE,
     {
-      name: 'Three replicas (* simulated)',
-      screenName: 'Three replicas',
+      name: 'Three replicas',
       valuesAre: '',
       rows: PROTOCOLS.map(({ spec }) => ({ detail: spec.family, subject: spec.name })),
       bars: 'none',
       columns: [
-        { name: 'on threads', screenName: 'time per update on threads', section: 'threads' },
-        { name: 'pause after a crash*', screenName: 'pause after a crash', section: 'faults', params: { fault: 1 } },
+        { name: 'time per update on threads', section: 'threads' },
+        { name: 'simulated pause after a crash', section: 'faults', params: { fault: 1 } },
       ],
     },
   ],

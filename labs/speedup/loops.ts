@@ -53,8 +53,7 @@ export const LOOP_SECTION: SectionSpec = sectionFor('call', {
 });
 
 export const LOOP_TABLE: TableSpec = {
-  name: 'Speedup by length of a loop',
-  screenName: 'Speedup by a loop’s duration on one thread',
+  name: 'Speedup by a loop’s duration on one thread',
   valuesAre: '',
   section: 'loops',
   bars: 'none',

@@ -14,7 +14,7 @@ import { measuredSides, namedTies, nounsFor, tieCountText } from './strategy-wor
 import { differenceLegend, markedName } from './summary.ts';
 
 /** With the lab's values from which it was judged, and the workload's name in the JSON file. */
-export type ShownStrategy = BestStrategy & { readonly entries: readonly Entry[]; readonly storedName: string };
+export type ShownStrategy = BestStrategy & { readonly entries: readonly Entry[] };
 
 interface Line {
   readonly workload: BestStrategy;

@@ -21,12 +21,12 @@ const without = (run: LabResult, name: string) => ({ ...run, cells: run.cells.fi
 const cached = ringRun({ 'spsc-cached': 20 });
 
 describe('the best strategy', () => {
-  test('keeps the released name of a workload in JSON, although the screen rewords it', async () => {
+  test('has the same name in JSON and on the screen', async () => {
     const run = ringRun({ 'spsc-adaptive': 5 });
     const { screen, comparison } = await onMachines(run, run);
     expect(screen(200).join('\n')).toContain('delays items until flush()');
     expect(comparison.bestStrategies?.map(({ workload }) => workload)).toContain(
-      'One item at a time, even if it withholds items',
+      'One item at a time, also allowing a strategy that delays items until flush()',
     );
   });
 

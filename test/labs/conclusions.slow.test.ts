@@ -39,7 +39,9 @@ test('where mutex() is last of eight, screen and page say what it costs, and sti
 test('a row that stands in for the object is named with its workload, if other tables have it too', async () => {
   const [{ record }] = referenceSide('xeon-2s.simulated', new Set(['locks']))!.runs;
   const { overview } = await reconcluded(record);
-  expect(overview?.choice?.sentence).toContain('algorithm is futex. With 88 threads (200 ns inside and 1 µs outside)');
+  expect(overview?.choice?.sentence).toContain(
+    'algorithm is futex. With 88 threads (200 ns in the lock, 1 µs outside)',
+  );
 });
 
 test('a raw ring that beats ring() is offered with what it lacks', () => {

@@ -87,7 +87,7 @@ describe('the lock lab', () => {
   test.for([
     [1, []],
     [2, []],
-    [16, ['200 ns inside and 1 µs outside, by threads']],
+    [16, ['200 ns in the lock, 1 µs outside, by threads']],
   ] as const)('with %i CPUs, it measures two threads, and the report keeps the other tables', ([cpus, further]) => {
     const sections = ['one-thread', 'choosing', 'scaling', 'costs'];
     const run = locks({}, { shape: { coresPerL3: cpus }, sections });

@@ -55,7 +55,7 @@ describe.for([
 });
 
 test.for([
-  ['barriers', ['How to wait', 'Time per episode', 'From JavaScript']],
+  ['barriers', ['How to wait', 'Algorithms in a tight loop', 'From JavaScript']],
   ['counters', ['Additions, by threads', 'From JavaScript, by threads', 'With 99 % reads']],
   ['speedup', ['Speedup', 'Speedup by length of a unit']],
 ] as const)('an older run of %s keeps its tables', ([lab, titles]) => {

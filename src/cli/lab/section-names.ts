@@ -37,10 +37,10 @@ function namesOf({ sections, overview }: LabSpec): Map<string, readonly string[]
     for (const name of [title, title + ON_TWO_CPUS, crowdedTitle(title), `${title}, by ${paramName(x ?? 'threads')}`])
       names.set(normalize(name), [id]);
   for (const table of overview?.tables ?? []) {
-    const { name, simulatedName = name, screenName = name, countedBy = 'threads' } = table;
+    const { name, simulatedName = name, countedBy = 'threads' } = table;
     const ids = declaredSections(table).filter((id) => sections.some((section) => section.id === id));
     if (ids.length === 0) continue;
-    for (const title of [name, simulatedName, screenName])
+    for (const title of [name, simulatedName])
       for (const shown of [title, `${title}, by ${countedBy}`]) names.set(normalize(shown), ids);
   }
   for (const { id } of sections) names.set(normalize(id), [id]);

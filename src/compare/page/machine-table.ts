@@ -24,9 +24,7 @@ export function renderLabTables({ tables, shaded, workloads }: ComparedLab, comp
   const rendered = tables.map((table) => renderMachineTable(table, comparison));
   if (shaded.length === 0 || workloads.length === 0) return rendered;
   if (shaded.length > MAX_MACHINES_WITH_VALUES) return rendered.with(0, null);
-  const shown = workloads
-    .map((own) => ({ ...own, workload: own.storedName }))
-    .filter(({ workload }) => shaded.some((values) => values?.table.heads.includes(workload)));
+  const shown = workloads.filter(({ workload }) => shaded.some((values) => values?.table.heads.includes(workload)));
   const machines = shaded.map((values, side) => ({
     values,
     heading: sideHeading(comparison, side),

@@ -55,7 +55,6 @@ export const WAIT_COLUMN = {
 export const OVERTAKEN_COLUMN = {
   name: 'times overtaken',
   quantity: TIMES_OVERTAKEN,
-  screenName: 'times overtaken in that wait',
   reportNote: () => '“Times overtaken” counts the acquisitions by other threads during the longest wait.',
 } as const satisfies Part;
 export const CPU_COLUMN = {

@@ -12,6 +12,5 @@ export interface Grid {
 
 export interface GridRow {
   readonly name: string;
-  readonly screenName?: string | undefined;
   readonly entries: readonly (Entry | undefined)[];
 }

@@ -63,7 +63,7 @@ export function storedValue(found: Findings, entry: Entry | undefined): TableVal
   };
 }
 
-export function storedColumn({ view, screenName }: Part, entries: readonly Entry[]): TableColumn {
+export function storedColumn({ view, screenHead }: Part, entries: readonly Entry[]): TableColumn {
   const figures = entries.map(({ figure }) => figure);
   // A comparison replaces the text of single values that it cannot rank.
   const isSpeed =
@@ -76,7 +76,7 @@ export function storedColumn({ view, screenName }: Part, entries: readonly Entry
     isSpeed,
     ...(entries.every(({ row: { cell } }) => cell.simulated || cell.simulatedNetwork) && { isSimulated: true }),
     ...(view && { view }),
-    ...(screenName && { screenHead: screenName }),
+    ...(screenHead && { screenHead }),
     ...(trialsNs.length > 0 && { trialNs: median(trialsNs) }),
   };
 }

@@ -21,7 +21,7 @@ export function sweptColumns({ record }: Findings, cases: readonly SummaryRow[],
     return {
       ...filterAt(cases, axis, value),
       name: textOf(axis, value) + onCpus,
-      ...(isBareCount && { screenName: paramText(axis, value) + onCpus }),
+      ...(isBareCount && { screenHead: paramText(axis, value) + onCpus }),
     };
   });
 }

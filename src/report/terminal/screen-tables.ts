@@ -25,8 +25,7 @@ export function screenTables(tables: readonly OverviewTable[]): ScreenTable[] {
     const notes = fittingNotes(candidates.filter((note) => !stated.has(note)));
     for (const note of notes) stated.add(note);
     const heads = table.heads.map((head, at) => table.columns[at].screenHead ?? head);
-    const rows = table.rows.map((row) => ({ ...row, name: row.screenName ?? row.name }));
-    return { table: { ...table, title: table.onScreen.title, heads, rows }, notes };
+    return { table: { ...table, title: table.onScreen.title, heads }, notes };
   });
 }
 

@@ -37,8 +37,6 @@ const column = z.looseObject({
 
 const row = z.looseObject({
   name: z.string(),
-  /** The terminal prints this in place of its name. Since 1.14. */
-  screenName: z.string().optional(),
   /** What sets it apart from the other rows: `spins, FIFO`. */
   detail: z.string().optional(),
   /** The heading that it shares with its neighbours: `FIFO`. Since 1.11. */

@@ -83,7 +83,7 @@ describe('--section', () => {
   test.for([
     ['oversubscribed', ['crowded']],
     ['Contended, one thread per CPU,MAP', ['contended', 'map']],
-    ['200 ns inside and 1 us outside, by threads', ['choosing', 'scaling']],
+    ['200 ns in the lock, 1 us outside, by threads', ['choosing', 'scaling']],
     ['handoff-latency, handover', ['handover']],
   ] as const)('takes %s', async ([text, ids]) => {
     expect(sectionList(await findLab('locks'), text)).toEqual(ids);

@@ -71,7 +71,6 @@ export function furtherTables({ workload }: SectionSpec, { count: _, ...table }:
     ...table,
     ...value,
     name: `${table.name}: ${value.name}`,
-    screenName: undefined,
     bars: 'none',
   }));
 }
