@@ -90,7 +90,7 @@ function refuseOutsideDialect(path: string): void {
   const text = textOf(path);
   // The explorer and the compiler read the file themselves.
   if (!isUtf8(readFileSync(path)))
-    throw new FaultyFile(path, null, 'expected UTF-8 text, found UTF-16: save it as UTF-8.');
+    throw new FaultyFile(path, null, 'expected UTF-8 text, found another encoding: save it as UTF-8.');
   const lines = text.split('\n');
   acceptEverydayCode(path);
   const first = checkKernel(path, text).errors.find(({ line }) => lines[line - 1].search(OPEN_HOLE) < 0);

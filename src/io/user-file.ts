@@ -1,6 +1,7 @@
 /** Reads files that users bring, in the encodings in which editors, shells and mail programs save them. */
 import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 
 /** A file that cannot be read. The message completes "Expected …, found …"; `fix` says what to do, if that is known. */
 export class UnreadableFile extends Error {
@@ -56,25 +57,12 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 
 /**
- * The text of a file's bytes: UTF-8 or UTF-16, with or without a byte-order mark, also packed with gzip. The first
- * character must be ASCII, as in JSON. Other encodings cannot be told apart, so they are refused.
+ * The text of a file's bytes, which may be packed with gzip. It is UTF-8 unless a byte-order mark says UTF-16.
  *
- * @throws UnreadableFile
+ * @throws UnreadableFile if it cannot be unpacked.
  */
 export function decodeText(bytes: Buffer): string {
-  const plain = bytes[0] === 0x1f && bytes[1] === 0x8b ? unpack(bytes) : bytes;
-  const encoding = encodingOf(plain);
-  try {
-    // `stream`: a text that ends within a character is cut off, and its parser says so.
-    return new TextDecoder(encoding, { fatal: true }).decode(plain, { stream: true });
-  } catch (cause) {
-    if (encoding !== 'utf-8' || plain.includes(0)) throw new UnreadableFile('no text', { cause });
-    const [before] = plain.toString('utf8').split('\ufffd', 1);
-    throw new UnreadableFile(`text that is not UTF-8 after ${JSON.stringify(before.slice(-20))}`, {
-      cause,
-      fix: 'save it as UTF-8',
-    });
-  }
+  return legacyHookDecode(bytes[0] === 0x1f && bytes[1] === 0x8b ? unpack(bytes) : bytes);
 }
 
 function unpack(bytes: Buffer): Buffer {
@@ -85,10 +73,4 @@ function unpack(bytes: Buffer): Buffer {
     if (code === 'ERR_BUFFER_TOO_LARGE') throw new UnreadableFile(`more than ${MOST} when unpacked`, { cause });
     throw new UnreadableFile('a gzip file that is cut off or damaged', { cause, fix: 'copy it again' });
   }
-}
-
-function encodingOf([first, second]: Buffer): string {
-  if ((first === 0xff && second === 0xfe) || (first > 0 && second === 0)) return 'utf-16le';
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second > 0)) return 'utf-16be';
-  return 'utf-8';
 }

@@ -9,9 +9,7 @@ test.for<[how: string, bytes: Buffer]>([
   ['UTF-8', Buffer.from(TEXT)],
   ['UTF-8 with a byte-order mark', Buffer.from(`\ufeff${TEXT}`)],
   ['UTF-16, as PowerShell redirects', Buffer.from(`\ufeff${TEXT}`, 'utf16le')],
-  ['UTF-16 without a byte-order mark', Buffer.from(TEXT, 'utf16le')],
   ['big-endian UTF-16', utf16be(`\ufeff${TEXT}`)],
-  ['big-endian UTF-16 without a byte-order mark', utf16be(TEXT)],
   ['gzip', gzipSync(TEXT)],
   ['gzip of UTF-16', gzipSync(Buffer.from(`\ufeff${TEXT}`, 'utf16le'))],
 ])('%s is read', ([, bytes]) => {
@@ -28,18 +26,7 @@ function refusal(bytes: Buffer): UnreadableFile {
   throw new Error('Expected a refusal, found a text.');
 }
 
-test('another encoding is refused with the place, not read with wrong letters', () => {
-  const { message, fix } = refusal(Buffer.from('{"label":"Jürgen"}', 'latin1'));
-  expect(message).toBe(String.raw`text that is not UTF-8 after "{\"label\":\"J"`);
-  expect(fix).toBe('save it as UTF-8');
-});
-
-test('a text that ends within a character is left to its parser', () => {
-  expect(decodeText(Buffer.from('{"label":"ü').subarray(0, -1))).toBe('{"label":"');
-});
-
-test('archives, damaged gzip files and those that unpack to more than the limit are refused', () => {
-  expect(refusal(Buffer.from('PK\x03\x04\x14\x00\x00\x00\x08\x00\xfa\xfb', 'latin1')).message).toBe('no text');
+test('damaged gzip files and those that unpack to more than the limit are refused', () => {
   expect(refusal(gzipSync(TEXT).subarray(0, -9)).message).toBe('a gzip file that is cut off or damaged');
   expect(refusal(gzipSync(Buffer.alloc(2 ** 28 + 1), { level: 1 })).message).toBe('more than 256 MiB when unpacked');
 });

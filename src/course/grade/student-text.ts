@@ -1,14 +1,11 @@
 /** Decodes what a student has written, and makes it safe to show. */
+import { isUtf8 } from 'node:buffer';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { printable } from '../../io/printable.ts';
-import { decodeText } from '../../io/user-file.ts';
 
-/** An editor's choice of encoding costs no points: what is neither UTF-8 nor UTF-16 is read as Windows-1252. */
+/** Excel saves a marking sheet in Windows-1252 unless it is told otherwise, and such a sheet must keep its notes. */
 export function studentText(content: Buffer): string {
-  try {
-    return decodeText(content);
-  } catch {
-    return new TextDecoder('windows-1252').decode(content);
-  }
+  return legacyHookDecode(content, isUtf8(content) ? 'utf-8' : 'windows-1252');
 }
 
 /** Replaces control characters, but keeps tabs and line breaks. Drops the direction marks that pasted text often has. */

@@ -1,4 +1,5 @@
 /** The learner's work as a zip file, in the layout of a workspace, which `exercise grade` takes. */
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { counted, listed } from '../../../io/counted.ts';
 import { isNamedFor, isWorkspaceFile, SOURCE } from '../../grade/file-names.ts';
@@ -139,6 +140,5 @@ function mergeState(state: ReadonlyMap<string, string>): string {
 
 /** With the line breaks that the editor uses. */
 function textOf(bytes: Uint8Array): string {
-  const marked = { 65534: 'utf-16le', 65279: 'utf-16be' }[256 * bytes[0] + bytes[1]];
-  return new TextDecoder(marked ?? 'utf-8').decode(bytes).replaceAll(/\r\n?/g, '\n');
+  return legacyHookDecode(bytes).replaceAll(/\r\n?/g, '\n');
 }
