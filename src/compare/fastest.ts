@@ -11,8 +11,6 @@ import type { NamedEntrant } from './winners.ts';
 export interface Contender extends NamedEntrant {
   readonly cell: Cell;
   readonly time: FigureWithin;
-  /** The title of the section that has it, if that is another one. */
-  readonly from: string | null;
 }
 
 /** For each side, the algorithms that compete with this case, itself included. */
@@ -20,21 +18,17 @@ export function contendersOf(row: Candidate, place: Place): Contender[][] {
   const rivals = rivalsOf(row, place, [...place.rows, ...unmatchedAlgorithms(place)]);
   const situation = sharedSituation(rivalsOf(row, place, place.rows));
   return row.occurrences.map((_, side) => {
-    const inSection = rivals.map((one) => ({ name: nameIn(situation, one), runs: one.occurrences[side], from: null }));
+    const inSection = rivals.map((one) => ({ name: nameIn(situation, one), runs: one.occurrences[side] }));
     const measured = inSection.filter(({ runs }) => runs.length > 0);
     const known = new Set(measured.map(({ runs }) => runs[0].cell.subject));
     const elsewhere = alikeInLab(measured.at(0)?.runs ?? [])
       .filter(([{ cell }]) => !known.has(cell.subject))
-      .map((runs) => ({ name: runs[0].cell.subject, runs, from: sectionTitleOf(runs[0]) }));
+      .map((runs) => ({ name: runs[0].cell.subject, runs }));
     return [...measured, ...elsewhere].flatMap((own) => {
       const time = rankedTime(own.runs);
       return time ? { ...own, cell: own.runs[0].cell, time, cost: time.estimate } : [];
     });
   });
-}
-
-function sectionTitleOf({ cell, record }: Occurrence): string | null {
-  return record.sections.find(({ cells }) => cells.includes(cell.id))?.title ?? null;
 }
 
 /** The cases of the same runs that differ from this one only in their algorithm, each with its repeats. */

@@ -49,10 +49,10 @@ function labCase(sweep: ThreadSweep, threads: number, advised: readonly Cell[]):
 }
 
 /** Returns the main case and, if it is wanted and the lab has one, a case of its latency section. */
-export function mainCases({ rankings }: LabOverview, cases: readonly LabCase[], withLatency: boolean): LabCase[] {
+export function mainCases({ latencySection }: LabOverview, cases: readonly LabCase[], withLatency: boolean): LabCase[] {
   const main = mostSuitable(cases);
   if (main === undefined) return [];
-  const latencyId = withLatency ? rankings.at(1)?.section : undefined;
+  const latencyId = withLatency ? latencySection : undefined;
   const latency = mostSuitable(
     cases.filter(({ sweep }) => sweep.matches.some(({ section }) => section.id === latencyId)),
   );

@@ -27,10 +27,9 @@ test('oversubscribed cases have a mean only on equal numbers of CPUs', async () 
   );
 });
 
-test('all-pairs latencies at different distances are in no mean and no ranking', async () => {
-  const { notes, labs, means, tables } = await compare(references('latency', 'laptop', 'xeon-2s'));
+test('all-pairs latencies at different distances are in no mean', async () => {
+  const { notes, means, tables } = await compare(references('latency', 'laptop', 'xeon-2s'));
   expect(notes[0]).toMatch(/^The median pair of CPUs is at different distances, so/);
-  expect(labs[0].rankings[0].section).not.toBe('matrix');
   const others = tables.filter(({ quantity, section }) => quantity === 'cost' && section !== 'matrix');
   expect(means.cases).toBe(others.flatMap(({ rows }) => rows).length);
 });
@@ -51,17 +50,6 @@ test('contention at different thread counts names no faster machine', async () =
     machines({ label: 'small', cpus: 2, contended: [2] }, { label: 'large', cpus: 88, contended: [64], costNs }),
   );
   expect(comparison.headline).toContain('share no thread count');
-});
-
-test('the rankings have the ties of the best strategies: those within 1.25x', async () => {
-  const plans = [120, 130].map((ns) => ({
-    label: `${ns}`,
-    cpus: 2,
-    contended: [2],
-    costNs: (subject: string) => (subject === 'mcs' ? ns : 100),
-  }));
-  const [ranking] = (await compare(machines(...plans))).labs[0].rankings;
-  expect([0, 1].map((side) => ranking.fastest[side]?.ties)).toEqual([['mcs'], []]);
 });
 
 test('differing verdicts come with each side’s measurement, criterion and threads', async () => {

@@ -40,7 +40,6 @@ function answersOf(comparison: LabComparison): unknown {
       const texts = columns.map(({ values }) => values[at].text);
       return [name.replace(/\d+( vs\. \d+)+/, ''), bySide(texts), texts.slice(comparison.sides.length)];
     }),
-    fastest: Object.fromEntries(comparison.labs.map(({ lab, rankings }) => [lab, bySide(rankings[0].fastest)])),
     conclusions: comparison.conclusions.length,
   };
 }
@@ -91,12 +90,10 @@ test('copies of the same runs are equal, also if one side has more labs with the
   expect((await answerFor(sides, { isSameMachine: true })).comparison.means).toMatchObject({ labs: 2, speed: [1, 1] });
 });
 
-test('a detail in an algorithm’s label does not keep its rivals out of the ranking', async () => {
-  const { labs, keyRows } = await compare(
+test('a detail in an algorithm’s label does not change the lab’s key row', async () => {
+  const { keyRows } = await compare(
     [recordedRun('ringbuf'), recordedRun('desktop.suite', 'ringbuf')].map((run) => sideOf([run])),
   );
-  const labels = labs[0].rankings[0].rows.map(({ label }) => label);
-  expect(labels.slice(0, 2)).toEqual(['spsc-cached', 'spsc-adaptive (withholds items)']);
   expect(keyRows[0]).toMatchObject({ subject: 'spsc-cached', threads: [{ max: 2 }, { max: 2 }] });
 });
 

@@ -5,7 +5,7 @@ import type { Side } from '../../src/compare/read-sides.ts';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { recordedSide } from '../results/recorded-runs.ts';
-import { type MachinePlan, runOn, sideOf, smallAndLarge } from './series.ts';
+import { type MachinePlan, runOn, sideOf } from './series.ts';
 
 const compare = async (sides: readonly Side[]) => (await answerFor(sides)).comparison;
 
@@ -48,17 +48,3 @@ test.for(['laptop.simulated', 'desktop.simulated', 'xeon-2s.simulated'])(
     expect(locks.cells.map(({ threads }) => threads)).toContain(locks.machine.topology.cpus);
   },
 );
-
-test("a machine's fastest algorithm may stand in a section that the other side lacks", async () => {
-  const [small, large] = smallAndLarge();
-  const [{ record }] = large.runs;
-  const [main] = record.sections;
-  const [model] = record.cells;
-  const trials = model.trials.map((trial) => ({ ...trial, durationNs: trial.ops }));
-  const best = { ...model, id: 'best', subject: 'best', trials };
-  const sections = [...record.sections, { ...main, id: 'more', title: 'More', cells: [best.id], baseline: null }];
-  const [{ rankings }] = (await compare([small, sideOf([{ ...record, sections, cells: [...record.cells, best] }])]))
-    .labs;
-  expect(rankings[0]).toMatchObject({ unmatched: 1, fastest: [{ label: 'ticket' }, { label: 'best' }] });
-  expect(rankings[0].fastest[1]?.from).toBe('More');
-});

@@ -54,8 +54,6 @@ describe('compare', () => {
     const answer = await answerFor(runs.map((own) => sideOf([own])));
     const { comparison } = answer;
     expect(renderMarkdown(answer)).toMatch(/mcs.*\* \|.* a 4\.0x/);
-    const [ranking] = comparison.labs[0].rankings;
-    expect(ranking.rows.map(({ subject }) => subject)).toEqual(['ticket']);
     expect(comparison.conclusions).toEqual([]);
   });
 

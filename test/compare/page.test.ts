@@ -38,8 +38,6 @@ test('an algorithm that only one side measured may be its fastest, but enters no
     sideOf([{ ...record, cells: record.cells.filter(({ subject }) => subject === 'mcs') }]),
   ]);
   expect(comparison.headline).toContain('server is 2.0x as fast');
-  expect(comparison.labs[0].rankings[0].fastest.map((best) => best?.label)).toEqual(['ticket', 'mcs']);
-  expect(comparison.labs[0].rankings[0].unmatchedLabels).toEqual(['ticket']);
 });
 
 test('where the main section failed on a side, the headline is about the next one', async () => {

@@ -111,7 +111,7 @@ test('exit codes tell regressions, missing verdicts and files that cannot be com
   expect(sentences[0]).toMatch(/cut\.json: Expected JSON, .*cut off/);
   expect(sentences[1]).toMatch(/new\.json: Expected schemaVersion 1\.x, found "2\.0"/);
   expect(sentences[2]).toMatch(/none\.json: Expected a result file, found none/);
-  expect(JSON.parse(refused[3].stdout)).toMatchObject({ schema: 'lab-comparison', schemaVersion: '1.11' });
+  expect(JSON.parse(refused[3].stdout)).toMatchObject({ schema: 'lab-comparison', schemaVersion: '2.0' });
   for (const line of ends[0].stdout.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
 });
 

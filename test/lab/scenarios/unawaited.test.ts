@@ -149,12 +149,8 @@ describe('in a comparison', () => {
 
   test('it is no machine’s best strategy', async () => {
     const { comparison } = await answerFor(sidesOf(onOwnMachine(withTypo(), 'x'), onOwnMachine(withTypo(), 'y')));
-    const rankings = comparison.labs
-      .flatMap((lab) => lab.rankings)
-      .map(({ rows }) => rows.map(({ subject }) => subject));
     const winners = comparison.bestStrategies?.flatMap(({ sides }) => sides.map((side) => side?.best));
     expect(comparison.isSameMachine).toBe(false);
-    expect(rankings.filter(({ length }) => length > 1)).toEqual([]);
     expect(winners).not.toContain('b');
   });
 
