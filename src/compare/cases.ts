@@ -5,7 +5,6 @@ import { requestedNode } from '../results/caveats/placement-doubts.ts';
 import { CPUS_MOVED, type Exclusion, exclusionOf } from '../results/caveats/ranking-rule.ts';
 import { differInAwaiting } from '../results/caveats/unawaited.ts';
 import type { Cell, LabResult, Role, Section, SectionPlan } from '../results/format/schema.ts';
-import { planOf } from '../results/format/upgrade.ts';
 import { sweepValue } from '../results/text/row-label.ts';
 import { type CpuUse, ONE_PER_CPU } from '../results/text/thread-wording.ts';
 import { fixedParams, threadsOf } from '../results/values/case-roles.ts';
@@ -48,7 +47,7 @@ function findCases(record: LabResult): Case[] {
   const byId = new Map(record.cells.map((cell) => [cell.id, cell]));
   const cases = record.sections.flatMap((section) => {
     const cells = [...new Set(section.cells)].flatMap((id) => byId.get(id) ?? []);
-    const plan = planOf(section, record);
+    const { plan } = section;
     const home = record.sections.find(({ id }) => id === plan.partOf) ?? section;
     return cells.map((cell): Case => {
       const x = home.x === 'threads' ? null : sweepValue(cell, home.x);

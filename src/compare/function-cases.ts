@@ -47,12 +47,12 @@ function renamed({ group, record }: FunctionView, leading: FunctionGroup): Pick<
   const own = (id: string): string => (group === leading ? id : `${id}/function-${group.position}`);
   const cells = record.cells.map((cell): Cell => ({ ...cell, id: own(cell.id), scenario: own(cell.scenario) }));
   const sections = record.sections.map(({ plan, ...section }) => {
-    const cases = Object.entries(plan?.cases ?? {}).map(([id, planned]) => [own(id), planned]);
+    const cases = Object.entries(plan.cases).map(([id, planned]) => [own(id), planned]);
     return {
       ...section,
       id: own(section.id),
       cells: section.cells.map(own),
-      ...(plan && { plan: { ...plan, cases: Object.fromEntries(cases) } }),
+      plan: { ...plan, cases: Object.fromEntries(cases) },
     };
   });
   return { cells, sections };

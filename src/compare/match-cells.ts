@@ -125,7 +125,7 @@ function repeatsOf(records: readonly LabResult[]): Map<string, Occurrence[]> {
 }
 
 function comparedCells({ cells, sections }: LabResult): Cell[] {
-  const singleShots = new Set(sections.flatMap(({ plan, cells: ids }) => (plan?.singleShot ? ids : [])));
+  const singleShots = new Set(sections.flatMap(({ plan, cells: ids }) => (plan.singleShot ? ids : [])));
   return cells.filter(({ id }) => !singleShots.has(id));
 }
 

@@ -3,7 +3,6 @@
 import { labelMarks } from '../results/caveats/placement-doubts.ts';
 import { differInAwaiting } from '../results/caveats/unawaited.ts';
 import type { Cell, LabResult, Section } from '../results/format/schema.ts';
-import { planOf } from '../results/format/upgrade.ts';
 import { paramText } from '../results/text/param-text.ts';
 import { rowLabels, sweepValue, withBackend, withDetails } from '../results/text/row-label.ts';
 import { BACKEND_NAMES } from '../results/text/series-style.ts';
@@ -158,7 +157,7 @@ export function isIn(section: Section, { cell, record }: Occurrence): boolean {
 
 /** The section in which a run keeps the oversubscribed cells of another one. */
 function partOf(section: Section, record: LabResult): Section | undefined {
-  return record.sections.find((one) => planOf(one, record).partOf === section.id);
+  return record.sections.find((one) => one.plan.partOf === section.id);
 }
 
 /** A section for cells on two CPUs stays only if all sides have the case there. */
@@ -182,7 +181,7 @@ export function placesOf(matches: readonly Match[]): Place[] {
       if (rows === undefined) return [];
       const all = rows.flatMap(({ occurrences }) => occurrences.flat());
       const [{ record, section }] = rows;
-      const wording = wordedSection(planOf(section, record), cpuUseOf(all));
+      const wording = wordedSection(section.plan, cpuUseOf(all));
       const question = askedOf(wording.question, rows);
       return [{ record, section: { ...section, ...wording, question }, rows, unmatched }];
     }),

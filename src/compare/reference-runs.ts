@@ -39,7 +39,7 @@ export function referenceSide(
   const runs = [...labs].flatMap((lab) => {
     const own = quickLabs.has(lab) && suite.has(lab) ? [] : read(lab);
     // A run of a few algorithms may share no case with the user's.
-    const isWhole = own.some(({ record }) => !record.request?.choice.subjects);
+    const isWhole = own.some(({ record }) => !record.request.choice.subjects);
     return isWhole ? own : (suite.get(lab) ?? own);
   });
   runs.sort((a, b) => a.record.startedAt.localeCompare(b.record.startedAt));

@@ -1,5 +1,4 @@
 /** What kind of work a case is on several machines, and whether it is the same work on all. For `compare` and `collect`. */
-import { hasCalibratedWork } from '../results/format/upgrade.ts';
 import { threadsOf } from '../results/values/case-roles.ts';
 import { pairsOf } from '../results/values/pair-matrix.ts';
 import { cpusOf, usableCpus } from '../results/values/usable-cpus.ts';
@@ -33,7 +32,7 @@ export function workOf({ cell, record }: Occurrence): Work {
     isPair,
     fillsMachine: threads === usableCpus(record) && !isPair,
     isIndependent: cases.some(({ plan }) => plan.cases[cell.id].independent),
-    isCalibrated: cases.some(({ plan }) => hasCalibratedWork(cell, plan)),
+    isCalibrated: cases.some(({ plan }) => plan.calibratedWork.some((name) => cell.params[name] > 0)),
     distance: pairs.at(pairs.length >> 1)?.distance ?? null,
   };
 }

@@ -1,4 +1,5 @@
 /** Charts by keyboard, and the matrix of pairs, in a browser. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -9,6 +10,7 @@ import { renderPage } from '../../src/report/page/page.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { machineWith, placesOf, tourCell } from '../report/pair-cells.ts';
 import { recordOf, threadCell } from '../report/thread-cells.ts';
+import { withPlans } from '../results/sample.ts';
 import { describeInBrowser, violationsOf } from './pages.ts';
 
 const FOUR = placesOf({ packages: 1, coresPerPackage: 4, coresPerL3: 2, smt: 1 });
@@ -33,14 +35,14 @@ function fourCpus(): LabResult {
   const record = recordOf([tour, ...swept], { x: null, views: ['heat-map'] }, { machine: machineWith(FOUR) });
   const [section] = record.sections;
   const cells = swept.map(({ id }) => id);
-  return {
+  return withPlans({
     ...record,
     sections: [
       { ...section, id: 'pairs', cells: [tour.id] },
       { ...section, id: 'bars', title: 'Bars', cells, views: ['strategies'], x: 'batch' },
       { ...section, id: 'lines', title: 'Lines', cells, views: ['sweep'], x: 'batch' },
     ],
-  };
+  });
 }
 
 declare const Chart: typeof ChartClass;

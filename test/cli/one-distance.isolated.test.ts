@@ -77,7 +77,9 @@ async function storedRun(words: string[], nearBlocks: number, timesNs = TIMES_NS
       pairs: cell.pairs.map((pair) => ({ ...pair, ns: cell.trials.map(({ block }) => nsIn(cell.subject, block)) })),
     }),
   }));
-  return withAllTrials(concluded(planned.lab, { ...run, schemaVersion: '1.13', cells }, subjects));
+  return withAllTrials(
+    concluded(planned.lab, { ...run, schemaVersion: '1.13', mixesDistances: false, cells }, subjects),
+  );
 }
 
 const halves = await storedRun(RINGS, 3);

@@ -3,6 +3,7 @@ import type { Occurrence } from '../../src/compare/cases.ts';
 import { codeOf, withUnusualCode } from '../../src/compare/collect/unusual-code.ts';
 import { differInCode, differInScenario } from '../../src/compare/other-code.ts';
 import type { Cell } from '../../src/results/format/schema.ts';
+import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { sampleRecord } from '../results/sample.ts';
 
 const sample = sampleRecord();
@@ -46,7 +47,7 @@ test.each([
   const [baseline, later] = [run({ usedCode, threads }), run({ usedCode: { ...usedCode, kernel }, threads })];
   const controls = [{ name: 'alu, before', value: aluNs, unit: 'ns' }];
   const runs = [
-    { ...baseline, record: { ...baseline.record, controls } },
+    { ...baseline, record: upgradeRun({ ...baseline.record, controls }) },
     { ...later, record: { ...later.record, controls, pauseNs: { wasm: 116 } } },
   ];
   expect([differInCode(runs), differInScenario(runs)]).toEqual([isMarked, isMarked]);

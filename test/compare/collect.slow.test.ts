@@ -11,6 +11,7 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { reportedRoundTripNs } from '../../src/results/values/distances.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { outcomeCell } from '../report/outcome-cells.ts';
+import { withPlans } from '../results/sample.ts';
 import { suiteOf } from '../results/sample-suite.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { runOf, sped } from './class.ts';
@@ -113,7 +114,7 @@ test('a lab that counts outcomes has a section, and a run with nothing to compar
     const run = runOf(name);
     const cells = [outcomeCell('sb', 'interesting', reordered)];
     const sections = run.sections.map((one) => ({ ...one, cells: cells.map(({ id }) => id), baseline: null }));
-    return bytes({ ...run, lab: { ...run.lab, name: 'litmus' }, cells, sections });
+    return bytes(withPlans({ ...run, lab: { ...run.lab, name: 'litmus' }, cells, sections }));
   };
   const run = runOf('alone');
   const [{ baseline, ...section }] = run.sections;

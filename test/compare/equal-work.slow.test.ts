@@ -10,7 +10,6 @@ import { keyTable } from '../../src/compare/summary.ts';
 import { SWEPT_NAMES } from '../../src/compare/thread-sweeps.ts';
 import { caveats } from '../../src/compare/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
-import { planOf } from '../../src/results/format/upgrade.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';
@@ -30,7 +29,7 @@ function tableOf(sides: readonly Side[]): string[] {
 function labOn(name: string, plan: MachinePlan, isIndependent = false): LabResult {
   const run = runOn(plan);
   const sections = run.sections.map((section) => {
-    const plan = planOf(section, run);
+    const { plan } = section;
     const cases = Object.entries(plan.cases).map(([id, one]) => [id, { ...one, independent: true }]);
     return isIndependent ? { ...section, plan: { ...plan, cases: Object.fromEntries(cases) } } : section;
   });
@@ -93,7 +92,7 @@ describe('machines of different sizes', () => {
 test('counters on cache lines of their own are independent work, and those that share one contend', async () => {
   const { record: run } = (await readGallery()).find(({ record }) => record.lab.name === 'false-sharing')!;
   const strides = (isIndependent: boolean): Set<number> => {
-    const cases = run.sections.flatMap((section) => Object.entries(planOf(section, run).cases));
+    const cases = run.sections.flatMap((section) => Object.entries(section.plan.cases));
     const ids = cases.filter(([, { independent = false }]) => independent === isIndependent).map(([id]) => id);
     return new Set(run.cells.filter(({ id }) => ids.includes(id)).map(({ params }) => params.strideBytes));
   };

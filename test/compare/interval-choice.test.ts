@@ -7,7 +7,7 @@ import { BASIC_COSTS } from '../../src/results/values/basic-costs.ts';
 import { caseValue, type Value } from '../../src/results/values/case-value.ts';
 import { ratioTo } from '../../src/results/values/compare-cells.ts';
 import { createRandom } from '../../src/stats/random.ts';
-import { sampleCell, sampleRecord } from '../results/sample.ts';
+import { sampleCell, sampleRecord, withPlans } from '../results/sample.ts';
 
 /** Student's quantiles for 95 %, by the degrees of freedom. */
 const T = { 2: 4.303, 4: 2.776, 5: 2.571, 9: 2.262, 18: 2.101, 20: 2.086 };
@@ -51,7 +51,15 @@ describe('between two machines', () => {
     const environment = { ...sample.environment, otherLoadPct };
     return {
       cell,
-      record: { ...sample, lab: { ...sample.lab, name }, cells: [cell], sections, environment, complete, warnings: [] },
+      record: withPlans({
+        ...sample,
+        lab: { ...sample.lab, name },
+        cells: [cell],
+        sections,
+        environment,
+        complete,
+        warnings: [],
+      }),
     };
   }
 

@@ -3,6 +3,7 @@ import { casesOf } from '../../src/compare/cases.ts';
 import { machineIdentity, machineNames } from '../../src/compare/machines.ts';
 import { matchSides } from '../../src/compare/match-cells.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { withPlans } from '../results/sample.ts';
 import { runOn, sideOf } from './series.ts';
 
 /** `section: threads of each side` for the cases of one subject that all sides have. */
@@ -50,7 +51,7 @@ test('a parameter that only one version has does not prevent a match, and the ot
   const withReads = (added: Record<string, number>, ...reads: number[]) => {
     const run = runOn({ cpus: 4, contended: [4] });
     const cells = reads.map((share) => ({ ...run.cells[0], id: `${share}`, params: { share, ...added } }));
-    return sideOf([{ ...run, cells, sections: [{ ...run.sections[0], cells: cells.map(({ id }) => id) }] }]);
+    return sideOf([withPlans({ ...run, cells, sections: [{ ...run.sections[0], cells: cells.map(({ id }) => id) }] })]);
   };
   const matches = matchSides([withReads({}, 50, 90), withReads({ steps: 0 }, 99, 90)], false);
   expect(matches.map(({ occurrences }) => occurrences.map(([one]) => one?.cell.id ?? '–').join())).toEqual([
@@ -63,7 +64,10 @@ test('a parameter that only one version has does not prevent a match, and the ot
 test('placements that a section studies are not matched with each other', () => {
   const at = (policy: string) => {
     const run = runOn({ cpus: 4, contended: [2] });
-    return { ...run, cells: run.cells.map((cell) => ({ ...cell, placement: { ...cell.placement, policy } })) };
+    return withPlans({
+      ...run,
+      cells: run.cells.map((cell) => ({ ...cell, placement: { ...cell.placement, policy } })),
+    });
   };
   expect(matched(false, [at('same-l3')], [at('cross-l3')])).toEqual([]);
   expect(matched(false, [at('same-l3')], [at('same-l3')])).toEqual(['contended: 2 2']);

@@ -47,6 +47,7 @@ function runOn(lab: string, { nearBlocks, far, near = far, sections = ['one-at-a
   const onGuest = (run: LabResult): LabResult => ({
     ...run,
     schemaVersion: '1.14',
+    mixesDistances: false,
     machine: { ...run.machine, topology: { ...run.machine.topology, source: 'sysfs', trust: 'virtual' } },
     cells: run.cells.map(moved),
   });

@@ -3,7 +3,7 @@ import type { Side } from '../../src/compare/read-sides.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { failureOf } from '../../src/results/values/value.ts';
 import { createRandom } from '../../src/stats/random.ts';
-import { sampleRecord } from '../results/sample.ts';
+import { sampleRecord, withPlans } from '../results/sample.ts';
 
 export interface SeriesPlan {
   readonly name: string;
@@ -104,7 +104,7 @@ export function runOn(plan: MachinePlan): LabResult {
     const x = id === 'sweep' ? 'threads' : null;
     return ids.length === 0 ? [] : [{ ...record.sections[0], id, title: id, cells: ids, baseline: ids[0], x }];
   });
-  return {
+  return withPlans({
     ...record,
     lab: { ...record.lab, name: 'locks' },
     config: { ...record.config, cpus },
@@ -112,7 +112,7 @@ export function runOn(plan: MachinePlan): LabResult {
     subjects: [],
     sections,
     cells: [...cells.values()],
-  };
+  });
 }
 
 export function sideOf(records: readonly LabResult[]): Side {

@@ -3,11 +3,12 @@ import delegation from '../../labs/delegation/lab.ts';
 import falseSharing from '../../labs/false-sharing/lab.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { invent, recordOf, subjects } from '../labs/invented-runs.ts';
+import { withCommand } from '../results/sample.ts';
 
 test('claims about several threads say so after a run with one', () => {
   const record = recordOf(invent(falseSharing, {}, 'quick'), () => ({ ns: 5 }));
   const command = 'npm run lab:false-sharing -- --quick --threads 1';
-  const alone = { ...record, command, cells: record.cells.map((cell) => ({ ...cell, threads: 1 })) };
+  const alone = { ...withCommand(record, command), cells: record.cells.map((cell) => ({ ...cell, threads: 1 })) };
   const needs = conclude(falseSharing, alone, subjects).claims.map((claim) => claim.needs);
   expect(new Set(needs)).toEqual(new Set(['2 threads']));
 });

@@ -1,4 +1,5 @@
 /** Findings from invented times: which row they call faster, and by how much. */
+
 import { describe, expect, test } from 'vitest';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
@@ -13,6 +14,7 @@ import {
 } from '../../src/lab.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { invent, recordOf, subjects, withFigures } from '../labs/invented-runs.ts';
+import { withCommand } from '../results/sample.ts';
 
 const TABLE: TableSpec = { name: 'Locks', section: 'locks', byThreads: true };
 const LAB: LabSpec = {
@@ -117,7 +119,7 @@ test.for([
   { tas: 100, claim: ['tas', 'mcs', 2] },
   { tas: 800, claim: ['mcs', 'tas', 4] },
 ])('without a finding of the lab, a narrowed run says $claim about its first row', ({ tas, claim }) => {
-  const record = { ...runWith({ tas, mcs: 200, clh: 600 }), command: 'npm run lab:test -- --backend js' };
+  const record = withCommand(runWith({ tas, mcs: 200, clh: 600 }), 'npm run lab:test -- --backend js');
   const { overview } = conclude({ ...LAB, overview: { tables: [TABLE], findings: [] } }, record, subjects);
   expect(overview?.findings.map(({ sentence }) => claimIn(sentence))).toEqual([claim]);
   expect(overview?.findings[0].figure.estimate).toBeCloseTo(Number(claim[2]));

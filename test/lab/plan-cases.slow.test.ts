@@ -5,6 +5,7 @@ import type { Effort, LabSpec } from '../../src/lab/spec.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { invent, recordOf } from '../labs/invented-runs.ts';
+import { withPlans } from '../results/sample.ts';
 
 const MACHINES = { 4: { coresPerL3: 4 }, 24: { packages: 2, coresPerL3: 6, threadsPerCore: 2 } };
 const labs = await findLabs();
@@ -37,8 +38,7 @@ test.for(['counters', 'ladder', 'latency', 'line-state', 'numa', 'pinning', 'rin
       // Files without a plan are older than the objects' rows, and than this section of pinning.
       const lab = { ...current, sections: current.sections.filter(({ id }) => id !== 'independent') };
       const record = runOf(lab.own ? { ...lab, own: { ...lab.own, subjects: [] } } : lab, cpus);
-      const sections = record.sections.map(({ plan: _, ...section }) => section);
-      expect(described({ ...record, sections })).toEqual(described(record));
+      expect(described(withPlans(record))).toEqual(described(record));
     }
   },
 );

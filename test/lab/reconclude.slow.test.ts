@@ -13,6 +13,7 @@ import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import { narrowingFlags } from '../../src/results/format/narrowing.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { AnyRun } from '../../src/results/format/schema.ts';
+import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { atOneDistance } from '../../src/results/values/distances.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
@@ -146,7 +147,7 @@ describe.for<[string, Partial<SectionSpec>]>([
 });
 
 test('trials without a request are concluded, unless a default has changed since', () => {
-  const { request: _, ...old } = trials;
+  const old = upgradeRun({ ...trials, request: undefined as never });
   expect(read(old).headline).toBe('New first');
   const cells = old.cells.map((cell) => ({ ...cell, params: { ...cell.params, insideNs: 77 } }));
   expect(read({ ...old, cells })).toMatchObject(NO_CONCLUSION);

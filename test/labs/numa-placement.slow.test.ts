@@ -1,4 +1,5 @@
 /** A row that names a placement is marked unless the kernel confirmed it in every visit. */
+
 import { expect, test } from 'vitest';
 import numa from '../../labs/numa/lab.ts';
 import { Collection } from '../../src/compare/collect/collection.ts';
@@ -7,6 +8,7 @@ import { cellTable, trialTable } from '../../src/compare/csv.ts';
 import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { whyNoScore } from '../../src/results/values/trial-score.ts';
 import { type Script, scriptedRun } from './scripted-machine.ts';
@@ -99,5 +101,5 @@ test('comparisons, collections and CSV files have the mark of any run', async ()
 test('files before lab-result 1.2 are marked too', async () => {
   const record = await run(once({ node: 0 }));
   const old = JSON.parse(JSON.stringify(record, (key, value) => (key === 'memRequested' ? undefined : value)));
-  expect(remoteRow(old).label).toBe(`${REMOTE} (memory misplaced)`);
+  expect(remoteRow(upgradeRun(old)).label).toBe(`${REMOTE} (memory misplaced)`);
 });

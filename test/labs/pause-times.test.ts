@@ -1,8 +1,10 @@
 /** What a screen derives from the time of a pause, and from simulations. */
+
 import { expect, test } from 'vitest';
 import { countsText } from '../../src/report/traffic/wording.ts';
 import { exclusionOf } from '../../src/results/caveats/ranking-rule.ts';
 import type { LabResult, TrafficDiagram } from '../../src/results/format/schema.ts';
+import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { shownTable } from '../../src/results/values/overview-table.ts';
 import { machineOfRun } from '../../src/simulate/traffic/machine-of-run.ts';
 import { inventedScreen } from './invented-screens.ts';
@@ -17,7 +19,7 @@ test.for<[string, Partial<LabResult>, 'js' | 'wasm', string, string]>([
   ['unknown', { controls: alu(1) }, 'js', 'pauses;', '3,000 pauses'],
 ])('backoffs and naps follow from a pause that is %s', ([, fields, backend, backoff, nap]) => {
   const choice = { backends: [backend] };
-  const change = (record: LabResult) => ({ ...record, ...fields });
+  const change = (record: LabResult) => upgradeRun({ ...record, ...fields });
   const rings = inventedScreen('ringbuf', { ...RINGS, choice }, () => 100, change);
   expect(rings.tables[0].caption).toContain(`backoff of 32 ${backoff}`);
   const locks = inventedScreen('locks', { shape: {}, sections: ['contended', 'crowded'], choice }, () => 5000, change);

@@ -43,7 +43,7 @@ describe('the table of both distances', () => {
     const moved = (run: LabResult): LabResult => ({
       ...run,
       // Older formats discard the trials next to a move.
-      schemaVersion: '1.13',
+      mixesDistances: false,
       cells: run.cells.map((cell) => ({
         ...cell,
         trials: cell.trials.map((trial) => {

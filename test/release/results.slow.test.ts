@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest';
 import { readNativeResult } from '../../src/results/format/native-result.ts';
 import { readResult, readResults } from '../../src/results/format/read-result.ts';
+import type { TrafficDiagram } from '../../src/results/format/schema.ts';
 import { pathOf, readRecorded, releasesWith } from './releases.ts';
 import { RESULTS, testReports } from './results.ts';
 
-/** Reading adds what a file's version did not store, and corrects the method that 0.7.0 stored. */
+/** Reading adds what a file's version did not store. It corrects the method of 0.7.0, and drops a false diagram of 0.8.0. */
 function storedIn(text: string): object {
-  const isOf07 = text.includes('"1.6"') && text.includes('"0.7.0"');
-  return JSON.parse(text, (key, value) => (isOf07 && key === 'method' && value === 2 ? 3 : value));
+  const [isOf07, isOf08] = [text.includes('"1.6"') && text.includes('"0.7.0"'), text.includes('"0.8.0"')];
+  return JSON.parse(text, (key, value) => {
+    if (isOf07 && key === 'method' && value === 2) return 3;
+    if (isOf08 && key === 'diagrams') return value.filter(({ cell }: TrafficDiagram) => !cell.includes('/cas-loop/'));
+    return value;
+  });
 }
 
 test.each(RESULTS)('$name is read with every key and value', ({ text }) => {

@@ -1,4 +1,5 @@
 /** The shaded table and the slide, for invented times. */
+
 import { expect, test } from 'vitest';
 import { showsShape } from '../../src/report/charts/marks.ts';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
@@ -7,6 +8,7 @@ import { renderReport } from '../../src/report/page/page.ts';
 import { renderScoreboard } from '../../src/report/page/scoreboard.ts';
 import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { experiment, sentences } from '../lab/invented-experiments.ts';
 import { inventedScreen, type Timing } from '../labs/invented-screens.ts';
 
@@ -79,7 +81,7 @@ test.each(['waiting', 'replication'])('%s ranks nothing by time, also in older f
   const record = runOf(lab, () => 100);
   const declaring = (ranksByTime?: boolean) => ({ ...record, overview: { ...record.overview!, ranksByTime } });
   expect(boardOf(record)).toBeNull();
-  expect(boardOf(declaring(undefined))).toBeNull();
+  expect(boardOf(upgradeRun({ ...record, overview: undefined }))).toBeNull();
   expect(boardOf(declaring(true))).not.toBeNull();
 });
 

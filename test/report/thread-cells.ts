@@ -5,7 +5,7 @@ import { loadView } from '../../src/report/page/view-folder.ts';
 import type { Cell, LabResult, Trial } from '../../src/results/format/schema.ts';
 import { type SectionSummary, summarize } from '../../src/results/values/summary.ts';
 import { createRandom, type Random } from '../../src/stats/random.ts';
-import { type CellPlan, sampleCell, sampleRecord } from '../results/sample.ts';
+import { type CellPlan, sampleCell, sampleRecord, withPlans } from '../results/sample.ts';
 
 type Thread = Trial['perThread'][number];
 
@@ -52,7 +52,7 @@ export function recordOf(
     baseline: null,
     x,
   };
-  return { ...sampleRecord(), cells, sections: [section], ...changed };
+  return withPlans({ ...sampleRecord(), cells, sections: [section], ...changed });
 }
 
 /** The sample's machine, with as many CPUs. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderTraffic } from '../../src/report/traffic/block.ts';
 import type { TrafficDiagram } from '../../src/results/format/schema.ts';
+import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 
 type Lane = TrafficDiagram['lanes'][number];
@@ -27,7 +28,9 @@ function render(lab: string, subject: string, marks: Partial<Lane> = {}, rest: P
     curve: [],
     ...rest,
   };
-  const block = renderTraffic({ ...record, traffic: { cases: [{ cell, ...counts }], diagrams: [diagram] } });
+  const block = renderTraffic(
+    upgradeRun({ ...record, traffic: { cases: [{ cell, ...counts }], diagrams: [diagram] } }),
+  );
   return block === false ? '' : block.text;
 }
 

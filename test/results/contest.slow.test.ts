@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { contestOf } from '../../src/results/values/baseline-contest.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
-import { sampleCell, sampleRecord } from './sample.ts';
+import { sampleCell, sampleRecord, withPlans } from './sample.ts';
 
 const sample = sampleRecord();
 
@@ -18,7 +18,7 @@ function contest(speeds: readonly number[], spread: number, seed: number, blocks
     );
   });
   const sections = [{ ...sample.sections[0], cells: cells.map(({ id }) => id), baseline: null }];
-  const record = { ...sample, noiseFloor: null, cells, sections };
+  const record = withPlans({ ...sample, noiseFloor: null, cells, sections });
   const [baseline, ...others] = summarize(record)[0].rows;
   const ranked = others.toSorted((a, b) => (a.perOpNs ?? 0) - (b.perOpNs ?? 0));
   const found = contestOf(record, baseline, ranked);

@@ -33,7 +33,7 @@ test.for([
 
 const RUNS = 400;
 const SEED = 1;
-const sample = { ...sampleRecord(), schemaVersion: '1.13' };
+const sample = { ...sampleRecord(), mixesDistances: false };
 
 /** Trials vary by 5 %, and each visit of two blocks by 3 %. With `offset`, the second case is near in later blocks. */
 test.for([3, 4, 5].flatMap((blocks) => [0, 1].map((offset) => ({ blocks, offset }))))(

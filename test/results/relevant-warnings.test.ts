@@ -3,7 +3,7 @@ import { caseWarnings, runWarnings } from '../../src/results/caveats/relevant-wa
 import type { Cell, Claim, LabResult, Trial } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
-import { sampleCell, sampleRecord } from './sample.ts';
+import { sampleCell, sampleRecord, withPlans } from './sample.ts';
 
 const sample = sampleRecord();
 const cellOf = (subject: string, value: number, change: (trial: Trial, i: number) => Partial<Trial> = () => ({})) => {
@@ -18,7 +18,15 @@ const load = { code: 'noise/load', severity: 'warn', message: '', evidence: {}, 
 function shown(cell: Cell, also: Partial<LabResult> = {}) {
   const sections = [{ ...sample.sections[0], cells: [baseline.id, cell.id], baseline: baseline.id }];
   const warnings = [load, { ...load, code: 'placement/unpinned' }];
-  const record = { ...sample, noiseFloor: null, cells: [baseline, cell], sections, claims: [], warnings, ...also };
+  const record = withPlans({
+    ...sample,
+    noiseFloor: null,
+    cells: [baseline, cell],
+    sections,
+    claims: [],
+    warnings,
+    ...also,
+  });
   const row = summarize(record)[0].rows[1];
   return {
     raw: row.doubts.map(({ code }) => code),

@@ -4,6 +4,8 @@
  */
 import { build, encodeIntoCompressedBase64 } from 'hdr-histogram-js';
 import type { Cell, LabResult, Section, Subject, Trial } from '../../src/results/format/schema.ts';
+import { upgradePlans } from '../../src/results/format/upgrade-plans.ts';
+import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { createRandom, type Random } from '../../src/stats/random.ts';
 
 type Backend = Cell['backend'];
@@ -149,6 +151,20 @@ export function sampleRecord(seed = 42): LabResult {
   return record;
 }
 
+type Unplanned = Omit<LabResult, 'sections'> & { readonly sections: readonly Omit<Section, 'plan'>[] };
+
+/** Gives each section the plan that its cases imply. It is for a test that has replaced the sample's cases or sections. */
+export function withPlans(record: Unplanned): LabResult {
+  const sections = record.sections.map((section) => ({ ...section, plan: undefined }));
+  return upgradePlans({ ...record, sections } as unknown as LabResult);
+}
+
+/** Gives a run this command, and the request that an old file's command implies. */
+export function withCommand(record: LabResult, command: string): LabResult {
+  return upgradeRun({ ...record, command, request: undefined } as unknown as LabResult);
+}
+
+/** The sample is a file of the first format, as it is read. */
 function createSample(seed: number): LabResult {
   const random = createRandom(seed);
   const cell = (plan: CellPlan) => sampleCell(plan, random);
@@ -195,7 +211,7 @@ function createSample(seed: number): LabResult {
     ),
   );
   const ids = (cells: readonly Cell[]) => cells.map(({ id }) => id);
-  const sections: Section[] = [
+  const sections: Unplanned['sections'] = [
     {
       id: 'one-at-a-time',
       title: 'One item at a time',
@@ -242,12 +258,13 @@ function createSample(seed: number): LabResult {
       x: null,
     },
   ];
-  return {
+  const stored = {
     ...frame(seed),
     sections,
     subjects: RINGS.map(subjectOf),
     cells: [...one, ...batches, ...pingPong, ...waiting],
   };
+  return upgradeRun(stored as unknown as LabResult);
 }
 
 function withFailures(cell: Cell): Cell {
@@ -293,7 +310,7 @@ function subjectOf([name, family, title, , wasm]: (typeof RINGS)[number]): Subje
   };
 }
 
-function frame(seed: number): Omit<LabResult, 'sections' | 'subjects' | 'cells'> {
+function frame(seed: number): Omit<LabResult, 'sections' | 'subjects' | 'cells' | 'request'> {
   const snapshot = { load1: 0.03, runnable: 1, mhz: [2450, 2450], tempC: [], stealPct: 0.2 };
   return {
     schema: 'lab-result',
@@ -306,6 +323,7 @@ function frame(seed: number): Omit<LabResult, 'sections' | 'subjects' | 'cells'>
     complete: true,
     lab: {
       name: 'ringbuf',
+      title: 'The ringbuf lab',
       version: '0.1.0',
       commit: 'abc1234',
       dirty: false,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { type SummaryRow, summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
-import { type CellPlan, sampleCell, sampleRecord } from './sample.ts';
+import { type CellPlan, sampleCell, sampleRecord, withPlans } from './sample.ts';
 
 const SEED = Number(process.env.SEED ?? 7);
 console.log(`summary tests: SEED=${SEED}`);
@@ -11,7 +11,7 @@ console.log(`summary tests: SEED=${SEED}`);
 function recordOf(cells: readonly Cell[], changes: Partial<LabResult> = {}): LabResult {
   const [first] = sampleRecord().sections;
   const section = { ...first, cells: cells.map(({ id }) => id), baseline: cells[0].id };
-  return { ...sampleRecord(), cells, sections: [section], ...changes };
+  return withPlans({ ...sampleRecord(), cells, sections: [section], ...changes });
 }
 
 function cellsOf(...plans: Partial<CellPlan>[]): Cell[] {

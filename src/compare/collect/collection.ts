@@ -10,7 +10,6 @@ import { CELL_HEADER, cellLine, csvLine } from '../../results/format/csv.ts';
 import { processorKey } from '../../results/format/machine-key.ts';
 import { methodOf } from '../../results/format/method.ts';
 import type { Cell, LabResult, Section, SectionPlan } from '../../results/format/schema.ts';
-import { planOf } from '../../results/format/upgrade.ts';
 import { virtualRoundTrips } from '../../results/text/distance-text.ts';
 import { withDetails } from '../../results/text/row-label.ts';
 import { type CpuUse, wordedSection } from '../../results/text/thread-wording.ts';
@@ -273,7 +272,7 @@ export class Collection {
     const comparison = known(this.comparisons, JSON.stringify([lab, section.id, unit, baseline?.key]), () => ({
       lab,
       section,
-      plan: planOf(section, record),
+      plan: section.plan,
       use: cpuUseOf([]),
       baseline: baseline && new SharedCase(baseline),
       ratios: new Map(),

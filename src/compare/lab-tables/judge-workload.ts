@@ -120,7 +120,7 @@ function valueOn({ rows, screen }: MachineStanding, name: string): Pick<Winner, 
 
 function starvingTies({ rows, ties, screen: { overview, found } }: MachineStanding): string[] {
   // Nothing is known about the fairness of a user's strategy.
-  const mine = found.record.request?.choice.mine ?? [];
+  const mine = found.record.request.choice.mine ?? [];
   const isBuiltIn = ({ row }: Row): boolean => !mine.includes(row.cell.subject);
   const tied = ties.map((name) => rows.get(name) as Row).filter(isBuiltIn);
   return tied.filter(({ row }) => overview?.canStarve?.(found.subject(row))).map(({ name }) => name);

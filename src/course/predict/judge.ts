@@ -9,7 +9,6 @@ import { verdictOf } from '../../lab/conclude/hypotheses.ts';
 import type { Measured } from '../../lab/conclude/predictions.ts';
 import { narrowingFlags } from '../../results/format/narrowing.ts';
 import type { Figure, LabResult } from '../../results/format/schema.ts';
-import { simulatedMachineOf } from '../../results/format/upgrade.ts';
 import { directionOf } from '../../results/values/contest.ts';
 import type { Mark, Verdict } from './mark.ts';
 
@@ -60,7 +59,7 @@ function remedy(found: Findings, of: Measured, lacks?: string): Pick<Mark, 'need
   const isNarrow = !complete || narrowingFlags(found.record).length > 0;
   const isEnough = isNarrow || (lacks !== undefined && threads.length > 0);
   if (!isEnough && config.effort === 'thorough') return { needs: wider };
-  const simulated = simulatedMachineOf(found.record);
+  const simulated = found.record.request.machine;
   const machine = simulated === undefined ? [] : [`--machine ${shellWord(simulated)}`];
   const flags = [...machine, ...(isEnough ? [] : ['--thorough']), ...threads];
   return { command: commandLine(`lab:${lab.name}`, flags.join(' ')) };

@@ -2,10 +2,7 @@
 import type { Params } from '../../contract.ts';
 import type { Registry } from '../../kernel/registry.ts';
 import { parseList } from '../../machine/parse-list.ts';
-import { usualPin } from '../../machine/placement/pin.ts';
 import type { Cpu, Topology } from '../../machine/types.ts';
-import { tickMsOf } from '../../results/caveats/coarse-timer.ts';
-import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { LabResult, StoredRequest } from '../../results/format/schema.ts';
 import { hashOf } from '../measure/config-hash.ts';
 import type { LabSpec } from '../spec.ts';
@@ -57,31 +54,15 @@ export function scenarioParams({ scenario, params }: PlannedCell): Params {
 /** @throws if this version rejects the request. */
 export function planAgain(declared: LabSpec, registry: Registry, record: LabResult): Plan {
   const topology = topologyOf(record);
-  const choice = (record.request?.choice ?? presetOf(record, topology)) as Choice;
-  const stored = record.request?.workload;
+  const choice = record.request.choice as Choice;
+  const stored = record.request.workload;
   const workload = stored && { ...stored, values: new Map(Object.entries(stored.values)) };
   const lab = workload ? withWorkload(declared, withOwn(declared, registry), workload, choice) : declared;
   return planRun(lab, registry, topology, choice);
 }
 
-/** For a file before 1.4: its preset without other flags, whose cases include those of most narrower runs. */
-function presetOf(record: LabResult, topology: Topology): Choice {
-  return {
-    effort: record.config.effort as Choice['effort'],
-    subjects: null,
-    backends: isSimulated(record) ? ['wasm'] : ['js', 'wasm'],
-    isSimulated: isSimulated(record),
-    threads: null,
-    pin: usualPin(topology),
-    capacitySlots: 1024,
-    l3MB: record.machine.topology.l3MB ?? null,
-    tickMs: tickMsOf(record.environment.timer.napNs),
-    cpuQuota: record.machine.allowed.cgroupCpuMax,
-  };
-}
-
 export function topologyOf({ machine: { topology, cpu, allowed }, request }: LabResult): Topology {
-  const places = request?.places ?? topology.places ?? [];
+  const places = request.places ?? topology.places ?? [];
   const allowedNodes = parseList(allowed.mems ?? '');
   return {
     cpus: places.map(({ cpu: id, ...place }) => ({ id, online: true, ...place }) as Cpu),

@@ -1,6 +1,5 @@
 /** The part of a report that shows simulated cache-line transfers. */
 import { type Html, html } from '../../io/html/html.ts';
-import { isDrawable } from '../../results/caveats/cas-loops.ts';
 import type { LabResult, TrafficDiagram } from '../../results/format/schema.ts';
 import { drawCurveChart } from './curve-chart.ts';
 import { colourClass, DIAGRAM_SHEET, diagramHeightPx, drawDiagram, lineNames } from './diagram.ts';
@@ -10,8 +9,7 @@ export const TRAFFIC_SHEETS = [DIAGRAM_SHEET, new URL('block.css', import.meta.u
 
 /** Returns `false` for a run without diagrams. */
 export function renderTraffic(record: LabResult): Html | false {
-  // Files of 0.8.0 hold a diagram of a CAS loop that never fails.
-  const diagrams = record.traffic?.diagrams.filter(({ cell }) => isDrawable(record, cell)) ?? [];
+  const diagrams = record.traffic?.diagrams ?? [];
   if (diagrams.length === 0) return false;
   const operation = operationName(record, diagrams[0]);
   const entries = legend(record, diagrams).map(

@@ -36,9 +36,8 @@ export default {
 /** Also of cells that broke an invariant: a loss where none may be is what this view is for. */
 function lossesOf(summary: SectionSummary): Loss[] {
   return summary.rows.flatMap((row): Loss[] => {
-    // Files before 1.3 lack `additions`. Their `ops` leave out those made before all threads ran, so may be too few.
-    const counted = row.cell.trials.flatMap(({ figures, ops }) =>
-      figures?.lost === undefined || ops === 0 ? [] : [{ lost: figures.lost, ops: figures.additions ?? ops }],
+    const counted = row.cell.trials.flatMap(({ figures }) =>
+      figures?.additions ? [{ lost: figures.lost, ops: figures.additions }] : [],
     );
     if (counted.length === 0 || counted.some(({ lost, ops }) => lost > ops)) return [];
     const shares = counted.map(({ lost, ops }) => lost / ops);

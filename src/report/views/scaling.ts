@@ -7,7 +7,6 @@
 import { counted } from '../../io/counted.ts';
 import { CI, formatInterval, OF_RATIO, type Scale, scaleFor, significant, times } from '../../io/quantity.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
-import { planOf } from '../../results/format/upgrade.ts';
 import { sharedTraits } from '../../results/text/cell-name.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { spanOf } from '../../results/text/placement-span.ts';
@@ -112,7 +111,7 @@ function scalingOf(record: LabResult, summary: SectionSummary): { lines: Line[];
 /** Only threads that divide independent work have an ideal speedup. It refers to the section's baseline with one thread. */
 function referenceOf(lines: readonly Line[], { section, baseline }: SectionSummary, record: LabResult): Point | null {
   const points = lines.flatMap((line) => line.points);
-  const { cases } = planOf(section, record);
+  const { cases } = section.plan;
   if (!points.every(({ row }) => cases[row.cell.id]?.independent)) return null;
   return points.find(({ threads, row }) => threads === 1 && row.cell.id === baseline?.cell.id) ?? null;
 }

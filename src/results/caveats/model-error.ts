@@ -62,7 +62,7 @@ export function isSimulated({ cells }: Pick<LabResult, 'cells'>): boolean {
 
 /** Whether the run simulated a built-in machine or a topology. Only a profile has instruction costs of its own. */
 export function hasBuiltInCosts(record: LabResult): boolean {
-  return isSimulated(record) && !isJsonName(record.request?.machine ?? '');
+  return isSimulated(record) && !isJsonName(record.request.machine ?? '');
 }
 
 export const MIN_SIMULATED_OVERLAP = 0.9;

@@ -3,11 +3,9 @@ import type { Cell, LabResult } from '../format/schema.ts';
 
 const PINNING_MARK = 'pinning unverified';
 
-/** `null`: none. Files before lab-result 1.2 have it only in the cell's id. */
-export function requestedNode({ id, placement }: Cell): number | 'several' | null {
-  if (placement.memInterleaved) return 'several';
-  const [, node] = /@node(\d+)(?:\/|$)/.exec(id) ?? [];
-  return placement.memRequested ?? (node === undefined ? null : Number(node));
+/** `null`: none. */
+export function requestedNode({ placement }: Cell): number | 'several' | null {
+  return placement.memInterleaved ? 'several' : (placement.memRequested ?? null);
 }
 
 /** Whether the kernel reported some of the memory on another node than the requested one, or interleaved memory all on one. */

@@ -3,7 +3,6 @@
  * The cases of a busy machine may be, but the result is provisional (disturbance.ts).
  */
 import type { Cell, LabResult } from '../format/schema.ts';
-import { planOf } from '../format/upgrade.ts';
 import { whyNoScore } from '../values/trial-score.ts';
 import { BELOW_LIMIT, whyBelowLimit } from './limits.ts';
 import { requestedNode } from './placement-doubts.ts';
@@ -55,7 +54,7 @@ function unmodelledEffect(cell: UnmodelledCell, record: LabResult): string | und
   const effects = record.sections
     .filter(({ cells }) => cells.includes(id))
     .map((section) => {
-      const { notModelled, comparesPlacements } = planOf(section, record);
+      const { notModelled, comparesPlacements } = section.plan;
       return notModelled ?? (comparesPlacements && placement.policy === 'none' ? 'thread migration' : undefined);
     });
   return effects.includes(undefined) ? undefined : effects[0];

@@ -5,9 +5,9 @@ import type { Cell } from '../format/schema.ts';
 /** A p99 within this factor of another may have the same cause. */
 const MARGIN = 2;
 
-/** Of each trial with enough samples. Before 1.4, only open loops recorded it. */
-export function trialP99s({ trials, latency }: Cell): number[] {
-  return trials.flatMap(({ p99Ns, figures }) => p99Ns ?? (latency?.correctedForOmission ? figures?.p99Ns : null) ?? []);
+/** Of each trial with enough samples. */
+export function trialP99s({ trials }: Cell): number[] {
+  return trials.flatMap(({ p99Ns }) => p99Ns ?? []);
 }
 
 /** The p99 of the median trial, which stalls in a few trials do not move. */

@@ -18,14 +18,10 @@ const NAMES: Readonly<Record<number, string>> = {
 export const METHOD_FACT = 'Measuring method';
 export const METHOD_NOTICE = 'That alone can change the times of the same code.';
 
-function methodNumberOf({ config }: LabResult): number {
-  return config.method ?? 1;
-}
-
 /** `2 (steady state)`; `null` for a simulation, which the harness does not measure. */
 export function methodOf(record: LabResult): string | null {
-  const method = methodNumberOf(record);
-  if (isSimulated(record)) return null;
+  const { method } = record.config;
+  if (method === undefined || isSimulated(record)) return null;
   return method in NAMES ? `${method} (${NAMES[method]})` : String(method);
 }
 
@@ -35,11 +31,11 @@ export function differInMethod(
   cells: readonly Cell[] = records.flatMap((record) => record.cells),
 ): boolean {
   const hasJavaScript = cells.some(({ backend }) => backend === 'js');
-  const methods = records.filter((record) => !isSimulated(record)).map(methodNumberOf);
+  const methods = records.filter((record) => !isSimulated(record)).flatMap(({ config }) => config.method ?? []);
   return new Set(methods.map((method) => (method === FINAL_TIER && !hasJavaScript ? method - 1 : method))).size > 1;
 }
 
 /** Returns whether a case may have been timed in a slower tier of V8 than it would be today. */
-export function predatesFinalTier({ backend, simulatedNetwork }: Cell, record: LabResult): boolean {
-  return backend === 'js' && !simulatedNetwork && methodNumberOf(record) < FINAL_TIER;
+export function predatesFinalTier({ backend, simulatedNetwork }: Cell, { config: { method } }: LabResult): boolean {
+  return backend === 'js' && !simulatedNetwork && method !== undefined && method < FINAL_TIER;
 }

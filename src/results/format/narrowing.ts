@@ -1,12 +1,11 @@
 import { isSimulated } from '../caveats/model-error.ts';
 import { isFunctionLab } from './function-lab.ts';
 import type { LabResult } from './schema.ts';
-import { inferNarrowingFlags } from './upgrade.ts';
 
 /** The flags with which a run left something out. */
-export function narrowingFlags(record: LabResult): string[] {
-  if (record.request === undefined) return inferNarrowingFlags(record);
-  const { choice, workload } = record.request;
+export function narrowingFlags(record: LabResult): readonly string[] {
+  const { choice, workload, inferred } = record.request;
+  if (inferred) return inferred.narrowingFlags;
   const hasValues = Object.keys(workload?.values ?? {}).length > 0;
   const given = {
     '--quick': choice.effort === 'quick',

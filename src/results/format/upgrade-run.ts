@@ -1,15 +1,49 @@
-/** Gives a run that was read from a file the fields that its version did not store. */
+/**
+ * Gives a run that was read from a file the fields that its version did not store. Only these steps know the history of the
+ * format, so a field that `AnyRun` requires may be absent until its step has run.
+ */
 
 import { armName } from '../../machine/environment/arm-names.ts';
-import { UNAWAITED_THENABLE } from '../caveats/unawaited.ts';
+import { isDrawable } from '../caveats/cas-loops.ts';
+import { isSimulated } from '../caveats/model-error.ts';
+import { fastestControl } from '../values/pause-time.ts';
 import type { AnyRun } from './schema.ts';
+import { upgradeCases } from './upgrade-cases.ts';
+import { upgradePlans } from './upgrade-plans.ts';
+import { upgradeRequest } from './upgrade-request.ts';
 import { upgradeTables } from './upgrade-tables.ts';
 
-/** Each step leaves a run of a later version as it is. The tables come last, because they are read against the cases. */
-const STEPS = [upgradeMachine, upgradeMethod, upgradeLaws, upgradeCases, upgradeTables];
+/** Each step leaves a run of a later version as it is. The plans and the tables come last, because they are read against the cases. */
+const STEPS = [
+  upgradeTitle,
+  upgradeMachine,
+  upgradeRequest,
+  upgradeMethod,
+  upgradePauses,
+  upgradeDistances,
+  upgradeLaws,
+  upgradeRanking,
+  upgradeDiagrams,
+  upgradeCases,
+  upgradePlans,
+  upgradeTables,
+];
+
+/** The fixed loads of a WebAssembly pause, in steps of the control `alu`, as in the calibrated profile of the gallery's Xeon. */
+const FIXED_PAUSE_ALU_STEPS = 68;
 
 export function upgradeRun(stored: AnyRun): AnyRun {
   return STEPS.reduce((run, step) => step(run), stored);
+}
+
+function isBefore(minor: number, { schemaVersion }: AnyRun): boolean {
+  return schemaVersion.startsWith('1.') && Number(schemaVersion.slice(2)) < minor;
+}
+
+/** Releases up to 0.2.0 stored only the lab's name. */
+function upgradeTitle(run: AnyRun): AnyRun {
+  const { lab } = run;
+  return { ...run, lab: { ...lab, title: lab.title ?? `The ${lab.name} lab` } };
 }
 
 /** Releases up to 0.4.0 stored an Arm core's part number as the processor's name, and left it out of the profile. */
@@ -23,11 +57,27 @@ function upgradeMachine(run: AnyRun): AnyRun {
   return { ...run, machine: { ...machine, profile, cpu } };
 }
 
-/** Release 0.7.0 measured by method 3, but stored 2. Earlier builds of that version, which wrote format 1.5, did use 2. */
+/**
+ * Files before 1.4 name no method. Release 0.7.0 measured by method 3, but stored 2. Earlier builds of that version, which
+ * wrote format 1.5, did use 2.
+ */
 function upgradeMethod(run: AnyRun): AnyRun {
   const { config, lab, schemaVersion } = run;
+  if (config.method === undefined && !isSimulated(run)) return { ...run, config: { ...config, method: 1 } };
   const isWrong = config.method === 2 && lab.version === '0.7.0' && schemaVersion === '1.6';
   return isWrong ? { ...run, config: { ...config, method: 3 } } : run;
+}
+
+/** Before 1.12, a pause in WebAssembly was a fixed number of loads, whose time follows from the arithmetic control. */
+function upgradePauses(run: AnyRun): AnyRun {
+  const aluNs = fastestControl(run, 'alu');
+  if (!isBefore(12, run) || aluNs === undefined) return run;
+  return { ...run, estimatedPauseNs: { wasm: FIXED_PAUSE_ALU_STEPS * aluNs } };
+}
+
+/** Before 1.13, a run took no account of the distance between its CPUs. */
+function upgradeDistances(run: AnyRun): AnyRun {
+  return isBefore(13, run) ? { ...run, mixesDistances: true } : run;
 }
 
 /** Before 1.4, only the wording of a section's law said that it is a + b/k. */
@@ -38,15 +88,15 @@ function upgradeLaws(run: AnyRun): AnyRun {
   return { ...run, sections };
 }
 
-/** Before 1.14, only a warning named the unawaited rows, and only its trials showed that a case had started workers. */
-function upgradeCases(run: AnyRun): AnyRun {
-  const unawaited = run.warnings.flatMap(({ code, evidence }) =>
-    code === UNAWAITED_THENABLE ? evidence.subjects : [],
-  );
-  const cells = run.cells.map((cell) => ({
-    ...cell,
-    ...(unawaited.includes(cell.subject) && { unawaited: true as const }),
-    ...(cell.trials.some(({ figures }) => figures?.threadsWithWorkers) && { startsWorkers: true as const }),
-  }));
-  return { ...run, cells };
+/** Before 1.11, no file said that time alone does not rank the strategies of these labs. */
+function upgradeRanking(run: AnyRun): AnyRun {
+  const isUnranked = isBefore(11, run) && ['replication', 'waiting'].includes(run.lab.name);
+  return isUnranked ? { ...run, ranksByTime: false } : run;
+}
+
+/** Release 0.8.0 stored a diagram of a CAS loop that never fails, which the simulator cannot draw truthfully. */
+function upgradeDiagrams(run: AnyRun): AnyRun {
+  const { traffic } = run;
+  if (traffic === undefined) return run;
+  return { ...run, traffic: { ...traffic, diagrams: traffic.diagrams.filter(({ cell }) => isDrawable(run, cell)) } };
 }

@@ -10,7 +10,6 @@ import { betterOf, commonQuantity, speedOfFigure } from '../values/table-values.
 import { isPlausibleNs } from '../values/trial-score.ts';
 import { cellValues, nsPerOp, valuesByBlock } from '../values/value.ts';
 import type { AnyRun, Cell, OverviewTable, StoredTable, TableColumn, TableValue } from './schema.ts';
-import { mixesDistances } from './upgrade.ts';
 
 /** Another version may have estimated a stored value slightly differently. */
 const MAX_STORED_ERROR = 1.25;
@@ -57,7 +56,7 @@ function hasNumbers(table: StoredTable): table is OverviewTable {
 
 /** Returns each set of cases that a table may show: those of the run, or those of one function of a user's scenario. */
 function readingsOf(run: AnyRun): Cases[] {
-  const record: AnyRun = mixesDistances(run) ? withAllTrials(run) : atOneDistance(run);
+  const record: AnyRun = run.mixesDistances ? withAllTrials(run) : atOneDistance(run);
   const views = functionViews(record).map((view) => view.record);
   return [...views, record].map(({ cells }) => new Map(cells.map((cell) => [cell.id, cell])));
 }

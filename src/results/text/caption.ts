@@ -13,7 +13,7 @@ export function captionText(record: LabResult, title: string, cells: readonly Ce
   const params = cells.find(({ functions }) => functions)?.params ?? {};
   // A scenario without parameters has its thread counts above the columns.
   const declared = Object.keys(params).length > 1 ? params : {};
-  const chosen = Object.keys(record.request?.workload?.values ?? declared);
+  const chosen = Object.keys(record.request.workload?.values ?? declared);
   const phrases = workloadPhrases(cells, chosen, title, commonPauseNs(record, cells));
   const workload = [...sweptThreads(record, cells, chosen), ...phrases];
   const parts = [backendText(record, cells), workload.join(', '), unit];

@@ -6,7 +6,6 @@ import { isSameDistance } from '../../stats/distances.ts';
 import { sum } from '../../stats/sum.ts';
 import type { LabResult } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
-import { mixesDistances } from '../format/upgrade.ts';
 import {
   controlCpus,
   distinctRoundTrips,
@@ -58,7 +57,7 @@ export function distanceNotice(record: LabResult): string | null {
   const { roundTripNs, shares } = distance;
   const allNs = distinctRoundTrips([record]);
   const run = cells.some(isSeries) ? 'series' : 'run';
-  if (record.hasStoredText && mixesDistances(record))
+  if (record.hasStoredText && record.mixesDistances)
     return `The hypervisor moved the CPUs during this ${run}. The stored conclusions mix core-to-core round trips of ${timesText(allNs)}. The measurements of each section are for ${shortDuration(roundTripNs)}.`;
 
   const reportedShare = sum(shares.filter(({ ns }) => isSameDistance(ns, roundTripNs)).map(({ share }) => share));

@@ -3,7 +3,6 @@
 import { counted, listed } from '../../io/counted.ts';
 import { formatList } from '../../machine/parse-list.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
-import { planOf } from '../format/upgrade.ts';
 import { placesByCpu } from '../values/cpu-order.ts';
 import { controlCpus, isAffectedByDistance } from '../values/distances.ts';
 import { landmarkOf } from '../values/thread-landmarks.ts';
@@ -16,7 +15,7 @@ import { splitDomains } from './placement-span.ts';
 export function placementNotes(record: LabResult): string[] {
   if (record.cells.every(({ trials }) => trials.length === 0)) return [];
   // The labels of a section that compares placements name them.
-  const sections = record.sections.filter((section) => !planOf(section, record).comparesPlacements);
+  const sections = record.sections.filter((section) => !section.plan.comparesPlacements);
   const ids = new Set(sections.flatMap(({ cells }) => cells));
   const cells = record.cells.filter((cell) => ids.has(cell.id) && cell.threads <= cpusOf(cell, record));
   const pinned = cells.filter(({ placement }) => placement.pinned);

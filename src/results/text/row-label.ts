@@ -17,7 +17,7 @@ export function sweepValue(cell: Cell, x: string | null): number | null {
  */
 export function rowLabels(stored: readonly Cell[], { x, y, plan }: Section): Map<string, string> {
   const cells = stored.map((cell) => {
-    const label = plan?.cases[cell.id]?.label;
+    const label = plan.cases[cell.id]?.label;
     return label === undefined ? cell : { ...cell, label };
   });
   const labels = new Map<string, string>();

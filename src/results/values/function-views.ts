@@ -144,7 +144,7 @@ function withCases(record: LabResult, cells: readonly Cell[], group: FunctionGro
       ...section,
       title,
       cells: section.cells.filter((id) => ids.has(id)),
-      ...(plan && { plan: { ...plan, title } }),
+      plan: { ...plan, title },
     }))
     .filter((section) => section.cells.length > 0);
   // A warning that names a function belongs to that function's view.

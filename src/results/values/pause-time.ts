@@ -2,14 +2,8 @@
 import type { Backend } from '../../contract.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
 
-/** The fixed loads of a WebAssembly pause, in steps of the control `alu`, as in the calibrated profile of the gallery's Xeon. */
-const FIXED_PAUSE_ALU_STEPS = 68;
-
-/** Returns an estimate for WebAssembly in files before 1.12, and `undefined` for their JavaScript and their simulations. */
-export function pauseNsOf(record: LabResult, backend: Backend): number | undefined {
-  if (record.pauseNs !== undefined) return record.pauseNs[backend];
-  const aluNs = fastestControl(record, 'alu');
-  return backend === 'wasm' && aluNs !== undefined ? FIXED_PAUSE_ALU_STEPS * aluNs : undefined;
+export function pauseNsOf({ pauseNs, estimatedPauseNs }: LabResult, backend: Backend): number | undefined {
+  return (pauseNs ?? estimatedPauseNs)?.[backend];
 }
 
 /** Returns `undefined` if it is unknown, or the cases have different backends. */

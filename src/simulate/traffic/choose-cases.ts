@@ -23,8 +23,8 @@ export function chooseCases(
   plan: Plan,
   record: LabResult,
 ): { counted: PlannedCell[]; drawn: DrawnCase[] } {
-  const own = record.request?.choice.mine ?? [];
-  const subjects = spec.subjects?.concat(own, record.request?.choice.subjects ?? []);
+  const own = record.request.choice.mine ?? [];
+  const subjects = spec.subjects?.concat(own, record.request.choice.subjects ?? []);
   const sections = plan.sections.filter((section) => spec.sections.includes(section.spec.id));
   const eligible = [...new Set(sections.flatMap(({ cells }) => cells))]
     .filter(({ subject }) => subjects?.includes(subject.spec.name) ?? true)

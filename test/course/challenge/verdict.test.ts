@@ -5,7 +5,7 @@ import { CURRENT, FIRST, shareOfTarget } from '../../../src/course/challenge/lab
 import type { Challenge } from '../../../src/course/exercise.ts';
 import type { Cell, LabResult } from '../../../src/results/format/schema.ts';
 import { createRandom } from '../../../src/stats/random.ts';
-import { type CellPlan, sampleCell, sampleRecord } from '../../results/sample.ts';
+import { type CellPlan, sampleCell, sampleRecord, withPlans } from '../../results/sample.ts';
 
 const TARGET = 'spsc-cached';
 
@@ -17,7 +17,7 @@ function runWith(first: number, current: number, plan: Partial<CellPlan> = {}, c
   const cells = [cell(TARGET, 1), cell(FIRST, first), { ...cell(CURRENT, current, plan), ...change }];
   const sample = sampleRecord();
   const section = { ...sample.sections[0], id: 'challenge', cells: cells.map(({ id }) => id), baseline: cells[0].id };
-  return { ...sample, cells, sections: [section] };
+  return withPlans({ ...sample, cells, sections: [section] });
 }
 
 const CHALLENGE = { lab: 'ringbuf', section: 'one-at-a-time', target: TARGET };

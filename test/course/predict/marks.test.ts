@@ -8,6 +8,7 @@ import { Findings } from '../../../src/lab/conclude/findings.ts';
 import { eachOf, type Prediction } from '../../../src/lab/conclude/predictions.ts';
 import { named } from '../../../src/lab/subject-predicates.ts';
 import { printed } from '../../on-this-system.ts';
+import { withCommand } from '../../results/sample.ts';
 import { STORED } from './stored-result.ts';
 
 const subjects = (await discover()).subjects.map(({ spec }) => spec);
@@ -61,11 +62,11 @@ test('a number is marked by the estimate, and a wide interval comes with the com
 
 test('what the run left out comes with the command that measures it', () => {
   const left: Prediction = { asks: 'factor', of: { rows: { section: 'batching' } } };
-  const quick = { ...STORED, command: 'npm run lab:ringbuf -- --quick --seed 7' };
+  const quick = withCommand(STORED, 'npm run lab:ringbuf -- --quick --seed 7');
   expect(markOf(left, '4', quick)).toEqual({ verdict: 'not measured', measured: '', command: 'npm run lab:ringbuf' });
-  const simulated = { ...quick, command: `${quick.command} --machine 'node:4 core:4'` };
+  const simulated = withCommand(quick, `${quick.command} --machine 'node:4 core:4'`);
   expect(markOf(left, '4', simulated)?.command).toBe(printed("npm run lab:ringbuf -- --machine 'node:4 core:4'"));
-  const onWindows = { ...quick, command: 'npm run lab:ringbuf "--" --quick --machine "node:4 core:4"' };
+  const onWindows = withCommand(quick, 'npm run lab:ringbuf "--" --quick --machine "node:4 core:4"');
   expect(markOf(left, '4', onWindows)?.command).toMatch(/ --machine (['"])node:4 core:4\1$/);
   expect(markOf({ ...left, lacks: () => '2 NUMA nodes' }, '4')).toMatchObject({ needs: '2 NUMA nodes' });
 });

@@ -7,7 +7,7 @@ import { eachOf, type Prediction } from '../../../src/lab/conclude/predictions.t
 import { named } from '../../../src/lab/subject-predicates.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
 import { createRandom } from '../../../src/stats/random.ts';
-import { sampleCell, sampleRecord } from '../../results/sample.ts';
+import { sampleCell, sampleRecord, withPlans } from '../../results/sample.ts';
 
 const subjects = (await discover()).subjects.map(({ spec }) => spec);
 const sample = sampleRecord();
@@ -25,7 +25,7 @@ function run(runId: string, gain: number | null, { simulated = false, trials = 1
     ...(simulated && { simulated }),
   }));
   const section = { ...sample.sections[0], id: 'rings', cells: cells.map(({ id }) => id), baseline: null };
-  return { ...sample, runId, cells, sections: [section] };
+  return withPlans({ ...sample, runId, cells, sections: [section] });
 }
 
 function marked(prediction: Prediction, answer: string, ...newestFirst: LabResult[]): string {

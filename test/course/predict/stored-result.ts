@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PROJECT } from '../../../src/kernel/registry.ts';
+import { readResult } from '../../../src/results/format/read-result.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
+import { atOneDistance } from '../../../src/results/values/distances.ts';
 
 const path = join(PROJECT, 'test/release/0.1.0/results/ringbuf.json');
-const record: LabResult = JSON.parse(readFileSync(path, 'utf8'));
+const record: LabResult = atOneDistance(readResult(readFileSync(path)));
 const cells = record.cells.filter(
   ({ backend, scenario }) => backend === 'js' && /^(throughput|ping-pong)$/.test(scenario),
 );

@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
+import { upgradeRun } from '../../../src/results/format/upgrade-run.ts';
 import { build, recordOf, type ThreadCellPlan, threadCell } from '../thread-cells.ts';
 
 const PLAN = { scenario: 'add', subject: 'lossy', backend: 'js', value: 2e6, threads: 2, noise: 0 } as const;
 const swept = { x: 'threads', views: ['lost-updates'] };
-const losing = (share: (trial: number) => number) => (trial: number, ops: number) => ({ lost: ops * share(trial) });
+const losing = (share: (trial: number) => number) => (trial: number, ops: number) => ({
+  lost: ops * share(trial),
+  additions: ops,
+});
 const record = (plans: readonly Partial<ThreadCellPlan>[]) =>
   recordOf(
     plans.map((plan) => threadCell({ ...PLAN, ...plan })),
@@ -55,6 +59,7 @@ test('lost updates: none at all is an answer, no count is none', async () => {
 test('lost updates: the share is of all additions, also those before every thread had started', async () => {
   const late = (_trial: number, ops: number) => ({ lost: 1.5 * ops, additions: 3 * ops });
   expect((await build('lost-updates', record([{ figures: late }]))).table?.rows[0][3]).toBe('50.0 %');
-  // An old file lacks their number.
-  expect((await build('lost-updates', record([{ figures: losing(() => 1.5) }]))).chart).toBeNull();
+  // An old file lacks their number, and its timed operations may be too few.
+  const old = upgradeRun(record([{ figures: (_trial, ops) => ({ lost: 1.5 * ops }) }]));
+  expect((await build('lost-updates', old)).chart).toBeNull();
 });

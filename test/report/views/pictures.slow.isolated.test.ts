@@ -18,7 +18,7 @@ function cells(most: number) {
         backend,
         threads,
         value: 1e7 / threads,
-        figures: (trial, ops) => ({ lost: (ops * trial) / 100 }),
+        figures: (trial, ops) => ({ lost: (ops * trial) / 100, additions: ops }),
       }),
     ),
   );

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { Cell } from '../../../src/results/format/schema.ts';
-import { planOf } from '../../../src/results/format/upgrade.ts';
 import { build, machineOf, recordOf, threadCell } from '../thread-cells.ts';
 
 /** Millions of operations a second with 1, 2, 4 and 8 threads. */
@@ -27,7 +26,7 @@ const on = (cpus: number, keep?: (cell: Cell) => boolean) =>
 function divided(cpus: number, measured: Cell[] = cells()) {
   const record = recordOf(measured, swept, { machine: machineOf(cpus) });
   const [section] = record.sections;
-  const plan = planOf(section, record);
+  const plan = section.plan;
   const cases = Object.fromEntries(measured.map(({ id }) => [id, { ...plan.cases[id], independent: true as const }]));
   return build('scaling', {
     ...record,

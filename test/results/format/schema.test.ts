@@ -59,7 +59,7 @@ test('a section must name cells that exist, ids must be unique, and a section ha
   const [section, ...sections] = record.sections;
   const change = (changed: Partial<typeof section>) => ({
     ...record,
-    sections: [{ ...section, ...changed }, ...sections],
+    sections: [{ ...section, plan: undefined, ...changed }, ...sections],
   });
   expect(refusal(change({ cells: ['nowhere'] }))).toContain('sections[0]: there is no cell nowhere');
   expect(refusal(change({ baseline: 'nowhere' }))).toContain('there is no cell nowhere');

@@ -1,5 +1,4 @@
 /** What a swept parameter changes for one row. */
-import { planOf, workParamsOf } from '../../../results/format/upgrade.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
 import { paramRange, paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
@@ -52,5 +51,5 @@ export function effectOf(
 }
 
 export function isWork({ record }: Findings, param: string): boolean {
-  return record.sections.some((section) => workParamsOf(planOf(section, record)).includes(param));
+  return record.sections.some((section) => section.plan.calibratedWork.includes(param));
 }

@@ -1,7 +1,6 @@
 /**
- * What `lab-result` stores about cases (1.3, 1.5), the request (1.4) and the overview (1.11), inferred for older files. Only this module and
- * the steps of upgrade-run.ts may go by names, wording and the command line: they describe the labs of the versions that wrote those files, and never need
- * to learn a new one.
+ * Infers the plan of each section for files before `lab-result` 1.3, and its calibrated work for those before 1.5. The names and
+ * wordings here are those of the versions that wrote such files, so the lists never need a new entry.
  */
 
 import { sweepValue } from '../text/row-label.ts';
@@ -9,7 +8,7 @@ import { fixedParams, rolesOf, threadsOf } from '../values/case-roles.ts';
 import { siteOf } from '../values/case-site.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
 import { crowdedId, ON_TWO_CPUS } from './crowded-section.ts';
-import type { Cell, LabResult, Section, SectionPlan } from './schema.ts';
+import type { AnyRun, Cell, LabResult, Section, SectionPlan } from './schema.ts';
 
 const SIZED_TO_MACHINE: readonly string[] = [
   ...['threads', 'producers', 'consumers', 'waiters', 'seesAll'],
@@ -35,41 +34,12 @@ const MIN_INDEPENDENT_UNIT_NS = 10_000;
 
 const CALIBRATED_WORK: readonly string[] = ['insideNs', 'outsideNs', 'thinkNs', 'unitNs', 'workNs', 'fastUs'];
 
-/** Whether a part of the case's time is the same on every machine. */
-export function hasCalibratedWork({ params }: Cell, plan: SectionPlan): boolean {
-  return workParamsOf(plan).some((name) => params[name] > 0);
-}
-
-/** Returns the parameters that give a length of calibrated work. */
-export function workParamsOf({ calibratedWork }: SectionPlan): readonly string[] {
-  return calibratedWork ?? CALIBRATED_WORK;
-}
-
-/** Records never change. */
-const inferred = new WeakMap<LabResult, Map<Section, SectionPlan>>();
-
-/** The section's own plan, or the one that its cells imply. */
-export function planOf(section: Section, record: LabResult): SectionPlan {
-  if (section.plan) return section.plan;
-  const plans = inferred.get(record) ?? new Map<Section, SectionPlan>();
-  const plan = plans.get(section) ?? inferPlan(section, record);
-  inferred.set(record, plans.set(section, plan));
-  return plan;
-}
-
-export function ranksByTime({ overview, lab }: LabResult): boolean {
-  return overview?.ranksByTime ?? !['replication', 'waiting'].includes(lab.name);
-}
-
-export function inferNarrowingFlags({ command }: LabResult): string[] {
-  const flags = ['--quick', '--threads', '--subjects', '--backend', '--section', '--budget'];
-  return flags.filter((flag) => command.includes(` ${flag}`));
-}
-
-/** The value of `--machine`; `undefined` for a real machine. */
-export function simulatedMachineOf({ request, command }: LabResult): string | undefined {
-  if (request) return request.machine;
-  return /--machine (?:'([^']*)'|"([^"]*)"|(\S+))/.exec(command)?.slice(1).find(Boolean);
+export function upgradePlans(run: AnyRun): AnyRun {
+  const sections = run.sections.map((section) => {
+    const plan = section.plan ?? inferPlan(section, run);
+    return { ...section, plan: { ...plan, calibratedWork: plan.calibratedWork ?? CALIBRATED_WORK } };
+  });
+  return { ...run, sections };
 }
 
 function inferPlan(section: Section, record: LabResult): SectionPlan {
@@ -101,6 +71,7 @@ function inferPlan(section: Section, record: LabResult): SectionPlan {
     ...(section.title.includes(ON_TWO_CPUS) && { onTwoCpus: true }),
     comparesPlacements,
     sizedToMachine,
+    calibratedWork: CALIBRATED_WORK,
     ...(notModelled && { notModelled }),
     cases: Object.fromEntries(
       cells.map((cell, at) => [
@@ -126,9 +97,4 @@ function isIndependent({ scenario, subject, params }: Cell, { lab }: LabResult):
   if (lab.name === 'counters') return scenario === 'add' && ['per-thread', 'striped', 'register'].includes(subject);
   if (lab.name === 'false-sharing') return params.strideBytes >= 64;
   return lab.name === 'numa' && scenario === 'bandwidth';
-}
-
-/** Before 1.13, a run made its sliced trials and its conclusions from all distances between its CPUs. */
-export function mixesDistances({ schemaVersion }: LabResult): boolean {
-  return Number(schemaVersion.split('.')[1]) < 13;
 }
