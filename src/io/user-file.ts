@@ -1,7 +1,8 @@
 /** Reads files that users bring, in the encodings in which editors, shells and mail programs save them. */
+import { isUtf8 } from 'node:buffer';
 import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+import { getBOMEncoding, TextDecoder } from '@exodus/bytes/encoding-browser.js';
 
 /** A file that cannot be read. The message completes "Expected …, found …"; `fix` says what to do, if that is known. */
 export class UnreadableFile extends Error {
@@ -56,16 +57,48 @@ const REASONS: Readonly<Record<string, string>> = {
   ENXIO: 'a pipe or a device',
 };
 
+interface DecodeOptions {
+  /** Excel saves CSV files in this encoding, without a mark. A teacher also cannot ask a class to save its files again. */
+  readonly allowsWindows1252?: boolean;
+}
+
+const SAVE_AS_UTF_8 = 'save it as UTF-8';
+
 /**
  * The text of a file's bytes, which may be packed with gzip. It is UTF-8 unless a byte-order mark says UTF-16.
  *
- * @throws UnreadableFile if it cannot be unpacked.
+ * @throws UnreadableFile if it cannot be unpacked, or is no valid text.
  */
-export function decodeText(bytes: Buffer): string {
-  return legacyHookDecode(bytes[0] === 0x1f && bytes[1] === 0x8b ? unpack(bytes) : bytes);
+export function decodeText(bytes: Uint8Array, { allowsWindows1252 = false }: DecodeOptions = {}): string {
+  const plain = bytes[0] === 0x1f && bytes[1] === 0x8b ? unpack(bytes) : bytes;
+  const encoding = getBOMEncoding(plain) ?? (allowsWindows1252 && !isUtf8(plain) ? 'windows-1252' : 'utf-8');
+  let text: string;
+  try {
+    text = new TextDecoder(encoding, { fatal: true }).decode(plain);
+  } catch (cause) {
+    throw new UnreadableFile(`bytes that are not valid ${encoding.toUpperCase()}`, { cause, fix: SAVE_AS_UTF_8 });
+  }
+  if (text.includes('\0'))
+    throw new UnreadableFile('binary data, or UTF-16 without a byte-order mark', { fix: SAVE_AS_UTF_8 });
+  return text;
 }
 
-function unpack(bytes: Buffer): Buffer {
+/** A file that ends a command. The message is one sentence that begins with its path. */
+class InvalidText extends Error {
+  override name = 'InvalidText';
+}
+
+/** The text of a file without which a command cannot go on. @throws InvalidText */
+export function readText(path: string): string {
+  try {
+    return decodeText(readUserFile(path));
+  } catch (cause) {
+    if (!(cause instanceof UnreadableFile)) throw cause;
+    throw new InvalidText(`${path}: expected a text, found ${cause.message}: ${cause.fix ?? 'correct it'}.`, { cause });
+  }
+}
+
+function unpack(bytes: Uint8Array): Buffer {
   try {
     return gunzipSync(bytes, { maxOutputLength: MOST_BYTES });
   } catch (cause) {

@@ -97,7 +97,9 @@ test('the solution may not be imported, whatever the exercise asks for', async (
 
 test('a file without a default export, and files in other encodings', async () => {
   expect(await sentenceFor('')).toMatch(/^x\.ts: it has no `export default/);
-  expect(await sentenceFor(Buffer.from(`// \xe9\n${program('')}`, 'latin1'))).toBe('pass');
+  expect(await sentenceFor(Buffer.from('// \xe9\n', 'latin1'))).toMatch(
+    /^x\.ts: .*not valid UTF-8: save it as UTF-8\.$/,
+  );
   expect(await sentenceFor(Buffer.from(`\ufeff${program('')}`.replaceAll('\n', '\r\n'), 'utf16le'))).toBe('pass');
 });
 

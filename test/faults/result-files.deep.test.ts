@@ -285,14 +285,20 @@ describe.skipIf(!isPosix)('npm run report', () => {
   });
 
   test('renders every file that it can, and names each of the others with its reason', () => {
-    const folder = temporaryFolder({ 'bad.json': '{', 'good.json': text });
+    const folder = temporaryFolder({ 'bad.json': '{', 'good.json': text, 'label.json': '' });
     writeFileSync(join(folder, 'packed.json.gz'), gzipSync(text));
-    const paths = ['bad.json', 'good.json', 'none.json', 'packed.json.gz'].map((name) => join(folder, name));
+    writeFileSync(join(folder, 'label.json'), text.replace('"complete"', '"\xfc":0,"complete"'), 'latin1');
+    const paths = ['bad.json', 'good.json', 'none.json', 'label.json', 'packed.json.gz'].map((name) =>
+      join(folder, name),
+    );
     const [{ code, stdout, stderr }] = callAll([['report', ...paths]]);
     expect(stdout).toBe(`${join(folder, 'good.html')}\n${join(folder, 'packed.html')}\n`);
-    const [bad, none, ...rest] = stderr.split('\n');
+    const [bad, none, label, ...rest] = stderr.split('\n');
     expect(bad).toMatch(`${paths[0]}: Expected JSON, `);
     expect(none).toMatch(`${paths[2]}: Expected a result file, found none: `);
+    expect(label).toMatch(
+      `${paths[3]}: Expected a result file, found bytes that are not valid UTF-8: save it as UTF-8.`,
+    );
     expect(rest).toEqual(['']);
     expect(code).toBe(2);
   });

@@ -17,7 +17,7 @@ test('a run of one algorithm states its time', () => {
   const quick = recordOf(invent(delegation, {}, 'quick'), () => ({ ns: 5 }));
   const command = 'npm run lab:delegation -- --subjects ffwd';
   const alone = subjects.filter(({ name }) => name === 'ffwd');
-  expect(conclude(delegation, { ...quick, command }, alone).headline).toBe(
+  expect(conclude(delegation, withCommand(quick, command), alone).headline).toBe(
     'ffwd completes one operation every 5.0 ns, over all threads',
   );
 });

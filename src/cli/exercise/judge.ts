@@ -1,6 +1,6 @@
 /** Judges a learner's file, prints how it went, and writes its page. */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Answer, isUnchanged, readAnswer } from '../../course/challenge/answer.ts';
@@ -13,6 +13,7 @@ import type { Judgement } from '../../course/judgement.ts';
 import { coursePage, type Link } from '../../course/page.ts';
 import type { Workspace } from '../../course/workspace.ts';
 import { shellWord } from '../../io/shell-word.ts';
+import { readText } from '../../io/user-file.ts';
 import { writeWhole } from '../../io/write.ts';
 import { REPORTS, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT } from '../terminal/failure.ts';
@@ -128,7 +129,7 @@ function writePage({ found, next }: Judged, judgement: Judgement, command: strin
 function handoutLink(exerciseFolder: string, from: string): Link | null {
   const path = handoutOf({ name: basename(exerciseFolder), handout: join(exerciseFolder, 'README.md') });
   if (!existsSync(path)) return null;
-  const [, title = basename(exerciseFolder)] = /^# (.+)/m.exec(readFileSync(path, 'utf8')) ?? [];
+  const [, title = basename(exerciseFolder)] = /^# (.+)/m.exec(readText(path)) ?? [];
   return { title, href: hrefOf(path, from) };
 }
 

@@ -1,7 +1,6 @@
 /** `npm run exercise -- 6.1 --play`: the learner schedules the threads of an exercise's puzzles with single keys. */
 
 import { on } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { clearScreenDown, cursorTo, emitKeypressEvents } from 'node:readline';
 import { answerIn, withAnswer } from '../../course/answers.ts';
 import type { Outcome } from '../../course/exercise.ts';
@@ -13,6 +12,7 @@ import type { Workspace } from '../../course/workspace.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { table } from '../../io/table.ts';
 import { wrapWidth } from '../../io/text-width.ts';
+import { readText } from '../../io/user-file.ts';
 import { writeWhole } from '../../io/write.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
@@ -94,7 +94,7 @@ async function* pressedKeys(): AsyncGenerator<string> {
 
 /** Of the answers in the learner's file; null: none yet. */
 function outcomesOf(path: string, puzzles: readonly FoundPuzzle[]): (Outcome | null)[] {
-  const text = readFileSync(path, 'utf8');
+  const text = readText(path);
   return puzzles.map((puzzle) => {
     const answer = answerIn(text, puzzle.name);
     return answer === null ? null : judgeSchedule(puzzle, answer);
@@ -109,7 +109,7 @@ function isOpen(outcome: Outcome | null): boolean {
 function keep(path: string, puzzle: FoundPuzzle, answer: string): void {
   const [before] = outcomesOf(path, [puzzle]);
   if (before?.verdict === 'pass' && countOf(before) <= countOf(judgeSchedule(puzzle, answer))) return;
-  const next = withAnswer(readFileSync(path, 'utf8'), puzzle.name, answer);
+  const next = withAnswer(readText(path), puzzle.name, answer);
   if (next === null)
     throw new UsageError(
       `${toCaller(path)} has no function '${puzzle.name}' that can take the answer '${answer}'. Write it there, or move the file to another folder to begin again.`,

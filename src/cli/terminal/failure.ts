@@ -32,6 +32,7 @@ const EXPECTED = new Set([
   'SourceRefused',
   'WriteFailed',
   'InvalidResult',
+  'InvalidText',
   'Incomparable',
   'InstallFailed',
   'CannotStart',

@@ -1,6 +1,6 @@
 /** The files of a learner's answer at one moment. An editor may save others while the answer is graded or measured. */
 import { existsSync, readFileSync } from 'node:fs';
-import { readUserFile, UnreadableFile } from '../../io/user-file.ts';
+import { decodeText, readUserFile, UnreadableFile } from '../../io/user-file.ts';
 import { type KernelSource, KernelSyntaxError, parseKernel } from '../../kernel/dialect/source.ts';
 import type { FoundExercise } from '../find.ts';
 import { ownImports } from '../own-modules.ts';
@@ -20,7 +20,7 @@ export function readAnswer({ folder }: FoundExercise, path: string): Answer | nu
   try {
     for (const file of paths) {
       const bytes = readUserFile(file);
-      const source = parseKernel(file, bytes.toString());
+      const source = parseKernel(file, decodeText(bytes));
       files.push({ bytes, source });
       for (const imported of ownImports(source, folder)) paths.add(imported.path);
     }

@@ -1,6 +1,7 @@
 /** The questions of a handout, with the labels and texts under which the course's page stores their answers. */
-import { readFileSync } from 'node:fs';
+
 import { marked, type Token, type Tokens } from 'marked';
+import { readText } from '../../io/user-file.ts';
 import type { FoundExercise } from '../find.ts';
 import { questionsOf } from '../predict/find.ts';
 import { currentWording } from '../predict/reworded.ts';
@@ -51,7 +52,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 
 /** Finds the same questions in the Markdown as `addAnswerFields` does in the page. */
 export function exerciseHandout({ exercise: { id: route, title }, handout }: FoundExercise): Handout {
-  const markdown = readFileSync(handout, 'utf8');
+  const markdown = readText(handout);
   const asked = splitSections(withoutAnswers(markdown)).flatMap(([heading, ...blocks], section) => {
     const kind = QUESTION_SECTION.exec(plainText([heading]))?.[1];
     return kind ? listItems(blocks, section).map((item) => ({ ...item, kind })) : [];
@@ -69,7 +70,7 @@ export function exerciseHandout({ exercise: { id: route, title }, handout }: Fou
 export async function labHandout(lab: string): Promise<Handout> {
   const route = `lab/${lab}`;
   const { rounds, handout } = await questionsOf(lab);
-  const answers = modelAnswers(readFileSync(handout, 'utf8'));
+  const answers = modelAnswers(readText(handout));
   const answerTo = (number: number): ModelAnswer | undefined =>
     answers.find((answer) => answer.number === String(number));
   const questions = rounds.flatMap(({ asked }) => {

@@ -47,6 +47,7 @@ export function markValue(mark: string): number | null {
 /** Rows and columns may be in any order. Returns `null` if the file is not CSV, or lacks a column that is needed. */
 export function readMarkingCsv(content: Buffer): TableRow[] | null {
   const text = studentText(content);
+  if (typeof text !== 'string') return null;
   for (const delimiter of DELIMITERS) {
     const records = parseRecords(text, delimiter);
     // Sorting can move the header among the rows.

@@ -1,11 +1,16 @@
 /** Decodes what a student has written, and makes it safe to show. */
-import { isUtf8 } from 'node:buffer';
-import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { printable } from '../../io/printable.ts';
+import { decodeText, UnreadableFile } from '../../io/user-file.ts';
 
-/** Excel saves a marking sheet in Windows-1252 unless it is told otherwise, and such a sheet must keep its notes. */
-export function studentText(content: Buffer): string {
-  return legacyHookDecode(content, isUtf8(content) ? 'utf-8' : 'windows-1252');
+/** Returns the text of a student's file or of a marking sheet, or why it has none. One such file must not stop the grading. */
+export function studentText(content: Buffer | UnreadableFile): string | UnreadableFile {
+  if (content instanceof UnreadableFile) return content;
+  try {
+    return decodeText(content, { allowsWindows1252: true });
+  } catch (error) {
+    if (error instanceof UnreadableFile) return error;
+    throw error;
+  }
 }
 
 /** Replaces control characters, but keeps tabs and line breaks. Drops the direction marks that pasted text often has. */

@@ -39,7 +39,9 @@ export function submissionOf(
   // A damaged archive may hold the file.
   const unread =
     candidates.find(isUnreadable) ??
-    files.find((file) => isUnreadable(file) && !SOURCE.test(file.path) && candidates.length === 0);
+    files.find(
+      ({ path, content }) => content instanceof UnreadableFile && !SOURCE.test(path) && candidates.length === 0,
+    );
   if (unread) return unreadable(unread);
   if (candidates.length === 0) {
     const others = sources.filter(isProgram).filter(({ path }) => !all.some((one) => isNamedFor(one, path)));
@@ -124,19 +126,24 @@ function moduleAt(path: string, sources: readonly StudentFile[]): StudentFile | 
   );
 }
 
-function isUnreadable({ content }: StudentFile): boolean {
-  return content instanceof UnreadableFile;
+function decoded({ content }: StudentFile): string | UnreadableFile {
+  return content === null ? '' : studentText(content);
 }
 
-function unreadable({ origin, content }: StudentFile): NotSubmitted {
-  const { message, fix } = content as UnreadableFile;
-  return { status: 'unreadable', message: `Cannot read ${origin}: found ${message}${fix ? `; ${fix}` : ''}.` };
+function isUnreadable(file: StudentFile): boolean {
+  return decoded(file) instanceof UnreadableFile;
+}
+
+function unreadable(file: StudentFile): NotSubmitted {
+  const { message, fix } = decoded(file) as UnreadableFile;
+  return { status: 'unreadable', message: `Cannot read ${file.origin}: found ${message}${fix ? `; ${fix}` : ''}.` };
 }
 
 function isProgram(file: StudentFile): boolean {
   return isUnreadable(file) || DEFAULT_EXPORT.test(textOf(file));
 }
 
-function textOf({ content }: StudentFile): string {
-  return content instanceof Buffer ? studentText(content) : '';
+function textOf(file: StudentFile): string {
+  const text = decoded(file);
+  return text instanceof UnreadableFile ? '' : text;
 }

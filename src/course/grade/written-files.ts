@@ -14,8 +14,8 @@ export function isWrittenFile(name: string): boolean {
 
 /** Returns `null` if the file is damaged. */
 export function readWritten(name: string, content: Buffer | UnreadableFile): Written | null {
-  if (content instanceof UnreadableFile) return null;
   const text = studentText(content);
+  if (text instanceof UnreadableFile) return null;
   if (PREDICTIONS.test(name)) return readPredictions(text);
   const state = stateIn(text);
   return state && writtenIn(state);

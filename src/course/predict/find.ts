@@ -1,7 +1,8 @@
 /** The questions of a lab: their text from its handout, and what they ask for from its `predictions.ts`. */
 
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { readText } from '../../io/user-file.ts';
 import { PROJECT } from '../../kernel/registry.ts';
 import type { Prediction, Predictions, RetiredQuestion } from '../../lab/conclude/predictions.ts';
 import { importLabFile } from '../../lab/find.ts';
@@ -36,7 +37,7 @@ export async function questionsOf(lab: string): Promise<LabQuestions> {
   const folder = join(PROJECT, 'labs', lab);
   const handout = join(folder, 'README.md');
   const predictions = await importLabFile<Predictions>(join(folder, 'predictions.ts'));
-  const rounds = roundsOf(readFileSync(handout, 'utf8')).map(({ questions, ...round }) => ({
+  const rounds = roundsOf(readText(handout)).map(({ questions, ...round }) => ({
     ...round,
     asked: questions.flatMap((question) =>
       (predictions[question.number] ?? []).map((prediction) => ({ question, prediction })),

@@ -19,7 +19,7 @@ interface Row {
 
 /** Returns whether a file looks like a matrix or a part of one, whatever it is called. */
 export function isLatencyMatrix(bytes: Buffer): boolean {
-  const lines = pastedLines(decodeText(bytes)).filter((line) => tokensOf(line).length > 0);
+  const lines = linesOf(bytes).filter((line) => tokensOf(line).length > 0);
   if (lines.length === 0 || /^\s*[{<]/.test(lines[0])) return false;
   const isToolOutput = lines.some((line) => line.includes('Num cores:'));
   return isToolOutput || lines.filter(isDataLine).length >= Math.min(2, lines.length);
@@ -27,7 +27,7 @@ export function isLatencyMatrix(bytes: Buffer): boolean {
 
 /** `readLatencyCsv` reads only the first. */
 export function hasSeveralTables(bytes: Buffer): boolean {
-  return findHeaders(pastedLines(decodeText(bytes))).length > 1;
+  return findHeaders(linesOf(bytes)).length > 1;
 }
 
 /**
@@ -38,7 +38,7 @@ export function hasSeveralTables(bytes: Buffer): boolean {
  * @throws UnreadableFile with the line that is wrong.
  */
 export function readLatencyCsv(bytes: Buffer): Latency[] {
-  const lines = pastedLines(decodeText(bytes));
+  const lines = linesOf(bytes);
   const header = findHeaders(lines).at(0);
   const rows = header ? labelledRows(lines, header) : rowsOf(lines);
   const matrix = matrixOf(withoutDiagonal(rows));
@@ -75,6 +75,10 @@ function matrixOf(rows: readonly Row[]): readonly Row[] {
   if (matrix.length < 2 || (columns > matrix.length + trailing && isTriangle))
     throw invalid(`${counted(matrix.length, 'line')} for ${columns} CPUs`, 'the file is cut off, or has empty columns');
   return matrix;
+}
+
+function linesOf(bytes: Buffer): string[] {
+  return pastedLines(decodeText(bytes, { allowsWindows1252: true }));
 }
 
 function separatorOf(lines: readonly string[]): string | null {

@@ -55,6 +55,18 @@ test.for<[string, string | Buffer]>([
   expect(await grade(folderWith({ 'marking.csv': saved }), { ...CLASS, late: '0.50' })).toEqual(['1', '', '2']);
 });
 
+test.for<[string, string, BufferEncoding]>([
+  ['Windows-1252', ',', 'latin1'],
+  ['Windows-1252 with semicolons', ';', 'latin1'],
+  ['UTF-8 without a mark', ',', 'utf8'],
+])('a note keeps its letters if the sheet was saved in %s', async ([, delimiter, encoding]) => {
+  const noted = MARKED.replace('mark\n', 'mark,Notiz für mich\n').replace('0.50,1', '0.50,1,größer – 5 €');
+  const text = encoding === 'latin1' ? noted.replaceAll('–', '\x96').replace('€', '\x80') : noted;
+  const out = folderWith({ 'marking.csv': Buffer.from(text.replaceAll(',', delimiter), encoding) });
+  expect(await grade(out, CLASS)).toEqual(['1', '2']);
+  expect(readFileSync(join(out, 'marking.csv'), 'utf8')).toMatch(/Notiz für mich.*größer – 5 €/s);
+});
+
 test('a mark survives if a spreadsheet turns its answer into a date', async () => {
   const out = folderWith({});
   await grade(out, { ...CLASS, zoë: '1/2' });

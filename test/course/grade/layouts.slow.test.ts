@@ -155,6 +155,11 @@ test('encodings make no difference', async () => {
   expect(await graded(tree)).toEqual({ bom: text, utf16: text, ansi: text });
 });
 
+test('a file that is no text is unreadable, and the others are graded', async () => {
+  const tree = { 'ada.ts': A, 'unmarked.ts': Buffer.from(A, 'utf16le') };
+  expect(await graded(tree)).toEqual({ ada: A, unmarked: 'unreadable' });
+});
+
 test('imported modules come along, but neither a copy of crosscore nor what lies outside', async () => {
   const imports = ['./3.1-lib.ts', '../src/mine.ts', '../src/atomics/layout.ts', '../../bob/secret.ts'];
   const root = folderWith({

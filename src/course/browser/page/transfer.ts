@@ -1,7 +1,8 @@
 /** The learner's work as a zip file, in the layout of a workspace, which `exercise grade` takes. */
-import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { counted, listed } from '../../../io/counted.ts';
+import { decodeText, UnreadableFile } from '../../../io/user-file.ts';
 import { isNamedFor, isWorkspaceFile, SOURCE } from '../../grade/file-names.ts';
 import { answerAt, answerKey, NAME_KEY, STATE_FILE, stateIn, writtenIn } from '../../written-answers.ts';
 import type { PageExercise } from '../data.ts';
@@ -64,13 +65,16 @@ export async function upload(files: readonly File[], exercises: readonly PageExe
     for (const [path, bytes] of entries) {
       const name = path.slice(path.lastIndexOf('/') + 1);
       const exercise = exercises.find((one) => isNamedFor({ exercise: one, name: one.name }, name));
-      if (bytes === null) notes.push(`${name} is too large.`);
+      const text = bytes && textOf(bytes);
+      if (text === null) notes.push(`${name} is too large.`);
+      else if (text instanceof UnreadableFile)
+        notes.push(`${name} was not loaded: found ${text.message}; ${text.fix}.`);
       else if (path.endsWith(STATE)) {
-        const state = stateIn(textOf(bytes));
+        const state = stateIn(text);
         hasState ||= state !== null;
         notes.push(state === null ? DAMAGED_STATE : mergeState(state));
       } else if (!exercise) notes.push(`${name} was not loaded: its name is not that of an exercise on this page.`);
-      else sources.push({ exercise, path, text: textOf(bytes) });
+      else sources.push({ exercise, path, text });
     }
     for (const [exercise, candidates] of Map.groupBy(sources, (source) => source.exercise)) {
       const preferred = preferredSources(candidates);
@@ -139,6 +143,11 @@ function mergeState(state: ReadonlyMap<string, string>): string {
 }
 
 /** With the line breaks that the editor uses. */
-function textOf(bytes: Uint8Array): string {
-  return legacyHookDecode(bytes).replaceAll(/\r\n?/g, '\n');
+function textOf(bytes: Uint8Array): string | UnreadableFile {
+  try {
+    return decodeText(bytes).replaceAll(/\r\n?/g, '\n');
+  } catch (error) {
+    if (error instanceof UnreadableFile) return error;
+    throw error;
+  }
 }

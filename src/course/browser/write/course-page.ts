@@ -1,4 +1,5 @@
 /** Writes the course as one HTML file, which needs neither Node.js nor a network. */
+
 import { readFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -8,6 +9,7 @@ import { type Html, html } from '../../../io/html/html.ts';
 import { hashSource, pageStyle } from '../../../io/html/page-assets.ts';
 import { inlineSafe } from '../../../io/html/page-script.ts';
 import { PROJECT } from '../../../io/paths.mjs';
+import { readText } from '../../../io/user-file.ts';
 import { chartLibraries } from '../../../report/page/chart-scripts.ts';
 import type { LabResult } from '../../../results/format/schema.ts';
 import { inSuggestedOrder, isOnCorePath } from '../../core-path.ts';
@@ -179,7 +181,7 @@ function pageExercise(found: FoundExercise, handouts: Handouts, sources: Sources
   const controls = puzzles ? PUZZLE_CONTROLS : CONTROLS;
   const options = { hasSolutions, linksSources: hasSolutions, controls };
   return {
-    ...handouts.handout(handout, readFileSync(handout, 'utf8'), options),
+    ...handouts.handout(handout, readText(handout), options),
     id,
     title,
     task,

@@ -7,6 +7,7 @@ import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { Marked, Renderer } from 'marked';
 import { type Content, html, safeLink, trusted } from '../../../io/html/html.ts';
 import { PROJECT, pathWithin } from '../../../io/paths.mjs';
+import { readText } from '../../../io/user-file.ts';
 import { withoutAnswers } from '../../without-answers.ts';
 import type { PageDocument } from '../data.ts';
 
@@ -59,7 +60,7 @@ export class Handouts {
   /** Call it after all handouts. The links of these documents add no others. */
   linkedDocuments(): PageDocument[] {
     return this.#linked.map((path) => {
-      const text = readFileSync(path, 'utf8');
+      const text = readText(path);
       const isListed = pathWithin(join(PROJECT, 'labs'), path) !== null;
       if (path.endsWith('.md')) return { ...this.#rendered(path, text, () => {}), isListed };
       const route = this.#routes.get(path) as string;

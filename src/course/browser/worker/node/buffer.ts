@@ -3,8 +3,6 @@ import { reject, unavailable } from '../unavailable.ts';
 
 /** As much of it as the type stripper and `readUserFile` use. */
 const Buffer = unavailable('Buffer', {
-  /** By this, the text decoder tells a substitute from the real one. */
-  TYPED_ARRAY_SUPPORT: true,
   isBuffer: () => false,
   alloc: (length: number) => new Uint8Array(length),
   from: (text: string, encoding?: string) => (encoding === 'base64' ? fromBase64(text) : reject('Buffer.from')),
