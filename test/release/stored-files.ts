@@ -172,6 +172,12 @@ export function testUsersCode(checkout: string): void {
     },
   );
 
+  test('a user’s lab runs and states its finding', () => {
+    write(join(checkout, 'labs/sharding/lab.ts'), readRecorded(pathOf(DOCUMENTED, 'lab.ts.txt')));
+    const screen = npmRun(checkout, 'lab sharding --quick --machine laptop --threads 2');
+    expect(screen).toContain('sharding makes a counter');
+  });
+
   test('a copied algorithm passes the model checker with --also', () => {
     write(join(checkout, 'own/mine.ts'), readRecorded(pathOf(DOCUMENTED, 'mine.ts.txt')));
     expect(npmRun(checkout, 'explore mine --quick --also own/mine.ts')).toContain('mine');

@@ -18,6 +18,7 @@ if (isMainThread) {
   const workers = pool({
     threads: 1,
     replaceAfterMs: 1,
+    replaceWhen: 'any',
     workerData: { name: 'a' },
     env: { ...process.env, MODE: 'test' },
     execArgv: ['--no-deprecation'],

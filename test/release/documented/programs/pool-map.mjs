@@ -1,4 +1,4 @@
-/** Every method and option of `pool()`. The pool's threads import this file for its default export. */
+/** A pool's `map` and its options. The pool's threads import this file for its default export. */
 import assert from 'node:assert/strict';
 import { isMainThread } from 'node:worker_threads';
 import { pool } from 'crosscore';

@@ -1,4 +1,4 @@
-/** What 0.7.0 has added to teams: `collect`, data for one loop, `setData` beside pending loops, and pins within a quota. */
+/** A team's `collect`, data for one loop, `setData` beside pending loops, and pins within a quota. */
 import assert from 'node:assert/strict';
 import { availableParallelism } from 'node:os';
 import { team } from 'crosscore';

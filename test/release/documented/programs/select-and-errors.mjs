@@ -53,6 +53,11 @@ if (isMainThread) {
   assert.equal(barrier(2).replacementTimeoutMs, 3000);
   assert.equal(barrier(2, { replacementTimeoutMs: Infinity }).replacementTimeoutMs, Infinity);
 
+  const strict = ring({ requireClose: 'strict' });
+  strict.push(7);
+  strict.close();
+  assert.deepEqual([...strict], [7]);
+
   const jobs = ring({ requireClose: true });
   await once(new Worker(import.meta.filename, { workerData: jobs }), 'exit');
   assert.equal(await jobs.popAsync(), 1);
