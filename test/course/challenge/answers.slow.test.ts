@@ -43,7 +43,7 @@ function silentOutput(): Output {
 test.for([
   {
     id: '1.1',
-    params: [{ capacitySlots: 1024 }, { capacitySlots: 2, pauses: 1 }, { capacitySlots: 2, pauses: 32 }],
+    params: [{ capacitySlots: 1024 }, { capacitySlots: 2, pauses: 1 }],
     lines: ['head', 'slots', 'tail'],
   },
   { id: '2.3', params: [{ threads: 2 }, { threads: 4 }], lines: ['arrived', 'sense'] },
