@@ -20,11 +20,13 @@ const ASYNC_ITERATOR = Object.getPrototypeOf(Object.getPrototypeOf(async functio
  * three times as long.
  *
  * @param prepare - called by the first `next`, so that wrong arguments reject it. Returns the attempt to take a value.
+ * @param batchLength - see `Poller.poll`.
  */
 export function drain<T>(
   waiters: Waiters,
   prepare: () => Attempt<T | End>,
   options: AwaitOptions | undefined,
+  batchLength = 1,
 ): AsyncGenerator<T, undefined, void> {
   const stop = new AbortController();
   let isDone = false;
@@ -43,7 +45,7 @@ export function drain<T>(
           const value = attempt();
           return value === undefined ? undefined : resultOf(value);
         },
-        { signal, stop: stop.signal },
+        { signal, stop: stop.signal, batchLength },
       );
     } catch (error) {
       if (isDone && error === stop.signal.reason) return DONE;
