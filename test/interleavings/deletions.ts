@@ -17,6 +17,7 @@ const PATTERNS: Readonly<Record<string, RegExp>> = {
   'recovery after an exit': /^recover\d*\(/,
   'in-flight mark':
     /^(clearMark\d*\(|beginPush\d*\(this\.control, this\.line|Atomics\.(load|store)\(\w+, (mark|lineOf))/,
+  'step of the seal': /^(isTooLate\d*\(|isSealed\d*\(|seal\d*\(|Atomics\.compareExchange\(\w+, SEAL)/,
 };
 /** Of a waiting policy: its result says whether to pass a wake-up on. */
 const POLICY = 'mayOthersProceed';

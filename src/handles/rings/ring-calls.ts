@@ -4,6 +4,7 @@ import type { i32, RingSpec, Words } from '../../contract.ts';
 import { wordsAfter } from '../../memory/blocks.ts';
 import { type Algorithm, algorithmOf, type Calls, compiled } from '../algorithm.ts';
 import { beginPush, endPop, endPush, lineOf, REJECTED } from '../queues/in-flight.ts';
+import { isSealed } from '../queues/seal.ts';
 import type { SharedData } from '../shared.ts';
 
 export interface RingData extends SharedData {
@@ -65,7 +66,8 @@ function inJavaScript(ring: RingSpec, data: RingData): RingCalls {
     push: (_, __, self, mark, item) => endPush(control, mark, beginPush(control, mark) ? push(self, item) : REJECTED),
     pushBatch: (_, __, self, mark, from, count) =>
       endPush(control, mark, beginPush(control, mark) ? ring.pushMany(words, self, all, from / 4, count) : REJECTED),
-    pop: (_, __, self, into) => endPop(control, pop(self, into)),
-    popBatch: (_, __, self, into, count) => endPop(control, ring.popMany(words, self, all, into / 4, count)),
+    pop: (_, __, self, into) => endPop(control, isSealed(control) ? 0 : pop(self, into)),
+    popBatch: (_, __, self, into, count) =>
+      endPop(control, isSealed(control) ? 0 : ring.popMany(words, self, all, into / 4, count)),
   };
 }

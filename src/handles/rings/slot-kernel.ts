@@ -5,6 +5,7 @@
 import { LINE_WORDS } from '../../atomics/layout.ts';
 import type { i32, Words } from '../../contract.ts';
 import { beginPush, endPop, endPush, REJECTED } from '../queues/in-flight.ts';
+import { isSealed } from '../queues/seal.ts';
 
 /** The first slot that is not released, and the first that is not committed. Both count slots and wrap at 2^32. */
 export const HEAD: i32 = 0;
@@ -14,6 +15,12 @@ export const SLOTS: i32 = 2 * LINE_WORDS;
 
 export function loadWord(words: Words, at: i32): i32 {
   return Atomics.load(words, at); // [seq-cst] pairs with the stores below, and with that of Endpoints.close
+}
+
+/** TAIL as consumers see it: without a commit that came too late for a sealed ring. */
+export function loadTail(words: Words, control: Words): i32 {
+  const tail = loadWord(words, TAIL);
+  return isSealed(control) ? loadWord(words, HEAD) : tail;
 }
 
 export function commit(words: Words, control: Words, mark: i32, tail: i32): i32 {

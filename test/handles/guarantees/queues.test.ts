@@ -4,8 +4,10 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { CLOSED, READY } from '../../../src/handles/control.ts';
 import * as library from '../../../src/handles/index.ts';
 import { beginPush, clearMark, lineOf } from '../../../src/handles/queues/in-flight.ts';
+import { TAIL } from '../../../src/handles/rings/slot-kernel.ts';
 import { signal } from '../../../src/handles/waiting/spin.ts';
 import { takeTurn } from '../../../src/handles/waiting/turns.ts';
+import batched from '../../../src/ringbuf/spsc-batched.ts';
 import { tryPush } from '../../../src/ringbuf/spsc-cached.ts';
 import { isPending } from './pending.ts';
 
@@ -80,15 +82,28 @@ describe('a ring', () => {
   });
 
   test('does not end while a push that has found it open is in flight', async () => {
-    const numbers = ring();
+    const numbers = ring({ algorithm: 'spsc-batched' });
     beginPush(numbers.control, lineOf(0));
     numbers.close();
     const popped = numbers.popAsync();
     expect(await isPending(popped)).toBe(true);
-    tryPush(numbers.words, 0, 7);
+    batched.tryPush(numbers.words, 0, 7);
+    batched.flush(numbers.words, 0);
     clearMark(numbers.control, lineOf(0));
     signal(numbers.control, READY);
     expect(await popped).toBe(7);
+  });
+
+  // The interleavings run the same steps, but not in WebAssembly.
+  test.for<[string, library.RingOptions, (words: Int32Array) => unknown]>([
+    ['ring', {}, (words) => tryPush(words, 0, 7)],
+    ['typed ring', { type: Int32Array } as never, (words) => Atomics.add(words, TAIL, 1)],
+  ])('a %s hides what a late push publishes after the end', ([, options, publish]) => {
+    const numbers = ring(options);
+    numbers.close();
+    expect(numbers.pop()).toBeUndefined();
+    publish(numbers.words);
+    expect([numbers.size, numbers.tryPop(), numbers.popMany(new Int32Array(4))]).toEqual([0, undefined, 0]);
   });
 });
 

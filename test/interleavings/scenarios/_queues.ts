@@ -129,7 +129,10 @@ export const drainAsync: Action<Queue> = async (context) => {
 export function nothingMore(...producers: string[]): Action<Queue> {
   return ({ object, untilDone }) => {
     untilDone(...producers);
+    // The size of a broadcast ring is that of its slowest consumer.
+    if (object.consumers === 1) assert.equal(object.size, 0, 'size counts an item after the end');
     assert.equal(tryTake(object), undefined, 'an item has arrived after the end');
+    assert.equal(take(object), undefined, 'the end is not final');
   };
 }
 
@@ -227,6 +230,12 @@ export function oneToOne(capacity: number): Rows<Queue> {
     'a third thread closes, async': [
       { producer: [pushAsync(1)], consumer: [drainAsync, nothingMore('producer')], main: [close] },
     ],
+    'a new consumer finds nothing after the end of a closed queue': [
+      { producer: [push(1)], a: [close, drain, leave], b: [untilDone('a'), nothingMore('producer')] },
+    ],
+    'a new consumer continues in a closed queue': [
+      { producer: [push(1)], a: [close, tryPop, leave], b: [untilDone('a'), drain, nothingMore('producer')] },
+    ],
     'close wakes push': [
       { producer: [push(1)], main: [close] },
       { ...FULL, last: drain },
@@ -270,8 +279,19 @@ export function oneToOne(capacity: number): Rows<Queue> {
       { victim: 'producer', exits: ['producer'] },
     ],
     'the producer is terminated in a closed queue': [
-      { producer: [push(1)], consumer: [close, drain] },
+      { producer: [push(1, 2)], consumer: [close, drain, nothingMore('producer')] },
       { victim: 'producer' },
+    ],
+    'the consumer is terminated in a closed queue': [
+      { producer: [push(1)], consumer: [close, drain], main: [afterExit('consumer'), close, drainAsync] },
+      { victim: 'consumer', exits: ['consumer'], verify: delivered(1) },
+    ],
+    'the end of a closed queue outlasts a terminated consumer': [
+      {
+        producer: [push(1)],
+        consumer: [close, drain, terminate],
+        main: [afterExit('consumer'), nothingMore('producer')],
+      },
     ],
     'the producer is terminated, and only workers have the queue': [
       { producer: [push(1)], consumer: [untilDone('producer'), close, drainAsync] },
@@ -299,6 +319,14 @@ export function twoProducers(capacity: number): Rows<Queue> {
     'push and pushAsync wait': [{ a: [push(1)], b: [pushAsync(11)], consumer: [pop(2)] }, HALF_EMPTIED],
     'one closes': [{ a: [push(1), close], b: [push(11)], consumer: [drain, nothingMore('b')] }],
     'the consumer closes': [{ a: [push(1)], b: [pushAsync(11)], consumer: [close, drain, nothingMore('a', 'b')] }],
+    'close races with the second producer': [
+      { a: [push(1)], b: [untilDone('a'), push(11)], consumer: [pop(), close, drain, nothingMore('b')] },
+    ],
+    'a failed push ends in a closed queue': [{ a: [tryPush(1)], consumer: [close, drain] }, FULL],
+    'one is terminated in a closed queue': [
+      { a: [push(1)], consumer: [close, orDeadThread(drain)] },
+      { victim: 'a', verify: deliveredUnlessBroken },
+    ],
     'close does not overtake a pushAsync that has room': [
       { a: [during(pushAsync(1), close)], b: [push(11)] },
       { last: drain, verify: (notes) => assert.ok(itemsOf(Object.values(notes).flat(), 'received').includes(1)) },

@@ -56,7 +56,7 @@ function pushingMany(
     };
 }
 
-const pushMany = pushingMany(({ object }, items) => object.pushMany(items));
+export const pushMany = pushingMany(({ object }, items) => object.pushMany(items));
 const pushManyTimed = pushingMany(({ object }, items) => object.pushMany(items, TIMEOUT_MS));
 const pushManyAsync = pushingMany(({ object }, items) => object.pushManyAsync(items).then(() => items.length));
 const pushManyAborted = pushingMany(async (context, items) => {
@@ -69,7 +69,7 @@ const pushManyAborted = pushingMany(async (context, items) => {
 });
 
 /** Until it has so many items, or has seen the end. */
-function popMany(count = Number.POSITIVE_INFINITY): Action<Ring> {
+export function popMany(count = Number.POSITIVE_INFINITY): Action<Ring> {
   return (context) => {
     for (let left = count, popped = 1; left > 0 && popped > 0; left -= popped) {
       const into = new Int32Array(Math.min(left, context.object.capacity));
@@ -97,6 +97,16 @@ export function batchesIn(capacity: number): Rows<Ring> {
     ],
     'close cuts pushManyAsync short': [
       { producer: [pushManyAsync(...tooMany)], consumer: [pop(), close, batches, nothingMore('producer')] },
+    ],
+    'popMany finds nothing after the end of a closed ring': [
+      { producer: [pushMany(1, 2)], consumer: [close, popMany(), untilDone('producer'), popMany()] },
+    ],
+    'close races with a batch that is popped singly': [
+      { producer: [pushMany(1, 2)], consumer: [close, drain, nothingMore('producer')] },
+    ],
+    'the producer is terminated in a batch in a closed ring': [
+      { producer: [pushMany(1, 2)], consumer: [close, orDeadThread(popMany()), nothingMore('producer')] },
+      { victim: 'producer', verify: deliveredUnlessBroken },
     ],
     'pushMany times out': [{ producer: [pushManyTimed(...tooMany), close], consumer: [popMany()] }, TIMED],
     'pushManyAsync is aborted': [{ producer: [pushManyAborted(...tooMany), close], consumer: [popMany()] }, TIMED],

@@ -16,7 +16,7 @@ import {
   push,
   twoProducers,
 } from './_queues.ts';
-import { BATCHES_OF_TWO_PRODUCERS, batchesIn, TWO_CONSUMERS, upTo } from './_rings.ts';
+import { BATCHES_OF_TWO_PRODUCERS, batchesIn, popMany, pushMany, TWO_CONSUMERS, upTo } from './_rings.ts';
 import {
   type Action,
   afterExit,
@@ -101,6 +101,8 @@ const BROADCAST: Rows<Ring> = {
 /** More than fits in a thread's stage, so the handle calls the algorithm itself. */
 const LONG_BATCH = 1025;
 
+const popLongBatch: Action<Ring> = ({ object, note }) => note(object.popMany(new Int32Array(LONG_BATCH)));
+
 const LONG_BATCHES: Rows<Ring> = {
   'close races with a long batch': [
     {
@@ -114,10 +116,15 @@ const LONG_BATCHES: Rows<Ring> = {
           }
         },
       ],
-      consumer: [close, ({ object, note }) => note(object.popMany(new Int32Array(LONG_BATCH)))],
+      consumer: [close, popLongBatch, untilDone('producer'), popLongBatch],
     },
-    { verify: ({ producer, consumer }) => assert.deepEqual(consumer, producer) },
+    { verify: ({ producer, consumer }) => assert.deepEqual(consumer, [...producer, 0]) },
   ],
+};
+
+/** For an algorithm that publishes the items of a batch one by one, so that the seal can cut it in two. */
+const CUT_BATCHES: Rows<Ring> = {
+  'close cuts a batch in two': [{ producer: [pushMany(1, 2)], consumer: [close, popMany(), nothingMore('producer')] }],
 };
 
 function rings(title: string, options: RingOptions, rows: Rows<Ring>, verify = delivered()): Scenarios {
@@ -129,6 +136,7 @@ export default {
   ...rings('ring spsc-batched', { algorithm: 'spsc-batched', capacity: WITHHOLDING_CAPACITY }, withholding(2)),
   ...rings('ring spsc-adaptive', { algorithm: 'spsc-adaptive', capacity: WITHHOLDING_CAPACITY }, withholding(5)),
   ...rings('ring of 2048', { capacity: 2048 }, LONG_BATCHES),
+  ...rings('ring mpsc-vyukov', { algorithm: 'mpsc-vyukov' }, CUT_BATCHES),
   ...rings('ring with two producers', { producers: 2 }, { ...twoProducers(CAPACITY), ...BATCHES_OF_TWO_PRODUCERS }),
   ...rings('ring with two consumers', { consumers: 2 }, TWO_CONSUMERS),
   ...rings('ring broadcast', { algorithm: 'broadcast', consumers: 2 }, BROADCAST, deliveredToEach),
