@@ -13,7 +13,7 @@ import type { BestStrategy, LabComparison, Winner } from './schema.ts';
 import { measuredSides, namedTies, nounsFor, tieCountText } from './strategy-words.ts';
 import { differenceLegend, markedName } from './summary.ts';
 
-/** With the lab's values from which it was judged, and the workload's name in the JSON file. */
+/** With the lab's values from which it was judged. */
 export type ShownStrategy = BestStrategy & { readonly entries: readonly Entry[] };
 
 interface Line {

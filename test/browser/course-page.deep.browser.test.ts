@@ -203,6 +203,8 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
       await write(page, '// begun here');
       writeFileSync(join(cwd, 'cut.zip'), readFileSync(archive).subarray(0, 100));
       expect(await load(page, join(cwd, 'cut.zip'))).toContain('it is damaged');
+      writeFileSync(join(cwd, '0.1-pass-it-on.ts'), '// é', 'latin1');
+      expect(await load(page, join(cwd, '0.1-pass-it-on.ts'))).toMatch(/was not loaded.*not valid UTF-8/);
       expect(await editorText(page)).toBe('// begun here');
       expect(await load(page, archive)).toMatch(/^Loaded 0\.1.*Earlier versions/);
       expect(await editorText(page)).toContain('// größer 😀 in another tab');

@@ -136,7 +136,10 @@ describe('a record', () => {
         const where = `${path.join('.')} = ${JSON.stringify(strange)}`;
         if (message === null) {
           counts.shown++;
-          await expect(renderPage(value, { fileName: 'x', sha256: 'y' }), where).resolves.toContain('</html>');
+          await expect(
+            renderPage(atOneDistance(readResult(JSON.stringify(value))), { fileName: 'x', sha256: 'y' }),
+            where,
+          ).resolves.toContain('</html>');
         } else {
           counts.refused++;
           expect(message, where).toMatch(SENTENCE);

@@ -93,7 +93,7 @@ test.for<[object, string]>([
   expect(() => new Network(witness, TOPOLOGY, { faults: [fault as Fault] })).toThrow(text);
 });
 
-test('faults on absent nodes or with an empty period have no effect, as in version 0.2.0', () => {
+test('faults on absent nodes or with an empty period have no effect', () => {
   const notesWith = (faults: Fault[]) => {
     const network = new Network(witness, TOPOLOGY, { faults, isTraced: true });
     network.run(200);

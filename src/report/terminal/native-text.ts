@@ -5,8 +5,7 @@ import type { Cost, NativeResult } from '../../results/format/native-result.ts';
 import { quotientOf } from '../../results/values/case-value.ts';
 
 /**
- * `9.75` and `1.21x (0.826–1.64)`; a dash for what was not measured. The speedup is the quotient of the printed times, also
- * for older files, which store the ratio of the rounds in common.
+ * `9.75` and `1.21x (0.826–1.64)`; a dash for what was not measured. The speedup is the quotient of the printed times.
  *
  * @param best - the fastest peer of the row.
  */

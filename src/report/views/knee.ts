@@ -32,7 +32,7 @@ export default {
   },
 } satisfies View;
 
-/** As the machine reports it; `null` where the record does not know. Older records have no such key. */
+/** As the machine reports it; `null` where the record does not know. */
 function cacheLineBytes({ machine }: LabResult): number | null {
   const { cacheLineBytes: bytes } = machine.cpu;
   return typeof bytes === 'number' && bytes > 0 ? bytes : null;
