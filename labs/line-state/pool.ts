@@ -1,4 +1,4 @@
-/** What a run needs for its lines to be in the state that a claim is about. */
+/** What a run needs for its lines to be in the state that a finding is about. */
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import { lacksSecondCore } from '../../src/lab/plan/placement-needs.ts';
 

@@ -19,10 +19,8 @@ const ROUND_TRIP: Part = { name: 'round trip', section: 'round-trip' };
 const RING: Part = { name: 'ring item', section: 'ring' };
 const ADDITION: Part = { name: 'unshared add', section: 'own-work' };
 const PICTURE: Part = { name: 'Mandelbrot row', section: 'independent' };
-const LOCKS: readonly Part[] = [
-  { name: 'ticket (Wasm)', section: 'lock', subject: 'ticket', backend: 'wasm' },
-  { name: 'futex (Wasm)', section: 'lock', subject: 'futex', backend: 'wasm' },
-];
+const TICKET: Part = { name: 'ticket (Wasm)', section: 'lock', subject: 'ticket', backend: 'wasm' };
+const FUTEX: Part = { name: 'futex (Wasm)', section: 'lock', subject: 'futex', backend: 'wasm' };
 
 const PINNING: TableSpec = {
   name: 'Time per operation',
@@ -30,7 +28,7 @@ const PINNING: TableSpec = {
   sections: ['round-trip', 'ring', 'lock', 'own-work', 'independent'],
   notModelled: 'thread migration',
   bars: 'none',
-  rows: (found) => [ROUND_TRIP, RING, ...LOCKS, ADDITION, PICTURE].map((row) => withThreads(found, row)),
+  rows: (found) => [ROUND_TRIP, RING, TICKET, FUTEX, ADDITION, PICTURE].map((row) => withThreads(found, row)),
   columns: [
     { name: 'pinned', ...PINNED },
     { name: 'unpinned', ...at('unpinned') },
@@ -46,7 +44,7 @@ const PLACES: TableSpec = {
     { name: 'far apart', ...at('scatter') },
     { name: 'one CPU', ...at('one CPU') },
   ],
-  columns: [ROUND_TRIP, RING, ...LOCKS, ADDITION],
+  columns: [ROUND_TRIP, RING, TICKET, FUTEX, ADDITION],
 };
 
 export const overview: OverviewSpec = {
@@ -60,6 +58,21 @@ export const overview: OverviewSpec = {
     slower(ADDITION, 'siblings', 'on an SMT pair', 'The two threads share one core’s execution units.'),
     slower(ROUND_TRIP, 'one CPU', 'on one CPU', 'Each thread spins while the other waits for the CPU.'),
     slower(ADDITION, 'one CPU', 'on one CPU', 'Each thread gets half of the time.'),
+    {
+      table: PLACES,
+      of: { ...ROUND_TRIP, ...at('siblings') },
+      than: { ...ROUND_TRIP, ...at('apart') },
+      sentence: (ratio) => `A round trip is ${ratio} as fast on an SMT pair as between two cores`,
+      cause: 'SMT siblings share the first-level cache, so no cache line moves between cores.',
+    },
+    {
+      table: PLACES,
+      of: { ...FUTEX, ...at('one CPU') },
+      than: { ...TICKET, ...at('one CPU') },
+      sentence: (ratio) => `With both threads on one CPU, futex is ${ratio} as fast as ticket`,
+      cause:
+        'With futex, the running thread can acquire the lock again at once, whereas ticket hands it to the thread that is not running.',
+    },
   ],
 };
 

@@ -1,4 +1,4 @@
-/** The rows that the claims are about, by where their threads ran. */
+/** The rows of a run, by where their threads ran. */
 import type { AnySubject, Backend } from '../../src/contract.ts';
 import type { Findings } from '../../src/lab/conclude/findings.ts';
 import type { Cell } from '../../src/results/format/schema.ts';

@@ -156,11 +156,6 @@ test('simulated results have a section of their own, and say so in each table', 
   expect(heads.length).toBeGreaterThan(0);
   for (const head of heads) expect(head).toContain('simulated');
   for (const { record } of simulated) expect(section).toContain(record.command);
-  for (const id of ['queues-beat-ticket', 'numa-lock-wins', 'sharded-scales'])
-    expect(
-      simulated.flatMap(({ record }) => record.claims).find((claim) => claim.id === id && claim.verdict === 'held'),
-      id,
-    ).toBeDefined();
 });
 
 test('the simulated NUMA lab compares two nodes with one, and the page counts the simulated CPUs', () => {

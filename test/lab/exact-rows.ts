@@ -1,6 +1,6 @@
 /** Runs of a few locks, whose ratios and confidence intervals a test sets exactly. The noise floor is 5 %. */
 
-import type { ClaimSpec, TakeawaySpec } from '../../src/lab/conclude/claims.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { atThreads, named, type OverviewSpec, sectionFor, type TableSpec } from '../../src/lab.ts';
@@ -17,14 +17,13 @@ export type Times = Readonly<Record<string, number | readonly [ns: number, arm: 
 interface Declared {
   readonly overview?: OverviewSpec;
   readonly takeaways?: readonly TakeawaySpec[];
-  readonly claims?: readonly ClaimSpec[];
   /** The lock that counts as a control. */
   readonly control?: string | undefined;
 }
 
 export function exactRun(
   times: Times,
-  { overview = { tables: [TABLE] }, takeaways = [], claims = [], control = '' }: Declared = {},
+  { overview = { tables: [TABLE] }, takeaways = [], control = '' }: Declared = {},
 ) {
   const section = sectionFor('lock', {
     id: 'locks',
@@ -34,7 +33,6 @@ export function exactRun(
     subjects: named(...Object.keys(times)),
     sweep: () => atThreads(2),
     takeaways,
-    claims,
   });
   const lab = { name: 'test', title: 'Test', question: 'Which?', threads: () => [2], sections: [section], overview };
   const measured = recordOf(invent(lab, { coresPerL3: 2 }, 'quick', ['js']), ({ subject }) => {

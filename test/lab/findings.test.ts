@@ -30,16 +30,6 @@ const LAB: LabSpec = {
       scenario: 'contended',
       subjects: named('tas', 'mcs', 'clh'),
       sweep: () => atThreads(2),
-      claims: [
-        {
-          id: 'queues-lose',
-          title: 'Each queue lock is slower than tas',
-          law: 'it is handed over',
-          holds: [
-            { rows: { subjects: named('mcs', 'clh'), take: 'each' }, is: 'slower', than: { subjects: named('tas') } },
-          ],
-        },
-      ],
     }),
   ],
   overview: {
@@ -123,14 +113,6 @@ test.for([
   const { overview } = conclude({ ...LAB, overview: { tables: [TABLE], findings: [] } }, record, subjects);
   expect(overview?.findings.map(({ sentence }) => claimIn(sentence))).toEqual([claim]);
   expect(overview?.findings[0].figure.estimate).toBeCloseTo(Number(claim[2]));
-});
-
-test.for([
-  { mcs: 900, verdict: 'held' },
-  { mcs: 110, verdict: 'undecided' },
-  { mcs: 10, verdict: 'did not hold' },
-])('a hypothesis about two rows depends on both: $verdict', ({ mcs, verdict }) => {
-  expect(conclude(LAB, runWith({ tas: 100, mcs, clh: 600 }, 'mcs'), subjects).claims).toMatchObject([{ verdict }]);
 });
 
 test('an interrupted run has findings only if every case has enough blocks', () => {

@@ -1,22 +1,13 @@
 /** The rules by which a lab's screen calls a row faster, tied or the cause, with an example on both sides of each boundary. */
 import { expect, test } from 'vitest';
+import { judge } from '../../src/course/predict/judge.ts';
 import { supportsCause } from '../../src/lab/conclude/causes.ts';
 import { contestAdvice } from '../../src/lab/conclude/contest-advice.ts';
-import { keepsUp, rankingsOf } from '../../src/lab/conclude/experiment/rankings.ts';
+import { keepsUp } from '../../src/lab/conclude/experiment/rankings.ts';
 import { canAdvise } from '../../src/lab/conclude/interrupted.ts';
-import { effectOf } from '../../src/lab/conclude/overview-findings.ts';
 import type { Placed } from '../../src/lab/conclude/overview-select.ts';
 import { clearGain, outcomeText, versus } from '../../src/lab/conclude/pick.ts';
-import {
-  COST,
-  type Count,
-  type FindingSpec,
-  type Findings,
-  fastestOf,
-  fewerCpusThan,
-  named,
-  RETRIES,
-} from '../../src/lab.ts';
+import { type Count, type FindingSpec, type Findings, named } from '../../src/lab.ts';
 import { speedupOf } from '../../src/results/values/contest.ts';
 import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { exactRun, TABLE, type Times } from './exact-rows.ts';
@@ -170,78 +161,10 @@ test.for([
 );
 
 test.for([
-  ['faster', 106, 'held'],
-  ['faster', 104, 'did not hold'],
-  ['faster', [106, 1.02], 'undecided'],
-  ['slower', 94, 'held'],
-  ['slower', 96, 'did not hold'],
-  ['not faster', 104, 'held'],
-  ['not faster', 106, 'did not hold'],
-  ['not slower', 96, 'held'],
-  ['not slower', 94, 'did not hold'],
-] as const)('the hypothesis that 100 ns is %s than %j ns: %s', ([is, mcs, verdict]) => {
-  const holds = [{ rows: { subjects: named('tas') }, is, than: { subjects: named('mcs') } }];
-  const claims = [{ id: 'a', title: 'A', law: 'a', holds }];
-  expect(exactRun({ tas: 100, mcs }, { claims }).conclusions().claims).toMatchObject([{ verdict }]);
-});
-
-test('a law that needs four CPUs shows with four', () => {
-  expect([3, 4].map((cpus) => fewerCpusThan(4)({ cpus } as Findings))).toEqual(['4 CPUs', undefined]);
-});
-
-test.for([
-  [79, 'mcs queues', 79],
-  [81, undefined, 81],
-  [124, undefined, 100],
-  [126, 'tas spins', 100],
-] as const)('a takeaway on %i ns against a baseline of 100 has the cause %s', ([mcs, cause, fastestNs]) => {
-  const spec = {
-    ...fastestOf({ section: 'locks', over: named('tas') }),
-    cause: { tas: 'tas spins', mcs: 'mcs queues' },
-  };
-  const [takeaway] = exactRun({ tas: 100, mcs }, { takeaways: [spec] }).conclusions().takeaways!;
-  expect(takeaway.cause).toBe(cause);
-  expect(takeaway.figures![1].estimate).toBeCloseTo(fastestNs, 0);
-});
-
-test('a control is neither the choice’s rival nor its alternative', () => {
-  const { choice } = choiceAmong({ mcs: 200, ttas: 10 }, 'ttas').overview!;
-  expect(choice?.sentence).toMatch(/it was the fastest/);
-  expect(choice?.alternative).toBeUndefined();
-});
-
-test.for([
-  ['a clear ratio of speeds', 200, undefined, 0.5, false],
-  ['a clear ratio of costs', 200, COST, 0.5, false],
-  ['a clear ratio of anything else', 200, RETRIES.quantity, 0.5, true],
-  ['the same, undisturbed', 200, RETRIES.quantity, 0, false],
-  ['a tie', 100, undefined, 0.5, true],
-  ['a tie, undisturbed', 100, undefined, 0, false],
-] as const)(
-  'if one of two rows was disturbed, %s may be due to that, or not',
-  ([, mcs, quantity, lostShare, mayBe]) => {
-    const { record, rows } = exactRun({ tas: 100, mcs });
-    const figure = speedupOf(record, rows.tas, rows.mcs)!;
-    const cells = record.cells.map((cell, at) => ({ ...cell, lostShare: at === 0 ? lostShare : 0 }));
-    const pair = cells.map((cell) => placed({ cell }));
-    expect(
-      effectOf({ record: { ...record, cells } } as unknown as Findings, pair, figure, quantity ? { quantity } : {}) ===
-        'disturbed',
-    ).toBe(mayBe);
-  },
-);
-
-test('rows are ranked together only if they are different algorithms with the same work and baseline', () => {
-  const { found, rows } = exactRun({ tas: 100, mcs: 200, clh: 300 });
-  const [tas, mcs, clh] = Object.values(rows).map(placed);
-  const withWork = ({ row }: Placed) =>
-    placed({ ...row, cell: { ...row.cell, params: { ...row.cell.params, insideNs: 9 } } });
-  const [busyTas, busyMcs] = [tas, mcs].map(withWork);
-  expect(rankingsOf(found, [tas, mcs, clh])).toEqual([[tas, mcs, clh]]);
-  expect(rankingsOf(found, [tas, busyMcs, mcs, busyTas])).toEqual([
-    [tas, mcs],
-    [busyMcs, busyTas],
-  ]);
-  expect(rankingsOf(found, [tas, mcs, tas])).toEqual([[tas, mcs]]);
-  expect(rankingsOf(found, [tas, { ...mcs, than: rows.clh }])).toEqual([]);
+  [106, 'right'],
+  [104, 'wrong'],
+  [[106, 1.02], 'undecided'],
+] as const)('the prediction that 100 ns is over 1.05x as fast as %j ns is %s', ([mcs, verdict]) => {
+  const ratio = { rows: { section: 'locks', subjects: named('tas') }, than: { subjects: named('mcs') } };
+  expect(judge(exactRun({ tas: 100, mcs }).found, ratio, { above: 1.05 }).verdict).toBe(verdict);
 });

@@ -42,13 +42,18 @@ test.for([
   expect(labels.filter((label) => label?.includes('underestimated'))).toEqual(isLow ? [marked] : []);
 });
 
-test('a barrier and a ring are compared by the cost of a step, which does not depend on their knees', () => {
+test('the work that a step needs depends on the step’s cost, and not on the cost of a unit', () => {
   const ids = batching.sections.map(({ id }) => id);
-  const { claims } = runOf(batching, ids, ({ params, scenario }) => ({
+  const record = runOf(batching, ids, ({ params, scenario }) => ({
     ns: scenario.spec.kind === 'barrier' ? 16 + 200 / params.batch : 32 + 50 / params.batch,
   }));
-  const claim = claims.find(({ id }) => id === 'barrier-over-ring');
-  expect(claim?.figures?.[0].estimate).toBeCloseTo(4, 0);
+  const [ring, barrier] = ['publishes', 'barriers'].map(
+    (id) =>
+      batchLines(record)
+        .filter(hasKnee)
+        .find(({ section }) => section.id === id)!.workNs.estimate,
+  );
+  expect(barrier / ring).toBeCloseTo(4, 0);
 });
 
 test('a curve that is fastest between its ends is described by its best value first', () => {

@@ -97,7 +97,6 @@ async function textsOf(lab: LabSpec, record: LabResult): Promise<string[]> {
   for (const tables of [[], overviewTables(lab.overview, new Findings(record, subjects))])
     printResult(output, record, { isWhole: tables.length === 0, tables }, {});
   texts.push(record.headline, ...record.answers.map(({ answer }) => answer));
-  texts.push(...record.claims.map(({ sentence }) => sentence));
   for (const summary of summaries)
     for (const name of summary.section.views)
       texts.push(`${name}: ${JSON.stringify((await loadView(name)).build(record, summary.section, summary))}`);

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import latency from '../../labs/latency/lab.ts';
 import locks from '../../labs/locks/lab.ts';
-import tail from '../../labs/tail/lab.ts';
 import waiting from '../../labs/waiting/lab.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
@@ -17,21 +16,12 @@ import { subjects } from './invented-runs.ts';
 
 const read = (path: string) => readFileSync(join(PROJECT, path), 'utf8');
 const concluded = (lab: LabSpec) => conclude(lab, published(lab.name), subjects);
-const claim = (lab: LabSpec, id: string) => concluded(lab).claims?.find((one) => one.id === id);
 
 async function view(lab: string, id: string, name: string) {
   const record = published(lab);
   const [summary] = summarize(record).filter(({ section }) => section.id === id);
   return (await loadView(name)).build(record, summary.section, summary);
 }
-
-test('evidence names what it compares, and under which conditions', () => {
-  expect(claim(waiting, 'sleeping-pays')?.sentence).toMatch(
-    /^CPU time of pause \/ park with 2 threads and a wait of 1 ms/,
-  );
-  expect(claim(waiting, 'crowded')?.sentence).toContain('with 8 threads and a wait of 100 µs');
-  expect(claim(tail, 'correction-is-right')?.sentence).toMatch(/^corrected p99 \/ open-loop p99/);
-});
 
 test('a mean of medians is not passed off as the median of one trial', async () => {
   for (const { sentence } of [await view('tail', 'fan-out', 'tails'), await view('waiting', 'gap', 'waiting')])

@@ -67,8 +67,7 @@ test('the advice on round trips and its section state one interval', () => {
   expect(advice[0].gain).toEqual(takeaways[0].figures?.[0]);
 });
 
-const lawsOf = ({ sections }: LabSpec) =>
-  sections.flatMap(({ law, claims = [] }) => [law, ...claims.map((claim) => claim.law)]).join('\n');
+const lawsOf = ({ sections }: LabSpec) => sections.map(({ law }) => law).join('\n');
 
 test('models count transfers per handoff, not per read, and name what else stalls a server', () => {
   expect(lawsOf(rwlocks)).not.toMatch(/twice per read|a read costs one more/);

@@ -79,7 +79,7 @@ export function recordOf({ plan, machine }: Invented, doing: (cell: PlannedCell)
   const exact = { ...environment, timer: { ...environment.timer, overheadNs: 0 } };
   const settings = { config: { ...config, effort: 'default' }, environment: exact, noiseFloor: null };
   const { sections, ...recorded } = recordCells(plan, runs);
-  // Claims do not use baselines, and each comparison with one costs a bootstrap.
+  // Conclusions do not use baselines, and each comparison with one costs a bootstrap.
   const alone = sections.map((section) => ({ ...section, baseline: null }));
   const record = { ...sample, ...settings, machine, ...recorded, sections: alone };
   return { ...record, cells: record.cells.map((cell) => withPossibleTime(cell, record)) };

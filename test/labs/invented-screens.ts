@@ -57,8 +57,7 @@ export function inventedScreen(
   });
   const config = { ...measured.config, cpus: plan.cpus };
   const changed = change({ ...measured, config, lab: { ...measured.lab, name }, warnings: [] });
-  // Invented times refute most hypotheses.
-  const record = { ...concluded(lab, changed, subjects), claims: [] };
+  const record = concluded(lab, changed, subjects);
   const screen = screenOf(lab, record, { verbose: false, registry });
   const lines: string[] = [];
   const line = (text = '') => void lines.push(...text.split('\n'));

@@ -11,8 +11,9 @@ import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
-import { pick, versus } from '../../src/lab.ts';
+import { pick, pickAll, versus } from '../../src/lab.ts';
 import type { Cell, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
+import { scalingLaws } from '../../src/results/values/scaling-laws.ts';
 import { sideOf } from '../compare/series.ts';
 import type { SyntheticMachine } from '../machine/synthetic-machine.ts';
 import { invent, recordOf, registry, subjects } from './invented-runs.ts';
@@ -83,8 +84,8 @@ describe.each([
         expect(curve, subject).toEqual(expect.arrayContaining(counts.map((count) => Math.min(count, maxThreads))));
       }
       expect(rows.find((row) => row.name === best)?.values ?? []).not.toContain('–');
-      // These times refute most hypotheses. The title takes three more lines.
-      const lines = linesOf((output) => printResult(output, { ...record, claims: [] }, screen, {}));
+      // The title takes three more lines.
+      const lines = linesOf((output) => printResult(output, record, screen, {}));
       // A table of workloads comes on top of the usual 40 lines (docs/development.md).
       // With four or more CPUs, the lock lab shows its three costs as well as its curves.
       const costLines = screen.tables.some(({ sections }) => sections?.includes('costs')) ? 4 : 0;
@@ -113,12 +114,20 @@ test('two locks are compared at each thread count', () => {
 });
 
 test('slow cores are no serial part, and rule out equal shares', () => {
-  const { answers, claims, overview, cells } = run('speedup', HYBRID, (subject, { threads }) => {
+  const record = run('speedup', HYBRID, (subject, { threads }) => {
     if (threads <= 4) return 1e5 / threads;
     return 1e5 / (subject === 'static-split' ? 0.35 * threads : 4 + 0.35 * (threads - 4));
   });
+  const { answers, overview, cells } = record;
   expect(answers[0].note).toMatch(/4 fast.*4\.0x.*\d+ slow/);
-  expect(claims.find(({ id }) => id === 'serial-part-is-small')?.verdict).toBe('undecided');
+  const curve = pickAll(new Findings(record, subjects), { section: 'picture', subject: 'shared-index' });
+  expect(curve.map(({ cell }) => cell.threads)).toContain(8);
+  expect(
+    scalingLaws(
+      curve.map(({ cell }) => cell),
+      record,
+    ),
+  ).toBeNull();
   const gains = overview!.findings.filter(({ figure }) => figure.estimate > 1);
   const pairs = gains.map(({ figure }) => figure.cells.map((id) => cells.find((cell) => cell.id === id)?.subject));
   expect(pairs).toContainEqual(['shared-index', 'static-split']);

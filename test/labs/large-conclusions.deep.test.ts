@@ -10,9 +10,9 @@ test.for(scaling)('$name concludes on 256 CPUs all that it concludes on 2', (lab
   for (const effort of ['quick', 'default'] as const) {
     const [few, many] = [{ coresPerL3: 2 }, EPYC].map((machine) => {
       const record = recordOf(invent(lab, machine, effort), ({ threads }) => ({ ns: 1000 / threads }));
-      const { advice, answers, claims } = conclude(lab, record, subjects);
-      const decided = claims.filter(({ figures = [] }) => figures.length > 0).map(({ id }) => id);
-      return { advice: advice?.length ?? 0, found: [...answers.map(({ question }) => question), ...decided] };
+      const { advice, answers, takeaways = [] } = conclude(lab, record, subjects);
+      const answered = takeaways.map(({ section }) => section);
+      return { advice: advice?.length ?? 0, found: [...answers.map(({ question }) => question), ...answered] };
     });
     expect(few.found.filter((one) => !many.found.includes(one))).toEqual([]);
     expect(many.advice).toBeGreaterThanOrEqual(few.advice);

@@ -5,6 +5,7 @@ import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { scalingLaws } from '../../src/results/values/scaling-laws.ts';
 import { throughputAt } from '../../src/stats/scaling-fit.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 
@@ -28,11 +29,15 @@ function run(cores: number, sigma: number, kappa: number): LabResult {
 }
 
 const pageOf = (record: LabResult) => renderPage(record, { fileName: 'speedup.json', sha256: '' });
-const claimOf = ({ claims }: LabResult) => claims.find(({ id }) => id === 'serial-part-is-small');
+const serialPartOf = (record: LabResult) =>
+  scalingLaws(
+    record.cells.filter(({ subject }) => subject === 'shared-index'),
+    record,
+  )?.serial;
 
 test('with 1 to 16 threads, the page has the law, its predicted peak and the ceilings', async () => {
   const record = run(16, 0.02, 0.001);
-  expect(claimOf(record)?.verdict).toBe('held');
+  expect(serialPartOf(record)?.high).toBeLessThan(0.05);
   const page = await pageOf(record);
   expect(page).toMatch(
     /The Universal Scalability Law fits shared-index with a contention of (?:1\.9|2\.0).* predicts a peak at 3\d /,
@@ -41,13 +46,13 @@ test('with 1 to 16 threads, the page has the law, its predicted peak and the cei
   expect(page).toContain('every-unit (control)');
 });
 
-test('a serial part of 20 % refutes the claim, and contention alone predicts no peak', async () => {
+test('a serial part of 20 % is found, and contention alone predicts no peak', async () => {
   const record = run(8, 0.2, 0);
-  expect(claimOf(record)?.verdict).toBe('did not hold');
+  expect(serialPartOf(record)?.estimate).toBeCloseTo(0.2, 1);
   expect(await pageOf(record)).not.toContain('predicts a peak');
 });
 
-test('with four cores, the claim says what a law takes', () => {
+test('with four cores, no law is fitted', () => {
   const record = run(4, 0.02, 0.001);
-  expect(claimOf(record)?.sentence).toBe('Not measured: it needs 5 cores.');
+  expect(serialPartOf(record)).toBeUndefined();
 });

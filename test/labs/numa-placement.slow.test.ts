@@ -11,6 +11,8 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { whyNoScore } from '../../src/results/values/trial-score.ts';
+import { outcomesIn } from './expectation.ts';
+import { HARDWARE } from './expected-hardware.ts';
 import { type Script, scriptedRun } from './scripted-machine.ts';
 
 const REMOTE = 'CPU 0 with memory of node 1';
@@ -29,14 +31,16 @@ const once =
     setup.memory?.node === 1 && nth === 2 ? { ...usual, memory: { ...usual.memory!, ...change } } : usual;
 const remoteRow = (record: LabResult) => summarize(record)[0].rows.find(({ label }) => label.startsWith(REMOTE))!;
 const codes = ({ warnings }: LabResult) => warnings.map(({ code }) => code).filter((code) => /^placement/.test(code));
-const claim = ({ claims }: LabResult) => claims.find(({ id }) => id === 'remote-latency');
+const outcome = (record: LabResult) => outcomesIn(record, HARDWARE.numa)['a load from remote memory takes longer'];
 
-test('verified memory has no mark, and decides the claim', async () => {
+test('verified memory has no mark, and is compared with local memory', async () => {
   const record = await run();
   expect(remoteRow(record).label).toBe(REMOTE);
   expect(remoteRow(record).cell.placement).toMatchObject({ memRequested: 1, memNode: 1, memVerified: true });
   expect(codes(record)).toEqual([]);
-  expect(claim(record)).toMatchObject({ verdict: 'held', sentence: expect.not.stringContaining('verified') });
+  expect(outcome(record)).toBe('confirmed');
+  expect(record.headline).toMatch(/^A load from remote memory takes 2\.0x/);
+  expect(record.headline).not.toContain('verified');
 });
 
 test.for([
@@ -51,7 +55,7 @@ test.for([
   });
   expect(codes(record)).toEqual(['placement/memory-misplaced']);
   expect(whyNoScore(remoteRow(record).cell)).toBe('Its memory was not on the requested NUMA node.');
-  expect(claim(record)).toMatchObject({ verdict: 'undecided', needs: 'memory that stays on the requested node' });
+  expect(outcome(record)).toBeUndefined();
   expect(record.headline).toMatch(/Local and remote memory could not be compared$/);
   expect(record.overview?.tables[0].rows.map(({ name }) => name)).toEqual(['local memory']);
 });
@@ -65,7 +69,6 @@ test.for([
   expect(record.warnings.find(({ code }) => code === 'placement/memory-unverified')?.message).toContain(reason);
   expect(record.headline).toMatch(/^A load from remote memory .* placement was not verified$/);
   expect(record.overview?.tables[0].rows.at(-1)?.name).toBe('remote memory, node 1 (unverified)');
-  expect(claim(record)?.sentence).toMatch(/ The placement was not verified\.$/);
 });
 
 test('a later fault of pinning does not hide misplaced memory, and both are marked', async () => {

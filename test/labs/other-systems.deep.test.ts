@@ -65,7 +65,7 @@ function runOn(lab: LabSpec, system: System) {
   return { plan, record: { ...record, ...conclude(lab, record, subjects) } };
 }
 
-/** The hypotheses and predictions that the run lacks figures for, and for which it advises a longer one. */
+/** The predictions that the run lacks figures for, and for which it advises a longer one. */
 async function advisingLonger(lab: LabSpec, { record }: ReturnType<typeof runOn>): Promise<string[]> {
   const predictions: Predictions = (await import(`../../labs/${lab.name}/predictions.ts`)).default;
   const found = new Findings(record, subjects);
@@ -76,10 +76,7 @@ async function advisingLonger(lab: LabSpec, { record }: ReturnType<typeof runOn>
       return measured.map((of) => judge(found, of, { above: 0 })).some(({ figure, command }) => !figure && command);
     }),
   );
-  return [
-    ...record.claims.filter(({ needs }) => needs?.includes('--thorough')).map(({ id }) => id),
-    ...asked.map(([number]) => `question ${number}`),
-  ];
+  return asked.map(([number]) => `question ${number}`);
 }
 
 const unanswered = ({ record: { sections, takeaways = [] } }: ReturnType<typeof runOn>): string[] =>
@@ -90,8 +87,8 @@ describe.for([...labs.values()])('$name', (lab) => {
 
   test.for(Object.entries<System>(SYSTEMS))('%s', async ([, system]) => {
     const run = runOn(lab, system);
-    const { headline, takeaways = [], claims } = run.record;
-    const said = [headline, ...takeaways.map(({ answer }) => answer), ...claims.map(({ sentence }) => sentence)];
+    const { headline, takeaways = [] } = run.record;
+    const said = [headline, ...takeaways.map(({ answer }) => answer)];
     expect(said.filter((text) => /undefined|NaN|No recommendation/.test(text))).toEqual([]);
     expect(run.plan.notMeasured.filter(({ reason }) => /Expected to know|nothing here/.test(reason))).toEqual([]);
     // Invented trials lack some figures on every system.
@@ -135,9 +132,5 @@ test('with a 1 ms timer, tail says that the load of hedging is inflated, and doe
   const { record } = runOn(labs.get('tail')!, SYSTEMS.Windows);
   expect(notesOf(record)).toMatch(/timer.*1\.10? ms/);
   expect(record.headline).not.toContain('hedging');
-  expect(record.claims.find(({ id }) => id === 'hedging-is-cheap')).toMatchObject({
-    verdict: 'undecided',
-    needs: expect.stringContaining('1 ms'),
-  });
   expect(notesOf(runOn(labs.get('tail')!, LINUX).record)).not.toMatch(/timer|cannot be measured/);
 });

@@ -1,22 +1,21 @@
-/** No hypothesis about the hardware is refuted by latencies that others have measured on real machines. */
+/** What we expect of hardware holds for the latencies that others have measured on real machines. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
-import type { LabSpec } from '../../src/lab/spec.ts';
 import { readLatencyCsv } from '../../src/results/format/latency-csv.ts';
-import type { LabResult } from '../../src/results/format/schema.ts';
 import { cpusOf } from '../../src/results/values/latency-groups.ts';
 import { externalData, NEEDS_DATA } from '../external-data.ts';
+import { allConfirmed, outcomesIn } from './expectation.ts';
+import { HARDWARE } from './expected-hardware.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 
 const labs = await findLabs();
 const folder = externalData('core-to-core');
 
-const verdictsOf = (lab: LabSpec, record: LabResult) =>
-  Object.fromEntries(conclude(lab, record, subjects).claims.map(({ id, verdict }) => [id, verdict]));
+const NO_HIDDEN_LEVEL = 'the latencies show no level that the topology lacks';
 
 /** The matrices have no topology. SMT siblings are numbered `adjacent`, or half of all CPUs `apart`. */
 const regular =
@@ -72,7 +71,7 @@ describe.skipIf(folder === null)(`the matrices of core-to-core-latency (${NEEDS_
   const latency = labs.get('latency')!;
   const invented = recordOf(invent(latency, {}, 'quick'), () => ({ ns: 50 }));
 
-  function verdictsOn(name: string, placeOf: PlaceOf) {
+  function outcomesOn(name: string, placeOf: PlaceOf) {
     const file = readdirSync(folder!).find((one) => one.includes(name))!;
     const measured = readLatencyCsv(readFileSync(join(folder!, file)));
     const cpus = cpusOf(measured);
@@ -84,24 +83,26 @@ describe.skipIf(folder === null)(`the matrices of core-to-core-latency (${NEEDS_
       ...placeOf(cpu, cpus.length),
     }));
     const pairs = measured.map(({ cpus, ns }) => ({ cpus: [...cpus] as [number, number], ns: [ns] }));
-    return verdictsOf(latency, {
+    const record = {
       ...invented,
       config: { ...invented.config, cpus: cpus.length },
       machine: { ...invented.machine, topology: { ...invented.machine.topology, cpus: cpus.length, places } },
       cells: invented.cells.map((cell) => (cell.pairs ? { ...cell, pairs } : cell)),
-    });
+    };
+    return outcomesIn(record, HARDWARE.latency);
   }
 
   test.for(Object.entries(TOPOLOGIES))('%s', ([name, placeOf]) => {
-    const verdicts = verdictsOn(name, placeOf);
-    expect(verdicts['topology-is-honest']).toBe('held');
+    const outcomes = outcomesOn(name, placeOf);
+    expect(outcomes[NO_HIDDEN_LEVEL]).toBe('confirmed');
+    const growth = outcomes['latency grows with each level of the machine'];
     // A Graviton has one level. In the EPYCs' matrices one socket holds the memory of all pairs, which blurs theirs.
-    const isOpen = /Graviton|7R13|7742/.test(name);
-    expect(isOpen ? ['held', 'undecided'] : ['held']).toContain(verdicts['farther-is-dearer']);
+    if (/Graviton|7R13|7742/.test(name)) expect(growth).not.toBe('contradicted');
+    else expect(growth).toBe('confirmed');
   });
 
   test('a hypervisor that hides the core complexes of a Ryzen is found out', () => {
-    expect(verdictsOn('Ryzen 9 5950X', regular('apart', 16))['topology-is-honest']).toBe('did not hold');
+    expect(outcomesOn('Ryzen 9 5950X', regular('apart', 16))[NO_HIDDEN_LEVEL]).toBe('contradicted');
   });
 });
 
@@ -114,7 +115,11 @@ const PERFBOOK = {
 };
 
 describe.for(Object.entries(PERFBOOK))('perfbook’s %s', ([, costs]) => {
-  function verdictsIn(name: string, sections: string[], extra = (_cell: PlannedCell, _ns: number) => 0) {
+  function outcomesFor(
+    name: keyof typeof HARDWARE,
+    sections: string[],
+    extra = (_cell: PlannedCell, _ns: number) => 0,
+  ) {
     const whole = labs.get(name)!;
     const lab = { ...whole, sections: whole.sections.filter(({ id }) => sections.includes(id)) };
     const invented = invent(lab, { packages: costs.socket ? 2 : 1, threadsPerCore: 2 });
@@ -124,26 +129,33 @@ describe.for(Object.entries(PERFBOOK))('perfbook’s %s', ([, costs]) => {
       if (!a || !b || params.state === 0) return costs.own;
       return a.core === b.core ? costs.sibling : a.package === b.package ? costs.core : costs.socket;
     };
-    return verdictsOf(
-      lab,
-      recordOf(invented, (cell) => ({ ns: transfer(cell) + extra(cell, transfer(cell)) })),
-    );
+    const record = recordOf(invented, (cell) => ({ ns: transfer(cell) + extra(cell, transfer(cell)) }));
+    return outcomesIn(record, HARDWARE[name]);
   }
 
   test('a transfer costs more than an atomic operation, and less between SMT siblings', () => {
-    expect(verdictsIn('latency', ['methods', 'own'])['transfer-costs-more']).toBe('held');
-    expect(verdictsIn('pinning', ['round-trip'])['siblings-hand-over']).toBe('held');
-    expect(verdictsIn('numa', ['handover'])['remote-handover']).toBe(costs.socket ? 'held' : 'undecided');
+    expect(outcomesFor('latency', ['methods', 'own'])['a handoff takes longer than a local compare-and-swap']).toBe(
+      'confirmed',
+    );
+    expect(outcomesFor('pinning', ['round-trip'])['a round trip is faster on SMT siblings']).toBe('confirmed');
+    expect(outcomesFor('numa', ['handover'])['a handoff to another socket is slower']).toBe(
+      costs.socket ? 'confirmed' : undefined,
+    );
   });
 
   // David, Guerraoui & Trigonakis (SOSP 2013) found atomics up to 35 % slower than loads. An add is a load and a CAS.
   test('the laws of line states allow for an add that needs two transfers', () => {
-    const verdicts = verdictsIn('line-state', ['states'], ({ subject: { spec }, params }, ns) => {
+    const outcomes = outcomesFor('line-state', ['states'], ({ subject: { spec }, params }, ns) => {
       if (spec.family === 'read') return params.state === 1 ? costs.own - ns : ns / 1.35 - ns;
       return spec.family === 'fetch-and-add' && params.state === 3 ? 2 * ns : 0;
     });
-    for (const id of ['transfer-is-the-price', 'shared-write-costs-a-transfer', 'a-copy-is-enough-to-read'])
-      expect(verdicts[id], id).toBe('held');
+    expect(outcomes).toMatchObject(
+      allConfirmed([
+        'on a modified line, a compare-and-swap is at least half as fast as a load',
+        'an add is slower if another core has a copy',
+        'a load is faster from a shared line than from a modified one',
+      ]),
+    );
   });
 });
 
@@ -158,6 +170,7 @@ test.for([
   const record = recordOf({ plan, machine: { ...machine, cpu: { ...machine.cpu, cacheLineBytes } } }, ({ params }) => ({
     ns: params.strideBytes < step ? 77 : 10,
   }));
-  expect(new Set(Object.values(verdictsOf(lab, record)))).toEqual(new Set(['held']));
+  const expectations = HARDWARE['false-sharing'];
+  expect(outcomesIn(record, expectations)).toEqual(allConfirmed(Object.keys(expectations)));
   expect(conclude(lab, record, subjects).headline).toContain(`${Math.max(cacheLineBytes, step)} bytes apart`);
 });

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import numa from '../../labs/numa/lab.ts';
 import ringbuf from '../../labs/ringbuf/lab.ts';
 import { discover } from '../../src/kernel/registry.ts';
-import type { ClaimSpec } from '../../src/lab/conclude/claims.ts';
+import type { TakeawaySpec } from '../../src/lab/conclude/claims.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { AnyRun } from '../../src/results/format/schema.ts';
@@ -14,14 +14,14 @@ import { temporaryFolder } from '../temporary-folder.ts';
 import { tinyRing } from '../tiny-ring.ts';
 import { scriptedRun } from './scripted-machine.ts';
 
-const withClaim = (holds: ClaimSpec['holds']): LabSpec => ({
+const withTakeaway = (figures: TakeawaySpec['figures']): LabSpec => ({
   ...numa,
-  sections: [{ ...numa.sections[0], claims: [{ id: 'faulty', title: 'Faulty', law: 'none', holds }] }],
+  sections: [{ ...numa.sections[0], takeaways: [{ figures, sentence: () => 'It is faulty' }] }],
 });
 
 test('the record is handed over between blocks, and before the analysis', async () => {
   const steps: string[] = [];
-  const lab = withClaim(() => (steps.push('analysed') ? [] : []));
+  const lab = withTakeaway(() => (steps.push('analysed') ? [] : []));
   const onMeasured = (record: AnyRun) => {
     const { complete, cells } = readResult(JSON.stringify(record));
     steps.push(`saved ${cells.length} cells, ${complete ? 'complete' : 'incomplete'}`);
@@ -30,14 +30,14 @@ test('the record is handed over between blocks, and before the analysis', async 
   expect([...new Set(steps)]).toEqual(['saved 2 cells, incomplete', 'saved 2 cells, complete', 'analysed']);
 });
 
-const notFinite = { cells: [], quantity: 'speed', unit: 'x', estimate: Number.NaN, low: 0, high: 1, required: {} };
-test.for<[what: string, holds: ClaimSpec['holds'], message: RegExp]>([
+const notFinite = { cells: [], quantity: 'speed', unit: 'x', estimate: Number.NaN, low: 0, high: 1 };
+test.for<[what: string, figures: TakeawaySpec['figures'], message: RegExp]>([
   ['throws', () => JSON.parse('{'), /JSON/],
-  ['has a figure that JSON cannot hold', () => [notFinite], /claims\[0\]/],
-])('a claim that %s costs the conclusions only, and a warning says so', async ([, holds, message]) => {
-  const record = readResult(JSON.stringify(await scriptedRun(withClaim(holds))));
+  ['has a figure that JSON cannot hold', () => [notFinite], /takeaways\[0\]/],
+])('a takeaway that %s costs the conclusions only, and a warning says so', async ([, figures, message]) => {
+  const record = readResult(JSON.stringify(await scriptedRun(withTakeaway(figures))));
   expect(record.cells.map(({ trials }) => trials.length)).toEqual([6, 6]);
-  expect(record).toMatchObject({ complete: true, claims: [], headline: expect.stringMatching(/^Measurements only/) });
+  expect(record).toMatchObject({ complete: true, headline: expect.stringMatching(/^Measurements only/) });
   expect(record.warnings.at(-1)).toMatchObject({ code: 'analysis/failed', message: expect.stringMatching(message) });
 });
 

@@ -7,9 +7,11 @@ import { DOUBLING } from '../../labs/suite.ts';
 import { simulatedPaths } from '../../src/cli/lab/gallery.ts';
 import { FLAGS, readRunRequest } from '../../src/cli/lab/request.ts';
 import { readArguments } from '../../src/cli/terminal/arguments.ts';
+import { judge } from '../../src/course/predict/judge.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
-import { conclude } from '../../src/lab/conclude/conclude.ts';
+import { Findings } from '../../src/lab/conclude/findings.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
+import { named } from '../../src/lab/subject-predicates.ts';
 import { buildViews } from '../../src/report/page/build-views.ts';
 import { leadOf } from '../../src/report/page/lead.ts';
 import { renderMethod } from '../../src/report/page/method.ts';
@@ -76,7 +78,6 @@ test('one or two acquisitions per thread say nothing about fairness', async () =
   const record = runOf('laptop', 'suite', 'locks');
   const crowded = { ...record, sections: record.sections.filter(({ id }) => id === 'crowded') };
   expect((await viewOf(crowded, 'fairness')).sentence).toContain('leaves out ticket: the trials were too short');
-  expect(record.claims.find(({ id }) => id === 'fifo-is-fair')?.needs).toContain('5 acquisitions per thread');
   expect((await viewOf(runOf('xeon-2s', 'suite', 'locks'), 'fairness')).sentence).toContain('short-term fairness');
 });
 
@@ -147,8 +148,8 @@ test('a case that takes too long to simulate is not blamed on --quick', () => {
     sections: record.sections.map((section) => ({ ...section, cells: section.cells.filter((id) => id !== what) })),
     notMeasured: [{ what, reason: TOO_LONG_TO_SIMULATE }],
   };
-  const { claims } = conclude(locks, abandoned, subjects);
-  expect(claims.find(({ id }) => id === 'spinning-queues-collapse')?.needs).toContain('takes too long to simulate');
+  const crowded = { rows: { section: 'crowded', subjects: named('ticket') }, than: { threads: 'same-cpus' } } as const;
+  expect(judge(new Findings(abandoned, subjects), crowded, 'slower').needs).toContain('takes too long to simulate');
 });
 
 test('a quick simulation plans the cases of the suite, and offers a queue lock for many threads', async () => {

@@ -1,25 +1,30 @@
-/** No hypothesis about the hardware is refuted on a simulated desktop or server. */
+/** A simulated desktop and server behave as we expect of real hardware. */
 import { expect, test } from 'vitest';
 import { findLabs } from '../../src/lab/find.ts';
 import { measureLab, planLab, type RunRequest } from '../../src/lab/measure/measure.ts';
+import { atOneDistance } from '../../src/results/values/distances.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
+import { allConfirmed, outcomesIn } from './expectation.ts';
+import { HARDWARE } from './expected-hardware.ts';
 import { registry } from './invented-runs.ts';
 
 const labs = await findLabs();
 const SILENT = { step() {}, end() {}, visit() {}, trial() {} };
 
-/** The sections with hypotheses that the simulator models, and how many of those a desktop can decide. */
+const BOTH = ['desktop', 'xeon-2s'];
+
+/** The sections whose effects the simulator models, and the number of expectations about them. */
 const RUNS = [
-  { name: 'latency', sections: ['methods', 'matrix', 'own'], effort: 'quick', decided: 3, trialMs: 1 },
-  { name: 'line-state', sections: ['states'], effort: 'default', decided: 4 },
-  { name: 'false-sharing', sections: ['plain-stores', 'atomic-adds'], effort: 'quick', decided: 3 },
-  { name: 'numa', sections: ['latency', 'handover'], effort: 'quick', decided: 0 },
-  { name: 'pinning', sections: ['round-trip', 'lock', 'own-work'], effort: 'default', decided: 4 },
-].flatMap((run) => ['desktop', 'xeon-2s'].map((machine) => ({ ...run, machine })));
+  { name: 'latency', sections: ['methods', 'matrix', 'own'], effort: 'quick', expected: 3, trialMs: 1 },
+  { name: 'line-state', sections: ['states'], effort: 'default', expected: 5 },
+  { name: 'false-sharing', sections: ['plain-stores', 'atomic-adds'], effort: 'quick', expected: 3 },
+  { name: 'numa', sections: ['latency', 'handover'], effort: 'quick', expected: 3, machines: ['xeon-2s'] },
+  { name: 'pinning', sections: ['round-trip', 'lock', 'own-work'], effort: 'default', expected: 5 },
+].flatMap(({ machines = BOTH, ...run }) => machines.map((machine) => ({ ...run, machine })));
 
 test.for(RUNS)('$name on $machine', async (run) => {
-  const { name, sections, effort, decided, machine, trialMs = 0.2 } = run;
+  const { name, sections, effort, expected, machine, trialMs = 0.2 } = run;
   const whole = labs.get(name)!;
   const lab = { ...whole, sections: whole.sections.filter(({ id }) => sections.includes(id)) };
   const simulated = simulatedHost(simulatedMachine(machine), 1);
@@ -36,7 +41,8 @@ test.for(RUNS)('$name on $machine', async (run) => {
     choice: { ...choice, isSimulated: true },
   } as RunRequest);
   const { signal } = new AbortController();
-  const { claims } = await measureLab(planned, { compiling: SILENT, progress: SILENT, signal, noiseFloor: null });
-  expect(claims.filter(({ verdict }) => verdict === 'did not hold').map(({ sentence }) => sentence)).toEqual([]);
-  expect(claims.filter(({ verdict }) => verdict === 'held').length).toBeGreaterThanOrEqual(decided);
+  const record = await measureLab(planned, { compiling: SILENT, progress: SILENT, signal, noiseFloor: null });
+  const outcomes = outcomesIn(atOneDistance(record), HARDWARE[name as keyof typeof HARDWARE]);
+  expect(outcomes).toEqual(allConfirmed(Object.keys(outcomes)));
+  expect(Object.keys(outcomes)).toHaveLength(expected);
 });

@@ -1,11 +1,14 @@
 /** The labs about the hardware stay honest without pinning, without a topology and on small machines. */
 import { describe, expect, test } from 'vitest';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
+import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import type { Topology } from '../../src/machine/types.ts';
 import { syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';
+import { figuresOf } from './expectation.ts';
+import { HARDWARE } from './expected-hardware.ts';
 import { recordOf, registry, subjects, withFigures } from './invented-runs.ts';
 
 const labs = await findLabs();
@@ -45,8 +48,8 @@ function runOn(name: string, machine: string) {
 describe.for(Object.keys(MACHINES))('%s', (machine) => {
   test.for(NAMES)('%s', (name) => {
     const { plan, record } = runOn(name, machine);
-    const { headline, takeaways = [], claims, sections } = record;
-    const said = [headline, ...takeaways.map(({ answer }) => answer), ...claims.map(({ sentence }) => sentence)];
+    const { headline, takeaways = [], sections } = record;
+    const said = [headline, ...takeaways.map(({ answer }) => answer)];
     expect(said.filter((text) => /undefined|NaN|--thorough|No recommendation/.test(text))).toEqual([]);
     expect(new Set(takeaways.map(({ section }) => section))).toEqual(new Set(sections.map(({ id }) => id)));
     if (MACHINES[machine][1] === 'none')
@@ -69,11 +72,10 @@ test('without pinning, the headlines say what cannot be compared', () => {
 });
 
 test('a gain between times has the same direction as one between rates', () => {
-  const lab = labs.get('line-state')!;
   const { plan, record } = runOn('line-state', 'two CPUs');
   const timed = recordOf({ plan, machine: record.machine }, ({ backend, params }) => ({
     ns: (params.state === 0 ? 5 : 50) + (backend === 'js' ? 15 : 0),
   }));
-  const claim = conclude(lab, timed, subjects).claims.find(({ id }) => id === 'javascript-fades');
-  expect(claim?.figures?.[0].estimate).toBeCloseTo(4 / 1.3, 1);
+  const expectation = HARDWARE['line-state']['JavaScript slows an add more on a local line than on a modified one'];
+  expect(figuresOf(new Findings(timed, subjects), expectation)[0].estimate).toBeCloseTo(4 / 1.3, 1);
 });

@@ -156,12 +156,11 @@ describe('counters', () => {
     expect(backoffFinding(0.01, OUTCOMES[tight], OUTCOMES[thinking])).toMatch(expected);
   });
 
-  test.for([
-    [1100, 'held'],
-    [1300, 'did not hold'],
-  ] as const)('with %i ns for an atomic add and 1000 for a CAS loop, the hypothesis about them %s', ([ns, verdict]) => {
-    const { claims } = concludedAgain(withTimes(run, ({ subject }) => (subject === 'fetch-add' ? ns : 1000)));
-    expect(claims.find(({ id }) => id === 'retry-loses')?.verdict).toBe(verdict);
+  test('the CAS loop is compared with an atomic add', () => {
+    const { takeaways } = concludedAgain(withTimes(run, ({ subject }) => (subject === 'fetch-add' ? 2000 : 1000)));
+    expect(takeaways?.find(({ section }) => section === 'one-word')?.answer).toMatch(
+      /cas-loop is 2\.0x as fast as fetch-add/,
+    );
   });
 
   test('if as many attempts fail with backoff, no thread is said to keep the cache line', () => {

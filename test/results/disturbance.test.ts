@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest';
-import { conclude } from '../../src/lab/conclude/conclude.ts';
-import type { LabSpec } from '../../src/lab/spec.ts';
 import { loadBetween } from '../../src/machine/environment/other-load.ts';
 import { leadOf } from '../../src/report/page/lead.ts';
 import { disturbanceNotice } from '../../src/results/caveats/disturbance-notice.ts';
@@ -25,12 +23,4 @@ test('load and steal time are shown beside the answer, which is provisional on a
   expect(leadOf(withLoad(15)).sentence).not.toContain('Provisional');
   expect(disturbanceNotice(withLoad(0, 30))).toMatch(/^The machine was busy: the hypervisor took 30 %/);
   expect(leadOf(withLoad(90)).sentence).toMatch(/^Provisional: /);
-});
-
-test('a busy machine refutes no hypothesis', () => {
-  const figure = { cells: [sample.cells[0].id], quantity: 'cost', unit: 'ns', estimate: 9, low: 8, high: 10 };
-  const claims = [{ id: 'c', title: 'c', law: 'c', holds: () => [{ ...figure, required: { below: 1 } }] }];
-  const lab = { sections: [{ id: 'any', claims }] } as unknown as LabSpec;
-  expect(conclude(lab, withLoad(0), []).claims[0].verdict).toBe('did not hold');
-  expect(conclude(lab, withLoad(90), []).claims[0]).toMatchObject({ verdict: 'undecided', needs: 'an idle machine' });
 });

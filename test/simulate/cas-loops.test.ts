@@ -14,8 +14,8 @@ const CONTENDED_LOOP = /cas-(loop|backoff)\/wasm\/2/;
 
 test('a simulation concludes nothing about contended CAS loops', () => {
   const conclusions = (record: LabResult): string => {
-    const { overview, claims, takeaways, advice } = concluded(lab, record, subjects);
-    return JSON.stringify([overview, claims, takeaways, advice]);
+    const { overview, takeaways, advice } = concluded(lab, record, subjects);
+    return JSON.stringify([overview, takeaways, advice]);
   };
   expect(conclusions(real)).toMatch(CONTENDED_LOOP);
   expect(conclusions(simulated)).not.toMatch(CONTENDED_LOOP);

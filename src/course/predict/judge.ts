@@ -5,14 +5,12 @@ import { shellWord } from '../../io/shell-word.ts';
 import type { Bound } from '../../lab/conclude/claims.ts';
 import { inNumbers, type Weighed, weigh, widerRun } from '../../lab/conclude/evidence.ts';
 import type { Findings } from '../../lab/conclude/findings.ts';
-import { verdictOf } from '../../lab/conclude/hypotheses.ts';
 import type { Measured } from '../../lab/conclude/predictions.ts';
 import { narrowingFlags } from '../../results/format/narrowing.ts';
 import type { Figure, LabResult } from '../../results/format/schema.ts';
+import { isInside, isOutside } from '../../results/text/figure-text.ts';
 import { directionOf } from '../../results/values/contest.ts';
 import type { Mark, Verdict } from './mark.ts';
-
-const VERDICTS = { held: 'right', 'did not hold': 'wrong', undecided: 'undecided' } as const;
 
 /** The clear direction that agrees with each word, and whether two cases without a clear order do too. */
 const ORDERS = {
@@ -32,8 +30,14 @@ export function judge(found: Findings, of: Measured, is: Bound): Judged {
   const [figure] = figures;
   if (lacks !== undefined || figure === undefined)
     return { verdict: 'not measured', ...remedy(found, of, lacks ?? widerRun(found)) };
-  const verdict = typeof is === 'string' ? orderVerdict(found.record, figure, is) : VERDICTS[verdictOf([figure])];
+  const verdict = typeof is === 'string' ? orderVerdict(found.record, figure, is) : rangeVerdict(figure);
   return { verdict, figure, ...(verdict === 'undecided' && remedy(found, of)) };
+}
+
+/** The whole confidence interval must lie inside the required range, or outside it. */
+function rangeVerdict(figure: Figure): Verdict {
+  if (isOutside(figure)) return 'wrong';
+  return isInside(figure) ? 'right' : 'undecided';
 }
 
 /** An order is clear by the same rule as on the lab's screen. */

@@ -4,9 +4,8 @@ import type { Backend } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import { narrowingFlags } from '../../results/format/narrowing.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Bound, Bounds, Comparison, Evidence } from './claims.ts';
-import type { Findings, Pair, Rows } from './findings.ts';
+import type { Findings, Rows } from './findings.ts';
 
 /** The first that was measured decides: WebAssembly shows what the hardware charges. */
 const DECIDING: readonly Backend[] = ['wasm', 'js'];
@@ -29,7 +28,7 @@ export function weigh(found: Findings, home: string, evidence: Evidence): Weighe
 }
 
 /** Figures of the first backend that has any must keep the bound; those of the other are there for comparison. */
-function compare(found: Findings, home: string, { rows, than, quantity, control, label, is }: Comparison): Weighed {
+function compare(found: Findings, home: string, { rows, than, quantity, is }: Comparison): Weighed {
   const figures: Figure[] = [];
   let failed: string | undefined;
   for (const backend of rows.backend ? [rows.backend] : DECIDING) {
@@ -41,16 +40,9 @@ function compare(found: Findings, home: string, { rows, than, quantity, control,
     for (const row of found.select(asked, home, backend, quantity)) {
       const other = than && found.counterpart(row, rows, than, home, quantity);
       if (than && !other) continue;
-      const required = decides ? { required: boundsOf(is, found, row) } : {};
-      const yardstick = control && found.counterpart(row, rows, { subjects: control }, home);
-      const base = yardstick && than && found.counterpart(yardstick, rows, than, home);
-      const own = !control
-        ? found.figure(row, other, required, quantity)
-        : other && base
-          ? relative(found, [row, other], [yardstick, base], required)
-          : [];
+      const own = found.figure(row, other, decides ? { required: inNumbers(is, found) } : {}, quantity);
       if (decides && own.length === 0) failed ??= row.cell.subject;
-      figures.push(...own.map((one) => (label ? { ...one, label: label(row.cell, other?.cell) } : one)));
+      figures.push(...own);
     }
   }
   if (failed !== undefined) return { figures, lacks: `a result of ${failed}` };
@@ -75,13 +67,6 @@ export function widerRun({ record }: Findings): string {
   return config.effort === 'thorough' ? 'another machine' : 'a run with --thorough';
 }
 
-function relative(found: Findings, pair: Pair, control: Pair, required: Pick<Figure, 'required'>): Figure[] {
-  const ratio = found.relativeGain(pair, control);
-  const label = `speedup of ${pair[0].cell.subject} relative to that of ${control[0].cell.subject}`;
-  const cells = pair.map(({ cell }) => cell.id);
-  return ratio ? [{ cells, label, quantity: 'speed-up', unit: 'x', ...ratio, ...required }] : [];
-}
-
 /** `more`: the least factor that is no noise. */
 const BOUNDS: Readonly<Record<Extract<Bound, string>, (more: number) => Bounds>> = {
   faster: (more) => ({ above: more }),
@@ -90,12 +75,8 @@ const BOUNDS: Readonly<Record<Extract<Bound, string>, (more: number) => Bounds>>
   'not slower': (more) => ({ above: 1 / more }),
 };
 
-function boundsOf(is: NonNullable<Comparison['is']>, found: Findings, row: SummaryRow): Bounds {
-  return inNumbers(typeof is === 'function' ? is(found, row) : is, found);
-}
-
 export function inNumbers(bound: Bound, { floor }: Findings): Bounds {
   return typeof bound === 'string' ? BOUNDS[bound](1 + floor) : bound;
 }
 
-export const isRequired = ({ required }: Figure): boolean => required !== undefined;
+const isRequired = ({ required }: Figure): boolean => required !== undefined;

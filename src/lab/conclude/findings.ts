@@ -1,4 +1,4 @@
-/** A finished record, asked by what its subjects say about themselves: what advice, answers and claims are made from. */
+/** A finished record, asked by what its subjects say about themselves: what conclusions are made from. */
 import type { AnySubject, Backend, Params } from '../../contract.ts';
 import { minBlocksOf } from '../../results/caveats/doubts.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';

@@ -149,20 +149,6 @@ export function shareOf(figure: string, id: string): Quantity {
   return medianOf(id, 'share', ({ ops, figures }) => (figures?.[figure] ?? Number.NaN) / ops);
 }
 
-/** How often that happened in all trials: once proves that it happens, never proves nothing. */
-export function countOf(figure: string, id: string): Quantity {
-  return {
-    id,
-    unit: '',
-    measure(_found, { cell }) {
-      const counts = cell.trials.flatMap(({ figures }) => figures?.[figure] ?? []);
-      if (counts.length === 0) return null;
-      const count = counts.reduce((sum, one) => sum + one, 0);
-      return { estimate: count, low: count, high: count === 0 ? null : count };
-    },
-  };
-}
-
 /** The median over trials of what `value` finds in each; NaN: nothing. @param max - the largest possible value. */
 export function medianOf(
   id: string,

@@ -14,7 +14,7 @@ export function memoryWarnings(cells: readonly Cell[], machine: LabResult['machi
       ? {
           code: 'placement/memory-misplaced',
           ...common,
-          message: `Memory was not on the requested NUMA node in ${where} (${reason}). These rows are marked and decide no claim.`,
+          message: `Memory was not on the requested NUMA node in ${where} (${reason}). These rows are marked, and no finding uses them.`,
           cure: 'Free memory on that node. In a container, allow mbind (--cap-add SYS_NICE).',
         }
       : {

@@ -1,4 +1,4 @@
-/** What a finished run lacked for a hypothesis about cache lines that move between cores. */
+/** What a finished run lacked for a finding about cache lines that move between cores. */
 
 import type { Cell } from '../../results/format/schema.ts';
 import { DISTANCE_NAMES, distanceOf } from '../../results/text/cpu-distance.ts';

@@ -31,7 +31,6 @@ const lab: LabSpec = {
       x: 'outsideNs',
       sweep: () => [0, 100, 1000].map((outsideNs) => ({ threads: 2, outsideNs })),
       baseline: named('futex'),
-      claims: [{ id: 'c', title: 'c', law: 'c', holds: [] }],
     }),
   ],
 };
@@ -90,13 +89,12 @@ describe('values', () => {
   });
 });
 
-test('fixed values give a finding about that workload, and none of the lab’s own conclusions', async () => {
+test('fixed values give a finding about that workload', async () => {
   const { record } = await run('--param insideNs=50 --param outsideNs=0');
   expect(record.headline).toBe(
     'With 2 threads (your workload: critical section 50 ns, think time 0 ns), ttas is 2.0x as fast as futex',
   );
   expect(record.cells).toHaveLength(3);
-  expect(record.claims).toEqual([]);
 });
 
 test('one swept parameter gives a curve that names the crossover, at the middle of the section’s own sweep', async () => {

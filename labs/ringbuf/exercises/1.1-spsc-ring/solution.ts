@@ -97,7 +97,7 @@ export default {
   delivery: 'once',
   overflow: 'reject',
   indexLines: 'separate',
-  otherSide: 'slot', // whatever your design: the lab then leaves it out of its hypotheses about indices
+  otherSide: 'slot', // whatever your design: the lab then assumes nothing about its indices
   publishes: 'each',
   refusals: 'exact',
   batches: 'one-by-one',
