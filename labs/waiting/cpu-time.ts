@@ -8,7 +8,7 @@ import { cpuNsByBlock, typicalCpuNs } from '../../src/results/values/cpu-per-ope
 import { pairedRatio } from '../../src/stats/ratio.ts';
 
 /** Parking wakes later than spinning, so it pays only where it saves this factor of CPU time. */
-export const WORTHWHILE = 2;
+const WORTHWHILE = 2;
 
 /** Of the threads that are studied, per operation. */
 export const CPU_TIME: Quantity = {

@@ -1,7 +1,7 @@
 /** What we expect of the algorithms on any machine, by lab. */
 
 import { LOST_SHARE } from '../../labs/counters/lost-share.ts';
-import { isFifo, parksOutOfOrder, spinsInOrder } from '../../labs/locks/subjects.ts';
+import { isFifo, parksOutOfOrder } from '../../labs/locks/subjects.ts';
 import { isFloor, isRaw } from '../../labs/ringbuf/subjects.ts';
 import { EXTRA_LOAD } from '../../labs/tail/laws.ts';
 import { isPlainQueue } from '../../src/lab/subject-predicates.ts';
@@ -14,6 +14,7 @@ import {
   type Findings,
   HANDOFFS,
   isObject,
+  type LockSpec,
   named,
   pickAll,
   type RegisterSpec,
@@ -128,7 +129,7 @@ const locks: Expectations = {
   },
   'a lock that seldom changes hands beats the ticket lock': { figures: seldomHandedOverTicket, is: 'faster' },
   'FIFO spin locks collapse when oversubscribed': {
-    rows: { section: 'crowded', subjects: spinsInOrder, take: 'each' },
+    rows: { section: 'crowded', subjects: (lock: LockSpec) => isFifo(lock) && lock.waiting === 'spin', take: 'each' },
     than: { threads: 'same-cpus' },
     is: { below: 0.5 },
   },

@@ -3,7 +3,7 @@
 import { farEnough } from '../../labs/false-sharing/steps.ts';
 import { lacksPool } from '../../labs/line-state/pool.ts';
 import { inState } from '../../labs/line-state/takeaways.ts';
-import { noneForbidden, someReordered } from '../../labs/litmus/figures.ts';
+import { noneForbidden } from '../../labs/litmus/figures.ts';
 import { handoffsOn, numaLocksOverQueue, remoteOverLocal, walksOf } from '../../labs/numa/nodes.ts';
 import { type Place, pairsAt, rowsAt } from '../../labs/pinning/places.ts';
 import { unpaired } from '../../src/lab/conclude/quantities.ts';
@@ -87,14 +87,6 @@ const falseSharing: Expectations = {
 };
 
 const litmus: Expectations = {
-  'a plain load overtakes an earlier store': {
-    figures: someReordered('plain', ({ reorders }) => reorders === 'store-load'),
-    is: { above: 0 },
-  },
-  'a plain flag can be seen before its data': {
-    figures: someReordered('plain', ({ shape }) => shape === 'MP'),
-    is: { above: 0 },
-  },
   'atomic accesses have no forbidden outcome': { figures: noneForbidden('atomic'), is: { below: 1 } },
   'an atomic flag is never seen before its data': { figures: noneForbidden('flag'), is: { below: 1 } },
 };

@@ -23,7 +23,6 @@ import { sampleRecord } from '../results/sample.ts';
 const TRIAL_NS = 100_000_000_000;
 const BLOCKS = 6;
 const SAMPLES = 120;
-const SAMPLE = sampleRecord();
 
 /** What a cell did. */
 export interface Doing {
@@ -88,13 +87,6 @@ export function recordOf({ plan, machine }: Invented, doing: (cell: PlannedCell)
 /** An invented time may be shorter than its case's work, and would then be left out. */
 function withPossibleTime(cell: Cell, record: LabResult): Cell {
   return whyBelowLimit(cell, record) === null ? cell : { ...cell, limits: { ...cell.limits, workNs: 0, serialNs: 0 } };
-}
-
-/** One cell anew, as `recordOf` would have it. */
-export function cellOf({ plan, machine }: Invented, id: string, doing: Doing): Cell {
-  const cell = plan.cells.find((one) => one.id === id);
-  if (!cell) throw new Error(`Expected a planned cell, found ${id}: correct the test.`);
-  return withPossibleTime(recordCells(plan, [runOf(cell, doing)]).cells[0], { ...SAMPLE, machine });
 }
 
 function runOf(cell: PlannedCell, doing: Doing): CellRun {

@@ -1,12 +1,15 @@
 /** Expectations that rest on fits, steps, matrices, shares and pooled ratios, in worlds that keep the law and in worlds that break it. */
 import { expect, test } from 'vitest';
+import { someReordered } from '../../labs/litmus/figures.ts';
+import { judge } from '../../src/course/predict/judge.ts';
+import { Findings } from '../../src/lab/conclude/findings.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { type Expectations, type Outcome, outcomesIn } from './expectation.ts';
 import { ALGORITHMS } from './expected-algorithms.ts';
 import { HARDWARE } from './expected-hardware.ts';
-import { type Doing, type Invented, invent, recordOf, withFigures } from './invented-runs.ts';
+import { type Doing, type Invented, invent, recordOf, subjects, withFigures } from './invented-runs.ts';
 
 const MACHINE = { packages: 2, coresPerL3: 4 };
 const labs = await findLabs();
@@ -25,14 +28,23 @@ const SECTIONS: Record<string, string[]> = {
   latency: ['matrix', 'methods'],
   pinning: ['crowd'],
   litmus: ['plain', 'atomic', 'flag'],
-  tail: ['fan-out', 'hedging'],
+  structures: ['map-mixes'],
+  tail: ['fan-out', 'hedging', 'omission'],
 };
 
-function outcomeOf(name: string, expectation: string, world: World, change = (record: LabResult) => record): Outcome {
+function runIn(name: string, world: World, change = (record: LabResult) => record): LabResult {
   const lab = labs.get(name)!;
   const invented = invent({ ...lab, sections: lab.sections.filter(({ id }) => SECTIONS[name].includes(id)) }, MACHINE);
-  const record = change(recordOf(invented, (cell) => ({ ns: 1000, ...world(cell, invented) })));
-  return outcomesIn(record, { [expectation]: EXPECTATIONS[name][expectation] })[expectation];
+  return change(recordOf(invented, (cell) => ({ ns: 1000, ...world(cell, invented) })));
+}
+
+function outcomeOf(
+  name: string,
+  expectation: string,
+  world: World,
+  change?: (record: LabResult) => LabResult,
+): Outcome {
+  return outcomesIn(runIn(name, world, change), { [expectation]: EXPECTATIONS[name][expectation] })[expectation];
 }
 
 /** One thread gets most. */
@@ -74,6 +86,18 @@ test.for<[lab: string, expectation: string, keeps: World, breaks: World]>([
     byDistance(1000, 3000),
     () => ({ pairNs: (a, b) => (a >> 1 === b >> 1 ? 300 : 1000) }),
   ],
+  [
+    'structures',
+    'under a lock, gets have a higher p99',
+    ({ subject }) => ({ ns: subject.spec.name === 'map-futex' ? 2000 : 1000 }),
+    uniform,
+  ],
+  [
+    'tail',
+    'the corrected p99 is within 2x of an open loop’s',
+    uniform,
+    ({ params }) => ({ ns: params.waits === 0 ? 3000 : 1000 }),
+  ],
   ['pinning', 'unpinned threads migrate when oversubscribed', () => ({ migrations: () => 1 }), uniform],
 ])('%s: %s', ([lab, expectation, ...worlds]) => {
   expect(worlds.map((world) => outcomeOf(lab, expectation, world))).toEqual(['confirmed', 'contradicted']);
@@ -97,10 +121,6 @@ const outcomes = (reordered: (subject: string) => number, others: number) => (re
 const ENOUGH = 1_000_000;
 
 test.for<[expectation: string, outcome: Outcome, reordered: (subject: string) => number, others: number]>([
-  ['a plain load overtakes an earlier store', 'confirmed', () => 1, 5],
-  ['a plain load overtakes an earlier store', 'undecided', () => 0, ENOUGH],
-  ['a plain flag can be seen before its data', 'confirmed', (subject) => (subject === 'mp' ? 1 : 0), ENOUGH],
-  ['a plain flag can be seen before its data', 'undecided', (subject) => (subject === 'mp' ? 0 : 1), ENOUGH],
   ['atomic accesses have no forbidden outcome', 'confirmed', () => 0, ENOUGH],
   ['atomic accesses have no forbidden outcome', 'contradicted', (subject) => (subject === 'mp' ? 1 : 0), ENOUGH],
   ['atomic accesses have no forbidden outcome', 'undecided', () => 0, 5],
@@ -108,6 +128,27 @@ test.for<[expectation: string, outcome: Outcome, reordered: (subject: string) =>
   ['an atomic flag is never seen before its data', 'contradicted', (subject) => (subject === 'mp' ? 1 : 0), ENOUGH],
 ])('litmus: %s: %s', ([expectation, outcome, reordered, others]) => {
   expect(outcomeOf('litmus', expectation, uniform, outcomes(reordered, others))).toBe(outcome);
+});
+
+test.for([
+  [1, 'right'],
+  [0, 'undecided'],
+] as const)('litmus: with %i reordering in each trial, the prediction that some occur is %s', ([times, verdict]) => {
+  const found = new Findings(
+    runIn(
+      'litmus',
+      uniform,
+      outcomes(() => times, ENOUGH),
+    ),
+    subjects,
+  );
+  expect(
+    judge(
+      found,
+      someReordered('plain', ({ shape }) => shape === 'SB'),
+      { above: 0 },
+    ).verdict,
+  ).toBe(verdict);
 });
 
 /** Slow requests in terms of what the law expects, and the share of the requests that get a copy. */

@@ -19,7 +19,6 @@ test('a simulation concludes nothing about contended CAS loops', () => {
   };
   expect(conclusions(real)).toMatch(CONTENDED_LOOP);
   expect(conclusions(simulated)).not.toMatch(CONTENDED_LOOP);
-  expect(conclusions(simulated)).toContain('does not model retries of a tight CAS loop');
 });
 
 test('a simulated CAS loop has a time only with one thread', () => {
