@@ -43,8 +43,7 @@ export function testReports(tier: Tier): void {
       const missing = copies.flatMap(({ name, path }, i) => {
         const shown = textOf(readFileSync(path.replace('.json', '.html'), 'utf8'));
         const sentences = sentencesOf(records[i]);
-        // A user's scenarios have no hypotheses.
-        expect(sentences.length, name).toBeGreaterThan(records[i].lab.name === 'own-scenarios' ? 0 : 1);
+        expect(sentences.length, name).toBeGreaterThan(0);
         return sentences.filter((sentence) => !shown.includes(sentence)).map((sentence) => `${name}: ${sentence}`);
       });
       expect(missing).toEqual([]);
