@@ -90,7 +90,7 @@ function printSheet(output: TextOutput, folder: string, sheet: WrittenSheet): vo
   if (sheet.backupPath !== null) output.line(`Earlier sheet, with any marks: ${toCaller(sheet.backupPath)}`);
   if (sheet.isEarlierUnreadable)
     warn(
-      'No marks were kept, because the earlier sheet is not valid CSV or lacks its column headings. Repair it, save it as marking.csv, and grade again.',
+      'No marks were kept, because the earlier sheet is not valid CSV or lacks its column headings. Repair it, save it as marking.csv in UTF-8, and grade again.',
     );
   const kept = rows.filter(({ mark }) => mark !== '').length;
   if (kept > 0) output.line(`Kept ${counted(kept, 'mark')}. Totals: ${toCaller(sheet.totalsPath)}`);
