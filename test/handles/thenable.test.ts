@@ -5,8 +5,13 @@ import { describe, expect, test } from 'vitest';
 import { condition, mutex, once, rwlock, semaphore } from '../../src/handles/index.ts';
 
 // biome-ignore-start lint/suspicious/noThenProperty: thenables are what is tested
-const PROMISES = { 'a promise': Promise.resolve(), 'a promise of another realm': runInNewContext('Promise.resolve()') };
-const OTHERS = [{ then() {} }, Object.assign(() => {}, { then() {} }), { then: 'later' }, null, undefined, 'text'];
+const PROMISES = {
+  'a promise': Promise.resolve(),
+  'a promise of another realm': runInNewContext('Promise.resolve()'),
+  'a promise of a library': { then() {} },
+  'a function with a then method': Object.assign(() => {}, { then() {} }),
+};
+const OTHERS = [{ then: 'later' }, null, undefined, 'text', (function* () {})()];
 // biome-ignore-end lint/suspicious/noThenProperty: thenables are what is tested
 
 describe.each(Object.entries(PROMISES))('%s is rejected', (_, thenable) => {
@@ -29,16 +34,21 @@ describe.each(Object.entries(PROMISES))('%s is rejected', (_, thenable) => {
   });
 });
 
+test('a generator function is rejected, because its body would run after the release', async () => {
+  const [lock, first] = [mutex(), once()];
+  expect(() => lock.run(function* () {})).toThrow('generator');
+  await expect(lock.runAsync(async function* () {})).rejects.toThrow('generator');
+  expect(() => first.run(function* () {} as never)).toThrow('generator');
+  expect([lock.isHeld, first.run(() => {})]).toEqual([false, true]);
+});
+
 test.each(OTHERS)('%o is an ordinary result', (result) => {
   expect(mutex().run(() => result as never)).toBe(result);
 });
 
-test.for(['mutex().run(() => ({ then() {} }))', 'ring().push(1, -1)', 'channel().send(1, null)'])(
-  'CROSSCORE_CHECK=1 rejects %s',
-  async (call) => {
-    const index = new URL('../../src/handles/index.ts', import.meta.url);
-    const code = `import('${index}').then((crosscore) => crosscore.${call})`;
-    const worker = new Worker(code, { eval: true, env: { CROSSCORE_CHECK: '1' } });
-    await expect(event(worker, 'exit')).rejects.toThrow(/returns a promise|Expected a timeout/);
-  },
-);
+test.for(['ring().push(1, -1)', 'channel().send(1, null)'])('CROSSCORE_CHECK=1 rejects %s', async (call) => {
+  const index = new URL('../../src/handles/index.ts', import.meta.url);
+  const code = `import('${index}').then((crosscore) => crosscore.${call})`;
+  const worker = new Worker(code, { eval: true, env: { CROSSCORE_CHECK: '1' } });
+  await expect(event(worker, 'exit')).rejects.toThrow('Expected a timeout');
+});
