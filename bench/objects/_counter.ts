@@ -13,7 +13,7 @@ export function add(words: Words, self: i32, amount: i32): i32 {
 }
 
 export function read(words: Words): i32 {
-  return totals.last.value;
+  return totals.last.value | 0;
 }
 
 /**

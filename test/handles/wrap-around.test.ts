@@ -4,7 +4,7 @@ import type { AnySubject, LockSpec, Words } from '../../src/contract.ts';
 import { algorithmOf } from '../../src/handles/algorithm.ts';
 import { ALGORITHMS } from '../../src/handles/compiled.ts';
 import { READY } from '../../src/handles/control.ts';
-import { barrier, channel, counter, mutex, ring, rwlock, semaphore } from '../../src/handles/index.ts';
+import { barrier, channel, mutex, ring, rwlock, semaphore } from '../../src/handles/index.ts';
 import { HEAD, TAIL } from '../../src/handles/rings/slot-kernel.ts';
 import { ARRIVALS, COUNT_MASK } from '../../src/handles/synchronizers/barrier-kernel.ts';
 import { WAITER_BIT } from '../../src/handles/waiting/event.ts';
@@ -114,15 +114,6 @@ describe.for([2 ** 31, 2 ** 32])('across %i', (limit) => {
       lock.unlock();
     }
     expect(lock.words[spec.layout.NEXT]).toBe((start + ROUNDS) | 0);
-  });
-
-  test.for(compiledOfKind('counter'))('the counter $name counts modulo 2^32', ({ name }) => {
-    const hits = counter({ algorithm: name });
-    hits.add(start);
-    for (let added = 1; added <= ROUNDS; added++) {
-      hits.add(1);
-      expect(hits.value).toBe((start + added) | 0);
-    }
   });
 
   test('a release signals its waiters in every epoch of the event', () => {

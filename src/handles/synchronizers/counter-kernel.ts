@@ -1,19 +1,41 @@
 /**
- * Reads a `per-thread` counter without the shards that no thread has used. In the kernel dialect.
+ * Reads a counter whose total fits in 32 bits. In the kernel dialect.
  *
- * A thread takes a seat before it adds to the shard with the same number. Unused seats come last, and a seat never becomes
- * unused again (seats.ts). So a reader that has synchronized with an addition also sees its seat and all before it as used.
+ * A `per-thread` counter is read without the shards that no thread has used. A thread takes a seat before it adds to the shard
+ * with the same number. Unused seats come last, and a seat never becomes unused again (seats.ts). So a reader that has
+ * synchronized with an addition also sees its seat and all before it as used.
  */
 import type { i32, Words } from '../../contract.ts';
 import { SEAT_WORDS, UNUSED } from '../threads/seat-layout.ts';
 
+/** In place of a total: it must be read from the checkpoints (checkpoints.ts). */
+export const UNKNOWN: i32 = 1 << 31;
+/** In a shard, after its count. */
+export const SHARD_CHECKPOINTS: i32 = 2;
+/** In the words of checkpoints. */
+export const WIDE: i32 = 1;
+
+/** Call it after reading the count. If the answer is no, that count was the total. */
+export function isWide(words: Words, checkpoints: i32): boolean {
+  return Atomics.load(words, checkpoints + WIDE) !== 0; // [seq-cst] pairs with the store in Checkpoints.take
+}
+
+export function isUsed(seats: Words, seat: i32): boolean {
+  return Atomics.load(seats, Math.imul(seat, SEAT_WORDS)) !== UNUSED; // [relaxed] pairs with takeSeat's exchange
+}
+
+/** Returns the total, or UNKNOWN. */
 export function sumUsedShards(shards: Words, seats: Words, strideWords: i32, threads: i32): i32 {
   let sum: i32 = 0;
-  for (let seat: i32 = 0; seat < threads; seat++) {
-    // [relaxed] pairs with takeSeat's exchange
-    if (Atomics.load(seats, Math.imul(seat, SEAT_WORDS)) === UNUSED) break;
+  // Ends at the first unused seat.
+  for (let seat: i32 = 0; seat < threads && isUsed(seats, seat); seat++) {
+    const shard = Math.imul(seat, strideWords);
     // [relaxed] pairs with the plain store of the shard's owner, as in per-thread.ts
-    sum = (sum + Atomics.load(shards, Math.imul(seat, strideWords))) | 0;
+    const count = Atomics.load(shards, shard);
+    const next: i32 = (sum + count) | 0;
+    const hasOverflowed = count < 0 ? next > sum : next < sum;
+    if (hasOverflowed || isWide(shards, (shard + SHARD_CHECKPOINTS) | 0)) return UNKNOWN;
+    sum = next;
   }
   return sum;
 }
