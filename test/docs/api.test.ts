@@ -34,6 +34,7 @@ const RING_STEPS = [
   'pushSome',
   'popSome',
   'copyItem',
+  'copyBatch',
   'countOf',
   'requireRoom',
   'newBatch',

@@ -137,13 +137,18 @@ describe.for([1, 2])('with %i threads at each end', (threads) => {
   });
 });
 
-test('a batch that is transferred while it waits is an error', async () => {
+test('a batch that is transferred while it waits still arrives', async () => {
   const bytes = ring({ type: Uint8Array, capacity: 2 });
   const batch = Uint8Array.of(1, 2, 3);
   const pushing = bytes.pushManyAsync(batch).catch(String);
   await bytes.popAsync();
   structuredClone(batch.buffer, { transfer: [batch.buffer] });
-  expect(await pushing).toMatch('resized or transferred');
+  expect([await pushing, bytes.pop(), bytes.pop()]).toEqual([undefined, 2, 3]);
+});
+
+test('a misspelled field of a reserved record is an error outside strict mode too', () => {
+  const slot = ring({ type: { price: 'f64' } }).reserve();
+  expect(() => new Function('slot', 'slot.prize = 1')(slot)).toThrow("'prize' is not declared");
 });
 
 describe('in place', () => {

@@ -101,10 +101,12 @@ function accessTo(fields: Fields<ScalarType>, memory: Words): Access {
 class RecordView {
   /** -1: none. */
   slot = -1;
-  // A prototype of its own: V8 makes an object a dictionary if another has other accessors under the same names.
-  readonly record: Item = Object.create({});
+  readonly record: Item;
 
   constructor(fields: Fields, access: Access) {
+    // A prototype of its own: V8 makes an object a dictionary if another has other accessors under the same names.
+    // It rejects an undeclared field, whose assignment code outside strict mode would ignore.
+    this.record = Object.create(new Proxy({}, { set: (_, name, value) => rejectField(fields, String(name), value) }));
     for (const [i, [name, type]] of Object.entries(fields).entries()) {
       const [load, store, { accepts }] = [access.load[i], access.store[i], FIELD_TYPES[type]];
       Object.defineProperty(this.record, name, {
@@ -164,6 +166,12 @@ export class RecordSlots implements Slots<Item, Item[]> {
 
   newBatch(count: number): Item[] {
     return new Array(count);
+  }
+
+  copyBatch(batch: Item[], from: number): Item[] {
+    const copied = new Array<Item>(batch.length);
+    for (let at = from; at < batch.length; at++) copied[at] = this.copy(batch[at]);
+    return copied;
   }
 
   firstOf(batch: Item[], count: number): Item[] {

@@ -49,6 +49,8 @@ export interface Slots<Item = unknown, Batch = unknown> {
   writeMany(slot: number, batch: Batch, from: number, count: number): void;
   readMany(slot: number, batch: Batch, at: number, count: number): void;
   newBatch(count: number): Batch;
+  /** A batch of the same length, with copies of at least the items from `from` on. Throws what `write` would. */
+  copyBatch(batch: Batch, from: number): Batch;
   /** A copy of the first items. */
   firstOf(batch: Batch, count: number): Batch;
 
