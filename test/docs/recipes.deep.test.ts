@@ -100,6 +100,17 @@ test.skipIf(process.platform === 'win32').for([
   });
 });
 
+test('logger.mjs fails if its destination stalls until lines are dropped', async () => {
+  const cwd = mkdtempSync(join(folder, 'stalled'));
+  const stall = 'while (!log.closed) await new Promise((resolve) => setTimeout(resolve, 10)); await pipeline(';
+  const code = RECIPES.get('logger')!.replace('request < 12', 'request < 50_000').replace('await pipeline(', stall);
+  writeFileSync(join(cwd, 'logger.mjs'), code);
+  await expect(run(process.execPath, ['logger.mjs'], { cwd })).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('The log is incomplete'),
+  });
+});
+
 test('all programs are strict TypeScript, without the DOM library', async () => {
   const files = Array.from(PROGRAMS, ([name, code]) => {
     let typed = code;

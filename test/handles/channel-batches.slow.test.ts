@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
 import { serialize } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import { type Channel, Closed, channel } from '../../src/handles/index.ts';
 import { inWorker } from './in-worker.ts';
@@ -37,44 +36,6 @@ test('single calls and batches mix in order, and the rest of a batch stays in th
   mine.close();
   expect(await inWorker(mine, (mine, { open }) => [...open(mine)])).toEqual(['d', 'e']);
   expect(await mine.receiveManyAsync()).toEqual([]);
-});
-
-class Point {
-  x = 1;
-}
-
-test.for<[found: string, value: unknown]>([
-  ['NaN', Number.NaN],
-  ['Infinity', Number.POSITIVE_INFINITY],
-  ['-0', -0],
-  ['undefined', undefined],
-  ['undefined', new Array(1)],
-  ['Date', new Date()],
-  ['Map', new Map()],
-  ['Point', new Point()],
-  ['Number', Object(1)],
-  ['Float32Array', [new Float32Array(1)]],
-  ['Buffer', [Buffer.from('a')]],
-  ['BigInt', 1n],
-  ['toJSON', { toJSON: () => 1 }],
-  ['named properties', /a/.exec('a')],
-  ['a function', { run() {} }],
-  ['Symbol', Symbol('x')],
-  ['a symbol as a key', { [Symbol('x')]: 1 }],
-])('sendMany rejects %s, at any depth, and sends nothing', async ([found, value]) => {
-  const mine = channel();
-  for (const message of [value, { of: [value] }]) {
-    expect(() => mine.sendMany(['fine', message])).toThrow(TypeError);
-    await expect(mine.sendManyAsync(['fine', message])).rejects.toThrow(found);
-  }
-  expect(mine.size).toBe(0);
-});
-
-test('the error says where the value is, and objects of other realms are plain', () => {
-  const mine = channel();
-  expect(() => mine.sendMany([{ of: [{ at: new Date() }] }])).toThrow("an instance of Date in 'of.0.at'");
-  mine.sendMany([runInNewContext('({ of: [1] })')]);
-  expect(mine.receive()).toEqual({ of: [1] });
 });
 
 test('wrong arguments are errors that lose nothing', async () => {

@@ -76,17 +76,17 @@ describe.for(Object.entries(KINDS))('%s streams', ([, { write, read }]) => {
     expect(received).toEqual(LINES.slice(0, 100));
   });
 
-  test('fail on a value that would change, after those before it', async () => {
+  test('fail on a value that cannot be copied, after those before it', async () => {
     const mine = channel();
-    await expect(write(mine, ['a', 'b', { at: new Date() }, 'c'])).rejects.toThrow("Date in 'at'");
+    await expect(write(mine, ['a', 'b', { at() {} }, 'c'])).rejects.toThrow("Function in 'at'");
     expect(mine.receiveMany()).toEqual(['a', 'b']);
-    expect(() => mine.receive()).toThrow("Date in 'at'");
+    expect(() => mine.receive()).toThrow("Function in 'at'");
   });
 
   test('leave the channel open with autoClose: false', async () => {
     const mine = channel({ consumers: 2 });
     await write(mine, ['a', 'b', 'c'], { autoClose: false });
-    await expect(write(mine, [Number.NaN], { autoClose: false })).rejects.toThrow('NaN');
+    await expect(write(mine, [Symbol()], { autoClose: false })).rejects.toThrow('Symbol');
     for await (const _ of read(mine, { autoClose: false })) break;
     expect(mine.closed).toBe(false);
     expect(mine.receiveMany().at(-1)).toBe('c');

@@ -210,20 +210,11 @@ test('a consumer that throws leaves no record behind', async () => {
   expect(jobs.size).toBe(0);
 });
 
-const cycle: Record<string, unknown> = {};
-cycle.self = cycle;
-
 test.for<[name: string, message: unknown, error: string]>([
   ['undefined', undefined, 'found undefined'],
   ['a function', () => {}, 'found Function'],
   ['a symbol', Symbol('x'), 'found Symbol'],
-  ['a BigInt', 1n, 'found BigInt'],
-  ['a BigInt in an object', { id: 1n }, 'BigInt'],
-  ['a cycle', cycle, 'circular'],
-  ['NaN', Number.NaN, 'found NaN'],
-  ['a Map', new Map(), 'found Map'],
   ['a promise', Promise.resolve(1), 'found Promise'],
-  ['an ArrayBuffer', new ArrayBuffer(8), 'found ArrayBuffer'],
   ['another channel', channel(), 'found channel'],
   [
     'too long a message',
@@ -234,43 +225,6 @@ test.for<[name: string, message: unknown, error: string]>([
   const jobs = channel({ capacity: 1024 });
   expect(() => jobs.trySend(message)).toThrow(error);
   expect(jobs.tryReceive()).toBeUndefined();
-});
-
-test('with CROSSCORE_CHECK=1 what JSON would lose inside a message is an error too', async () => {
-  process.env.CROSSCORE_CHECK = '1';
-  const errors = inWorker(null, (_, { channel }) => {
-    const jobs = channel();
-    const send = (message: unknown): string => {
-      try {
-        return `${jobs.trySend(message)}`;
-      } catch (error) {
-        return (error as Error).message;
-      }
-    };
-    const fine = { gone: undefined, at: new Date(), of: [1, null, ''], zero: -0 };
-    const bytes = Buffer.from('lost');
-    return [
-      fine,
-      { sum: Number.NaN },
-      { seen: new Set() },
-      { of: [undefined] },
-      { run() {} },
-      { bytes },
-      { reply: jobs },
-    ].map(send);
-  });
-  delete process.env.CROSSCORE_CHECK;
-  expect(await errors).toEqual([
-    'true',
-    ...[
-      "NaN in 'sum'",
-      "Set in 'seen'",
-      "undefined in '0'",
-      "Function in 'run'",
-      "Uint8Array in 'bytes'",
-      "channel in 'reply'",
-    ].map((found) => expect.stringContaining(`found ${found}:`)),
-  ]);
 });
 
 test('misuse is an error, and no wait is endless', async () => {

@@ -1,4 +1,4 @@
-/** An async push that has room writes at the call, and a single item that must wait keeps its value. */
+/** An async push that has room writes at the call, and an item or batch that must wait keeps its value. */
 import { once } from 'node:events';
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -107,6 +107,19 @@ describe.for(KINDS)('%s', ([, create, { item, batch }]) => {
   test('items that must wait keep the values that they had at the call', async () => {
     const pushing = Promise.all(upTo(50).map((number) => push(number))).then(() => queue.close());
     expect(await Array.fromAsync(queue, numberIn)).toEqual(upTo(50));
+    await pushing;
+  });
+
+  test('batches that must wait keep the values that they had at the call', async () => {
+    const calls = [upTo(50), upTo(50)].map((numbers) => {
+      const items = batch(numbers) as unknown[];
+      const call = 'push' in queue ? queue.pushManyAsync(items as never) : queue.sendManyAsync(items);
+      if (Array.isArray(items)) for (const each of items) Object.assign(each as object, { 0: 99 });
+      items.fill(99);
+      return call;
+    });
+    const pushing = Promise.all(calls).then(() => queue.close());
+    expect(await Array.fromAsync(queue, numberIn)).toEqual([...upTo(50), ...upTo(50)]);
     await pushing;
   });
 

@@ -23,7 +23,7 @@ const WRITER = `
 const SLOW_CLOCK = 'const { uptime } = process; process.uptime = () => uptime() / 20;';
 
 /** Runs a main thread, in which `receive` starts a worker that prints a channel's text. */
-function runMain(code: string, preamble = ''): Promise<{ text: string; exitCode: number }> {
+function runMain(code: string, preamble = ''): Promise<{ text: string; exitCode: number; errors?: string }> {
   const reader = `const { log, done, max } = (await import('${INDEX}')).open((await import('node:worker_threads')).workerData);
     let text = '';
     process.on('exit', () => done.countDown());
@@ -39,8 +39,8 @@ function runMain(code: string, preamble = ''): Promise<{ text: string; exitCode:
     const receive = (options) => new Worker(${JSON.stringify(reader)}, { eval: true, workerData: { log, done, ...options } }).unref();
     ${WRITER} ${code}`;
   return new Promise((resolve) =>
-    execFile(process.execPath, ['--input-type=module', '-e', program], (error, text) =>
-      resolve({ text, exitCode: Number(error?.code ?? 0) }),
+    execFile(process.execPath, ['--input-type=module', '-e', program], (error, text, errors) =>
+      resolve({ text, exitCode: Number(error?.code ?? 0), ...(errors.includes('lost chunks') && { errors }) }),
     ),
   );
 }
@@ -124,7 +124,7 @@ test('a destroyed stream sends nothing, and another stops at an invalid message'
     const [destroyed, invalid] = [false, true].map((autoClose) => open(log).createWriteStream({ autoClose }));
     for (const stream of [destroyed, invalid]) {
       stream.cork();
-      for (const message of [1, Number.NaN, 2]) stream.write(message);
+      for (const message of [1, Symbol(), 2]) stream.write(message);
     }
     destroyed.destroy();
     process.on('exit', () => invalid.write(3));
@@ -180,6 +180,7 @@ const VIRTUAL_TIME = `let ms = 0, onWait;
   process.uptime = () => (ms += 0.001) / 1000;
   Atomics.wait = (words, at, value, timeoutMs) => { ms += timeoutMs; onWait?.(); return 'timed-out'; };`;
 const PRINT_SECONDS = "process.on('exit', () => console.log(String(Math.round(ms / 1000)))); process.exit();";
+const LOSS = { exitCode: 1, errors: expect.stringContaining('has lost chunks') };
 const hold = (data: string): string =>
   `new Worker('setInterval(() => {}, 1000)', { eval: true, workerData: ${data} });`;
 
@@ -188,7 +189,23 @@ test.for([
   ['is the same thread', `${hold('log')} log.tryReceive();`],
   ['has ended unnoticed', `${hold('log')} receive({ max: 1 }); stream.write('a'); done.wait();`],
 ])('a receiver that %s does not delay the exit', async ([, setUp]) => {
-  expect(await runMain(`${setUp} ${VIRTUAL_TIME} fill(); ${PRINT_SECONDS}`)).toEqual({ text: '0\n', exitCode: 0 });
+  expect(await runMain(`${setUp} ${VIRTUAL_TIME} fill(); ${PRINT_SECONDS}`)).toEqual({ text: '0\n', ...LOSS });
+});
+
+test.for([
+  ['stream', 'process.exit()', 'ERR_CROSSCORE_ABORTED', 1],
+  ['stream', 'process.exit(7)', 'ERR_CROSSCORE_ABORTED', 7],
+  ['log.createWriteStream({ objectMode: false, autoClose: false })', 'process.exit()', 'closed', 1],
+] as const)('%s reports the chunks that it drops at %s', async ([stream, exit, end, exitCode]) => {
+  const code = `${hold('log')} ${VIRTUAL_TIME} fill(${stream});
+    process.on('exit', () => { close(); try { [...log]; console.log('closed'); } catch ({ code }) { console.log(code); } });
+    ${exit};`;
+  expect(await runMain(code)).toEqual({ ...LOSS, text: `${end}\n`, exitCode });
+});
+
+test('a line that is written after an exit listener has closed the channel is reported', async () => {
+  const code = "process.on('exit', () => { close(); stream.write('late'); });";
+  expect(await runMain(code)).toEqual({ ...LOSS, text: '' });
 });
 
 test('stuck receivers share one timeout and one listener', async () => {
@@ -198,7 +215,7 @@ test('stuck receivers share one timeout and one listener', async () => {
     streams.slice(0, 12).forEach(fill);
     console.log(String(process.listenerCount('exit') - listeners));
     process.on('exit', () => streams.forEach(fill)); ${PRINT_SECONDS}`;
-  expect(await runMain(code)).toEqual({ text: '1\n3\n', exitCode: 0 });
+  expect(await runMain(code)).toEqual({ text: '1\n3\n', ...LOSS });
 });
 
 test('a slow receiver gets everything, even beside a stuck one', async () => {
@@ -211,7 +228,7 @@ test('a slow receiver gets everything, even beside a stuck one', async () => {
     fill(); stream.end();
     process.on('exit', () => process.stdout.write(text + Buffer.concat([...log])));
     process.exit();`;
-  expect(await runMain(code)).toEqual({ text: numbers(1100), exitCode: 0 });
+  expect(await runMain(code)).toEqual({ text: numbers(1100), ...LOSS });
 });
 
 test('a receiver that slowly takes the messages of one record is not stuck', async () => {

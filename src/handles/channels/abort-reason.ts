@@ -10,10 +10,14 @@ const NONE: i32 = 0;
 const WRITING: i32 = 1;
 const WRITTEN: i32 = 2;
 
+export function reasonText(reason: unknown): string {
+  const message = typeof reason === 'string' ? reason : (reason as Partial<Error> | undefined)?.message;
+  return typeof message === 'string' ? message : reason === undefined ? '' : describe(reason);
+}
+
 /** The first reason stays. Call it before the channel is closed. */
 export function storeReason(words: Words, reason: unknown): void {
-  const message = typeof reason === 'string' ? reason : (reason as Partial<Error> | undefined)?.message;
-  const whole = typeof message === 'string' ? message : reason === undefined ? '' : describe(reason);
+  const whole = reasonText(reason);
   const text = whole.length > MAX_LENGTH ? `${whole.slice(0, MAX_LENGTH - 1)}…` : whole;
   // [seq-cst] before the store of CLOSED; pairs with abortMessage's load. Success: no other thread writes the text.
   if (Atomics.compareExchange(words, 0, NONE, WRITING) !== NONE) return;

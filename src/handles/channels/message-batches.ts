@@ -4,7 +4,7 @@
  */
 import { types } from 'node:util';
 import type { i32 } from '../../contract.ts';
-import { toExactJson } from './exact-json.ts';
+import { toJson } from './json-writer.ts';
 import { JSON_ROWS, type RowFormat, STRING_ROWS } from './message-rows.ts';
 import { BATCH, CELL_BYTES, type Encoded, encodeArray, encodeText } from './messages.ts';
 
@@ -28,7 +28,7 @@ function createCells(count: number, width: i32): number[] {
  * Packs messages into records, in their order. A record is longer than `maxBytes` only if it holds one message that is.
  *
  * @param declared - the channel's rows, if it has declared fields.
- * @throws TypeError or RangeError if a message would not arrive unchanged.
+ * @throws TypeError or RangeError if a message cannot be copied.
  */
 export function encodeMany(messages: readonly unknown[], declared: RowFormat | undefined, maxBytes: i32): Encoded[] {
   const limit = Math.min(maxBytes, MAX_BATCH_BYTES);
@@ -47,9 +47,9 @@ function packRun(messages: readonly unknown[], from: number, limit: i32, records
     while (end < messages.length && typeof messages[end] === 'string') end++;
     pack(messages, from, end, STRING_ROWS, limit, records);
   } else {
-    const texts = [toExactJson(first)];
+    const texts = [toJson(first)];
     for (; end < messages.length && typeof messages[end] !== 'string' && !types.isTypedArray(messages[end]); end++)
-      texts.push(toExactJson(messages[end]));
+      texts.push(toJson(messages[end]));
     pack(texts, 0, texts.length, JSON_ROWS, limit, records);
   }
   return end;

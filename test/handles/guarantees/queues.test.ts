@@ -149,7 +149,7 @@ describe('a channel', () => {
   test('sends nothing of a batch in which a message is too long or would change', () => {
     const messages = channel({ capacity: 1024 });
     expect(() => messages.sendMany([...arrays(2), new Uint8Array(200)])).toThrow(RangeError);
-    expect(() => messages.sendMany(['text', { when: new Date() }])).toThrow(TypeError);
+    expect(() => messages.sendMany(['text', { when() {} }])).toThrow(TypeError);
     expect(messages.size).toBe(0);
   });
 

@@ -29,7 +29,7 @@ async function useBatches() {
   /** @type {import('crosscore').Channel<unknown>} */
   const lines = channel();
   assert.deepEqual(lines.receiveMany(8, 1), []);
-  assert.throws(() => lines.sendMany(['a', new Date()]), TypeError);
+  assert.throws(() => lines.sendMany(['a', () => {}]), TypeError);
   assert.equal(lines.sendMany(['a', 'b', 'c']), 3);
   assert.deepEqual(lines.receiveMany(2), ['a', 'b']);
   assert.deepEqual(await lines.receiveManyAsync(), ['c']);
