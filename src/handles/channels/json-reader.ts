@@ -3,6 +3,11 @@ import { type Parts, TAG } from './json-tags.ts';
 
 type Fields = Record<string, unknown>;
 
+export function fromJson(text: string): unknown {
+  // An envelope has TAG as its first key. Testing the text is faster than a look-up in objects of many shapes.
+  return text[2] === TAG ? restoreTags(JSON.parse(text)) : JSON.parse(text);
+}
+
 /** @param parsed - a message's JSON value, which it modifies. */
 export function restoreTags(parsed: unknown): unknown {
   const envelope = typeof parsed === 'object' ? (parsed as Fields | null)?.[TAG] : undefined;

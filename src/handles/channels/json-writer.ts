@@ -33,7 +33,7 @@ export class Unsendable extends TypeError {
 /** @throws TypeError if the message cannot be copied, and whatever its getters throw. */
 export function toJson(message: unknown): string {
   if (message === undefined) throw new Unsendable('undefined, which a receiver could not tell from a timeout');
-  const tree = new Writer().treeOf(message);
+  const tree = treeOf(message);
   try {
     return JSON.stringify(tree);
   } catch (cause) {
@@ -41,7 +41,16 @@ export function toJson(message: unknown): string {
   }
 }
 
-/** It builds a copy, so each getter runs once, and JSON.stringify meets no `toJSON` method. */
+/** Returns a copy, so each getter runs once, and JSON.stringify meets no `toJSON` method. */
+function treeOf(message: unknown): unknown {
+  if (isJsonPrimitive(message)) return message;
+  if (!isPlainObject(message)) return new Writer().treeOf(message);
+  const copy = { ...message };
+  // Most messages are flat, and need no writer.
+  for (const key in copy) if (key === TAG || !isJsonPrimitive(copy[key])) return new Writer().treeOfCopy(message, copy);
+  return copy;
+}
+
 class Writer {
   readonly #objects = new ObjectNumbers();
   /** Shallow copies, whose values are yet to be replaced. */
@@ -50,7 +59,16 @@ class Writer {
   #hasTags = false;
 
   treeOf(message: unknown): unknown {
-    const root = isJsonPrimitive(message) ? message : this.#nodeOf(message, undefined);
+    return this.#complete(this.#nodeOf(message, undefined));
+  }
+
+  treeOfCopy(message: Fields, shallowCopy: Fields): unknown {
+    this.#objects.find(message);
+    this.#copies.push(shallowCopy);
+    return this.#complete(shallowCopy);
+  }
+
+  #complete(root: unknown): unknown {
     const copies = this.#copies;
     for (let at = 0; at < copies.length; at++) {
       const copy = copies[at];
@@ -81,7 +99,7 @@ class Writer {
     const number = this.#objects.find(value);
     if (number >= 0) return this.#tag(['reference', number]);
     if (Array.isArray(value)) return this.#arrayNode(value);
-    return value.constructor === Object ? this.#objectNode(value) : this.#instanceNode(value, place);
+    return isPlainObject(value) ? this.#objectNode(value) : this.#instanceNode(value, place);
   }
 
   #instanceNode(object: object, place: Place): unknown {
@@ -161,6 +179,11 @@ class Writer {
     this.#hasTags = true;
     return { [TAG]: parts };
   }
+}
+
+/** Reading `constructor` is several times as fast as asking for the prototype. The objects that it misses only take longer. */
+function isPlainObject(value: unknown): value is Fields {
+  return (value as object).constructor === Object && !Array.isArray(value);
 }
 
 function isJsonPrimitive(value: unknown): boolean {
