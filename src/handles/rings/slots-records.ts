@@ -103,10 +103,9 @@ class RecordView {
   slot = -1;
   readonly record: Item;
 
-  constructor(fields: Fields, access: Access) {
-    // A prototype of its own: V8 makes an object a dictionary if another has other accessors under the same names.
-    // It rejects an undeclared field, whose assignment code outside strict mode would ignore.
-    this.record = Object.create(new Proxy({}, { set: (_, name, value) => rejectField(fields, String(name), value) }));
+  /** @param prototype - of its own: V8 makes an object a dictionary if another has other accessors under the same names. */
+  constructor(fields: Fields, access: Access, prototype: object) {
+    this.record = Object.create(prototype);
     for (const [i, [name, type]] of Object.entries(fields).entries()) {
       const [load, store, { accepts }] = [access.load[i], access.store[i], FIELD_TYPES[type]];
       Object.defineProperty(this.record, name, {
@@ -147,8 +146,10 @@ export class RecordSlots implements Slots<Item, Item[]> {
     this.read = access.read;
     this.#memory = memory;
     this.#slotWords = recordBytes(fields) / 4;
-    this.#reserved = new RecordView(fields, access);
-    this.#peeked = new RecordView(fields, access);
+    // Outside strict mode, an assignment to an undeclared field would be ignored.
+    const guard = new Proxy({}, { set: (_, name, value) => rejectField(fields, String(name), value) });
+    this.#reserved = new RecordView(fields, access, guard);
+    this.#peeked = new RecordView(fields, access, {});
   }
 
   countOf(batch: Item[]): number {
