@@ -22,8 +22,8 @@ const SLOT_WORDS: i32 = 4;
 /** In a slot, after the total. */
 const ORIGIN: i32 = 2;
 
-/** How far all writers together may move a count that they share. The rest of 2³¹ is for MAX_NARROW, and a margin. */
-export const MAX_SHARED_DRIFT = 2 ** 30;
+/** How far all writers together may move the count from a checkpoint. The rest of 2³¹ is for MAX_NARROW, and a margin. */
+export const MAX_DRIFT = 2 ** 30;
 const MAX_NARROW = 2n ** 29n;
 
 export function checkpointWords(writers: i32): i32 {

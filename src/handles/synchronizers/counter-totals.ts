@@ -6,7 +6,7 @@ import { COUNTER_KERNEL } from '../compiled.ts';
 import { OWN } from '../control.ts';
 import type { SharedData } from '../shared.ts';
 import { SEAT_WORDS } from '../threads/seat-layout.ts';
-import { Checkpoints, MAX_SHARED_DRIFT } from './checkpoints.ts';
+import { Checkpoints, MAX_DRIFT } from './checkpoints.ts';
 import { isUsed, isWide, SHARD_CHECKPOINTS, sumUsedShards, UNKNOWN, WIDE } from './counter-kernel.ts';
 
 /** The role of the threads that add. */
@@ -41,8 +41,8 @@ export class Shards implements Total {
   readonly #checkpoints: Checkpoints[] = [];
   /** This thread's shard; -1 without a seat. */
   #at: i32 = -1;
-  /** Of the checkpoint of this thread's shard. */
-  #origin: i32 = 0;
+  /** The lowest count that this thread's shard may reach without a checkpoint, modulo 2³². */
+  #floor: i32 = 0;
 
   constructor(data: SharedData) {
     const { CELLS, STRIDE_BYTES, THREADS } = perThread.layout;
@@ -58,7 +58,7 @@ export class Shards implements Total {
   }
 
   enter(seat: i32): void {
-    this.#origin = this.#checkpointsOf(seat).origin();
+    this.#floor = (this.#checkpointsOf(seat).origin() - MAX_DRIFT) | 0;
     this.#at = Math.imul(seat, this.strideWords);
   }
 
@@ -70,19 +70,17 @@ export class Shards implements Total {
   tryAdd(amount: i32): boolean {
     const at = this.#at;
     if (at < 0) return false;
-    const count = this.words[at]; // plain: only the seat's owner writes its shard
-    const drift = (count - this.#origin) | 0;
-    // A sum beyond 32 bits would make V8 compile this function with floats, which takes 1.4 times as long.
-    const next = (drift + amount) | 0;
-    if (amount < 0 ? next > drift : next < drift) return false;
-    this.words[at] = (count + amount) | 0; // plain: as above. V8 does not move a store to a typed array out of a loop
+    const next = (this.words[at] + amount) | 0; // plain: only the seat's owner writes its shard
+    // The shard stays less than 2³¹ above the floor, so any 32-bit amount that leaves this range makes the difference negative.
+    if (((next - this.#floor) | 0) < 0) return false;
+    this.words[at] = next; // plain: as above. V8 does not move a store to a typed array out of a loop
     return true;
   }
 
   addWithCheckpoint(amount: number): void {
-    const checkpoints = this.#checkpointsOf(this.#at / this.strideWords);
-    checkpoints.take(0, amount);
-    this.#origin = checkpoints.origin();
+    const seat = this.#at / this.strideWords;
+    this.#checkpointsOf(seat).take(0, amount);
+    this.enter(seat);
   }
 
   readNarrow(): i32 {
@@ -106,7 +104,7 @@ export class Shards implements Total {
 
 /**
  * Any other algorithm, with checkpoints in the control block. After each checkpoint that it takes, a thread may move the count
- * by its share of MAX_SHARED_DRIFT.
+ * by its share of MAX_DRIFT.
  */
 export class SharedCount implements Total {
   // `declare`: as in Shards.
@@ -127,7 +125,7 @@ export class SharedCount implements Total {
     this.calls = callsOf(algorithm, data, 'add', 'read');
     this.isCompiled = data.memory !== undefined;
     this.#checkpoints = new Checkpoints(data.control.subarray(OWN), threads, () => this.calls.read(this.wordsAt));
-    this.#share = Math.floor(MAX_SHARED_DRIFT / threads) | 0;
+    this.#share = Math.floor(MAX_DRIFT / threads) | 0;
   }
 
   /** The seat's last owner may have used up its share. */

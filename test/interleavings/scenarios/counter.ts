@@ -45,7 +45,7 @@ const DURING_READS: Rows<Counter> = {
 };
 
 /** The largest amount that needs no checkpoint in a shard, and one that needs one with any algorithm. */
-const FULL = 2 ** 31 - 1;
+const FULL = 2 ** 30 - 1;
 const HUGE = 2 ** 40;
 /** A thread's share of a count that two threads move. */
 const SHARE = 2 ** 29;
