@@ -1,4 +1,4 @@
-import type { Bound } from '../../src/lab/conclude/claims.ts';
+import type { Bound } from '../../src/lab/conclude/bounds.ts';
 import type { ChoiceAsked, Prediction, Predictions } from '../../src/lab/conclude/predictions.ts';
 import { noneForbidden, reorderedShare, someReordered } from './figures.ts';
 

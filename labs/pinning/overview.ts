@@ -95,7 +95,7 @@ function lacksOtherOutcome(found: Findings): string | undefined {
   const [ring, roundTrip] = [RING, ROUND_TRIP].map(
     (row) => versus(found, pick(found, { ...row, ...PINNED }), pick(found, { ...row, ...at('unpinned') })).kind,
   );
-  const isNews = roundTrip === 'not measured' || (ring !== 'tie' && ring !== roundTrip);
+  const isNews = roundTrip === 'not measured' || (ring !== 'unclear' && ring !== roundTrip);
   return isNews ? undefined : 'another outcome than the round trip’s';
 }
 

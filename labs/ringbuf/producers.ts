@@ -166,7 +166,7 @@ function socketFigures(found: Findings): Figure[] {
 function socketSentence([ratio]: readonly Figure[], found: Findings): string {
   const [two, one] = socketPair(found);
   const outcome = versus(found, two, one);
-  const isWithinError = outcome.kind === 'tie' && two?.cell.simulated && ratio.estimate > 1;
+  const isWithinError = outcome.kind === 'unclear' && two?.cell.simulated && ratio.estimate > 1;
   const predicate = isWithinError
     ? `takes ${statedValue(ratio)} as long as on one, which is within the simulation’s error`
     : outcomeText(outcome, 'on one');

@@ -1,4 +1,4 @@
-import { winnersOf } from '../../src/lab/conclude/sweep-takeaways.ts';
+import { crossoverOf } from '../../src/lab/conclude/sweep-takeaways.ts';
 import { mostPerCpu } from '../../src/lab/plan/thread-counts.ts';
 import { sectionFor } from '../../src/lab/section-for-kind.ts';
 import type { SectionSpec } from '../../src/lab/spec.ts';
@@ -30,7 +30,7 @@ export const versusMutex: SectionSpec = sectionFor('rwlock', {
   workload: { over: isMutex, typical: TYPICAL, isPreferred: () => false },
   takeaways: [
     {
-      ...winnersOf({ section: 'vs-mutex', over: isMutex }),
+      ...crossoverOf({ section: 'vs-mutex', over: isMutex }),
       cause: {
         'rwlock()': 'Readers hold rwlock() at the same time, whereas mutex() admits one thread at a time.',
       },

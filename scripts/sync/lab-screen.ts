@@ -1,4 +1,5 @@
 /** The screen of a gallery run, as the lab prints it, for the README and the manual. */
+
 import { printResult, screenOf } from '../../src/cli/lab/print.ts';
 import type { Output } from '../../src/cli/terminal/output.ts';
 import { wrapWidth } from '../../src/io/text-width.ts';
@@ -7,6 +8,7 @@ import { findLab } from '../../src/lab/find.ts';
 import { overviewCaption, renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
 import { screenTables } from '../../src/report/terminal/screen-tables.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { shownTable } from '../../src/results/values/overview-table.ts';
 import { withRows } from './table-excerpt.ts';
 
@@ -37,12 +39,12 @@ export function renderFirstTable(record: LabResult): string {
 
 /** Returns five rings of the ring lab's first table, with only their measured speeds, and its first finding. */
 export function renderRingExcerpt(record: LabResult): string {
-  const [{ table }] = screenTables([withRows(record.overview!.tables[0], README_RINGS)]);
+  const [{ table }] = screenTables([withRows(record.overview.tables[0], README_RINGS)]);
   return withMainResult([renderOverviewTable(table, OPTIONS)], record);
 }
 
 function withMainResult(table: readonly string[], record: LabResult): string {
-  const { sentence = '', cause = '' } = record.overview?.findings.at(0) ?? {};
-  const reason = wrapWidth(cause, OPTIONS.columns - 2).map((line) => `  ${line}`);
-  return ['```text', ...table, '', sentence, ...reason, '```'].join('\n');
+  const [finding] = screenFindings(record.overview);
+  const reason = wrapWidth(finding.cause ?? '', OPTIONS.columns - 2).map((line) => `  ${line}`);
+  return ['```text', ...table, '', findingText(finding), ...reason, '```'].join('\n');
 }

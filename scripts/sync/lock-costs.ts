@@ -38,7 +38,7 @@ export async function renderLockCostsExcerpt(): Promise<string> {
 }
 
 function costsTable(record: LabResult): OverviewTable {
-  const table = record.overview?.tables.find(({ sections }) => sections?.includes(COSTS_TABLE.section));
+  const table = record.overview.tables.find(({ sections }) => sections?.includes(COSTS_TABLE.section));
   if (table === undefined) throw new Error(`${RUN} lacks the section ${COSTS_TABLE.section}. Record a default run.`);
   return table;
 }

@@ -26,7 +26,7 @@ export function medianRun(runs: readonly GalleryRecord[]): GalleryRecord {
 
 /** @throws UsageError if the run does not state that speedup. */
 export function cachingSpeedup({ path, record }: GalleryRecord): number {
-  const figures = record.overview?.findings.map(({ figure }) => figure) ?? [];
+  const figures = record.overview.findings.map(({ figure }) => figure);
   const caching = figures.find((figure) => isDeepStrictEqual(figure?.cells, CACHING_CASES));
   if (!caching) throw new UsageError(`${path} has no finding on caching. Record it again.`);
   return caching.estimate;

@@ -3,6 +3,7 @@
 import type { GalleryRecord } from '../../src/cli/lab/gallery.ts';
 import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import type { NativeResult } from '../../src/results/format/native-result.ts';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { HEADLINE_LAB } from './median-run.ts';
 import { renderNative } from './native-section.ts';
 import { platformOf, recordLink } from './record-origin.ts';
@@ -33,7 +34,9 @@ export function renderResults(
 function renderRecord(one: GalleryRecord, title: string, ringRuns: readonly GalleryRecord[]): string {
   const { record } = one;
   const origin = [recordLink(one, record.lab.version), storedTextNotice([record])];
-  const others = record.overview?.findings.slice(1).map(({ sentence }) => `- ${sentence}`) ?? [];
+  const others = screenFindings(record.overview)
+    .slice(1)
+    .map((finding) => `- ${findingText(finding)}`);
   return [
     `## ${title}`,
     `${record.headline}.`,

@@ -2,7 +2,7 @@
 
 import { shortTimes } from '../io/quantity.ts';
 import { roundTripPhrase } from '../results/text/distance-text.ts';
-import { type ComparedFinding, FACTOR } from './findings.ts';
+import type { ComparedFinding } from './findings.ts';
 import type { BestStrategy } from './schema.ts';
 import { namedTies, nounsFor, winnersText } from './strategy-words.ts';
 
@@ -98,6 +98,6 @@ function workloadSentence(workload: BestStrategy, where: string, titles: readonl
   return `If only those trials counted, ${name} would win or tie for ${place} on ${machines}.`;
 }
 
-function findingSentence({ sentence, factors }: ComparedFinding, side: number): string {
-  return `If only those trials counted, the conclusion would be: “${sentence.replace(FACTOR, shortTimes(Number(factors[side]?.estimate)))}”.`;
+function findingSentence({ withFactor, factors }: ComparedFinding, side: number): string {
+  return `If only those trials counted, the conclusion would be: “${withFactor(shortTimes(Number(factors[side]?.estimate)))}”.`;
 }

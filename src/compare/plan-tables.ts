@@ -5,7 +5,6 @@ import { differInAwaiting } from '../results/caveats/unawaited.ts';
 import type { Cell, LabResult, Section } from '../results/format/schema.ts';
 import { paramText } from '../results/text/param-text.ts';
 import { rowLabels, sweepValue, withBackend, withDetails } from '../results/text/row-label.ts';
-import { BACKEND_NAMES } from '../results/text/series-style.ts';
 import { worded, wordedSection } from '../results/text/thread-wording.ts';
 import { threadsOf } from '../results/values/case-roles.ts';
 import { cpuUseOf, exclusionIn, isOversubscribed } from './cases.ts';
@@ -182,16 +181,9 @@ export function placesOf(matches: readonly Match[]): Place[] {
       const all = rows.flatMap(({ occurrences }) => occurrences.flat());
       const [{ record, section }] = rows;
       const wording = wordedSection(section.plan, cpuUseOf(all));
-      const question = askedOf(wording.question, rows);
-      return [{ record, section: { ...section, ...wording, question }, rows, unmatched }];
+      return [{ record, section: { ...section, ...wording }, rows, unmatched }];
     }),
   );
-}
-
-/** A question about JavaScript names the backend that ran instead, as on a simulated machine. */
-function askedOf(question: string, rows: readonly Candidate[]): string {
-  if (rows.some(({ cell }) => cell.backend === 'js')) return question;
-  return question.replace(`in ${BACKEND_NAMES.js}`, `in ${BACKEND_NAMES.wasm}`);
 }
 
 export function candidateOf(match: Match): Candidate {

@@ -12,3 +12,8 @@ export function listed(items: readonly (string | number)[]): string {
   if (items.length < 2) return items.join('');
   return `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 }
+
+/** As `listed`, but `a and 4 others` if there are more than `max` names. */
+export function listedUpTo(names: readonly string[], max: number): string {
+  return names.length > max ? `${names[0]} and ${names.length - 1} others` : listed(names);
+}

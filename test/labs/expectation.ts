@@ -1,11 +1,11 @@
 /** Holds a run to a ratio that we expect of real and simulated hardware. */
 
-import type { Bound, Comparison } from '../../src/lab/conclude/claims.ts';
-import { inNumbers, weigh } from '../../src/lab/conclude/evidence.ts';
+import { type Bound, type Bounds, isInside, isOutside } from '../../src/lab/conclude/bounds.ts';
+import type { Comparison } from '../../src/lab/conclude/claims.ts';
+import { measure } from '../../src/lab/conclude/evidence.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
 import { isDistorted } from '../../src/results/caveats/disturbance.ts';
 import type { Figure, LabResult } from '../../src/results/format/schema.ts';
-import { isInside, isOutside } from '../../src/results/text/figure-text.ts';
 import { subjects } from './invented-runs.ts';
 
 export type Figures = (found: Findings) => readonly Figure[];
@@ -28,23 +28,34 @@ export function outcomesIn(record: LabResult, expectations: Expectations): Recor
   const outcomes: Record<string, Outcome> = {};
   for (const [name, expectation] of Object.entries(expectations)) {
     const figures = figuresOf(found, expectation);
-    if (figures.length > 0) outcomes[name] = outcomeOf(figures, record);
+    if (figures.length > 0) outcomes[name] = outcomeOf(figures, inNumbers(expectation.is, found), record);
   }
   return outcomes;
 }
 
 export function figuresOf(found: Findings, expectation: Expectation): readonly Figure[] {
   if (expectation.appliesTo?.(found) === false) return [];
-  if ('figures' in expectation)
-    return expectation.figures(found).map((figure) => ({ ...figure, required: inNumbers(expectation.is, found) }));
-  const { figures, lacks } = weigh(found, '', [expectation]);
-  return lacks === undefined ? figures.filter(({ required }) => required) : [];
+  if ('figures' in expectation) return expectation.figures(found);
+  const { figures, lacks } = measure(found, expectation);
+  return lacks === undefined ? figures : [];
 }
 
-function outcomeOf(figures: readonly Figure[], record: LabResult): Outcome {
+/** `more`: the least factor that is no noise. */
+const BOUNDS: Readonly<Record<Extract<Bound, string>, (more: number) => Bounds>> = {
+  faster: (more) => ({ above: more }),
+  slower: (more) => ({ below: 1 / more }),
+  'not faster': (more) => ({ below: more }),
+  'not slower': (more) => ({ above: 1 / more }),
+};
+
+function inNumbers(bound: Bound, { floor }: Findings): Bounds {
+  return typeof bound === 'string' ? BOUNDS[bound](1 + floor) : bound;
+}
+
+function outcomeOf(figures: readonly Figure[], bounds: Bounds, record: LabResult): Outcome {
   if (figures.some((figure) => isDistorted(figure, record))) return 'undecided';
-  if (figures.some(isOutside)) return 'contradicted';
-  return figures.every(isInside) ? 'confirmed' : 'undecided';
+  if (figures.some((figure) => isOutside(figure, bounds))) return 'contradicted';
+  return figures.every((figure) => isInside(figure, bounds)) ? 'confirmed' : 'undecided';
 }
 
 export function allConfirmed(names: readonly string[]): Record<string, Outcome> {

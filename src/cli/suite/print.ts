@@ -4,7 +4,7 @@ import { counted } from '../../io/counted.ts';
 import { duration } from '../../io/quantity.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { table } from '../../io/table.ts';
-import { leadOf, titleOf } from '../../report/page/lead.ts';
+import { leadSentence, titleOf } from '../../report/page/lead.ts';
 import { suiteNotices, suiteWarnings } from '../../report/page/suite/notices.ts';
 import { warningText } from '../../report/page/warnings.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
@@ -39,7 +39,7 @@ export function printAnswers(output: Output, suite: SuiteResult): void {
   for (const record of suite.runs) {
     output.line();
     paragraph(output, titleOf(record), 'bold');
-    paragraph(output, leadOf(record).sentence);
+    paragraph(output, leadSentence(record));
   }
   output.line();
 }

@@ -1,6 +1,8 @@
 /** The times of a machine that may be ranked or averaged. */
+
 import { CPUS_MOVED, exclusionOf, isControl, isRankable } from '../../results/caveats/ranking-rule.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
+import { screenFindings } from '../../results/text/finding-text.ts';
 import { type BasicCostId, basicCostsOf } from '../../results/values/basic-costs.ts';
 import { acrossRuns } from '../../results/values/case-value.ts';
 import { nsPerOp } from '../../results/values/value.ts';
@@ -44,7 +46,8 @@ export class Timings {
     if (exclusionOf(cell, record)?.word === CPUS_MOVED) return;
     if (failure === null ? !isRankable(cell, record) : !cell.checks.invariantsHeld) this.#excluded.add(id);
     if (!median || cell.outcomes || cell.unawaited || cell.simulatedNetwork || plan.singleShot) return;
-    const { choice, findings = [] } = record.overview ?? {};
+    const { choice } = record.overview;
+    const findings = screenFindings(record.overview);
     const timing = this.#byCell.get(id) ?? {
       lab,
       cell: withoutSamples(cell),

@@ -81,7 +81,7 @@ function storedQuantity(
 }
 
 function valueIn(run: LabResult, title: string, row: string, head: string): TableValue | null | undefined {
-  const table = run.overview?.tables.find((own) => own.title === title);
+  const table = run.overview.tables.find((own) => own.title === title);
   return table?.rows.find(({ name }) => name === row)?.figures[table.heads.indexOf(head)];
 }
 

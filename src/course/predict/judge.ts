@@ -2,13 +2,12 @@
 
 import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
-import type { Bound } from '../../lab/conclude/claims.ts';
-import { inNumbers, type Weighed, weigh, widerRun } from '../../lab/conclude/evidence.ts';
+import { type Bound, type Bounds, isInside, isOutside } from '../../lab/conclude/bounds.ts';
+import { type Measurement, measure, widerRun } from '../../lab/conclude/evidence.ts';
 import type { Findings } from '../../lab/conclude/findings.ts';
 import type { Measured } from '../../lab/conclude/predictions.ts';
 import { narrowingFlags } from '../../results/format/narrowing.ts';
 import type { Figure, LabResult } from '../../results/format/schema.ts';
-import { isInside, isOutside } from '../../results/text/figure-text.ts';
 import { directionOf } from '../../results/values/contest.ts';
 import type { Mark, Verdict } from './mark.ts';
 
@@ -26,18 +25,18 @@ export interface Judged extends Omit<Mark, 'measured'> {
 }
 
 export function judge(found: Findings, of: Measured, is: Bound): Judged {
-  const { figures, lacks } = weighed(found, of, is);
+  const { figures, lacks } = measurementOf(found, of);
   const [figure] = figures;
   if (lacks !== undefined || figure === undefined)
     return { verdict: 'not measured', ...remedy(found, of, lacks ?? widerRun(found)) };
-  const verdict = typeof is === 'string' ? orderVerdict(found.record, figure, is) : rangeVerdict(figure);
+  const verdict = typeof is === 'string' ? orderVerdict(found.record, figure, is) : rangeVerdict(figure, is);
   return { verdict, figure, ...(verdict === 'undecided' && remedy(found, of)) };
 }
 
 /** The whole confidence interval must lie inside the required range, or outside it. */
-function rangeVerdict(figure: Figure): Verdict {
-  if (isOutside(figure)) return 'wrong';
-  return isInside(figure) ? 'right' : 'undecided';
+function rangeVerdict(figure: Figure, range: Bounds): Verdict {
+  if (isOutside(figure, range)) return 'wrong';
+  return isInside(figure, range) ? 'right' : 'undecided';
 }
 
 /** An order is clear by the same rule as on the lab's screen. */
@@ -49,9 +48,10 @@ function orderVerdict(record: LabResult, figure: Figure, word: keyof typeof ORDE
   return claimed.allowsTie && hasInterval ? 'right' : 'undecided';
 }
 
-function weighed(found: Findings, of: Measured, is: Bound): Weighed {
-  if (typeof of !== 'function') return weigh(found, '', [{ ...of, rows: { take: 'best', ...of.rows }, is }]);
-  return weigh(found, '', () => of(found).map((figure) => ({ ...figure, required: inNumbers(is, found) })));
+function measurementOf(found: Findings, of: Measured): Measurement {
+  return typeof of === 'function'
+    ? { figures: of(found) }
+    : measure(found, { ...of, rows: { take: 'best', ...of.rows } });
 }
 
 /** What the machine lacks, or else the command that measures more. @param lacks - absent: the interval is too wide. */

@@ -4,49 +4,56 @@ import type { Backend } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import { narrowingFlags } from '../../results/format/narrowing.ts';
 import type { Figure } from '../../results/format/schema.ts';
-import type { Bound, Bounds, Comparison, Evidence } from './claims.ts';
+import type { Comparison, Evidence } from './claims.ts';
 import type { Findings, Rows } from './findings.ts';
 
 /** The first that was measured decides: WebAssembly shows what the hardware charges. */
 const DECIDING: readonly Backend[] = ['wasm', 'js'];
 
-export interface Weighed {
+export interface Measurement {
   readonly figures: readonly Figure[];
-  /** What a comparison that must hold did not find; absent: it found all. */
+  /** What the run lacks for the comparison, if anything. */
   readonly lacks?: string;
 }
 
-/** @param home - the section of rows that name none. */
-export function weigh(found: Findings, home: string, evidence: Evidence): Weighed {
-  if (typeof evidence === 'function') {
-    const figures = evidence(found);
-    return figures.some(isRequired) ? { figures } : { figures, lacks: widerRun(found) };
-  }
-  const parts = evidence.map((comparison) => compare(found, home, comparison));
-  const lacks = parts.find((part, at) => part.lacks !== undefined && evidence[at].is)?.lacks;
-  return { figures: parts.flatMap(({ figures }) => figures), ...(lacks !== undefined && { lacks }) };
+/**
+ * A ratio is taken in the first backend that has it, and a single value in each.
+ *
+ * @param home - the section of rows that name none.
+ */
+export function figuresFrom(found: Findings, home: string, evidence: Evidence): readonly Figure[] {
+  if (typeof evidence === 'function') return evidence(found);
+  return evidence.flatMap((comparison) => {
+    const byBackend = backendsOf(comparison).map((backend) => measureIn(found, home, comparison, backend).figures);
+    return comparison.than ? (byBackend.find(({ length }) => length > 0) ?? []) : byBackend.flat();
+  });
 }
 
-/** Figures of the first backend that has any must keep the bound; those of the other are there for comparison. */
-function compare(found: Findings, home: string, { rows, than, quantity, is }: Comparison): Weighed {
-  const figures: Figure[] = [];
-  let failed: string | undefined;
-  for (const backend of rows.backend ? [rows.backend] : DECIDING) {
-    if (than && !is && figures.length > 0) break;
-    const decides = is !== undefined && figures.length === 0;
-    if (decides)
-      failed ??= found.failed(rows, home, backend) ?? (than && found.failed({ ...rows, ...than }, home, backend));
-    const asked = { ...rows, take: rows.take ?? (than ? 'best' : 'each') } as const;
-    for (const row of found.select(asked, home, backend, quantity)) {
-      const other = than && found.counterpart(row, rows, than, home, quantity);
-      if (than && !other) continue;
-      const own = found.figure(row, other, decides ? { required: inNumbers(is, found) } : {}, quantity);
-      if (decides && own.length === 0) failed ??= row.cell.subject;
-      figures.push(...own);
-    }
+/** Takes the figures of the first backend that has any. A failed case counts as lacking, since it could have been the best. */
+export function measure(found: Findings, comparison: Comparison): Measurement {
+  for (const backend of backendsOf(comparison)) {
+    const measurement = measureIn(found, '', comparison, backend);
+    if (measurement.figures.length > 0 || measurement.lacks !== undefined) return measurement;
   }
-  if (failed !== undefined) return { figures, lacks: `a result of ${failed}` };
-  return figures.some(isRequired) ? { figures } : { figures, lacks: missing(found, rows, home) };
+  return { figures: [], lacks: missing(found, comparison.rows, '') };
+}
+
+function backendsOf({ rows }: Comparison): readonly Backend[] {
+  return rows.backend ? [rows.backend] : DECIDING;
+}
+
+function measureIn(found: Findings, home: string, { rows, than, quantity }: Comparison, backend: Backend): Measurement {
+  const figures: Figure[] = [];
+  let failed = found.failed(rows, home, backend) ?? (than && found.failed({ ...rows, ...than }, home, backend));
+  const asked = { ...rows, take: rows.take ?? (than ? 'best' : 'each') } as const;
+  for (const row of found.select(asked, home, backend, quantity)) {
+    const other = than && found.counterpart(row, rows, than, home, quantity);
+    if (than && !other) continue;
+    const own = found.figure(row, other, {}, quantity);
+    if (own.length === 0) failed ??= row.cell.subject;
+    figures.push(...own);
+  }
+  return { figures, ...(failed !== undefined && { lacks: `a result of ${failed}` }) };
 }
 
 function missing(found: Findings, rows: Rows, home: string): string {
@@ -66,17 +73,3 @@ export function widerRun({ record }: Findings): string {
   if (flags.length > 0) return `a run without ${listed(flags)}`;
   return config.effort === 'thorough' ? 'another machine' : 'a run with --thorough';
 }
-
-/** `more`: the least factor that is no noise. */
-const BOUNDS: Readonly<Record<Extract<Bound, string>, (more: number) => Bounds>> = {
-  faster: (more) => ({ above: more }),
-  slower: (more) => ({ below: 1 / more }),
-  'not faster': (more) => ({ below: more }),
-  'not slower': (more) => ({ above: 1 / more }),
-};
-
-export function inNumbers(bound: Bound, { floor }: Findings): Bounds {
-  return typeof bound === 'string' ? BOUNDS[bound](1 + floor) : bound;
-}
-
-const isRequired = ({ required }: Figure): boolean => required !== undefined;

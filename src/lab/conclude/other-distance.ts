@@ -4,7 +4,7 @@ import type { AnySubject } from '../../contract.ts';
 import { counted } from '../../io/counted.ts';
 import { shortDuration, singular } from '../../io/quantity.ts';
 import { disturbedCases } from '../../results/caveats/disturbance.ts';
-import type { Finding, Overview } from '../../results/format/schema.ts';
+import type { Overview, TableFinding } from '../../results/format/schema.ts';
 import { isSeries } from '../../results/format/series-trial.ts';
 import { paramText, paramValue } from '../../results/text/param-text.ts';
 import { atDistance } from '../../results/values/distances.ts';
@@ -20,7 +20,7 @@ export function otherDistanceOf(
   found: Findings,
   subjects: readonly AnySubject[],
   grid: Grid | undefined,
-  headline: Finding | undefined,
+  headline: TableFinding | undefined,
 ): Overview['otherDistance'] {
   const { distance, cells } = found.record;
   const roundTripNs = distance?.shares.find(({ ns }) => ns !== distance.roundTripNs)?.ns;
@@ -72,7 +72,7 @@ function entryIn(other: Findings, entry: Entry): Entry | undefined {
 }
 
 /** Scales a ratio of speeds or times by how much its two cases change. */
-function ratioIn(other: Findings, found: Findings, { figure }: Finding): number | undefined {
+function ratioIn(other: Findings, found: Findings, { figure }: TableFinding): number | undefined {
   if (disturbedCases(found.record).some(({ id }) => figure.cells.includes(id))) return undefined;
   const trialsOf = (id: string): number[] => [found, other].map((own) => rowWithId(own, id)?.cell.trials.length ?? 0);
   if (Math.min(...figure.cells.flatMap(trialsOf)) < MIN_TRIALS_FOR_RATIO) return undefined;

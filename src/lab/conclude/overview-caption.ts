@@ -22,9 +22,9 @@ interface UnitWording {
 const EXACT_UNITS: UnitWording = { rate: exactRate, time: timeText };
 const PLAIN_UNITS: UnitWording = { rate: plainRate, time: plainTime };
 
-export function tableCaption(record: LabResult, title: string, entries: readonly Entry[]): string {
+export function tableCaption(record: LabResult, entries: readonly Entry[]): string {
   const cells = entries.map(({ row }) => row.cell);
-  return captionText(record, title, cells, unitText(entries, EXACT_UNITS));
+  return captionText(record, cells, unitText(entries, EXACT_UNITS));
 }
 
 /** Returns `Locks by workload (time per acquisition, in WebAssembly)`. Of the settings, it has only those that the user chose. */
@@ -34,8 +34,8 @@ export function screenTitle(found: Findings, grid: Grid, title: string, entries:
   const details = [
     typeof valuesAre === 'string' ? valuesAre : valuesAre(found),
     sweepThreads(grid, cells),
-    ...chosenSettings(found.record, cells).filter((setting) => !title.includes(setting)),
-    backendPhrase(grid, title, cells),
+    ...chosenSettings(found.record, grid, cells),
+    backendDetail(grid, cells),
     isUnpinnedAmongPinned(found.record, cells) && 'unpinned',
   ].filter(Boolean);
   return details.length === 0 ? title : `${title} (${details.join(', ')})`;
@@ -47,20 +47,20 @@ function sweepThreads({ spec: { sweeps } }: Grid, cells: readonly Cell[]): strin
   return sweeps === undefined || sweeps === 'threads' || others.length > 0 ? undefined : counted(threads, 'thread');
 }
 
-/** Returns the values of `--param` that are the same throughout the table. */
-function chosenSettings({ request }: LabResult, cells: readonly Cell[]): string[] {
+/** Returns the values of `--param` that are the same throughout the table, unless its name has them. */
+function chosenSettings({ request }: LabResult, { spec }: Grid, cells: readonly Cell[]): string[] {
   return Object.keys(request?.workload?.values ?? {}).flatMap((name) => {
     const values = new Set(cells.flatMap(({ params }) => params[name] ?? []));
-    return values.size === 1 ? [...values].map((value) => paramText(name, value)) : [];
+    return values.size === 1 && !spec.namedParams?.includes(name)
+      ? [...values].map((value) => paramText(name, value))
+      : [];
   });
 }
 
-/** Returns nothing if the title or the heads name the backend. */
-function backendPhrase({ columns }: Grid, title: string, cells: readonly Cell[]): string | undefined {
+function backendDetail({ spec, columns }: Grid, cells: readonly Cell[]): string | undefined {
   if (cells.every(({ simulated, simulatedNetwork }) => simulated || simulatedNetwork)) return 'simulated';
   const backends = [...new Set(cells.map(({ backend }) => BACKEND_NAMES[backend]))];
-  const labels = [title, ...columns.map(({ name }) => name ?? '')];
-  const isNamed = backends.every((backend) => labels.some((label) => label.includes(backend)));
+  const isNamed = spec.namesBackend || columns.every(({ namesBackend }) => namesBackend);
   return isNamed ? undefined : `in ${backends.join(' and ')}`;
 }
 

@@ -6,7 +6,7 @@ import type { Figure } from '../../results/format/schema.ts';
 import { statedValue } from '../../results/text/figure-text.ts';
 import { type Undecided, undecidedOf, undecidedPredicate } from '../../results/text/undecided.ts';
 import { cellsOf } from '../../results/text/words.ts';
-import { directionOf, MAX_TIE_RATIO } from '../../results/values/contest.ts';
+import { type Direction, directionOf, MAX_TIE_RATIO } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { Findings, Rows } from './findings.ts';
 
@@ -41,9 +41,9 @@ export function pick(found: Findings, filter: Filter): SummaryRow | undefined {
   return rows.find(({ cell }) => isRankable(cell, found.record)) ?? rows[0];
 }
 
-/** `tie`: the difference is within the noise, or the error of a simulation. A `figure` is that of the faster case over the slower. */
+/** `unclear`: the difference is within the noise, or the error of a simulation. A `figure` is that of the faster case over the slower. */
 export type Outcome =
-  | { readonly kind: 'gain' | 'loss' | 'tie'; readonly figure: Figure; readonly undecided?: Undecided }
+  | { readonly kind: Direction; readonly figure: Figure; readonly undecided?: Undecided }
   | { readonly kind: 'not measured'; readonly figure?: undefined; readonly undecided?: undefined };
 
 /** What using `row` instead of `than` does. */
@@ -54,7 +54,7 @@ export function versus(found: Findings, row: SummaryRow | undefined, than: Summa
   const kind = directionOf(found.record, gain);
   if (kind !== 'unclear') return { kind, figure: kind === 'gain' ? gain : loss };
   const undecided = undecidedOf(gain, cellsOf(found.record));
-  return { kind: 'tie', figure: gain.estimate >= 1 ? gain : loss, ...(undecided && { undecided }) };
+  return { kind, figure: gain.estimate >= 1 ? gain : loss, ...(undecided && { undecided }) };
 }
 
 /** The predicate of a sentence: `takes 3.0x as long as postMessage`. */

@@ -1,11 +1,12 @@
 import type { Figure } from '../../results/format/schema.ts';
 import { named } from '../subject-predicates.ts';
-import type { Bound, Comparison, Simulable } from './claims.ts';
+import type { Bound } from './bounds.ts';
+import type { Comparison, Simulable } from './claims.ts';
 import type { Findings, Rows } from './findings.ts';
 import { COST } from './quantities.ts';
 
 /** A comparison names its sections; of several figures the first counts. */
-export type Measured = Omit<Comparison, 'is'> | ((found: Findings) => readonly Figure[]);
+export type Measured = Comparison | ((found: Findings) => readonly Figure[]);
 
 interface Asked extends Simulable {
   /** Tells the answers to one question apart: `futex`. */

@@ -1,10 +1,10 @@
 /** The usual answers to a section's question. Each changes one thing at a time, within one backend. */
 
 import type { AnySubject, Backend, Params } from '../../contract.ts';
-import { speedupClause } from '../../results/text/advice-text.ts';
 import { statedClause } from '../../results/text/figure-text.ts';
 import { sweepValue } from '../../results/text/row-label.ts';
 import { backendName } from '../../results/text/series-style.ts';
+import { speedupClause } from '../../results/text/speedup-clause.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 import { cellsOf } from '../../results/text/words.ts';
 import type { Contest } from '../../results/values/baseline-contest.ts';
@@ -55,7 +55,7 @@ export function nameIn(found: Findings, section: string, stated: Params = {}): (
 function fastestSentence(contest: Contest, found: Findings, { section, lead, params }: FastestSpec): string {
   const { baseline, challenger, gain } = contest;
   const name = nameIn(found, section, lead === undefined ? {} : params);
-  return `${lead ?? `In ${backendName(baseline.cell)}`}, ${speedupClause(gain, name(challenger), name(baseline), cellsOf(found.record))}`;
+  return `${lead ?? `In ${backendName(baseline.cell)}`}, ${speedupClause(found.record, gain, name(challenger), name(baseline))}`;
 }
 
 /** One case against another. @param lead - what they have in common: `With one thread per CPU`. */

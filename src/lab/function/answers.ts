@@ -1,15 +1,17 @@
 /** What to use for the function, and how much of the work is copying. */
 import { counted } from '../../io/counted.ts';
 import { duration, percent, times } from '../../io/quantity.ts';
-import type { Figure } from '../../results/format/schema.ts';
+import type { Choice, Figure } from '../../results/format/schema.ts';
 import { intervalText } from '../../results/text/figure-text.ts';
 import { cellsOf } from '../../results/text/words.ts';
+import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
 import { copyShare } from '../../results/values/copy-share.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
 import type { TakeawaySpec } from '../conclude/claims.ts';
 import type { Findings } from '../conclude/findings.ts';
+import { canAdvise } from '../conclude/interrupted.ts';
 import { copyAdvice, problemOf } from './causes.ts';
-import { type Comparison, comparisonOf, limitOf, MAX_TIE_RATIO } from './comparison.ts';
+import { type Comparison, comparisonOf, limitOf } from './comparison.ts';
 import { type Context, capitalized, describe, NAMES, variantIn } from './context.ts';
 import { hasThreads, type Probe } from './protocol.ts';
 import { breakEvenText, poolForServer, stallSentence, startUpOf } from './single-use.ts';
@@ -32,16 +34,20 @@ interface Verdict extends Advice {
 }
 
 /** For every section, because a run that ends early may have only one. The first that it has gives the answer. */
-export function recommendation(context: Context, section: string): TakeawaySpec {
+export function mainTakeaway(context: Context, section: string): TakeawaySpec {
   return {
     figures: (found) => (found.record.sections[0].id === section ? verdictOf(found, context).figures : []),
     sentence: (_, found) => verdictOf(found, context).sentence,
     note: (found) => verdictOf(found, context).notes?.filter(Boolean).join(' '),
-    code(found) {
-      const { use } = verdictOf(found, context);
-      return use && snippetOf(variantIn(use.cell), context);
-    },
   };
+}
+
+export function recommendedCode(found: Findings, context: Context): Choice | undefined {
+  const { use, figures } = verdictOf(found, context);
+  if (use === undefined || !canAdvise(found.record, figures)) return undefined;
+  const { cell } = use;
+  const code = snippetOf(variantIn(cell), context);
+  return code === undefined ? undefined : { sentence: `This code uses ${describe(cell)}.`, cell: cell.id, code };
 }
 
 export const COPYING: TakeawaySpec = {

@@ -3,13 +3,11 @@
 import type { Figure } from '../../results/format/schema.ts';
 import { correctedRatio, speedupOf } from '../../results/values/contest.ts';
 import type { SummaryRow } from '../../results/values/summary.ts';
+import { keepsUp } from '../conclude/experiment/rankings.ts';
 import type { Findings } from '../conclude/findings.ts';
 import { NAMES } from './context.ts';
 import { hasThreads, type Probe } from './protocol.ts';
 import { type StartUp, startUpOf } from './single-use.ts';
-
-/** A case that is estimated further than this behind the fastest is no tie, even if its confidence interval allows one. */
-export const MAX_TIE_RATIO = 1.15;
 
 export interface Comparison {
   readonly loop: SummaryRow;
@@ -69,11 +67,7 @@ function fastestFirst(rows: readonly SummaryRow[]): SummaryRow[] {
 /** The first of the rows that ties with the fastest. */
 function firstTied(found: Findings, rows: readonly SummaryRow[]): SummaryRow | undefined {
   const [best] = fastestFirst(rows);
-  return rows.find((row) => {
-    if (row === best) return true;
-    const ratio = found.ratio(best, row);
-    return ratio !== null && ratio.estimate <= MAX_TIE_RATIO && (ratio.low ?? 1) <= 1 + found.floor;
-  });
+  return rows.find((row) => keepsUp(found, { row: best }, { row }));
 }
 
 /** The best case of each method, simplest method first. Automatic chunks win a tie. */

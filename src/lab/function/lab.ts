@@ -8,7 +8,7 @@ import { atValues, type OverviewSpec } from '../conclude/overview.ts';
 import type { Filter } from '../conclude/pick.ts';
 import { sectionFor } from '../section-for-kind.ts';
 import type { LabSpec } from '../spec.ts';
-import { COPYING, recommendation } from './answers.ts';
+import { COPYING, mainTakeaway, recommendedCode } from './answers.ts';
 import type { Context } from './context.ts';
 import { scenarioName } from './registry.ts';
 
@@ -44,7 +44,7 @@ export function functionLab(context: Context, { threads, chunks, chunkThreads, s
     isIndependent: isThreaded,
     views: ['sweep'],
     x: 'chunk',
-    takeaways: [recommendation(context, 'chunks')],
+    takeaways: [mainTakeaway(context, 'chunks')],
   });
   return {
     name: functionLabName(probe.hash),
@@ -52,7 +52,7 @@ export function functionLab(context: Context, { threads, chunks, chunkThreads, s
     question: FUNCTION_LAB.question,
     threads: () => threads,
     isUnpinned: true,
-    overview: overviewOf(chunks),
+    overview: { ...overviewOf(chunks), recommend: (found) => recommendedCode(found, context) },
     sections: [
       sectionFor('call', {
         id: 'threads',
@@ -65,7 +65,7 @@ export function functionLab(context: Context, { threads, chunks, chunkThreads, s
         baseline: isLoop,
         views: ['speedup'],
         x: 'threads',
-        takeaways: [recommendation(context, 'threads')],
+        takeaways: [mainTakeaway(context, 'threads')],
       }),
       ...(chunks.length > 0 ? [chunkSection] : []),
       sectionFor('call', {
@@ -76,7 +76,7 @@ export function functionLab(context: Context, { threads, chunks, chunkThreads, s
         scenario,
         subjects: (call) => isLoop(call) || call.control === true,
         views: ['copying'],
-        takeaways: [recommendation(context, 'copying'), COPYING],
+        takeaways: [mainTakeaway(context, 'copying'), COPYING],
       }),
       sectionFor('call', {
         id: 'start-up',
@@ -87,7 +87,7 @@ export function functionLab(context: Context, { threads, chunks, chunkThreads, s
         sweep: () => byThreads,
         singleShot,
         x: 'threads',
-        takeaways: [recommendation(context, 'start-up')],
+        takeaways: [mainTakeaway(context, 'start-up')],
       }),
       sectionFor('call', {
         id: 'event-loop',
@@ -100,7 +100,7 @@ export function functionLab(context: Context, { threads, chunks, chunkThreads, s
         label: ({ chunk }, { name }) => (chunk ? `${name}, chunks of ${chunk}` : name),
         singleShot,
         x: 'threads',
-        takeaways: [recommendation(context, 'event-loop')],
+        takeaways: [mainTakeaway(context, 'event-loop')],
       }),
     ],
   };

@@ -2,6 +2,7 @@
 
 import type { LabResult } from '../../results/format/schema.ts';
 import { cellName } from '../../results/text/cell-name.ts';
+import { figuresOf, sectionFindings } from '../../results/text/finding-text.ts';
 import type { SectionSummary } from '../../results/values/summary.ts';
 import type { ViewResult } from './view.ts';
 
@@ -43,12 +44,12 @@ export function muteSeries(result: ViewResult, summary: SectionSummary, record: 
   return { ...result, chart: { ...chart, data: { ...chart.data, datasets: [...coloured, ...grey] } } };
 }
 
-/** Those of the takeaways, the baseline, then the fastest. */
-function namesByImportance(summary: SectionSummary, { takeaways = [] }: LabResult): string[] {
+/** Those of the section's finding, the baseline, then the fastest. */
+function namesByImportance(summary: SectionSummary, record: LabResult): string[] {
   const { section, rows, baseline } = summary;
-  const ids = takeaways
-    .filter((takeaway) => takeaway.section === section.id)
-    .flatMap(({ figures = [] }) => figures.flatMap(({ cells }) => cells));
+  const ids = sectionFindings(record, section)
+    .flatMap(figuresOf)
+    .flatMap(({ cells }) => cells);
   const spoken = ids.flatMap((id) => rows.filter(({ cell }) => cell.id === id));
   const fastest = rows.toSorted((a, b) => (b.x ?? 0) - (a.x ?? 0) || (a.perOpNs ?? Infinity) - (b.perOpNs ?? Infinity));
   return [...spoken, ...(baseline ? [baseline] : []), ...fastest].map((row) => cellName(row, summary, 'parameter'));

@@ -1,11 +1,13 @@
 /** A table of the overview as the page and the slide draw it. That of the headline has both of its cases. */
 
-import type { Finding, LabResult, OverviewTable } from '../../results/format/schema.ts';
+import type { LabResult, OverviewTable, TableFinding } from '../../results/format/schema.ts';
+import { screenFindings } from '../../results/text/finding-text.ts';
 import { shownTable } from '../../results/values/overview-table.ts';
 import { isTime, speedOfFigure } from '../../results/values/table-values.ts';
 
 export function drawnTable(record: LabResult, at: number): OverviewTable {
-  const { tables = [], findings = [] } = record.overview ?? {};
+  const { tables } = record.overview;
+  const findings = screenFindings(record.overview);
   const headline = findings.at(0);
   const table = shownTable(record, at);
   return headline?.table === at ? withBaseline(table, headline, tables) : table;
@@ -16,7 +18,7 @@ export function rowWith({ rows }: OverviewTable, id: string): OverviewTable['row
 }
 
 /** A headline may compare a row with one of another table, which is then added. */
-function withBaseline(table: OverviewTable, { figure }: Finding, tables: readonly OverviewTable[]): OverviewTable {
+function withBaseline(table: OverviewTable, { figure }: TableFinding, tables: readonly OverviewTable[]): OverviewTable {
   const [id, baselineId] = figure.cells;
   const source = [table, ...tables].find((candidate) => rowWith(candidate, baselineId));
   const row = rowWith(table, id);

@@ -1,6 +1,6 @@
-/** What a page says only once: the description of an algorithm, and any sentence. Parts must be rendered in page order. */
+/** What a page says only once: the description of an algorithm, a finding, and any sentence. Parts must be rendered in page order. */
 import { type Content, html } from '../../io/html/html.ts';
-import type { LabResult, Subject } from '../../results/format/schema.ts';
+import type { Finding, LabResult, Subject } from '../../results/format/schema.ts';
 import { subjectName } from '../../results/text/subject-name.ts';
 
 /** None where the only subject is a tool: all cases have labels, and no label names it. */
@@ -20,6 +20,7 @@ export class FirstMention {
   /** Kinds that have more than controls. In the others, the controls are what is studied. */
   readonly #comparedKinds: ReadonlySet<string>;
   readonly #sentences = new Set<string>();
+  readonly #findings = new Set<Finding>();
 
   constructor(subjects: readonly Subject[]) {
     this.#unexplained = new Map(subjects.map((subject) => [subject.name, subject]));
@@ -43,6 +44,13 @@ export class FirstMention {
       return text === null ? [] : html`<div><dt>${subjectName(name)}</dt><dd>${text}</dd></div>`;
     });
     return entries.length > 0 && html`<dl class="key">${entries}</dl>`;
+  }
+
+  /** Returns `false` from the second call on. */
+  isNew(finding: Finding): boolean {
+    const isNew = !this.#findings.has(finding);
+    this.#findings.add(finding);
+    return isNew;
   }
 
   /** The text without the sentences that the page has had. */

@@ -49,7 +49,7 @@ export function measurementsTable(summary: SectionSummary, record: LabResult, fi
 /** Columns and axes name their units, but do not say that a time is divided among all threads' operations. */
 export function sectionCaption(record: LabResult, { section, rows }: SectionSummary): string {
   const cells = rows.map(({ cell }) => cell);
-  const caption = captionText(record, section.title, cells, cells.some(sumsThreads) ? timeText(cells) : '');
+  const caption = captionText(record, cells, cells.some(sumsThreads) ? timeText(cells) : '');
   return [caption, objectsNote(record, cells)].filter(Boolean).join(' ');
 }
 

@@ -8,6 +8,7 @@ import { isFunctionLab } from '../../results/format/function-lab.ts';
 import type { Cell, LabResult, OverviewTable, Subject } from '../../results/format/schema.ts';
 import { changedCommand, type FlagChanges } from '../../results/format/stored-command.ts';
 import { DOUBLING_SECTION } from '../../results/format/suite-result.ts';
+import { screenFindings } from '../../results/text/finding-text.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import type { FirstMention } from './first-mention.ts';
 import { folded } from './section.ts';
@@ -76,7 +77,7 @@ export function copySteps(record: LabResult, table: OverviewTable, sections: rea
   // A lab of the user's own modules takes no --also.
   if (record.subjects.some(({ facts }) => facts.peer === 'adapter')) return [];
   const shown = table.rows.map(({ cells }) => cells[table.barColumn]);
-  const cited = (record.overview?.findings ?? [])
+  const cited = screenFindings(record.overview)
     .map(({ figure }) => figure.cells[0])
     .filter((id) => shown.includes(id));
   for (const cell of casesOf(record, [...cited, ...shown])) {

@@ -42,7 +42,7 @@ export function boardNotes(record: LabResult, board: Scoreboard): string[] {
 }
 
 function valueNotes(record: LabResult, { blocks, table }: Scoreboard): string[] {
-  const declared = table === undefined ? undefined : record.overview?.tables[table];
+  const declared = table === undefined ? undefined : record.overview.tables[table];
   // The scoreboard has its own note on noisy values.
   if (declared) return [declared.caption ?? [], declared.notes].flat().filter((note) => note !== noisyNote(record));
   const cells = scoresIn(blocks).map(({ row }) => row.cell);

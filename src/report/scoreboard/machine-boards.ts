@@ -28,7 +28,7 @@ export function alignedBoard(
   const block = declaredBlock(own.record, table, summaries, workloadsOf(own.record, summaries));
   if (block === undefined) return undefined;
   return {
-    record: { ...own.record, overview: { tables: [table], findings: [] } },
+    record: { ...own.record, overview: { tables: [table], findings: [], ranksByTime: true } },
     board: { blocks: [block], worst: undefined, omitted: 0, cases: new Set(), table: 0 },
   };
 }

@@ -5,10 +5,9 @@
  * thread would look fair.
  */
 
-import { counted } from '../../io/counted.ts';
+import { counted, listedUpTo } from '../../io/counted.ts';
 import { percent, significant } from '../../io/quantity.ts';
 import { hasLowOverlap, medianOperations } from '../../results/caveats/model-error.ts';
-import { listed } from '../../results/text/advice-text.ts';
 import { cellName, sharedTraits } from '../../results/text/cell-name.ts';
 import { seriesColour } from '../../results/text/series-style.ts';
 import type { SectionSummary, SummaryRow } from '../../results/values/summary.ts';
@@ -52,7 +51,8 @@ export default {
     const tooShort = short.map((row) => cellName(row, summary));
     if (contests.length === 0)
       return noChart(tooShort.length > 0 ? TOO_SHORT : 'no case with two threads or more has a result');
-    const omitted = tooShort.length > 0 ? ` This leaves out ${listed(tooShort, MAX_NAMED_CASES)}: ${TOO_SHORT}.` : '';
+    const omitted =
+      tooShort.length > 0 ? ` This leaves out ${listedUpTo(tooShort, MAX_NAMED_CASES)}: ${TOO_SHORT}.` : '';
     const most = Math.max(...contests.map(({ shares }) => shares.length));
     const notes = sharedTraits(summary);
     const chart = most > MOST_PARTS ? ranges(contests, notes) : stacks(contests, most, notes);

@@ -3,7 +3,7 @@
 import { duration } from '../../io/quantity.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import { cellName } from '../../results/text/cell-name.ts';
-import { takeawaysOf } from '../../results/text/words.ts';
+import { sectionAnswers } from '../../results/text/finding-text.ts';
 import { type CpuOrder, orderCpus } from '../../results/values/cpu-order.ts';
 import {
   type Pair,
@@ -33,7 +33,7 @@ export default {
     const cpus = new Set(tours.flatMap(({ pairs }) => pairs.flatMap((pair) => pair.cpus)));
     const order = orderCpus([...cpus], record.machine.topology.places ?? []);
     return {
-      sentence: sentence(record, tours, others, order, takeawaysOf(record, section).length > 0),
+      sentence: sentence(record, tours, others, order, sectionAnswers(record, section).length > 0),
       chart: heatChart(tours, order),
       table: heatTable(tours, order),
     };

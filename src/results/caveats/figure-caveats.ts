@@ -18,14 +18,13 @@ const CAVEATS: readonly ((comparisons: readonly Comparison[]) => string | null)[
   disturbed,
 ];
 
-/** @param sentence - with its full stop. Before 1.4, a stored one may have its caveat already. */
-export function withCaveats(sentence: string, figures: readonly Figure[], cells: ReadonlyMap<string, Cell>): string {
+/** Returns a sentence for each limit of these figures. */
+export function caveatsOf(figures: readonly Figure[], cells: ReadonlyMap<string, Cell>): string[] {
   const comparisons = figures.flatMap((figure) => {
     const [cell, than] = figure.cells.map((id) => cells.get(id));
     return cell && than ? { figure, cell, than } : [];
   });
-  const caveats = CAVEATS.flatMap((caveat) => caveat(comparisons) ?? []);
-  return [sentence, ...caveats.filter((caveat) => !sentence.includes(caveat))].join(' ');
+  return CAVEATS.flatMap((caveat) => caveat(comparisons) ?? []);
 }
 
 /** A speedup over one thread exceeds the thread count. Of several, the one with the highest lower bound is explained. */

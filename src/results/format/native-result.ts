@@ -110,5 +110,6 @@ export type Ratio = Plain<z.infer<typeof ratio>>;
  * @throws InvalidResult naming the first key that is wrong, or the version that is too new.
  */
 export function readNativeResult(content: string | Buffer): NativeResult {
-  return validResult(parseResult(content, [NATIVE_SCHEMA_NAME], 'npm run bench:native'), nativeResult) as NativeResult;
+  const value = parseResult(content, { [NATIVE_SCHEMA_NAME]: NATIVE_SCHEMA_VERSION }, 'npm run bench:native');
+  return validResult(value, nativeResult) as NativeResult;
 }

@@ -1,4 +1,4 @@
-/** The `overview` of a result file: the one value from which the screen, the page, the slide and `advice` follow. */
+/** The `overview` of a result file: its tables, its findings and its recommendation. */
 import { z } from 'zod';
 import { figure } from './evidence-schema.ts';
 
@@ -82,24 +82,39 @@ const table = z.looseObject({
   isInReportOnly: z.literal(true).optional(),
 });
 
-/** A ratio of two values that the tables show. */
+/** One result of a run. Its parts are joined only when it is printed. */
 const finding = z.looseObject({
+  /** States the figure. */
   sentence: z.string(),
+  /** The sentences that follow it: what limits the figure, and how the same rows compare elsewhere. */
+  remarks: z.array(z.string()).optional(),
   /** Only if the run confirms the effect. */
   cause: z.string().optional(),
-  figure,
-  /** The table of the figure's first cell. */
-  table: index,
+  /** Conditions and remedies, in whole sentences. */
+  note: z.string().optional(),
+  /** JavaScript that goes with it. Only the advice of a 1.x file has any. */
+  code: z.string().optional(),
+  /** Only a finding of a 1.x file may lack it. */
+  figure: figure.optional(),
+  /** The other values that the sentence rests on, such as those at each point of a sweep. */
+  furtherFigures: z.array(figure).optional(),
+  /** The table of the figure's first cell, if the finding compares two values of the tables. */
+  table: index.optional(),
+  /** The id of the section whose question it answers. */
+  section: z.string().optional(),
+  /** The terminal leaves it out. Such findings come last. */
+  isInReportOnly: z.literal(true).optional(),
 });
 
 const choice = z.looseObject({
-  /** Names the library's object, why it is the default, and what it costs against the fastest row. */
+  /** Says what to use. For the library's object, it also says why, and what that costs against the fastest row. */
   sentence: z.string(),
   /** The terminal prints this instead: what to use, why, and an alternative if that is much faster. Since 1.14. */
   onScreen: z.string().optional(),
   cell: z.string(),
   code: z.string(),
-  table: index,
+  /** The table that shows the cell, if any does. */
+  table: index.optional(),
   /** The fastest of the rows that are clearly faster and not for teaching only, with its condition. */
   alternative: z.looseObject({ sentence: z.string(), cell: z.string(), code: z.string().optional() }).optional(),
 });
@@ -130,11 +145,11 @@ const distanceEffects = z.looseObject({
 
 export const overview = z.looseObject({
   tables: z.array(table),
-  /** The first is the headline. */
+  /** The most important come first. */
   findings: z.array(finding),
   choice: choice.optional(),
-  /** Whether time alone decides between the lab's strategies. Since 1.11. */
-  ranksByTime: z.boolean().optional(),
+  /** Whether time alone decides between the lab's strategies. */
+  ranksByTime: z.boolean(),
   /** If the host moved the CPUs: the headline's ratio at the other distance, and the first table at both. Since 1.13. */
   otherDistance: z
     .looseObject({

@@ -1,19 +1,19 @@
 import { InvalidResult, parseResult, validResult } from './result-file.ts';
-import { labResult, SCHEMA_NAME, type StoredRun } from './schema.ts';
-import { SUITE_SCHEMA_NAME, type SuiteResult, suiteResult } from './suite-result.ts';
-import { upgradeRun } from './upgrade-run.ts';
+import { labResult, SCHEMA_NAME, SCHEMA_VERSION, type StoredRun } from './schema.ts';
+import { SUITE_SCHEMA_NAME, SUITE_SCHEMA_VERSION, type SuiteResult, suiteResult } from './suite-result.ts';
+import { upgradeRun, withWholeOverview } from './upgrade-run.ts';
 
 /** Far more than labs plan. With 200,000 in a cell, the statistics alone would take minutes. */
 const MOST_TRIALS = 1000;
 
 /**
- * Parse and validate the text of a lab's result file, or its bytes in any encoding of `decodeText`. Any 1.x is accepted,
- * unknown keys are kept.
+ * Parse and validate the text of a lab's result file, or its bytes in any encoding of `decodeText`. Any 1.x or 2.x is
+ * accepted, and unknown keys are kept.
  *
  * @throws InvalidResult naming the first key that is wrong, the version that is too new, or the limit that is passed.
  */
 export function readResult(content: string | Buffer): StoredRun {
-  return validRun(parseResult(content, [SCHEMA_NAME], 'a lab'));
+  return validRun(parseResult(content, { [SCHEMA_NAME]: SCHEMA_VERSION }, 'a lab'));
 }
 
 /** What a result file holds. */
@@ -26,17 +26,19 @@ export interface ResultFile {
 
 /** As `readResult`, for the file of a lab or of a suite. */
 export function readResults(content: string | Buffer): ResultFile {
-  const value = parseResult(content, [SCHEMA_NAME, SUITE_SCHEMA_NAME], 'a lab');
+  const versions = { [SCHEMA_NAME]: SCHEMA_VERSION, [SUITE_SCHEMA_NAME]: SUITE_SCHEMA_VERSION };
+  const value = parseResult(content, versions, 'a lab');
   if (value.schema === SCHEMA_NAME) return { runs: [validRun(value)], suite: null };
   if (Array.isArray(value.runs)) for (const [at, run] of value.runs.entries()) requireFewTrials(run, `runs[${at}].`);
-  const suite = validResult(value, suiteResult) as SuiteResult<StoredRun>;
+  const stored = Array.isArray(value.runs) ? { ...value, runs: value.runs.map(withWholeOverview) } : value;
+  const suite = validResult(stored, suiteResult) as SuiteResult<StoredRun>;
   const runs = suite.runs.map(upgradeRun);
   return { runs, suite: { ...suite, runs } };
 }
 
 function validRun(value: Record<string, unknown>): StoredRun {
   requireFewTrials(value, '');
-  return upgradeRun(validResult(value, labResult) as StoredRun);
+  return upgradeRun(validResult(withWholeOverview(value), labResult) as StoredRun);
 }
 
 /** @param place - the path of the run in its file. */

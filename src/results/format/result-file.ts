@@ -28,17 +28,19 @@ function orInvalidResult<T>(read: () => T): T {
 }
 
 /**
- * Parses a text, or its bytes in any encoding of `decodeText`, and checks `schema` and `schemaVersion`: any 1.x is accepted.
+ * Parses a text, or its bytes in any encoding of `decodeText`, and checks `schema` and `schemaVersion`.
  *
+ * @param versions - the current version of each format, by its name. A file may have any version up to the end of that major one.
  * @param writer - completes "a file that … wrote".
  * @throws InvalidResult
  */
 export function parseResult(
   content: string | Buffer,
-  schemaNames: readonly string[],
+  versions: Readonly<Record<string, string>>,
   writer: string,
 ): Record<string, unknown> {
   const value = parse(typeof content === 'string' ? content : orInvalidResult(() => decodeText(content)), writer);
+  const schemaNames = Object.keys(versions);
   if (
     typeof value !== 'object' ||
     value === null ||
@@ -51,16 +53,19 @@ export function parseResult(
     );
   }
   const version = 'schemaVersion' in value ? value.schemaVersion : undefined;
-  if (typeof version !== 'string' || !/^1\.\d+$/.test(version)) {
+  const latest = Number.parseInt(versions[String(value.schema)], 10);
+  const [, major] = /^([1-9]\d*)\.\d+$/.exec(typeof version === 'string' ? version : '') ?? [];
+  if (major === undefined || Number(major) > latest) {
+    const accepted = Array.from({ length: latest }, (_, at) => `${at + 1}.x`);
     throw new InvalidResult(
-      `Expected schemaVersion 1.x, found ${quote(version)}; read the file with the version of crosscore that wrote it.`,
+      `Expected schemaVersion ${accepted.join(' or ')}, found ${quote(version)}; read the file with the version of crosscore that wrote it.`,
     );
   }
   return value;
 }
 
 /** @throws InvalidResult naming the first key that is wrong. */
-export function validResult<T>(value: object, schema: z.ZodType<T>): T {
+export function validResult<T>(value: unknown, schema: z.ZodType<T>): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
   const [first, ...more] = parsed.error.issues;

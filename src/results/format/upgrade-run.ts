@@ -9,6 +9,7 @@ import { isSimulated } from '../caveats/model-error.ts';
 import { fastestControl } from '../values/pause-time.ts';
 import type { AnyRun } from './schema.ts';
 import { upgradeCases } from './upgrade-cases.ts';
+import { upgradeConclusions } from './upgrade-conclusions.ts';
 import { upgradePlans } from './upgrade-plans.ts';
 import { upgradeRequest } from './upgrade-request.ts';
 import { upgradeTables } from './upgrade-tables.ts';
@@ -22,16 +23,29 @@ const STEPS = [
   upgradePauses,
   upgradeDistances,
   upgradeLaws,
-  upgradeRanking,
   upgradeDiagrams,
   upgradeCases,
   upgradePlans,
+  upgradeConclusions,
   upgradeTables,
 ];
 
 /** The fixed loads of a WebAssembly pause, in steps of the control `alu`, as in the calibrated profile of the gallery's Xeon. */
 const FIXED_PAUSE_ALU_STEPS = 68;
 
+/** Before 1.11, no file said that time alone does not rank the strategies of these labs. */
+const UNRANKED_LABS: readonly unknown[] = ['replication', 'waiting'];
+
+/** Completes the overview, which 1.x did not require, so that the run can be validated. */
+export function withWholeOverview(
+  stored: { schemaVersion?: unknown; lab?: { name?: unknown }; overview?: object } | null,
+): unknown {
+  if (!String(stored?.schemaVersion).startsWith('1.')) return stored;
+  const ranksByTime = !UNRANKED_LABS.includes(stored?.lab?.name);
+  return { ...stored, overview: { tables: [], findings: [], ranksByTime, ...stored?.overview } };
+}
+
+/** @throws InvalidResult */
 export function upgradeRun(stored: AnyRun): AnyRun {
   return STEPS.reduce((run, step) => step(run), stored);
 }
@@ -86,12 +100,6 @@ function upgradeLaws(run: AnyRun): AnyRun {
     /b\s*\/\s*k/.test(section.law ?? '') ? { fitsInverseLaw: true, ...section } : section,
   );
   return { ...run, sections };
-}
-
-/** Before 1.11, no file said that time alone does not rank the strategies of these labs. */
-function upgradeRanking(run: AnyRun): AnyRun {
-  const isUnranked = isBefore(11, run) && ['replication', 'waiting'].includes(run.lab.name);
-  return isUnranked ? { ...run, ranksByTime: false } : run;
 }
 
 /** Release 0.8.0 stored a diagram of a CAS loop that never fails, which the simulator cannot draw truthfully. */

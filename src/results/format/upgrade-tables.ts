@@ -37,7 +37,6 @@ type Values = readonly (TableValue | null)[];
 type Cases = ReadonlyMap<string, Cell>;
 
 export function upgradeTables(run: AnyRun): AnyRun {
-  if (run.overview === undefined) return run;
   let readings: Cases[] | undefined;
   const upgrade = (table: StoredTable): OverviewTable => {
     if (hasNumbers(table)) return table;

@@ -8,13 +8,13 @@ import { oversubscriptionText } from './oversubscription.ts';
 import { BACKEND_NAMES } from './series-style.ts';
 import { workloadPhrases } from './workload-text.ts';
 
-/** @param title - what it says of the workload is not repeated. @param unit - empty if the columns name it. */
-export function captionText(record: LabResult, title: string, cells: readonly Cell[], unit: string): string {
+/** @param unit - empty if the columns name it. */
+export function captionText(record: LabResult, cells: readonly Cell[], unit: string): string {
   const params = cells.find(({ functions }) => functions)?.params ?? {};
   // A scenario without parameters has its thread counts above the columns.
   const declared = Object.keys(params).length > 1 ? params : {};
   const chosen = Object.keys(record.request.workload?.values ?? declared);
-  const phrases = workloadPhrases(cells, chosen, title, commonPauseNs(record, cells));
+  const phrases = workloadPhrases(cells, chosen, commonPauseNs(record, cells));
   const workload = [...sweptThreads(record, cells, chosen), ...phrases];
   const parts = [backendText(record, cells), workload.join(', '), unit];
   return `${parts.filter(Boolean).join('; ')}.`;

@@ -14,6 +14,7 @@ import {
   reportedRoundTrips,
 } from '../values/distances.ts';
 import { cpusOf } from '../values/usable-cpus.ts';
+import { screenFindings } from './finding-text.ts';
 
 /** A guest's topology does not say where the host runs its CPUs. */
 export function isVirtual({ machine, distance }: LabResult): boolean {
@@ -76,8 +77,8 @@ export function distanceNotice(record: LabResult): string | null {
 
 /** Says what the first finding's ratio was at the other distance. Returns `null` if the run cannot tell. */
 export function otherDistanceRatio({ distance, overview }: LabResult): string | null {
-  const { roundTripNs: otherNs, headlineRatio } = overview?.otherDistance ?? {};
-  const first = overview?.findings.at(0);
+  const { roundTripNs: otherNs, headlineRatio } = overview.otherDistance ?? {};
+  const first = screenFindings(overview).at(0);
   if (!distance || !otherNs || !headlineRatio || !first) return null;
   const direction = directionText([otherNs], distance.roundTripNs);
   return `While the CPUs were ${direction}, the ratio was about ${ratioText(headlineRatio, first.figure.estimate)}.`;

@@ -1,4 +1,4 @@
-/** One measured figure in words: its name, its value, its interval, and what is required of it. */
+/** One measured figure in words: its name, its value and its interval. */
 
 import {
   CI,
@@ -65,8 +65,7 @@ export function figureRange(figure: Figure): string {
 export function intervalText(figure: Figure, cells: Cells): string {
   const text = figureRange(figure);
   if (text === '' || (figure.range === undefined && cells.values().some(({ simulated }) => simulated))) return '';
-  const correction = figure.comparisons === undefined ? '' : `, corrected for ${figure.comparisons} comparisons`;
-  return `${figure.range ?? CI} ${text}${correction}`;
+  return `${figure.range ?? CI} ${text}`;
 }
 
 /** For prose, with two digits: `14x`, `120 ns`. */
@@ -113,28 +112,6 @@ function inconclusiveClause(figure: Figure, cells: Cells): string {
       ? 'is not clearly faster or slower'
       : `has no clearly higher or lower ${quantityName(figure)}`;
   return comparisonClause([cell, than], predicate, { other: 'than', same: 'than' }) + inBackend(figure, cells);
-}
-
-/** `> 1.05x`, `0.8x to 1.25x`; empty where nothing is required. */
-export function requirement({ required: { above, below } = {}, unit }: Figure): string {
-  const exact = (end: number) => (unit === 'x' ? `${Number(end.toPrecision(3))}x` : valueText(end, unit));
-  if (above !== undefined && below !== undefined) return `${exact(above)} to ${exact(below)}`;
-  if (above !== undefined) return `> ${exact(above)}`;
-  return below === undefined ? '' : `< ${exact(below)}`;
-}
-
-/** Does the whole interval break what is required? */
-export function isOutside({ low, high, required: { above, below } = {} }: Figure): boolean {
-  return (
-    (above !== undefined && high !== null && high <= above) || (below !== undefined && low !== null && low >= below)
-  );
-}
-
-/** Whether the interval as a whole keeps what is required. */
-export function isInside({ low, high, required: { above, below } = {} }: Figure): boolean {
-  return (
-    (above === undefined || (low !== null && low > above)) && (below === undefined || (high !== null && high < below))
-  );
 }
 
 /** For tables: `spsc-cached / ringbuf-js`, `futex: 8 threads / 2 threads`, with the backend where it is one. */

@@ -41,7 +41,7 @@ function pinningNote(record: LabResult, ordinary: readonly Cell[]): string {
 }
 
 function showsUnpinned({ cells, overview }: LabResult): boolean {
-  const shown = new Set(overview?.tables.flatMap(({ rows }) => rows.flatMap((row) => row.cells)));
+  const shown = new Set(overview.tables.flatMap(({ rows }) => rows.flatMap((row) => row.cells)));
   return cells.some(({ id, placement, simulatedNetwork }) => shown.has(id) && !placement.pinned && !simulatedNetwork);
 }
 

@@ -37,15 +37,9 @@ const PHRASES: ReadonlyMap<string, Phrase> = new Map<string, Phrase>([
  * by its number, so it is left out unless it has a phrase or the user has set it.
  *
  * @param chosen - the names of `--param`.
- * @param title - the table's, whose values are not repeated.
  * @param pauseNs - the time of a pause in these cases, if it is known.
  */
-export function workloadPhrases(
-  cells: readonly Cell[],
-  chosen: readonly string[],
-  title: string = '',
-  pauseNs?: number,
-): string[] {
+export function workloadPhrases(cells: readonly Cell[], chosen: readonly string[], pauseNs?: number): string[] {
   const params: Cell['params'] = Object.assign({}, ...cells.map((cell) => cell.params));
   const phrases = Object.entries(params).flatMap(([name, value]) => {
     const isChosen = chosen.includes(name);
@@ -53,7 +47,6 @@ export function workloadPhrases(
     const affected = isChosen ? cells.filter((cell) => name in cell.params) : cells;
     if (affected.some((cell) => cell.params[name] !== value)) return [];
     const phrase = PHRASES.get(name)?.(value, pauseNs);
-    if ([PHRASES.get(name)?.(value), paramText(name, value)].some((text) => text && title.includes(text))) return [];
     if (phrase) return phrase;
     return isChosen || (hasUnit(name) && value !== 0) ? paramText(name, value) : [];
   });

@@ -5,7 +5,7 @@
 
 import type { Figure, LabResult } from '../format/schema.ts';
 import { entrantOf, rankColumn } from './column-ranking.ts';
-import { correctedRatio, directionBeyond, isClearGain, minGain, outcomeOfGain, speedupOf } from './contest.ts';
+import { correctedRatio, directionBeyond, isClearGain, minGain, speedupOf } from './contest.ts';
 import type { SummaryRow } from './summary.ts';
 
 export interface Contest {
@@ -14,12 +14,6 @@ export interface Contest {
   readonly challenger: SummaryRow;
   /** The challenger over the baseline, without the correction. */
   readonly gain: Figure;
-  /** The challenger or the baseline; `null`: the run cannot tell. */
-  readonly winner: SummaryRow | null;
-  /** The rows that tie for fastest, without the baseline and without a challenger that may have won. */
-  readonly ties: readonly SummaryRow[];
-  /** Measured slower than a tie, but too noisily to rule them out. */
-  readonly inconclusive: readonly SummaryRow[];
 }
 
 /**
@@ -50,15 +44,5 @@ export function contestOf(
     (winners.find(({ row }) => isPreferred(row)) ?? winners.at(0))?.row ??
     rivals.find((row) => isClearGain(record, speedupOf(record, row, baseline))) ??
     rivals[0];
-  const gain = speedupOf(record, challenger, baseline) as Figure;
-  const winner = { challenger, baseline, open: null }[outcomeOfGain({ ...gain, ...gains.get(challenger) })];
-  const rest = ranking.filter(({ row }) => row !== baseline && (row !== challenger || winner === baseline));
-  return {
-    baseline,
-    challenger,
-    gain,
-    winner,
-    ties: rest.filter(({ isTie }) => isTie).map(({ row }) => row),
-    inconclusive: rest.filter(({ isTie, isBeaten }) => !isTie && !isBeaten).map(({ row }) => row),
-  };
+  return { baseline, challenger, gain: speedupOf(record, challenger, baseline) as Figure };
 }

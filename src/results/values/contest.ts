@@ -41,8 +41,7 @@ export function directionOf(record: LabResult, figure: Figure): Direction {
 /** Returns the figure that all views show for this pair; nothing unless both may be ranked. */
 export function speedupOf(record: LabResult, row: SummaryRow, than: SummaryRow): Figure | undefined {
   const ratio = correctedRatio(record, row, than, 1);
-  const required = { above: minGain(record, than.cell, row.cell) };
-  return ratio ? { cells: [row.cell.id, than.cell.id], quantity: 'speed', unit: 'x', ...ratio, required } : undefined;
+  return ratio ? { cells: [row.cell.id, than.cell.id], quantity: 'speed', unit: 'x', ...ratio } : undefined;
 }
 
 /** Returns whether the whole interval of a ratio is above the noise floor, or above the error of a simulation. */
@@ -50,11 +49,12 @@ export function isClearGain(record: LabResult, figure: Figure | undefined): bool
   return figure !== undefined && directionOf(record, figure) === 'gain';
 }
 
-/** The baseline wins only if the interval rules out a large gain, so that another run will hardly find one. */
-export function outcomeOfGain({ estimate, low, high, required }: Figure): 'challenger' | 'baseline' | 'open' {
-  const above = required?.above ?? 1;
-  if (directionBeyond({ low, high }, above) === 'gain') return 'challenger';
-  return high !== null && high <= (estimate <= above ? Math.max(MAX_TIE_RATIO, above) : above) ? 'baseline' : 'open';
+/** Returns whether the interval of a speedup neither shows a gain nor rules out one that is larger than a tie. */
+export function isOpenGain(record: LabResult, figure: Figure): boolean {
+  const margin = marginOf(record, figure);
+  if (figure.quantity !== 'speed' || margin === undefined || directionBeyond(figure, margin) !== 'unclear')
+    return false;
+  return figure.high === null || figure.high > Math.max(MAX_TIE_RATIO, margin);
 }
 
 /** How many times better `row` is, with an interval that holds for so many comparisons at once; `null` unless both may be ranked. */

@@ -8,7 +8,6 @@ import { overviewTables } from '../../../lab/conclude/overview-tables.ts';
 import { findLab } from '../../../lab/find.ts';
 import { withOwn } from '../../../lab/plan/own-registry.ts';
 import { buildViews } from '../../../report/page/build-views.ts';
-import { leadOf } from '../../../report/page/lead.ts';
 import { renderTwin, renderView, type Shown } from '../../../report/page/section.ts';
 import type { LabResult } from '../../../results/format/schema.ts';
 import { cpuCountText } from '../../../results/text/cpu-count.ts';
@@ -76,10 +75,9 @@ function evidence(
 }
 
 async function viewsOf(record: LabResult): Promise<SectionView[]> {
-  const lead = leadOf(record);
   const views: SectionView[] = [];
   for (const summary of summarize(record))
-    for (const view of await buildViews(record, summary, lead)) views.push({ title: summary.section.title, view });
+    for (const view of await buildViews(record, summary)) views.push({ title: summary.section.title, view });
   return views;
 }
 

@@ -60,9 +60,9 @@ export function among(entries: readonly Placed[], subjects: readonly string[]): 
 }
 
 /** Returns whether `entry` ties with the fastest value, and is not measurably slower. */
-export function keepsUp(found: Findings, fastest: Entry, entry: Entry): boolean {
-  if (entry === fastest) return true;
-  if (speedup(found, fastest, entry) === undefined) return false;
+export function keepsUp(found: Findings, fastest: Pick<Entry, 'row'>, entry: Pick<Entry, 'row'>): boolean {
+  if (entry.row === fastest.row) return true;
+  if (speedupOf(found.record, fastest.row, entry.row) === undefined) return false;
   const ranking = rankColumn([fastest, entry].map(({ row }) => entrantOf(found.record, row)));
   return ranking.some(({ row, isTie, isBeaten }) => row === entry.row && isTie && !isBeaten);
 }

@@ -55,11 +55,13 @@ export function sectionTables(
     columns: x === null ? [{}] : sweptColumns(found, cases, x),
     ...(x !== null && { sweeps: x }),
   };
-  if (y === null) return [{ ...table, name: section.title }];
+  const namedParams = measured.spec.custom?.namedParams ?? [];
+  if (y === null) return [{ ...table, name: section.title, namedParams }];
   return valuesOf(cases, y).map((value) => ({
     ...table,
     ...filterAt(cases, y, value),
     name: `${section.title}, ${paramText(y, value)}`,
+    namedParams: [...namedParams, y],
   }));
 }
 

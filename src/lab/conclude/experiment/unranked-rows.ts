@@ -2,7 +2,7 @@
 import { listed } from '../../../io/counted.ts';
 import { mayBeDeadCode } from '../../../results/caveats/scenario-warnings.ts';
 import { isUnawaitedAmongOthers, NOT_AWAITED } from '../../../results/caveats/unawaited.ts';
-import type { Cell, Finding, LabResult, OverviewTable } from '../../../results/format/schema.ts';
+import type { Cell, LabResult, OverviewTable, TableFinding } from '../../../results/format/schema.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
 import { cellsOf } from '../../../results/text/words.ts';
 import { pointText } from '../../workload/values.ts';
@@ -13,7 +13,7 @@ import { type Placed, select } from '../overview-select.ts';
 type Row = OverviewTable['rows'][number];
 
 /** Returns the headline of a run in which such rows leave no two others to compare. */
-export function unrankedFindings(found: Findings, grids: readonly Grid[]): Finding[] {
+export function unrankedFindings(found: Findings, grids: readonly Grid[]): TableFinding[] {
   const { record } = found;
   const entries = grids.flatMap(({ spec }) => select(found, grids, spec, {}));
   const { unawaited = [], dead = [], ranked = [] } = Object.groupBy(entries, ({ row }) => standingOf(row.cell, record));
@@ -21,13 +21,13 @@ export function unrankedFindings(found: Findings, grids: readonly Grid[]): Findi
   const [first] = [...ranked, ...dead];
   if (first?.figure === undefined) return [];
   const { row, figure, table } = first;
-  const sentences = [
+  const [sentence, ...remarks] = [
     ranked.length > 0 && `With ${pointText(row.cell.params)}, ${row.cell.subject} reaches ${statedValue(figure)}.`,
     dead.length > 0 && `There is no ratio, because ${subjectOf(dead, 'is', 'are')} about as fast as an empty function.`,
     unawaited.length > 0 &&
       `${subjectOf(unawaited, 'was', 'were')} not awaited, and cannot be compared with ${row.cell.subject}.`,
-  ];
-  return [{ sentence: sentences.filter(Boolean).join(' '), figure, table }];
+  ].filter((text) => text !== false);
+  return [{ sentence, ...(remarks.length > 0 && { remarks }), figure, table }];
 }
 
 function standingOf(cell: Cell, record: LabResult): 'unawaited' | 'dead' | 'ranked' {

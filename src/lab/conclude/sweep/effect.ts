@@ -28,10 +28,8 @@ export function effectOf(
   if (slowest === undefined) return undefined;
   const ascending = curve.toSorted((a, b) => valueAt(a) - valueAt(b));
   const best = ascending.find((entry) => keepsUp(found, fastest, entry) && beats(found, entry, slowest)) ?? fastest;
-  const ratio = speedup(found, best, slowest);
-  if (ratio === undefined) return undefined;
-  // Without `required`, it is no contest between algorithms, and gives no advice.
-  const { required: _, ...figure } = ratio;
+  const figure = speedup(found, best, slowest);
+  if (figure === undefined) return undefined;
 
   const isClear = beats(found, best, slowest);
   const undecided = undecidedOf(figure, cellsOf(found.record));

@@ -20,6 +20,8 @@ export interface Point {
 export interface SweepStatement {
   /** One sentence without its full stop. */
   readonly text: string;
+  /** A second one, about another ratio than the figure. */
+  readonly remark?: string;
   readonly figure: Figure;
 }
 

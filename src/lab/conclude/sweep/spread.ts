@@ -1,7 +1,6 @@
 /** How much the choice of algorithm matters along a sweep of work, which slows every row down. */
 import { percent } from '../../../io/quantity.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
-import { asFirstRatio } from '../../../results/text/interval-scope.ts';
 import { paramText } from '../../../results/text/param-text.ts';
 import { sweepValue } from '../../../results/text/row-label.ts';
 import { isClearGain, MAX_TIE_RATIO } from '../../../results/values/contest.ts';
@@ -31,16 +30,15 @@ export function spreadOf(
   if (later.length === 0 || !isClearGain(found.record, first.figure) || first.figure.estimate <= MAX_TIE_RATIO)
     return undefined;
 
-  // Without `required`, it is no contest between algorithms, and gives no advice.
-  const { required: _, ...figure } = asFirstRatio(first.figure);
-  const opening = `With ${first.at}, ${first.fastest.name} is ${statedValue(figure)} as fast as ${first.slowest.name}`;
+  const { figure } = first;
+  const text = `With ${first.at}, ${first.fastest.name} is ${statedValue(figure)} as fast as ${first.slowest.name}`;
   const close = later.slice(later.findLastIndex((point) => point.figure.estimate > MAX_TIE_RATIO) + 1);
   if (close.length === 0) {
     const last = later[later.length - 1];
     const gap = `the fastest and the slowest differ by ${statedValue(last.figure)}`;
-    return { text: `${opening}; with ${last.at}, ${gap}`, figure };
+    return { text, remark: `With ${last.at}, ${gap}`, figure };
   }
   const spread = Math.max(MIN_STATED_SPREAD, ...close.map((point) => point.figure.estimate - 1));
-  const where = close.length > 1 ? `with ${close[0].at} or more` : `with ${close[0].at}`;
-  return { text: `${opening}; ${where}, all are within ${percent(spread)} of each other`, figure };
+  const where = close.length > 1 ? `With ${close[0].at} or more` : `With ${close[0].at}`;
+  return { text, remark: `${where}, all are within ${percent(spread)} of each other`, figure };
 }

@@ -1,6 +1,7 @@
 /** Who wins where in a sweep. `--param`, `--section` and the labs' own curves and maps all ask here. */
+
+import { listedUpTo } from '../../../io/counted.ts';
 import type { Figure } from '../../../results/format/schema.ts';
-import { listed } from '../../../results/text/advice-text.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
 import { undecidedOf, undecidedPredicate } from '../../../results/text/undecided.ts';
 import { cellsOf } from '../../../results/text/words.ts';
@@ -100,7 +101,7 @@ function winText(own: readonly Lead[], wins: readonly Lead[]): string {
   const ends = new Set([figures[0], figures[figures.length - 1]].map(statedValue));
   const winners = own.map(({ point }) => wins.filter((win) => win.point === point));
   const equals = commonNames(winners).filter((other) => other !== name);
-  const tie = equals.length > 0 ? ` (tied with ${listed(equals, 2)})` : '';
+  const tie = equals.length > 0 ? ` (tied with ${listedUpTo(equals, 2)})` : '';
   const than = own.every((win) => win.rival === rival) ? rival : 'the runner-up';
   return `${name}${tie} is ${[...ends].join(' to ')} as fast as ${than}`;
 }
