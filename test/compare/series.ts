@@ -52,9 +52,7 @@ export function seriesRun(plan: SeriesPlan, nth: number): LabResult {
     startedAt: `2026-12-0${nth + 1}T12:00:00.000Z`,
     config: { ...record.config, trialMs: trialMs ?? record.config.trialMs },
     machine: { ...record.machine, id: '0123456789ab', ...machine },
-    answers: [],
-    advice: [],
-    claims: record.claims.map(({ figures: _, ...claim }) => claim),
+    overview: { ...record.overview, findings: [] },
     sections: [{ ...section, cells: [...kept] }],
     cells,
   };
@@ -144,16 +142,7 @@ export function hostileSides(): Side[] {
       lab: { ...lab, name: HOSTILE, commit: name + HOSTILE },
       machine: { ...machine, cpu: { ...machine.cpu, model: name + HOSTILE } },
       sections: record.sections.map((section) => ({ ...section, id: HOSTILE, title: HOSTILE })),
-      claims: [
-        {
-          id: '1',
-          title: HOSTILE,
-          law: null,
-          verdict: name === 'one' ? 'held' : 'did not hold',
-          sentence: '',
-          evidence: {},
-        },
-      ],
+      overview: { ...record.overview, findings: [{ sentence: HOSTILE }] },
       cells: record.cells.map((cell) => ({ ...cell, subject: `${cell.subject}${HOSTILE}` })),
     };
     return { from: HOSTILE, runs: [{ path: `/${HOSTILE}`, sha256: HOSTILE, record: hostile }] };

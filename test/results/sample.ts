@@ -5,7 +5,7 @@
 import { build, encodeIntoCompressedBase64 } from 'hdr-histogram-js';
 import type { Cell, LabResult, Section, Subject, Trial } from '../../src/results/format/schema.ts';
 import { upgradePlans } from '../../src/results/format/upgrade-plans.ts';
-import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
+import { upgradeRun, withWholeOverview } from '../../src/results/format/upgrade-run.ts';
 import { createRandom, type Random } from '../../src/stats/random.ts';
 
 type Backend = Cell['backend'];
@@ -264,7 +264,7 @@ function createSample(seed: number): LabResult {
     subjects: RINGS.map(subjectOf),
     cells: [...one, ...batches, ...pingPong, ...waiting],
   };
-  return upgradeRun(stored as unknown as LabResult);
+  return upgradeRun(withWholeOverview(stored) as LabResult);
 }
 
 function withFailures(cell: Cell): Cell {
@@ -310,7 +310,7 @@ function subjectOf([name, family, title, , wasm]: (typeof RINGS)[number]): Subje
   };
 }
 
-function frame(seed: number): Omit<LabResult, 'sections' | 'subjects' | 'cells' | 'request'> {
+function frame(seed: number) {
   const snapshot = { load1: 0.03, runnable: 1, mhz: [2450, 2450], tempC: [], stealPct: 0.2 };
   return {
     schema: 'lab-result',
