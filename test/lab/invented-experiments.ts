@@ -8,6 +8,7 @@ import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { storedRequest } from '../../src/lab/plan/stored-request.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { findingText, leadingFinding, screenFindings } from '../../src/results/text/finding-text.ts';
 import { type Doing, recordOf } from '../labs/invented-runs.ts';
 import { syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';
 
@@ -48,10 +49,12 @@ export function concludedFrom(planned: PlannedLab, doing: (name: string, cell: P
 }
 
 export function sentences({ overview }: LabResult) {
-  return overview?.findings.map(({ sentence }) => sentence) ?? [];
+  return screenFindings(overview).map(findingText);
 }
 
 /** The algorithms whose cases the headline's figure compares. */
-export function comparedIn({ answers, cells }: LabResult) {
-  return answers[0]?.figures?.[0].cells.map((id) => cells.find((cell) => cell.id === id)?.subject).sort();
+export function comparedIn({ overview, cells }: LabResult) {
+  return leadingFinding(overview)
+    ?.figure?.cells.map((id) => cells.find((cell) => cell.id === id)?.subject)
+    .sort();
 }
