@@ -45,6 +45,9 @@ export function withSectionFindings(found: Findings, lab: LabSpec, ofTables: rea
     else add(genericFinding(found, section));
   }
 
+  for (const { id, furtherFindings = [] } of lab.sections)
+    for (const spec of measured.has(id) ? furtherFindings : []) add(findingFrom(found, id, spec));
+
   const crowded = lab.sections.map(({ id }) => crowdedId(id)).filter((id) => measured.has(id));
   for (const id of crowded.filter((own) => !lab.sections.some((section) => section.id === own)))
     add(firstOf(found, id, [oversubscriptionCost(id)]));

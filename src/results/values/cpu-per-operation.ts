@@ -1,4 +1,4 @@
-/** The CPU time that the studied threads use for one operation: the same value in tables, sentences and hypotheses. */
+/** The CPU time that the studied threads use for one operation: the same value in tables and sentences. */
 import { typicalValue } from '../../stats/paired-blocks.ts';
 import type { Cell, Trial } from '../format/schema.ts';
 
