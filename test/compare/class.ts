@@ -16,9 +16,7 @@ export function runOf(name: string, changes: Partial<LabResult> = {}): LabResult
     machine: { ...record.machine, label: name },
     cells,
     sections: [{ ...section, cells: cells.map(({ id }) => id) }],
-    answers: [],
-    advice: [],
-    claims: [],
+    overview: { ...record.overview, findings: [] },
     warnings: [],
     ...changes,
   };
