@@ -14,7 +14,7 @@ test('the lab of CONTRIBUTING.md runs, states its finding, and needs no takeaway
   npmRun(checkout, 'lab sharding --quick --machine laptop --threads 2');
 
   const [file] = globSync('reports/sharding/*.json', { cwd: checkout });
-  const { headline, takeaways } = readResult(readFileSync(join(checkout, file)));
+  const { headline, overview } = readResult(readFileSync(join(checkout, file)));
   expect(headline).toMatch(/sharding makes a counter \S+ as fast/);
-  expect(takeaways).toMatchObject([{ section: 'adding', cause: 'Each shard has its own cache line.' }]);
+  expect(overview.findings).toMatchObject([{ section: 'adding', cause: 'Each shard has its own cache line.' }]);
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readGallery } from '../../src/cli/lab/gallery.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
-import { cellsOf } from '../../src/results/text/words.ts';
+import { Findings, rowWithId } from '../../src/lab/conclude/findings.ts';
 
 /** Closer contests may have another winner in the next recording. */
 const DECISIVE_GAIN = 2;
@@ -13,21 +13,20 @@ const rows = readFileSync(join(PROJECT, 'docs/choosing.md'), 'utf8')
   .split('\n')
   .map((line) => line.split(' | '));
 
-const advice = (await readGallery()).flatMap(({ record }) =>
-  (record.advice ?? [])
-    .filter(({ gain }) => (gain?.low ?? 0) > DECISIVE_GAIN)
-    .map(({ when = '', use }) => ({
-      lab: record.lab.name,
-      when,
-      // `ring(mpmc-vyukov)` is the object with that algorithm.
-      best: use.flatMap((id) => {
-        const name = cellsOf(record).get(id)?.subject ?? id;
-        return [name, ...(/\((.+)\)/.exec(name)?.slice(1) ?? [])];
-      }),
-    })),
-);
+const winners = (await readGallery()).flatMap(({ record }) => {
+  const { choice } = record.overview;
+  const found = new Findings(record, []);
+  const [chosen, alternative] = [choice?.cell, choice?.alternative?.cell].map((id) => rowWithId(found, id));
+  const isDecisive = (found.ratio(alternative, chosen)?.low ?? 0) > DECISIVE_GAIN;
+  return [chosen, isDecisive ? alternative : undefined].flatMap((row) => {
+    if (row === undefined) return [];
+    const name = row.cell.subject;
+    // `ring(mpmc-vyukov)` is the object with that algorithm.
+    return { lab: record.lab.name, name, best: [name, ...(/\((.+)\)/.exec(name)?.slice(1) ?? [])] };
+  });
+});
 
-test.each(advice)('the page recommends one of the fastest subjects of lab $lab $when', ({ lab, best }) => {
+test.each(winners)('the page recommends $name, as lab $lab does', ({ lab, best }) => {
   const recommended = rows
     .filter((row) => row.at(-1) === `\`${lab}\` |`)
     .flatMap(([, use]) => Array.from(use.matchAll(/`([\w()-]+)`/g), ([, name]) => name));

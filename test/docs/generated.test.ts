@@ -12,6 +12,7 @@ import { renderResults } from '../../scripts/sync/results-page.ts';
 import { renderRingTable } from '../../scripts/sync/ring-table.ts';
 import { readGallery, readNative, readSimulated } from '../../src/cli/lab/gallery.ts';
 import { discover, PROJECT } from '../../src/kernel/registry.ts';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { median } from '../../src/stats/median.ts';
 
 const gallery = await readGallery();
@@ -62,7 +63,9 @@ test('results link one run of each lab', () => {
 test('the results have each headline once, with its other findings', () => {
   for (const { record } of gallery) expect(results.split(record.headline)).toHaveLength(2);
   const { headline, overview } = gallery.find(({ record }) => record.lab.name === 'counters')!.record;
-  const others = overview!.findings.slice(1).map(({ sentence }) => `- ${sentence}\n`);
+  const others = screenFindings(overview)
+    .slice(1)
+    .map((finding) => `- ${findingText(finding)}\n`);
   expect(results).toContain(`${headline}.\n\n${others.join('')}`);
 });
 
