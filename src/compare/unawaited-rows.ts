@@ -19,7 +19,8 @@ export function awaitingMarker(records: readonly LabResult[]): (cell: Cell, reco
 }
 
 function awaitsThenables({ schemaVersion }: LabResult): boolean {
-  return Number(schemaVersion.split('.')[1]) >= FIRST_AWAITING_MINOR;
+  const [major, minor] = schemaVersion.split('.').map(Number);
+  return major > 1 || minor >= FIRST_AWAITING_MINOR;
 }
 
 export function isAwaitedElsewhere(runs: readonly { readonly cell: ComparedCell }[]): boolean {
