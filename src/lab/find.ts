@@ -22,7 +22,27 @@ export async function findLab(name: string): Promise<LabSpec> {
     throw new ContractError(`${path}: expected name '${name}' like the folder, found '${lab.name}': correct it.`);
   if (!Array.isArray(lab.sections) || typeof lab.threads !== 'function' || typeof lab.question !== 'string')
     throw new ContractError(`${path}: a lab needs a question, a function threads() and an array of sections.`);
+  rejectRemovedFields(lab, path);
   return lab;
+}
+
+/** Node.js does not check types, so a run would ignore these fields without a word. */
+function rejectRemovedFields({ overview = { tables: [] }, sections }: LabSpec, path: string): void {
+  const reject = (owner: object, name: string, field: string, replacement: string): void => {
+    if (field in owner)
+      throw new ContractError(
+        `${path}: ${name} declares \`${field}\`, which is no longer supported. Declare ${replacement} instead.`,
+      );
+  };
+  reject(overview, 'the overview', 'decide', '`overview.findings` or `overview.choice`');
+  for (const section of sections) {
+    const name = `section '${section.id}'`;
+    reject(section, name, 'advice', '`overview.choice`');
+    reject(section, name, 'answers', '`overview.findings` or the section’s `takeaways`');
+    reject(section, name, 'claims', '`overview.findings`');
+    for (const takeaway of section.takeaways ?? [])
+      reject(takeaway, `a takeaway of ${name}`, 'code', '`overview.choice`');
+  }
 }
 
 /**

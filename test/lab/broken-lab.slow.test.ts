@@ -31,3 +31,20 @@ test('a lab that cannot be loaded stops only itself', () => {
     '--json',
   ]);
 });
+
+test('a lab with a field that nothing reads any more is told what to declare instead', () => {
+  const checkout = temporaryFolder();
+  copyProject(checkout);
+  mkdirSync(join(checkout, 'labs/mine'));
+  for (const [declared, message] of [
+    ["sections: [{ id: 'a' }, { id: 'b', advice: [{}] }]", /section 'b' declares `advice`.*`overview.choice`/],
+    ["sections: [{ id: 'a', answers: [{}] }]", /section 'a' declares `answers`.*`overview.findings`.*`takeaways`/],
+    ["sections: [{ id: 'a', claims: [{}] }]", /section 'a' declares `claims`.*`overview.findings`/],
+    ["sections: [{ id: 'a', takeaways: [{ code() {} }] }]", /section 'a' declares `code`.*`overview.choice`/],
+    ['sections: [], overview: { decide() {} }', /overview declares `decide`.*`overview.findings`.*`overview.choice`/],
+  ] as const) {
+    const lab = `export default { name: 'mine', question: 'Which?', threads: () => [2], ${declared} };`;
+    writeFileSync(join(checkout, 'labs/mine/lab.ts'), lab);
+    expect(() => npmRun(checkout, 'lab mine --list')).toThrow(message);
+  }
+});
