@@ -43,5 +43,5 @@ export function exactRun(
   const record = { ...measured, subjects: [marked, ...measured.subjects] };
   const found = new Findings(record, subjects);
   const rows = Object.fromEntries(found.rows('locks', 'js').map((row) => [row.cell.subject, row]));
-  return { record, found, rows, conclusions: () => conclude(lab, record, subjects) };
+  return { lab, record, found, rows, conclusions: () => conclude(lab, record, subjects) };
 }

@@ -74,6 +74,6 @@ describe('an added row', async () => {
     const cells = run.cells.map((cell) => (cell === hung ? { ...cell, error: 'It hangs.' } : cell));
     const record = concluded(lab, { ...run, cells }, subjects);
     expect(sentences(record)).toEqual([expect.stringMatching(/^futex failed with \d+ threads?: It hangs\.$/)]);
-    expect(record.advice).toEqual([]);
+    expect(record.overview.choice).toBeUndefined();
   });
 });

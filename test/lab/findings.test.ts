@@ -13,6 +13,7 @@ import {
   type TableSpec,
 } from '../../src/lab.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { invent, recordOf, subjects, withFigures } from '../labs/invented-runs.ts';
 import { withCommand } from '../results/sample.ts';
 
@@ -55,7 +56,7 @@ function runWith(ns: Readonly<Record<string, number>>, noisy?: string): LabResul
 }
 
 function findingsOf(record: LabResult, experiment?: LabSpec['experiment']) {
-  return conclude({ ...LAB, ...(experiment && { experiment }) }, record, subjects).overview?.findings ?? [];
+  return screenFindings(conclude({ ...LAB, ...(experiment && { experiment }) }, record, subjects).overview);
 }
 
 /** Returns the faster row, the slower one and their ratio as a reader takes them from the sentence, or nothing for a tie. */
@@ -111,8 +112,8 @@ test.for([
 ])('without a finding of the lab, a narrowed run says $claim about its first row', ({ tas, claim }) => {
   const record = withCommand(runWith({ tas, mcs: 200, clh: 600 }), 'npm run lab:test -- --backend js');
   const { overview } = conclude({ ...LAB, overview: { tables: [TABLE], findings: [] } }, record, subjects);
-  expect(overview?.findings.map(({ sentence }) => claimIn(sentence))).toEqual([claim]);
-  expect(overview?.findings[0].figure.estimate).toBeCloseTo(Number(claim[2]));
+  expect(screenFindings(overview).map(({ sentence }) => claimIn(sentence))).toEqual([claim]);
+  expect(screenFindings(overview)[0].figure.estimate).toBeCloseTo(Number(claim[2]));
 });
 
 test('an interrupted run has findings only if every case has enough blocks', () => {
@@ -126,7 +127,7 @@ describe('an expected effect', () => {
   const absent = () => 'No gain';
   const others = ['A', 'B', 'C'].map((name) => ({ ...expected, than: 'clh', sentence: () => name }));
   const findingsFor = (record: LabResult, ...findings: FindingSpec[]) =>
-    conclude({ ...LAB, overview: { tables: [TABLE], findings } }, record, subjects).overview!.findings;
+    screenFindings(conclude({ ...LAB, overview: { tables: [TABLE], findings } }, record, subjects).overview);
 
   test('has no cause if it is small', () => {
     const [finding] = findingsOf(runWith({ tas: 100, mcs: 115, clh: 600 }));

@@ -6,6 +6,7 @@ import { type Choice, type PlannedCell, planRun } from '../../src/lab/plan/plan.
 import { ascending } from '../../src/lab/plan/thread-counts.ts';
 import { omissionsOf } from '../../src/lab/workload/omissions.ts';
 import { subjectsOf } from '../../src/lab/workload/parameters.ts';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { threadsOf } from '../../src/results/values/case-roles.ts';
 import { registry } from '../labs/invented-runs.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';
@@ -108,6 +109,6 @@ test('the screen shows every named count, and a winner that changes at one of th
   });
   const shown = overview?.tables.flatMap(({ rows }) => rows.flatMap((row) => row.cells));
   expect(shown).toEqual(expect.arrayContaining(cells.map(({ id }) => id)));
-  const winners = overview?.findings.map(({ figure }) => cells.find(({ id }) => id === figure.cells[0]));
+  const winners = screenFindings(overview).map(({ figure }) => cells.find(({ id }) => id === figure.cells[0]));
   expect(winners).toContainEqual(expect.objectContaining({ subject: 'tas', threads: 2 }));
 });

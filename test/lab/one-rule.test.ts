@@ -8,7 +8,7 @@ import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { planLab } from '../../src/lab/measure/measure.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { recommendedId } from '../../src/results/text/advice-text.ts';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { recordOf, registry, subjects } from '../labs/invented-runs.ts';
 import { narrowedRun } from '../labs/narrowed-runs.ts';
 import { recordedRun, withSteadyControl } from '../results/recorded-runs.ts';
@@ -35,20 +35,22 @@ async function withParam(
   return concluded(planned.lab, { ...record, command: `npm run lab:${name} -- ${flags.join(' ')}` }, subjects);
 }
 
-function recommended({ advice = [], cells }: LabResult) {
-  return advice.map((entry) => cells.find(({ id }) => id === recommendedId(entry))?.subject);
+/** Returns the recommended algorithm, and then its faster alternative. */
+function recommended({ overview: { choice }, cells }: LabResult) {
+  return [choice, choice?.alternative].flatMap((one) => cells.find(({ id }) => id === one?.cell)?.subject ?? []);
 }
 
 test.for(['barriers', 'locks', 'counters', 'ringbuf', 'delegation', 'waiting'])(
   'naming all algorithms of %s keeps its choice',
   (name) => {
-    const { overview, advice, cells } = concluded(labs.get(name)!, withSteadyControl(recordedRun(name)), subjects);
+    const whole = concluded(labs.get(name)!, withSteadyControl(recordedRun(name)), subjects);
     const named = narrowed(
       name,
-      cells.map(({ subject }) => subject),
+      whole.cells.map(({ subject }) => subject),
     );
-    expect(named.overview?.choice?.sentence).toBe(overview!.choice!.sentence);
-    expect(named.advice).toEqual(advice);
+    expect(named.overview?.choice?.sentence).toBe(whole.overview.choice!.sentence);
+    expect(recommended(named)).toEqual(recommended(whole));
+    expect(named.overview.choice?.code).toBe(whole.overview.choice?.code);
   },
 );
 
@@ -56,11 +58,11 @@ test('the faster of two named rows is advised, with its condition', () => {
   const record = narrowed('structures', ['chase-lev', 'deque-futex']);
   expect(record.headline).toMatch(/^With 2 threads \(in JavaScript\), chase-lev is \S+ as fast as deque-futex/);
   expect(recommended(record)).toEqual(['chase-lev']);
-  expect(record.answers[0].note).toContain('Use chase-lev only if no thread but its owner pushes.');
+  expect(record.overview.choice?.sentence).toContain('but only if no thread but its owner pushes.');
 });
 
 test('rows that did different work are not compared', () => {
-  expect(narrowed('structures', ['chase-lev', 'map-futex']).overview?.findings).toEqual([]);
+  expect(screenFindings(narrowed('structures', ['chase-lev', 'map-futex']).overview)).toEqual([]);
 });
 
 test('a named algorithm that the overview lacks is printed all the same', () => {
@@ -71,8 +73,8 @@ test('a named algorithm that the overview lacks is printed all the same', () => 
 });
 
 test('a section without a takeaway gets the finding about its own cases', () => {
-  const { takeaways } = concluded(labs.get('waiting')!, recordedRun('waiting'), subjects);
-  expect(takeaways?.find(({ section }) => section === 'crowded')?.answer).toMatch(/^When threads share CPUs/);
+  const { overview } = concluded(labs.get('waiting')!, recordedRun('waiting'), subjects);
+  expect(overview.findings.find(({ section }) => section === 'crowded')?.sentence).toMatch(/^When threads share CPUs/);
 });
 
 test('--param keeps the lab’s choice', async () => {
@@ -85,7 +87,7 @@ test('--param keeps the lab’s choice', async () => {
 test('--param advises the options that suit the workload', async () => {
   const record = await withParam('readPercent=99', 'counters', 'read-heavy', 'counter(fetch-add)');
   expect(recommended(record)).toEqual(['counter(fetch-add)']);
-  expect(record.answers[0].code).toContain("algorithm: 'fetch-add'");
+  expect(record.overview.choice?.code).toContain("algorithm: 'fetch-add'");
 });
 
 test('a gain over a sequential baseline names the workload and the threads of the winner', async () => {
@@ -106,10 +108,7 @@ test('the object is called the fastest row only if no row is faster, however sli
   expect(await sentenceWith(100)).toContain('2.0x as long as rw-ticket');
 });
 
-test('the winners of a sweep keep their condition', async () => {
-  const note = 'Use rw-ticket only if each thread is pinned to its own CPU.';
-  expect((await withParam('insideNs=0,50')).advice).toMatchObject([
-    { when: 'with critical section 0 ns', note },
-    { when: 'with critical section 50 ns', note },
-  ]);
+test('the winner of a sweep keeps its condition', async () => {
+  const { choice } = (await withParam('insideNs=0,50')).overview;
+  expect(choice?.alternative?.sentence).toContain('use rw-ticket only if each thread is pinned to its own CPU.');
 });

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PROJECT } from '../../src/io/paths.mjs';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { experiment, plannedFor, sentences } from './invented-experiments.ts';
 
@@ -124,7 +125,7 @@ describe('scenarios', () => {
     const file = save({ 'idle.js': 'export default { setup: () => 0, threads: [() => 1] };' });
     const { headline } = await experiment(file, (name, { threads }) => (name === 'idle' ? 100 / threads : 1));
     const { warnings, overview } = await experiment(file, (_, { threads }) => 100 / threads);
-    expect(overview?.findings.filter(({ figure }) => figure.unit === 'x')).toEqual([]);
+    expect(screenFindings(overview).filter(({ figure }) => figure.unit === 'x')).toEqual([]);
     expect(headline).toBe('idle is 4.0x as fast with 4 threads as with 1 thread');
     expect(warnings).toMatchObject([{ code: 'scenario/empty-function', evidence: { subject: 'idle' } }]);
   });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { casesOf } from '../../src/compare/cases.ts';
+import { NO_CONCLUSION } from '../../src/lab/conclude/concluded.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { Effort, LabSpec } from '../../src/lab/spec.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
@@ -17,9 +18,7 @@ function runOf(lab: LabSpec, cpus: 4 | 24, effort: Effort = 'default'): LabResul
     ...record,
     lab: { ...record.lab, name: lab.name },
     config: { ...record.config, cpus },
-    advice: [],
-    answers: [],
-    claims: [],
+    overview: NO_CONCLUSION.overview,
   };
 }
 

@@ -12,8 +12,9 @@ import { describeMachine } from '../../src/machine/fingerprint.ts';
 import { storedTextNotice } from '../../src/results/caveats/stored-text.ts';
 import { narrowingFlags } from '../../src/results/format/narrowing.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
-import type { AnyRun } from '../../src/results/format/schema.ts';
+import type { AnyRun, LabResult } from '../../src/results/format/schema.ts';
 import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
+import { findingText, sectionFindings } from '../../src/results/text/finding-text.ts';
 import { atOneDistance } from '../../src/results/values/distances.ts';
 import { simulatedHost } from '../../src/simulate/host.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
@@ -77,7 +78,8 @@ async function filesOf(also: Partial<RunRequest> = {}) {
 
 const { checkpoint, trials, result } = await filesOf();
 const read = (record: AnyRun, lab = labOf('New')) => reconcludedBy(lab, registry, record);
-const said = ({ takeaways = [] }: AnyRun) => takeaways.map(({ answer }) => answer);
+const said = (record: LabResult) =>
+  record.sections.flatMap((section) => sectionFindings(record, section).map(findingText));
 const fail = () => {
   throw new Error('a bug');
 };

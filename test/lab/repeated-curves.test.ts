@@ -1,5 +1,6 @@
 /** A thread sweep of named rows shows each curve once. */
 import { expect, test } from 'vitest';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { concludedFrom, plannedFor } from './invented-experiments.ts';
 
 test.for([
@@ -10,7 +11,8 @@ test.for([
 ])('%s', async ([command, winner]) => {
   const planned = await plannedFor(command.split(' '), undefined, ['--threads', '1,2,4', '--pin', 'cores']);
   const { overview, headline } = concludedFrom(planned, (name) => (name === winner ? 100 : 300));
-  const { tables, findings } = overview!;
+  const { tables } = overview;
+  const findings = screenFindings(overview);
   const cases = tables.map(({ rows }) => new Set(rows.flatMap(({ cells }) => cells).filter(Boolean)));
   const repeated = tables.filter((_, at) => cases.toSpliced(at, 1).some((other) => cases[at].isSubsetOf(other)));
   expect(repeated.map(({ title }) => title)).toEqual([]);

@@ -85,7 +85,8 @@ test.for([
   ],
 ] as const)('rows are close from the point on after which none is 1.25x behind: %j', ([slowest, expected]) => {
   const columns = slowest.map((ns, at) => ranking({ A: 100, B: ns }, at + 1));
-  expect(facts(spreadOf(found, columns, 'dataLines')?.text)).toEqual(expected);
+  const spread = spreadOf(found, columns, 'dataLines');
+  expect(spread && [spread.text, spread.remark].flatMap(facts)).toEqual(expected);
 });
 
 test.for([

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Params } from '../../src/contract.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { subjectName } from '../../src/results/text/subject-name.ts';
 import { experiment, sentences } from './invented-experiments.ts';
 
@@ -51,7 +52,7 @@ describe('the first sentence says who wins where', () => {
   test('in two clauses, however often the winner changes', async () => {
     const record = await locks({ tas: [1, 6, 2, 12, 30], mcs: [6, 6, 6, 6, 6] });
     expect(facts(record)).toEqual(['1 3 tas 3.0x 6.0x mcs', '4 5 mcs 2.0x 5.0x tas']);
-    const { figure } = record.overview!.findings[0];
+    const { figure } = screenFindings(record.overview)[0];
     expect(figure.estimate).toBeCloseTo(6);
     expect(figure.cells).toEqual([expect.stringContaining('/tas/'), expect.stringContaining('/mcs/')]);
   });

@@ -8,9 +8,10 @@ import { mergeRuns } from '../../src/lab/conclude/merge-runs.ts';
 import { outcomeText, versus } from '../../src/lab/conclude/pick.ts';
 import { medianOf } from '../../src/lab/conclude/quantities.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { speedupClause } from '../../src/results/text/advice-text.ts';
 import { statedClause } from '../../src/results/text/figure-text.ts';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { findingInterval } from '../../src/results/text/interval-scope.ts';
+import { speedupClause } from '../../src/results/text/speedup-clause.ts';
 import { cellsOf } from '../../src/results/text/words.ts';
 import { directionOf } from '../../src/results/values/contest.ts';
 import { createRandom } from '../../src/stats/random.ts';
@@ -34,7 +35,7 @@ describe('a series', () => {
 
   test('of three runs has Student’s interval and a verdict', () => {
     const record = series(4, 5, 6.25);
-    const { figure } = record.overview!.findings[0];
+    const { figure } = screenFindings(record.overview)[0];
     const margin = 1.25 ** (4.303 / Math.sqrt(3));
     expect(figure).toMatchObject({ low: expect.closeTo(5 / margin), high: expect.closeTo(5 * margin) });
     expect(directionOf(record, figure)).toBe('gain');
@@ -50,7 +51,7 @@ describe('a series', () => {
   test('of two runs gives each run’s factor, however small, and no verdict', () => {
     const record = series(4, 9);
     expect(factors(record.headline)).toEqual([6, 4, 9]);
-    expect(directionOf(record, record.overview!.findings[0].figure)).toBe('unclear');
+    expect(directionOf(record, screenFindings(record.overview)[0].figure)).toBe('unclear');
     expect(factors(series(0.9, 1.6).headline)).toEqual([1.2, 0.9, 1.6]);
   });
 
@@ -70,7 +71,7 @@ describe('a large difference without a verdict has its factor and interval', () 
 
   test('once in a finding, unlike a small one', () => {
     const [large, small] = [run(2), run(1.2)].map((record) =>
-      [record.headline, findingInterval(record.overview!.findings[0], record)].map(factors),
+      [record.headline, findingInterval(screenFindings(record.overview)[0], record)].map(factors),
     );
     expect(large).toEqual([TWOFOLD, []]);
     expect(small).toEqual([[], [0.54, 2.7]]);
@@ -82,7 +83,7 @@ describe('a large difference without a verdict has its factor and interval', () 
     const [loss] = found.figure(mcs, tas);
     const clauses = [
       statedClause(loss, cellsOf(record)),
-      speedupClause(loss, 'mcs', 'tas', cellsOf(record)),
+      speedupClause(record, loss, 'mcs', 'tas'),
       `mcs ${outcomeText(versus(found, mcs, tas), 'tas')}`,
     ];
     for (const clause of clauses) {

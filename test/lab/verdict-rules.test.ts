@@ -2,12 +2,13 @@
 import { expect, test } from 'vitest';
 import { judge } from '../../src/course/predict/judge.ts';
 import { supportsCause } from '../../src/lab/conclude/causes.ts';
-import { contestAdvice } from '../../src/lab/conclude/contest-advice.ts';
+import { contestChoice } from '../../src/lab/conclude/contest-choice.ts';
 import { keepsUp } from '../../src/lab/conclude/experiment/rankings.ts';
 import { canAdvise } from '../../src/lab/conclude/interrupted.ts';
 import type { Placed } from '../../src/lab/conclude/overview-select.ts';
 import { clearGain, outcomeText, versus } from '../../src/lab/conclude/pick.ts';
 import { type Count, type FindingSpec, type Findings, named } from '../../src/lab.ts';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { speedupOf } from '../../src/results/values/contest.ts';
 import type { SummaryRow } from '../../src/results/values/summary.ts';
 import { exactRun, TABLE, type Times } from './exact-rows.ts';
@@ -27,11 +28,11 @@ test.for([
 
 test.for([
   [106, 'gain', 1.06, /^is 1.1x as fast/],
-  [104, 'tie', 1.04, /^is about as fast/],
-  [100 / 1.04, 'tie', 1.04, /^is about as fast/],
+  [104, 'unclear', 1.04, /^is about as fast/],
+  [100 / 1.04, 'unclear', 1.04, /^is about as fast/],
   [100 / 1.06, 'loss', 1.06, /^takes 1.1x as long/],
-  [[100, 1.24], 'tie', 1, /^is about as fast/],
-  [[100, 1.26], 'tie', 1, /^is not clearly/],
+  [[100, 1.24], 'unclear', 1, /^is about as fast/],
+  [[100, 1.26], 'unclear', 1, /^is not clearly/],
 ] as const)('a row of 100 ns against one of %j: %s', ([mcs, kind, estimate, text]) => {
   const { found, rows } = exactRun({ tas: 100, mcs });
   const outcome = versus(found, rows.tas, rows.mcs);
@@ -60,7 +61,7 @@ const FINDING = { table: TABLE, of: 'tas', than: 'mcs', sentence: () => 'gain', 
 
 function sentencesOf(times: Times, ...findings: FindingSpec[]) {
   const { overview } = exactRun(times, { overview: { tables: [TABLE], findings } }).conclusions();
-  return overview!.findings.map(({ sentence }) => sentence);
+  return screenFindings(overview).map(findingText);
 }
 
 test.for([
@@ -87,8 +88,8 @@ test.for([
 
 /** `tas` stands for the library's object. */
 function choiceAmong(times: Times, control?: string) {
-  const choice = { name: 'tas', of: [{ table: TABLE, subject: 'tas' }], when: 'always', reason: 'it is safe' };
-  const overview = { tables: [TABLE], choice: { ...choice, over: 'clh', conditionOf: () => undefined } };
+  const choice = { name: 'tas', of: [{ table: TABLE, subject: 'tas' }], reason: 'it is safe' };
+  const overview = { tables: [TABLE], choice: { ...choice, conditionOf: () => undefined } };
   return exactRun({ tas: 100, ...times }, { overview, control }).conclusions();
 }
 
@@ -110,13 +111,6 @@ test('the alternative is the row that is clearly faster, even if a noisy one mea
 });
 
 test.for([
-  [104, null],
-  [106, { estimate: ratio(1.06) }],
-] as const)('the advice states a gain over a rival of %i ns only if it is clear', ([clh, gain]) => {
-  expect(choiceAmong({ mcs: 102, clh }).advice?.[0]).toMatchObject({ gain });
-});
-
-test.for([
   [{ mcs: 96 }, ['tas', 'clh']],
   [{ mcs: 94 }, ['tas', 'clh', 'mcs']],
   [{ mcs: 94, ticket: [80, 2] }, ['tas', 'clh', 'mcs', 'ticket']],
@@ -129,20 +123,15 @@ test.for([
 });
 
 test.for([
-  ['a lead within the floor', { mcs: 96 }, 'tas'],
+  ['a lead within the floor', { mcs: 96 }, undefined],
   ['a lead beyond it', { mcs: 94 }, 'mcs'],
+  ['a loss beyond it', { mcs: 106 }, 'futex'],
   ['a noisy lead that is clear', { mcs: [80, 1.18] }, 'mcs'],
-  ['the same lead as the best of two', { mcs: [80, 1.18], clh: 300 }, 'tas'],
-] as const)('the advice of a lab without a choice, after %s', ([, times, advised]) => {
-  const { record, found, rows } = exactRun({ tas: 100, ...times });
-  const advice = contestAdvice(found, 'locks', [speedupOf(record, rows.mcs, rows.tas)!], undefined);
-  expect(advice).toMatchObject([{ use: [rows[advised].cell.id] }]);
-});
-
-test('a sweep gets advice for four points, and beyond them for its ends', () => {
-  const { record, found, rows } = exactRun({ tas: 100, mcs: 50 });
-  const gains = (count: number) => Array(count).fill(speedupOf(record, rows.mcs, rows.tas));
-  expect([4, 5].map((count) => contestAdvice(found, 'locks', gains(count), undefined).length)).toEqual([4, 2]);
+  ['the same lead as the best of two', { mcs: [80, 1.18], clh: 300 }, undefined],
+] as const)('the recommendation of a lab without an object, after %s', ([, times, winner]) => {
+  const { lab, record, found, rows } = exactRun({ futex: 100, ...times });
+  const choice = contestChoice(found, [], lab, [speedupOf(record, rows.mcs, rows.futex)!]);
+  expect(choice?.cell).toBe(winner && rows[winner].cell.id);
 });
 
 test.for([

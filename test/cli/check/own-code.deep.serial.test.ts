@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { findAdapter } from '../../../src/adapter/inspect.ts';
 import { stressAdapter } from '../../../src/check/stress/adapter/stress-adapter.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
+import { screenFindings } from '../../../src/results/text/finding-text.ts';
 import { ALLOWED_CPUS } from '../../allowed-cpus.ts';
 import {
   adapter,
@@ -104,7 +105,7 @@ test.each([
   expect(code, stdout + stderr).toBe(0);
   const [result] = globSync(join(out, `own-${lab}/*.json`));
   const { overview, command }: LabResult = JSON.parse(readFileSync(result, 'utf8'));
-  const pairs = overview?.findings.map(({ figure }) => new Set(figure.cells.map((id) => id.split('/')[2])));
+  const pairs = screenFindings(overview).map(({ figure }) => new Set(figure.cells.map((id) => id.split('/')[2])));
   expect(pairs).toContainEqual(new Set(['mine', `${object}()`]));
   expect(command).toContain(`lab:${lab} -- ${file}`);
 });

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { PROJECT } from '../../../src/io/paths.mjs';
 import { labResult } from '../../../src/results/format/schema.ts';
+import { findingText } from '../../../src/results/text/finding-text.ts';
 import { ITEMS } from '../../lab/function/modules.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { TIMEOUT_MS } from '../../timeout.ts';
@@ -32,12 +33,13 @@ test('the guide’s example is measured, verified, and reported again from its f
     .split('\n')
     .map((line) => JSON.parse(line));
   expect([...new Set(events.map(({ type }) => type))]).toEqual(['start', 'trial', 'result']);
-  const { cells, command, answers } = recordIn(out);
+  const { cells, command, overview } = recordIn(out);
   expect(new Set(cells.map(({ subject }) => subject))).toEqual(new Set(['loop', 'pool', 'piscina', 'copy']));
   expect(command).toBe(`npm run lab:function -- ./${EXAMPLE} --quick --budget 5 --threads 2 --seed 7`);
-  for (const line of answers[0].code?.split('\n') ?? []) expect(stderr).toContain(`  ${line}\n`);
-  expect(answers[0].answer).toMatch(/^(?:Use|Keep the loop:?|Inconclusive:) /m);
-  expect(stderr.replaceAll(/\s+/g, ' ')).toContain(`${answers[0].answer} · ${answers[0].note}`);
+  const [finding] = overview.findings;
+  for (const line of overview.choice?.code.split('\n') ?? []) expect(stderr).toContain(`  ${line}\n`);
+  expect(finding.sentence).toMatch(/^(?:Use|Keep the loop:?|Inconclusive:) /m);
+  expect(stderr.replaceAll(/\s+/g, ' ')).toContain(`${findingText(finding)} ${finding.note}`);
   expect(callAll([['report', resultIn(out)]])[0].code).toBe(0);
   expect(readFileSync(join(out, 'index.html'), 'utf8')).toContain(recordIn(out).lab.name);
 });

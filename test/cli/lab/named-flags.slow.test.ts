@@ -21,11 +21,9 @@ async function planned(command: string): Promise<PlannedLab> {
 
 async function answer(command: string, nsOf: (cell: PlannedCell) => number): Promise<string | undefined> {
   const run = await planned(command);
-  return conclude(
-    run.lab,
-    recordOf(run, (cell) => ({ ns: nsOf(cell) })),
-    subjects,
-  ).takeaways?.[0].answer;
+  const record = recordOf(run, (cell) => ({ ns: nsOf(cell) }));
+  const { findings } = conclude(run.lab, record, subjects).overview;
+  return findings.find(({ section }) => section === record.sections[0].id)?.sentence;
 }
 
 test.for([

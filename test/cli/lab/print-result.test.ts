@@ -19,23 +19,18 @@ function printed(record: LabResult, columns = 200, isTerminal = true): string[] 
 }
 
 const record = advisedRecord();
+const ANSWER = [`${HEADLINE}.`, '', 'In your own program, use fast.', `  ${CODE}`];
 
 test('in a terminal, the output ends with the answer and its code, after the path of the report', () => {
   const lines = printed(record);
-  expect(lines.slice(-3)).toEqual([`${HEADLINE}.`, expect.stringContaining('Use middle with 8 threads'), `  ${CODE}`]);
+  expect(lines.slice(-4)).toEqual(ANSWER);
   expect(lines.filter((line) => line.startsWith('Use fast'))).toHaveLength(1);
   expect(lines.join('\n')).toMatch(/^Report: .*run\.html\n\nUse fast/m);
 });
 
 test('in a pipe, the path of the report is the last line', () => {
   const lines = printed(record, 200, false);
-  expect(lines.slice(-5)).toEqual([
-    `${HEADLINE}.`,
-    expect.stringContaining('Use middle with 8 threads'),
-    `  ${CODE}`,
-    '',
-    expect.stringMatching(/^Report: .*run\.html$/),
-  ]);
+  expect(lines.slice(-6)).toEqual([...ANSWER, '', expect.stringMatching(/^Report: .*run\.html$/)]);
 });
 
 test.for([30, 40, 80])('all but the path fits %i columns', (columns) => {

@@ -1,6 +1,7 @@
 /** What flags do to the labs that open with a table of workloads. */
 import { expect, test } from 'vitest';
 import { screenOf } from '../../../src/cli/lab/print.ts';
+import { NO_CONCLUSION } from '../../../src/lab/conclude/concluded.ts';
 import { concludedFrom, experiment, plannedFor } from '../../lab/invented-experiments.ts';
 
 const planDefault = (command: string) => plannedFor(command.split(' '), { coresPerL3: 2 }, ['--pin', 'cores']);
@@ -40,7 +41,7 @@ test('--verbose keeps the counts that explain the first table', async () => {
 
 test('an interrupt before the first table does not print every section instead', async () => {
   const planned = await planDefault('counters --backend js');
-  const { overview, ...early } = concludedFrom(planned, () => 1e6);
+  const early = { ...concludedFrom(planned, () => 1e6), ...NO_CONCLUSION };
   const isWhole = (complete: boolean) =>
     screenOf(planned.lab, { ...early, complete }, { ...planned.request, verbose: false }).isWhole;
   expect([isWhole(true), isWhole(false)]).toEqual([true, false]);

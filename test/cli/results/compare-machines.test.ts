@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import compare from '../../../src/cli/results/compare.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
 import { concludedFrom, plannedFor } from '../../lab/invented-experiments.ts';
-import { sampleRecord } from '../../results/sample.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { outputOf } from '../in-process.ts';
 
@@ -14,10 +13,11 @@ const planned = await plannedFor(['locks', '--section', 'contended', '--backend'
 /** Both machines have one id, as clones of an image do. The file's conclusions are outdated, so `compare` must draw them again. */
 function runOn(model: string, nth: number, times: Record<string, number>, controlNs: number): string {
   const { overview, ...run } = concludedFrom(planned, (name) => times[name] ?? 900);
-  const figures = overview!.findings.map(({ figure }) => ({ ...figure, required: { above: 1 } }));
+  const findings = overview.findings.map((finding) => ({ ...finding, sentence: 'It is outdated.' }));
   const record: LabResult = {
     ...run,
-    claims: [{ ...sampleRecord().claims[0], title: 'outdated', figures, verdict: nth === 1 ? 'held' : 'did not hold' }],
+    headline: 'It is outdated',
+    overview: { ...overview, findings },
     runId: run.runId.slice(0, -1) + nth,
     machine: {
       ...run.machine,

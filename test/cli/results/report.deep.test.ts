@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeIndex } from '../../../src/compare/index-page/write-index.ts';
 import { writeWhole } from '../../../src/io/write.ts';
+import { NO_CONCLUSION } from '../../../src/lab/conclude/concluded.ts';
 import { sampleRecord } from '../../results/sample.ts';
 import { suiteOf } from '../../results/sample-suite.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
@@ -11,7 +12,7 @@ import { callAll } from '../calls.ts';
 /** A run without cells: what its report shows is for other tests. */
 function emptyRun(name: string, change = {}) {
   const record = sampleRecord();
-  const empty = { cells: [], sections: [], claims: [], answers: [], advice: [] };
+  const empty = { cells: [], sections: [], overview: NO_CONCLUSION.overview };
   return { ...record, ...empty, runId: name, headline: `About ${name}`, lab: { ...record.lab, name }, ...change };
 }
 

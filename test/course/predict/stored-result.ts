@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PROJECT } from '../../../src/kernel/registry.ts';
+import { NO_CONCLUSION } from '../../../src/lab/conclude/concluded.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
 import { atOneDistance } from '../../../src/results/values/distances.ts';
@@ -19,6 +20,5 @@ export const STORED: LabResult = {
   sections: record.sections
     .filter(({ id }) => id === 'one-at-a-time' || id === 'round-trip')
     .map((section) => ({ ...section, cells: section.cells.filter((id) => ids.has(id)), baseline: null })),
-  answers: [],
-  claims: [],
+  overview: NO_CONCLUSION.overview,
 };

@@ -10,8 +10,8 @@ const withPromiseAll = (ns: number) => (one: Variant) => (one.method === 'promis
 const perItem = (ns: number) => (one: Variant) => (one.method === 'copy' ? 1 : ns);
 
 async function adviceOf(script: Partial<Script>) {
-  const { headline, answers } = await scriptedRun({ ns: halved, machine: 'core:2 pu:1', ...script });
-  return { headline, note: answers[0].note, code: answers[0].code };
+  const { headline, overview } = await scriptedRun({ ns: halved, machine: 'core:2 pu:1', ...script });
+  return { headline, note: overview.findings[0].note, code: overview.choice?.code };
 }
 
 test.each([
@@ -63,12 +63,12 @@ test('start-up is measured in as many blocks as fit, without warm-up trials', as
 test('a loop that blocks the event loop gets the code for a server, in the report too', async () => {
   const script = { ns: perItem(1e8), stallNs: 2e5, probe: { items: 1, measuredItems: 1 } };
   const record = await scriptedRun(script);
-  const [{ note, code }] = record.answers;
+  const [{ note }] = record.overview.findings;
   expect(record.headline).toMatch(/^Keep the loop: one item/);
   expect(note).toBe(
     'With 1 item, the loop blocks the event loop for 100 ms, and pool() for up to 200 µs at a time. In a server, use pool() with 4 threads anyway, so that other requests need not wait.',
   );
-  expect(code).toContain('workers.run(item, ');
+  expect(record.overview.choice?.code).toContain('workers.run(item, ');
   expect(await renderPage(record, { fileName: 'run.json', sha256: '' })).toContain(note);
 });
 

@@ -4,6 +4,8 @@ import type { Variant } from '../../../src/lab/function/protocol.ts';
 import { CannotMeasure } from '../../../src/lab/harness/errors.ts';
 import { renderPage } from '../../../src/report/page/page.ts';
 import { type LabResult, labResult } from '../../../src/results/format/schema.ts';
+import { speedupOf } from '../../../src/results/values/contest.ts';
+import { summarize } from '../../../src/results/values/summary.ts';
 import { scriptedRun } from './scripted-run.ts';
 
 /** Threads divide the computing, and add the copying and a message for each chunk. */
@@ -20,8 +22,10 @@ test('a heavy function gets pool() on all CPUs, with its code and its charts', a
   const record = await scriptedRun({ ns: heavy });
   expect(labResult.safeParse(record).error).toBeUndefined();
   expect(record.headline).toBe('Use pool() with 4 threads: it is 3.98x as fast as the loop. Piscina reaches 3.98x');
-  expect(record.answers[0].code).toContain('pool({ threads: 4 })');
-  expect(record.takeaways?.[1].answer).toMatch(/^Copying takes 0\.1 %: 10\.0 ns per item .* 10\.0 µs of computing\.$/);
+  expect(record.overview.choice?.code).toContain('pool({ threads: 4 })');
+  expect(record.overview.findings.find(({ section }) => section === 'copying')?.sentence).toMatch(
+    /^Copying takes 0\.1 %: 10\.0 ns per item .* 10\.0 µs of computing\.$/,
+  );
   expect(record.warnings.map(({ code }) => code)).not.toContain('placement/unpinned');
   const page = await renderPage(record, { fileName: 'run.json', sha256: '' });
   for (const text of ['pool({ threads: 4 })', 'The highest speedup here is 3.98x', 'Computing takes 100 %'])
@@ -59,7 +63,7 @@ test.each([
 ])('%s', async (headline, code, script) => {
   const record = await scriptedRun(script);
   expect(record.headline.slice(0, headline.length)).toBe(headline);
-  expect(record.answers[0].code).toEqual(code && expect.stringContaining(code));
+  expect(record.overview.choice?.code).toEqual(code && expect.stringContaining(code));
 });
 
 test.for([
@@ -82,11 +86,36 @@ test('a case that ends the process is the headline, whatever its section', async
 
 test('noise is inconclusive', async () => {
   const ns = (variant: Variant, nth: number) =>
-    variant.method === 'loop' ? 2500 * 8 ** Math.sin(nth) : heavy(variant);
+    variant.method === 'loop' ? 3000 * 8 ** Math.sin(nth) : heavy(variant);
   expect((await scriptedRun({ ns, probe: { passMs: 30 } })).headline).toMatch(
     /^Inconclusive: .*\(95 % CI [^)]*\).* idle machine/,
   );
 });
+
+test.for([
+  [1.2, 'pool'],
+  [1.3, 'piscina'],
+] as const)(
+  'if pool() takes %fx as long as Piscina, but is not measurably slower, the code uses %s',
+  async ([factor, method]) => {
+    const trials = new Map<string, number>();
+    /** The trials of pool() alternate around its time, so that the confidence interval of the ratio includes 1. */
+    const ns = (variant: Variant) => {
+      if (variant.method !== 'pool') return model(10_000, 0)({ ...variant, chunk: 0 });
+      const key = JSON.stringify(variant);
+      const nth = trials.get(key) ?? 0;
+      trials.set(key, nth + 1);
+      return (10_000 / variant.threads) * factor * 1.4 ** ((-1) ** nth);
+    };
+    const record = await scriptedRun({ ns });
+    const rows = summarize(record)[0].rows.filter(({ cell }) => cell.threads === 4);
+    const [piscina, pool] = ['piscina', 'pool'].map((name) => rows.find(({ cell }) => cell.subject === name)!);
+    const lead = speedupOf(record, piscina, pool)!;
+    expect(lead.estimate).toBeCloseTo(factor);
+    expect(lead.low).toBeLessThan(1);
+    expect(record.cells.find(({ id }) => id === record.overview.choice?.cell)?.subject).toBe(method);
+  },
+);
 
 test('a slow function gets fewer cases, and the budget that it names gives a verdict', async () => {
   const slow = { ns: heavy, startUpNs: 1000, probe: { items: 4, measuredItems: 4, passMs: 4000 } };

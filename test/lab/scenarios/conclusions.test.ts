@@ -8,6 +8,7 @@ import { Warmup } from '../../../src/lab/measure/warm-up.ts';
 import { warmupPlan } from '../../../src/lab/plan/warm-up-plan.ts';
 import { shownSummaries } from '../../../src/report/charts/shown-summaries.ts';
 import type { LabResult } from '../../../src/results/format/schema.ts';
+import { screenFindings } from '../../../src/results/text/finding-text.ts';
 import { withFigures } from '../../labs/invented-runs.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
 import { concludedFrom, plannedFor } from '../invented-experiments.ts';
@@ -16,10 +17,10 @@ const save = (text: string) => join(temporaryFolder({ 'rows.js': text }), 'rows.
 const warned = ({ warnings }: LabResult, code: string) =>
   warnings.filter((warning) => warning.code === `scenario/${code}`).map(({ evidence }) => evidence);
 const findings = ({ overview, cells }: LabResult) =>
-  overview?.findings.map(({ figure }) => [
+  screenFindings(overview).map(({ figure }) => [
     ...figure.cells.map((id) => cells.find((cell) => cell.id === id)?.subject),
     Number(figure.estimate.toPrecision(2)),
-  ]) ?? [];
+  ]);
 
 test('each function has its own rate on the screen, on the page and in comparisons', async () => {
   const file = save(`const setup = () => 0, write = () => 1, read = () => 2;

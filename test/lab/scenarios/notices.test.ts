@@ -44,7 +44,7 @@ test('an interrupted run without a recommendation has each interval in its compa
   const record = concluded(planned.lab, { ...measured, complete: false }, []);
   const lines: string[] = [];
   printResult(outputTo(lines), record, screenOf(planned.lab, record, { ...planned.request, verbose: false }), {});
-  expect(record.headline).toMatch(/^No recommendation yet/);
+  expect([record.headline, record.overview.choice]).toEqual([expect.stringContaining('not clearly'), undefined]);
   const withIntervals = lines.filter((line) => line.includes('(95 % CI '));
   expect(withIntervals.map((line) => line.replace(/ \(95 % CI .*?\)/, ''))).toEqual([sentences(record)[0]]);
 });
@@ -82,7 +82,7 @@ test.for([
   { failed: ['a'], verbose: true },
   { failed: ['a', 'b'], verbose: false },
 ])('each failure is printed once: %j', ({ failed, verbose }) => {
-  const { overview: _, ...measured } = concludedFrom(swept, () => 1000);
+  const measured = concludedFrom(swept, () => 1000);
   const cells = measured.cells.map((cell) =>
     failed.includes(cell.subject) ? { ...cell, trials: [], error: cell.threads === 2 ? 'EFIRST' : 'ELATER' } : cell,
   );

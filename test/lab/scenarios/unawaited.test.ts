@@ -15,6 +15,7 @@ import type { PlannedLab } from '../../../src/lab/measure/measure.ts';
 import { isRankable } from '../../../src/results/caveats/ranking-rule.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';
 import { type Cell, type LabResult, SCHEMA_VERSION } from '../../../src/results/format/schema.ts';
+import { figuresOf } from '../../../src/results/text/finding-text.ts';
 import { ratioTo } from '../../../src/results/values/compare-cells.ts';
 import { streamsOf } from '../../cli/in-process.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
@@ -44,11 +45,8 @@ function run(planned: PlannedLab, times: Record<string, number>, ...unawaited: s
 }
 
 /** Returns each ratio of two rows that a run states. */
-function ratiosIn({ overview, takeaways = [], cells }: LabResult): string[] {
-  const figures = [
-    ...(overview?.findings ?? []).map(({ figure }) => figure),
-    ...takeaways.flatMap((t) => t.figures ?? []),
-  ];
+function ratiosIn({ overview, cells }: LabResult): string[] {
+  const figures = overview.findings.flatMap(figuresOf);
   const ratios = figures.flatMap(({ cells: ids, estimate }) => {
     const rows = [...new Set(ids.map((id) => cells.find((cell) => cell.id === id)?.subject))];
     return rows.length > 1 ? `${rows.join('/')} ${Math.round(estimate)}` : [];
@@ -62,7 +60,7 @@ const tableIn = ({ overview }: LabResult) =>
 describe('in a lab', () => {
   test('it keeps its value, but has no ratio to an awaited row', () => {
     const record = run(two, { a: 1000, b: 100 }, 'b');
-    expect([ratiosIn(record), record.advice]).toEqual([[], []]);
+    expect([ratiosIn(record), record.overview.choice]).toEqual([[], undefined]);
     expect(tableIn(record)).toEqual([
       ['a', undefined, true],
       ['b', 'not awaited', false],
@@ -87,7 +85,7 @@ describe('in a lab', () => {
     const swept = await plan('a,b,c', '--param', 'bytes=1,2');
     expect(ratiosIn(run(swept, { a: 2000, b: 1000, c: 100 }, 'c'))).toEqual(['b/a 2']);
     const record = run(swept, { a: 2000, b: 300, c: 100 }, 'b', 'c');
-    expect([ratiosIn(record), record.advice]).toEqual([[], []]);
+    expect([ratiosIn(record), record.overview.choice]).toEqual([[], undefined]);
   });
 
   test('a series that awaited it only in some runs does not rank it', () => {
