@@ -48,6 +48,24 @@ export const oldConclusions = z.object({
   claims: z.array(claim),
 });
 
+/** Also requires that the conclusions name only these cases. */
+export function oldConclusionsAbout(cases: ReadonlyMap<string, unknown>): typeof oldConclusions {
+  return oldConclusions.superRefine(({ advice, answers, takeaways, claims }, context) => {
+    const check = (path: (string | number)[], ids: readonly string[]): void => {
+      const id = ids.find((one) => !cases.has(one));
+      if (id !== undefined) context.addIssue({ code: 'custom', path, message: `there is no cell ${id}` });
+    };
+    for (const [key, statements] of Object.entries({ answers, takeaways, claims }))
+      for (const [at, { figures = [] }] of statements.entries())
+        check(
+          [key, at],
+          figures.flatMap(({ cells }) => cells),
+        );
+    for (const [at, { use, gain, closest }] of advice.entries())
+      check(['advice', at], [...use, ...((gain ?? closest)?.cells ?? [])]);
+  });
+}
+
 export type OldConclusions = Plain<z.infer<typeof oldConclusions>>;
 export type OldAnswer = OldConclusions['answers'][number];
 export type OldAdvice = OldConclusions['advice'][number];

@@ -12,6 +12,7 @@ import {
   type OldClaim,
   type OldConclusions,
   oldConclusions,
+  oldConclusionsAbout,
 } from './old-conclusions-schema.ts';
 import { validResult } from './result-file.ts';
 import type { AnyRun, Choice, Figure, Finding } from './schema.ts';
@@ -29,9 +30,10 @@ interface Old extends OldConclusions, Pick<AnyRun, 'headline' | 'overview'> {
 
 /** @throws InvalidResult if one of the old keys is malformed. */
 export function upgradeConclusions(run: AnyRun): AnyRun {
-  if (!run.schemaVersion.startsWith('1.') || !('answers' in run)) return run;
+  if (!run.schemaVersion.startsWith('1.') || !Object.keys(oldConclusions.shape).some((key) => key in run)) return run;
   const { headline, overview } = run;
-  const old: Old = { ...(validResult(run, oldConclusions) as OldConclusions), headline, overview, cells: cellsOf(run) };
+  const cells = cellsOf(run);
+  const old: Old = { ...(validResult(run, oldConclusionsAbout(cells)) as OldConclusions), headline, overview, cells };
   const choice = overview.choice ?? choiceFrom(old);
   const findings = findingsFrom(old, choice).map((finding) => withCaveats(finding, old.cells));
   const kept = Object.entries(run).filter(([key]) => !(key in oldConclusions.shape));
@@ -42,12 +44,11 @@ function findingsFrom(old: Old, choice: Choice | undefined): Finding[] {
   const takeaways = old.takeaways.map(
     ({ section, cause, ...answer }): Finding => ({ ...fromAnswer(answer), section, ...(cause && { cause }) }),
   );
-  const main = mainFindings(old);
+  const main = mainFindings(old, choice);
   const isRepeat = (finding: Finding, of: Finding): boolean => findingText(finding) === findingText(of);
   const others = [
     ...takeaways,
-    // The advice beside a stored choice only restates it.
-    ...(old.overview.choice ? [] : old.advice.map((advice) => fromAdvice(advice, old.cells, choice?.code))),
+    ...old.advice.filter((one) => !restatesChoice(one, old)).map((one) => fromAdvice(one, old.cells, choice?.code)),
     ...old.answers.filter((answer) => answer !== headlineAnswer(old)).map((answer) => withQuestion(answer, old.cells)),
     ...old.claims.filter(({ figures }) => figures?.length !== 0).map(fromClaim),
   ].filter((finding) => !main.some((stated) => isRepeat(finding, stated)));
@@ -58,13 +59,21 @@ function findingsFrom(old: Old, choice: Choice | undefined): Finding[] {
   ];
 }
 
+/** Release 0.8.0 also stored advice for other uses than that of its choice. */
+function restatesChoice({ use, code }: OldAdvice, { overview: { choice } }: Old): boolean {
+  return [choice, choice?.alternative].some(
+    (stated) => stated?.cell === use[0] && (code ?? stated.code) === stated.code,
+  );
+}
+
 /** Without findings or a choice in the overview, the headline stated an answer or the first advice. */
-function mainFindings(old: Old): Finding[] {
+function mainFindings(old: Old, recommended: Choice | undefined): Finding[] {
   const { findings, choice } = old.overview;
   if (findings.length > 0 || choice) return findings.map((finding) => ({ ...finding, ...partsOf(finding.sentence) }));
 
   const answer = headlineAnswer(old);
-  if (answer !== undefined) return [fromAnswer(answer)];
+  if (answer !== undefined)
+    return [{ ...fromAnswer(answer), ...(!recommended && answer.code && { code: answer.code }) }];
   const [advice] = old.advice;
   if (advice === undefined) return [];
   const finding = fromAdvice(advice, old.cells, advice.code);
