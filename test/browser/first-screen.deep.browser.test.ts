@@ -12,11 +12,11 @@ import { describeInBrowser } from './pages.ts';
 const gallery = [...(await readGallery()), ...(await readSimulated())];
 const SCREEN = { width: 1280, height: 800 };
 
-/** Runs in the page. Folded text counts; the phrases in tables, their captions and the evidence of each hypothesis do not. */
+/** Runs in the page. Folded text counts; the phrases in tables and their captions do not. */
 function repeatedSentences(): string[] {
-  const texts = [
-    ...document.querySelectorAll('main :is(p, li, dd, h3, figcaption:not(:has(p))):not(.hypothesis, .screen > *)'),
-  ].map((one) => one.textContent);
+  const texts = [...document.querySelectorAll('main :is(p, li, dd, h3, figcaption:not(:has(p))):not(.screen > *)')].map(
+    (one) => one.textContent,
+  );
   const sentences = texts.flatMap((text) => text.trim().split(/(?<=[.?]) /)).filter((text) => /[.?]$/.test(text));
   return sentences.filter((sentence, at) => sentences.indexOf(sentence) !== at);
 }
@@ -33,7 +33,7 @@ describeInBrowser('the reports of the gallery', ({ folder, visit }) => {
       }
       expect(await page.evaluate(repeatedSentences)).toEqual([]);
 
-      const descriptions = await page.locator('.key dd, :is(.ranking, .screen) tbody span').allTextContents();
+      const descriptions = await page.locator('.key dd, .screen tbody span').allTextContents();
       const isDescribed = ({ title }: { title: string }) => descriptions.some((text) => text.startsWith(title));
       expect(namedSubjects(record).filter((subject) => !isDescribed(subject))).toEqual([]);
 

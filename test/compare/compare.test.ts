@@ -3,7 +3,6 @@ import { answerFor } from '../../src/compare/answer.ts';
 import { compareSides } from '../../src/compare/compare.ts';
 import { labComparison } from '../../src/compare/schema.ts';
 import { caveats, hasFailed, remarks } from '../../src/compare/words.ts';
-import type { Claim } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { series, sideOf } from './series.ts';
 
@@ -145,44 +144,6 @@ test('with three machines, a conclusion names the facts that divide them in the 
   const sides = [slow('a', '6', 'x', false), slow('bb', '6', 'y', false), slow('ccc', '7', 'y', true)];
   const [conclusion] = compareSides(sides, OPTIONS).conclusions;
   expect(conclusion.goesWith).toEqual(['Kernel']);
-});
-
-test('conclusions differ only if each side has measured what the other one concludes from', () => {
-  const conclusionsOf = (left: readonly string[]) => {
-    const sides = ['spsc-cached', 'spsc-batch'].map((subject, side) => {
-      const { from, runs } = series({ name: `runs with ${subject}`, runs: 1 });
-      const [run] = runs;
-      const cells = run.record.cells.filter((cell) => side === 0 || !left.includes(cell.subject));
-      const ids = cells.filter((cell) => cell.subject === subject).map(({ id }) => id);
-      const required = { above: 1 };
-      const figure = { cells: ids, quantity: 'speed', unit: 'x', estimate: 1, low: 1, high: 1, required };
-      const verdict = side === 0 ? 'held' : 'did not hold';
-      const claim = { id: 'a', title: 'A claim', law: null, sentence: '', evidence: {}, figures: [figure] };
-      const sections = run.record.sections.map((one) => ({ ...one, cells: cells.map(({ id }) => id), baseline: null }));
-      const record = { ...run.record, cells, sections, claims: [{ ...claim, verdict } as const] };
-      return { from, runs: [{ ...run, record }] };
-    });
-    return compareSides(sides, OPTIONS).conclusions.map(({ question, answers }) => [question, ...answers]);
-  };
-  expect(conclusionsOf(['spsc-lamport'])).toEqual([['A claim', 'confirmed', 'refuted']]);
-  expect(conclusionsOf(['spsc-cached'])).toEqual([]);
-});
-
-test('a claim that a simulation does not model contradicts no other side, and is named beside a contradiction', () => {
-  const sideWith = (name: string, decided: Pick<Claim, 'verdict' | 'notModelled'>) => {
-    const { from, runs } = series({ name, runs: 1 });
-    const claims = [{ id: 'a', title: 'A claim', law: null, sentence: '', evidence: {}, figures: [], ...decided }];
-    return { from, runs: runs.map((run) => ({ ...run, record: { ...run.record, claims } })) };
-  };
-  const sides = [
-    sideWith('simulated', { verdict: 'undecided', notModelled: 'thread migration' }),
-    sideWith('one', { verdict: 'held' }),
-    sideWith('other', { verdict: 'did not hold' }),
-  ];
-  expect(compareSides(sides.slice(0, 2), OPTIONS).conclusions).toEqual([]);
-  expect(compareSides(sides, OPTIONS).conclusions.map(({ answers }) => answers)).toEqual([
-    ['not modelled', 'confirmed', 'refuted'],
-  ]);
 });
 
 test.each([

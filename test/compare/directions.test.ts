@@ -14,7 +14,7 @@ test.for([
       return sideOf([runOn({ label: `for ${winner}`, cpus: 4, contended: [4], costNs })]);
     });
     const { conclusions } = compareSides(sides, { reference: null, isSameMachine: false });
-    const answers = conclusions.filter(({ isRanking }) => isRanking).flatMap((conclusion) => conclusion.answers);
+    const answers = conclusions.flatMap((conclusion) => conclusion.answers);
     expect(answers.map((answer) => answer?.match(/mcs|ticket/)?.[0])).toEqual(winners);
   },
 );

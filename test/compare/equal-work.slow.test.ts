@@ -10,6 +10,8 @@ import { keyTable } from '../../src/compare/summary.ts';
 import { SWEPT_NAMES } from '../../src/compare/thread-sweeps.ts';
 import { caveats } from '../../src/compare/words.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
+import { upgradeConclusions } from '../../src/results/format/upgrade-conclusions.ts';
+import { headlineCells } from '../../src/results/text/finding-text.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { type MachinePlan, runOn, sideOf } from './series.ts';
@@ -110,9 +112,7 @@ describe('a row of one case', () => {
   // The exact ratio rounds to 2.2, and that of the printed times to 2.1.
   const sides = [32.06, 68.94].map((ns, side) => {
     const run = runOn({ label: 'ab'[side], cpus: 2, contended: [2], costNs: () => ns });
-    return sideOf([
-      { ...run, advice: [{ ...recordedRun('ringbuf').advice![0], use: ['mcs/2'], gain: null }], highlight: undefined },
-    ]);
+    return sideOf([{ ...run, overview: { ...run.overview, choice: { sentence: '', cell: 'mcs/2', code: '' } } }]);
   });
 
   test('shows both times, and their quotient as printed, also in the headline', () => {
@@ -145,7 +145,7 @@ describe('the recommended algorithm', () => {
     return { ...run, runId: `${label}-${run.lab.name}`, machine: { ...run.machine, id: label, label }, cells };
   }
   const rings = recordedRun('ringbuf');
-  const advised = rings.cells.find(({ id }) => id === (rings.highlight?.cells[0] ?? rings.advice?.[0].use[0]))!;
+  const advised = rings.cells.find(({ id }) => id === headlineCells(rings.overview)[0])!;
   const slowAdvised = (cell: Cell) => (cell.subject === advised.subject ? 3 : 1);
 
   test('leads the comparison of a lab, and is the same on both sides in every row', () => {
@@ -181,9 +181,9 @@ describe('the recommended algorithm', () => {
       cells: ['mcs/2', 'ticket/2'],
       required: { above: 1.05 },
     };
-    const advice = [{ ...rings.advice![0], use: ['mcs/2'], gain: unclear }];
+    const stored = { answers: [], claims: [], advice: [{ use: ['mcs/2'], gain: unclear }] };
     const sides = ['a', 'b'].map((label) =>
-      sideOf([{ ...runOn({ label, cpus: 2, contended: [2] }), highlight: undefined, advice }]),
+      sideOf([upgradeConclusions({ ...runOn({ label, cpus: 2, contended: [2] }), ...stored })]),
     );
     expect(compare(sides).equalWork[0].subject).toBe('ticket');
   });
@@ -196,7 +196,7 @@ describe('the recommended algorithm', () => {
         contended: [2],
         costNs: (subject: string) => (subject === 'mcs' ? ns : 100),
       }));
-      return compare(plans.map((plan) => sideOf([runOn(plan)]))).conclusions.some(({ isRanking }) => isRanking);
+      return compare(plans.map((plan) => sideOf([runOn(plan)]))).conclusions.length > 0;
     };
     expect([300, 98, 50].map(winnersDiffer)).toEqual([false, false, true]);
   });

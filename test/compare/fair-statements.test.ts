@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { answerFor } from '../../src/compare/answer.ts';
-import { sectionsOf } from '../../src/compare/compare.ts';
 import { renderComparison } from '../../src/compare/page/page.ts';
 import type { Side } from '../../src/compare/read-sides.ts';
 import { caveats, remarks } from '../../src/compare/words.ts';
@@ -34,33 +33,12 @@ test('all-pairs latencies at different distances are in no mean', async () => {
   expect(means.cases).toBe(others.flatMap(({ rows }) => rows).length);
 });
 
-test('a question does not name JavaScript above rows of WebAssembly', async () => {
-  const sides = references('locks', 'laptop', 'desktop');
-  for (const { record } of sides.flatMap(({ runs }) => runs))
-    for (const section of record.sections)
-      for (const asked of [section, section.plan])
-        Object.assign(asked ?? {}, { question: 'Which lock is fastest in JavaScript?' });
-  const [{ section }] = sectionsOf(sides, await compare(sides));
-  expect(section.question).toMatch(/^Which lock is fastest in WebAssembly/);
-});
-
 test('contention at different thread counts names no faster machine', async () => {
   const costNs = (subject: string) => (subject === 'mcs' ? 200 : 800);
   const comparison = await compare(
     machines({ label: 'small', cpus: 2, contended: [2] }, { label: 'large', cpus: 88, contended: [64], costNs }),
   );
   expect(comparison.headline).toContain('share no thread count');
-});
-
-test('differing verdicts come with each side’s measurement, criterion and threads', async () => {
-  const sides = references('latency', 'laptop', 'xeon-2s');
-  for (const claim of sides[1].runs[0].record.claims)
-    if (claim.verdict === 'held') Object.assign(claim, { verdict: 'did not hold' });
-  const comparison = await compare(sides);
-  const evidence = comparison.conclusions.flatMap((one) => one.evidence ?? []);
-  expect(evidence.length).toBeGreaterThan(0);
-  for (const text of evidence) expect(text).toMatch(/\dx[ ;].*required: .* Threads: \d/);
-  expect(withoutLibraries(renderComparison(await answerFor(sides)))).toMatch(/refuted<br>.*required: /);
 });
 
 test('simulated sides come with the limits of the model, and without confidence intervals', async () => {

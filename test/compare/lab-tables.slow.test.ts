@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { findingSummary } from '../../src/compare/findings.ts';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { BACKEND_NAMES } from '../../src/results/text/series-style.ts';
 import { RECORDED_LABS, recordedRun } from '../results/recorded-runs.ts';
 import { onMachines } from './lab-screens.ts';
@@ -19,7 +20,7 @@ test.each(RECORDED_LABS)('%s has the values and factors of its own screen, besid
   expect(texts.map(({ text }) => text)).toEqual(expect.arrayContaining(own));
   const size = (ratio = Number.NaN) => Math.abs(Math.log(ratio)).toFixed(6);
   expect(findings.map(({ factors }) => size(factors[0]?.estimate))).toEqual(
-    expect.arrayContaining(run.overview!.findings.map(({ figure }) => size(figure.estimate))),
+    expect.arrayContaining(screenFindings(run.overview).map(({ figure }) => size(figure.estimate))),
   );
   expect(shown.screen().filter(({ length }) => length > 80)).toEqual([]);
   expect(withoutLibraries(shown.page())).not.toMatch(/NaN|Infinity|undefined/);

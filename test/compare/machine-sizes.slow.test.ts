@@ -29,8 +29,6 @@ function runOf(which: string | LabSpec, cpus: 4 | 88, effort: Effort = 'quick', 
     lab: { ...record.lab, name: lab.name },
     config: { ...record.config, cpus },
     machine: { ...record.machine, id: `${cpus}`, label: `cpus-${cpus}` },
-    advice: [],
-    claims: [],
   };
 }
 

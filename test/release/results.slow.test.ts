@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { readNativeResult } from '../../src/results/format/native-result.ts';
 import { readResult, readResults } from '../../src/results/format/read-result.ts';
 import type { TrafficDiagram } from '../../src/results/format/schema.ts';
+import { lostConclusions, withoutOldConclusions } from './old-conclusions.ts';
 import { pathOf, readRecorded, releasesWith } from './releases.ts';
 import { RESULTS, testReports } from './results.ts';
 
@@ -11,12 +12,14 @@ function storedIn(text: string): object {
   return JSON.parse(text, (key, value) => {
     if (isOf07 && key === 'method' && value === 2) return 3;
     if (isOf08 && key === 'diagrams') return value.filter(({ cell }: TrafficDiagram) => !cell.includes('/cas-loop/'));
-    return value;
+    return value?.schema === 'lab-result' ? withoutOldConclusions(value) : value;
   });
 }
 
 test.each(RESULTS)('$name is read with every key and value', ({ text }) => {
-  expect(readResult(text)).toMatchObject(storedIn(text));
+  const run = readResult(text);
+  expect(run).toMatchObject(storedIn(text));
+  expect(lostConclusions(JSON.parse(text), run)).toEqual([]);
 });
 
 test.each(releasesWith('native.json.gz'))('the native-result of %s is read with every key and value', (release) => {
@@ -26,7 +29,10 @@ test.each(releasesWith('native.json.gz'))('the native-result of %s is read with 
 
 test.each(releasesWith('suite.json.gz'))('the suite-result of %s is read with every key and value', (release) => {
   const text = readRecorded(pathOf(release, 'suite.json.gz'));
-  expect(readResults(Buffer.from(text)).suite).toMatchObject(storedIn(text));
+  const { suite, runs } = readResults(Buffer.from(text));
+  expect(suite).toMatchObject(storedIn(text));
+  const stored = JSON.parse(text).runs;
+  expect(runs.flatMap((run, at) => lostConclusions(stored[at], run))).toEqual([]);
 });
 
 test('this tier renders several files of each format version', () => {

@@ -6,7 +6,6 @@ import { expect, test } from 'vitest';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { answerSentence, cellsOf, claimSentence, isTable } from '../../src/results/text/words.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { npmRun, PROJECT } from './checkout.ts';
 import { filesOf, RELEASES, readRecorded } from './releases.ts';
@@ -32,7 +31,7 @@ export const RESULTS: readonly StoredResult[] = RELEASES.flatMap((release) => fi
 export function testReports(tier: Tier): void {
   const results = RESULTS.filter((result) => result.tier === tier);
   test(
-    `npm run report renders ${results.length} files with their headline, answers and claims`,
+    `npm run report renders ${results.length} files with their headline, findings and recommendation`,
     async () => {
       const folder = temporaryFolder();
       const copies = results.map(({ name, text }, i) => ({ name, text, path: join(folder, `${i}.json`) }));
@@ -52,19 +51,13 @@ export function testReports(tier: Tier): void {
   );
 }
 
-/**
- * The stored text, or today's wording where the file has the figures. Several values are a table under their question, and
- * of a claim that the run could not decide, the page shows what it needs, or what the simulation lacks.
- */
-function sentencesOf(record: LabResult): string[] {
-  const { headline, answers, claims } = record;
-  const cells = cellsOf(record);
-  const others = answers.filter(({ answer }) => answer !== `${headline}.`);
+function sentencesOf({ headline, overview: { findings, choice } }: LabResult): string[] {
+  const statements = [...findings, choice, choice?.alternative];
   return [
     headline,
-    ...others.map((answer) => (isTable(answer) ? answer.question : answerSentence(answer, cells))),
-    ...claims.map((claim) => claim.notModelled ?? claim.needs ?? claimSentence(claim, cells)),
-  ].flatMap((text) => withSingleSpaces(text).split(/(?<=[.?]) /)); // a page has each sentence once
+    ...statements.flatMap((statement) => [statement?.sentence, statement?.code]),
+    ...findings.flatMap(({ remarks = [], cause, note }) => [...remarks, cause, note]),
+  ].flatMap((text) => (text === undefined ? [] : withSingleSpaces(text).split(/(?<=[.?]) /))); // a page has each sentence once
 }
 
 const CHARACTERS: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };

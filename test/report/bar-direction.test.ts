@@ -4,7 +4,6 @@ import { tableBars } from '../../src/report/charts/table-bars.ts';
 import type { ChartSpec } from '../../src/report/charts/view.ts';
 import { FirstMention } from '../../src/report/page/first-mention.ts';
 import { renderOverviewTable } from '../../src/report/page/overview.ts';
-import { rankingChart, rankingOf, renderRanking } from '../../src/report/page/ranking.ts';
 import { renderOverviewTable as renderInTerminal } from '../../src/report/terminal/overview-table.ts';
 import strategies from '../../src/report/views/strategies.ts';
 import { needsLogScale } from '../../src/results/values/bar-scale.ts';
@@ -19,31 +18,25 @@ function runWith(disseminationNs: number) {
   );
   const [summary] = summarize(record);
   const at = tables.findLastIndex(({ rows }) => rows.some(({ name }) => name === 'dissemination'));
-  const ranking = rankingOf(record.advice![0], record, [summary])!;
-  const charts = [strategies.build(record, summary.section, summary).chart!, rankingChart(ranking, record).chart];
-  const first = new FirstMention([]);
-  const figures = [renderOverviewTable(record, at, first).text, renderRanking(ranking, record, first).text];
-  return { table: tables[at], charts, figures };
+  const chart = strategies.build(record, summary.section, summary).chart!;
+  return { table: tables[at], chart, figure: renderOverviewTable(record, at, new FirstMention([])).text };
 }
 
-const { table, charts, figures } = runWith(100);
+const { table, chart, figure } = runWith(100);
 const pointsOf = ({ data }: ChartSpec) => data.datasets[0].data as { x: number; xMin: number; xMax: number }[];
 const widthsIn = (figure: string) => [...figure.matchAll(/<rect width="([\d.]+)%/g)].map(([, width]) => Number(width));
 
 test('a chart draws the times, each inside its whisker', () => {
-  for (const [fast, slow] of charts.map(pointsOf)) {
-    expect([fast.x, slow.x]).toEqual([expect.closeTo(100, -1), expect.closeTo(400, -1)]);
-    expect(fast.xMin).toBeLessThan(fast.x);
-    expect(fast.xMax).toBeGreaterThan(fast.x);
-  }
+  const [fast, slow] = pointsOf(chart);
+  expect([fast.x, slow.x]).toEqual([expect.closeTo(100, -1), expect.closeTo(400, -1)]);
+  expect(fast.xMin).toBeLessThan(fast.x);
+  expect(fast.xMax).toBeGreaterThan(fast.x);
 });
 
 test('a quarter of the time is a quarter of the bar, on the page and in the terminal', () => {
-  for (const figure of figures) {
-    const [fast, slow] = widthsIn(figure);
-    expect(fast / slow).toBeCloseTo(0.25);
-    expect(figure).toContain('shorter is faster');
-  }
+  const [short, long] = widthsIn(figure);
+  expect(short / long).toBeCloseTo(0.25);
+  expect(figure).toContain('shorter is faster');
   const [fast, slow] = renderInTerminal(table, { columns: 120, colour: false }).match(/█+/g)!;
   expect([fast.length, slow.length]).toEqual([5, 20]);
 });
@@ -91,11 +84,9 @@ test('bars of a derived column do not get the factor of the times', () => {
 test('an outlier gives every kind of bars a logarithmic scale', () => {
   const run = runWith(400_000);
   expect(barScale(run.table).isLogarithmic).toBe(true);
-  for (const { options } of run.charts) expect(options.scales).toMatchObject({ x: { type: 'logarithmic' } });
-  for (const figure of run.figures) {
-    expect(widthsIn(figure)[0]).toBeCloseTo((100 * Math.log(2)) / Math.log(1001), 1);
-    expect(figure).toContain('logarithmic');
-  }
+  expect(run.chart.options.scales).toMatchObject({ x: { type: 'logarithmic' } });
+  expect(widthsIn(run.figure)[0]).toBeCloseTo((100 * Math.log(2)) / Math.log(1001), 1);
+  expect(run.figure).toContain('logarithmic');
 });
 
 test.for<[number[], boolean]>([

@@ -1,23 +1,27 @@
-/** Every number that a headline or an answer names is the one in its table, and the gallery is fit to publish. */
+/** Every number that a headline or a stored answer names is the one in its table, and the gallery is fit to publish. */
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { labPaths } from '../../src/cli/lab/gallery.ts';
 import { duration, percent, shortTimes, times } from '../../src/io/quantity.ts';
+import { decodeText } from '../../src/io/user-file.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { isBusy } from '../../src/results/caveats/disturbance.ts';
 import { whyBelowLimit, withLimitsChecked } from '../../src/results/caveats/limits.ts';
+import { oldConclusions } from '../../src/results/format/old-conclusions-schema.ts';
 import { readResult } from '../../src/results/format/read-result.ts';
-import { readResultFile } from '../../src/results/format/result-file.ts';
+import { readResultFile, validResult } from '../../src/results/format/result-file.ts';
 import type { AnyRun } from '../../src/results/format/schema.ts';
+import { adviceSentence } from '../../src/results/format/upgrade-advice.ts';
 import { figureValue } from '../../src/results/text/figure-text.ts';
+import { figuresOf } from '../../src/results/text/finding-text.ts';
 import { paramValue } from '../../src/results/text/param-text.ts';
-import { adviceSentence, cellsOf } from '../../src/results/text/words.ts';
+import { cellsOf } from '../../src/results/text/words.ts';
 import { PUBLISHED } from '../../src/results/values/published-latencies.ts';
 import { resamplingOf } from '../../src/results/values/resampling.ts';
 import { noiseFloor, ratioTo, summarize } from '../../src/results/values/summary.ts';
 import { failureOf } from '../../src/results/values/value.ts';
-import { RECORDED_LABS, recordedRun } from '../results/recorded-runs.ts';
+import { RECORDED_LABS, recordedPath, recordedRun } from '../results/recorded-runs.ts';
 
 const files = labPaths();
 /** Numbers that a sentence defines itself: a threshold, and a typical LAN with its rounded factor. */
@@ -27,7 +31,8 @@ test.for(RECORDED_LABS)('%s', (lab) => {
   const record = recordedRun(lab);
   const cells = cellsOf(record);
   const rows = new Map(summarize(record).flatMap(({ rows }) => rows.map((row) => [row.cell.id, row] as const)));
-  const { advice = [], answers, headline } = record;
+  const { headline } = record;
+  const { advice, answers } = validResult(JSON.parse(decodeText(readResultFile(recordedPath(lab)))), oldConclusions);
   const figures = [
     ...advice.flatMap(({ gain, closest }) => gain ?? closest ?? []),
     ...answers.flatMap(({ figures = [] }) => figures),
@@ -46,7 +51,7 @@ test.for(RECORDED_LABS)('%s', (lab) => {
       ),
     ),
   );
-  for (const { estimate } of figures) known.add(shortTimes(Math.max(estimate, 1 / estimate)));
+  for (const { estimate } of figures) known.add(shortTimes(estimate)).add(shortTimes(Math.max(estimate, 1 / estimate)));
   // An undecided ratio is stated with its interval.
   for (const { estimate, low, high } of figures)
     for (const end of [low, high]) if (end) known.add(shortTimes(estimate < 1 ? 1 / end : end));
@@ -74,11 +79,11 @@ test.for(RECORDED_LABS)('%s', (lab) => {
 
 test.for(files)('%s is physically possible, undisturbed, and answers the question of each section', (path) => {
   const record: AnyRun = readResult(readResultFile(join(PROJECT, path)));
-  const { cells, sections, answers, takeaways = [], claims } = withLimitsChecked(record);
+  const { cells, sections, overview } = withLimitsChecked(record);
   expect(cells.flatMap((cell) => failureOf(cell) ?? whyBelowLimit(cell, record) ?? [])).toEqual([]);
   expect(isBusy(record)).toBe(false);
-  const figures = [...answers, ...takeaways, ...claims].flatMap(({ figures = [] }) => figures);
+  const figures = overview.findings.flatMap(figuresOf);
   expect(figures.filter(({ unit, estimate }) => unit === 'share' && !(estimate >= 0 && estimate <= 1))).toEqual([]);
-  const unanswered = sections.filter(({ id }) => !takeaways.some(({ section }) => section === id));
+  const unanswered = sections.filter(({ id }) => !overview.findings.some(({ section }) => section === id));
   expect(unanswered.map(({ id }) => id)).toEqual([]);
 });

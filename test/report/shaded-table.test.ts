@@ -8,7 +8,8 @@ import { renderReport } from '../../src/report/page/page.ts';
 import { renderScoreboard } from '../../src/report/page/scoreboard.ts';
 import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { upgradeRun } from '../../src/results/format/upgrade-run.ts';
+import { withWholeOverview } from '../../src/results/format/upgrade-run.ts';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { experiment, sentences } from '../lab/invented-experiments.ts';
 import { inventedScreen, type Timing } from '../labs/invented-screens.ts';
 
@@ -79,9 +80,11 @@ test('a broken lock is marked in the declared table, and does not win', () => {
 
 test.each(['waiting', 'replication'])('%s ranks nothing by time, also in older files', (lab) => {
   const record = runOf(lab, () => 100);
-  const declaring = (ranksByTime?: boolean) => ({ ...record, overview: { ...record.overview!, ranksByTime } });
+  const declaring = (ranksByTime: boolean) => ({ ...record, overview: { ...record.overview!, ranksByTime } });
   expect(boardOf(record)).toBeNull();
-  expect(boardOf(upgradeRun({ ...record, overview: undefined }))).toBeNull();
+  expect(
+    boardOf(withWholeOverview({ ...record, schemaVersion: '1.6', overview: undefined }) as typeof record),
+  ).toBeNull();
   expect(boardOf(declaring(true))).not.toBeNull();
 });
 
@@ -101,7 +104,7 @@ test('a sweep of work has its curve as the slide, and does not say that more wor
   const { chart, table } = await renderReport(record, SOURCE);
   expect(table).toBeNull();
   expect(showsShape(chart!.chart)).toBe(true);
-  expect(record.overview!.findings.map(({ figure }) => figure.estimate)).toEqual([expect.closeTo(2)]);
+  expect(screenFindings(record.overview).map(({ figure }) => figure.estimate)).toEqual([expect.closeTo(2)]);
 });
 
 test('a sweep of threads has its curve as the slide, even if the table shows one count', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadBetween } from '../../src/machine/environment/other-load.ts';
-import { leadOf } from '../../src/report/page/lead.ts';
+import { leadSentence } from '../../src/report/page/lead.ts';
 import { disturbanceNotice } from '../../src/results/caveats/disturbance-notice.ts';
 import { sampleRecord } from './sample.ts';
 
@@ -20,7 +20,7 @@ test('our own CPU time is no load', () => {
 test('load and steal time are shown beside the answer, which is provisional on a busy machine', () => {
   expect(disturbanceNotice(withLoad(3, 2))).toBeNull();
   expect(disturbanceNotice(withLoad(15))).toContain('15 %');
-  expect(leadOf(withLoad(15)).sentence).not.toContain('Provisional');
+  expect(leadSentence(withLoad(15))).not.toContain('Provisional');
   expect(disturbanceNotice(withLoad(0, 30))).toMatch(/^The machine was busy: the hypervisor took 30 %/);
-  expect(leadOf(withLoad(90)).sentence).toMatch(/^Provisional: /);
+  expect(leadSentence(withLoad(90))).toMatch(/^Provisional: /);
 });

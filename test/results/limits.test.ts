@@ -4,6 +4,7 @@ import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
 import { shownWarnings } from '../../src/report/page/warnings.ts';
 import { whyBelowLimit, withLimitsChecked } from '../../src/results/caveats/limits.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
+import { figuresOf } from '../../src/results/text/finding-text.ts';
 import { failureOf } from '../../src/results/values/value.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { series, sideOf } from '../compare/series.ts';
@@ -58,10 +59,8 @@ function withImpossible(record: LabResult, id: string): LabResult {
   return withLimitsChecked({ ...record, cells });
 }
 
-function citedCases({ overview, takeaways = [], claims }: LabResult): string[] {
-  const ofFindings = (overview?.findings ?? []).map(({ figure }) => figure);
-  const others = [...takeaways, ...claims].flatMap(({ figures = [] }) => figures);
-  return [...ofFindings, ...others].flatMap(({ cells }) => cells);
+function citedCases({ overview }: LabResult): string[] {
+  return overview.findings.flatMap(figuresOf).flatMap(({ cells }) => cells);
 }
 
 test('a time below its limit gets a warning and supports no conclusion, but its case is not broken', async () => {

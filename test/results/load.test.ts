@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import ringbuf from '../../labs/ringbuf/lab.ts';
 import { steadyLoad } from '../../labs/ringbuf/load.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
-import { sectionTakeaways } from '../../src/lab/conclude/section-takeaways.ts';
+import { withSectionFindings } from '../../src/lab/conclude/section-findings.ts';
 import { renderLoadTable } from '../../src/report/terminal/load-table.ts';
 import load from '../../src/report/views/load.ts';
 import { loadPoints } from '../../src/results/values/load.ts';
@@ -9,7 +10,7 @@ import { summarize } from '../../src/results/values/summary.ts';
 import { subjects } from '../labs/invented-runs.ts';
 import { recordedRun } from './recorded-runs.ts';
 
-test('two stalled trials of six move neither the p50 nor the p99, which the takeaway states', () => {
+test('two stalled trials of six move neither the p50 nor the p99, which the finding states', () => {
   const record = recordedRun('ringbuf');
   const cell = record.cells.find(({ id }) => id.endsWith('/ring()/js/2/cores/itemsPerSecond=10000'))!;
   const medians = [1000, 1000, 1000, 1000, 30_000, 30_000];
@@ -19,8 +20,8 @@ test('two stalled trials of six move neither the p50 nor the p99, which the take
   expect(points.find(({ row }) => row.cell.id === cell.id)).toMatchObject({ p50Ns: 1000, p99Ns: 1200 });
 
   const found = new Findings({ ...record, cells }, subjects);
-  const [{ answer }] = sectionTakeaways(found, [steadyLoad], null);
-  expect(answer.split(';')[0]).toMatch(/ 1\.0 µs.* 1\.2 µs.* \d+(\.\d)? %/);
+  const [{ sentence }] = withSectionFindings(found, { ...ringbuf, sections: [steadyLoad] }, []);
+  expect(sentence.split(';')[0]).toMatch(/ 1\.0 µs.* 1\.2 µs.* \d+(\.\d)? %/);
 });
 
 test('each column has its statistic of the trials, in the terminal and on the page', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { caseWarnings, runWarnings } from '../../src/results/caveats/relevant-warnings.ts';
-import type { Cell, Claim, LabResult, Trial } from '../../src/results/format/schema.ts';
+import type { Cell, LabResult, Trial } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { sampleCell, sampleRecord, withPlans } from './sample.ts';
@@ -23,7 +23,6 @@ function shown(cell: Cell, also: Partial<LabResult> = {}) {
     noiseFloor: null,
     cells: [baseline, cell],
     sections,
-    claims: [],
     warnings,
     ...also,
   });
@@ -47,37 +46,30 @@ test('the same noise is a warning where the verdict is inconclusive', () => {
   expect(run).toContain('noise/load');
 });
 
-test('it is one where it leaves a hypothesis or the advice inconclusive', () => {
-  const cell = cellOf('fast', 5e7, scattered);
-  const figure = { cells: [cell.id, baseline.id], quantity: 'speed', unit: 'x', estimate: 5, low: 4, high: 6 };
-  const claim = (verdict: Claim['verdict'], above: number) => ({
-    claims: [{ ...sample.claims[0], verdict, figures: [{ ...figure, required: { above } }] }],
-  });
-  expect(shown(cell, claim('undecided', 5)).codes).toContain('noise/spread');
-  expect(shown(cell, claim('held', 2)).codes).toEqual([]);
-  const advice = [{ use: [cell.id, baseline.id], inconclusive: [baseline.id], gain: null }];
-  expect(shown(cell, { advice }).codes).toContain('noise/spread');
-});
-
-/** A sentence with the speed of `cell` over the baseline. */
-function sentenceOf(cell: Cell, low: number, high: number, also: object = {}) {
-  const cells = [cell.id, baseline.id];
-  const figure = { cells, quantity: 'speed', unit: 'x', estimate: (low + high) / 2, low, high, ...also };
-  return { takeaways: [{ section: 's', question: '', answer: '', figures: [figure] }] };
+function speedOf(cell: Cell, low: number, high: number) {
+  return { cells: [cell.id, baseline.id], quantity: 'speed', unit: 'x', estimate: (low + high) / 2, low, high };
 }
-const RANKING = { comparisons: 3, required: { above: 1.05 } };
 
-test('it is one where it leaves a ranking without a winner', () => {
+/** A finding with the speed of `cell` over the baseline. */
+function sentenceOf(cell: Cell, low: number, high: number) {
+  return { overview: { ...sample.overview, findings: [{ sentence: '', figure: speedOf(cell, low, high) }] } };
+}
+
+test('it is one where it leaves a further value of a finding in the report inconclusive', () => {
   const cell = cellOf('fast', 5e7, scattered);
-  expect(shown(cell, sentenceOf(cell, 0.6, 1.8, RANKING)).codes).toContain('noise/spread');
-  expect(shown(cell, sentenceOf(cell, 2, 3, RANKING)).codes).toEqual([]);
-  expect(shown(cell, sentenceOf(cell, 0.7, 1.1, RANKING)).codes).toEqual([]);
+  const codes = (low: number, high: number) => {
+    const figures = { figure: speedOf(cell, 2, 3), furtherFigures: [speedOf(cell, low, high)] };
+    const findings = [{ sentence: '', ...figures, isInReportOnly: true as const }];
+    return shown(cell, { overview: { ...sample.overview, findings } }).codes;
+  };
+  expect(codes(0.6, 1.8)).toContain('noise/spread');
+  expect(codes(2, 3)).toEqual([]);
 });
 
-test('a bias is one where a ranking is only narrowly decided', () => {
+test('a bias is one where a finding is only narrowly decided', () => {
   const cell = { ...cellOf('fast', 5e7), warmup: { trials: 18, steady: false } };
-  expect(shown(cell, sentenceOf(cell, 1.051, 3, RANKING)).codes).toContain('noise/warm-up');
-  expect(shown(cell, sentenceOf(cell, 1.5, 3, RANKING)).codes).toEqual([]);
+  expect(shown(cell, sentenceOf(cell, 1.051, 3)).codes).toContain('noise/warm-up');
+  expect(shown(cell, sentenceOf(cell, 1.5, 3)).codes).toEqual([]);
 });
 
 test('it is one where a ratio in a sentence is inconclusive', () => {

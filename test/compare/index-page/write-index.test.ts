@@ -96,10 +96,10 @@ test.for(['own-scenarios', 'own-locks', 'function'])('a user’s experiment in %
 
 test('bad files are a line each', () => {
   put('locks/cut.json', '{"schema": "lab-res');
-  put('ringbuf/later.json', JSON.stringify({ ...sampleRecord(), schemaVersion: '2.1' }));
+  put('ringbuf/later.json', JSON.stringify({ ...sampleRecord(), schemaVersion: '3.1' }));
   const text = readFileSync(writeIndex(folder), 'utf8');
   expect(text).toContain('<code>locks/cut.json</code>: Expected JSON');
-  expect(text).toContain('<code>ringbuf/later.json</code>: Expected schemaVersion 1.x, found &quot;2.1&quot;');
+  expect(text).toContain('<code>ringbuf/later.json</code>: Expected schemaVersion 1.x or 2.x, found &quot;3.1&quot;');
 });
 
 test('a stored noise floor is no run, and not a bad file', () => {

@@ -4,7 +4,8 @@ import { reconcluded } from '../../../src/lab/conclude/reconclude.ts';
 import { buildViews } from '../../../src/report/page/build-views.ts';
 import { FirstMention, sentencesOf } from '../../../src/report/page/first-mention.ts';
 import { sectionParts } from '../../../src/report/page/lab-section.ts';
-import { leadOf } from '../../../src/report/page/lead.ts';
+import { findingText, sectionFindings } from '../../../src/results/text/finding-text.ts';
+import { findingInterval } from '../../../src/results/text/interval-scope.ts';
 import { rowStyles } from '../../../src/results/text/row-styles.ts';
 import { ALGORITHM_COLOURS, algorithmColour } from '../../../src/results/text/series-style.ts';
 import { summarize } from '../../../src/results/values/summary.ts';
@@ -12,24 +13,27 @@ import { recordedRun } from '../../results/recorded-runs.ts';
 
 const record = await reconcluded(recordedRun('epyc/locks'));
 const summaries = summarize(record);
-const views = await Promise.all(summaries.map((summary) => buildViews(record, summary, leadOf(record))));
+const views = await Promise.all(summaries.map((summary) => buildViews(record, summary)));
 
 test('a section says what the threads do, shows its chart, gives its finding with the cause, and folds the rest', () => {
   const at = summaries.findIndex(({ section }) => section.id === 'contended');
   const [part] = sectionParts(record, [summaries[at]], [views[at]], null, new FirstMention([]));
   const [shown, folded] = html`${part.content}`.text.split('<div class="folds');
   const { setup, law } = summaries[at].section;
-  const { answer, cause } = record.takeaways!.find(({ section }) => section === 'contended')!;
-  const [before, after] = shown.split(/<figure.*<\/figure>/s).map((text) => text.replaceAll(/<.*?>/g, '').trim());
-  expect([before, after]).toEqual([setup, `${answer} ${cause}`]);
-  expect(sentencesOf(after)).toHaveLength(2);
+  const [finding] = sectionFindings(record, { id: 'contended' });
+  const text = `${findingText(finding)} ${finding.cause}`;
+  const [before, after] = shown.split(/<figure.*<\/figure>/s).map((part) => part.replaceAll(/<.*?>/g, '').trim());
+  expect([before, after]).toEqual([setup, `${text} (${findingInterval(finding, record)})`]);
+  expect(sentencesOf(text)).toHaveLength(2);
   expect(folded).toContain(law);
 });
 
 test('a section has no open chart if it has no finding, or if a table has shown its bars', () => {
   const parts = sectionParts(record, summaries, views, null, new FirstMention([]));
   const [shorter, fold] = [parts.at(-1)?.content, parts.at(-1)?.folds].map((part) => html`${part}`.text);
-  const undecided = record.takeaways!.filter(({ answer }) => /not clearly faster/.test(answer));
+  const undecided = record.overview.findings.filter(
+    ({ section, sentence }) => section && /not clearly faster/.test(sentence),
+  );
   expect(undecided.length).toBeGreaterThan(0);
   for (const { section } of undecided) expect(fold).toContain(`<div id="s-${section}" class="brief">`);
   expect(shorter).toContain('<div id="s-crowded" class="brief">');
@@ -39,7 +43,7 @@ test('a section has no open chart if it has no finding, or if a table has shown 
 async function openPart(id: string, names: string[]): Promise<string> {
   const whole = summaries.find(({ section }) => section.id === id)!;
   const summary = { ...whole, section: { ...whole.section, views: names } };
-  const own = await buildViews(record, summary, leadOf(record));
+  const own = await buildViews(record, summary);
   const [part] = sectionParts(record, [summary], [own], null, new FirstMention([]));
   return html`${part.content}`.text.split('<div class="folds')[0];
 }
@@ -92,7 +96,7 @@ test('a section has one fold, which lists every case and repeats no table as bar
 
 test('a single case gets no chart, whether its bar is whole or stacked', async () => {
   const summary = summaries.find(({ section }) => section.id === 'contended')!;
-  const built = await buildViews(record, { ...summary, rows: summary.rows.slice(0, 1) }, leadOf(record));
+  const built = await buildViews(record, { ...summary, rows: summary.rows.slice(0, 1) });
   expect(built.map(({ title }) => title)).toContain('Fairness');
   expect(built.flatMap(({ result }) => result.chart ?? [])).toEqual([]);
 });

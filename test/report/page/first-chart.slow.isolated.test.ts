@@ -37,15 +37,6 @@ test('without chartjs-node-canvas there is only the page', async () => {
   expect(readdirSync(await reported()).sort()).toEqual(['run.html', 'run.json']);
 });
 
-test("a ranking's picture has the rows and values of the page", async () => {
-  const { page, chart } = await renderReport(recordedRun('counters'), SOURCE);
-  const { labels, datasets } = chart!.chart.data;
-  expect(labels).toEqual(['counter(striped) (tie)', 'counter() (recommended)', 'counter(fetch-add)']);
-  const rows = page.matchAll(/<\/svg><\/td>\n<td class="number">(.*?)<\/td>\n<td class="number">(.*?)</g);
-  const shown = [...rows].slice(0, 3).map(([, value, speedup]) => ({ figure: `${value} (${speedup})` }));
-  expect(datasets[0].data).toMatchObject(shown);
-});
-
 test('the caption says that a run was simulated or interrupted', async () => {
   vi.mocked(hasPictures).mockReturnValue(false);
   const { chart } = await renderReport({ ...recordedRun('xeon-4s.locks'), complete: false }, SOURCE);

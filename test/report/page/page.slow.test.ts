@@ -25,7 +25,18 @@ function hostileRecord(): LabResult {
     startedAt: HOSTILE,
     lab: { ...record.lab, name: HOSTILE, commit: HOSTILE },
     machine: { ...record.machine, label: HOSTILE, profile: HOSTILE, cpu: { ...record.machine.cpu, model: HOSTILE } },
-    answers: [{ question: HOSTILE, answer: HOSTILE }],
+    overview: {
+      ...record.overview,
+      findings: [undefined, id(record.sections[0].id), undefined].map((section, at) => ({
+        sentence: id(`Finding ${at}`),
+        remarks: [id(`Remark ${at}`)],
+        cause: id(`Cause ${at}`),
+        note: id(`Note ${at}`),
+        code: HOSTILE,
+        section,
+      })),
+      choice: { sentence: id('Choice'), cell: id(record.cells[0].id), code: HOSTILE },
+    },
     cells: record.cells.map((cell) => ({ ...cell, id: id(cell.id), subject: id(cell.subject) })),
     sections: record.sections.map((section) => ({
       ...section,
@@ -40,12 +51,6 @@ function hostileRecord(): LabResult {
       name: HOSTILE,
       facts: { [HOSTILE]: HOSTILE },
       sources: [{ who: HOSTILE, year: 1983, what: HOSTILE, url: 'javascript:alert(1)' }],
-    })),
-    claims: record.claims.map((claim) => ({
-      ...claim,
-      title: HOSTILE,
-      sentence: HOSTILE,
-      evidence: { [HOSTILE]: HOSTILE },
     })),
     notMeasured: [{ what: HOSTILE, reason: HOSTILE }],
     warnings: [{ code: HOSTILE, severity: 'warn', message: HOSTILE, evidence: { [HOSTILE]: HOSTILE }, cure: HOSTILE }],
@@ -62,7 +67,7 @@ test('the template escapes text, keeps markup, and leaves nothing for what is ab
   expect(safeLink('https://example.org')).toBe('https://example.org');
 });
 
-test('the page keeps its order: title, sections, findings, hypotheses, details', () => {
+test('the page keeps its order: title, sections, findings, details', () => {
   const headings = [...page.matchAll(/<h[12][^>]*>(.*?)<\/h[12]>/gs)].map(([, text]) => text);
   expect(headings).toEqual([
     'The ringbuf lab',
@@ -71,7 +76,6 @@ test('the page keeps its order: title, sections, findings, hypotheses, details',
     'Round trips',
     'How to wait',
     'More findings',
-    'Hypotheses',
     'Details',
   ]);
   const links = [...page.matchAll(/<li><a href="#([^"]*)">([^<]*)/g)];

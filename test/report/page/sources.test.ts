@@ -90,7 +90,7 @@ describe('--section', () => {
   });
 
   test('prints a table that no finding cites', async () => {
-    const overview = { tables: record.overview!.tables.slice(-1), findings: [] };
+    const overview = { tables: record.overview.tables.slice(-1), findings: [], ranksByTime: true };
     const run = { ...record, overview, request: { ...request, workload: { sections: ['choosing'], values: {} } } };
     const { tables } = screenOf(await findLab('locks'), run, { verbose: false, registry: await discover() });
     expect(tables.at(-1)?.title).toBe(overview.tables[0].title);

@@ -27,15 +27,25 @@ test('keys that this version does not know survive, at every depth', () => {
   expect(readResult(JSON.stringify(extended))).toEqual(extended);
 });
 
-test('a later 1.x is accepted', () => {
-  expect(readResult(JSON.stringify({ ...sampleRecord(), schemaVersion: '1.7' })).schemaVersion).toBe('1.7');
+test.for(['1.99', '2.0', '2.17'])('a result of %s is read', (schemaVersion) => {
+  const { overview } = sampleRecord();
+  expect(readResult(JSON.stringify({ ...sampleRecord(), schemaVersion }))).toMatchObject({ schemaVersion, overview });
 });
 
-test('2.x, a missing version and another schema are refused in one sentence', () => {
-  const record = sampleRecord();
-  expect(refusal({ ...record, schemaVersion: '2.0' })).toBe(
-    'Expected schemaVersion 1.x, found "2.0"; read the file with the version of crosscore that wrote it.',
+test.for(['3.0', '20.0', '0.9', '2'])('a result of %s is refused with the accepted versions', (schemaVersion) => {
+  expect(refusal({ ...sampleRecord(), schemaVersion })).toBe(
+    `Expected schemaVersion 1.x or 2.x, found "${schemaVersion}"; read the file with the version of crosscore that wrote it.`,
   );
+});
+
+test('only a result of 1.x may lack the overview', () => {
+  const { overview: _, ...record } = sampleRecord();
+  expect(readResult(JSON.stringify(record)).overview).toEqual({ tables: [], findings: [], ranksByTime: true });
+  expect(refusal({ ...record, schemaVersion: '2.0' })).toContain('but overview: ');
+});
+
+test('a missing version and another schema are refused in one sentence', () => {
+  const record = sampleRecord();
   expect(refusal({ schema: 'lab-result' })).toContain('found none');
   expect(refusal({ ...record, schema: 'lab-comparison' })).toContain('found "lab-comparison"');
   expect(refusal([])).toContain('found none');

@@ -22,10 +22,18 @@ test("a suite's runs read as they do from files of their own, also compressed an
   expect(readResults(gzipSync(JSON.stringify(later))).suite).toEqual({ ...later, runs });
 });
 
+test('a suite of 1.x may hold runs of 2.x, and the file of a single lab has its own versions', () => {
+  const run = { ...one, schemaVersion: '2.3' };
+  for (const file of [run, { ...suite, runs: [run] }])
+    expect(readResults(JSON.stringify(file)).runs).toMatchObject([{ schemaVersion: '2.3' }]);
+  expect(() => readResults(JSON.stringify({ ...one, schemaVersion: '3.0' }))).toThrow('1.x or 2.x, found "3.0"');
+});
+
 const crowded = { ...other, cells: [{ ...other.cells[0], trials: Array(1001).fill(other.cells[0].trials[0]) }] };
 
 test.each([
   [{ schemaVersion: '2.0' }, 'Expected schemaVersion 1.x, found "2.0"'],
+  [{ runs: [one, { ...other, schemaVersion: '3.0' }] }, 'but runs[1].schemaVersion: '],
   [{ schema: 'other' }, '"schema": "lab-result" or "suite-result", found "other"'],
   [{ runs: [] }, 'but runs: Too small'],
   [{ runs: [one, null] }, 'but runs[1]: Invalid input'],

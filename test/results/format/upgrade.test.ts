@@ -6,6 +6,7 @@ import { narrowingFlags } from '../../../src/results/format/narrowing.ts';
 import { readResult } from '../../../src/results/format/read-result.ts';
 import type { AnyRun } from '../../../src/results/format/schema.ts';
 import { upgradeRun } from '../../../src/results/format/upgrade-run.ts';
+import { withoutOldConclusions } from '../../release/old-conclusions.ts';
 import { pathOf, readRecorded } from '../../release/releases.ts';
 import { sampleRecord } from '../sample.ts';
 
@@ -42,9 +43,9 @@ test('a case gets its NUMA node from its id, and an open loop its p99 from its f
   expect([requestedNode(upgraded), trialP99s(upgraded)]).toEqual([1, [900]]);
 });
 
-test('a recent run is read as it is stored', () => {
+test('a recent run is read as it is stored, apart from its conclusions', () => {
   const text = readRecorded(pathOf('0.15.0', 'results/counters.json.gz'));
-  const { overview: _stored, ...stored } = JSON.parse(text);
+  const { overview: _stored, ...stored } = withoutOldConclusions(JSON.parse(text)) as AnyRun;
   const { overview: _read, ...run } = readResult(text);
   expect(run).toEqual(stored);
 });
