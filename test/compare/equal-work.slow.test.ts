@@ -173,7 +173,7 @@ describe('the recommended algorithm', () => {
 
   test('is the baseline if its rival has no clear gain', () => {
     const unclear = {
-      quantity: 'speedup',
+      quantity: 'speed',
       unit: 'x',
       estimate: 1.02,
       low: 0.9,

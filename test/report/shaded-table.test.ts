@@ -82,9 +82,7 @@ test.each(['waiting', 'replication'])('%s ranks nothing by time, also in older f
   const record = runOf(lab, () => 100);
   const declaring = (ranksByTime: boolean) => ({ ...record, overview: { ...record.overview!, ranksByTime } });
   expect(boardOf(record)).toBeNull();
-  expect(
-    boardOf(withWholeOverview({ ...record, schemaVersion: '1.6', overview: undefined }) as typeof record),
-  ).toBeNull();
+  expect(boardOf(withWholeOverview(older) as typeof record)).toBeNull();
   expect(boardOf(declaring(true))).not.toBeNull();
 });
 

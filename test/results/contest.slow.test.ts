@@ -12,7 +12,7 @@ import { sampleCell, sampleRecord, withPlans } from './sample.ts';
 
 const sample = sampleRecord();
 /** The first is the baseline. */
-const LOCKS = ['tas', 'ttas', 'mcs', 'clh', 'ticket', 'futex', 'anderson', 'hemlock'];
+const LOCKS = ['tas', 'ttas', 'mcs', 'clh', 'ticket', 'futex', 'anderson', 'adaptive'];
 
 /** The first speed is the baseline's. @param spread - of the logarithms. */
 function contest(speeds: readonly number[], spread: number, seed: number, blocks = 7) {
