@@ -21,7 +21,7 @@ describe.for(['reports/gallery', 'test/results/recorded', externalData('recorded
 
   test.for(runs)('all views of %s agree', async ([, run]) => {
     const record = await reconcluded(run);
-    if (record.hasStoredText) return expect(record.overview).toBeUndefined();
+    if (record.hasStoredText) return expect(record.overview.tables).toEqual([]);
     expectAgreement(record);
     await expectPageAgreement(record);
   });

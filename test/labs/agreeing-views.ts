@@ -7,9 +7,16 @@ import { html } from '../../src/io/html/html.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { shownSummaries } from '../../src/report/charts/shown-summaries.ts';
 import { renderReport } from '../../src/report/page/page.ts';
-import type { Cell, Figure, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
-import { recommendedId } from '../../src/results/text/advice-text.ts';
+import type { Cell, Choice, Figure, Finding, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
 import { statedValue } from '../../src/results/text/figure-text.ts';
+import {
+  figuresOf,
+  findingText,
+  headlineCells,
+  restsOnTable,
+  screenFindings,
+  sectionAnswers,
+} from '../../src/results/text/finding-text.ts';
 import { isClearGain, speedupOf } from '../../src/results/values/contest.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { registry } from './invented-runs.ts';
@@ -121,12 +128,9 @@ function expectLongerIsFaster({ rows, barColumn, barQuantity, title }: OverviewT
 
 /** Whatever states a speedup has the interval of the section's table, and so its verdict. */
 function expectOneInterval(record: LabResult) {
-  const { overview, advice = [], takeaways = [], answers } = record;
-  const figures = [
-    ...(overview?.findings ?? []).map(({ figure }) => figure),
-    ...advice.flatMap(({ gain, closest }) => gain ?? closest ?? []),
-    ...[...takeaways, ...answers].flatMap((answer) => answer.figures ?? []),
-  ].filter(({ quantity, cells }) => quantity === 'speed' && cells.length === 2);
+  const figures = record.overview.findings
+    .flatMap(figuresOf)
+    .filter(({ quantity, cells }) => quantity === 'speed' && cells.length === 2);
   for (const same of Map.groupBy(figures, ({ cells }) => cells.join()).values())
     expect(new Set(same.map(({ low, high }) => `${low} ${high}`)).size, same[0].cells.join()).toBe(1);
   for (const { baseline, rows } of shownSummaries(record))
@@ -147,27 +151,30 @@ function isUnfair({ subject }: Cell) {
 }
 
 function expectOneChoice(record: LabResult) {
-  const { choice, tables } = record.overview!;
+  const { choice, tables } = record.overview;
   if (choice === undefined) return;
-  const advice = record.advice!.filter(({ use, gain, closest }) =>
-    [...use, ...((gain ?? closest)?.cells ?? [])].includes(choice.cell),
-  );
-  const recommended = [choice.cell, choice.alternative?.cell].filter(Boolean);
-  expect(advice.map(recommendedId)).toEqual(recommended);
-  expect(advice.map(({ code }) => code)).toEqual([choice.code, choice.alternative?.code].slice(0, advice.length));
   expect(recommendedCells(record)[0].id).toBe(choice.cell);
+  // The winner of a run without the lab's object comes with no cost and no alternative.
+  if (choice.onScreen === undefined) return expect(choice.alternative).toBeUndefined();
   const { threads } = record.cells.find(({ id }) => id === choice.cell)!;
 
-  const { rows: shown } = tables[choice.table];
+  const { rows: shown } = tables[choice.table!];
   const column = shown.map(({ cells }) => cells.indexOf(choice.cell)).find((at) => at >= 0)!;
   // The cost may be stated against an algorithm for teaching, an unfair lock or an undecided lead. None is the alternative.
   const undecided = shown.find(({ name }) => choice.sentence.includes(` ${name} measured `));
   const rival = (undecided ?? shown.find(({ name }) => choice.sentence.endsWith(` ${name}.`)))?.cells[column];
   const measured = summarize(record).flatMap(({ rows }) => rows);
-  const [fastest, object] = [rival, choice.cell].map((id) => measured.find(({ cell }) => cell.id === id));
+  const [fastest, object, alternative] = [rival, choice.cell, choice.alternative?.cell].map((id) =>
+    measured.find(({ cell }) => cell.id === id),
+  );
   const isPassedOver = fastest && (undecided || isForTeaching(fastest.cell) || isUnfair(fastest.cell));
-  const cost = isPassedOver ? speedupOf(record, fastest, object!) : advice[1]?.gain;
-  expectFromTables(choice.sentence, cost ?? undefined, tables, [threads]);
+  const gain = alternative && speedupOf(record, alternative, object!);
+  const cost = isPassedOver ? speedupOf(record, fastest, object!) : gain;
+  expectFromTables(choice.sentence, cost, tables, [threads]);
+  if (choice.alternative) {
+    expect(isClearGain(record, gain), choice.alternative.sentence).toBe(true);
+    expect(choice.alternative.sentence).toContain(` ${statedValue(gain!)} as fast`);
+  }
 
   const faster = shownSummaries(record)
     .filter(({ baseline }) => baseline?.cell.id === choice.cell)
@@ -176,10 +183,9 @@ function expectOneChoice(record: LabResult) {
   if (faster.some(({ cell }) => !isForTeaching(cell))) expect(choice.alternative, choice.sentence).toBeDefined();
 }
 
-function statementsOf({ overview }: LabResult, isWhole = true): string[] {
-  const { findings, choice } = overview!;
+function statementsOf(findings: readonly Finding[], choice: Choice | undefined, isWhole = true): string[] {
   const texts = [
-    ...findings.flatMap(({ sentence, cause }) => [sentence, cause]),
+    ...findings.flatMap(({ sentence, remarks = [], cause }) => [sentence, ...remarks, cause]),
     ...(isWhole ? [choice?.sentence, choice?.alternative?.sentence] : [choice?.onScreen]),
     choice?.code,
   ];
@@ -190,13 +196,15 @@ function statementsOf({ overview }: LabResult, isWhole = true): string[] {
 export function expectAgreement(record: LabResult) {
   expect(record.warnings.filter(({ code }) => code === 'analysis/failed')).toEqual([]);
   expectOneInterval(record);
-  if (record.overview === undefined) return;
-  const { tables, findings } = record.overview;
+  const { tables, choice } = record.overview;
+  const findings = screenFindings(record.overview);
   // As docs/development.md says, a table of workloads does not count.
   expect(tables.filter(({ shaded }) => !shaded).length).toBeLessThanOrEqual(record.lab.name === 'ringbuf' ? 4 : 3);
   expect(findings.length).toBeLessThanOrEqual(3);
   tables.forEach(expectLongerIsFaster);
-  for (const { sentence, cause, figure, table } of findings) {
+  for (const finding of record.overview.findings.filter(restsOnTable)) {
+    const { cause, figure, table } = finding;
+    const sentence = findingText(finding);
     const cells = record.cells.filter(({ id }) => figure.cells.includes(id));
     const counts = cells.flatMap(({ threads, placement }) => [threads, new Set(placement.cpus).size]);
     const [claim, latency] = sentence.split(/(?:, and a|, but a|\. A) request and its response take /);
@@ -205,27 +213,27 @@ export function expectAgreement(record: LabResult) {
     expectFromTables(claim, figure, tables, counts);
     if (latency !== undefined) expectFromRoundTrips(latency, tables);
     // One interval follows the sentence, so it must say which ratio it is for.
-    const ratios = sentence.match(RATIO) ?? [];
+    const ratios = finding.sentence.match(RATIO) ?? [];
     if (ratios.length > 1) expect(figure.label, sentence).toBeDefined();
     // Starvation rests on a large ratio and on the count of overtakes, and has no interval.
     if (figure.quantity === 'longest-wait') expect(figure.estimate, sentence).toBeGreaterThanOrEqual(5);
     else if (cause !== undefined) expect(isClearGain(record, figure), sentence).toBe(true);
   }
   if (findings.length > 0) {
-    expect(`${record.headline}.`).toBe(findings[0].sentence);
-    expect(record.highlight?.cells).toEqual(findings[0].figure.cells);
+    expect(`${record.headline}.`).toBe(findingText(findings[0]));
+    expect(headlineCells(record.overview)).toEqual(findings[0].figure.cells);
   }
   expectOneChoice(record);
 
   // After a comparison of named rows, only the page has the choice.
   const { choice: request, workload } = record.request ?? {};
   const comparesRows = request?.subjects && findings.length > 0 && Object.keys(workload?.values ?? {}).length === 0;
-  const shown = comparesRows ? { ...record, overview: { tables, findings } } : record;
   // A screen puts a confidence interval into its sentence.
   const withoutIntervals = (text: string) => text.replaceAll(/ \(95\s%\sCI[^)]*\)/g, '');
   const screen = withoutIntervals(screenText(record));
   const isWhole = !screen.includes('Add --verbose');
-  for (const statement of statementsOf(shown, isWhole)) expect(screen).toContain(withoutIntervals(statement));
+  for (const statement of statementsOf(findings, comparesRows ? undefined : choice, isWhole))
+    expect(screen).toContain(withoutIntervals(statement));
 }
 
 export function screenText(record: LabResult) {
@@ -241,23 +249,22 @@ export function screenText(record: LabResult) {
 
 /** Checks the page and the caption of the slide. */
 export async function expectPageAgreement(record: LabResult) {
-  if (record.overview === undefined) return;
   const { page, chart, table } = await renderReport(record, { fileName: 'run.json', sha256: '' });
-  const { tables, findings, choice } = record.overview;
+  const { tables, choice } = record.overview;
+  const findings = screenFindings(record.overview);
   const cited = tables.filter((_, at) => [...findings, choice].some((statement) => statement?.table === at));
   // A shaded table leaves a missing case empty, where the terminal has a dash.
   const values = cited.flatMap(({ rows }) => rows.flatMap((row) => row.values)).filter((text) => text !== '–');
-  for (const text of [...statementsOf(record), choice?.alternative?.code ?? '', ...values])
+  for (const text of [...statementsOf(record.overview.findings, choice), choice?.alternative?.code ?? '', ...values])
     expect(page.includes(html`${text}`.text), text).toBe(true);
   if (table && findings.length > 0) {
-    expect(table.headline).toContain(findings[0].sentence);
+    expect(table.headline).toContain(findingText(findings[0]));
     expect(table.table.rows.flatMap(({ cells }) => cells)).toContain(findings[0].figure.cells[0]);
   }
   if (!chart || findings.length === 0) return;
   // A chart that lacks a case of the headline has its own section's takeaway instead.
   const lacking = record.sections.filter(({ cells }) => findings[0].figure.cells.some((id) => !cells.includes(id)));
-  const takeaways = (record.takeaways ?? []).filter(({ section }) => lacking.some(({ id }) => id === section));
-  const captions = [findings[0].sentence, ...takeaways.map(({ answer }) => answer)];
+  const captions = [findingText(findings[0]), ...lacking.flatMap((section) => sectionAnswers(record, section))];
   const caption = chart.findings?.[0] ?? '';
   expect(
     captions.filter((text) => caption.includes(text)),

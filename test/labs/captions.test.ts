@@ -5,7 +5,7 @@ import { findLab } from '../../src/lab/find.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { OverviewTable } from '../../src/results/format/schema.ts';
 import { workloadPhrases } from '../../src/results/text/workload-text.ts';
-import { contestOf } from '../../src/results/values/baseline-contest.ts';
+import { entrantOf, rankColumn } from '../../src/results/values/column-ranking.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
@@ -20,7 +20,7 @@ async function tablesOf(lab: string): Promise<readonly OverviewTable[]> {
 test.for([
   ['ringbuf', 0, 'WebAssembly; 1024 slots, backoff of 32 pauses (2.4 µs); items/s.'],
   ['false-sharing', 0, 'WebAssembly and JavaScript; tight loop; time ÷ all threads’ additions.'],
-  ['rwlocks', 1, 'JavaScript; 1 µs inside, 1 µs outside; time ÷ all threads’ acquisitions.'],
+  ['rwlocks', 1, 'JavaScript; 90 % reads, 1 µs inside, 1 µs outside; time ÷ all threads’ acquisitions.'],
   ['barriers', 0, 'JavaScript; tight loop; time per phase.'],
 ] as const)('table %#, of %s, has its backend, workload and unit', async ([lab, at, caption]) => {
   expect((await tablesOf(lab))[at].caption).toBe(caption);
@@ -51,13 +51,16 @@ test('an algorithm is marked for teaching exactly if its description says so', (
   expect(marked.filter(({ control }) => !control)).toEqual(described.filter(({ control }) => !control));
 });
 
-test('the advice has the ties that a table shades, however noisy they are', () => {
+test('a row ties with the fastest by its estimate, however noisy it is', () => {
   const noisy = { ns: 1200, noise: (block: number) => (block % 2 === 0 ? 0.7 : 1 / 0.7) };
   const timings = { futex: 1000, mcs: 1010, ticket: 1150, ttas: noisy };
   const { record } = inventedScreen('locks', CHOOSING, (name) => timings[name as keyof typeof timings] ?? 3000);
   const rows = summarize(record)[0].rows.toSorted((a, b) => Number(a.perOpNs) - Number(b.perOpNs));
-  const { ties, inconclusive } = contestOf(record, rows.at(-1)!, rows.slice(0, -1))!;
-  expect([ties, inconclusive].map((own) => own.map(({ label }) => label))).toEqual([['mcs', 'ticket', 'ttas'], []]);
+  const ranking = rankColumn(rows.map((row) => entrantOf(record, row)));
+  const notBeaten = ranking.filter(({ isTie, isBeaten }) => isTie || !isBeaten);
+  expect(notBeaten.map(({ row, isTie }) => [row.label, isTie])).toEqual(
+    ['futex', 'mcs', 'ticket', 'ttas'].map((name) => [name, true]),
+  );
 });
 
 test('the terminal’s table of a section says that its time is divided among the threads', () => {

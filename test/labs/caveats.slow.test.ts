@@ -7,10 +7,12 @@ import { conclude } from '../../src/lab/conclude/conclude.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { figuresOf, findingText } from '../../src/results/text/finding-text.ts';
 import { batchLines, hasKnee } from '../../src/results/values/batch-costs.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { typicalFigure } from '../../src/results/values/trial-figure.ts';
 import { type Doing, invent, recordOf, subjects } from './invented-runs.ts';
+import { takeawaysOf } from './outcomes.ts';
 
 function runOf(whole: LabSpec, ids: string[], doing: (cell: PlannedCell) => Doing, cores = 2): LabResult {
   const lab = { ...whole, sections: whole.sections.filter(({ id }) => ids.includes(id)) };
@@ -18,7 +20,7 @@ function runOf(whole: LabSpec, ids: string[], doing: (cell: PlannedCell) => Doin
   return { ...record, ...conclude(lab, record, subjects) };
 }
 
-const sentencesOf = ({ takeaways = [] }: LabResult) => takeaways.map(({ answer }) => answer).join('\n');
+const sentencesOf = (record: LabResult) => takeawaysOf(record).map(findingText).join('\n');
 
 /** The median of such blocks is far from their typical value. */
 const bimodal = (block: number) => (block < 2 ? 4 : 1);
@@ -37,7 +39,9 @@ test.for([
   const record = runOf(batching, ids, ({ params }) => ({
     ns: params.capacitySlots === 4096 && params.batch === 1024 ? largestNs : 16 + 32 / params.batch,
   }));
-  const labels = record.takeaways!.flatMap(({ figures = [] }) => figures.map(({ label }) => label));
+  const labels = takeawaysOf(record)
+    .flatMap(figuresOf)
+    .map(({ label }) => label);
   const marked = 'Items per publish (underestimated by the fit)';
   expect(labels.filter((label) => label?.includes('underestimated'))).toEqual(isLow ? [marked] : []);
 });

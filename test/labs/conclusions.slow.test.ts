@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { referenceSide } from '../../src/compare/reference-runs.ts';
 import { reconcluded } from '../../src/lab/conclude/reconclude.ts';
+import { findingText } from '../../src/results/text/finding-text.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { expectAgreement, expectPageAgreement } from './agreeing-views.ts';
@@ -56,10 +57,7 @@ test('the code on the screen is the object’s, even if a spin lock is far faste
   const { text, record } = inventedScreen('locks', { ...LAPTOP, sections }, (name) => (name === 'mcs' ? 100 : 550));
   expect(text).toContain('by 16 threads, mcs is 5.5x as fast as mutex()');
   expect(text.slice(text.indexOf('import '))).toBe("import { mutex } from 'crosscore'; const lock = mutex();");
-  expect(record.advice?.map(({ when }) => when)).toEqual([
-    'for short critical sections 1 µs apart, with one thread per CPU',
-    'for short critical sections 1 µs apart, with one thread per CPU (only if each thread is pinned to its own CPU)',
-  ]);
+  expect(record.overview.choice?.alternative?.sentence).toMatch(/use mcs only if each thread is pinned to its own CPU/);
 });
 
 test('a lock that is clearly faster is named, although the fastest one is too noisy to tell', () => {
@@ -95,10 +93,12 @@ describe.for(['locks', 'barriers', 'counters', 'rwlocks', 'structures', 'delegat
         const offset = noise.indexOf(10) * 0.08;
         return { ns: 10_000 * (1 + offset), noise: (block) => noise[block] };
       });
+      const { findings, choice } = record.overview;
       const sentences = [
         record.headline,
-        record.answers[0]?.note,
-        ...(record.takeaways ?? []).map(({ answer }) => answer),
+        ...findings.flatMap((finding) => [findingText(finding), finding.cause, finding.note]),
+        choice?.sentence,
+        choice?.alternative?.sentence,
       ];
       expect(sentences.join('\n').match(/.*\dx as (?:fast|long|slow)(?![^;\n]*95 % CI).*/g) ?? []).toEqual([]);
     });
@@ -115,7 +115,7 @@ describe.for(['locks', 'barriers', 'counters', 'rwlocks', 'structures', 'delegat
         }),
       );
       expect(record.headline).toBe('No recommendation yet: it needs a run that is not interrupted');
-      expect(record.advice).toEqual([]);
+      expect(record.overview.choice).toBeUndefined();
       expect(text).not.toMatch(/\b(?:[Uu]se|[Kk]eep) |import /);
     });
   },

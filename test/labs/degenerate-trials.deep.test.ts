@@ -20,6 +20,7 @@ import type { LabResult } from '../../src/results/format/schema.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { createRandom } from '../../src/stats/random.ts';
 import { subjects } from './invented-runs.ts';
+import { statementsOf } from './outcomes.ts';
 import { type Script, scriptedRun } from './scripted-machine.ts';
 
 type Fault = (usual: ThreadTrial, nth: number) => ThreadTrial;
@@ -96,7 +97,7 @@ async function textsOf(lab: LabSpec, record: LabResult): Promise<string[]> {
   const summaries = summarize(record);
   for (const tables of [[], overviewTables(lab.overview, new Findings(record, subjects))])
     printResult(output, record, { isWhole: tables.length === 0, tables }, {});
-  texts.push(record.headline, ...record.answers.map(({ answer }) => answer));
+  texts.push(record.headline, ...statementsOf(record));
   for (const summary of summaries)
     for (const name of summary.section.views)
       texts.push(`${name}: ${JSON.stringify((await loadView(name)).build(record, summary.section, summary))}`);

@@ -34,9 +34,9 @@ test('fairness leaves out cases in which all threads read', async () => {
   expect(`${sentence} ${table?.rows}`).not.toContain('100 % reads');
 });
 
-test('advice names the workload to which it is limited', () => {
-  expect(concluded(locks).advice?.map(({ when }) => when?.includes('1 µs apart'))).toEqual([true]);
-  expect(concluded(waiting).advice?.[0].when).toContain('waits of 100 µs');
+test('the recommendation names the workload in which its cost was measured', () => {
+  expect(concluded(locks).overview.choice?.sentence).toContain('For calls from JavaScript by 2 threads');
+  expect(concluded(waiting).overview.choice?.sentence).toContain('wait of 100 µs');
 });
 
 test('a handoff is not passed off as a bare transfer of a cache line', () => {

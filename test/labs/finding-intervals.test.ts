@@ -1,5 +1,6 @@
 /** The interval after a finding belongs to a ratio in its sentence, and says to which. */
 import { expect, test } from 'vitest';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { findingInterval } from '../../src/results/text/interval-scope.ts';
 import { inventedScreen, type Timing } from './invented-screens.ts';
 
@@ -7,8 +8,8 @@ const noisy = (ns: number) => ({ ns, noise: (block: number) => 1 + 0.1 * (block 
 
 function findingAbout(words: string, lab: string, sections: string[], timing: Timing) {
   const { record } = inventedScreen(lab, { shape: {}, sections }, timing);
-  const finding = record.overview!.findings.find(({ sentence }) => sentence.includes(words))!;
-  return `${finding.sentence} ${findingInterval(finding, record)}`;
+  const finding = screenFindings(record.overview).find(({ sentence }) => sentence.includes(words))!;
+  return `${findingText(finding)} ${findingInterval(finding, record)}`;
 }
 
 test('the locked ring’s is for its stream, not its round trip', () => {

@@ -3,10 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLab } from '../../src/lab/find.ts';
 import { renderReport } from '../../src/report/page/page.ts';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { expectAgreement } from './agreeing-views.ts';
 import { subjects } from './invented-runs.ts';
 import { inventedScreen, type Timing } from './invented-screens.ts';
+import { answerTo } from './outcomes.ts';
 import { latencyTiming, numaTiming, pinningTiming, speedupTiming, USUAL, type UsualMachine } from './usual-machines.ts';
 
 describe('speedup', () => {
@@ -20,7 +22,7 @@ describe('speedup', () => {
     ['sockets', '8 cores of one socket give 8.0x; 8 remote cores add another 1.9x; 16 SMT siblings add another 1.2x.'],
   ] as const)('says what the remaining CPUs add: %s', ([name, sentence]) => {
     const { record, tables } = run(USUAL[name]);
-    expect(record.overview?.findings[1].sentence).toBe(sentence);
+    expect(findingText(screenFindings(record.overview)[1])).toBe(sentence);
     expect(tables[0].rows.flatMap(({ values }) => values)).not.toContain('–');
   });
 
@@ -144,7 +146,7 @@ describe('numa', () => {
     expect(text).toMatch(
       /^Random load .* local memory 10 GB\/s 40 GB\/s remote memory, node 1 10 GB\/s 20 GB\/s Locks/,
     );
-    expect(record.overview?.findings.slice(0, 2).map(({ sentence }) => sentence)).toEqual([
+    expect(screenFindings(record.overview).slice(0, 2).map(findingText)).toEqual([
       'A load from remote memory takes 1.4x as long as from local memory: 140 ns against 100 ns.',
       'With 8 threads, reading local memory is 2.0x as fast as reading remote memory.',
     ]);
@@ -160,13 +162,9 @@ describe('numa', () => {
   });
 
   test('calls simulated remote memory an input', async () => {
-    const { headline, takeaways = [] } = concluded(
-      await findLab('numa'),
-      recordedRun('xeon-2s.suite', 'numa'),
-      subjects,
-    );
-    expect(headline).toMatch(/1\.4x as long .* an input of the simulation, from published measurements/);
-    expect(takeaways[0].answer).toContain('inputs');
+    const record = concluded(await findLab('numa'), recordedRun('xeon-2s.suite', 'numa'), subjects);
+    expect(record.headline).toMatch(/1\.4x as long .* an input of the simulation, from published measurements/);
+    expect(answerTo(record, 'latency')).toContain('inputs');
   });
 });
 
@@ -178,7 +176,7 @@ describe('latency', () => {
       latencyTiming,
     );
     expect(text).toContain('A handoff between parked threads takes 100x as long as between spinning ones');
-    expect(record.takeaways?.[0].answer).toMatch(
+    expect(answerTo(record, 'methods')).toMatch(
       /2\.0x as long as by compare-and-swap; on two cache lines, it is about as fast/,
     );
     expectAgreement(record);

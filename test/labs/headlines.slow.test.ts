@@ -1,10 +1,12 @@
-/** Every lab's headline and advice, from its own plan: quick and default, on one NUMA node and on two. */
+/** Every lab's headline and recommendation, from its own plan: quick and default, on one NUMA node and on two. */
 import { describe, expect, test } from 'vitest';
 import { conclude } from '../../src/lab/conclude/conclude.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import type { LabSpec } from '../../src/lab/spec.ts';
+import { sectionOf } from '../../src/report/page/lead.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { headlineCells } from '../../src/results/text/finding-text.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 
 const labs = await findLabs();
@@ -25,16 +27,15 @@ function concluded(lab: LabSpec, record: LabResult): LabResult {
 describe.for([...labs.values()].filter(({ name }) => !COUNTING.includes(name)))('$name', (lab) => {
   test.for(['quick', 'default'] as const)('%s', (effort) => {
     const record = concluded(lab, recordOf(invent(lab, ONE_NODE, effort), spread));
-    const { headline, highlight, advice = [], sections } = record;
+    const { headline, overview, sections } = record;
     expect(headline).toMatch(/\dx as |takes [\d.]+ ns|no clear gain/);
     expect(headline).not.toMatch(/undefined|NaN|\{|\.$/);
     expect(headline.split('. ').length).toBeLessThanOrEqual(2);
-    expect(sections.find(({ id }) => id === highlight?.section)?.cells).toContain(highlight?.cells[0]);
-    expect(advice.length > 0).toBe(lab.overview?.choice !== undefined);
-    for (const { code, note = '', use } of advice) {
-      const isThirdParty = /ringbuf-js|post-message|message-event|wait-async/.test(use[0]);
+    expect(sections.find(({ id }) => id === sectionOf(record))?.cells).toContain(headlineCells(overview)[0]);
+    expect(overview.choice !== undefined).toBe(lab.overview?.choice !== undefined);
+    for (const { code, cell } of [overview.choice, overview.choice?.alternative].filter((one) => one !== undefined)) {
+      const isThirdParty = /ringbuf-js|post-message|message-event|wait-async/.test(cell);
       if (!isThirdParty) expect(code).toContain("from 'crosscore");
-      expect(note, 'the run measures the backend that the code runs in').not.toContain('ranking may differ');
     }
   });
 });

@@ -11,6 +11,7 @@ import { FirstMention } from '../../src/report/page/first-mention.ts';
 import { measurementsTable } from '../../src/report/page/measurements.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { reasonText, TOO_SMALL } from '../../src/results/caveats/not-measured.ts';
+import { findingText } from '../../src/results/text/finding-text.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
@@ -24,8 +25,11 @@ function published(lab: string, id: string) {
 
 function said(whole: LabSpec, id: string, cpus: number, doing: Parameters<typeof recordOf>[1]) {
   const lab = { ...whole, sections: whole.sections.filter((section) => section.id === id) };
-  const { takeaways = [] } = conclude(lab, recordOf(invent(lab, { coresPerL3: cpus }), doing), subjects);
-  return takeaways.map(({ section, answer }) => `${section}: ${answer}`).join('\n');
+  const { findings } = conclude(lab, recordOf(invent(lab, { coresPerL3: cpus }), doing), subjects).overview;
+  return findings
+    .filter(({ section }) => section)
+    .map((finding) => `${finding.section}: ${findingText(finding)}`)
+    .join('\n');
 }
 
 test('a table says when its speedups span backends or thread counts', () => {
@@ -58,13 +62,15 @@ test('the fairness view has no waits, which its samples would understate', async
   expect([sentence, ...(table?.head ?? [])].join()).toMatch(/^(?!.*wait).*Jain’s index/);
 });
 
-test('the advice on round trips and its section state one interval', () => {
+test('the recommendation on round trips and its section rest on the same case', () => {
   const lab: LabSpec = { ...waiting, sections: waiting.sections.filter(({ id }) => id === 'round-trip') };
   const record = recordOf(invent(lab, { coresPerL3: 2 }), ({ subject }) => ({
     ns: subject.spec.name === 'park' ? 60_000 : 260,
   }));
-  const { advice = [], takeaways = [] } = conclude(lab, record, subjects);
-  expect(advice[0].gain).toEqual(takeaways[0].figures?.[0]);
+  const { choice, findings } = conclude(lab, record, subjects).overview;
+  const { figure } = findings.find(({ section }) => section === 'round-trip')!;
+  expect(figure?.estimate).toBeCloseTo(60_000 / 260, 0);
+  expect(choice?.cell).toBe(figure?.cells[0]);
 });
 
 const lawsOf = ({ sections }: LabSpec) => sections.map(({ law }) => law).join('\n');

@@ -13,6 +13,7 @@ import { findLabs } from '../../src/lab/find.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { pick, pickAll, versus } from '../../src/lab.ts';
 import type { Cell, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { scalingLaws } from '../../src/results/values/scaling-laws.ts';
 import { sideOf } from '../compare/series.ts';
 import type { SyntheticMachine } from '../machine/synthetic-machine.ts';
@@ -76,7 +77,7 @@ describe.each([
       expect(fastestNamed(record), record.headline).toBe(expected);
       const screen = screenOf(labs.get(name)!, record, { verbose: false, registry });
       const { rows } = screen.tables.find(
-        ({ title }) => title === record.overview!.tables[record.overview!.choice!.table].title,
+        ({ title }) => title === record.overview.tables[record.overview.choice!.table!].title,
       )!;
       const maxThreads = name === 'structures' ? 16 : Infinity;
       for (const subject of curves) {
@@ -110,7 +111,12 @@ test('two locks are compared at each thread count', () => {
     [at('mcs', 2), at('mutex()', 2)],
     [at('mcs', 2), at('clh', 2)],
   ];
-  expect(pairs.map(([row, than]) => versus(found, row, than).kind)).toEqual(['gain', 'loss', 'tie', 'not measured']);
+  expect(pairs.map(([row, than]) => versus(found, row, than).kind)).toEqual([
+    'gain',
+    'loss',
+    'unclear',
+    'not measured',
+  ]);
 });
 
 test('slow cores are no serial part, and rule out equal shares', () => {
@@ -118,8 +124,8 @@ test('slow cores are no serial part, and rule out equal shares', () => {
     if (threads <= 4) return 1e5 / threads;
     return 1e5 / (subject === 'static-split' ? 0.35 * threads : 4 + 0.35 * (threads - 4));
   });
-  const { answers, overview, cells } = record;
-  expect(answers[0].note).toMatch(/4 fast.*4\.0x.*\d+ slow/);
+  const { overview, cells } = record;
+  expect(findingText(screenFindings(overview)[1])).toMatch(/4 fast.*4\.0x.*\d+ slow/);
   const curve = pickAll(new Findings(record, subjects), { section: 'picture', subject: 'shared-index' });
   expect(curve.map(({ cell }) => cell.threads)).toContain(8);
   expect(
@@ -128,7 +134,7 @@ test('slow cores are no serial part, and rule out equal shares', () => {
       record,
     ),
   ).toBeNull();
-  const gains = overview!.findings.filter(({ figure }) => figure.estimate > 1);
+  const gains = screenFindings(overview).filter(({ figure }) => figure.estimate > 1);
   const pairs = gains.map(({ figure }) => figure.cells.map((id) => cells.find((cell) => cell.id === id)?.subject));
   expect(pairs).toContainEqual(['shared-index', 'static-split']);
 });

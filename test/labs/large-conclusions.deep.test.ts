@@ -10,11 +10,15 @@ test.for(scaling)('$name concludes on 256 CPUs all that it concludes on 2', (lab
   for (const effort of ['quick', 'default'] as const) {
     const [few, many] = [{ coresPerL3: 2 }, EPYC].map((machine) => {
       const record = recordOf(invent(lab, machine, effort), ({ threads }) => ({ ns: 1000 / threads }));
-      const { advice, answers, takeaways = [] } = conclude(lab, record, subjects);
-      const answered = takeaways.map(({ section }) => section);
-      return { advice: advice?.length ?? 0, found: [...answers.map(({ question }) => question), ...answered] };
+      const { choice, findings } = conclude(lab, record, subjects).overview;
+      const answered = findings.flatMap(({ section }) => section ?? []);
+      const statements = {
+        headline: findings.find(({ isInReportOnly }) => !isInReportOnly),
+        choice,
+        alternative: choice?.alternative,
+      };
+      return [...answered, ...Object.entries(statements).flatMap(([name, statement]) => (statement ? name : []))];
     });
-    expect(few.found.filter((one) => !many.found.includes(one))).toEqual([]);
-    expect(many.advice).toBeGreaterThanOrEqual(few.advice);
+    expect(few.filter((one) => !many.includes(one))).toEqual([]);
   }
 });

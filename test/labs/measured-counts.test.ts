@@ -121,7 +121,7 @@ test('counter(threads) has no more shards than threads', () => {
 test('only rings get simulated counts, even if a stored table of locks asks for them', () => {
   const headsOf = ({ record, tables: [table] }: Screen): readonly string[] => {
     const cases = record.cells.map(({ id }) => ({ cell: id, transfers: 2, atomicWrites: 1, ns: 100 }));
-    const overview = { tables: [{ ...table, countsTransfers: true as const }], findings: [] };
+    const overview = { tables: [{ ...table, countsTransfers: true as const }], findings: [], ranksByTime: true };
     return shownTables({ ...record, overview, traffic: { cases, diagrams: [] } })[0].heads;
   };
   expect(headsOf(inventedScreen('ringbuf', { shape: {}, sections: ['one-at-a-time'] }, () => 100))).toContain(

@@ -8,6 +8,7 @@ import { type Choice, type Plan, planRun } from '../../src/lab/plan/plan.ts';
 import { renderTraffic } from '../../src/report/traffic/block.ts';
 import { BARRIER_DISTANCE_ERROR, MODEL_MARGIN } from '../../src/results/caveats/model-error.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { screenFindings, sectionFindings } from '../../src/results/text/finding-text.ts';
 import { minGain } from '../../src/results/values/contest.ts';
 import { simulatedMachine } from '../../src/simulate/machine.ts';
 import { simulateTraffic } from '../../src/simulate/traffic/traffic.ts';
@@ -42,7 +43,11 @@ test('the first table has the ratio of each way to coordinate, and draws it', ()
   expect(barQuantity).toBe('slowdown');
   expect(heads).toEqual(['near', 'other socket', 'ratio']);
   expect(rows.map(({ values }) => Number.parseFloat(values[barColumn]))).toEqual([1, 1.4, 1.2, 1.8, 2.5, 2.2, 2, 1.1]);
-  expect(record.overview?.findings.map(({ figure }) => figure.estimate.toFixed(1))).toEqual(['2.5', '1.2', '2.0']);
+  expect(screenFindings(record.overview).map(({ figure }) => figure.estimate.toFixed(1))).toEqual([
+    '2.5',
+    '1.2',
+    '2.0',
+  ]);
 });
 
 test('with one node, far is another L3 cache, and neither memory nor a NUMA-aware lock has a row', () => {
@@ -90,8 +95,8 @@ test('in a simulation, only far over near of the same work has the smaller margi
 
 test('the barrier’s ratio comes with the model’s error only in a simulation', async () => {
   const [stored] = readNamed('reports/gallery/xeon-4s.simulated/numa.json.gz', 'numa');
-  const statesError = ({ overview, takeaways }: LabResult): boolean[] =>
-    [overview?.tables[0], takeaways?.find(({ section }) => section === 'distance-barrier')].map((part) =>
+  const statesError = (run: LabResult): boolean[] =>
+    [run.overview.tables[0], sectionFindings(run, { id: 'distance-barrier' })].map((part) =>
       JSON.stringify(part).includes(`by ${BARRIER_DISTANCE_ERROR}x`),
     );
   expect(statesError(await reconcluded(stored.record))).toEqual([true, true]);

@@ -12,8 +12,10 @@ import { withWorkload } from '../../src/lab/workload/workload-lab.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import type { Topology } from '../../src/machine/types.ts';
 import { tickMsOf } from '../../src/results/caveats/coarse-timer.ts';
+import { findingText } from '../../src/results/text/finding-text.ts';
 import { syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';
 import { recordOf, registry, subjects, withFigures } from './invented-runs.ts';
+import { answerTo } from './outcomes.ts';
 
 interface System {
   readonly topology: Topology;
@@ -79,16 +81,16 @@ async function advisingLonger(lab: LabSpec, { record }: ReturnType<typeof runOn>
   return asked.map(([number]) => `question ${number}`);
 }
 
-const unanswered = ({ record: { sections, takeaways = [] } }: ReturnType<typeof runOn>): string[] =>
-  sections.map(({ id }) => id).filter((id) => !takeaways.some(({ section }) => section === id));
+const unanswered = ({ record }: ReturnType<typeof runOn>): string[] =>
+  record.sections.map(({ id }) => id).filter((id) => answerTo(record, id) === '');
 
 describe.for([...labs.values()])('$name', (lab) => {
   let onLinux: ReturnType<typeof runOn> | undefined;
 
   test.for(Object.entries<System>(SYSTEMS))('%s', async ([, system]) => {
     const run = runOn(lab, system);
-    const { headline, takeaways = [] } = run.record;
-    const said = [headline, ...takeaways.map(({ answer }) => answer)];
+    const { headline, overview } = run.record;
+    const said = [headline, ...overview.findings.map(findingText)];
     expect(said.filter((text) => /undefined|NaN|No recommendation/.test(text))).toEqual([]);
     expect(run.plan.notMeasured.filter(({ reason }) => /Expected to know|nothing here/.test(reason))).toEqual([]);
     // Invented trials lack some figures on every system.

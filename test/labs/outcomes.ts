@@ -2,7 +2,8 @@
 
 import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLabs } from '../../src/lab/find.ts';
-import type { Cell, LabResult, Trial } from '../../src/results/format/schema.ts';
+import type { Cell, Finding, LabResult, Trial } from '../../src/results/format/schema.ts';
+import { findingText, sectionFindings } from '../../src/results/text/finding-text.ts';
 import { withSteadyControl } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
 
@@ -53,13 +54,22 @@ export function concludedAgain(record: LabResult): LabResult {
   return concluded(labs.get(record.lab.name)!, record, subjects);
 }
 
-/** Returns each finding and each takeaway with its cause, then the choice and the tables' notes. */
-export function statementsOf({ overview, takeaways = [] }: LabResult): string[] {
+/** Returns the findings that answer the sections' questions, in the order of the sections. */
+export function takeawaysOf(record: LabResult): Finding[] {
+  return record.sections.flatMap((section) => sectionFindings(record, section));
+}
+
+/** Returns the text that answers the question of one section. */
+export function answerTo(record: LabResult, id: string): string {
+  return sectionFindings(record, { id }).map(findingText).join(' ');
+}
+
+/** Returns each finding with its cause, then the choice and the tables' notes. */
+export function statementsOf({ overview }: LabResult): string[] {
   const paragraphs = [
-    ...(overview?.findings ?? []).map(({ sentence, cause }) => [sentence, cause]),
-    ...takeaways.map(({ answer, cause }) => [answer, cause]),
-    [overview?.choice?.sentence, overview?.choice?.alternative?.sentence],
-    ...(overview?.tables ?? []).map(({ notes }) => notes),
+    ...overview.findings.map((finding) => [findingText(finding), finding.cause]),
+    [overview.choice?.sentence, overview.choice?.alternative?.sentence],
+    ...overview.tables.map(({ notes }) => notes),
   ];
   return paragraphs.map((sentences) => sentences.filter(Boolean).join(' ')).filter(Boolean);
 }

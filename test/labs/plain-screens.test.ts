@@ -10,7 +10,7 @@ import { findLabs } from '../../src/lab/find.ts';
 import { renderOverviewTable } from '../../src/report/terminal/overview-table.ts';
 import { screenTables } from '../../src/report/terminal/screen-tables.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { withInterval } from '../../src/results/text/interval-scope.ts';
+import { textWithInterval } from '../../src/results/text/interval-scope.ts';
 import { atOneDistance } from '../../src/results/values/distances.ts';
 import { captionWithNotes, shownTables } from '../../src/results/values/overview-table.ts';
 import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
@@ -85,13 +85,6 @@ test.for([
   expect([false, true].map((verbose) => screenFor(record, verbose).text.includes(head))).toEqual([false, true]);
 });
 
-test('only --verbose has a refuted hypothesis', () => {
-  const run = recorded('speedup');
-  const refuted = { ...run.claims[0], title: 'Pigs fly', verdict: 'did not hold' as const };
-  const record = { ...run, claims: [refuted] };
-  expect([false, true].map((verbose) => screenFor(record, verbose).text.includes('Pigs fly'))).toEqual([false, true]);
-});
-
 test.for([
   [120, false],
   [130, true],
@@ -114,17 +107,19 @@ test('counter({ threads }) stays off the screen, even if it measures faster than
 });
 
 test.for([
-  [undefined, 'a is 2.0x as fast as b. A caveat.', 'a is 2.0x as fast as b (95 % CI 1.5x–2.5x). A caveat.'],
-  [undefined, 'Batch; a is 2.0x as fast.', 'Batch; a is 2.0x as fast (95 % CI 1.5x–2.5x).'],
+  [undefined, ['a is 2.0x as fast as b.', 'A caveat.'], 'a is 2.0x as fast as b (95 % CI 1.5x–2.5x). A caveat.'],
+  [undefined, ['Batch; a is 2.0x as fast.'], 'Batch; a is 2.0x as fast (95 % CI 1.5x–2.5x).'],
   [
     'the largest ratio',
-    'a is 2.0x as fast; b ties.',
+    ['a is 2.0x as fast; b ties.'],
     'a is 2.0x as fast; b ties. For the largest ratio, the 95 % CI is 1.5x–2.5x.',
   ],
-  ['the first ratio', 'a is 2.0x as fast; b is 9.0x.', 'a is 2.0x as fast (95 % CI 1.5x–2.5x); b is 9.0x.'],
-] as const)('an interval follows the clause with its ratio: %s, %s', ([label, sentence, expected]) => {
-  const figure = { cells: [], quantity: 'speed', unit: 'x', estimate: 2, low: 1.5, high: 2.5, ...(label && { label }) };
-  expect(withInterval(sentence, figure, recorded('latency'))).toBe(expected);
+  [undefined, ['a is 2.0x as fast.', 'b is 9.0x.'], 'a is 2.0x as fast (95 % CI 1.5x–2.5x). b is 9.0x.'],
+] as const)('an interval follows the sentence with its ratio: %s, %s', ([label, [sentence, ...remarks], expected]) => {
+  const record = recorded('latency');
+  const cells = record.cells.slice(0, 2).map(({ id }) => id);
+  const figure = { cells, quantity: 'speed', unit: 'x', estimate: 2, low: 1.5, high: 2.5, ...(label && { label }) };
+  expect(textWithInterval({ sentence, remarks, figure, table: 0 }, record)).toBe(expected);
 });
 
 test('a sweep of a parameter names its threads, and the column with the bars', async () => {

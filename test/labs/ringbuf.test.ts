@@ -6,8 +6,10 @@ import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
+import { takeawaysOf } from './outcomes.ts';
 
 function runOf(ids: readonly string[], nsOf: (cell: PlannedCell) => number): LabResult {
   const lab = { ...ringbuf, sections: ringbuf.sections.filter(({ id }) => ids.includes(id)) };
@@ -21,7 +23,7 @@ const singles = runOf(['one-at-a-time', 'batching'], ({ subject, backend, params
   params.batch ? 8 : backend === 'wasm' ? 5 : (SINGLE_NS[subject.spec.name] ?? 50),
 );
 
-const sentencesOf = ({ takeaways = [] }: LabResult) => takeaways.map(({ answer }) => answer).join('\n');
+const sentencesOf = (record: LabResult) => takeawaysOf(record).map(findingText).join('\n');
 
 test('the page has the headline’s table, then the ladder of rings, and calls postMessage by one name', async () => {
   const page = await renderPage(singles, { fileName: 'run.json', sha256: '' });
@@ -43,14 +45,14 @@ test('the page has the headline’s table, then the ladder of rings, and calls p
 test.each([
   [
     100,
-    'Caching the other side’s index makes the padded ring 2.0x as fast; padding alone takes 2.0x as long as the textbook ring.',
+    'Caching the other side’s index makes the padded ring 2.0x as fast. Padding alone takes 2.0x as long as the textbook ring.',
     true,
   ],
   [25, 'Unexpectedly, with 2 threads, spsc-padded is 2.0x as fast as spsc-cached in WebAssembly.', false],
 ])('with padding at %d ns against 50, only the expected effect gets its cause', (paddedNs, sentence, hasCause) => {
   const { overview } = runOf(['one-at-a-time'], ({ subject }) => (subject.spec.name === 'spsc-padded' ? paddedNs : 50));
-  const findings = overview?.findings.filter(({ figure }) => figure.cells.join().includes('spsc-padded'));
-  expect(findings?.map((finding) => [finding.sentence, 'cause' in finding])).toEqual([[sentence, hasCause]]);
+  const findings = screenFindings(overview).filter(({ figure }) => figure.cells.join().includes('spsc-padded'));
+  expect(findings.map((finding) => [findingText(finding), 'cause' in finding])).toEqual([[sentence, hasCause]]);
 });
 
 test('a loss against postMessage is stated with its factor', () => {

@@ -33,7 +33,7 @@ test('the record is handed over between blocks, and before the analysis', async 
 const notFinite = { cells: [], quantity: 'speed', unit: 'x', estimate: Number.NaN, low: 0, high: 1 };
 test.for<[what: string, figures: TakeawaySpec['figures'], message: RegExp]>([
   ['throws', () => JSON.parse('{'), /JSON/],
-  ['has a figure that JSON cannot hold', () => [notFinite], /takeaways\[0\]/],
+  ['has a figure that JSON cannot hold', () => [notFinite], /findings\[\d+\]\.figure\.estimate/],
 ])('a takeaway that %s costs the conclusions only, and a warning says so', async ([, figures, message]) => {
   const record = readResult(JSON.stringify(await scriptedRun(withTakeaway(figures))));
   expect(record.cells.map(({ trials }) => trials.length)).toEqual([6, 6]);

@@ -9,8 +9,10 @@ import { concluded } from '../../src/lab/conclude/concluded.ts';
 import { findLabs } from '../../src/lab/find.ts';
 import { MODEL_MARGIN } from '../../src/results/caveats/model-error.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { findingText } from '../../src/results/text/finding-text.ts';
 import { recordedRun, withSteadyControl } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
+import { takeawaysOf } from './outcomes.ts';
 
 const [labs, registry] = await Promise.all([findLabs(), discover()]);
 
@@ -62,15 +64,15 @@ test.for([...labs.keys()])('%s says what to do on one screen', (name) => {
       .filter((line) => textWidth(line) > columns);
     expect(wide.filter((line) => !/^ {2}(?:import |const |threads\.)/.test(line))).toEqual([]);
   }
-  const { takeaways = [], sections } = record;
-  expect(takeaways.map(({ section }) => section)).toEqual(sections.map(({ id }) => id));
-  const prose = [screen.split('all tables and settings.')[1], ...takeaways.map(({ answer }) => answer)];
+  const takeaways = takeawaysOf(record);
+  expect(takeaways.map(({ section }) => section)).toEqual(record.sections.map(({ id }) => id));
+  const prose = [screen.split('all tables and settings.')[1], ...record.overview.findings.map(findingText)];
   expect(prose.join(' ').replaceAll(/\(95 % CI .*?\)/g, '')).not.toMatch(/\b0\.\d+x|\.\d\dx/);
 });
 
-test('the stored advice keeps barrier() too, and --verbose has every table', () => {
+test('the stored recommendation keeps barrier() too, and --verbose has every table', () => {
   const record = anew(recordedRun('barriers'));
-  expect(record.advice?.[0].use).toEqual([expect.stringContaining('barrier()')]);
+  expect(record.overview.choice?.cell).toContain('barrier()');
   for (const { title } of record.sections) expect(printed(record, 80, true)).toContain(title);
 });
 

@@ -4,7 +4,7 @@ import type { Cell, LabResult } from '../../src/results/format/schema.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { withFigures } from './invented-runs.ts';
 import { type InventedMachine, inventedScreen, MACHINES } from './invented-screens.ts';
-import { concludedAgain, MALFORMED, OUTCOMES, statementsOf, type Time, withTimes } from './outcomes.ts';
+import { answerTo, concludedAgain, MALFORMED, OUTCOMES, statementsOf, type Time, withTimes } from './outcomes.ts';
 
 type Outcome = keyof typeof OUTCOMES;
 
@@ -76,8 +76,7 @@ describe('rings', () => {
       });
       return { ...cell, trials };
     });
-    const { takeaways = [] } = concludedAgain({ ...run, cells });
-    expect(takeaways.find(({ section }) => section === 'load')?.answer).toContain(remark);
+    expect(answerTo(concludedAgain({ ...run, cells }), 'load')).toContain(remark);
   });
 
   test('backoff explains no gain of a lock whose round trip is not longer', () => {
@@ -226,8 +225,8 @@ describe('NUMA', () => {
   });
 
   test('a machine with one node states no factor for remote memory', () => {
-    const { answers, takeaways } = concludedAgain(recordedRun('numa'));
-    expect(takeaways?.[0].answer).toContain('one NUMA node');
-    expect(JSON.stringify([answers, takeaways])).not.toMatch(/\dx\b/);
+    const record = concludedAgain(recordedRun('numa'));
+    expect(answerTo(record, 'latency')).toContain('one NUMA node');
+    expect(JSON.stringify([record.headline, record.overview.findings])).not.toMatch(/\dx\b/);
   });
 });

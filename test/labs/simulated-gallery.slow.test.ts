@@ -13,7 +13,6 @@ import { Findings } from '../../src/lab/conclude/findings.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
 import { named } from '../../src/lab/subject-predicates.ts';
 import { buildViews } from '../../src/report/page/build-views.ts';
-import { leadOf } from '../../src/report/page/lead.ts';
 import { renderMethod } from '../../src/report/page/method.ts';
 import { loadView } from '../../src/report/page/view-folder.ts';
 import { findDoubts } from '../../src/results/caveats/doubts.ts';
@@ -23,8 +22,8 @@ import { readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { timeText } from '../../src/results/text/caption.ts';
+import { sectionAnswers } from '../../src/results/text/finding-text.ts';
 import { placementSentence, smtCaveat } from '../../src/results/text/placement-span.ts';
-import { takeawaysOf } from '../../src/results/text/words.ts';
 import { labsAtOneDistance } from '../../src/results/values/distances.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
@@ -32,7 +31,8 @@ import { subjects } from './invented-runs.ts';
 
 const runsIn = (path: string) => labsAtOneDistance(readResults(readResultFile(join(PROJECT, path))).runs);
 const runOf = (machine: string, file: string, name = file) => recordedRun(`${machine}.${file}`, name);
-const takeaways = (record: LabResult) => record.sections.flatMap((section) => takeawaysOf(record, section)).join(' ');
+const takeaways = (record: LabResult) =>
+  record.sections.flatMap((section) => sectionAnswers(record, section)).join(' ');
 
 async function viewOf(record: LabResult, name: string) {
   const summary = summarize(record).find(({ section }) => section.views.includes(name))!;
@@ -55,7 +55,7 @@ test.each(simulatedPaths())('in %s, no thread runs or stalls for longer than its
 test.each(simulatedPaths())('in %s, no view names a backend or draws a timeline', async (path) => {
   for (const record of runsIn(path))
     for (const summary of summarize(record))
-      for (const { id, result } of await buildViews(record, summary, leadOf(record)))
+      for (const { id, result } of await buildViews(record, summary))
         expect(JSON.stringify(result), id).not.toMatch(/WebAssembly|since the first trial/);
 });
 

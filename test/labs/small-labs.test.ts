@@ -4,6 +4,7 @@ import { sectionCaption } from '../../src/report/page/measurements.ts';
 import { boardNotes } from '../../src/report/scoreboard/key.ts';
 import { scoreboardOf } from '../../src/report/scoreboard/scoreboard.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { recordedRun } from '../results/recorded-runs.ts';
 import { inventedScreen } from './invented-screens.ts';
@@ -16,7 +17,7 @@ describe.for(['quick', 'default'] as const)('a %s run', (effort) => {
     const { record } = inventedScreen('line-state', machine, (name, { params }) =>
       params.state === 1 ? (sharedNs[name] ?? 2) : 4,
     );
-    const fence = record.overview!.findings.find(({ sentence }) => sentence.includes('fence'));
+    const fence = screenFindings(record.overview).find(({ sentence }) => sentence.includes('fence'));
     expect(fence?.figure.estimate).toBeCloseTo(8, 1);
   });
 
@@ -24,7 +25,7 @@ describe.for(['quick', 'default'] as const)('a %s run', (effort) => {
     const stepNs: Record<string, number> = { 'spsc-cached': 100, 'spsc-bytes': 60, ticket: 200, central: 400 };
     const machine = { shape: {}, choice: { effort } };
     const { record } = inventedScreen('batching', machine, (name, { params }) => 20 + stepNs[name] / params.batch);
-    const { tables, findings } = record.overview!;
+    const { tables } = record.overview;
     expect(tables[1].rows.map(({ values }) => values)).toEqual([
       ['1.0 µs', '50'],
       ['600 ns', '30'],
@@ -32,7 +33,7 @@ describe.for(['quick', 'default'] as const)('a %s run', (effort) => {
       ['4.0 µs', '200'],
     ]);
     expect(record.headline).toContain('4.0 µs');
-    expect(findings.filter(({ sentence }) => sentence.includes('256'))).toHaveLength(1);
+    expect(screenFindings(record.overview).filter(({ sentence }) => sentence.includes('256'))).toHaveLength(1);
     expect(tables[0].notes.join()).toMatch(/barrier.*one thread/);
   });
 });
@@ -97,8 +98,8 @@ test.for([
   ['two CPUs', { shape: {} }, false],
 ] as const)('with %s, the rings’ table and finding say whether the threads share one', ([, machine, isShared]) => {
   const { record } = inventedScreen('ringbuf', { ...machine, sections: ['one-at-a-time'] }, () => 600);
-  const { tables, findings } = record.overview!;
-  const caching = findings.find(({ sentence }) => sentence.includes('Caching'))!;
+  const { tables } = record.overview;
+  const caching = screenFindings(record.overview).find(({ sentence }) => sentence.includes('Caching'))!;
   expect(tables[0].notes.join().includes('share one CPU')).toBe(isShared);
   expect(caching.sentence.includes('share one CPU')).toBe(isShared);
 });

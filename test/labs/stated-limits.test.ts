@@ -5,15 +5,14 @@ import { findLabs } from '../../src/lab/find.ts';
 import { FirstMention } from '../../src/report/page/first-mention.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
 import { figureValue } from '../../src/results/text/figure-text.ts';
-import { takeawaysOf } from '../../src/results/text/words.ts';
+import { sectionFindings } from '../../src/results/text/finding-text.ts';
 import { recordedRun as stored } from '../results/recorded-runs.ts';
 import { subjects } from './invented-runs.ts';
+import { answerTo } from './outcomes.ts';
 
 const labs = await findLabs();
 
 const anew = (record: LabResult): LabResult => concluded(labs.get(record.lab.name)!, record, subjects);
-const said = (record: LabResult, section: string): string =>
-  takeawaysOf(record, record.sections.find(({ id }) => id === section)!).join(' ');
 
 test('a trend whose interval includes 1 is not stated as a gain', () => {
   const { sections, cells, ...rest } = stored('speedup');
@@ -22,8 +21,8 @@ test('a trend whose interval includes 1 is not stated as a gain', () => {
   const units = swept.map(({ params }) => params.units);
   const ends = swept.filter(({ params }) => [Math.min(...units), Math.max(...units)].includes(params.units));
   const record = anew({ ...rest, cells: ends, sections: [{ ...section, cells: ends.map(({ id }) => id) }] });
-  const { low } = record.takeaways!.find(({ section }) => section === 'units-per-worker')!.figures![0];
-  expect(said(record, 'units-per-worker').includes('does not clearly change')).toBe(low! <= 1.05);
+  const { low } = sectionFindings(record, section)[0].figure!;
+  expect(answerTo(record, 'units-per-worker').includes('does not clearly change')).toBe(low! <= 1.05);
 });
 
 test('an exact count keeps all its digits, and an estimate does not', () => {

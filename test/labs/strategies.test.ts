@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { findLabs } from '../../src/lab/find.ts';
 import { settingsFor } from '../../src/lab/plan/budget.ts';
 import { costsOf } from '../../src/lab/plan/costs.ts';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { invent, withFigures } from './invented-runs.ts';
 import { inventedScreen, MACHINES } from './invented-screens.ts';
 
@@ -17,7 +18,7 @@ describe('the ring lab', () => {
       return subject === 'spsc-cached' ? 25 : 100;
     });
   const aboutLock = ({ record }: ReturnType<typeof screenWith>) =>
-    record.overview?.findings.find(({ figure }) => figure.cells[0].includes('mpmc-mutex'));
+    screenFindings(record.overview).find(({ figure }) => figure.cells[0].includes('mpmc-mutex'))!;
 
   test('adds three rows below the ladder, and keeps its headline', () => {
     const { tables, record } = screenWith(50);
@@ -29,7 +30,11 @@ describe('the ring lab', () => {
     ]);
     expect(tables[0].notes.join()).toMatch(/100 ns through textbook.*500 ns through rings under a lock/);
     expect(record.headline).toMatch(/^Caching.* 4\.0x/);
-    expect(record.overview?.findings.flatMap(({ figure }) => figure.cells).join()).not.toContain('packed');
+    expect(
+      screenFindings(record.overview)
+        .flatMap(({ figure }) => figure.cells)
+        .join(),
+    ).not.toContain('packed');
   });
 
   test.for([
@@ -40,16 +45,16 @@ describe('the ring lab', () => {
     'states the outcome and the latency of a lock that takes %i ns against 100',
     ([ns, outcome, hasCause]) => {
       const finding = aboutLock(screenWith(ns));
-      expect(finding?.sentence).toMatch(outcome);
-      expect(finding?.figure.estimate).toBeCloseTo(Math.max(ns / 100, 100 / ns));
-      expect(finding?.sentence).toMatch(/WebAssembly.*longer: 500 ns instead of 100 ns/);
-      expect(finding?.figure.label, 'its interval is not the round trip’s').toMatch(/stream/);
-      expect(finding?.cause !== undefined).toBe(hasCause);
+      expect(findingText(finding)).toMatch(outcome);
+      expect(finding.figure.estimate).toBeCloseTo(Math.max(ns / 100, 100 / ns));
+      expect(findingText(finding)).toMatch(/WebAssembly.*longer: 500 ns instead of 100 ns/);
+      expect(finding.figure.label, 'its interval is not the round trip’s').toMatch(/stream/);
+      expect(finding.cause !== undefined).toBe(hasCause);
     },
   );
 
   test('names the backend that it measured', () => {
-    expect(aboutLock(screenWith(50, 100, ['js']))?.sentence).toMatch(/JavaScript.*longer: 500 ns/);
+    expect(findingText(aboutLock(screenWith(50, 100, ['js'])))).toMatch(/JavaScript.*longer: 500 ns/);
   });
 
   test('shows the placements only if they differ', () => {
@@ -87,7 +92,7 @@ describe('the locks lab', () => {
   });
 
   test('takes each finding from its own workload, and keeps the handoffs for the report', () => {
-    const findings = record.overview?.findings.map(({ table, figure }) => [table, Math.round(figure.estimate)]);
+    const findings = screenFindings(record.overview).map(({ table, figure }) => [table, Math.round(figure.estimate)]);
     expect(findings).toEqual([
       [0, 100],
       [0, 3],

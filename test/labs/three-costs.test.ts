@@ -7,6 +7,7 @@ import { concluded } from '../../src/lab/conclude/concluded.ts';
 import type { PlannedLab } from '../../src/lab/measure/measure.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import type { Cell, LabResult, OverviewTable } from '../../src/results/format/schema.ts';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { concludedFrom, plannedFor, sentences } from '../lab/invented-experiments.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { subjects } from './invented-runs.ts';
@@ -36,7 +37,7 @@ function locks(waits: Record<string, Waits>, machine: InventedMachine = { shape:
 
 const valuesOf = ({ rows }: OverviewTable, name: string) => rows.find((row) => row.name === name)?.values;
 const starvation = (record: LabResult) =>
-  record.overview?.findings.find(({ figure }) => figure.quantity === 'longest-wait');
+  screenFindings(record.overview).find(({ figure }) => figure.quantity === 'longest-wait');
 
 describe('the lock lab', () => {
   const { record, tables } = locks({ futex: [STARVED[0], 1600, true], adaptive: STARVED });
@@ -153,7 +154,7 @@ test('no code is printed for a lock that is only for teaching', async () => {
   const planned = await plannedFor(['locks', save('mine.js', OWN_LOCK), '--subjects', 'tas', '--param', 'threads=1']);
   const record = concludedFrom(planned, (name) => (name === 'tas' ? 10 : 100));
   expect(screenText(planned, record)).toMatch(/mine takes 10x as long as tas/);
-  expect(screenText(planned, record) + JSON.stringify(record.advice)).not.toContain('locks/tas');
+  expect(screenText(planned, record) + JSON.stringify(record.overview)).not.toContain('locks/tas');
 });
 
 describe('CPU time', () => {

@@ -6,10 +6,12 @@ import { findLabs } from '../../src/lab/find.ts';
 import { planRun } from '../../src/lab/plan/plan.ts';
 import { describeMachine } from '../../src/machine/fingerprint.ts';
 import type { Topology } from '../../src/machine/types.ts';
+import { findingText } from '../../src/results/text/finding-text.ts';
 import { syntheticRead, syntheticTopology } from '../machine/synthetic-machine.ts';
 import { figuresOf } from './expectation.ts';
 import { HARDWARE } from './expected-hardware.ts';
 import { recordOf, registry, subjects, withFigures } from './invented-runs.ts';
+import { takeawaysOf } from './outcomes.ts';
 
 const labs = await findLabs();
 const NAMES = ['latency', 'line-state', 'ladder', 'false-sharing', 'numa', 'pinning', 'litmus'];
@@ -48,10 +50,10 @@ function runOn(name: string, machine: string) {
 describe.for(Object.keys(MACHINES))('%s', (machine) => {
   test.for(NAMES)('%s', (name) => {
     const { plan, record } = runOn(name, machine);
-    const { headline, takeaways = [], sections } = record;
-    const said = [headline, ...takeaways.map(({ answer }) => answer)];
+    const { headline, overview, sections } = record;
+    const said = [headline, ...overview.findings.map(findingText)];
     expect(said.filter((text) => /undefined|NaN|--thorough|No recommendation/.test(text))).toEqual([]);
-    expect(new Set(takeaways.map(({ section }) => section))).toEqual(new Set(sections.map(({ id }) => id)));
+    expect(new Set(takeawaysOf(record).map(({ section }) => section))).toEqual(new Set(sections.map(({ id }) => id)));
     if (MACHINES[machine][1] === 'none')
       expect(new Set(plan.cells.map(({ placement }) => placement.policy))).toEqual(new Set(['none']));
   });

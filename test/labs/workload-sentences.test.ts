@@ -9,19 +9,22 @@ import { type Choice, planRun } from '../../src/lab/plan/plan.ts';
 import { storedRequest } from '../../src/lab/plan/stored-request.ts';
 import { type Workload, withWorkload } from '../../src/lab/workload/workload-lab.ts';
 import type { Cell, LabResult } from '../../src/results/format/schema.ts';
+import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { syntheticTopology } from '../machine/synthetic-machine.ts';
 import { invent, recordOf, registry, subjects } from './invented-runs.ts';
 import { inventedScreen } from './invented-screens.ts';
-import { concludedAgain, MALFORMED, OUTCOMES, statementsOf, type Time, withTimes } from './outcomes.ts';
+import { answerTo, concludedAgain, MALFORMED, OUTCOMES, statementsOf, type Time, withTimes } from './outcomes.ts';
 
 const runOf = (lab: string, sections: string[]): LabResult =>
   inventedScreen(lab, { shape: {}, sections }, () => 1000).record;
 
-/** Returns the findings with their causes, after checking every sentence of the run. */
+/** Returns the screen's findings with their causes, after checking every sentence of the run. */
 function findingsOf(run: LabResult, timeOf: (cell: Cell) => Time | undefined): string[] {
   const record = concludedAgain(withTimes(run, timeOf));
   expect(statementsOf(record).filter((text) => MALFORMED.test(text))).toEqual([]);
-  return record.overview!.findings.map(({ sentence, cause }) => [sentence, cause].filter(Boolean).join(' '));
+  return screenFindings(record.overview).map((finding) =>
+    [findingText(finding), finding.cause].filter(Boolean).join(' '),
+  );
 }
 
 function withCounts(run: LabResult, field: string, perOperation: (cell: Cell) => number): LabResult {
@@ -48,7 +51,7 @@ async function recordWith(name: string, flags: Partial<Choice>, workload: Worklo
 }
 
 async function runWith(...args: Parameters<typeof recordWith>): Promise<string[]> {
-  return (await recordWith(...args)).overview!.findings.map(({ sentence }) => sentence);
+  return screenFindings((await recordWith(...args)).overview).map(findingText);
 }
 
 test('three producers get both lock-free rings as objects, and the default’s code if neither clearly wins', async () => {
@@ -59,7 +62,7 @@ test('three producers get both lock-free rings as objects, and the default’s c
   const lines: string[] = [];
   const output = { columns: 80, colour: false, line: (text = '') => void lines.push(text) } as unknown as Output;
   printResult(output, record, screenOf(await findLab('ringbuf'), record, { verbose: false, registry }), {});
-  expect(lines.join('\n')).toMatch(/^In your own program, use:\n.*\n.*producers: 3.*mpmc-vyukov/m);
+  expect(lines.join('\n')).toMatch(/use ring\(mpmc-vyukov\) in your own program\.\n.*\n.*producers: 3.*mpmc-vyukov/m);
 });
 
 describe('barriers', () => {
@@ -97,7 +100,7 @@ describe('barriers', () => {
       if (cell.placement.oversubscribed) return name === 'parking' ? 1000 : 9000;
       return isAtOnce(cell) ? 30_000 : name === 'dissemination' ? 300 : 1000;
     });
-    expect(record.overview?.findings[2].sentence).toMatch(/^When threads share CPUs.* 9\.0x/);
+    expect(screenFindings(record.overview)[2].sentence).toMatch(/^When threads share CPUs.* 9\.0x/);
   });
 
   test('the choice of a quick run rests on its own row', () => {
@@ -136,17 +139,17 @@ describe('counters', () => {
     [
       'faster',
       'slower',
-      /4\.0x as fast; with 100 ns of think time between additions, it is slower\. .* keeps the cache line/,
+      /4\.0x as fast\. With 100 ns of think time between additions, it is slower\. .* keeps the cache line/,
     ],
     [
       'faster',
       'slightly faster',
-      /4\.0x as fast; with 100 ns of think time between additions, it gains little or nothing\./,
+      /4\.0x as fast\. With 100 ns of think time between additions, it gains little or nothing\./,
     ],
     [
       'faster',
       'faster',
-      /4\.0x as fast; with 100 ns of think time between additions, it is 4\.0x as fast as cas-loop\./,
+      /4\.0x as fast\. With 100 ns of think time between additions, it is 4\.0x as fast as cas-loop\./,
     ],
     ['faster', 'undecided, faster', /4\.0x as fast\. While/],
     ['equal', 'slower', /backoff gives a CAS loop no clear speedup\.$/],
@@ -157,10 +160,8 @@ describe('counters', () => {
   });
 
   test('the CAS loop is compared with an atomic add', () => {
-    const { takeaways } = concludedAgain(withTimes(run, ({ subject }) => (subject === 'fetch-add' ? 2000 : 1000)));
-    expect(takeaways?.find(({ section }) => section === 'one-word')?.answer).toMatch(
-      /cas-loop is 2\.0x as fast as fetch-add/,
-    );
+    const record = concludedAgain(withTimes(run, ({ subject }) => (subject === 'fetch-add' ? 2000 : 1000)));
+    expect(answerTo(record, 'one-word')).toMatch(/cas-loop is 2\.0x as fast as fetch-add/);
   });
 
   test('if as many attempts fail with backoff, no thread is said to keep the cache line', () => {
@@ -172,7 +173,7 @@ describe('counters', () => {
     const workload = { sections: ['adding'], values: new Map([['thinkNs', [0, 1000, 10_000]]]) };
     const nsOf = ({ subject, params }: Cell) => (costs[subject] ?? 50) + params.thinkNs;
     expect(await runWith('counters', { backends: ['js'] }, workload, nsOf)).toEqual([
-      expect.stringMatching(/counter\(\) is 10x as fast as .*; with think time 1 µs or more, all are within 4\.\d %/),
+      expect.stringMatching(/counter\(\) is 10x as fast as .*\. With think time 1 µs or more, all are within 4\.\d %/),
       expect.stringMatching(/counter\(\) is 2\.0x as fast as counter\(striped\)/),
     ]);
   });
@@ -204,7 +205,9 @@ describe('speedup', () => {
 
   test('the cases of its first two findings get extra blocks', () => {
     const extra = run.cells.filter(({ extraBlocks }) => extraBlocks).map(({ id }) => id);
-    const cited = run.overview!.findings.slice(0, 2).flatMap(({ figure }) => figure.cells);
+    const cited = screenFindings(run.overview)
+      .slice(0, 2)
+      .flatMap(({ figure }) => figure.cells);
     expect(cited).toHaveLength(4);
     expect(extra).toEqual(expect.arrayContaining(cited));
   });
@@ -221,7 +224,7 @@ describe('speedup', () => {
       if (params.unitNs === 10) return subject === 'shared-index' || subject === 'guided' ? 8000 : 1000;
       return subject === 'static-split' ? 1700 : 1000;
     });
-    expect(findings[2]).toMatch(/8\.0x as fast as a shared index[;.] range-stealing /);
+    expect(findings[2]).toMatch(/8\.0x as fast as a shared index\. Both .* run well with range-stealing\./);
     expect(findings[2]).not.toContain('guided');
   });
 

@@ -13,10 +13,7 @@ const simulated: LabResult = { ...real, cells: real.cells.map((cell) => ({ ...ce
 const CONTENDED_LOOP = /cas-(loop|backoff)\/wasm\/2/;
 
 test('a simulation concludes nothing about contended CAS loops', () => {
-  const conclusions = (record: LabResult): string => {
-    const { overview, takeaways, advice } = concluded(lab, record, subjects);
-    return JSON.stringify([overview, takeaways, advice]);
-  };
+  const conclusions = (record: LabResult): string => JSON.stringify(concluded(lab, record, subjects).overview);
   expect(conclusions(real)).toMatch(CONTENDED_LOOP);
   expect(conclusions(simulated)).not.toMatch(CONTENDED_LOOP);
 });
