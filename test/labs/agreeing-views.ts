@@ -17,6 +17,7 @@ import {
   screenFindings,
   sectionAnswers,
 } from '../../src/results/text/finding-text.ts';
+import { findingInterval } from '../../src/results/text/interval-scope.ts';
 import { isClearGain, speedupOf } from '../../src/results/values/contest.ts';
 import { summarize } from '../../src/results/values/summary.ts';
 import { registry } from './invented-runs.ts';
@@ -213,8 +214,9 @@ export function expectAgreement(record: LabResult) {
     expectFromTables(claim, figure, tables, counts);
     if (latency !== undefined) expectFromRoundTrips(latency, tables);
     // One interval follows the sentence, so it must say which ratio it is for.
-    const ratios = finding.sentence.match(RATIO) ?? [];
-    if (ratios.length > 1) expect(figure.label, sentence).toBeDefined();
+    const ratios = sentence.match(RATIO) ?? [];
+    if (ratios.length > 1) expect(findingInterval(finding, record), sentence).toMatch(/^$|, for /);
+    if ((finding.sentence.match(RATIO) ?? []).length > 1) expect(figure.label, sentence).toBeDefined();
     // Starvation rests on a large ratio and on the count of overtakes, and has no interval.
     if (figure.quantity === 'longest-wait') expect(figure.estimate, sentence).toBeGreaterThanOrEqual(5);
     else if (cause !== undefined) expect(isClearGain(record, figure), sentence).toBe(true);

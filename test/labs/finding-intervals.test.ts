@@ -1,5 +1,6 @@
 /** The interval after a finding belongs to a ratio in its sentence, and says to which. */
 import { expect, test } from 'vitest';
+import { renderPage } from '../../src/report/page/page.ts';
 import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
 import { findingInterval } from '../../src/results/text/interval-scope.ts';
 import { inventedScreen, type Timing } from './invented-screens.ts';
@@ -20,12 +21,20 @@ test('the locked ring’s is for its stream, not its round trip', () => {
   expect(text).toMatch(/3\.5x as fast.*800 ns instead of 110 ns.*CI 3\.\dx–3\.\dx.*for the stream/);
 });
 
+const sharding: Timing = (subject, { params }) => {
+  if (subject !== 'striped') return noisy(10_000);
+  return params.thinkNs > 0 ? 5000 : 3000;
+};
+
 test('that of sharding is for the tight loop, not the think time', () => {
-  const text = findingAbout('striped', 'counters', ['adding', 'think-time'], (subject, { params }) => {
-    if (subject !== 'striped') return noisy(10_000);
-    return params.thinkNs > 0 ? 5000 : 3000;
-  });
+  const text = findingAbout('striped', 'counters', ['adding', 'think-time'], sharding);
   expect(text).toMatch(/3\.5x as fast.*2\.1x as fast.*CI 3\.\dx–3\.\dx.*for the first/);
+});
+
+test('the page says so too, below a headline with both ratios', async () => {
+  const { record } = inventedScreen('counters', { shape: {}, sections: ['adding', 'think-time'] }, sharding);
+  const page = await renderPage(record, { fileName: 'run.json', sha256: '' });
+  expect(page).toMatch(/class="lead">[^<]*3\.5x[^<]*2\.1x[^<]*<\/p>\s*<p>[^<]*<span[^<]*for the first ratio/);
 });
 
 test('that of a slowdown is not the speedup’s', () => {

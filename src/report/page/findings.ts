@@ -9,13 +9,12 @@ import type { Part } from './frame.ts';
 /** Renders nothing if the page has stated the finding already. */
 export function renderFinding(finding: Finding, record: LabResult, first: FirstMention): Content {
   if (!first.isNew(finding)) return false;
-  return html`<p><b>${finding.sentence}</b> ${explanation(finding, record, first)}</p>${renderAdvice(finding, first)}`;
+  return html`<p><b>${finding.sentence}</b> ${explanation(finding, finding.remarks ?? [], record, first)}</p>${renderAdvice(finding, first)}`;
 }
 
 /** The cause, the interval and the note of a finding whose text the page has in its headline. */
 export function renderExplanation(finding: Finding, record: LabResult, first: FirstMention): Content {
-  const { remarks: _, ...rest } = finding;
-  return first.isNew(finding) && html`<p>${explanation(rest, record, first)}</p>${renderAdvice(finding, first)}`;
+  return first.isNew(finding) && html`<p>${explanation(finding, [], record, first)}</p>${renderAdvice(finding, first)}`;
 }
 
 /** Render it after all parts that have findings of their own. */
@@ -24,8 +23,8 @@ export function remainingFindingsPart(record: LabResult, first: FirstMention): P
   return { id: 'findings', title: 'More findings', content: remaining.length > 0 && remaining };
 }
 
-function explanation(finding: Finding, record: LabResult, first: FirstMention): Content {
-  const { remarks = [], cause = '' } = finding;
+function explanation(finding: Finding, remarks: readonly string[], record: LabResult, first: FirstMention): Content {
+  const { cause = '' } = finding;
   const interval = findingInterval(finding, record);
   const text = first.unsaid([...remarks, cause].join(' ').trim());
   return html`${text} ${interval !== '' && html`<span class="small">(${interval})</span>`}`;

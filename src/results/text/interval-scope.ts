@@ -15,7 +15,9 @@ export function intervalScope(cells: readonly Cell[]): string {
 /** Returns `95 % CI 32x–44x within this run`, or an empty string if the finding needs no interval. */
 export function findingInterval(finding: Finding, record: LabResult): string {
   const interval = ratioInterval(finding, record);
-  const ratio = finding.figure?.label === undefined ? '' : `, for ${finding.figure.label}`;
+  // The interval follows the remarks, which may state ratios of their own.
+  const label = finding.figure?.label ?? (finding.remarks && 'the first ratio');
+  const ratio = label === undefined ? '' : `, for ${label}`;
   return interval && `${interval} ${intervalScope(record.cells)}${ratio}`;
 }
 
