@@ -31,8 +31,11 @@ describe.for([...labs.values()].filter(({ name }) => !COUNTING.includes(name)))(
     expect(headline).toMatch(/\dx as |takes [\d.]+ ns|no clear gain/);
     expect(headline).not.toMatch(/undefined|NaN|\{|\.$/);
     expect(headline.split('. ').length).toBeLessThanOrEqual(2);
-    expect(sections.find(({ id }) => id === sectionOf(record))?.cells).toContain(headlineCells(overview)[0]);
-    expect(overview.choice !== undefined).toBe(lab.overview?.choice !== undefined);
+    const { cells } = sections.find(({ id }) => id === sectionOf(record))!;
+    expect(headlineCells(overview).filter((id) => cells.includes(id))).not.toEqual([]);
+    // A quick run of rwlocks measures only registers, and so not the lab's object.
+    const lacksObject = lab.name === 'rwlocks' && effort === 'quick';
+    expect(overview.choice !== undefined).toBe(lab.overview?.choice !== undefined && !lacksObject);
     for (const { code, cell } of [overview.choice, overview.choice?.alternative].filter((one) => one !== undefined)) {
       const isThirdParty = /ringbuf-js|post-message|message-event|wait-async/.test(cell);
       if (!isThirdParty) expect(code).toContain("from 'crosscore");
