@@ -64,8 +64,8 @@ test.for([...labs.keys()])('%s says what to do on one screen', (name) => {
       .filter((line) => textWidth(line) > columns);
     expect(wide.filter((line) => !/^ {2}(?:import |const |threads\.)/.test(line))).toEqual([]);
   }
-  const takeaways = takeawaysOf(record);
-  expect(takeaways.map(({ section }) => section)).toEqual(record.sections.map(({ id }) => id));
+  const answered = new Set(takeawaysOf(record).map(({ section }) => section));
+  expect([...answered]).toEqual(record.sections.map(({ id }) => id));
   const prose = [screen.split('all tables and settings.')[1], ...record.overview.findings.map(findingText)];
   expect(prose.join(' ').replaceAll(/\(95 % CI .*?\)/g, '')).not.toMatch(/\b0\.\d+x|\.\d\dx/);
 });

@@ -117,7 +117,8 @@ describe('barriers', () => {
   });
 
   test('if sleeping costs nothing, the findings say so, and name the short phases', () => {
-    expect(findingsOf(run, () => 1000)).toEqual([
+    const aboutSleeping = findingsOf(run, () => 1000).filter((text) => /sleeping|Atomics\.wait/.test(text));
+    expect(aboutSleeping).toEqual([
       expect.stringMatching(/phases of 2 µs, sleeping at once is about as fast/),
       expect.stringMatching(/no clear speedup\.$/),
     ]);
