@@ -81,6 +81,7 @@ test('a broken lock is marked in the declared table, and does not win', () => {
 test.each(['waiting', 'replication'])('%s ranks nothing by time, also in older files', (lab) => {
   const record = runOf(lab, () => 100);
   const declaring = (ranksByTime: boolean) => ({ ...record, overview: { ...record.overview!, ranksByTime } });
+  const { overview: _, ...older } = { ...record, schemaVersion: '1.6' };
   expect(boardOf(record)).toBeNull();
   expect(boardOf(withWholeOverview(older) as typeof record)).toBeNull();
   expect(boardOf(declaring(true))).not.toBeNull();
