@@ -9,7 +9,15 @@ import type { Part } from './frame.ts';
 /** Renders nothing if the page has stated the finding already. */
 export function renderFinding(finding: Finding, record: LabResult, first: FirstMention): Content {
   if (!first.isNew(finding)) return false;
-  return html`<p><b>${finding.sentence}</b> ${explanation(finding, finding.remarks ?? [], record, first)}</p>${renderAdvice(finding, first)}`;
+  const { remarks = [], cause = '' } = finding;
+  const sentence = first.unsaid(finding.sentence);
+  // Two findings can have the same sentence, and an interval means nothing without it.
+  const text =
+    sentence === ''
+      ? first.unsaid([...remarks, cause].join(' ').trim())
+      : html`<b>${sentence}</b> ${explanation(finding, remarks, record, first)}`;
+  const content = html`${text !== '' && html`<p>${text}</p>`}${renderAdvice(finding, first)}`;
+  return content.text !== '' && content;
 }
 
 /** The cause, the interval and the note of a finding whose text the page has in its headline. */
