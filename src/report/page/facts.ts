@@ -81,7 +81,7 @@ function l3Text({ l3Groups, places }: LabResult['machine']['topology']): string 
   return `L3 shared by CPUs ${l3Groups.join('; ')}`;
 }
 
-export function factText(fact: string | number): string {
+function factText(fact: string | number): string {
   return typeof fact === 'number' ? figure(fact) : fact;
 }
 

@@ -52,7 +52,7 @@ export function figureValue(figure: Figure): string {
 }
 
 /** `13.1–15.9`, `690 ns to 5.30 µs`, or an empty string without an interval. */
-export function figureRange(figure: Figure): string {
+function figureRange(figure: Figure): string {
   const { low, high, unit } = figure;
   if (low === null || high === null || low === high) return '';
   return formatInterval(
