@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { describe, expect, test } from 'vitest';
+import combining from '../../src/atomics/counters/combining.ts';
 import fetchAdd from '../../src/atomics/counters/fetch-add.ts';
 import perThread from '../../src/atomics/counters/per-thread.ts';
 import { type Counter, counter } from '../../src/handles/index.ts';
@@ -114,8 +115,8 @@ describe.for(ALGORITHMS)('with %s', (algorithm) => {
       try {
         await expect.poll(() => count.value, { interval: 1, timeout: TIMEOUT_MS }).not.toBe(0);
         for (let i = 0; i < 20_000; i++) read();
-        // A thread that is terminated with the algorithm's lock would block all others.
-        if (['locked', 'combining'].includes(algorithm)) await exited;
+        // A thread that is terminated with this algorithm's lock would block readers.
+        if (algorithm === 'locked') await exited;
       } finally {
         await worker.terminate();
       }
@@ -124,4 +125,21 @@ describe.for(ALGORITHMS)('with %s', (algorithm) => {
       expect(count.value).toBe(last + step);
     },
   );
+});
+
+test('additions go on after a thread was terminated with the lock of the algorithm', async () => {
+  const count = counter({ algorithm: 'combining' });
+  count.add(1);
+  const worker = start(count, (count, { open }) => {
+    const mine = open(count);
+    mine.add(2);
+    setInterval(() => mine, 1000); // A handle that is collected gives up its seat.
+  });
+  await expect.poll(() => count.value, { timeout: TIMEOUT_MS }).toBe(3);
+  await expect.poll(() => count.words[combining.layout.LOCK], { timeout: TIMEOUT_MS }).toBe(0);
+  count.words[combining.layout.LOCK] = 1;
+  await worker.terminate();
+  count.add(4);
+  await inWorker(count, (count, { open }) => open(count).add(8));
+  expect(count.value).toBe(15);
 });

@@ -6,7 +6,7 @@ import { COUNTER_KERNEL } from '../compiled.ts';
 import { OWN } from '../control.ts';
 import type { SharedData } from '../shared.ts';
 import { SEAT_WORDS } from '../threads/seat-layout.ts';
-import { Checkpoints, MAX_DRIFT } from './checkpoints.ts';
+import { Checkpoints, checkpointWords, MAX_DRIFT } from './checkpoints.ts';
 import { isUsed, isWide, SHARD_CHECKPOINTS, sumUsedShards, UNKNOWN, WIDE } from './counter-kernel.ts';
 
 /** The role of the threads that add. */
@@ -17,6 +17,8 @@ export interface Total {
   /** This thread has just taken the seat. */
   enter(seat: i32): void;
   leave(): void;
+  /** A thread that adds has been terminated or has crashed. */
+  noteCrash?(): void;
   /** Returns false, and adds nothing, if this thread has no seat or the amount needs a checkpoint. */
   tryAdd(amount: i32): boolean;
   addWithCheckpoint(amount: number): void;
@@ -102,6 +104,11 @@ export class Shards implements Total {
   }
 }
 
+/** The checkpoints, and a word that is 1 once a dead thread may hold the algorithm's lock. */
+export function sharedCountWords(threads: i32): i32 {
+  return checkpointWords(threads) + 1;
+}
+
 /**
  * Any other algorithm, with checkpoints in the control block. After each checkpoint that it takes, a thread may move the count
  * by its share of MAX_DRIFT.
@@ -114,8 +121,10 @@ export class SharedCount implements Total {
   declare private readonly isCompiled: boolean;
   readonly #checkpoints: Checkpoints;
   readonly #share: i32;
+  readonly #isBlocking: boolean;
+  readonly #bypassAt: i32;
   #seat: i32 = -1;
-  /** What is left of this thread's share; -1 without a seat. */
+  /** What is left of this thread's share; -1 without a seat, and while the algorithm is bypassed. */
   #allowance: i32 = -1;
 
   constructor(data: SharedData, algorithm: Algorithm<CounterSpec>) {
@@ -126,6 +135,8 @@ export class SharedCount implements Total {
     this.isCompiled = data.memory !== undefined;
     this.#checkpoints = new Checkpoints(data.control.subarray(OWN), threads, () => this.calls.read(this.wordsAt));
     this.#share = Math.floor(MAX_DRIFT / threads) | 0;
+    this.#isBlocking = algorithm.spec.progress === 'blocking';
+    this.#bypassAt = OWN + checkpointWords(threads);
   }
 
   /** The seat's last owner may have used up its share. */
@@ -138,6 +149,13 @@ export class SharedCount implements Total {
     this.#allowance = -1;
   }
 
+  /** The dead thread may have left a lock or a request behind, so checkpoints make the further additions. */
+  noteCrash(): void {
+    if (!this.#isBlocking) return;
+    Atomics.store(this.control, this.#bypassAt, 1); // [release] pairs with the load in addWithCheckpoint
+    this.#allowance = -1;
+  }
+
   tryAdd(amount: i32): boolean {
     const left = this.#allowance - Math.abs(amount);
     if (left < 0) return false;
@@ -147,10 +165,11 @@ export class SharedCount implements Total {
   }
 
   addWithCheckpoint(amount: number): void {
+    const share = Atomics.load(this.control, this.#bypassAt) === 0 ? this.#share : -1; // [acquire] pairs with noteCrash
     // A small amount goes through the algorithm, so that the count stays the total for as long as it can.
-    const isSmall = Math.abs(amount) <= this.#share;
+    const isSmall = Math.abs(amount) <= share;
     this.#checkpoints.take(this.#seat, isSmall ? 0 : amount);
-    this.#allowance = this.#share;
+    this.#allowance = share;
     if (isSmall) this.tryAdd(amount);
   }
 
