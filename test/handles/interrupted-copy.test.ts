@@ -37,6 +37,24 @@ test('waiting calls of a pool get their own arguments after interrupted copies',
   expect(await Promise.all(names.map((name) => workers.run(new Set([name]), FUNCTIONS)))).toEqual(names);
 });
 
+test.for(['before', 'after'])('a pool goes on after a call was interrupted %s its post', async (when) => {
+  const workers = pool({ threads: 1 });
+  const nameOf = (name: string) => workers.run(new Set([name]), FUNCTIONS);
+  const endless = Object.defineProperty(['stale'], 1, { get: () => runInNewContext('for (;;);'), enumerable: true });
+  function interrupt(): void {
+    const call = () => workers.run(endless, FUNCTIONS);
+    if (when === 'after') interruptAfterPosts(1, () => nameOf('stale'));
+    else expect(() => runInNewContext('call()', { call }, { timeout: 200 })).toThrow('timed out');
+  }
+  expect(await nameOf('first')).toBe('first');
+  interrupt(); // while it is sent to the idle thread
+  expect(await Promise.all([nameOf('Ada'), nameOf('Edsger')])).toEqual(['Ada', 'Edsger']);
+  const running = nameOf('Leslie');
+  interrupt(); // while it is copied to wait
+  expect([await running, await nameOf('Barbara'), workers.pending]).toEqual(['Leslie', 'Barbara', 0]);
+  await workers.close();
+});
+
 test('all threads of a team have the same data, wherever an update was interrupted', async () => {
   await using loops = await team(FUNCTIONS, { threads: 2, data: { name: 'first' } });
   const range = { to: 2, schedule: 'static' } as const;

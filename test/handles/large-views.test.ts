@@ -11,6 +11,7 @@ const FUNCTIONS = new URL(`data:text/javascript,
   export const tail = (buffer) => buffer && new Uint8Array(buffer, ${GIB_4}, 8);
   export const fail = (buffer) => { throw Object.assign(new Error('failed'), { view: tail(buffer), size: 8 }) };
   export const extentOfData = (from, to, { view }) => extent(view);
+  export const nestedTailOfData = (from, to, { buffer }) => [tail(buffer)];
   export const tailOfData = (from, to, { buffer }) => tail(buffer);`);
 const TAIL = new URL(`data:text/javascript,export default (buffer) => buffer && new Uint8Array(buffer, ${GIB_4}, 8)`);
 
@@ -71,6 +72,26 @@ describe.skipIf(!buffers)('where buffers of over 4 GiB can be allocated', async 
       await expect(named.map('default', [{ view }])).rejects.toMatchObject(failure(0));
     });
 
+    test('is rejected wherever it is nested', async () => {
+      const wide = Object.fromEntries(Array.from({ length: 200 }, (_, at) => [`field${at}`, at]));
+      const holders = [
+        { view },
+        { ...wide, view },
+        [...new Array(5000).fill(0), [view]],
+        Object.assign([], { 1000000: view }),
+        new Map([[1, new Set([view])]]),
+        new (class Holder {
+          held = view;
+        })(),
+        new Error('holds', { cause: view }),
+      ];
+      for (const holder of holders) {
+        await expect(workers.run(holder, FUNCTIONS)).rejects.toMatchObject(REJECTION);
+        await expect(workers.map([{ flat: 1 }, holder], FUNCTIONS)).rejects.toMatchObject({ cause: REJECTION });
+        expect(() => pool({ workerData: holder })).toThrow(expect.objectContaining(REJECTION));
+      }
+    });
+
     test("is rejected in a team's data", () => {
       for (const data of [{ view }, { rows: [[view]] }])
         expect(() => loops.setData(data)).toThrow(expect.objectContaining(REJECTION));
@@ -90,12 +111,26 @@ describe.skipIf(!buffers)('where buffers of over 4 GiB can be allocated', async 
     expect(Object.keys(error as Error)).toEqual(['size']);
   });
 
+  test('a view that a getter returns, or that is nested in a result, is rejected', async () => {
+    const holder = Object.defineProperty({}, 'view', { get: () => new Uint8Array(buffer, GIB_4, 8), enumerable: true });
+    await expect(workers.run(holder, FUNCTIONS)).rejects.toMatchObject(REJECTION);
+    await expect(workers.map([holder], FUNCTIONS)).rejects.toMatchObject({ cause: REJECTION });
+    expect(() => pool({ workerData: holder })).toThrow(expect.objectContaining(REJECTION));
+    expect(() => loops.setData(holder)).toThrow(expect.objectContaining(REJECTION));
+    const nesting = `data:text/javascript,export default (buffer) => [{ view: new Uint8Array(buffer, ${GIB_4}, 8) }]`;
+    await expect(workers.map([buffer], nesting)).rejects.toMatchObject({ cause: REJECTION });
+    expect(() => loops.collect('nestedTailOfData', { ...onBoth, data: { buffer } })).toThrow('4 GiB');
+    await expect(loops.collectAsync('nestedTailOfData', { ...onBoth, data: { buffer } })).rejects.toThrow('4 GiB');
+  });
+
   test.for([
     ['at the start of a large buffer', new Uint8Array(buffer, 8, 8)],
     ['that tracks the length of its buffer', new Float64Array(growable, 8)],
   ] as const)('a view %s arrives intact', async ([, view]) => {
     const extent = [view.byteOffset, view.byteLength];
     expect(await named.run('extent', view)).toEqual(extent);
+    const besideGetter = Object.defineProperty({ view }, 'other', { get: () => 1, enumerable: true });
+    expect(await workers.run(besideGetter, FUNCTIONS)).toBe('called');
     expect(loops.collect('extentOfData', { ...onBoth, data: { view } })).toEqual([extent, extent]);
   });
 

@@ -300,11 +300,11 @@ test('a broadcast runs once on each thread, before later calls, and holds up no 
   await expect(two.broadcast('note', () => {})).rejects.toHaveProperty('name', 'DataCloneError');
 });
 
-test('a broadcast does not wait for the end of an aborted call, and a new thread replays those that ask for it', async () => {
+test('a broadcast does not wait for the end of an aborted call, and a new thread replays those that do not opt out', async () => {
   const [one] = start({ threads: 1, replaceAfterMs: 1 });
   const [slow, abort] = [held(), new AbortController()];
   await one.broadcast('note', 'first', { replay: true });
-  await one.broadcast('note', 'not again');
+  await one.broadcast('note', 'not again', { replay: false });
   const aborted = one.run('held', slow.item, { signal: abort.signal }).catch(() => {});
   const broadcast = one.broadcast('note', 'second', { replay: true });
   await slow.begun();
@@ -356,16 +356,16 @@ test('a result that a typed array cannot hold is an error, as is a wrong array',
   await expect(single.map([1], CALLS, { into: [0] as never })).rejects.toThrow('a typed array, found Array');
 });
 
-test('a map whose items are transferred or shrunk meanwhile is rejected, not resolved with gaps', async () => {
+test('a map whose items are transferred or shrunk meanwhile has its own copy', async () => {
   const changes = [
     (buffer: ArrayBuffer) => structuredClone(buffer, { transfer: [buffer] }),
     (buffer: ArrayBuffer) => buffer.resize(8),
   ];
   for (const change of changes) {
     const buffer = new ArrayBuffer(800, { maxByteLength: 800 });
-    const mapped = calls.map('half', new Float64Array(buffer), { into: new Float64Array(100), chunk: 10 });
+    const mapped = calls.map('half', new Float64Array(buffer).fill(2), { into: new Float64Array(100), chunk: 10 });
     change(buffer);
-    await expect(mapped).rejects.toThrow(/^one of items \d+ to \d+ failed/);
+    expect(await mapped).toEqual(new Float64Array(100).fill(1));
   }
 });
 

@@ -70,7 +70,7 @@ test.for<[what: string, call: string, item: () => unknown]>([
 ])('%s that cannot be deserialized rejects its map and no other', async ([, call, item]) => {
   const failed = failureOf(call, [0, item()], 2);
   const next = workers.map([1, 2], moduleOf('(item) => item'));
-  expect((await failed).message).toMatch(/^one of items 0 to 1 failed: /);
+  expect((await failed).message).toMatch(/^(item 1|one of items 0 to 1) failed: /);
   expect(await next).toEqual([1, 2]);
 });
 
@@ -109,7 +109,7 @@ test.for<[what: string, code: string, act: () => Promise<unknown>]>([
   [
     'a thread that cannot start',
     'THREAD_START_FAILED',
-    () => pool({ workerData: () => {} }).broadcast(1, moduleOf('1')),
+    () => pool({ execArgv: ['--no-such-flag'] }).broadcast(1, moduleOf('1')),
   ],
   ['a module without a function', 'INVALID_ARGUMENT', () => workers.run(1, moduleOf('1'))],
   ['a path instead of a URL', 'INVALID_ARGUMENT', () => workers.run(1, './work.js')],

@@ -180,5 +180,5 @@ test.for(['received', 'unread', 'posted later'])('an exiting side hands back a v
   if (state === 'posted later') post('wanted');
   const port = sender.takeBackParked()!;
   sender.close();
-  expect(await once(port, 'message')).toEqual([['wanted', [], []]]);
+  expect(await once(port, 'message')).toEqual([['wanted', undefined, []]]);
 });

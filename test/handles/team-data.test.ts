@@ -1,6 +1,9 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { team } from '../../src/handles/index.ts';
 import { copyOf } from '../../src/handles/team/data-copy.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
 import type * as loops from './team/plain-data.ts';
 
 const threads = await team<typeof loops>(new URL('./team/plain-data.ts', import.meta.url), { threads: 2 });
@@ -91,4 +94,56 @@ test.each([1, 0.5, 'text'])('writes to several of many small arrays with %s are 
   rows[2999][2] = 'other';
   expect([copy.restore(), copy.restore()]).toEqual(['data.7', undefined]);
   expect(rows).toEqual(data);
+});
+
+test('outside strict mode, a write of any thread to any kind of value fails the loop, and is undone', async () => {
+  class Account {
+    balance = 1;
+  }
+  const create = () => ({
+    stats: { count: 0, nested: [{ x: 0.5 }] },
+    account: new Account(),
+    byId: new Map([[1, { hits: 0 }]]),
+    seen: new Set([1]),
+    at: new Date(5),
+    error: new Error('old', { cause: { tries: 0 } }),
+    bins: [0, 0],
+    named: Object.assign([1], { unit: 'm' }),
+  });
+  const writes = [
+    ['stats', 'stats.count++'],
+    ['stats', 'stats.other = 1'],
+    ['stats', 'delete stats.count'],
+    ['stats.nested.0', 'stats.nested[0].x = 2'],
+    ['account', 'account.balance = 0'],
+    ['byId', 'byId.set(2, 0)'],
+    ['byId', 'byId.delete(1)'],
+    ['byId', 'byId[2] = 0'],
+    ['byId.0.1', 'byId.get(1).hits++'],
+    ['seen', 'seen.add(2)'],
+    ['seen', 'seen.clear()'],
+    ['at', 'at.setFullYear(2000)'],
+    ['error', "error.message = 'new'"],
+    ['error.cause', 'error.cause.tries++'],
+    ['bins', 'bins[-1] = 1'],
+    ['named', "named.unit = 'km'"],
+  ];
+  const parameters = `from, to, { ${Object.keys(create())} }, writer`;
+  const functions = writes.map(
+    ([, code], at) => `exports.write${at} = (${parameters}) => { if (from === writer) ${code}; };`,
+  );
+  const folder = temporaryFolder({ 'loops.cjs': `exports.echo = (from, to, data) => data; ${functions.join('')}` });
+  await using loops = await team(pathToFileURL(join(folder, 'loops.cjs')), { threads: 2 });
+  for (const [at, [path, code]] of writes.entries())
+    for (const writer of [0, 1]) {
+      loops.setData(create());
+      expect(() => loops.for(`write${at}`, EACH, writer), code).toThrow(`has written to data.${path},`);
+      expect(loops.collect('echo', EACH), code).toEqual([create(), create()]);
+    }
+});
+
+test('an error inside a result of collect() keeps its fields', async () => {
+  const source = "export default () => [Object.assign(new Error('no'), { code: 'EBAD' })]";
+  await using loops = await team(`data:text/javascript,${source}`, { threads: 2 });
+  expect(loops.collect('default', EACH).flat()).toMatchObject([{ code: 'EBAD' }, { code: 'EBAD' }]);
 });

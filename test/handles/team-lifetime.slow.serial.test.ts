@@ -137,6 +137,22 @@ test.each([
   expect(Number(outputOf(program))).toBeLessThan(500); // of 1,000 MiB
 });
 
+test('setData before each loop needs constant memory', () => {
+  const program = `import { team } from '${INDEX}';
+    const threads = await team('${LOOPS}', { threads: 1 });
+    function heapAfter(steps) {
+      for (let step = 0; step < steps; step++) {
+        threads.setData({ step });
+        threads.sum('first', 1);
+      }
+      gc();
+      return process.memoryUsage().heapUsed;
+    }
+    const before = heapAfter(500);
+    console.log('%j', (heapAfter(4000) - before) / 4000);`;
+  expect(Number(outputOf(program, '--expose-gc'))).toBeLessThan(500); // bytes per step
+});
+
 test('numbers in plain arrays are stored as in literals, which V8 reads fastest', () => {
   const kinds = moduleOf(`export const kinds = (from, to, { weights, rows }) =>
     [%HasDoubleElements(weights), %HasSmiElements(rows[0]), %HasHoleyElements(weights), Object.isFrozen(rows)];`);

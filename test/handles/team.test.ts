@@ -182,7 +182,7 @@ test('misuse is rejected, where possible by the types too', () => {
   expect(() => threads.setData([new Map([[0, new ArrayBuffer(1)]])])).toThrow('not in shared memory');
   // @ts-expect-error
   expect(() => threads.for('add', { to: 1, data: { cells: new Uint8Array(1) } })).toThrow('not in shared memory');
-  expect(() => threads.for('assign', 1)).toThrow('not extensible');
+  expect(() => threads.for('assign', 1)).toThrow('has written to data,');
   // @ts-expect-error
   expect(() => threads.for('later', 1)).toThrow('not synchronous');
   expect(() => threads.for('promised', 1)).toThrow('not synchronous');

@@ -1,6 +1,5 @@
 /** Typed arrays as the items and results of a map. */
 import { types } from 'node:util';
-import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { getName } from './pool-encoding.ts';
 import { hasLargeBuffer } from './pool-views.ts';
@@ -50,17 +49,4 @@ export function fromPortable(array: PortableArray): NumericArray {
   if (isNumericArray(array)) return array;
   const Class: NumericArrayClass = Reflect.get(globalThis, array.type);
   return new Class(array.buffer, array.byteOffset, array.length);
-}
-
-/**
- * The items of a map as they are now. With `into`, a typed array is not copied, unless results would overwrite items other
- * than their own.
- */
-export function listOf(items: Iterable<unknown>, into: NumericArray | undefined): unknown[] | NumericArray {
-  if (typeof items?.[Symbol.iterator] !== 'function')
-    throw typeError(`Expected an array or another iterable of items, found ${typeName(items)}.`);
-  if (!isNumericArray(items) || items[Symbol.iterator] !== Int8Array.prototype[Symbol.iterator]) return [...items];
-  const Class = classOf(items);
-  const isInPlace = into !== undefined && (into === items || into.buffer !== items.buffer);
-  return isInPlace ? new Class(items.buffer, items.byteOffset, items.length) : new Class(items);
 }

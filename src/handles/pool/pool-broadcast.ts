@@ -9,14 +9,21 @@ import { CALL, type Target, type Task } from './pool-messages.ts';
 import { type Parcel, Posted, parcelOf } from './pool-values.ts';
 import { takeTransfer } from './transfer.ts';
 
-export class Broadcast {
+/** All that is kept of a broadcast for later threads. */
+export interface Request {
   readonly target: Target;
   readonly argument: Parcel;
-  /** Whether threads that start later make the call too. */
-  readonly replays: boolean;
+}
+
+export class Broadcast {
+  readonly request: Request;
+  /** Whether threads that start later make the call too. With a size, they do as long as the pool's log has room. */
+  readonly replay: boolean | { readonly bytes: number };
   readonly results: Promise<unknown[]>;
   /** Whether the promise is settled. */
   isOver = false;
+  /** See `Task`. */
+  hasFailed = false;
   readonly #found: unknown[] = [];
   readonly #unsubscribe: () => void;
   #partsLeft = 0;
@@ -24,13 +31,12 @@ export class Broadcast {
   #reject!: (reason: unknown) => void;
 
   /** Throws if the argument cannot be cloned. */
-  constructor(target: Target, argument: unknown, replays: boolean, signal: AbortSignal | undefined) {
+  constructor(target: Target, argument: unknown, replay: Broadcast['replay'], signal: AbortSignal | undefined) {
     const [copied] = takeTransfer(argument) ?? [argument];
     const parcel = parcelOf(copied, target);
-    this.target = target;
-    this.argument = parcel instanceof Posted ? parcel.snapshot() : parcel;
+    this.request = { target, argument: parcel instanceof Posted ? parcel.snapshot() : parcel };
     signal?.throwIfAborted(); // by a getter of the argument
-    this.replays = replays;
+    this.replay = replay;
     this.results = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
@@ -68,19 +74,19 @@ export abstract class PinnedCall implements Task {
   readonly kind = CALL;
   readonly isMovable = false;
   readonly target: Target;
-  readonly broadcast: Broadcast;
+  readonly request: Request;
   abstract readonly isOver: boolean;
 
-  constructor(broadcast: Broadcast) {
-    this.target = broadcast.target;
-    this.broadcast = broadcast;
+  constructor(request: Request) {
+    this.target = request.target;
+    this.request = request;
   }
 
   abstract resolve(result: unknown): void;
   abstract reject(reason: unknown): void;
 
   parcel(): Parcel {
-    return this.broadcast.argument;
+    return this.request.argument;
   }
 
   receive(header: i32, value: unknown): void {
@@ -98,16 +104,28 @@ export abstract class PinnedCall implements Task {
 
 /** One that the broadcast waits for. */
 export class Part extends PinnedCall {
+  readonly #broadcast: Broadcast;
+
+  constructor(broadcast: Broadcast) {
+    super(broadcast.request);
+    this.#broadcast = broadcast;
+  }
+
   get isOver(): boolean {
-    return this.broadcast.isOver;
+    return this.#broadcast.isOver;
+  }
+
+  get hasFailed(): boolean {
+    return this.#broadcast.hasFailed;
   }
 
   reject(reason: unknown): void {
-    this.broadcast.reject(reason);
+    if (!this.isOver) this.#broadcast.hasFailed = true;
+    this.#broadcast.reject(reason);
   }
 
   resolve(result: unknown): void {
-    this.broadcast.finishPart(result);
+    this.#broadcast.finishPart(result);
   }
 }
 
@@ -116,8 +134,8 @@ export class Replay extends PinnedCall {
   readonly isOver = false;
   readonly reject: (reason: unknown) => void;
 
-  constructor(broadcast: Broadcast, onFailure: (reason: unknown) => void) {
-    super(broadcast);
+  constructor(request: Request, onFailure: (reason: unknown) => void) {
+    super(request);
     this.reject = onFailure;
   }
 

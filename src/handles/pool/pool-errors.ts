@@ -2,7 +2,7 @@
 import { inspect, types } from 'node:util';
 import { codedError, type ErrorCode } from '../../memory/errors.ts';
 import { cloneValue } from '../threads/clone.ts';
-import { requireCloneableView, requireCloneableViews } from './pool-views.ts';
+import { requireCloneableViews } from './pool-views.ts';
 
 /** A value in a form that can be posted. It has the same cycles as the value. */
 export type Packed = { readonly value: unknown } | PackedObject;
@@ -43,10 +43,11 @@ export function pack(value: unknown): Packed {
 function packValue(value: unknown, seen: Map<unknown, Packed>): Packed {
   const known = seen.get(value);
   if (known) return known;
-  requireCloneableView(value);
-  if (Buffer.isBuffer(value)) return { value }; // still a Buffer for `buffersIn`
   const type = typeOf(value);
-  if (type === undefined) return { value: cloneValue(value) };
+  if (type === undefined) {
+    requireCloneableViews(value);
+    return { value: Buffer.isBuffer(value) ? value : cloneValue(value) }; // still a Buffer for `notesOn`
+  }
   const object = value as Record<string, unknown>;
   const packed: PackedObject = { type, fields: [] };
   seen.set(value, packed);

@@ -10,6 +10,7 @@ const MAX_FIELDS = 32;
 export function withOwnBuffers(posted: Posted): Posted {
   if (posted.transfer.length > 0 || !isSmallTree(posted.value)) return posted;
   const transfer: ArrayBuffer[] = [];
+  const kept = posted.notes?.buffers;
   const buffers: Uint8Array[] = [];
 
   function copyOf(part: unknown): unknown {
@@ -17,7 +18,7 @@ export function withOwnBuffers(posted: Posted): Posted {
     if (types.isTypedArray(part)) {
       const copy = new (Reflect.get(globalThis, getName.call(part)))(part);
       transfer.push(copy.buffer);
-      if (posted.buffers.includes(part as Uint8Array)) buffers.push(copy);
+      if (kept?.includes(part as Uint8Array)) buffers.push(copy);
       return copy;
     }
     const copy = Array.isArray(part) ? new Array(part.length) : {};
@@ -26,7 +27,7 @@ export function withOwnBuffers(posted: Posted): Posted {
     return copy;
   }
 
-  return new Posted(copyOf(posted.value), transfer, buffers);
+  return new Posted(copyOf(posted.value), transfer, kept && { buffers });
 }
 
 /** Whether it has only plain objects, arrays and typed arrays that span their buffer, each once and behind no getter. */

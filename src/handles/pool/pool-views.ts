@@ -6,29 +6,15 @@ import { types } from 'node:util';
 import { rangeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { cloneValue } from '../threads/clone.ts';
-import { getBuffer, isPlain, lookUpGetter } from './pool-encoding.ts';
+import { getBuffer } from './pool-encoding.ts';
+import { visitParts } from './pool-parts.ts';
 
 /** Every view of a smaller buffer is cloned correctly. */
 const MIN_LARGE_BYTES = 2 ** 32;
-/** A search for nested views ends after this many fields, so that large values are not walked. */
-const MAX_SEARCHED_FIELDS = 32;
 
-/** Checks a value that is a view, and the views in the first fields of its plain objects and short arrays. It skips getters. */
+/** Checks all views in a value, except those that its getters return. */
 export function requireCloneableViews(value: unknown): void {
-  if (typeof value !== 'object' || value === null) return;
-  const parts = [value];
-  let fieldsLeft = MAX_SEARCHED_FIELDS;
-  // The search is breadth-first: an array's iterator also yields what is pushed meanwhile.
-  for (const part of parts) {
-    if (ArrayBuffer.isView(part)) requireCloneableView(part);
-    else if (fieldsLeft > 0 && isPlain(part, MAX_SEARCHED_FIELDS)) {
-      for (const key of Object.keys(part)) {
-        if (fieldsLeft-- <= 0) break;
-        const field: unknown = lookUpGetter.call(part, key) ? undefined : part[key as never];
-        if (typeof field === 'object' && field !== null) parts.push(field);
-      }
-    }
-  }
+  visitParts(value, { onSpecial: (part) => requireCloneableView(part) });
 }
 
 /**
@@ -37,9 +23,12 @@ export function requireCloneableViews(value: unknown): void {
  * @param path - names the view in the error, if it is a part of a team's data.
  */
 export function requireCloneableView(view: unknown, path?: string): void {
-  if (!ArrayBuffer.isView(view) || !hasLargeBuffer(view) || survivesCloning(view)) return;
+  if (ArrayBuffer.isView(view) && hasLargeBuffer(view) && !survivesCloning(view)) throw uncloneableView(view, path);
+}
+
+export function uncloneableView(view: ArrayBufferView, path?: string): Error {
   const name = path === undefined ? `A ${typeName(view)}` : `${path} (${typeName(view)})`;
-  throw rangeError(
+  return rangeError(
     `${name} cannot be sent to another thread, because V8 cannot clone this view of a buffer of 4 GiB or more. Pass the buffer, the offset and the length, and create the view in that thread.`,
   );
 }

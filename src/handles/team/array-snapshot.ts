@@ -8,7 +8,7 @@ export type ElementsKind = 'integers' | 'doubles' | 'values' | 'sparse';
 type DenseKind = Exclude<ElementsKind, 'sparse'>;
 
 export interface Snapshot {
-  /** Undoes all writes. Returns the path of the first array that had changed. */
+  /** Undoes all writes. Returns the path of the first part that had changed. */
   restore(): string | undefined;
 }
 
@@ -16,6 +16,11 @@ export interface NamedArray {
   /** Where the array is in the team's data. */
   readonly path: string;
   readonly own: unknown[];
+}
+
+export interface CountedArray extends NamedArray {
+  /** The number of its elements that are no holes. */
+  readonly count: number;
 }
 
 type Elements = Int32Array | Float64Array | unknown[];
@@ -56,6 +61,21 @@ const FIND_CHANGED: Readonly<Record<DenseKind, FindChanged>> = {
 
 /** A batch ends at this number of elements and arrays, far below V8's limits on arguments and on an array's length. */
 const BATCH_SIZE = 8192;
+
+/** Finds new named properties of arrays, such as `array[-1]`. It is slow, because JavaScript lists them only with all elements. */
+export class NamedPropertySnapshot implements Snapshot {
+  readonly #arrays: readonly CountedArray[];
+
+  constructor(arrays: readonly CountedArray[]) {
+    this.#arrays = arrays;
+  }
+
+  restore(): string | undefined {
+    const changed = this.#arrays.filter(({ own, count }) => Object.values(own).length !== count);
+    for (const { own } of changed) refill(own, own.slice());
+    return changed.at(0)?.path;
+  }
+}
 
 export function takeSnapshots(kind: ElementsKind, arrays: readonly NamedArray[]): Snapshot[] {
   if (kind === 'sparse') return arrays.map((array) => new SparseSnapshot(array));
@@ -105,7 +125,7 @@ class DenseSnapshot implements Snapshot {
   }
 }
 
-/** Compares a mostly empty array by its keys. */
+/** Compares an array that is mostly empty, or has named properties, by its keys. */
 class SparseSnapshot implements Snapshot {
   readonly #path: string;
   readonly #array: unknown[];

@@ -1,11 +1,13 @@
 /** A module's functions, bound to one thread's copy of the data and to the numbers of the current loop. */
+import { compileFunction } from 'node:vm';
 import type { DataCopy } from './data-copy.ts';
 import { writtenArrays } from './written-arrays.ts';
 
 export type Body = (from: number, to: number, data: unknown, ...args: number[]) => unknown;
 export type BoundBody = (from: number, to: number) => unknown;
 
-let compiled = 0;
+/** A function's first check is thorough, and then one in this many. */
+const THOROUGH_CHECK_EVERY = 256;
 
 export class BoundBodies {
   readonly bodies: readonly Body[];
@@ -15,6 +17,7 @@ export class BoundBodies {
   /** By body and number of arguments. */
   readonly #bound: BoundBody[][];
   readonly #needsCheck: boolean[] = [];
+  readonly #checkCounts: number[] = [];
 
   /** @param isLasting - whether the data may serve enough loops to repay a compilation. */
   constructor(bodies: readonly Body[], data: DataCopy, args: Float64Array, isLasting: boolean) {
@@ -30,18 +33,26 @@ export class BoundBodies {
     return this.#bound[body][argCount];
   }
 
-  /** Whether a loop of this body must be checked for writes to plain arrays. Small data is faster to check than a source. */
+  /** Whether a loop of this body must be checked for writes to the data. Small data is faster to check than a source. */
   needsCheck(body: number): boolean {
     if (!this.data.isLarge) return true;
-    this.#needsCheck[body] ??= mayWritePlainArrays(this.bodies[body], this.data.value as object);
+    this.#needsCheck[body] ??= mayWriteData(this.bodies[body], this.data.value as object);
     return this.#needsCheck[body];
+  }
+
+  /** After a loop of this body. Throws if it has written to the data. */
+  check(body: number): void {
+    const count = this.#checkCounts[body] ?? 0;
+    this.#checkCounts[body] = (count + 1) % THOROUGH_CHECK_EVERY;
+    // Only a function that may write at all is worth a thorough check.
+    this.data.requireUnchanged(count === 0 && mayWriteData(this.bodies[body], Object(this.data.value)));
   }
 }
 
 /** Analysing a source can take longer than a loop, so the result outlasts the data. */
 const writtenByBody = new WeakMap<Body, readonly string[] | undefined>();
 
-function mayWritePlainArrays(body: Body, data: object): boolean {
+function mayWriteData(body: Body, data: object): boolean {
   if (!writtenByBody.has(body)) writtenByBody.set(body, writtenArrays(Function.prototype.toString.call(body)));
   const written = writtenByBody.get(body);
   return written === undefined || written.some((name) => !ArrayBuffer.isView(Reflect.get(data, name)));
@@ -58,12 +69,7 @@ function bind(body: Body, data: unknown, args: Float64Array): BoundBody {
  */
 function compile(body: Body, data: unknown, args: Float64Array): BoundBody {
   const numbers = Array.from(args, (_, at) => `args[${at}]`);
-  // Without a name, a stack trace would show this module's URL, which in a bundle contains all of its code.
-  const source = `const [body, data, args] = values; return (from, to) => body(from, to, data, ${numbers});
-    //# sourceURL=crosscore/loop-${compiled++}`;
-  try {
-    return new Function('values', source)([body, data, args]);
-  } catch {
-    return bind(body, data, args); // --disallow-code-generation-from-strings
-  }
+  const source = `const [body, data, args] = values; return (from, to) => body(from, to, data, ${numbers});`;
+  // `new Function` would go through V8's cache, which shares the code of equal sources and keeps that of distinct ones.
+  return compileFunction(source, ['values'], { filename: 'crosscore/loop' })([body, data, args]);
 }

@@ -13,7 +13,6 @@ import { allocateWords } from '../../memory/blocks.ts';
 import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { describe } from '../pool/pool-errors.ts';
-import { requireCloneableView } from '../pool/pool-views.ts';
 import { isThenable } from '../thenable.ts';
 import { nowMs } from '../threads/host.ts';
 import type { Body, BoundBodies } from './bound-bodies.ts';
@@ -57,6 +56,8 @@ export interface TeamMemory {
   readonly partials: Float64Array;
   /** How long each thread has checked its copy of the data in this loop, if that is timed. */
   readonly checkMs: Float64Array;
+  /** One word: 1 once all members have exited. */
+  readonly hasEnded: Words;
 }
 
 export function createTeamMemory(threads: i32): TeamMemory {
@@ -69,6 +70,7 @@ export function createTeamMemory(threads: i32): TeamMemory {
     args: allocateFloats(MAX_ARGS),
     partials: allocateFloats(MAX_PARTIALS),
     checkMs: allocateFloats(threads),
+    hasEnded: allocateWords(1),
   };
   stealing.init(memory.stealing, threads);
   shares.init(memory.shares, threads);
@@ -116,7 +118,7 @@ export function runLoop(memory: TeamMemory, self: i32, bound: BoundBodies, deliv
     if (!bound.needsCheck(memory.fields[BODY])) return; // plain: see above
     const { data } = bound;
     const startMs = data.isLarge ? nowMs() : 0;
-    data.requireUnchanged();
+    bound.check(memory.fields[BODY]); // plain: see above
     if (data.isLarge) memory.checkMs[self] = nowMs() - startMs; // plain: as a partial result
   } catch (error) {
     bound.data.restore(); // the next loop must not see what a failed one has written
@@ -157,7 +159,6 @@ function runUnits(memory: TeamMemory, self: i32, bound: BoundBodies, deliver: De
 
 function deliverResult({ name }: Body, deliver: Deliver, block: number, result: unknown): void {
   try {
-    requireCloneableView(result);
     deliver(block, result);
   } catch (cause) {
     throw typeError(`The result of ${name}() cannot be cloned: ${describe(cause)}`, { cause });

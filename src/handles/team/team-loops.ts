@@ -3,8 +3,9 @@
 import { types } from 'node:util';
 import { codedError, typeError } from '../../memory/errors.ts';
 import { quoted } from '../../memory/quoted.ts';
-import { cloneValue } from '../threads/clone.ts';
+import { cloneWithNotes } from '../pool/pool-notes.ts';
 import { nowMs, perThread } from '../threads/host.ts';
+import { atProgramEnd } from '../threads/program-end.ts';
 import { onAbort } from '../waiting/on-abort.ts';
 import { waitWatcher } from '../waiting/wait-watcher.ts';
 import type { Body } from './bound-bodies.ts';
@@ -24,7 +25,7 @@ import {
 import { BLOCKED, CALLER, FREE, StallWatcher, WORKING } from './stalls.ts';
 import { type Scope, ThreadData } from './team-data.ts';
 import type { TeamThreads } from './team-threads.ts';
-import { SloppyModeWarning, SlowCheckWarning } from './team-warnings.ts';
+import { SlowCheckWarning } from './team-warnings.ts';
 
 export interface Reduction {
   readonly combine: (a: number, b: number) => number;
@@ -84,7 +85,6 @@ export class TeamLoops {
   readonly #loopCounts: Uint32Array;
   readonly #data: ThreadData;
   readonly #stalls: StallWatcher;
-  readonly #sloppyMode: SloppyModeWarning;
   readonly #slowCheck: SlowCheckWarning;
   /** The team's data for new calls. */
   #latestData: DataCopy;
@@ -98,6 +98,7 @@ export class TeamLoops {
   /** Why a thread has ended. */
   #ending: Error | undefined;
   #closing: Promise<unknown> | undefined;
+  readonly #forgetProgramEnd: () => void;
 
   constructor(
     size: number,
@@ -113,7 +114,6 @@ export class TeamLoops {
     this.#names = [...bodies.keys()];
     this.#data = new ThreadData([...bodies.values()], memory.args);
     this.#stalls = new StallWatcher(memory, CALLER);
-    this.#sloppyMode = new SloppyModeWarning(bodies);
     this.#slowCheck = new SlowCheckWarning(memory.checkMs);
     this.#msPerIndex = new Float64Array(bodies.size).fill(1);
     this.#loopCounts = new Uint32Array(bodies.size);
@@ -121,6 +121,10 @@ export class TeamLoops {
       if (!types.isAsyncFunction(body) && !types.isGeneratorFunction(body)) this.#indices.set(this.#names[at], at);
     this.#latestData = data;
     this.#useTeamData(data);
+    this.#forgetProgramEnd = atProgramEnd(() => {
+      this.#announceEnd();
+      return () => threads.waitForEnd();
+    });
   }
 
   bodyNamed(name: string): number {
@@ -198,8 +202,18 @@ export class TeamLoops {
   }
 
   async close(): Promise<void> {
-    this.#closing ??= this.#queue.then(() => this.#threads.supervisor.terminate());
+    this.#closing ??= this.#queue.then(() => {
+      this.#forgetProgramEnd();
+      this.#announceEnd();
+      return this.#threads.waitForEndAsync();
+    });
     await this.#closing;
+  }
+
+  #announceEnd(): void {
+    this.#closing ??= Promise.resolve();
+    this.#threads.postEnd();
+    this.#caller.announceData();
   }
 
   #requireOpen(): void {
@@ -217,7 +231,6 @@ export class TeamLoops {
   #install(scope: Scope, copy: DataCopy | undefined): void {
     const teamData = scope === 'team' ? copy : this.#installedData;
     this.#installedData = undefined;
-    if (copy) this.#sloppyMode.check(copy);
     this.#data.update(scope, copy);
     this.#threads.postData({ scope, copy });
     this.#caller.announceData();
@@ -259,7 +272,7 @@ export class TeamLoops {
 
   /** It clones too, so that a result is the same on whichever thread its block runs. */
   readonly #deliver: Deliver = (block, value) => {
-    this.#values[block] = cloneValue(value);
+    this.#values[block] = cloneWithNotes(value);
   };
 
   #fork(loop: Loop, kind: number): void {

@@ -1,6 +1,7 @@
 /** What a team's caller and its threads send each other. */
 import type { MessagePort, ResourceLimits } from 'node:worker_threads';
 import type { Packed } from '../pool/pool-errors.ts';
+import type { Notes } from '../pool/pool-notes.ts';
 import type { Pinning } from '../threads/pinning.ts';
 import type { DataCopy } from './data-copy.ts';
 import type { TeamMemory } from './loop.ts';
@@ -34,8 +35,13 @@ export interface DataUpdate {
   readonly copy: Pick<DataCopy, 'value' | 'newBytes'> | undefined;
 }
 
+/** It takes the place of an update: the member is to finish its writes and exit. */
+export const END = 'end';
+
 /** What a function has returned for a block of `collect`, or has thrown. */
-export type Report = { readonly block: number; readonly value: unknown } | { readonly error: Packed };
+export type Report =
+  | { readonly block: number; readonly value: unknown; readonly notes: Notes | undefined }
+  | { readonly error: Packed };
 
 export interface Ending {
   readonly exitCode: number;

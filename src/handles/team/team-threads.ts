@@ -1,14 +1,19 @@
-import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import type { ErrorCode } from '../../memory/errors.ts';
+import { MessageChannel, type MessagePort, receiveMessageOnPort, type Worker } from 'node:worker_threads';
+import type { Words } from '../../contract.ts';
+import { codedError, type ErrorCode } from '../../memory/errors.ts';
 import { failure, pack, unpack } from '../pool/pool-errors.ts';
+import { applyNotes } from '../pool/pool-notes.ts';
 import { TEAM_WORKER } from '../threads/embedded-workers.ts';
-import { withoutTeamPins } from '../threads/pinning.ts';
-import { entryPoint } from '../threads/worker-entry.ts';
-import type { DataUpdate, Ending, Report, Started, SupervisorStart } from './team-messages.ts';
+import { entryPoint, startWorker } from '../threads/worker-entry.ts';
+import { type DataUpdate, END, type Ending, type Report, type Started, type SupervisorStart } from './team-messages.ts';
+
+/** It is long, because a member's writes begin only at its end: its event loop has not turned before. */
+const WRITE_TIMEOUT_MS = 30_000;
 
 export class TeamThreads {
   readonly supervisor: Worker;
   readonly #endings: MessagePort;
+  readonly #hasEnded: Words;
   readonly #members: readonly MessagePort[];
 
   constructor(threads: number, start: Pick<SupervisorStart, 'module' | 'memory' | 'pin' | 'resourceLimits'>) {
@@ -17,7 +22,8 @@ export class TeamThreads {
     const channels = Array.from({ length: threads }, () => new MessageChannel());
     const memberPorts = channels.map(({ port2 }) => port2);
     const workerData: SupervisorStart = { ...start, entry: entry.href, port, memberPorts };
-    this.supervisor = withoutTeamPins(() => new Worker(entry, { workerData, transferList: [port, ...memberPorts] }));
+    this.supervisor = startWorker(entry, { workerData, transferList: [port, ...memberPorts] });
+    this.#hasEnded = start.memory.hasEnded;
     this.#endings = port1;
     this.#members = channels.map(({ port1 }) => port1);
   }
@@ -42,6 +48,26 @@ export class TeamThreads {
     for (const port of this.#members) port.postMessage(update);
   }
 
+  postEnd(): void {
+    for (const port of this.#members) port.postMessage(END);
+  }
+
+  /** After `postEnd`, it blocks until the members have exited. It throws if one of them has not finished its writes. */
+  waitForEnd(): void {
+    this.#requireCleanEnd(Atomics.wait(this.#hasEnded, 0, 0, WRITE_TIMEOUT_MS)); // pairs with the supervisor's notify
+  }
+
+  /** As `waitForEnd`, and then ends the supervisor. */
+  async waitForEndAsync(): Promise<void> {
+    this.supervisor.ref(); // a waitAsync keeps no process alive
+    try {
+      // pairs with the supervisor's notify
+      this.#requireCleanEnd(await Atomics.waitAsync(this.#hasEnded, 0, 0, WRITE_TIMEOUT_MS).value);
+    } finally {
+      await this.supervisor.terminate();
+    }
+  }
+
   /** Takes what the members have reported in the last loop: stores their results in `values`, and returns their errors. */
   takeReports(values: unknown[]): unknown[] {
     const errors: unknown[] = [];
@@ -58,12 +84,24 @@ export class TeamThreads {
     const received = receiveMessageOnPort(this.#endings);
     return received && errorOf('ERR_CROSSCORE_THREAD_ENDED', 'a thread of the team', received.message);
   }
+
+  #requireCleanEnd(outcome: string): void {
+    if (outcome === 'timed-out')
+      throw codedError(
+        'ERR_CROSSCORE_TIMEOUT',
+        `A thread of the team was terminated because it had not finished its I/O after ${WRITE_TIMEOUT_MS} ms, so writes may be lost. Use synchronous I/O in loops.`,
+      );
+    for (let received = receiveMessageOnPort(this.#endings); received; received = receiveMessageOnPort(this.#endings))
+      if (received.message.cause) throw errorOf('ERR_CROSSCORE_THREAD_ENDED', 'a thread of the team', received.message);
+  }
 }
 
 /** Never throws, so that no report is left for the next loop. */
 function takeReport(port: MessagePort): Report | undefined {
   try {
-    return receiveMessageOnPort(port)?.message;
+    const report: Report | undefined = receiveMessageOnPort(port)?.message;
+    if (report && 'notes' in report) applyNotes(report.value, report.notes);
+    return report;
   } catch (error) {
     return { error: pack(error) }; // a result that is nested too deeply for this thread's stack, for example
   }

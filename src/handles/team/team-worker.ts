@@ -3,11 +3,14 @@
  * members are children of a supervisor, which runs none of the user's code and sleeps in its event loop.
  */
 
-import { parentPort, receiveMessageOnPort, setEnvironmentData, Worker, workerData } from 'node:worker_threads';
+import { parentPort, receiveMessageOnPort, setEnvironmentData, workerData } from 'node:worker_threads';
 import { type Packed, pack } from '../pool/pool-errors.ts';
+import { notesOn } from '../pool/pool-notes.ts';
 import { STDOUT, writeOutputDirectly } from '../threads/output.ts';
+import { exitAfterPendingIo } from '../threads/pending-io.ts';
 import { pinAs } from '../threads/pinning.ts';
 import { markCommunicating } from '../threads/threads.ts';
+import { startWorker } from '../threads/worker-entry.ts';
 import { publish } from '../waiting/publish.ts';
 import { waitWatcher } from '../waiting/wait-watcher.ts';
 import { DataCopy } from './data-copy.ts';
@@ -17,6 +20,7 @@ import { StallWatcher } from './stalls.ts';
 import { importBodies, ThreadData } from './team-data.ts';
 import {
   type DataUpdate,
+  END,
   type Ending,
   IN_TEAM,
   type MemberStart,
@@ -26,6 +30,7 @@ import {
 } from './team-messages.ts';
 
 const start: SupervisorStart | MemberStart = workerData;
+let exitedMembers = 0;
 if ('self' in start)
   load(start).catch((error: unknown) => {
     // Uncaught, whatever --unhandled-rejections says.
@@ -45,7 +50,7 @@ function startMember(start: SupervisorStart, self: number): Promise<Started> {
   const { module, memory, pin, entry, resourceLimits } = start;
   const port = start.memberPorts[self];
   const workerData: MemberStart = { module, memory, pin, port, self };
-  const worker = new Worker(new URL(entry), { workerData, transferList: [port], resourceLimits });
+  const worker = startWorker(new URL(entry), { workerData, transferList: [port], resourceLimits });
   let cause: Packed | undefined;
   return new Promise((resolve) => {
     worker.on('message', (message) => {
@@ -59,6 +64,9 @@ function startMember(start: SupervisorStart, self: number): Promise<Started> {
       start.port.postMessage(ending);
       markEnded(memory.control, self);
       resolve(ending);
+      if (++exitedMembers < start.memberPorts.length) return;
+      Atomics.store(memory.hasEnded, 0, 1); // [release] after the endings were posted; pairs with the waits in TeamThreads
+      Atomics.notify(memory.hasEnded, 0);
     });
   });
 }
@@ -69,14 +77,17 @@ async function load({ module, memory, pin, port, self }: MemberStart): Promise<v
   if (pin) await pinAs(pin, self, 'team');
   const named = await importBodies(module);
   const data = new ThreadData([...named.values()], memory.args);
-  const deliver: Deliver = (block, value) => port.postMessage({ block, value } satisfies Report);
+  const deliver: Deliver = (block, value) =>
+    port.postMessage({ block, value, notes: notesOn(value, false) } satisfies Report);
   const stalls = new StallWatcher(memory, self);
+  let isEnding = false;
   const member = new Member(memory.control, self, {
     receiveData() {
       // A caller that was interrupted may have posted an update without announcing it, so the port is emptied.
       for (let received = receiveMessageOnPort(port); received; received = receiveMessageOnPort(port)) {
         const { scope, copy }: DataUpdate = received.message;
-        data.update(scope, copy && new DataCopy(copy.value, { newBytes: copy.newBytes }));
+        if (received.message === END) isEnding = true;
+        else data.update(scope, copy && new DataCopy(copy.value, { newBytes: copy.newBytes }));
       }
     },
     work() {
@@ -86,13 +97,15 @@ async function load({ module, memory, pin, port, self }: MemberStart): Promise<v
         port.postMessage({ error: pack(error) } satisfies Report);
         stop(memory.control);
       }
-      publish(); // what the body has pushed to a ring, since this event loop never turns
+      publish(); // what the body has pushed to a ring, since this event loop turns only at the end
     },
   });
   // In a later turn, so that warnings are printed first.
   setImmediate(() => {
     parentPort!.postMessage({ [IN_TEAM]: [...named.keys()] });
     waitWatcher.current = stalls;
-    for (;;) member.serve();
+    while (!isEnding) member.serve();
+    waitWatcher.current = undefined;
+    exitAfterPendingIo();
   });
 }

@@ -1,5 +1,5 @@
 /**
- * Recognizes the functions whose source shows all that they write, so that their loops need no check of the plain arrays. Such
+ * Recognizes the functions whose source shows all that they write, so that their loops need no check of the data. Such
  * a function calls only `Math` and `Atomics`, and writes only to variables, to arrays that it creates, and to elements of the
  * data's properties. This is an allowlist of tokens, not a parser: anything else is unknown, and its loops are checked.
  */

@@ -1,7 +1,9 @@
-/** Finds the module that the threads of a pool or a team run. */
+/** Finds and starts the module that the threads of a pool or a team run. */
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
+import { Worker, type WorkerOptions } from 'node:worker_threads';
 import { codedError } from '../../memory/errors.ts';
+import { withoutTeamPins } from './pinning.ts';
 
 /** Where this module lies in a checkout and in the package. Beside a bundle, a file with a worker's name is not ours. */
 const OWN_URL = /^file:.*\/handles\/(?:threads|chunks)\/[^/]+$/;
@@ -21,6 +23,15 @@ export function entryPoint(name: 'pool/pool-worker' | 'team/team-worker', embedd
   // not help: Worker then rejects V8's options, such as --max-old-space-size.
   if (!/--input[-_]type/.test(`${process.execArgv} ${process.env.NODE_OPTIONS}`)) return file;
   return moduleUrl(`import ${JSON.stringify(file.href)};`);
+}
+
+/**
+ * The thread gets the program's arguments from `process.argv[2]` on. Its `process.argv[1]` must differ from the program's,
+ * because modules compare that with their own path to decide whether to run their main function.
+ */
+export function startWorker(entry: URL, { argv = process.argv.slice(2), ...options }: WorkerOptions): Worker {
+  const script = entry.protocol === 'data:' ? ['crosscore'] : []; // Node.js inserts only the name of a file.
+  return withoutTeamPins(() => new Worker(entry, { ...options, argv: [...script, ...argv] }));
 }
 
 function moduleUrl(code: string): URL {

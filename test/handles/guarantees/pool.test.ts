@@ -102,6 +102,21 @@ describe('a pool of one thread', () => {
     await expect(logs).rejects.toMatchObject({ cause: { code: 'ERR_CROSSCORE_INVALID_ARGUMENT' } });
   });
 
+  test('copies plain items, other items and unshared numbers at the call', async () => {
+    const [plain, other, numbers] = [{ stocks: [1] }, { stocks: new Set([1]) }, Int8Array.of(1, 1)];
+    const { release } = await hold(single);
+    const maps = [
+      calls.map('note', [plain, 0, other, plain]),
+      workers.map(numbers, 'data:text/javascript,export default (n) => n', { into: new Int8Array(2) }),
+    ];
+    plain.stocks[0] = 2;
+    other.stocks.add(2);
+    numbers.fill(2);
+    release();
+    expect((await Promise.all(maps))[1]).toEqual(Int8Array.of(1, 1));
+    expect(await calls.run('takeLog')).toEqual([{ stocks: [1] }, 0, { stocks: new Set([1]) }, { stocks: [1] }]);
+  });
+
   test('lets concurrent maps take turns, in chunks of the given length', async () => {
     const { release } = await hold(single);
     const maps = ['aaaaaaaa', 'bbbb'].map((items) => calls.map('note', items, { chunk: 2 }));
@@ -134,10 +149,10 @@ describe('with fake timers', () => {
     expect(new Set(await waiting).size).toBe(1);
   });
 
-  test('a new thread replays only the broadcasts that ask for it, and takes the calls of one that has ended', async () => {
+  test('a new thread replays the broadcasts that do not opt out, and takes the calls of one that has ended', async () => {
     const { calls } = poolForTest({ threads: 1, idleTimeoutMs: 1000 });
-    await calls.broadcast('note', 'once');
-    await calls.broadcast('note', 'always', { replay: true });
+    await calls.broadcast('note', 'once', { replay: false });
+    await calls.broadcast('note', 'always');
     const [exit, log] = [calls.run('exit'), calls.run('takeLog')];
     await expect(exit).rejects.toMatchObject({ code: 'ERR_CROSSCORE_THREAD_ENDED' });
     expect(await log).toEqual(['always']);

@@ -1,0 +1,120 @@
+/**
+ * Detects writes to objects. Freezing them would not do: code outside strict mode ignores the failed write, and a Date or
+ * an error changes without one.
+ */
+import { types } from 'node:util';
+import type { Snapshot } from './array-snapshot.ts';
+
+export interface NamedObject {
+  /** Where the object is in the team's data. */
+  readonly path: string;
+  readonly own: object;
+}
+
+type Fields = Record<string, unknown>;
+
+export function takeObjectSnapshots(objects: readonly NamedObject[]): Snapshot[] {
+  const dates = objects.filter(({ own }) => types.isDate(own));
+  const errors = objects.filter(({ own }) => own instanceof Error);
+  const snapshots: Snapshot[] = errors.map((error) => new MessageSnapshot(error));
+  if (objects.length > 0) snapshots.push(new FieldSnapshot(objects));
+  if (dates.length > 0) snapshots.push(new TimeSnapshot(dates));
+  return snapshots;
+}
+
+/** Holds the keys and values of many objects end to end, in the order of `for … in`, which V8 reads without allocating. */
+class FieldSnapshot implements Snapshot {
+  readonly #paths: readonly string[];
+  readonly #objects: readonly Fields[];
+  /** Where each object starts in the next two lists, and where the last one ends. */
+  readonly #starts: Int32Array;
+  readonly #keys: string[] = [];
+  readonly #values: unknown[] = [];
+
+  constructor(objects: readonly NamedObject[]) {
+    this.#paths = objects.map(({ path }) => path);
+    this.#objects = objects.map(({ own }) => own as Fields);
+    this.#starts = new Int32Array(objects.length + 1);
+    for (const [index, object] of this.#objects.entries()) {
+      for (const key in object) {
+        if (!Object.hasOwn(object, key)) continue;
+        this.#keys.push(key);
+        this.#values.push(object[key]);
+      }
+      this.#starts[index + 1] = this.#keys.length;
+    }
+  }
+
+  restore(): string | undefined {
+    let changed: string | undefined;
+    for (let index = this.#nextChanged(0); index >= 0; index = this.#nextChanged(index + 1)) {
+      const object = this.#objects[index];
+      for (const key of Object.keys(object)) Reflect.deleteProperty(object, key);
+      for (let at = this.#starts[index]; at < this.#starts[index + 1]; at++) {
+        const field = { value: this.#values[at], writable: true, enumerable: true, configurable: true };
+        Reflect.defineProperty(object, this.#keys[at], field);
+      }
+      changed ??= this.#paths[index];
+    }
+    return changed;
+  }
+
+  #nextChanged(first: number): number {
+    const [objects, starts, keys, values] = [this.#objects, this.#starts, this.#keys, this.#values];
+    for (let index = first; index < objects.length; index++) {
+      const object = objects[index];
+      let at = starts[index];
+      for (const key in object) {
+        // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 optimizes only this form away inside `for … in`
+        if (!Object.prototype.hasOwnProperty.call(object, key)) continue;
+        if (key !== keys[at] || !Object.is(object[key], values[at])) return index;
+        at++;
+      }
+      if (at !== starts[index + 1]) return index;
+    }
+    return -1;
+  }
+}
+
+class TimeSnapshot implements Snapshot {
+  readonly #dates: readonly NamedObject[];
+  readonly #times: Float64Array;
+
+  constructor(dates: readonly NamedObject[]) {
+    this.#dates = dates;
+    this.#times = Float64Array.from(dates, ({ own }) => (own as Date).getTime());
+  }
+
+  restore(): string | undefined {
+    let changed: string | undefined;
+    for (let index = 0; index < this.#dates.length; index++) {
+      const date = this.#dates[index].own as Date;
+      if (Object.is(date.getTime(), this.#times[index])) continue;
+      date.setTime(this.#times[index]);
+      changed ??= this.#dates[index].path;
+    }
+    return changed;
+  }
+}
+
+/** These fields of an error are not enumerable. */
+class MessageSnapshot implements Snapshot {
+  readonly #path: string;
+  readonly #error: Error;
+  readonly #fields: readonly (readonly [key: keyof Error, value: unknown])[];
+
+  constructor({ path, own }: NamedObject) {
+    const error = own as Error;
+    this.#path = path;
+    this.#error = error;
+    this.#fields = (['message', 'stack', 'cause'] as const)
+      .filter((key) => Object.hasOwn(error, key))
+      .map((key) => [key, error[key]]);
+  }
+
+  restore(): string | undefined {
+    const changed = this.#fields.filter(([key, value]) => !Object.is(this.#error[key], value));
+    Object.assign(this.#error, Object.fromEntries(changed));
+    return changed.length > 0 ? this.#path : undefined;
+  }
+}
