@@ -24,6 +24,11 @@ export function addFields(from: number, to: number, { items }: { items: { x: num
   return sum;
 }
 
+/** Its source does not show that it only reads, so each of its loops is checked for writes. */
+export function addFieldsWithHelper(from: number, to: number, data: { items: { x: number; y: number }[] }): number {
+  return addFields(from, to, data);
+}
+
 /** Multiplies 3 × 3 matrices by one other. Its many writes make its source slow to analyse. */
 export function multiply(
   from: number,
@@ -77,6 +82,7 @@ export const programs: Programs = {
   'pass-over-plain-array': () => timeLoop('addNumbers', copies(200_000, half), 0.5),
   'pass-over-points': () => timeLoop('addLists', copies(40_000, point), 2),
   'pass-over-objects': () => timeLoop('addFields', copies(40_000, particle), 2),
+  'checked-pass-over-objects': () => timeLoop('addFieldsWithHelper', copies(40_000, particle), 2),
   /** As one level of a breadth-first search. */
   'few-adjacency-lists': () => timeLoop('addLists', copies(40_000, neighbours), 10, 100),
   'loop-with-own-data': timeLoopWithOwnData,
