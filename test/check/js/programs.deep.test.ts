@@ -169,11 +169,13 @@ test('a forked process exchanges JSON, and ends when its last listener is gone',
   expect(await check(program(main, '', { 'child.cjs': child }))).toMatchObject([{ preemptions: Infinity }]);
 });
 
-test('the tasks of pool() run in the model', async () => {
+test.for(['await workers.close();', ''])('the tasks of pool() run in the model, which ends with `%s`', async (end) => {
   const main = `const workers = (await import('crosscore')).pool({ threads: 1 });
     process.exitCode = await workers.run(3, new URL('square.mjs', import.meta.url));
-    await workers.close();`;
+    ${end}`;
   await expect(
-    check(program(main, '', { 'square.mjs': 'export default (n) => n * n;' }), { timeoutMs: 600_000 }),
+    check(program(main, '', { 'square.mjs': 'setInterval(() => {}, 1000); export default (n) => n * n;' }), {
+      timeoutMs: 600_000,
+    }),
   ).rejects.toThrow('exits with code 9');
 });

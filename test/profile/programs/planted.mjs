@@ -135,6 +135,5 @@ const PROGRAMS = {
   },
 };
 
-// A team's thread imports this file without arguments.
 if (isMainThread) void PROGRAMS[name].main();
-else PROGRAMS[name]?.worker(workerData);
+else PROGRAMS[name].worker(workerData);

@@ -1,6 +1,6 @@
 /** How a simulated thread handles uncaught errors, and how it ends. */
 import type { Execution, Uncaught } from '../execution.ts';
-import { HANGS, IDLE } from '../history.ts';
+import { HANGS, IDLE, MAX_THREADS } from '../history.ts';
 import { lastLoggedError } from './console.ts';
 import { eventLoop } from './event-loop.ts';
 import { threadProcess } from './process.ts';
@@ -17,6 +17,12 @@ export type Role = 'program' | 'process' | 'worker' | 'exits' | 'stays' | 'kept'
 /** The exit code of Node.js for a top-level `await` that never settles. */
 const UNSETTLED = 13;
 
+/** As `process.getActiveResourcesInfo` names it. A number is a worker or a pending task, which stands for a request. */
+function resourceName(ref: unknown): string {
+  if (ref instanceof Timeout) return 'Timeout';
+  return typeof ref === 'number' && ref >= MAX_THREADS ? 'FSReqCallback' : 'MessagePort';
+}
+
 export class Lifetime {
   readonly #execution: Execution;
   readonly #role: Role;
@@ -27,6 +33,7 @@ export class Lifetime {
     this.#execution = execution;
     this.#role = role;
     execution.onUncaught = (error, origin, promise) => this.#handle(error, origin, promise);
+    Object.assign(threadProcess(), { getActiveResourcesInfo: () => [...execution.refs].map(resourceName) });
     if (this.endsAsInNode) threadProcess().exit = (code?: number) => this.exit(code);
   }
 
