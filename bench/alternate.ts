@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import type { RunOfSeries } from '../src/cli/lab/turn.ts';
 import { createRunId } from '../src/lab/measure/run-id.ts';
 import { RunProcess } from '../src/lab/measure/turns.ts';
-import type { AnyRun, Warning } from '../src/results/format/schema.ts';
+import type { AnyRun } from '../src/results/format/schema.ts';
 import { summarize } from '../src/results/values/summary.ts';
 import { typicalOf } from './interleave.ts';
 
@@ -44,7 +44,6 @@ export interface ProgramSpec {
 export interface Times {
   readonly labNs: readonly number[];
   readonly plainNs: readonly number[];
-  readonly warnings: readonly Warning[];
 }
 
 interface Program extends Disposable {
@@ -91,7 +90,7 @@ export async function alternate(
     return ns;
   });
   const plainNs = samples[0].map((_, at) => typicalOf(samples.map((sample) => sample[at])));
-  return { labNs, plainNs, warnings: result?.record.warnings ?? [] };
+  return { labNs, plainNs };
 }
 
 /** Resolves when the program is warm. It is suspended between samples. */

@@ -129,7 +129,7 @@ async function checkIdioms(options: CheckOptions): Promise<boolean> {
   const results = await measureIdioms(options, pinnedCpus(1));
   printTable(idiomTable(results));
   const wrong = results.filter((result) => !isAcceptable(result)).map(({ name }) => name);
-  process.stdout.write(`Off by over ${MAX_IDIOM_ERROR}x without a warning: ${wrong.join(', ') || 'none'}.\n`);
+  process.stdout.write(`Off by over ${MAX_IDIOM_ERROR}x: ${wrong.join(', ') || 'none'}.\n`);
   return wrong.length === 0;
 }
 

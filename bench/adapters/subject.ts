@@ -100,12 +100,12 @@ export function isRefused(result: unknown): boolean {
 
 /** The subject's own words stay 0, so a thread can nap on them. */
 export function blockingPush(words: Words, self: i32, value: i32): void {
-  for (let paused = 0; isRefused(pushOnce(value)); ) paused = relax(words, 0, paused, STAY_AWAY);
+  for (let paused = 0; isRefused(pushTo(words, value)); ) paused = relax(words, 0, paused, STAY_AWAY);
 }
 
 export function blockingPop(words: Words, self: i32): i32 {
   for (let paused = 0; ; paused = relax(words, 0, paused, STAY_AWAY)) {
-    const item = popOnce();
+    const item = popFrom(words);
     if (item !== undefined && item !== null) return (item as i32) - ITEM_OFFSET;
   }
 }
@@ -136,14 +136,10 @@ function withNativeReleases(object: Methods): Methods {
   } satisfies Partial<Methods> as Methods;
 }
 
-/** If a queue lacks a synchronous `tryPush` or `tryPop`, the method that may wait takes its place. */
+/** If a queue lacks a synchronous `tryPush`, the method that may wait takes its place. */
 function asPolled(queue: Methods, asyncMethods: readonly MethodName[]): PolledQueue {
-  const has = (name: keyof PolledQueue): boolean => typeof queue[name] === 'function' && !asyncMethods.includes(name);
-  if (has('tryPush') && has('tryPop')) return queue;
-  return {
-    tryPush: has('tryPush') ? (item) => queue.tryPush(item) : (item) => !wasFull('push', queue.push(item)),
-    tryPop: has('tryPop') ? () => queue.tryPop() : () => queue.pop(),
-  };
+  if (typeof queue.tryPush === 'function' && !asyncMethods.includes('tryPush')) return queue;
+  return { tryPush: (item) => !wasFull('push', queue.push(item)), tryPop: () => queue.tryPop() };
 }
 
 async function attach(words: Words, connection: unknown): Promise<void> {

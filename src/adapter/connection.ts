@@ -9,10 +9,11 @@ import {
   type Methods,
   type OpenOptions,
 } from './adapter.ts';
+import type { Kinds } from './copies.ts';
 import { load } from './load.ts';
 import type { AssignedPort } from './ports.ts';
 import type { Prepared } from './prepare.ts';
-import { type Scenario, scenariosIn } from './scenario.ts';
+import { type Scenario, scenarioNamed } from './scenario.ts';
 import { loadFailure } from './thread-failure.ts';
 
 export interface AdapterSource {
@@ -21,8 +22,6 @@ export interface AdapterSource {
   readonly exportName?: string;
   /** The export is a scenario, whose `setup` takes the place of `create`. */
   readonly isScenario?: true;
-  /** A scenario has this key of its functions' `ThenableVerdict`s. */
-  readonly verdictsKey?: string;
   /** The methods of the adapter's object that return a promise or another thenable. */
   readonly asyncMethods?: readonly MethodName[];
 }
@@ -32,24 +31,23 @@ export interface Connection extends AdapterSource {
   readonly options: OpenOptions;
   /** The message ports that were taken out of `shared`. */
   readonly ports?: readonly AssignedPort[];
+  readonly kinds?: Kinds | undefined;
 }
 
-/** Call it in a worker. The adapter is wrapped, because returning it would call a `then` method of its own. */
-export async function loadAdapter({ prepared, exportName }: AdapterSource): Promise<{ adapter: Adapter }> {
-  const { exports } = await loadInWorker(prepared);
-  return { adapter: exportName === undefined ? adapterIn(exports) : (exports as Record<string, Adapter>)[exportName] };
+export function adapterNamed(exports: unknown, { exportName }: AdapterSource): Adapter {
+  return exportName === undefined ? adapterIn(exports) : (exports as Record<string, Adapter>)[exportName];
 }
 
-/** Call it in a worker. The scenario is wrapped for the same reason. */
+/** Call it in a worker. The scenario is wrapped, because returning it would call a `then` method of its own. */
 export async function loadScenario({
   prepared,
   exportName = 'default',
 }: AdapterSource): Promise<{ scenario: Scenario }> {
   const { exports } = await loadInWorker(prepared);
-  return { scenario: scenariosIn(exports).get(exportName) as Scenario };
+  return { scenario: scenarioNamed(exports, exportName) as Scenario };
 }
 
-async function loadInWorker(prepared: Prepared): Promise<{ readonly exports: unknown }> {
+export async function loadInWorker(prepared: Prepared): Promise<{ readonly exports: unknown }> {
   writeOutputDirectly(STDERR); // stdout is for results
   try {
     return await load(prepared);
@@ -59,6 +57,6 @@ async function loadInWorker(prepared: Prepared): Promise<{ readonly exports: unk
 }
 
 export async function openConnection(connection: Connection): Promise<{ kind: AdapterKind; opened: Methods }> {
-  const { adapter } = await loadAdapter(connection);
+  const adapter = adapterNamed((await loadInWorker(connection.prepared)).exports, connection);
   return { kind: adapter.kind, opened: adapter.open(connection.shared, connection.options) as Methods };
 }

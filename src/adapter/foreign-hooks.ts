@@ -2,14 +2,19 @@
 
 import { functionSource, ownEntries, ownValue } from '../io/own-data.ts';
 import type { Scenario } from './scenario.ts';
-import type { Helper } from './unknown-keys.ts';
+import type { IgnoredKey } from './unknown-keys.ts';
+
+const WORK_ON_COPY =
+  'Nothing resets the data between calls, so remove the hook, and let a call that changes its data work on a copy: (list) => list.slice().sort().';
 
 /** The names are in lower case, without underscores. */
-const HOOKS: readonly { readonly names: RegExp; readonly remedy: string }[] = [
+const HOOKS: readonly (Omit<IgnoredKey, 'key'> & { readonly names: RegExp })[] = [
   {
-    names: /^(?:(?:before|after|setup|teardown)(?:each|call|iteration)|iteration(?:setup|cleanup)|oncycle|reset)$/,
-    remedy: 'If a call changes its data, let it work on a copy, because nothing resets the data between calls.',
+    names: /^(?:(?:before|after|setup|teardown)(?:each|call|iteration)|iteration(?:setup|cleanup))$/,
+    remedy: WORK_ON_COPY,
+    changesCalls: true,
   },
+  { names: /^(?:oncycle|reset)$/, remedy: WORK_ON_COPY },
   {
     names: /^(?:before(?:all)?|globalsetup|onstart|init|prepare|warmup)$/,
     remedy: 'Move that code into setup().',
@@ -26,7 +31,7 @@ const CONTAINERS = ['options', 'opts', 'hooks'];
 const EXPORTED_HOOK = /^(?:before|after|teardown)/i;
 
 /** Returns the hooks of a scenario, and those that its module exports, unless the scenario uses them itself. */
-export function ignoredHooksOf(scenario: Scenario, exports: object): Required<Helper>[] {
+export function ignoredHooksOf(scenario: Scenario, exports: object): IgnoredKey[] {
   const called: unknown[] = [scenario.setup, ...scenario.threads, scenario.items, scenario.after];
   const usedNames = new Set(
     called
@@ -41,6 +46,6 @@ export function ignoredHooksOf(scenario: Scenario, exports: object): Required<He
   );
   return [...new Map(unused).keys()].flatMap((key) => {
     const hook = HOOKS.find(({ names }) => names.test(key.toLowerCase().replaceAll('_', '')));
-    return hook ? { key, remedy: hook.remedy } : [];
+    return hook ? { key, remedy: hook.remedy, ...(hook.changesCalls && { changesCalls: true as const }) } : [];
   });
 }

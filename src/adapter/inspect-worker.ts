@@ -37,9 +37,10 @@ async function inspect(exports: unknown): Promise<Inspected | string[] | { share
   const found = inspectExports(exports, HOST);
   if (!('scenarios' in found)) return found;
   const scenarios: ScenarioShape[] = [];
+  const byName = scenariosIn(exports);
   for (const scenario of found.scenarios) {
-    const { threads = [] } = scenariosIn(exports).get(scenario.name) as Scenario;
-    // It serves only a warning, so data that defeats it, such as a very long linked list, must not end the run.
+    const { threads = [] } = byName.get(scenario.name) as Scenario;
+    // Data that defeats it, such as a very long linked list, must not end the run.
     scenarios.push({ ...scenario, memoryUse: await memoryUseOf(threads, prepared).catch(() => undefined) });
   }
   return { scenarios };

@@ -9,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { type BuildOptions, build, type Message, type Plugin } from 'esbuild';
 import { moduleUrl, ownSource } from '../io/paths.mjs';
 import { commonJsPrelude, commonJsVariables, declaredFormat } from './commonjs.ts';
+import { userConditions } from './conditions.ts';
 
 /** The module and the files that it imports, apart from packages. All keys are URLs. */
 export interface Prepared {
@@ -48,6 +49,7 @@ export async function prepare(path: string): Promise<Prepared> {
     ...OPTIONS,
     absWorkingDir: process.cwd(),
     ...graph,
+    conditions: userConditions(),
     entryPoints: [path],
     metafile: true,
   });

@@ -61,7 +61,9 @@ export const shadowingHook: ModuleHooks = registerHooks({
   load(url, context, next) {
     const loaded = next(url, context);
     const isHarness = url.startsWith(ROOT) && HARNESS.test(url.slice(ROOT.length));
-    if (!isHarness) return loaded;
+    // A user's own files, data and packages may lie below bench/ too.
+    if (!isHarness || !loaded.format?.startsWith('module') || url.includes('/node_modules/', ROOT.length))
+      return loaded;
     // Another loader, such as tsx, may return bytes that are no Buffer.
     const source = typeof loaded.source === 'string' ? loaded.source : decoder.decode(loaded.source);
     return { ...loaded, source: PRELUDE + source };

@@ -1,6 +1,11 @@
 /** A user's code may throw any value, and many libraries have error classes that do not extend `Error`. */
 import { inspect, types } from 'node:util';
 
+/** The `cause` of an error whose message says why a row cannot be measured truthfully. */
+export const ROW_FAULT = 'crosscore.row-fault';
+
+export const TIME_CALL_ALONE = 'To time the call alone, return its result in an array: () => [build()].';
+
 /** Returns the value's message or, if it has none, a description of the value. */
 export function messageOf(thrown: unknown): string {
   if (Object(thrown) !== thrown) return String(thrown);
@@ -18,9 +23,9 @@ export function thrownText(thrown: unknown): string {
 
 /** Returns an error that keeps its message, stack and code when Node.js copies it to the main thread. */
 export function asPlainError(thrown: unknown): Error {
-  const { stack, code } = Object(thrown);
+  const { stack, code, cause } = Object(thrown);
   return Object.assign(
-    new Error(messageOf(thrown)),
+    new Error(messageOf(thrown), cause === ROW_FAULT ? { cause } : {}),
     typeof stack === 'string' && { stack },
     typeof code === 'string' && { code },
   );

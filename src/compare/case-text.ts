@@ -1,6 +1,5 @@
 /** The cells of a table of cases, for the terminal, the page and Markdown. */
 import { duration, ratioText, times } from '../io/quantity.ts';
-import { NOT_AWAITED } from '../results/caveats/unawaited.ts';
 import type { FigureWithin, LabComparison, Measured, Row } from './schema.ts';
 import { verdictText } from './words.ts';
 
@@ -9,12 +8,11 @@ export function rankedFigure(side: Pick<Measured, 'figure' | 'excluded'> | null)
   return side?.excluded === undefined ? (side?.figure ?? null) : null;
 }
 
-/** `34.9 ns`, `2.10 µs, p99 35.0 µs`, `870 ns, not awaited`, `saturated`, `failed` */
+/** `34.9 ns`, `2.10 µs, p99 35.0 µs`, `saturated`, `failed` */
 export function measuredText(
   side: Measured | null,
   text: (figure: FigureWithin) => string = ({ estimate }) => duration(estimate),
 ): string {
-  if (side?.unawaited && side.figure) return `${text(side.figure)}, ${NOT_AWAITED}`;
   if (side?.excluded !== undefined) return side.excluded;
   if (side?.figure) return `${text(side.figure)}${side.p99Ns === undefined ? '' : `, p99 ${duration(side.p99Ns)}`}`;
   return side?.failure === undefined ? '–' : 'failed';

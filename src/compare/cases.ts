@@ -3,7 +3,6 @@
 import { counted } from '../io/counted.ts';
 import { requestedNode } from '../results/caveats/placement-doubts.ts';
 import { CPUS_MOVED, type Exclusion, exclusionOf } from '../results/caveats/ranking-rule.ts';
-import { differInAwaiting } from '../results/caveats/unawaited.ts';
 import type { Cell, LabResult, Role, Section, SectionPlan } from '../results/format/schema.ts';
 import { sweepValue } from '../results/text/row-label.ts';
 import { type CpuUse, ONE_PER_CPU } from '../results/text/thread-wording.ts';
@@ -105,7 +104,7 @@ export function differInSettings(runs: readonly Occurrence[]): boolean {
 
 export function differOnlyInAlgorithm(one: Cell, other: Cell): boolean {
   const situation = (cell: Cell) => keyOf({ ...cell, subject: '', params: {} });
-  return agreeInParams(one, other) && situation(one) === situation(other) && !differInAwaiting([one, other]);
+  return agreeInParams(one, other) && situation(one) === situation(other);
 }
 
 /** One such run spoils the value of all. A run that failed has no part in that value. */

@@ -10,7 +10,6 @@ import {
   SCENARIO_LAB,
 } from '../results/values/function-views.ts';
 import type { Side } from './read-sides.ts';
-import { awaitingMarker } from './unawaited-rows.ts';
 
 /** Files before 1.10 do not say which thread ran which function. */
 const UNKNOWN_FUNCTION = [{ name: '', index: 0 }];
@@ -25,12 +24,11 @@ export function functionSplitter(records: readonly AnyRun[]): <Run extends AnyRu
   const described = records.flatMap(({ cells }) => cells.filter(({ functions }) => functions));
   const known = new Map(described.map(({ subject, functions }) => [subject, functions]));
   const groups = groupsIn(records);
-  const withAwaiting = awaitingMarker(records.filter(({ lab }) => lab.name === SCENARIO_LAB));
   return (record) => {
     if (record.lab.name !== SCENARIO_LAB) return record;
     const cells = record.cells
       .filter((cell) => !isControl(cell, record))
-      .map((cell) => ({ functions: known.get(cell.subject) ?? UNKNOWN_FUNCTION, ...withAwaiting(cell, record) }));
+      .map((cell) => ({ functions: known.get(cell.subject) ?? UNKNOWN_FUNCTION, ...cell }));
     const views = functionViews({ ...record, cells }, groups).map((view) => renamed(view, groups[0]));
     const sections = views.flatMap((view) => view.sections);
     return { ...record, cells: views.flatMap((view) => view.cells), sections };

@@ -22,10 +22,6 @@ export const FINDINGS = {
     remedy:
       'Fix the slowdown or, if it is intended, record a new baseline. Where the code is the same, the cause is the machine, Node.js or a setting.',
   },
-  unawaited: undecided(
-    'The results were awaited in only some of the runs, so the times cover different work',
-    'Fix the error that the run’s warning quotes. If the change is intended, record a new baseline.',
-  ),
   skipped: undecided('Files were left out', 'Restore them, or move them out of the folder.'),
   interrupted: undecided('Runs were interrupted', 'Remove these files and record the runs again.'),
   missing: undecided(

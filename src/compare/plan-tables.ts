@@ -1,7 +1,6 @@
 /** Which cells stand in which table, and what is computed from them. */
 
 import { labelMarks } from '../results/caveats/placement-doubts.ts';
-import { differInAwaiting } from '../results/caveats/unawaited.ts';
 import type { Cell, LabResult, Section } from '../results/format/schema.ts';
 import { paramText } from '../results/text/param-text.ts';
 import { rowLabels, sweepValue, withBackend, withDetails } from '../results/text/row-label.ts';
@@ -70,8 +69,7 @@ function planSpeedups(place: Place, wanted: string | null, isNew: IsNew): Planne
 }
 
 function haveSpeedup(row: Candidate, reference: Candidate): boolean {
-  if (row === reference || isExcluded(row) || isExcluded(reference)) return false;
-  return !differInAwaiting([row.cell, reference.cell]);
+  return row !== reference && !isExcluded(row) && !isExcluded(reference);
 }
 
 function isExcluded({ occurrences }: Candidate): boolean {

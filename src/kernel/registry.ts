@@ -3,7 +3,7 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { AnySubject, Kind, Legend, ScenarioSpec } from '../contract.ts';
+import type { AnySubject, Kind, Legend, Params, ScenarioSpec } from '../contract.ts';
 import { PROJECT } from '../io/paths.mjs';
 import { acceptIfAnswer } from './accept-answer.ts';
 import { completeDescriptor } from './descriptor-defaults.ts';
@@ -25,8 +25,8 @@ export interface Found<Spec> {
   readonly functions?: readonly { readonly name: string; readonly index: number }[];
   /** For a user's scenario: whether `setup` returns shared memory with its first parameters. */
   readonly sharesMemory?: boolean;
-  /** For a user's scenario: whether its threads have decided not to await the thenables of some function. */
-  readonly isUnawaited?: () => boolean;
+  /** For a user's scenario: returns why it cannot be measured truthfully with these parameters, before any is tried. */
+  readonly faultIn?: (cases: readonly Params[], signal: AbortSignal) => Promise<string | undefined>;
   /** A likely cause and its remedy, for the message about a thread that hangs. */
   readonly hangHint?: string;
 }

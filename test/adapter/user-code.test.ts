@@ -5,8 +5,7 @@ import { check } from '../../src/check/js/index.ts';
 import { PROJECT } from '../../src/io/paths.mjs';
 import { codeHash } from '../../src/lab/measure/code-hash.ts';
 import { ITEMS, probed, TIMEOUT_S } from '../lab/function/modules.ts';
-import { concludedFrom } from '../lab/invented-experiments.ts';
-import { measurePlanned, measureRows, planRows } from '../lab/scenarios/measure-rows.ts';
+import { measureRows } from '../lab/scenarios/measure-rows.ts';
 import { callsBeside, filesOf, LOCK, save } from './spied-files.ts';
 
 const FAKE_CLOCKS = `import { syncBuiltinESMExports } from 'node:module';
@@ -21,26 +20,17 @@ const ROW = `export const then = spy('then of the module');
   const query = spied({}), error = spied(new Error(), ['stack', 'message']), pending = new Promise(() => {}), table = new Table();
   const proxy = new Proxy({}, new Proxy({}, { get: (_, trap) => spy(trap) }));
   const nested = { proxy, heir: Object.create(proxy), secret: new (class { #query = query; })() }, { secret } = nested;
-  const run = async () => [query, error, pending, table, proxy, nested, secret].length;
+  const run = async ({ word }) => [Atomics.load(word, 0), query, error, pending, table, proxy, nested, secret].length;
   export const row = spied({ setup: spied(() => data(), []), threads: [spied(run, [])], after() {} });
   export default spied({});`;
 
-test('lab FILE awaits only results, and says which', async () => {
+test('lab FILE awaits only results', async () => {
   const file = save(`${ROW}${FAKE_CLOCKS}
-    export const awaited = { setup() {}, threads: [() => ({ then: (resolve) => resolve(2) })], items: (count) => count };
-    const offline = { count: 3, then: (_, reject) => reject(new Error('no database')) };
-    export const rejected = { setup() {}, threads: [() => offline], items: ({ count }) => count };`);
-  const planned = await planRows(file, '--threads', '1', '--pin', 'none');
-  const { row, awaited, rejected } = await measurePlanned(planned);
-  expect([callsBeside(file), row.error, awaited.error, rejected.error]).toEqual(['', null, null, null]);
-  const threads = [awaited, rejected].map(({ trials }) => trials[0].threads[0]);
-  expect(threads.map(({ ops, calls }) => ops / Number(calls))).toEqual([2, 3]);
-  expect(concludedFrom(planned, () => 100).warnings.filter(({ code }) => code.endsWith('thenable'))).toMatchObject([
-    { code: 'scenario/awaited-thenable', evidence: { subjects: ['awaited'] } },
-    { evidence: { subjects: ['rejected'] }, message: expect.stringContaining('no database') },
-  ]);
-  const withoutResults = planned.lab.warnings?.([], 2).map(({ message }) => message);
-  expect(withoutResults?.join(), 'a row that has failed').toContain('no database');
+    export const awaited = { setup() {}, threads: [() => ({ then: (resolve) => resolve(2) })], items: (count) => count };`);
+  const { row, awaited } = await measureRows(file, '--threads', '1', '--pin', 'none');
+  expect([callsBeside(file), row.error, awaited.error]).toEqual(['', null, null]);
+  const [{ ops, calls }] = awaited.trials[0].threads;
+  expect(ops / Number(calls)).toBe(2);
 });
 
 test('lab locks FILE', async () => {

@@ -138,7 +138,7 @@ describe('scenarios', () => {
     [`${READERS} a.params = { x: [1, 2], y: [1, 2] };`, ['--threads', '2,3'], /At most two/],
     [READERS.replace('() => 0', '() => new MessageChannel()'), ['--threads', '3'], /only two threads/],
     [LOCK, [], /is a lock: run /],
-    ['export const work = () => 1;', [], /neither a scenario .* nor an adapter/],
+    ['export const work = () => 1;', [], /neither a scenario nor an adapter/],
     ['export default { async main() {} };', [], /only scenarios with main/],
   ] as const)('wrong input %# is rejected before the run', async ([text, flags, message]) => {
     await expect(plannedFor([...save({ 'mine.js': text }), ...flags])).rejects.toThrow(message);

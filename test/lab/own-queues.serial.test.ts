@@ -32,7 +32,8 @@ test('queues that poll, block or withhold their items, and async ones, return ea
     }`),
     'promising.js': queue('(slot) => ({ push: async (item) => put(slot, item), pop: async () => take(slot) })'),
   });
-  const runs = await measureRows('ringbuf', ...files, '--section', 'round-trip', '--subjects', 'polling');
+  const sections = 'round-trip,round-trip-blocking,round-trip-async';
+  const runs = await measureRows('ringbuf', ...files, '--section', sections, '--subjects', 'polling');
   for (const name of ['polling', 'blocking', 'withholding', 'promising']) {
     const { cell, error, violations, trials } = runs[name];
     expect([cell.scenario.spec.operations, error, [...violations]], name).toEqual(['round trips', null, []]);
@@ -55,4 +56,25 @@ test('a quick run has the round trip beside the same built-in rows, unless two i
     ['round-trip', 'mine', 'ring()', 'spsc-cached', 'spsc-lamport'],
   ]);
   expect(lab.earlyWarnings).toMatchObject([{ code: 'scenario/single-instance', evidence: { subject: 'singleton' } }]);
+});
+
+test('all rows of a round trip wait in the same way', async () => {
+  const [sleeping, polling] = save({
+    'sleeping.js': queue('(slot) => ({ push: (item) => put(slot, item), pop: () => take(slot) })'),
+    'polling.js': queue('polling'),
+  });
+  const roundTrips = async (...files: string[]) =>
+    (await plannedFor(['ringbuf', ...files])).plan.sections
+      .filter(({ spec }) => spec.id.startsWith('round-trip'))
+      .map(({ spec, cells }) => [
+        spec.id,
+        ...cells.map((cell) => `${cell.subject.spec.name} ${cell.scenario.spec.name}`).sort(),
+      ]);
+  const blocking = ['ring() ping-pong-blocking', 'sleeping ping-pong-blocking'];
+  expect(await roundTrips(sleeping)).toEqual([['round-trip', ...blocking]]);
+  const [polled, other] = await roundTrips(sleeping, polling);
+  expect([polled.slice(1).every((row) => row.endsWith(' ping-pong')), other]).toEqual([
+    true,
+    ['round-trip-blocking', ...blocking],
+  ]);
 });

@@ -33,7 +33,6 @@ interface Setup {
     readonly sliceable?: true;
     readonly params?: ScenarioSpec['params'];
   };
-  readonly isScenario?: true;
   readonly wraps?: string;
   readonly section?: { readonly longTrials?: true };
 }
@@ -51,7 +50,6 @@ async function run(eventOf: (nth: number, ms: number) => Event, setup: Setup = {
   const placement = { ...cell.placement, cpus: [...Array(threads).keys()], oversubscribed };
   const subject = {
     ...cell.subject,
-    ...(setup.isScenario && { functions: [] }),
     spec: { ...cell.subject.spec, peer: { wraps: setup.wraps } as never },
   };
   const plan = planOf(['a', 'b'].map((id) => ({ ...cell, id, subject, scenario, placement })));
@@ -145,11 +143,6 @@ test.for([
     settings: { mostWarmupTrials: 20, warmupTrialMs: 5, fewestWarmupTrials: 10 },
   });
   expect(trials).toMatchObject([{ durationNs: 1e6 * repeatMs }]);
-});
-
-test('the longest overrun is recorded, unless it is a wait or the first call', async () => {
-  const events = [{ pauseMs: 300, isComputing: true }, { pauseMs: 200 }, { pauseMs: 100, isComputing: true }];
-  expect((await run((nth) => events[nth] ?? {}, { ...SLICED, isScenario: true })).profile.maxOverrunMs).toBe(100);
 });
 
 test('a short stop by a signal is lost time, unlike a sleep of the case', async () => {

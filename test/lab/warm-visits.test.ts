@@ -2,12 +2,13 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { CellSetup, MeasuredCell, ThreadTrial } from '../../src/lab/harness/cell.ts';
 import { TIMES, type Times } from '../../src/lab/harness/task.ts';
-import { driftWarnings } from '../../src/lab/measure/drift-warnings.ts';
 import { KeptWorkers } from '../../src/lab/measure/kept-workers.ts';
 import { garbageWarnings } from '../../src/lab/measure/memory-warnings.ts';
+import { Pauses } from '../../src/lab/measure/pauses.ts';
 import { type RunProgress, runPlan } from '../../src/lab/measure/run.ts';
 import { settingsFor } from '../../src/lab/plan/budget.ts';
 import type { PlannedCell } from '../../src/lab/plan/plan.ts';
+import { median } from '../../src/stats/median.ts';
 import { planned, planOf, quiet } from './small-plans.ts';
 
 const MIB = 2 ** 20;
@@ -31,6 +32,10 @@ interface Row {
   readonly hangs?: true;
   /** How many times as long a call takes after so many milliseconds of calls. */
   readonly slowdownAfter?: (ms: number) => number;
+  /** The further milliseconds that the nth call of a visit takes, if n is a multiple of 1000. */
+  readonly stallMs?: (nth: number) => number;
+  /** The CPU time of the process's other threads, as a share of the row's time. */
+  readonly helperShare?: number;
   readonly needsWarmup?: () => boolean;
   readonly hasChildren?: true;
 }
@@ -61,8 +66,15 @@ async function measure(
 ) {
   let nowMs = 0;
   let open = 0;
+  let cpuMs = 0;
+  vi.spyOn(process, 'cpuUsage').mockImplementation((since) => ({ user: 1000 * cpuMs - (since?.user ?? 0), system: 0 }));
   vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   vi.spyOn(Date, 'now').mockImplementation(() => nowMs);
+  // A real trial turns the event loop, so a long one is no pause.
+  if (rows.some(({ stallMs }) => stallMs)) {
+    vi.spyOn(Pauses.prototype, 'count').mockReturnValue(0);
+    vi.spyOn(Pauses.prototype, 'now').mockImplementation(() => nowMs);
+  }
   onTestFinished(() => void vi.restoreAllMocks());
   const openCell = ({ params, cpus }: CellSetup): MeasuredCell => {
     const {
@@ -78,6 +90,7 @@ async function measure(
     open++;
     let attempts = 0;
     let ranMs = 0;
+    let calls = 0;
     const trial = async (ms: number): Promise<ThreadTrial[]> => {
       if (rows[params.at].hangs && attempts++ === 5) {
         nowMs += 1000;
@@ -85,9 +98,16 @@ async function measure(
       }
       const eachMs = callMs * slowdownAt(nowMs) * (rows[params.at].slowdownAfter?.(ranMs) ?? 1);
       ranMs += ms;
-      const ops = Math.ceil(ms / eachMs);
-      const endNs = BigInt(Math.round(1e6 * ops * eachMs));
-      nowMs += ops * eachMs + 1;
+      const { stallMs, helperShare = 0 } = rows[params.at];
+      let ops = stallMs ? 0 : Math.ceil(ms / eachMs);
+      let tookMs = ops * eachMs;
+      for (; stallMs && tookMs < ms; ops += 1000) {
+        calls += 1000;
+        tookMs += 1000 * eachMs + stallMs(calls);
+      }
+      const endNs = BigInt(Math.round(1e6 * tookMs));
+      nowMs += tookMs + 1;
+      cpuMs += 1 + tookMs * (helperShare + (waits ? 0 : cpus.length));
       const times = { ...UNKNOWN_TIMES, startNs: 0n, endNs, cpuNs: waits ? 0n : endNs };
       const counts = { ops, errors: 0, failedTries: 0, sum: 0, items: 0 };
       return cpus.map((_, rank) => ({ rank, role: 'work', ...counts, samples: new Int32Array(), times }));
@@ -148,11 +168,36 @@ test.for<[string, boolean, (ms: number) => number]>([
   ['the same in code that starts cold', true, (ms) => Math.sqrt(1 + ms) + (ms < 20 ? 100 : 0)],
   ['cold code', false, (ms) => (ms < 100 ? 10 : 1)],
   ['a cache that is soon full', false, (ms) => (ms < 50 ? 1 : 5)],
+  ['a cache that is full after a second', false, (ms) => Math.sqrt(1 + Math.min(ms, 1000))],
   ['a single later step', false, (ms) => (ms < 300 ? 1 : 3)],
   ['a machine that becomes slower', false, (ms) => (ms < 500 ? 1 : 1.7)],
-])('%s gets the warning on drift: %s', async ([, isWarned, slowdownAfter]) => {
+])('%s fails its row: %s', async ([, fails, slowdownAfter]) => {
   const { runs } = await measure([{ callMs: 0.005, slowdownAfter }, {}]);
-  expect(runs.map((run) => driftWarnings([run]).length)).toEqual([Number(isWarned), 0]);
+  expect(runs.map(({ error }) => error)).toEqual([fails ? expect.stringContaining('getting slower') : null, null]);
+});
+
+test.for<[string, number, (nth: number) => number]>([
+  ['a flush in every 400,000th call', 2000, (nth) => (nth % 400_000 === 0 ? 400 : 0)],
+  ['a shorter flush', 1500, (nth) => (nth % 120_000 === 0 ? 60 : 0)],
+  ['a rarer flush', 2000, (nth) => (nth % 1_200_000 === 0 ? 1200 : 0)],
+  ['no cost that comes only once', 1000, (nth) => (nth === 600_000 ? 900 : 0)],
+])('a value includes %s', async ([, ns, stallMs]) => {
+  const { runs } = await measure([{ callMs: 0.001, stallMs }]);
+  const times = runs[0].trials.map(({ durationNs, ops }) => durationNs / ops / ns);
+  expect(Math.abs(Math.log(median(times)))).toBeLessThan(Math.log(1.15));
+});
+
+test('a row fails if its cycle is too long for a trial', async () => {
+  const { runs } = await measure([{ callMs: 0.001, stallMs: (nth) => (nth % 900_000 === 0 ? 3000 : 0) }, {}]);
+  expect(runs.map(({ error }) => error)).toEqual([expect.stringContaining('too seldom'), null]);
+});
+
+test('a row that keeps other threads busy gets long trials without slices', async () => {
+  const { runs } = await measure([{ helperShare: 0.5 }, { helperShare: 0.05 }]);
+  const lengths = runs.map(({ trials }) => [
+    ...new Set(trials.map(({ durationNs, slices = 1 }) => Math.round(durationNs / slices / 1e6))),
+  ]);
+  expect(lengths).toEqual([[200], [4]]);
 });
 
 test('a warm-up goes on while the loop is compiled again, but not beyond its maximum', async () => {

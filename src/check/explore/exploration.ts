@@ -79,6 +79,8 @@ export interface Failure {
   readonly kind: FailureKind;
   /** One sentence: the violated property, and where. */
   readonly sentence: string;
+  /** A scenario's `after` has thrown. */
+  readonly isInAfter?: true;
   /** How to opt out, if correct code can fail in this way. */
   readonly hint?: string;
   /** The steps of the (shrunk) execution; the sentence refers to the last ones. */

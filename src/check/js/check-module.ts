@@ -4,7 +4,8 @@ import type { FoundModule } from '../../adapter/inspect.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { type Answer, examineAll } from '../examine-all.ts';
 import { type ModuleOptions, PROGRAM_TIMEOUT_MS, TIMEOUT_MS } from './module-options.ts';
-import { type ModuleProgram, programsOf } from './module-programs.ts';
+import type { ModuleProgram } from './module-program.ts';
+import { programsOf } from './module-programs.ts';
 import type { ModuleJob } from './module-worker.ts';
 
 export interface ModuleTask {
@@ -13,10 +14,10 @@ export interface ModuleTask {
   readonly program: ModuleProgram;
 }
 
-/** The programs whose name contains `wanted`. An exact name selects only that program. */
+/** The programs whose name contains `wanted`. An exact name selects only that program, or those of that scenario. */
 export function moduleTasks(found: FoundModule, wanted = ''): ModuleTask[] {
   const all = programsOf(found).map((program, index) => ({ found, index, program }));
-  const exact = all.filter(({ program }) => program.name === wanted);
+  const exact = all.filter(({ program }) => program.name === wanted || program.row?.shape.name === wanted);
   return exact.length > 0 ? exact : all.filter(({ program }) => program.name.includes(wanted));
 }
 

@@ -51,6 +51,11 @@ export class Conflicts {
     return [...users.values()].some((threads) => (threads & (threads - 1)) !== 0);
   }
 
+  /** Whether any thread has used shared memory or a channel. */
+  get isAnyUsed(): boolean {
+    return this.#users.some((threads) => threads !== 0);
+  }
+
   /** For a replay, which must be able to preempt anywhere. */
   assumeAll(): void {
     this.#known.fill(0xffff);

@@ -6,11 +6,11 @@ import type { Replayed } from './check.ts';
 import { eventOf, HANGS, IDLE, LAST_TASK, type Step, TIMES_OUT, type Watched } from './history.ts';
 import { isDone, type Thread, type Wait } from './machine.ts';
 import { type Evidence, missedNotify } from './missed-notify.ts';
-import type { ModuleProgram } from './module-programs.ts';
+import type { ModuleProgram } from './module-program.ts';
 import { DATA_BUFFER } from './programs/program.ts';
 import { placeText, type Row, TraceSteps, writes } from './trace-steps.ts';
 
-type Diagnosis = Pick<Failure, 'kind' | 'sentence' | 'culprits' | 'hint'>;
+type Diagnosis = Pick<Failure, 'kind' | 'sentence' | 'culprits' | 'hint' | 'isInAfter'>;
 
 /** If threads only time out and retry, this many steps are shown after the last write. */
 const SHOWN_RETRIES = 12;
@@ -74,10 +74,12 @@ function diagnose(replayed: Replayed, trace: TraceSteps, program: ModuleProgram)
     };
   }
   if (step?.kind === 'fail') {
-    const isAfter = log.some((one) => one.step?.kind === 'idle' && one.response === eventOf(LAST_TASK, 0));
-    const who = isAfter && thread.id === 0 ? 'after()' : lane >= 0 ? `Thread ${lane}` : 'The main thread';
+    const isAfter =
+      thread.id === 0 && log.some((one) => one.step?.kind === 'idle' && one.response === eventOf(LAST_TASK, 0));
+    const who = isAfter ? 'after()' : lane >= 0 ? `Thread ${lane}` : 'The main thread';
     const where = step.value === HANGS ? atAwaits(thread, trace) : at(step, trace);
-    return { kind: 'invariant', sentence: `${who}${where} ${String(step.detail).trim()}`, culprits };
+    const sentence = `${who}${where} ${String(step.detail).trim()}`;
+    return { kind: 'invariant', sentence, culprits, ...(isAfter && step.value !== HANGS && { isInAfter: true }) };
   }
   if (machine.memory.racesWith >= 0) return race(replayed, trace, program);
   if (machine.threads.every(isDone))

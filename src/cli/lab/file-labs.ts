@@ -14,6 +14,7 @@ import type { LabSpec } from '../../lab/spec.ts';
 import { type Arguments, nameList } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
 import { UsageError } from '../terminal/failure.ts';
+import { checkAfter } from './check-after.ts';
 import { readOverrides } from './scenario-params.ts';
 
 const GUIDE = 'docs/guide/experiments.md';
@@ -58,7 +59,7 @@ export async function labOfScenarios(args: Arguments): Promise<LabSpec> {
   );
   const declared = declaredValues(rows);
   const chosen = rows.filter(({ name }) => named?.includes(name) ?? true);
-  return scenarioLab(chosen, declared, readOverrides(args, declared));
+  return scenarioLab(chosen, declared, readOverrides(args, declared), checkAfter);
 }
 
 async function findFiles(words: readonly string[], args: Arguments): Promise<(FoundAdapter | FoundScenarios)[]> {
@@ -77,8 +78,19 @@ async function findFiles(words: readonly string[], args: Arguments): Promise<(Fo
   return withDistinctNames(files);
 }
 
-function notRunnable(word: string): string {
-  return `It exports neither a scenario ({ setup, threads }) nor an adapter ({ kind, create, open }). To measure a function that it exports, run ${commandLine('lab:function', shellWord(word))}.`;
+function notRunnable(word: string): (exportsFunction: boolean) => string {
+  const lines = [
+    `${word} exports neither a scenario nor an adapter. Export each benchmark in this form, without the calls of any other benchmark tool:`,
+    '',
+    '  const setup = () => Array.from({ length: 200 }, (_, i) => i);',
+    '  export const slice = { setup, threads: [(list) => list.slice()] };',
+    '  export const spread = { setup, threads: [(list) => [...list]] };',
+    '',
+    `See ${GUIDE}.`,
+  ].join('\n');
+  const command = commandLine('lab:function', shellWord(word));
+  return (exportsFunction) =>
+    exportsFunction ? `${lines} To find out whether an exported function gains from threads, run ${command}.` : lines;
 }
 
 function namedSubjects(args: Arguments, known: readonly string[]): string[] | null {

@@ -5,6 +5,8 @@ import { EXPORT_FORMATS, exportTimes } from '../../compare/ci/export-formats.ts'
 import { Incomparable } from '../../compare/compare.ts';
 import { sideAtOneDistance } from '../../compare/distances.ts';
 import { printable } from '../../io/text-width.ts';
+import { isControl } from '../../results/caveats/ranking-rule.ts';
+import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import { type Arguments, knownName } from '../terminal/arguments.ts';
 import type { Command } from '../terminal/command.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
@@ -31,12 +33,12 @@ async function run(args: Arguments): Promise<number> {
     throw new Incomparable(
       `Expected runs of one machine, found ${sides.length}: export each separately, or merge them with --same-machine.`,
     );
-  const times = caseTimes(sideAtOneDistance(sides[0]));
+  const times = caseTimes(sideAtOneDistance(sides[0])).filter(
+    ({ cell, record }) => !(record.lab.name === SCENARIO_LAB && isControl(cell, record)),
+  );
   if (times.length === 0)
     throw new UsageError('No case in these results has a time: export the results of another lab.');
   process.stdout.write(`${JSON.stringify(exportTimes(times, format), null, 2)}\n`);
-  for (const { cell } of times.filter((time) => time.cell.unawaited && time.failure === null))
-    process.stderr.write(`${printable(`${cell.id} was not awaited, so its time covers only the call.`)}\n`);
   const failed = times.filter(({ failure }) => failure !== null);
   for (const { cell, failure } of failed) process.stderr.write(`${printable(`${cell.id} failed: ${failure}`)}\n`);
   if (failed.length > 0) return EXIT.incorrect;

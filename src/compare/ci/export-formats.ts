@@ -1,7 +1,6 @@
 /** Results in the input formats of continuous benchmarking tools. docs/reference/comparisons.md names the sources. */
 import { counted } from '../../io/counted.ts';
 import { CI, formatInterval, type Notation, singular } from '../../io/quantity.ts';
-import { NOT_AWAITED } from '../../results/caveats/unawaited.ts';
 import { roundTripPhrase } from '../../results/text/distance-text.ts';
 import { Incomparable } from '../compare.ts';
 import type { FigureWithin } from '../schema.ts';
@@ -26,7 +25,6 @@ export const EXPORT_FORMATS: Readonly<Record<string, ExportFormat>> = {
       extra: [
         counted(runs, 'run'),
         cell.simulated && 'simulated',
-        cell.unawaited && NOT_AWAITED,
         roundTripsNs.length > 0 && roundTripPhrase(roundTripsNs),
       ]
         .filter(Boolean)

@@ -5,13 +5,11 @@ import { isBusy } from '../../results/caveats/disturbance.ts';
 import { hasBuiltInCosts, isSimulated } from '../../results/caveats/model-error.ts';
 import { labelMarks } from '../../results/caveats/placement-doubts.ts';
 import { exclusionOf, isRankable } from '../../results/caveats/ranking-rule.ts';
-import { NOT_AWAITED } from '../../results/caveats/unawaited.ts';
 import { CELL_HEADER, cellLine, csvLine } from '../../results/format/csv.ts';
 import { processorKey } from '../../results/format/machine-key.ts';
 import { methodOf } from '../../results/format/method.ts';
 import type { Cell, LabResult, Section, SectionPlan } from '../../results/format/schema.ts';
 import { virtualRoundTrips } from '../../results/text/distance-text.ts';
-import { withDetails } from '../../results/text/row-label.ts';
 import { type CpuUse, wordedSection } from '../../results/text/thread-wording.ts';
 import type { Ratio } from '../../results/values/compare-cells.ts';
 import { reportedRoundTripNs } from '../../results/values/distances.ts';
@@ -164,7 +162,7 @@ export class Collection {
     if (kept.filter(({ lab }) => lab.name === record.lab.name).length < MAX_RECORDS_PER_LAB)
       machine.records.push(compared);
     const hasParts = compared !== record || casesOf(record).some(({ section, home }) => section !== home);
-    const pooled = hasParts ? sectionsOf(compared, ({ home }) => home).flatMap(byAwaiting) : sections;
+    const pooled = hasParts ? sectionsOf(compared, ({ home }) => home) : sections;
     const isEmpty = !pooled.map((section) => this.#addSection(section, compared, machine)).includes(true);
     if (isEmpty) this.empty.push(path);
     const source = csvLine([student?.name, file, reportedRoundTripNs(record)]);
@@ -301,23 +299,6 @@ function sectionsOf(record: LabResult, sectionOf: (one: Case) => Section): Measu
       rows: cases.map((one) => ({ ...one, ...figuresOf(one.cell, baseline?.cell ?? null, resamplingOf(record)) })),
     };
   });
-}
-
-/** Unawaited rows get a table of their own, so that they are ranked only against each other. */
-function byAwaiting(measured: MeasuredSection): MeasuredSection[] {
-  const { awaited, unawaited } = Object.groupBy(measured.rows, ({ cell }) =>
-    cell.unawaited ? 'unawaited' : 'awaited',
-  );
-  if (unawaited === undefined) return [measured];
-  const title = withDetails(measured.section.title, [NOT_AWAITED]);
-  const section = {
-    ...measured.section,
-    id: `${measured.section.id}-unawaited`,
-    title,
-    plan: { ...unawaited[0].plan, title },
-  };
-  const apart = { ...measured, section, rows: unawaited };
-  return awaited ? [{ ...measured, rows: awaited }, apart] : [apart];
 }
 
 /** @param measured - the cells that the figure rests on. */

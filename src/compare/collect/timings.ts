@@ -43,7 +43,7 @@ export class Timings {
     // Other runs of the machine may have the case at the compared distance.
     if (exclusionOf(cell, record)?.word === CPUS_MOVED) return;
     if (failure === null ? !isRankable(cell, record) : !cell.checks.invariantsHeld) this.#excluded.add(id);
-    if (!median || cell.outcomes || cell.unawaited || cell.simulatedNetwork || plan.singleShot) return;
+    if (!median || cell.outcomes || cell.simulatedNetwork || plan.singleShot) return;
     const { choice, findings = [] } = record.overview ?? {};
     const timing = this.#byCell.get(id) ?? {
       lab,

@@ -23,22 +23,12 @@ export function measuredFunctions(
 ): MeasuredFunction[] {
   const cases = casesOfRow(row.name, cells);
   if (cases.length === 0) return [];
-  return namedFunctions(row).map(({ name, shape }) => ({
-    name,
+  return distinctFunctions(row.shape.functions).map((shape, _, all) => ({
+    name: all.length > 1 ? `${functionName(shape)} of ${row.name}` : row.name,
     shape,
     cases,
     evidence: { subject: row.name, functionIndex: shape.index },
     threadsIn: ({ perThread }) => perThread.filter((_, rank) => runsFunction(cases[0], rank, shape)),
-  }));
-}
-
-export function namedFunctions(row: {
-  name: string;
-  shape: ScenarioShape;
-}): Pick<MeasuredFunction, 'name' | 'shape'>[] {
-  return distinctFunctions(row.shape.functions).map((shape, _, all) => ({
-    name: all.length > 1 ? `${functionName(shape)} of ${row.name}` : row.name,
-    shape,
   }));
 }
 

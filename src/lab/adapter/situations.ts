@@ -96,6 +96,41 @@ function singleItems(calls: Calls): string {
   return blocks(calls) ? 'blocking' : 'throughput';
 }
 
+const ROUND_TRIP = 'round-trip';
+
+/** A user's queue is polled if it can be. Only the receiver ever waits, so its method decides. */
+function roundTripLoop(calls: Calls): string {
+  if (isAsync(calls)) return 'ping-pong-async';
+  return hasSync(calls, 'tryPop') ? 'ping-pong' : 'ping-pong-blocking';
+}
+
+/** Polling and sleeping differ more than any two queues, so each way of waiting has its own table. */
+function roundTrip(id: string, title: string, loop: string, how: string, canRun: (calls: Calls) => boolean): Situation {
+  return {
+    id,
+    title,
+    setup: `One thread sends an integer, and another thread returns it through a second instance of the queue. Both threads ${how}.`,
+    hasStrategies: true,
+    isWantedBy: (calls) => !calls.isSingleton && roundTripLoop(calls) === loop,
+    scenarioFor: (calls) => (!calls.isSingleton && canRun(calls) ? loop : undefined),
+  };
+}
+
+const ROUND_TRIPS = [
+  roundTrip(ROUND_TRIP, 'Round trip', 'ping-pong', 'poll', (calls) => hasSync(calls, 'tryPop')),
+  roundTrip('round-trip-blocking', 'Round trip with blocking calls', 'ping-pong-blocking', 'wait in pop()', (calls) =>
+    hasSync(calls, 'pop'),
+  ),
+  roundTrip('round-trip-async', 'Round trip with async calls', 'ping-pong-async', 'await each call', isAsync),
+];
+
+/** Returns the sections that these objects of a user ask for. The first round trip has the plain id, however its rows wait. */
+export function situationsOf(kind: MeasuredKind, added: readonly Calls[]): Situation[] {
+  const wanted = SITUATIONS[kind].filter(({ isWantedBy, scenarioFor }) => added.some(isWantedBy ?? scenarioFor));
+  const first = wanted.find((situation) => ROUND_TRIPS.includes(situation));
+  return wanted.map((situation) => (situation === first ? { ...situation, id: ROUND_TRIP } : situation));
+}
+
 const QUEUE: readonly Situation[] = [
   {
     id: 'async',
@@ -114,17 +149,7 @@ const QUEUE: readonly Situation[] = [
     title: 'One item at a time',
     scenarioFor: (calls) => (hasSync(calls, 'tryPush', 'tryPop') ? 'throughput' : undefined),
   },
-  {
-    id: 'round-trip',
-    title: 'Round trip',
-    setup:
-      'One thread sends an integer, and another thread returns it through a second instance of the queue. Both threads poll, unless the queue has only methods that wait.',
-    hasStrategies: true,
-    scenarioFor(calls) {
-      if (calls.isSingleton) return undefined;
-      return isAsync(calls) ? 'ping-pong-async' : 'ping-pong';
-    },
-  },
+  ...ROUND_TRIPS,
   {
     id: 'batches',
     title: 'Batches',
@@ -141,7 +166,7 @@ const QUEUE: readonly Situation[] = [
   },
 ];
 
-export const SITUATIONS: Readonly<Record<MeasuredKind, readonly Situation[]>> = {
+const SITUATIONS: Readonly<Record<MeasuredKind, readonly Situation[]>> = {
   lock: LOCK,
   semaphore: LOCK,
   rwlock: RWLOCK,

@@ -5,7 +5,6 @@
 
 import * as hdr from 'hdr-histogram-js';
 import { isMisplaced } from '../../results/caveats/placement-doubts.ts';
-import { differInAwaiting } from '../../results/caveats/unawaited.ts';
 import type { AnyRun, Cell, LabResult } from '../../results/format/schema.ts';
 import type { SeriesTrial } from '../../results/format/series-trial.ts';
 import { atCommonDistance, reportedRoundTrips, sharesOf } from '../../results/values/distances.ts';
@@ -62,8 +61,6 @@ function mergeCell(ofRuns: readonly (Cell | null)[]): Cell {
   const lostShares = cells.flatMap(({ lostShare }) => lostShare ?? []);
   return {
     ...cells[0],
-    // The mean of awaited and unawaited runs is the time of neither.
-    ...(differInAwaiting(cells) && { unawaited: true, isAwaitedElsewhere: true }),
     ...(lostShares.length > 0 && { lostShare: lostShares.reduce((sum, share) => sum + share) / lostShares.length }),
     placement: worstPlacement(cells),
     trials: ofRuns

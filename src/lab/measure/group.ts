@@ -56,12 +56,23 @@ export async function measureGroup(visits: readonly Visit[], group: Group, conte
       progress.trial(run.cell, trial);
     }
   }
+  for (const visit of visits) if (await visit.watch()) await replaceTrials(visit, context);
   for (const visit of visits) await visit.end(() => isAdapter(visit.cell.subject.spec) && hasOpenedFiles());
   await measureGroup(
     visits.flatMap((visit) => visit.retry() ?? []),
     group,
     context,
   );
+}
+
+/** The case's trials so far were too short to include its rare costs. */
+async function replaceTrials(visit: Visit, { settings, control, signal }: RunContext): Promise<void> {
+  const { trials } = visit.run;
+  for (const { block, pos } of trials.splice(0)) {
+    const controlNs = await control?.measure();
+    const trial = signal.aborted ? null : await visit.measure(settings.trialMs);
+    if (trial) trials.push({ ...trial, block, pos, controlNs });
+  }
 }
 
 type Trials = (readonly [Visit, MeasuredTrial])[];

@@ -7,14 +7,13 @@ import { whyNoScore } from '../values/trial-score.ts';
 import { BELOW_LIMIT, whyBelowLimit } from './limits.ts';
 import { requestedNode } from './placement-doubts.ts';
 import { isSaturated } from './saturation.ts';
-import { differInAwaiting, isUnawaitedAmongOthers, NOT_AWAITED } from './unawaited.ts';
 import { unmodelledMechanism } from './unmodelled-algorithms.ts';
 
 export const CPUS_MOVED = 'CPUs moved';
 
 export interface Exclusion {
   /** What a table shows in place of the value. */
-  readonly word: 'failed' | 'saturated' | 'not modelled' | typeof BELOW_LIMIT | typeof CPUS_MOVED | typeof NOT_AWAITED;
+  readonly word: 'failed' | 'saturated' | 'not modelled' | typeof BELOW_LIMIT | typeof CPUS_MOVED;
   /** The beginning of a sentence. */
   readonly reason: string;
 }
@@ -22,13 +21,9 @@ export interface Exclusion {
 /** A comparison marks the cases that their lab declares as not modelled. The mark is never stored. */
 export type UnmodelledCell = Cell & { readonly notModelled?: string | undefined };
 
-/** A comparison marks the unawaited cases that another of its runs has awaited. The mark is never stored. */
-export type ComparedCell = UnmodelledCell & { readonly isAwaitedElsewhere?: boolean };
-
 /** Why the value of a case enters no ranking, ratio or mean; `null`: it may. */
-export function exclusionOf(cell: ComparedCell, record: LabResult): Exclusion | null {
+export function exclusionOf(cell: UnmodelledCell, record: LabResult): Exclusion | null {
   if (whyNoScore(cell) !== null) return { word: 'failed', reason: 'A run has no result' };
-  if (cell.isAwaitedElsewhere) return { word: NOT_AWAITED, reason: 'Only some runs awaited the results' };
   if (whyBelowLimit(cell, record) !== null) return { word: BELOW_LIMIT, reason: 'A time is below its physical limit' };
   if (isSaturated(cell)) return { word: 'saturated', reason: 'A saturated queue has a backlog instead of a latency' };
   if (cell.selection && cell.selection.blocks !== 'enough')
@@ -43,7 +38,7 @@ export function isRankable(cell: Cell, record: LabResult): boolean {
 
 /** Returns whether a case may be ranked among all others of its run, and not only among the unawaited ones. */
 export function canWin(cell: Cell, record: LabResult): boolean {
-  return isRankable(cell, record) && !isUnawaitedAmongOthers(cell, record);
+  return isRankable(cell, record);
 }
 
 /** A case that also stands in a modelled section does not depend on the effect. */
@@ -86,9 +81,7 @@ export function sameWorkIn(cells: readonly Cell[]): (one: Cell, other: Cell) => 
     byAlgorithm.values().flatMap(([first, ...others]) => others.flatMap((other) => differingSettings(first, other))),
   );
   return (one, other) =>
-    one.backend === other.backend &&
-    !differInAwaiting([one, other]) &&
-    !differingSettings(one, other).some((name) => varied.has(name));
+    one.backend === other.backend && !differingSettings(one, other).some((name) => varied.has(name));
 }
 
 /** Of those that both have. */

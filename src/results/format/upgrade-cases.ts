@@ -1,16 +1,19 @@
 /** Gives the cases and trials of an old run the fields that its version did not store. */
 
-import { UNAWAITED_THENABLE } from '../caveats/unawaited.ts';
 import type { AnyRun, Cell, Trial } from './schema.ts';
 
-/** Before 1.14, only a warning named the unawaited rows, and only its trials showed that a case had started workers. */
+const UNAWAITED =
+  'Its thenable was rejected or did not settle, and that version of the lab timed only the call that returns it. Measure it again.';
+
+/** Before 1.14, only its trials showed that a case had started workers. */
 export function upgradeCases(run: AnyRun): AnyRun {
-  const unawaited = run.warnings.flatMap(({ code, evidence }) =>
-    code === UNAWAITED_THENABLE ? evidence.subjects : [],
+  // Before 2.0, such a row had a time. A warning named it, and from 1.14 on its cases had a mark too.
+  const unawaitedRows = run.warnings.flatMap(({ code, evidence }) =>
+    code === 'scenario/unawaited-thenable' ? evidence.subjects : [],
   );
   const cells = run.cells.map((cell) => ({
+    ...(('unawaited' in cell || unawaitedRows.includes(cell.subject)) && { error: UNAWAITED }),
     ...cell,
-    ...(unawaited.includes(cell.subject) && { unawaited: true as const }),
     ...(cell.trials.some(({ figures }) => figures?.threadsWithWorkers) && { startsWorkers: true as const }),
     placement: withRequestedNode(cell),
     trials: cell.trials.map((trial) => withLostShare(withP99(trial, cell))),

@@ -9,7 +9,6 @@ import { BELOW_LIMIT, whyBelowLimit } from '../caveats/limits.ts';
 import { type NoiseFloor, noiseFloor } from '../caveats/noise-floor.ts';
 import { labelMarks } from '../caveats/placement-doubts.ts';
 import { CPUS_MOVED } from '../caveats/ranking-rule.ts';
-import { NOT_AWAITED } from '../caveats/unawaited.ts';
 import type { Cell, LabResult, Section } from '../format/schema.ts';
 import { isSeries } from '../format/series-trial.ts';
 import { rowLabels, sweepValue, withDetails } from '../text/row-label.ts';
@@ -103,7 +102,6 @@ function labelledCells(
   const labels = rowLabels(chosen, section);
   return chosen.map((cell) => {
     const marks = failureOf(cell) === null ? labelMarks(cell, chosen, record) : [];
-    if (cell.unawaited && failureOf(cell) === null) marks.push(NOT_AWAITED);
     return { cell, label: withDetails(labels.get(cell.id) ?? cell.subject, marks) };
   });
 }

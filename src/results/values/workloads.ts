@@ -1,7 +1,6 @@
 /** The workloads of a run: the sets of cases in which several strategies did the same work, across its sections. */
 import { isControl, isRankable, sameWorkIn } from '../caveats/ranking-rule.ts';
 import { mayBeDeadCode } from '../caveats/scenario-warnings.ts';
-import { isUnawaitedAmongOthers, NOT_AWAITED } from '../caveats/unawaited.ts';
 import { weakerGuarantee } from '../caveats/weaker-guarantee.ts';
 import type { Cell, LabResult, Section } from '../format/schema.ts';
 import { sweepValue } from '../text/row-label.ts';
@@ -41,7 +40,6 @@ export function workloadOf(record: LabResult, cases: readonly WorkloadCase[]): W
 /** Returns a predicate that says why a case with a valid time cannot win, or `null` if it can. */
 export function whyUnranked(cell: Cell, record: LabResult): string | null {
   if (isControl(cell, record)) return 'is a control';
-  if (isUnawaitedAmongOthers(cell, record)) return `is ${NOT_AWAITED}`;
   return mayBeDeadCode(record, cell.subject) ? 'may be dead code' : weakerGuarantee(cell, record);
 }
 

@@ -11,7 +11,10 @@ import { verdictsOf } from './verdicts.ts';
 function verdicts(scenarios: readonly (readonly string[])[], head = ''): Promise<string[]> {
   const bodies = scenarios.map((threads) => threads.map((body) => `async (b) => { ${body} }`));
   return verdictsOf(
-    bodies.map((threads) => `{ setup: () => new SharedArrayBuffer(16), threads: [${threads}] }`),
+    bodies.map(
+      (threads) =>
+        `{ setup: () => new SharedArrayBuffer(16), threads: [${threads}], params: { threads: [${threads.length}] } }`,
+    ),
     head,
     { 'addon.node': '' },
   );

@@ -23,7 +23,7 @@ const findings = ({ overview, cells }: LabResult) =>
 
 test('each function has its own rate on the screen, on the page and in comparisons', async () => {
   const file = save(`const setup = () => 0, write = () => 1, read = () => 2;
-    export const a = { setup, threads: [write, read] }, b = { ...a, after() {} };`);
+    export const a = { setup, threads: [write, read] }, b = { ...a };`);
   const planned = await plannedFor([file, '--threads', '3']);
   /** The calls per microsecond of each thread. */
   const run = (rates: Record<string, number[]>) =>
@@ -47,16 +47,6 @@ test('each function has its own rate on the screen, on the page and in compariso
     [8, 4],
     [2, 6],
   ]);
-  expect(warned(before, 'unchecked')).toEqual([{ subjects: ['b'] }]);
-
-  const stalling = (record: LabResult, trials: number) => {
-    const maxOverrunMs = (trials * record.cells[0].trials[0].durationNs) / 1e6;
-    const cells = record.cells.map((cell) => (cell.subject === 'b' ? { ...cell, maxOverrunMs } : cell));
-    return warned({ ...record, warnings: [...(planned.lab.warnings?.(cells) ?? [])] }, 'rare-stall');
-  };
-  expect(stalling(before, 5)).toMatchObject([{ subject: 'b' }]);
-  expect(stalling(before, 0.5)).toEqual([]);
-  expect(stalling(run({ a: [2, 4, 4], b: [1e-8, 2, 2] }), 5), 'all its calls are long').toEqual([]);
 
   const older = { ...before, cells: before.cells.map(({ functions: _, ...cell }) => cell) };
   for (const baseline of [before, older]) {

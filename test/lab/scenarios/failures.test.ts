@@ -2,9 +2,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/adapter/thrown.ts';
-import { recordCells } from '../../../src/lab/measure/record.ts';
 import { temporaryFolder } from '../../temporary-folder.ts';
-import { measurePlanned, measureRows, planRows } from './measure-rows.ts';
+import { measureRows } from './measure-rows.ts';
 
 const FLAGS = ['--threads', '1', '--pin', 'none', '--section', 'calls'];
 
@@ -20,20 +19,6 @@ const LIBRARY = `const row = (call) => ({ setup: () => 0, threads: [call] });
   }`;
 
 const save = (text: string): string => join(temporaryFolder({ 'rows.js': LIBRARY + text }), 'rows.js');
-
-test('a reported rejection fails its row with one message, but a lazy query is measured', async () => {
-  const file = save(`process.on('unhandledRejection', () => {});
-    export const started = row(() => eager(new Error('no such file')));
-    export const lazy = row(() => ({ then: (_, reject) => reject(new Error('no database')) }));`);
-  const planned = await planRows(file, ...FLAGS);
-  const runs = await measurePlanned(planned);
-  expect([runs.started.error, runs.lazy.error]).toEqual([expect.stringContaining('no such file'), null]);
-
-  const { cells } = recordCells(planned.plan, Object.values(runs));
-  expect(cells.find(({ subject }) => subject === 'lazy')?.unawaited).toBe(true);
-  const warnings = planned.lab.warnings?.(cells).filter(({ code }) => code.endsWith('thenable'));
-  expect(warnings?.map(({ evidence }) => evidence.subjects)).toEqual([['lazy']]);
-});
 
 test('a rejection that a call leaves behind fails its row, but one from loading the file does not', async () => {
   const file = save(`eager(new Error('while loading'), 0);

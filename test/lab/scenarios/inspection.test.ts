@@ -52,7 +52,8 @@ test('only the rows that reach shared memory through a variable have captured it
       const words = new Int32Array(new SharedArrayBuffer(4)), helper = () => words[0]++;
       const row = (run) => ({ setup: () => words, threads: [run] });
       export const direct = row(() => Atomics.add(words, 0, 1)), indirect = row(() => helper()), imported = row(() => lock.take());
-      export const passed = row((words) => Atomics.add(words, 0, 1)), sleeps = row(() => Atomics.wait(words, 0, 0, 1));`,
+      export const passed = row((words) => Atomics.add(words, 0, 1)), sleeps = row(() => Atomics.wait(words, 0, 0, 1));
+      export const reads = row(() => words[0]);`,
   });
   const { scenarios } = (await findRunnable(join(folder, 'rows.js'))) as FoundScenarios;
   expect(Object.fromEntries(scenarios.map(({ name, memoryUse }) => [name, memoryUse?.captured]))).toEqual({
@@ -61,6 +62,7 @@ test('only the rows that reach shared memory through a variable have captured it
     imported: ['lock'],
     passed: [],
     sleeps: [],
+    reads: [],
   });
 });
 

@@ -61,23 +61,6 @@ test('an ignored parameter is named before the run, and not again', () => {
 });
 
 test.for([
-  { bytes: 200, nsPerBuffer: 1500, isWarned: true },
-  { bytes: 4096, nsPerBuffer: 3400, isWarned: true },
-  { bytes: 16, nsPerBuffer: 5600, isWarned: false },
-  { bytes: 65_536, nsPerBuffer: 2000, isWarned: false },
-])('a row looks too fast if it mostly allocates small buffers: %j', ({ bytes, nsPerBuffer, isWarned }) => {
-  const cells = run([0.5, 0.5]).cells.map((cell) => {
-    const trials = cell.trials.map((trial) => {
-      const buffers = cell.subject === 'b' ? (cell.threads * trial.durationNs) / nsPerBuffer : 0;
-      return { ...trial, slices: 13, rivalNs: trial.durationNs, figures: { buffers, bufferBytes: bytes * buffers } };
-    });
-    return { ...cell, trials };
-  });
-  const warning = planned.lab.warnings?.(cells, 2).find(({ code }) => code === 'scenario/background-work');
-  expect(warning?.evidence.subjects).toEqual(isWarned ? ['b'] : undefined);
-});
-
-test.for([
   { failed: ['a'], verbose: false },
   { failed: ['a'], verbose: true },
   { failed: ['a', 'b'], verbose: false },

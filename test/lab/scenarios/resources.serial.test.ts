@@ -65,12 +65,10 @@ test('a file, which may be locked, counts only if it is left open', () => {
   expect(hasOpenedFiles()).toBe(true);
 });
 
-test('a file whose second copy cannot load is rejected with the reason', async () => {
-  const file = save(await tryPort(), 'await listen(); export const a = row(() => 1), b = row(() => 2);');
-  await expect(planRows(file)).rejects.toMatchObject({
-    name: 'ContractError',
-    message: expect.stringMatching(/EADDRINUSE.*thread loads rows\.js/),
-  });
+test('a file whose second copy cannot load fails its row with the reason', async () => {
+  const file = save(await tryPort(), 'await listen(); export const a = row(() => 1);');
+  const { a } = await measureRows(file, '--threads', '1', '--section', 'calls');
+  expect(a.error).toMatch(/EADDRINUSE.*thread loads rows\.js/);
 });
 
 test('a server that nothing awaits fails its row with the same reason', async () => {

@@ -46,7 +46,7 @@ test('thenables are awaited, from the first call on or once they appear', async 
   expect(lazy.error, 'the result of setup is data, whatever methods its class has').toBeNull();
 });
 
-test('a thenable that never settles is measured, but a rejected native promise or a later rejection fails', async () => {
+test('a thenable that never settles or that is rejected fails its row', async () => {
   const file = save(`import { runInNewContext } from 'node:vm';
     const row = (call) => ({ setup: () => 0, threads: [call] });
     let calls = 0;
@@ -56,7 +56,7 @@ test('a thenable that never settles is measured, but a rejected native promise o
     export const foreign = row(runInNewContext('() => Promise.reject(new Error("offline"))'));
     export const later = row(() => ({ then: (resolve, reject) => (calls++ ? reject(new Error('offline')) : resolve()) }));`);
   const { silent, circular, native, foreign, later } = await measureRows(file, '--threads', '1');
-  expect([silent.error, circular.error]).toEqual([null, null]);
+  for (const { error } of [silent, circular]) expect(error).toMatch(/must settle.*\[build\(\)\]/);
   for (const { error } of [native, foreign, later]) expect(error).toContain('offline');
 });
 

@@ -14,9 +14,8 @@ async function openRow(text: string) {
     const results = [];
     for (let trial = 0; trial < trials; trial++) {
       const threads = await cell.trial(1);
-      const { reoptimized, buffers } = scenario.spec.figures!(threads, params, subject.spec);
-      const [{ ops, calls = ops }] = threads;
-      results.push({ reoptimized, buffersPerCall: buffers / calls, isCold: scenario.spec.needsWarmup!(threads) });
+      const { reoptimized } = scenario.spec.figures!(threads, params, subject.spec);
+      results.push({ reoptimized, isCold: scenario.spec.needsWarmup!(threads) });
     }
     return results;
   };
@@ -32,15 +31,4 @@ test.for([
   const trials = await run(24);
   expect(trials.at(-1)).toMatchObject({ reoptimized, isCold: false });
   expect(Math.sign(trials.filter(({ isCold }) => isCold).length - 1)).toBe(reoptimized);
-});
-
-test.for([
-  ['async () => (await null, Buffer.alloc(1024).length)', 1],
-  ['() => [100, 200, 300].map((bytes) => new Uint8Array(bytes))', 3],
-  ['(data) => [data.subarray(1), { data }]', 0],
-] as const)('%s allocates %i buffers in each call', async ([call, buffersPerCall]) => {
-  const run = await openRow(
-    `export default { setup: () => new Uint8Array(1024), items: () => 7, threads: [${call}] };`,
-  );
-  expect((await run(4))[3]).toMatchObject({ buffersPerCall });
 });

@@ -2,7 +2,7 @@
 import { Console } from 'node:console';
 import { format } from 'node:util';
 import { withoutInstrumentation } from '../rewrite.ts';
-import { perThread } from '../running.ts';
+import { perThread, running } from '../running.ts';
 import { outputSinks, threadProcess } from './process.ts';
 
 const SILENT = Object.fromEntries(Object.keys(console).map((name) => [name, (): void => {}]));
@@ -13,12 +13,27 @@ export const threadConsole: () => object = perThread(() => {
   const error = (...args: unknown[]): void => {
     logged().error = args;
   };
-  if (outputSinks().size === 0) return { ...SILENT, Console, error };
+  if (outputSinks().size === 0) return { ...SILENT, Console, error, assert };
   const { stdout, stderr } = threadProcess();
   // The timers of a real console read the real clock.
   const { time, timeLog, timeEnd } = SILENT;
-  return { ...SILENT, ...new Console({ stdout, stderr, ignoreErrors: false }), Console, time, timeLog, timeEnd };
+  return {
+    ...SILENT,
+    ...new Console({ stdout, stderr, ignoreErrors: false }),
+    Console,
+    time,
+    timeLog,
+    timeEnd,
+    assert,
+  };
 });
+
+/** Node.js would only print the message, so no `catch` or handler may hide the failure. */
+function assert(condition: unknown, ...args: unknown[]): void {
+  if (condition) return;
+  const message = args.length === 0 ? '' : `: ${withoutInstrumentation(format(...args))}`;
+  running().perform({ kind: 'fail', detail: `fails console.assert()${message}` });
+}
 
 /** A sentence to append to a failure, or ''. Programs often log an error and then exit. */
 export function lastLoggedError(): string {

@@ -1,7 +1,6 @@
-/** A row that may be dead code, or that was not awaited unlike others, stands last in its table with that reason. */
+/** A row that may be dead code stands last in its table with that reason. */
 import { listed } from '../../../io/counted.ts';
 import { mayBeDeadCode } from '../../../results/caveats/scenario-warnings.ts';
-import { isUnawaitedAmongOthers, NOT_AWAITED } from '../../../results/caveats/unawaited.ts';
 import type { Cell, Finding, LabResult, OverviewTable } from '../../../results/format/schema.ts';
 import { statedValue } from '../../../results/text/figure-text.ts';
 import { cellsOf } from '../../../results/text/words.ts';
@@ -16,22 +15,19 @@ type Row = OverviewTable['rows'][number];
 export function unrankedFindings(found: Findings, grids: readonly Grid[]): Finding[] {
   const { record } = found;
   const entries = grids.flatMap(({ spec }) => select(found, grids, spec, {}));
-  const { unawaited = [], dead = [], ranked = [] } = Object.groupBy(entries, ({ row }) => standingOf(row.cell, record));
-  if (dead.length + unawaited.length === 0 || namesOf(ranked).length > 1) return [];
+  const { dead = [], ranked = [] } = Object.groupBy(entries, ({ row }) => standingOf(row.cell, record));
+  if (dead.length === 0 || namesOf(ranked).length > 1) return [];
   const [first] = [...ranked, ...dead];
   if (first?.figure === undefined) return [];
   const { row, figure, table } = first;
   const sentences = [
     ranked.length > 0 && `With ${pointText(row.cell.params)}, ${row.cell.subject} reaches ${statedValue(figure)}.`,
-    dead.length > 0 && `There is no ratio, because ${subjectOf(dead, 'is', 'are')} about as fast as an empty function.`,
-    unawaited.length > 0 &&
-      `${subjectOf(unawaited, 'was', 'were')} not awaited, and cannot be compared with ${row.cell.subject}.`,
+    `There is no ratio, because ${subjectOf(dead, 'is', 'are')} about as fast as an empty function.`,
   ];
   return [{ sentence: sentences.filter(Boolean).join(' '), figure, table }];
 }
 
-function standingOf(cell: Cell, record: LabResult): 'unawaited' | 'dead' | 'ranked' {
-  if (isUnawaitedAmongOthers(cell, record)) return 'unawaited';
+function standingOf(cell: Cell, record: LabResult): 'dead' | 'ranked' {
   return mayBeDeadCode(record, cell.subject) ? 'dead' : 'ranked';
 }
 
@@ -45,18 +41,18 @@ function subjectOf(entries: readonly Placed[], singular: string, plural: string)
   return `${listed(names)} ${names.length > 1 ? plural : singular}`;
 }
 
-/** Such a row keeps its values, but has no bar. If no row was awaited, each has its bar and says so. */
+/** Such a row keeps its values, but has no bar. */
 export function withUnrankedLast({ record }: Findings, table: OverviewTable): OverviewTable {
   const ranked: Row[] = [];
   const unranked: Row[] = [];
   for (const row of table.rows) {
     const cell = cellsOf(record).get(row.cells.find((id) => id !== null) ?? '');
     const standing = cell ? standingOf(cell, record) : 'ranked';
-    if (standing === 'ranked') ranked.push(cell?.unawaited ? { ...row, detail: NOT_AWAITED } : row);
+    if (standing === 'ranked') ranked.push(row);
     else
       unranked.push({
         ...row,
-        detail: standing === 'dead' ? 'may be dead code' : NOT_AWAITED,
+        detail: 'may be dead code',
         size: 0,
         isUnranked: true,
       });

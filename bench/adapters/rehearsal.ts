@@ -1,0 +1,83 @@
+/** thread-function.ts for threads that time nothing: they find out whether a call does its work before it returns. */
+import { types } from 'node:util';
+import { messageOf, ROW_FAULT, TIME_CALL_ALONE } from '../../src/adapter/thrown.ts';
+import type { Peer, Words } from '../../src/contract.ts';
+import { ownValue, prototypeChain } from '../../src/io/own-data.ts';
+import { nowMs } from '../../src/lab/harness/real-clock.ts';
+import { replaceFunction } from './call-loops.ts';
+import { LeftCallbacks } from './left-callbacks.ts';
+import { hasThen, toNative } from './thenables.ts';
+import { calls } from './thread-call.ts';
+import { loadCall } from './thread-function.ts';
+
+type Run = typeof calls.last.run;
+
+const ROUND_MS = 10;
+/** The calls go on for so long while they leave more and more behind. It is the length of the longest warm-up. */
+const MAX_MS = 1500;
+/** A correct function may await a batch now and then, and a cache may have a timer for each of its entries. */
+const MAX_REQUESTS = 5000;
+const MAX_LEFT = 200_000;
+const MIN_PILE = 100;
+
+const UNCONSUMED =
+  'It returns an iterator that nothing consumes, so its work is never done. Consume it in the call: () => [...iterate()], or () => Array.fromAsync(iterate()) if it is async.';
+const PILES_UP =
+  'It only starts its work, and leaves callbacks or timers that pile up. Return a promise that settles when the work is done, as in () => new Promise((resolve) => start(resolve)), and clear any timer that is no longer needed.';
+
+function fault(message: string): Error {
+  return new Error(message, { cause: ROW_FAULT });
+}
+
+async function rehearse(run: Run, shared: unknown, thread: number): Promise<unknown> {
+  const { items } = calls.last;
+  const left = new LeftCallbacks();
+  const isFull = (): boolean => left.requests >= MAX_REQUESTS || left.size >= MAX_LEFT;
+  const endMs = nowMs() + MAX_MS;
+  let [count, previous, result]: [number, unknown, unknown] = [0, undefined, undefined];
+  let isGrowing = true;
+  while (isGrowing && !isFull() && nowMs() < endMs) {
+    const [countBefore, leftBefore] = [count, left.size];
+    for (const roundEndMs = nowMs() + ROUND_MS; (count === countBefore || nowMs() < roundEndMs) && !isFull(); count++) {
+      previous = result;
+      result = run(shared, thread);
+      if (hasThen(result)) result = await awaited(result);
+      items?.(result, shared);
+    }
+    // What a cache leaves for each call falls as it fills.
+    const keepsPace = 2 * (left.size - leftBefore) * count > left.size * (count - countBefore);
+    isGrowing = count < 2 || keepsPace;
+  }
+  const isPiling = isGrowing && left.size >= MIN_PILE;
+  if (isPiling && (await left.count()) >= MIN_PILE) throw fault(PILES_UP);
+  left.close();
+  // A function may advance one iterator in all its calls, and return it.
+  if (result !== previous && isUnconsumed(result)) throw fault(UNCONSUMED);
+  replaceFunction((...args) => toNative(run(...args)));
+  return result;
+}
+
+function awaited(thenable: unknown): Promise<unknown> {
+  if (types.isPromise(thenable)) return thenable;
+  return Promise.resolve(thenable).catch((error) => {
+    const [line] = messageOf(error).split('\n');
+    throw fault(`It returns a thenable, which was rejected with “${line}”. Remove that cause. ${TIME_CALL_ALONE}`);
+  });
+}
+
+/** Only an iterator's `next` can tell whether it has ended. */
+function isUnconsumed(result: unknown): boolean {
+  const chain = prototypeChain(result);
+  const has = (key: PropertyKey): boolean => chain.some((owner) => typeof ownValue(owner, key) === 'function');
+  if (!has('next')) return false;
+  return has(Symbol.asyncIterator) || (has(Symbol.iterator) && (result as Iterator<unknown>).next()?.done === false);
+}
+
+async function attach(words: Words, connection: unknown): Promise<void> {
+  await loadCall(words, connection);
+  const { run } = calls.last;
+  replaceFunction((shared, thread) => rehearse(run, shared, thread));
+}
+
+/** What a measured thread needs of the descriptor. */
+export default { peer: { attach } satisfies Partial<Peer> };

@@ -1,0 +1,29 @@
+/** One program of a user's module. */
+import type { SetupOptions } from '../../adapter/scenario.ts';
+import type { ScenarioShape } from '../../adapter/shape.ts';
+import type { Helper } from '../../adapter/unknown-keys.ts';
+import { type Program, threadName } from './programs/program.ts';
+import type { Body, Scenario, Self } from './scenario.ts';
+
+export interface ModuleProgram extends Pick<Program, 'name' | 'isQuick' | 'race' | 'optOut'> {
+  /** Its `library` is the module's exports. The rules for time and races are not set yet. */
+  readonly scenario: Scenario;
+  /** For a user's scenario with `threads`: the values with which it runs. */
+  readonly row?: { readonly shape: ScenarioShape; readonly point: SetupOptions };
+  /** The scenario's helpers that no run has looked up so far. */
+  readonly unusedHelpers?: ReadonlySet<Helper>;
+  /** Those of the runs so far. */
+  readonly remarks?: ReadonlySet<string>;
+}
+
+/** Each thread notes the result of its function. */
+export function bodies(
+  length: number,
+  run: (thread: number, data: unknown, self: Self) => unknown,
+): Scenario['threads'] {
+  const entries = Array.from({ length }, (_, thread): [string, Body<unknown, unknown>] => [
+    threadName(thread),
+    async (data, self) => self.note(await run(thread, data, self)),
+  ]);
+  return Object.fromEntries(entries);
+}

@@ -1,0 +1,69 @@
+/** Finds out before a run why a user's row cannot be measured truthfully. Each message shows the form that works. */
+import { join } from 'node:path';
+import { CREATE_IN_THREAD } from '../../adapter/copies.ts';
+import { ROW_FAULT } from '../../adapter/thrown.ts';
+import type { Params } from '../../contract.ts';
+import { listed } from '../../io/counted.ts';
+import { PROJECT } from '../../io/paths.mjs';
+import type { FoundScenario, FoundSubject } from '../../kernel/registry.ts';
+import { OpenCell } from '../harness/cell.ts';
+import type { OpenedRow, ScenarioRow } from './subjects.ts';
+
+const REHEARSAL = join(PROJECT, 'bench/adapters/rehearsal.ts');
+
+const SHARE_IN_SETUP =
+  'Create shared memory in setup(), and take it from the first argument: { setup: () => new Int32Array(new SharedArrayBuffer(4)), threads: [(words) => Atomics.add(words, 0, 1)] }. Memory that is meant to be private belongs in a variable of the module, without a SharedArrayBuffer.';
+
+/** Returns why a row's `after` fails with these parameters. It asks the model checker, which a lab may not import. */
+export type AfterCheck = (
+  row: ScenarioRow,
+  cases: readonly Params[],
+  signal: AbortSignal,
+) => Promise<string | undefined>;
+
+/** Returns the row's subject with its `faultIn`. @param loop - the benchmark loop that measures it. */
+export function withFaults(row: OpenedRow, loop: FoundScenario, checkAfter: AfterCheck): FoundSubject {
+  const faultIn: FoundSubject['faultIn'] = async (cases, signal) =>
+    (await faultOf(row, loop, cases)) ?? (row.shape.hasAfter ? checkAfter(row, cases, signal) : undefined);
+  return { ...row.subject, faultIn };
+}
+
+async function faultOf(row: OpenedRow, loop: FoundScenario, cases: readonly Params[]): Promise<string | undefined> {
+  const hook = row.shape.ignoredKeys.find(({ changesCalls }) => changesCalls);
+  if (hook) return `The lab does not call its ${hook.key}. ${hook.remedy}`;
+  if (row.difference?.isSilent) return `${row.difference.text} ${CREATE_IN_THREAD}`;
+  const [smallest] = cases.toSorted((a, b) => a.threads - b.threads);
+  const { fault, startsWorkers } = await rehearse(row.subject, loop, smallest);
+  // A thread may share its memory with its own workers.
+  const isParallel = cases.some(({ threads }) => threads > 1) && !startsWorkers;
+  return fault ?? (isParallel ? unsharedMemory(row) : undefined);
+}
+
+/** The run itself reports a case that throws or hangs, because the rehearsal makes its calls slower. */
+async function rehearse(
+  subject: FoundSubject,
+  scenario: FoundScenario,
+  params: Params,
+): Promise<{ fault?: string; startsWorkers?: boolean }> {
+  const cpus = Array<null>(params.threads).fill(null);
+  let open: OpenCell | undefined;
+  try {
+    open = new OpenCell({ subject: { ...subject, path: REHEARSAL }, scenario, params, cpus, kernel: null });
+    await open.trial(1);
+    await open.close();
+    return { startsWorkers: open.footprint.hasChildren };
+  } catch (error) {
+    await open?.close();
+    const cause = (error as Error).cause as Error | undefined;
+    return cause?.cause === ROW_FAULT ? { fault: cause.message } : {};
+  }
+}
+
+function unsharedMemory({ shape, subject, hasPrivateArray }: OpenedRow): string | undefined {
+  const { captured = [], needsSharedData = false } = shape.memoryUse ?? {};
+  if (captured.length > 0)
+    return `Its threads share nothing through ${listed(captured)}, because each thread loads the module and has its own. ${SHARE_IN_SETUP}`;
+  if (needsSharedData && hasPrivateArray && !subject.sharesMemory)
+    return `It uses Atomics, but setup() returns no SharedArrayBuffer, so each thread has its own copy. ${SHARE_IN_SETUP}`;
+  return undefined;
+}

@@ -1,0 +1,119 @@
+/** A row that cannot be measured truthfully fails, and the form that its message recommends does not. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../temporary-folder.ts';
+import { planRows } from './measure-rows.ts';
+
+const HEAD = `import assert from 'node:assert/strict';
+  import crypto from 'node:crypto';
+  import fs from 'node:fs';
+  import { Worker } from 'node:worker_threads';
+  import { mutex } from 'crosscore';
+  const row = (run, setup = () => 0, more = {}) => ({ setup, threads: [run], ...more });
+  const shared = () => new Int32Array(new SharedArrayBuffer(4));
+  const build = () => ({ then: (_, reject) => reject(new Error('no such table')) });
+  function* numbers() { yield 1; }
+  async function* later() { yield 1; }
+  class Point { x = 1; get norm() { return 1; } }
+  class Plain { x = 1; move() {} }
+  const words = shared(), own = new Int32Array(1), bare = Object.create(null), iterator = (function* () { for (;;) yield; })();
+  const lock = mutex(), timers = new Map(), batch = [];
+  let state, calls = 0;
+  const counted = { after: (count, results) => assert.equal(count[0], results.length) };`;
+
+/** Returns the fault of each row. */
+async function faultsOf(rows: readonly string[], threads: string): Promise<(string | undefined)[]> {
+  const text = HEAD + rows.map((row, at) => `export const row${at} = row(${row});`).join('\n');
+  const { plan } = await planRows(join(temporaryFolder({ 'rows.js': text }), 'rows.js'), '--threads', threads);
+  const faults = [];
+  for (const at of rows.keys()) {
+    const cells = plan.cells.filter(({ subject }) => subject.spec.name === `row${at}`);
+    const cases = cells.map(({ params }) => params);
+    faults.push(await cells[0].subject.faultIn?.(cases, new AbortController().signal));
+  }
+  return faults;
+}
+
+const KINDS: [string, RegExp, string[], string[]][] = [
+  ['a rejected thenable', /no such table.*\[build\(\)\]/, ['() => build()'], ['() => [build()]']],
+  [
+    'an iterator',
+    /nothing consumes/,
+    ['numbers', 'async () => later()', '() => [1].values().map(String)'],
+    [
+      '() => [...numbers()]',
+      '() => Array.fromAsync(later())',
+      'numbers, undefined, { items: (all) => [...all].length }',
+      '() => (iterator.next(), iterator)',
+    ],
+  ],
+  [
+    'work that is only started',
+    /pile up/,
+    [
+      '() => void setTimeout(() => {}, 60_000)',
+      'async () => process.nextTick(() => {})',
+      '() => void Promise.resolve().then(() => {})',
+      "async () => void fs.promises.stat('.')",
+      '() => crypto.randomBytes(8, () => {})',
+    ],
+    [
+      '() => new Promise((resolve) => crypto.randomBytes(8, resolve))',
+      '() => clearTimeout(setTimeout(() => {}, 60_000))',
+      '() => crypto.randomBytes(8)',
+      '() => timers.set(++calls % 2000, timers.get(calls % 2000) ?? setTimeout(() => {}, 60_000)).size',
+      "() => batch.push(fs.promises.stat('.')) === 500 && Promise.all(batch.splice(0))",
+    ],
+  ],
+  [
+    'memory that is not shared',
+    /Create shared memory in setup/,
+    ['() => words[0]++', '() => lock.run(() => 1)', '(count) => Atomics.add(count, 0, 1), () => new Int32Array(1)'],
+    [
+      '(count) => Atomics.add(count, 0, 1), shared',
+      '() => Atomics.add(own, 0, 1), () => new Uint8Array(8)',
+      '() => Atomics.add((state ??= shared()), 0, 1), () => new Uint8Array(8)',
+      "() => { state ??= new Worker('', { eval: true, workerData: words }); return words[0]++; }",
+    ],
+  ],
+  [
+    'a copy that differs',
+    /variable of the module/,
+    [
+      'Object.keys, () => new Map([[1, [Object.create(null)]]])',
+      '(data) => data.size, () => ({ get size() { return 1; } })',
+      '(point) => point.norm, () => new Point()',
+    ],
+    ['() => Object.keys(bare)', '(point) => point.x, () => new Plain()', '(own) => own.run(() => 1), () => mutex()'],
+  ],
+  [
+    'a violated check',
+    /own check fails.*explore/,
+    ['(count) => count[0]++, shared, counted'],
+    [
+      '(count) => Atomics.add(count, 0, 1), shared, counted',
+      '(count) => Atomics.add(count, 0, 1), shared, { after: (count) => assert.equal(count[0], 1) }',
+      '(flag) => (flag[0] = 1), shared, { after: (flag) => assert.equal(flag[0], 1) }',
+    ],
+  ],
+  [
+    'a hook around each call',
+    /does not call its beforeEach/,
+    ['(list) => list.sort(), () => [2, 1], { beforeEach() {} }'],
+    ['(list) => list.slice().sort(), () => [2, 1], { teardown() {} }'],
+  ],
+];
+
+test.for(KINDS)('%s', { timeout: 120_000 }, async ([, message, wrong, right]) => {
+  expect(await faultsOf([...wrong, ...right], '1,2')).toEqual([
+    ...wrong.map(() => expect.stringMatching(message)),
+    ...right.map(() => undefined),
+  ]);
+});
+
+test('a single thread needs no shared memory, and has no race', async () => {
+  expect(await faultsOf(['() => words[0]++', '(count) => count[0]++, shared, counted'], '1')).toEqual([
+    undefined,
+    undefined,
+  ]);
+});

@@ -1,0 +1,99 @@
+/** Which rows a file has, what their threads get, and what becomes of one that fails. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import exportCommand from '../../../src/cli/results/export.ts';
+import { PROJECT } from '../../../src/io/paths.mjs';
+import { readResult } from '../../../src/results/format/read-result.ts';
+import { streamsOf } from '../../cli/in-process.ts';
+import { temporaryFolder } from '../../temporary-folder.ts';
+import { concludedFrom, plannedFor } from '../invented-experiments.ts';
+import { measureRows } from './measure-rows.ts';
+
+const ROW = 'const row = (run, setup = () => 0) => ({ setup, threads: [run] });';
+const FLAGS = ['--threads', '1', '--pin', 'none', '--section', 'calls'];
+
+const save = (text: string, others: Record<string, string> = {}): string =>
+  join(temporaryFolder({ 'rows.mjs': ROW + text, ...others }), 'rows.mjs');
+
+test('a row with a fault has no trial in any case, and the others are measured', async () => {
+  const file = save('export const lazy = row(() => [1].values()), eager = row(() => [...[1].values()]);');
+  const { lazy, eager } = await measureRows(file, ...FLAGS);
+  expect([lazy.error, lazy.trials, eager.error]).toEqual([expect.stringMatching(/^It returns an iterator/), [], null]);
+  expect(eager.trials).toHaveLength(1);
+});
+
+test('grouped scenarios are rows, and the thread counts of one row take none from another', async () => {
+  const file = save(`export const alone = { ...row(() => 1), params: { threads: [1] } };
+    export const group = { pair: { setup() {}, threads: [() => 1, () => 2] }, list: [alone, row(() => 1)], options: { threads: 4 } };`);
+  const { plan } = await plannedFor([file], { coresPerL3: 2 });
+  const cases = plan.sections[0].cells.map(({ subject, threads }) => `${subject.spec.name} ${threads}`);
+  expect(cases.sort()).toEqual(['alone 1', 'group.list.1 1', 'group.list.1 2', 'group.pair 2']);
+});
+
+test('data keeps its kind, and the threads load the code that node would', async () => {
+  vi.stubEnv('NODE_OPTIONS', '--conditions=source');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const choice = { source: './source.mjs', default: './built.mjs' };
+  const file = save(
+    `import assert from 'node:assert/strict';
+    import fromPackage from 'mine';
+    import fromImports from '#mine';
+    const setup = () => ({ byName: new Map([['a', Buffer.from('text')]]), frozen: Object.freeze([1]) });
+    export const group = [row(({ byName, frozen }) => {
+      assert.deepEqual([byName.get('a').toString(), Object.isFrozen(frozen), fromPackage, fromImports], ['text', true, 1, 1]);
+    }, setup)];`,
+    {
+      'package.json': JSON.stringify({ name: 'mine', exports: choice, imports: { '#mine': choice } }),
+      'source.mjs': 'export default 1;',
+      'built.mjs': 'export default 0;',
+    },
+  );
+  expect((await measureRows(file, ...FLAGS))['group.0'].error).toBeNull();
+});
+
+test('a file below bench/ imports JSON', async () => {
+  const folder = mkdtempSync(join(PROJECT, 'bench/.test-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'data.json'), '[1]');
+  writeFileSync(
+    join(folder, 'rows.mjs'),
+    `import data from './data.json' with { type: 'json' }; ${ROW} export const a = row(() => data[0]);`,
+  );
+  await expect(plannedFor([join(folder, 'rows.mjs')])).resolves.toBeDefined();
+});
+
+test('a file for another tool is not run, and gets the form of a scenario', async () => {
+  const refusal = await plannedFor([save("throw new Error('it has run');")]).catch(({ message }) => message);
+  expect(refusal).toContain('export const slice = { setup, threads:');
+  expect(refusal).not.toContain('function ');
+});
+
+test('the rows of a file share one worker for setup', async () => {
+  const rows = Array.from({ length: 30 }, (_, at) => `export const row${at} = row(() => 1);`);
+  const onWorker = vi.fn();
+  process.on('worker', onWorker);
+  onTestFinished(() => void process.off('worker', onWorker));
+  await plannedFor([save(rows.join(''))]);
+  expect(onWorker.mock.calls.length).toBeLessThan(10);
+});
+
+test('a stored row that was not awaited has failed, and export lists neither it nor the empty function', async () => {
+  const planned = await plannedFor([
+    save('export const a = row(() => 1), b = row(() => 2), c = row(() => 3);'),
+    '--threads',
+    '1',
+  ]);
+  const record = concludedFrom(planned, () => 100);
+  const stored = JSON.stringify({
+    ...record,
+    cells: record.cells.map((cell) => (cell.subject === 'b' ? { ...cell, unawaited: true } : cell)),
+    warnings: [
+      { code: 'scenario/unawaited-thenable', severity: 'warn', message: '', cure: '', evidence: { subjects: ['c'] } },
+    ],
+  });
+  const failed = readResult(stored).cells.filter(({ error, trials }) => error && trials.length > 0);
+  expect(failed.map(({ subject }) => subject)).toEqual(['b', 'c']);
+  const { stdout } = await streamsOf(exportCommand, temporaryFolder({ 'run.json': stored }), '--format', 'bencher');
+  expect(Object.keys(JSON.parse(stdout))).toEqual([expect.stringContaining('/a/')]);
+});
