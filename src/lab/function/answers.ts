@@ -76,13 +76,20 @@ function verdictOf(found: Findings, context: Context): Verdict {
     notes: [
       (costsOf(found)?.share ?? 0) >= MIN_BLAMED_SHARE && copyAdvice(probe),
       stallSentence(found, probe, comparison.loop, advice.use ?? comparison.chosen),
-      usesThreads &&
-        (probe.mutatesItems || probe.returnsNothing) &&
-        'On threads, the function changes only copies of the items and of variables: return what your program needs.',
+      usesThreads && sideEffectsNote(probe),
+      probe.sharesMemory &&
+        'For a loop over shared arrays, also try team(), which sends them only once and may be faster.',
       ...notes,
     ],
     figures: [comparison.gain],
   };
+}
+
+function sideEffectsNote({ mutatesItems, returnsNothing, sharesMemory }: Probe): string | undefined {
+  if (!mutatesItems && !returnsNothing) return undefined;
+  return sharesMemory
+    ? 'On threads, only the writes to shared arrays reach your program: return anything else that it needs.'
+    : 'On threads, the function changes only copies of the items and of variables: return what your program needs.';
 }
 
 function adviceOf(found: Findings, { probe, neededS }: Context, comparison: Comparison): Advice {

@@ -68,6 +68,8 @@ export interface Probe {
   readonly dependsOnEarlierCalls: boolean;
   readonly mutatesItems: boolean;
   readonly returnsNothing: boolean;
+  /** The items contain shared memory, so the threads' writes to it reach the caller. */
+  readonly sharesMemory: boolean;
   /** `null`: a repeated call takes as long as the first. */
   readonly cache: Cache | null;
   /** How many copies of the sample Promise.all maps at once, how long that takes, and what it threw. `null`: only the sample. */

@@ -150,3 +150,9 @@ test('code for threads comes with a caveat if the function works by side effects
   expect((await adviceOf({ probe: { returnsNothing: true } })).note).toContain('changes only copies');
   expect((await adviceOf({})).note).not.toContain('changes only copies');
 });
+
+test('a function that writes to shared arrays is pointed to team()', async () => {
+  const { note } = await adviceOf({ probe: { returnsNothing: true, sharesMemory: true } });
+  expect(note).toMatch(/writes to shared arrays reach.*team\(\)/);
+  expect(note).not.toContain('copies');
+});

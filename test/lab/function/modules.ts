@@ -25,6 +25,7 @@ export const PROBE: Probe = {
   dependsOnEarlierCalls: false,
   mutatesItems: false,
   returnsNothing: false,
+  sharesMemory: false,
   cache: null,
   overlap: null,
   payload: { side: 'items', content: 'objects' },

@@ -1,9 +1,11 @@
 /** Calls the function in a loop before anything is measured: what it returns, how long it takes, and what it changes. */
+
 import { isDeepStrictEqual, types } from 'node:util';
 import { describe } from '../../../handles/pool/pool-errors.ts';
 import { isThenable } from '../../../handles/thenable.ts';
 import { ownEntries, ownValue } from '../../../io/own-data.ts';
 import { duration } from '../../../io/quantity.ts';
+import { sharedRanges } from '../../../machine/memory/shared-ranges.ts';
 import { nowMs } from '../../harness/real-clock.ts';
 import type { Probe, ProbeOptions } from '../protocol.ts';
 import { onFreshThread } from './fresh-thread.ts';
@@ -102,6 +104,7 @@ export async function probeModule({ url, exportName: asked, threads, passMs, bud
     dependsOnEarlierCalls: !isDeterministic && (await agreeFreshPasses().catch(() => false)),
     mutatesItems,
     returnsNothing: results.every((result) => result === undefined),
+    sharesMemory: sharedRanges(items[0]).length > 0,
     cache,
     overlap: overlaps ? await overlapOf(call, () => (mutatesItems ? structuredClone(items) : items), maxCopies) : null,
     payload: payloadOf(items, results),
