@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type PoolOptions, pool, team } from '../../src/handles/index.ts';
 
-const TASKS = `data:text/javascript,
+const SOURCE = `
   import { threadId, workerData } from 'node:worker_threads';
   let total = 0;
   export const add = (amount) => void (total += amount.length ?? amount);
@@ -20,6 +20,7 @@ const TASKS = `data:text/javascript,
     }
     return value;
   }`;
+const TASKS = `data:text/javascript,${encodeURIComponent(SOURCE)}`;
 
 function tasksOf(options: PoolOptions) {
   const workers = pool(options);
