@@ -45,7 +45,7 @@ export class Timings {
     // Other runs of the machine may have the case at the compared distance.
     if (exclusionOf(cell, record)?.word === CPUS_MOVED) return;
     if (failure === null ? !isRankable(cell, record) : !cell.checks.invariantsHeld) this.#excluded.add(id);
-    if (!median || cell.outcomes || cell.unawaited || cell.simulatedNetwork || plan.singleShot) return;
+    if (!median || cell.outcomes || cell.simulatedNetwork || plan.singleShot) return;
     const { choice } = record.overview;
     const findings = screenFindings(record.overview);
     const timing = this.#byCell.get(id) ?? {
