@@ -80,12 +80,3 @@ function l3Text({ l3Groups, places }: LabResult['machine']['topology']): string 
   if (places !== undefined && l3Groups.length > 4) return `${l3Groups.length} L3 caches`;
   return `L3 shared by CPUs ${l3Groups.join('; ')}`;
 }
-
-function factText(fact: string | number): string {
-  return typeof fact === 'number' ? figure(fact) : fact;
-}
-
-/** Counts stand as they are; measured values get three digits. */
-function figure(value: number): string {
-  return Number.isInteger(value) ? value.toLocaleString('en-GB') : significant(value);
-}
