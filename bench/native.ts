@@ -10,7 +10,7 @@ import { Output } from '../src/cli/terminal/output.ts';
 import { writableFolder } from '../src/cli/terminal/writable-folder.ts';
 import { commandLine } from '../src/io/command-line.ts';
 import { wrapWidth } from '../src/io/text-width.ts';
-import { writeBeforeAnalysis, writeWhole } from '../src/io/write.ts';
+import { updateFile, writeBeforeAnalysis } from '../src/io/write.ts';
 import { discover } from '../src/kernel/registry.ts';
 import { createRunId } from '../src/lab/measure/run-id.ts';
 import { objectsOf } from '../src/lab/objects.ts';
@@ -106,7 +106,7 @@ async function run(args: Arguments): Promise<number> {
   say(LEGEND);
   const record = { ...trialsOnly, phases };
   output.event('result', { ...record });
-  writeWhole(path, `${JSON.stringify(record)}\n`);
+  updateFile(path, `${JSON.stringify(record)}\n`);
   output.line(`\nResult: ${toCaller(path)}`);
   await output.flush();
   if (stop.signal.aborted) return EXIT.interrupted;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Arguments, Flags } from '../../src/cli/terminal/arguments.ts';
 import { runTool } from '../../src/cli/terminal/command.ts';
 import { EXIT, UsageError } from '../../src/cli/terminal/failure.ts';
-import { writeWhole } from '../../src/io/write.ts';
+import { updateFile } from '../../src/io/write.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { generateFiles } from './generated.ts';
 import { repeatSimulated } from './repeat-simulated.ts';
@@ -41,7 +41,7 @@ async function run(args: Arguments): Promise<number> {
     throw new UsageError(`Generated files are stale: ${paths}. Run npm run sync.`);
   }
   for (const { path, text } of stale) {
-    writeWhole(join(PROJECT, path), text);
+    updateFile(join(PROJECT, path), text);
     process.stdout.write(`${path} written\n`);
   }
   return EXIT.done;

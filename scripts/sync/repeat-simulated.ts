@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { simulatedPaths } from '../../src/cli/lab/gallery.ts';
 import { EXIT, UsageError } from '../../src/cli/terminal/failure.ts';
-import { writeWhole } from '../../src/io/write.ts';
+import { updateFile } from '../../src/io/write.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { type ResultFile, readResults } from '../../src/results/format/read-result.ts';
 import { readResultFile } from '../../src/results/format/result-file.ts';
@@ -39,7 +39,7 @@ export function repeatSimulated(): string[] {
       const [file] = globSync(join(folder, results, '*.json'));
       const text = readFileSync(file);
       if (isDeepStrictEqual(repeated(readResults(text)), repeated(stored))) return [];
-      writeWhole(join(PROJECT, path), gzipSync(text, { level: 9 }));
+      updateFile(join(PROJECT, path), gzipSync(text, { level: 9 }));
       return [path];
     } finally {
       rmSync(folder, { recursive: true });

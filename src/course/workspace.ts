@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { IS_BUILT } from '../io/paths.mjs';
 import { decodeText, readUserFile } from '../io/user-file.ts';
-import { writeFailed, writeWhole } from '../io/write.ts';
+import { updateFile, writeFailed, writeWhole } from '../io/write.ts';
 import type { FoundExercise } from './find.ts';
 import { stubOf } from './stub.ts';
 
@@ -73,7 +73,7 @@ export class Workspace {
   }
 
   #write(all: Record<string, Progress>): void {
-    writeWhole(this.#progressFile, `${JSON.stringify(all, null, 2)}\n`);
+    updateFile(this.#progressFile, `${JSON.stringify(all, null, 2)}\n`);
   }
 
   /** A damaged file is set aside, and replaced by what can be read of it. */

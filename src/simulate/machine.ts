@@ -110,7 +110,7 @@ function readProfile(path: string): MachineProfile {
     throw error instanceof UnreadableFile ? refuse(error.message) : error;
   }
   const parsed = machineProfile.safeParse(content);
-  if (parsed.success) return parsed.data;
+  if (parsed.success) return { ...parsed.data, checksum: undefined }; // it describes the file, not the machine
   const [{ path: place, message }] = parsed.error.issues;
   throw refuse(`${place.join('.') || 'the file'}: ${message}`);
 }

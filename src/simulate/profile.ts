@@ -57,6 +57,8 @@ const system = z.strictObject({
 });
 
 export const machineProfile = z.strictObject({
+  /** Tells `calibrate` whether its file has been edited. */
+  checksum: z.string().optional(),
   title: z.string().min(1).max(100),
   /** Packages, caches, cores and hardware threads in hwloc's notation: `package:2 core:22 pu:2`. */
   topology: z.string(),

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { writeIndex } from '../../src/compare/index-page/write-index.ts';
-import { writeWhole } from '../../src/io/write.ts';
+import { updateFile } from '../../src/io/write.ts';
 import { PROJECT } from '../../src/kernel/registry.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { writeReport } from '../../src/report/page/write-report.ts';
@@ -262,7 +262,7 @@ describe.skipIf(!isPosix)('a path', () => {
   test('that is written is replaced, not written through: links elsewhere and old readers keep what they had', () => {
     const folder = temporaryFolder({ elsewhere: 'mine' });
     symlinkSync('elsewhere', join(folder, 'page.html'));
-    writeWhole(join(folder, 'page.html'), 'new');
+    updateFile(join(folder, 'page.html'), 'new');
     expect(readFileSync(join(folder, 'elsewhere'), 'utf8')).toBe('mine');
     expect(lstatSync(join(folder, 'page.html')).isSymbolicLink()).toBe(false);
     expect(readdirSync(folder).sort()).toEqual(['elsewhere', 'page.html']);

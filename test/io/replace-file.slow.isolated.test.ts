@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { writeWhole } from '../../src/io/write.ts';
+import { updateFile } from '../../src/io/write.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 
 /** `errorOf`: the code with which a rename fails, if it does. */
@@ -23,7 +23,7 @@ function replace(errorOf: typeof system.errorOf) {
   system.errorOf = (from, isReplacing) => errorOf(basename(from), isReplacing);
   let message = null;
   try {
-    writeWhole(join(folder, 'run.json'), 'new');
+    updateFile(join(folder, 'run.json'), 'new');
   } catch (error) {
     message = (error as Error).message;
   }

@@ -3,7 +3,7 @@ import { closeSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { AtomicFile, WriteFailed, writeWhole } from '../../src/io/write.ts';
+import { AtomicFile, updateFile, WriteFailed, writeWhole } from '../../src/io/write.ts';
 import { IS_WINDOWS } from '../on-this-system.ts';
 
 let folder = '';
@@ -25,7 +25,7 @@ function refusal(path: string, content: string | Buffer): string {
 test('a file appears with its content, in folders that are made for it, and nothing else does', () => {
   const path = join(folder, 'a', 'b', 'run.json');
   writeWhole(path, 'first');
-  writeWhole(path, Buffer.from('second'));
+  updateFile(path, Buffer.from('second'));
   expect(readFileSync(path, 'utf8')).toBe('second');
   expect(readdirSync(join(folder, 'a', 'b'))).toEqual(['run.json']);
 });
@@ -34,7 +34,7 @@ test('a file that is open for reading is replaced', () => {
   const path = join(folder, 'run.json');
   writeWhole(path, 'old');
   const reader = openSync(path, 'r');
-  writeWhole(path, 'new');
+  updateFile(path, 'new');
   expect(readFileSync(reader, 'utf8')).toBe('old');
   closeSync(reader);
   expect(readFileSync(path, 'utf8')).toBe('new');
@@ -44,7 +44,7 @@ test('a file that is open for reading is replaced', () => {
 test('parts go to the disk as they come, and replace the old file only on commit', () => {
   const path = join(folder, 'table.csv');
   writeWhole(path, 'old');
-  const file = new AtomicFile(path);
+  const file = new AtomicFile(path, { isUpdate: true });
   file.write('a,');
   file.write('b');
   const contents = () => readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'));

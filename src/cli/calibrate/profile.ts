@@ -2,8 +2,9 @@
 
 import { dirname } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
+import { type FileFormat, JSON_OBJECT } from '../../io/file-formats.ts';
 import { isJsonName } from '../../io/json.ts';
-import { writeWhole } from '../../io/write.ts';
+import { rejectForeign, writeMarked } from '../../io/write.ts';
 import { findLab } from '../../lab/find.ts';
 import { planLab } from '../../lab/measure/measure.ts';
 import type { RunProgress } from '../../lab/measure/run.ts';
@@ -24,11 +25,14 @@ import { writableFolder } from '../terminal/writable-folder.ts';
 /** Labs, and those of their subjects that a profile needs. */
 export const MEASURED = { latency: 'cas-one-line,add,swap,compare-exchange', 'line-state': 'load' } as const;
 
+const PROFILE: FileFormat = { ...JSON_OBJECT, mark: /"lineBytes"/ };
+
 export async function calibrateProfile(file: string): Promise<number> {
   if (!isJsonName(file))
     throw new UsageError(`Expected a .json file for --profile, found '${file}': name one, such as mine.json.`);
   const path = fromCaller(file);
   writableFolder(dirname(path), 'profile');
+  rejectForeign(path, PROFILE);
   const stop = new AbortController();
   const output = new Output(false, stop);
   const progress: RunProgress = {
@@ -49,7 +53,7 @@ export async function calibrateProfile(file: string): Promise<number> {
   const usual = simulatedMachine(USUAL).profile;
   const costs = { ...usual.costs, ...(await waitingCosts()) };
   const profile = profileFrom(latency, lineState, { ...usual, costs });
-  writeWhole(path, `${JSON.stringify(profile, null, 2)}\n`);
+  writeMarked(path, `${JSON.stringify(profile, null, 2)}\n`, PROFILE);
   output.line(`Machine profile: ${toCaller(path)}`);
   output.line(`Use it:  ${commandLine('lab:locks', `--machine ${file}`)}`);
   await output.flush();

@@ -5,7 +5,7 @@ import { isModulePath } from '../../adapter/inspect.ts';
 import { type Answer, examineAll } from '../../check/examine-all.ts';
 import { spaceTimeDiagram } from '../../check/explore/space-time.ts';
 import { PROGRAM_TIMEOUT_MS, TIMEOUT_MS, TIMERS_MS } from '../../check/js/module-options.ts';
-import { writeWhole } from '../../io/write.ts';
+import { writePage } from '../../io/write-page.ts';
 import { type Arguments, type Flags, seedOf } from '../terminal/arguments.ts';
 import { fromCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -121,7 +121,7 @@ async function run(args: Arguments): Promise<number> {
 function writeDiagram(output: Output, path: string, explored: readonly Explored[]): void {
   for (const { subject, planned, answer } of explored) {
     if ('refused' in answer || !answer.exploration.failure) continue;
-    writeWhole(path, spaceTimeDiagram(`${subject.spec.name}: ${planned.program.name}`, answer.exploration.failure));
+    writePage(path, spaceTimeDiagram(`${subject.spec.name}: ${planned.program.name}`, answer.exploration.failure));
     output.line(`Diagram: ${path}`);
     return;
   }

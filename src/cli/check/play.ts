@@ -15,7 +15,7 @@ import { plannedOf } from '../../course/puzzle.ts';
 import { puzzlePage } from '../../course/puzzle-page.ts';
 import { Workspace } from '../../course/workspace.ts';
 import { commandLine } from '../../io/command-line.ts';
-import { writeWhole } from '../../io/write.ts';
+import { writePage } from '../../io/write-page.ts';
 import { discover, type FoundSubject, PROJECT } from '../../kernel/registry.ts';
 import { nearestName } from '../../machine/nearest-name.ts';
 import { learnerFile } from '../exercise/learner-file.ts';
@@ -67,7 +67,7 @@ async function run(args: Arguments): Promise<number> {
   const path = pathFor(name, args);
   const subject = subjects.find(({ spec }) => spec.name === name);
   const bug = bugs.find((one) => one.name === name);
-  const write = async (found: FoundSubject): Promise<void> => writeWhole(path, await pageOf(found, args));
+  const write = async (found: FoundSubject): Promise<void> => writePage(path, await pageOf(found, args));
   if (subject) await write(subject);
   else if (bug) await withSeeded(bug, subjects, write);
   return written(path, args);
@@ -80,7 +80,7 @@ async function playExercise(found: FoundExercise, args: Arguments): Promise<numb
   if (!puzzles && exercise.writes === 'subject') return playCounterexample(found, args);
   if (!puzzles) throw new UsageError(`Exercise ${id} has no programs to schedule. Try ${commandLine('play', '6.1')}.`);
   const path = pathFor(name, args);
-  writeWhole(
+  writePage(
     path,
     await pageFor(puzzles.map(plannedOf), args, (shown, start) =>
       puzzlePage(id, puzzles, shown, showsSolutions(), start),
@@ -103,7 +103,7 @@ async function playCounterexample(found: FoundExercise, args: Arguments): Promis
     throw new UsageError(
       `${toCaller(file)} stops at the stage '${rung}', with no interleaving to play: ${outcome.sentence}`,
     );
-  writeWhole(path, await counterexamplePage(playable));
+  writePage(path, await counterexamplePage(playable));
   return written(path, args);
 }
 

@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { historyPage } from '../../check/linearizable/history-html.ts';
 import { describe } from '../../check/stress/configuration.ts';
 import type { Violation } from '../../check/stress/stress.ts';
-import { writeWhole } from '../../io/write.ts';
+import { JSON_OBJECT } from '../../io/file-formats.ts';
+import { writeMarked } from '../../io/write.ts';
+import { writePage } from '../../io/write-page.ts';
 import { NO_CULPRIT } from './stress-print.ts';
 
 /**
@@ -24,7 +26,7 @@ export function* recordViolation(folder: string, { subject, configuration, resul
     culprits,
     history,
   };
-  writeWhole(`${path}.json`, `${JSON.stringify(record, null, 1)}\n`);
+  writeMarked(`${path}.json`, `${JSON.stringify(record, null, 1)}\n`, JSON_OBJECT);
   yield `${path}.json`;
   if (history.length === 0) return;
   // The page adds the full stop.
@@ -35,6 +37,6 @@ export function* recordViolation(folder: string, { subject, configuration, resul
     .join(' ')
     .replace(/\.$/, '');
   const page = historyPage(`${subject}: ${text}`, history, { verdict: 'illegal', reason, culprits });
-  writeWhole(`${path}.html`, page);
+  writePage(`${path}.html`, page);
   yield `${path}.html`;
 }

@@ -87,7 +87,6 @@ function printSheet(output: TextOutput, folder: string, sheet: WrittenSheet): vo
   const { rows, unmatched } = sheet;
   const warn = (text: string): void => paragraph(output, printable(text), 'yellow');
   output.line(`Marking sheet: ${toCaller(sheet.pagePath)}`);
-  if (sheet.backupPath !== null) output.line(`Earlier sheet, with any marks: ${toCaller(sheet.backupPath)}`);
   if (sheet.isEarlierUnreadable)
     warn(
       'No marks were kept, because the earlier sheet is not valid CSV or lacks its column headings. Repair it, save it as marking.csv in UTF-8, and grade again.',

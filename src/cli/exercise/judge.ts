@@ -14,7 +14,7 @@ import { coursePage, type Link } from '../../course/page.ts';
 import type { Workspace } from '../../course/workspace.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { readText } from '../../io/user-file.ts';
-import { writeWhole } from '../../io/write.ts';
+import { writePage } from '../../io/write-page.ts';
 import { REPORTS, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT } from '../terminal/failure.ts';
 import type { Output } from '../terminal/output.ts';
@@ -74,7 +74,7 @@ export async function judgeExercise(output: Output, judged: Judged, options: Jud
   const replay = exerciseCommand(found, ...file, ...flagsOf(replayOf(options, last)));
   if (!hasPassed && last.trials > 0) output.line(`Replay:   ${replay}`);
   const play = await writePlayPage(found, judgement);
-  if (last.trials > 0) output.line(`Page:     ${toCaller(writePage(judged, judgement, replay, play))}`);
+  if (last.trials > 0) output.line(`Page:     ${toCaller(writeStagesPage(judged, judgement, replay, play))}`);
   if (play) output.line(`Play:     ${toCaller(play)}`);
   if (!hasPassed) output.line(`Hint:     ${exerciseCommand(found, '--hint')}`);
   else if (isWhole) output.line(`Explain:  ${toCaller(handoutOf(found))}`);
@@ -109,11 +109,11 @@ function flagsOf({ effort, seed }: Climb): string[] {
 async function writePlayPage({ name }: FoundExercise, { playable }: Judgement): Promise<string | null> {
   if (!playable) return null;
   const path = join(REPORTS, 'play', `${name}.html`);
-  writeWhole(path, await counterexamplePage(playable));
+  writePage(path, await counterexamplePage(playable));
   return path;
 }
 
-function writePage({ found, next }: Judged, judgement: Judgement, command: string, play: string | null): string {
+function writeStagesPage({ found, next }: Judged, judgement: Judgement, command: string, play: string | null): string {
   const folder = join(REPORTS, 'exercises');
   const path = join(folder, `${found.name}.html`);
   const links = {
@@ -121,7 +121,7 @@ function writePage({ found, next }: Judged, judgement: Judgement, command: strin
     next: next ? handoutLink(next, folder) : null,
     play: play ? { title: 'Step through it, and try other orders', href: hrefOf(play, folder) } : null,
   };
-  writeWhole(path, coursePage({ ...judgement, exercise: found.exercise, command, ...links }));
+  writePage(path, coursePage({ ...judgement, exercise: found.exercise, command, ...links }));
   return path;
 }
 

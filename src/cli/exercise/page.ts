@@ -37,7 +37,7 @@ async function run(args: Arguments): Promise<number> {
   const isWhole = words.length === 0;
   const { exercises, labs, lessons } = await pageContents(words, args);
   // The other subcommands start faster without these.
-  const { browserCourse, COURSE_MARK } = await import('../../course/browser/write/course-page.ts');
+  const { browserCourse } = await import('../../course/browser/write/course-page.ts');
   const { readGallery, withSections } = await import('../lab/gallery.ts');
   const gallery = labs.length > 0 ? await readGallery() : [];
   const records = await Promise.all(
@@ -48,7 +48,7 @@ async function run(args: Arguments): Promise<number> {
   const hasSolutions = !args.has('no-solutions') && showsSolutions();
   const { text, omitted } = await browserCourse({ exercises, records, lessons, isWhole, hasSolutions });
   const path = fromCaller(typed);
-  writePage(path, text, COURSE_MARK);
+  writePage(path, text);
 
   const output = new Output(false, new AbortController());
   const size = `${(Buffer.byteLength(text) / 1e6).toFixed(1)} MB`;

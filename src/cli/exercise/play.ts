@@ -13,7 +13,7 @@ import { commandLine } from '../../io/command-line.ts';
 import { table } from '../../io/table.ts';
 import { wrapWidth } from '../../io/text-width.ts';
 import { readText } from '../../io/user-file.ts';
-import { writeWhole } from '../../io/write.ts';
+import { updateFile } from '../../io/write.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import { EXIT, UsageError } from '../terminal/failure.ts';
 import type { Output } from '../terminal/output.ts';
@@ -114,7 +114,7 @@ function keep(path: string, puzzle: FoundPuzzle, answer: string): void {
     throw new UsageError(
       `${toCaller(path)} has no function '${puzzle.name}' that can take the answer '${answer}'. Write it there, or move the file to another folder to begin again.`,
     );
-  writeWhole(path, next);
+  updateFile(path, next);
 }
 
 function countOf(outcome: Outcome): number {

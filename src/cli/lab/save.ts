@@ -2,8 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { writeIndex } from '../../compare/index-page/write-index.ts';
-import { writeBeforeAnalysis, writeWhole } from '../../io/write.ts';
-import { ForeignPage } from '../../io/write-page.ts';
+import { ForeignFile, updateFile, writeBeforeAnalysis } from '../../io/write.ts';
 import { slidePath, writeReport } from '../../report/page/write-report.ts';
 import type { AnyRun } from '../../results/format/schema.ts';
 
@@ -32,12 +31,12 @@ export async function saveRun(out: string, record: AnyRun): Promise<Saved> {
   const saved: { -readonly [key in keyof Saved]: Saved[key] } = {};
   const result = resultPath(out, record);
   try {
-    writeWhole(result, `${JSON.stringify(record)}\n`);
+    updateFile(result, `${JSON.stringify(record)}\n`);
     saved.report = await writeReport(result, record);
     if (existsSync(slidePath(result))) saved.slide = slidePath(result);
     writeIndex(dirname(out));
   } catch (error) {
-    if (error instanceof ForeignPage) saved.notice = error.message;
+    if (error instanceof ForeignFile) saved.notice = error.message;
     else saved.error = error as Error;
   }
   // If only the second write failed, this is the file of `saveTrials`.

@@ -1,6 +1,7 @@
 /** Writes the page and the trace of a profile. */
 import { basename, join } from 'node:path';
 import { WriteFailed, writeWhole } from '../../io/write.ts';
+import { writePage } from '../../io/write-page.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
 import type { Timeline } from '../../profile/analyse/timeline.ts';
 import type { ProgramProfile } from '../../profile/profile.ts';
@@ -22,7 +23,7 @@ export function save(
   const id = createRunId();
   const [page, trace] = [join(folder, `${id}.html`), join(folder, `${id}.trace.json`)];
   try {
-    writeWhole(page, renderProfile(profile, timeline, basename(trace)));
+    writePage(page, renderProfile(profile, timeline, basename(trace)));
     files.page = page;
     output.line(`Page:  ${toCaller(page)}`);
     if (timeline === null) return files;

@@ -1,9 +1,10 @@
 /** `npm run maelstrom`: tests a node in any language, or with `node`, runs one of ours for such a test. */
 import { join } from 'node:path';
 import { counted, listed } from '../../io/counted.ts';
+import { LOG } from '../../io/file-formats.ts';
 import { table } from '../../io/table.ts';
 import { printable } from '../../io/text-width.ts';
-import { writeWhole } from '../../io/write.ts';
+import { writeMarked } from '../../io/write.ts';
 import { excerpt } from '../../maelstrom/messages.ts';
 import { type Tested, testNodes, UNSUPPORTED_WORKLOADS, WORKLOADS } from '../../maelstrom/test-nodes.ts';
 import { type Arguments, type Flags, knownName, wholeNumber } from '../terminal/arguments.ts';
@@ -102,7 +103,7 @@ async function run(args: Arguments): Promise<number> {
   for (const line of log === '' ? [] : log.split(/\r?\n/).slice(-MAX_LOG_LINES))
     output.line(`  ${printable(excerpt(line))}`);
   output.event('result', { workload, verdict, sentence, node, operations, messages });
-  for (const [name, text] of logs) writeWhole(join(folder, `${name}.log`), text);
+  for (const [name, text] of logs) writeMarked(join(folder, `${name}.log`), text, LOG);
   output.line(`Logs: ${toCaller(folder) || '.'}`);
   await output.flush();
   return CODES[verdict];

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { writeIndex } from '../../compare/index-page/write-index.ts';
-import { ForeignPage } from '../../io/write-page.ts';
+import { ForeignFile } from '../../io/write.ts';
 import { writeReport } from '../../report/page/write-report.ts';
 import type { AnyRun } from '../../results/format/schema.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
@@ -22,7 +22,7 @@ export async function saveSuite(file: SuiteFile): Promise<Saved> {
     saved.report = await writeReport(file.path, file.content);
     writeIndex(results);
   } catch (error) {
-    if (error instanceof ForeignPage) saved.notice = error.message;
+    if (error instanceof ForeignFile) saved.notice = error.message;
     else saved.error = error as Error;
   }
   return existsSync(file.path) ? { result: file.path, ...saved } : saved;

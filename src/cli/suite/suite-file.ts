@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { writeBeforeAnalysis, writeWhole } from '../../io/write.ts';
+import { updateFile, writeBeforeAnalysis } from '../../io/write.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
 import type { StoredRun } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, SUITE_SCHEMA_VERSION, type SuiteResult } from '../../results/format/suite-result.ts';
@@ -47,7 +47,7 @@ export class SuiteFile {
 
   /** @throws WriteFailed */
   write(): void {
-    writeWhole(this.path, this.#text());
+    updateFile(this.path, this.#text());
   }
 
   #text(): string {

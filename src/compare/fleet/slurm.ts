@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { posixWord } from '../../io/shell-word.ts';
-import { writeWhole } from '../../io/write.ts';
+import { updateFile } from '../../io/write.ts';
 import type { Arrivals } from './arrivals.ts';
 import { errorLine, type Listener, type MachineEnd, unfinished } from './machine-end.ts';
 import { logPath, type Measurement, machineScript, scriptPath } from './machine-script.ts';
@@ -49,7 +49,7 @@ export async function submitJobs(
       if (!wantsAllMemory || !(error instanceof SlurmFailed) || !REFUSED_MEMORY.test(error.message)) throw error;
       wantsAllMemory = false;
       say(`Slurm refused a job with all memory of its node (${error.message}). Trying without --mem=0.`);
-      writeWhole(scriptPath(measurement), machineScript(measurement, wantsAllMemory));
+      updateFile(scriptPath(measurement), machineScript(measurement, wantsAllMemory));
       return submit(args);
     });
   const jobs: Job[] = [];

@@ -22,7 +22,7 @@ export type Headlines = Map<string, ReadonlyMap<string, string>>;
  *
  * @param samples - further result files, relative to the folder, with `/`.
  * @param headlines - replace those in the files, where a report has drawn its conclusions again.
- * @throws ForeignPage, WriteFailed.
+ * @throws ForeignFile, WriteFailed.
  */
 export function writeIndex(folder: string, samples: readonly string[] = [], headlines?: Headlines): string {
   const target = join(folder, 'index.html');

@@ -1,7 +1,9 @@
 /** The grades of a class as files: CSV, JSON, and for each student the results.json of Gradescope. */
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeWhole } from '../../io/write.ts';
+import { JSON_OBJECT } from '../../io/file-formats.ts';
+import { setAside, writeMarked, writeWhole } from '../../io/write.ts';
+import { writePage } from '../../io/write-page.ts';
 import { csvLine } from '../../results/format/csv.ts';
 import type { Effort } from '../exercise.ts';
 import { json } from '../handed-out.ts';
@@ -40,13 +42,13 @@ export type Layout = 'class' | 'single' | 'gradescope';
 
 /** @throws WriteFailed */
 export function writeGrades(folder: string, result: ClassGrades, layout: Layout): void {
-  writeWhole(join(folder, 'grades.json'), json({ schema: 'grades', schemaVersion: '1.1', ...result }));
+  writeMarked(join(folder, 'grades.json'), json({ schema: 'grades', schemaVersion: '1.1', ...result }), JSON_OBJECT);
   writeWhole(join(folder, 'grades.csv'), csvOf(result));
   const taken = new Set<string>();
   for (const [student, grades] of Map.groupBy(result.grades, (grade) => grade.student)) {
     const path = join(folder, layout === 'class' ? join('gradescope', folderName(student, taken)) : '', 'results.json');
     // The format cannot say "no score", and Gradescope takes a missing file for a failure of the grader.
-    if (totalOf(grades).score === null && layout !== 'gradescope') rmSync(path, { force: true });
+    if (totalOf(grades).score === null && layout !== 'gradescope') setAside(path);
     else writeWhole(path, json(gradescopeResults(grades)));
   }
 }
@@ -68,7 +70,6 @@ export function writeWrittenAnswers(
 export interface WrittenSheet extends MarkedSheet {
   readonly pagePath: string;
   readonly totalsPath: string;
-  readonly backupPath: string | null;
   /** There was an earlier table, but its marks could not be read. */
   readonly isEarlierUnreadable: boolean;
 }
@@ -83,25 +84,12 @@ export function writeMarkingSheet(
   const earlier = existsSync(`${stem}.csv`) ? readFileSync(`${stem}.csv`) : null;
   const earlierRows = earlier === null ? [] : readMarkingCsv(earlier);
   const sheet = carryMarks(markingSheet(students, handouts), earlierRows ?? []);
-  const backupPath = replaceWithBackup(stem, earlier, markingCsv([...sheet.rows, ...sheet.unmatched]));
+  writeWhole(`${stem}.csv`, markingCsv([...sheet.rows, ...sheet.unmatched]));
   const pagePath = `${stem}.html`;
   const totalsPath = `${stem}-totals.csv`;
-  writeWhole(pagePath, markingPage(sheet));
+  writePage(pagePath, markingPage(sheet));
   writeWhole(totalsPath, totalsCsv(markTotals(sheet.rows)));
-  return { ...sheet, pagePath, totalsPath, backupPath, isEarlierUnreadable: earlierRows === null };
-}
-
-/** The teacher may have edited the earlier table, so it is kept unless it equals the new one. */
-function replaceWithBackup(stem: string, earlier: Buffer | null, csv: string): string | null {
-  let backup: string | null = null;
-  if (earlier !== null && earlier.toString() !== csv) {
-    let number = 1;
-    while (existsSync(`${stem}-earlier-${number}.csv`)) number++;
-    backup = `${stem}-earlier-${number}.csv`;
-    writeWhole(backup, earlier);
-  }
-  writeWhole(`${stem}.csv`, csv);
-  return backup;
+  return { ...sheet, pagePath, totalsPath, isEarlierUnreadable: earlierRows === null };
 }
 
 /** One that every file system takes, and that differs from those before it by more than case. */

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { z } from 'zod';
 import { decodeText, readUserFile } from '../../io/user-file.ts';
-import { writeWhole } from '../../io/write.ts';
+import { updateFile } from '../../io/write.ts';
 import type { Asked } from './find.ts';
 import { formOf } from './form.ts';
 import { currentWording } from './reworded.ts';
@@ -52,7 +52,7 @@ export class Answers {
       ...{ lab: this.#lab, question: question.text, part, answer },
       answeredAt: new Date().toISOString(),
     };
-    writeWhole(this.#path, `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${JSON.stringify(one)}\n`);
+    updateFile(this.#path, `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${JSON.stringify(one)}\n`);
   }
 
   /** @throws UnreadableFile rather than lose what is there. */

@@ -4,9 +4,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { commandLine } from '../../io/command-line.ts';
+import { JSON_OBJECT } from '../../io/file-formats.ts';
 import { parseJson } from '../../io/json.ts';
 import { decodeText, readUserFile, UnreadableFile } from '../../io/user-file.ts';
-import { writeWhole } from '../../io/write.ts';
+import { writeMarked } from '../../io/write.ts';
 import type { MachineInfo } from '../../machine/types.ts';
 import { FEWEST_BLOCKS } from '../../results/caveats/doubts.ts';
 import { withoutTopology } from '../../results/format/machine-key.ts';
@@ -71,7 +72,11 @@ export interface FloorUser extends Trials, Pick<Settings, 'blocks'> {
 /** Write a machine's calibration in place of the last one, and return its path. @throws WriteFailed */
 export function storeCalibration(folder: string, content: Omit<Calibration, 'schema' | 'schemaVersion'>): string {
   const path = pathOf(folder, content.machine.id);
-  writeWhole(path, `${JSON.stringify({ schema: SCHEMA_NAME, schemaVersion: '1.0', ...content }, null, 2)}\n`);
+  writeMarked(
+    path,
+    `${JSON.stringify({ schema: SCHEMA_NAME, schemaVersion: '1.0', ...content }, null, 2)}\n`,
+    JSON_OBJECT,
+  );
   return path;
 }
 

@@ -14,7 +14,6 @@ import { PAPER } from '../../io/html/page-colours.ts';
 import { PROJECT } from '../../io/paths.mjs';
 import { wrapWidth } from '../../io/text-width.ts';
 import { prepareChart } from './prepare-chart.ts';
-import { withMark } from './slide.ts';
 import type { ChartSpec } from './view.ts';
 
 const require = createRequire(import.meta.url);
@@ -97,7 +96,7 @@ export function renderPng({ chart, findings = [], title, notes }: CaptionedChart
   };
   const options = { ...chart.options, margins: { top, left: MARGIN_PX, bottom: MARGIN_PX } };
   const padded = { ...chart, options, heightPx: top + chart.heightPx + MARGIN_PX };
-  return withMark(draw(padded, PNG_PIXEL_RATIO, (canvas) => canvas.toBuffer('image/png'), [caption]));
+  return draw(padded, PNG_PIXEL_RATIO, (canvas) => canvas.toBuffer('image/png'), [caption]);
 }
 
 function draw(

@@ -1,8 +1,6 @@
 /** Pictures for slides: 1920 × 1080, in a font that reads well from afar. */
 import { createRequire } from 'node:module';
-import { crc32 } from 'node:zlib';
 import type { SKRSContext2D } from '@napi-rs/canvas';
-import { SLIDE_MARK } from '../../io/write-page.ts';
 
 export type Context = SKRSContext2D;
 
@@ -49,17 +47,5 @@ export function drawSlide(draw: (context: Context) => void): Buffer {
   context.fillStyle = '#ffffff';
   context.fillRect(0, 0, WIDTH, HEIGHT);
   draw(context);
-  return withMark(canvas.toBuffer('image/png'));
-}
-
-/** Signature and first chunk of a PNG have 33 bytes; texts may follow them. */
-const TEXT_AT = 33;
-
-/** Marks a PNG as ours, so that a later report may replace it. */
-export function withMark(png: Buffer): Buffer {
-  const chunk = Buffer.alloc(12 + SLIDE_MARK.length);
-  chunk.writeUInt32BE(SLIDE_MARK.length);
-  chunk.write(`tEXt${SLIDE_MARK}`, 4, 'latin1');
-  chunk.writeUInt32BE(crc32(chunk.subarray(4, -4)), chunk.length - 4);
-  return Buffer.concat([png.subarray(0, TEXT_AT), chunk, png.subarray(TEXT_AT)]);
+  return canvas.toBuffer('image/png');
 }

@@ -14,7 +14,7 @@ export interface Part {
 export type PartBody = Pick<Part, 'content' | 'folds'>;
 
 /**
- * `writePage` and `collect` recognize our pages by the kicker.
+ * `collect` recognizes our pages by the kicker.
  *
  * @param opening - the first screen, with the page's `h1`.
  */

@@ -1,6 +1,9 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
-import { isForeign, SLIDE_MARK, writePage } from '../../io/write-page.ts';
+import { originOf } from '../../io/earlier-file.ts';
+import { PICTURE } from '../../io/file-formats.ts';
+import { writeMarked } from '../../io/write.ts';
+import { writePage } from '../../io/write-page.ts';
 import { readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
 import type { AnyRun, LabResult, StoredRun } from '../../results/format/schema.ts';
@@ -20,7 +23,7 @@ import { loadView } from './view-folder.ts';
  * @param path - a `lab-result` or `suite-result` file.
  * @param content - what the file holds, if it is at hand: its summaries are then not computed again.
  * @returns the path of the HTML file: the same name with `.html` for `.json` or `.json.gz`.
- * @throws InvalidResult also where the file is valid and asks for what cannot be shown; ForeignPage, WriteFailed.
+ * @throws InvalidResult also where the file is valid and asks for what cannot be shown; ForeignFile, WriteFailed.
  */
 export async function writeReport(path: string, content?: AnyRun | SuiteResult<AnyRun>): Promise<string> {
   const bytes = readResultFile(path);
@@ -58,11 +61,11 @@ async function writeRun(target: string, record: LabResult, source: PageSource): 
   writePage(target, page);
   const path = target.replace(/html$/, 'png');
   const slide = await slideOf(record);
-  if (slide) writePage(path, slide, SLIDE_MARK);
+  if (slide) writeMarked(path, slide, PICTURE);
   // The user's own picture of that name, such as a screenshot, must not fail the report.
-  if (slide || !hasPictures() || isForeign(path, SLIDE_MARK)) return;
+  if (slide || !hasPictures() || originOf(path, PICTURE) === 'foreign') return;
   const picture = table ? drawTableSlide(table) : chart && renderPng(chart);
-  if (picture) writePage(path, picture, SLIDE_MARK);
+  if (picture) writeMarked(path, picture, PICTURE);
 }
 
 /** @param lab - for a lab of a suite. Its name comes from the file, and must not lead out of the folder. */

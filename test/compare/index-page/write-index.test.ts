@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { writeIndex } from '../../../src/compare/index-page/write-index.ts';
-import { ForeignPage } from '../../../src/io/write-page.ts';
+import { ForeignFile } from '../../../src/io/write.ts';
 import { writeReport } from '../../../src/report/page/write-report.ts';
 import { linkFolder, linkOrSkip } from '../../on-this-system.ts';
 import { sampleRecord } from '../../results/sample.ts';
@@ -122,8 +122,8 @@ test('a lab whose folder cannot be read is a line', ({ skip }) => {
 test('a page that is not ours is not replaced, neither by an index nor by a report', async () => {
   put('ringbuf/run.json', EMPTY_RUN);
   for (const path of ['index.html', 'ringbuf/run.html']) put(path, 'mine');
-  expect(() => writeIndex(folder)).toThrow(ForeignPage);
-  await expect(writeReport(join(folder, 'ringbuf/run.json'))).rejects.toThrow(ForeignPage);
+  expect(() => writeIndex(folder)).toThrow(ForeignFile);
+  await expect(writeReport(join(folder, 'ringbuf/run.json'))).rejects.toThrow(ForeignFile);
   for (const path of ['index.html', 'ringbuf/run.html']) expect(readFileSync(join(folder, path), 'utf8')).toBe('mine');
 });
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { loadImage } from '@napi-rs/canvas';
 import { build as buildHistogram, encodeIntoCompressedBase64 } from 'hdr-histogram-js';
 import { expect, test } from 'vitest';
-import { ForeignPage } from '../../../src/io/write-page.ts';
+import { ForeignFile } from '../../../src/io/write.ts';
 import { renderPicture } from '../../../src/report/charts/picture.ts';
 import { loadView } from '../../../src/report/page/view-folder.ts';
 import { writeReport } from '../../../src/report/page/write-report.ts';
@@ -137,7 +137,7 @@ test('the slide is a PNG of 1920 × 1080 beside the page; another program’s pi
   const png = readFileSync(join(folder, 'run.png'));
   expect([png.toString('latin1', 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual(['PNG', 1920, 1080]);
   await loadImage(png);
-  await expect(writeReport(join(folder, 'mine.json'), record)).rejects.toThrow(ForeignPage);
+  await expect(writeReport(join(folder, 'mine.json'), record)).rejects.toThrow(ForeignFile);
   expect(readFileSync(join(folder, 'mine.png'), 'utf8')).toBe('mine');
 });
 

@@ -29,9 +29,6 @@ import { Handouts } from './handouts.ts';
 import { licences } from './licences.ts';
 import { recordedLab } from './recorded-lab.ts';
 
-/** Tells this page from other files, in every version. */
-export const COURSE_MARK = '<div id="crosscore-course">';
-
 const SYLLABUS = join(PROJECT, 'labs/README.md');
 /** In a lesson's Markdown, this block says how to get the page. */
 const SCHEDULER = /<!-- scheduler -->.*?<!-- \/scheduler -->/s;

@@ -1,0 +1,44 @@
+/** What is known about the file that a write would replace, and its backup. */
+import { constants, copyFileSync, lstatSync, readFileSync, statSync } from 'node:fs';
+import { basename, extname } from 'node:path';
+import { type FileFormat, isUnedited } from './file-formats.ts';
+import { printable } from './printable.ts';
+
+/** No file with a checksum is larger, and JavaScript holds no text of twice this size. */
+const MAX_READ_BYTES = 256 * 2 ** 20;
+
+/** `unknown`: it may contain the user's work. `foreign`: it is certainly not from crosscore. */
+type Origin = 'none' | 'unedited' | 'unknown' | 'foreign';
+
+/** @param format - `undefined` for a format without room for a checksum, such as CSV. */
+export function originOf(path: string, format?: FileFormat): Origin {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (stats === undefined) return 'none';
+  if (!stats.isFile()) return 'foreign';
+  if (format === undefined) return 'unknown';
+  const bytes = stats.size > MAX_READ_BYTES ? Buffer.alloc(0) : readFileSync(path);
+  if (isUnedited(bytes, format)) return 'unedited';
+  return format.mark === undefined || format.mark.test(bytes.toString('latin1')) ? 'unknown' : 'foreign';
+}
+
+export function haveSameContent(one: string, other: string): boolean {
+  const { size } = statSync(one);
+  return size === statSync(other).size && size <= MAX_READ_BYTES && readFileSync(one).equals(readFileSync(other));
+}
+
+/** Copies `NAME.EXT` to the first free `NAME-earlier-N.EXT`, and tells the user. */
+export function backUp(path: string): void {
+  const extension = extname(path);
+  const stem = path.slice(0, path.length - extension.length);
+  for (let number = 1; ; number++) {
+    const backup = `${stem}-earlier-${number}${extension}`;
+    try {
+      copyFileSync(path, backup, constants.COPYFILE_EXCL);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'EEXIST') continue;
+      throw error;
+    }
+    process.stderr.write(`${printable(`The earlier ${basename(path)} is kept as ${basename(backup)}.`)}\n`);
+    return;
+  }
+}
