@@ -10,12 +10,11 @@ import type { Part } from './frame.ts';
 export function renderFinding(finding: Finding, record: LabResult, first: FirstMention): Content {
   if (!first.isNew(finding)) return false;
   const { remarks = [], cause = '' } = finding;
-  const sentence = first.unsaid(finding.sentence);
   // Two findings can have the same sentence, and an interval means nothing without it.
-  const text =
-    sentence === ''
-      ? first.unsaid([...remarks, cause].join(' ').trim())
-      : html`<b>${sentence}</b> ${explanation(finding, remarks, record, first)}`;
+  const isRepeated = first.unsaid(finding.sentence) === '';
+  const text = isRepeated
+    ? first.unsaid([...remarks, cause].join(' ').trim())
+    : html`<b>${finding.sentence}</b> ${explanation(finding, remarks, record, first)}`;
   const content = html`${text !== '' && html`<p>${text}</p>`}${renderAdvice(finding, first)}`;
   return content.text !== '' && content;
 }
