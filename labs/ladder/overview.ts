@@ -13,6 +13,7 @@ import {
 const SECTIONS = ['calls', 'plain', 'hop', 'wake-ups'];
 const ATOMIC_SECTIONS = ['atomics', 'hop'];
 const LATENCY: TableSpec = {
+  id: 'latency',
   name: 'Latency',
   sections: SECTIONS,
   bars: 'log',
@@ -20,6 +21,7 @@ const LATENCY: TableSpec = {
 };
 /** WebAssembly comes first, because JavaScript's overhead hides most of the difference between these rows. */
 const CACHE_LINES: TableSpec = {
+  id: 'cores',
   name: 'Within and between cores',
   sections: ATOMIC_SECTIONS,
   rows: (found) => byLatency(found, ATOMIC_SECTIONS),

@@ -44,6 +44,7 @@ const METHODS: TableSpec = {
   note: (found) => lacksPinning(found) && `Comparing distances needs ${lacksPinning(found)}.`,
 };
 const OTHERS: TableSpec = {
+  id: 'comparison',
   name: 'For comparison',
   bars: 'none',
   backend: 'wasm',

@@ -69,6 +69,7 @@ export const FAR: Filter = { where: (row, found) => sideOf(found, row) === 'far'
 const RATIO: Part = { ...FAR, name: 'ratio', than: NEAR, quantity: COST, isMain: true };
 
 export const DISTANCE: TableSpec = {
+  id: 'distances',
   name: 'Near and far',
   sections: ['latency', ...new Set(WAYS.map(({ section }) => section))],
   prefersWasm: true,

@@ -19,12 +19,14 @@ import { BANDWIDTH, isLocal, memoryRows } from './memories.ts';
 import { handoffContrast, handoffsOn, locksOn, numaLocksOverQueue } from './nodes.ts';
 
 const LOADS: TableSpec = {
+  id: 'latency',
   name: 'Random load',
   simulatedName: 'Random load (an input)',
   section: 'latency',
   rows: memoryRows('latency', 'chase'),
 };
 const STREAMS: TableSpec = {
+  id: 'bandwidth',
   name: 'Sequential reads',
   section: 'bandwidth',
   notModelled: 'memory bandwidth',

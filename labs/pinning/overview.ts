@@ -23,6 +23,7 @@ const TICKET: Part = { name: 'ticket (Wasm)', section: 'lock', subject: 'ticket'
 const FUTEX: Part = { name: 'futex (Wasm)', section: 'lock', subject: 'futex', backend: 'wasm' };
 
 const PINNING: TableSpec = {
+  id: 'operations',
   name: 'Time per operation',
   valuesAre: '',
   sections: ['round-trip', 'ring', 'lock', 'own-work', 'independent'],
@@ -35,6 +36,7 @@ const PINNING: TableSpec = {
   ],
 };
 const PLACES: TableSpec = {
+  id: 'pinned-pair',
   name: 'Pinned pair',
   bars: 'none',
   rows: [

@@ -8,6 +8,7 @@ const ON_THREADS = { section: 'threads', subject: 'raft' };
 const OWNER = { section: 'one-copy', threads: 2 };
 
 const UPDATE: TableSpec = {
+  id: 'update',
   name: 'One update',
   bars: 'log',
   rows: [
@@ -23,6 +24,7 @@ export const overview: OverviewSpec = {
   tables: [
     UPDATE,
     {
+      id: 'replicas',
       name: 'Three replicas',
       valuesAre: '',
       rows: PROTOCOLS.map(({ spec }) => ({ detail: spec.family, subject: spec.name })),

@@ -5,6 +5,7 @@ import { inflatedLoad, lackedFinerTimer, lackedPreciseTimer, whyNoServers } from
 const LATENCIES = [{ name: 'p99', quantity: TAIL }, { name: 'median' }];
 
 const HEDGING: TableSpec = {
+  id: 'hedging',
   name: 'Hedging: a copy goes to a backup',
   valuesAre: 'latency of a request',
   section: 'hedging',
@@ -13,6 +14,7 @@ const HEDGING: TableSpec = {
   note: (found) => lackedPreciseTimer(found) && `${inflatedLoad(found)}.`,
 };
 const STALL: TableSpec = {
+  id: 'stall',
   name: 'A server stalls for 10 ms',
   valuesAre: 'latency of a request',
   section: 'omission',
@@ -25,6 +27,7 @@ const STALL: TableSpec = {
 export const overview: OverviewSpec = {
   tables: [
     {
+      id: 'fan-out',
       name: 'Servers per request; 1 % of replies are slow',
       valuesAre: '',
       section: 'fan-out',

@@ -7,6 +7,7 @@ import { judge } from '../../src/course/predict/judge.ts';
 import { timeText } from '../../src/course/predict/time-units.ts';
 import type { Registry } from '../../src/kernel/registry.ts';
 import { Findings } from '../../src/lab/conclude/findings.ts';
+import { LOWER_BOUND_MARK } from '../../src/lab/conclude/overview-values.ts';
 import type { NumberAsked, Prediction } from '../../src/lab/conclude/predictions.ts';
 import { findLab } from '../../src/lab/find.ts';
 import { withOwn } from '../../src/lab/plan/own-registry.ts';
@@ -83,11 +84,15 @@ export function isNumeric(prediction: Prediction): prediction is NumberAsked {
 }
 
 function rangeText({ asks, of, times = 1, lacks }: NumberAsked, runs: readonly Findings[]): string | undefined {
-  const estimates = runs
+  const figures = runs
     .filter((found) => !lacks?.(found))
-    .flatMap((found) => judge(found, of, {}).figure?.estimate ?? []);
-  if (estimates.length === 0) return undefined;
-  const [low, high] = [Math.min(...estimates), Math.max(...estimates)].map((value) => FORMATS[asks](value * times));
+    .flatMap((found) => judge(found, of, {}).figure ?? [])
+    .sort((a, b) => a.estimate - b.estimate);
+  if (figures.length === 0) return undefined;
+  const [low, high] = [figures[0], figures[figures.length - 1]].map(({ estimate, isLowerBound }) => {
+    const text = FORMATS[asks](estimate * times);
+    return isLowerBound ? `${LOWER_BOUND_MARK} ${text}` : text;
+  });
   return low === high ? low : `${low} to ${high}`;
 }
 

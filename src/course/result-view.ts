@@ -61,7 +61,9 @@ export function part(id: string, title: string, content: Content): Html | false 
 }
 
 export function renderRung({ name, property }: Pick<Rung, 'name' | 'property'>, verdict: keyof typeof VERDICTS): Html {
-  return html`<li class="${verdict}"><strong>${name}</strong> <em>${VERDICTS[verdict]}</em><p>${property}</p></li>`;
+  // A property is worded as a fact, which only a pass has shown.
+  const text = verdict === 'pass' ? property : `Required: ${property}`;
+  return html`<li class="${verdict}"><strong>${name}</strong> <em>${VERDICTS[verdict]}</em><p>${text}</p></li>`;
 }
 
 export function renderResult({ rung, outcome }: RungResult, count: number): Html {

@@ -331,7 +331,9 @@ export default defineExercise({ id: '20.1', title: 'Double', task: 'Double it.',
         for (const _ of await page.locator('.round').all()) await press(page, 'Show the recorded result');
         await page.reload();
         await page.locator('.recorded').first().waitFor();
-        expect(await page.locator('.recorded:visible').count(), lab).toBe(await page.locator('main input').count());
+        expect(await page.locator('.recorded:visible').count(), lab).toBe(
+          await page.locator('main .prediction').count(),
+        );
         for (const text of await page.locator('.round').allInnerTexts())
           expect(text, lab).toMatch(/Recorded on \w.* CPUs/);
       }

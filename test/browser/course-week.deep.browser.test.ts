@@ -81,7 +81,7 @@ describeInBrowser("a week's page", ({ folder, visit }) => {
       await prediction.fill('Twelve hops');
       await grade(page, tokenRing(PASS_ON));
       await page.evaluate(() => location.assign('#lab/ladder'));
-      await page.getByLabel('Your prediction for question 1').and(page.locator('input')).first().fill('7 ns');
+      await page.getByLabel('Your prediction for question 1').and(page.locator('.prediction')).first().fill('7 ns');
       await goTo(page, '0.1');
       await download(page, path);
 

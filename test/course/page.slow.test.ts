@@ -33,6 +33,11 @@ test('after a failure: rungs, the sentence, the diagram, the same as text, a log
     ['fail', 'two'],
     ['open', 'three'],
   ]);
+  expect([...page.matchAll(/<li class="(\w+)">.*?<p>(Required: )?/g)].map(([, , mark]) => Boolean(mark))).toEqual([
+    false,
+    true,
+    true,
+  ]);
   expect(page).toContain('<strong>two: failed.</strong> n2 got it twice.');
   expect(page.match(/<g class="message"/g)).toHaveLength(4); // for wide screens and for phones
   expect(page).toContain('→ n0, n2 broadcast message 1');

@@ -1,5 +1,4 @@
 /** `npm run exercise -- page FILE.html`: writes the course as one web page. */
-import { namedSections, questionsOf } from '../../course/predict/find.ts';
 import { commandLine } from '../../io/command-line.ts';
 import { counted, listed } from '../../io/counted.ts';
 import { writePage } from '../../io/write-page.ts';
@@ -38,13 +37,8 @@ async function run(args: Arguments): Promise<number> {
   const { exercises, labs, lessons } = await pageContents(words, args);
   // The other subcommands start faster without these.
   const { browserCourse } = await import('../../course/browser/write/course-page.ts');
-  const { readGallery, withSections } = await import('../lab/gallery.ts');
-  const gallery = labs.length > 0 ? await readGallery() : [];
-  const records = await Promise.all(
-    gallery
-      .filter(({ record }) => labs.includes(record.lab.name))
-      .map(async ({ record }) => withSections(record, namedSections(await questionsOf(record.lab.name)))),
-  );
+  const { recordedRuns } = await import('./recorded-runs.ts');
+  const records = await Promise.all(labs.map(recordedRuns));
   const hasSolutions = !args.has('no-solutions') && showsSolutions();
   const { text, omitted } = await browserCourse({ exercises, records, lessons, isWhole, hasSolutions });
   const path = fromCaller(typed);

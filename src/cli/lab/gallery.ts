@@ -62,6 +62,14 @@ export function readGallery(): Promise<GalleryRecord[]> {
   return Promise.all(labPaths().map(readRun));
 }
 
+/** Returns the run of a lab that the docs show, or its run on a simulated machine. */
+export async function readLabRun(lab: string, kind: 'real' | 'simulated'): Promise<LabResult> {
+  const candidates = kind === 'real' ? labPaths() : simulatedPaths();
+  const path = candidates.find((candidate) => basename(withoutExtension(candidate)) === lab);
+  if (path === undefined) throw new Error(`${FOLDER} has no ${kind} run of the lab ${lab}.`);
+  return (await readRun(path)).record;
+}
+
 /** Returns all runs of a lab on the real machines, as their files hold them. */
 export function readRealRuns(lab: string): StoredRun[] {
   const isOfLab = (path: string): boolean =>

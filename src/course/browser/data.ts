@@ -4,6 +4,7 @@ import type { ChartSpec } from '../../report/charts/view.ts';
 import type { Exercise } from '../exercise.ts';
 import type { JudgeReport } from '../judgement.ts';
 import type { ShownExercise } from '../result-view.ts';
+import type { HandoutQuestion } from '../written-answers.ts';
 
 /** Where crosscore is in the page's virtual file system. */
 export const ROOT = '/crosscore';
@@ -60,14 +61,23 @@ export interface PageLab extends PageDocument {
   /** The machine, date and command of the recorded run. */
   readonly origin: string;
   readonly rounds: readonly PageRound[];
+  /** One for each list of questions under "Explain what you see". */
+  readonly discussions: readonly PageDiscussion[];
 }
 
-export interface PageRound {
-  readonly questions: readonly PageQuestion[];
-  /** The recorded tables and charts that the handout points to, as HTML. */
+/** The recorded tables and charts that a part of a handout points to. */
+export interface PageFigures {
   readonly html: string;
   /** By the id of their figure. */
   readonly charts: Readonly<Record<string, ChartSpec>>;
+}
+
+export interface PageRound extends PageFigures {
+  readonly questions: readonly PageQuestion[];
+}
+
+export interface PageDiscussion extends PageFigures {
+  readonly questions: readonly HandoutQuestion[];
 }
 
 export interface PageQuestion {

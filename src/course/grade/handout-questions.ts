@@ -41,6 +41,9 @@ export interface Handout {
   readonly questions: readonly NumberedQuestion[];
 }
 
+/** In a lab's handout, this matches the start of a list of questions that need no prediction. */
+export const DISCUSSION: RegExp = /(?<=Explain\s+what\s+you\s+see:\s*\n)(?=- )/;
+
 /** The characters that marked escapes. */
 const ENTITIES: Readonly<Record<string, string>> = {
   '&amp;': '&',
@@ -70,7 +73,8 @@ export function exerciseHandout({ exercise: { id: route, title }, handout }: Fou
 export async function labHandout(lab: string): Promise<Handout> {
   const route = `lab/${lab}`;
   const { rounds, handout } = await questionsOf(lab);
-  const answers = modelAnswers(readText(handout));
+  const markdown = readText(handout);
+  const answers = modelAnswers(markdown);
   const answerTo = (number: number): ModelAnswer | undefined =>
     answers.find((answer) => answer.number === String(number));
   const questions = rounds.flatMap(({ asked }) => {
@@ -85,7 +89,32 @@ export async function labHandout(lab: string): Promise<Handout> {
     const modelAnswer = withPreamble(texts.join('\n'), answerTo(numbers[0]));
     return [...predictions, { ...explanation, heading: explanation.label, modelAnswer }];
   });
-  return { route, title: `Lab ${lab}`, questions };
+  const discussed = discussionsIn(markdown, route).flat();
+  const open = discussed.map((asked) => ({ ...asked, heading: asked.label, modelAnswer: '' }));
+  return { route, title: `Lab ${lab}`, questions: [...questions, ...open] };
+}
+
+/** Returns the questions of each list that follows "Explain what you see:" in a lab's handout. */
+export function discussionsIn(markdown: string, route: string): HandoutQuestion[][] {
+  const discussions: HandoutQuestion[][] = [];
+  for (const [heading, ...blocks] of splitSections(markdown)) {
+    const [, after] = blocks
+      .map(({ raw }) => raw)
+      .join('')
+      .split(DISCUSSION);
+    if (after === undefined) continue;
+    const [list] = marked.lexer(after);
+    // A slash would end the label in the key of a stored answer.
+    const title = plainText([heading]).replaceAll('/', '-');
+    discussions.push(
+      (list as Tokens.List).items.map(({ tokens }, index) => ({
+        route,
+        label: `Explain (${title}) ${index + 1}`,
+        question: plainText(tokens),
+      })),
+    );
+  }
+  return discussions;
 }
 
 /** A row of the marking sheet is read alone, so each names the machine of its figures. */

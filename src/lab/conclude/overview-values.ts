@@ -10,7 +10,7 @@ import type { Findings } from './findings.ts';
 import type { Entry, Part } from './overview.ts';
 import { COST, RATE, SPEED } from './quantities.ts';
 
-const LOWER_BOUND_MARK = '≥';
+export const LOWER_BOUND_MARK = '≥';
 export const LOWER_BOUND_NOTE = `${LOWER_BOUND_MARK} means that a thread was still waiting when the trial ended.`;
 
 /** Returns a number that grows with the speed; 0 for a value that is no time, rate or speedup. */

@@ -12,6 +12,7 @@ const HOLD_NS = 20_000;
 
 /** A lab adds its rows. */
 export const COSTS_TABLE = {
+  id: 'costs',
   name: 'Two threads that hold the lock for 20 µs at a time',
   valuesAre: '',
   section: 'costs',

@@ -60,6 +60,13 @@ test('a number is marked by the estimate, and a wide interval comes with the com
   expect(markOf({ ...wide, within: 3 }, '10')).not.toHaveProperty('command');
 });
 
+test('a lower bound keeps its mark, and refutes only a guess that is too small', () => {
+  const figure = { cells: [], quantity: 'longest-wait', unit: 'ns', estimate: 52e6, low: 51e6, high: 53e6 };
+  const wait: Prediction = { asks: 'time', of: () => [{ ...figure, isLowerBound: true }] };
+  expect(markOf(wait, '≥ 50 ms')).toEqual({ verdict: 'right', measured: '≥ 52.0 ms' });
+  expect(['1 ms', '900 ms'].map((text) => markOf(wait, text)?.verdict)).toEqual(['wrong', 'undecided']);
+});
+
 test('what the run left out comes with the command that measures it', () => {
   const left: Prediction = { asks: 'factor', of: { rows: { section: 'batching' } } };
   const quick = withCommand(STORED, 'npm run lab:ringbuf -- --quick --seed 7');

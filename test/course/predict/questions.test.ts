@@ -48,7 +48,9 @@ test.for(labsWithQuestions())('the questions of %s ask for what its handout asks
 
 test.for(labsWithQuestions())('each model answer of %s names the machine that was measured', async (lab) => {
   const { questions } = await labHandout(lab);
-  const unnamed = questions.filter(({ modelAnswer }) => !/\n.*Xeon.*$/.test(modelAnswer));
+  // The open questions, whose labels name their section, have no model answers.
+  const keyed = questions.filter(({ label }) => !label.startsWith('Explain ('));
+  const unnamed = keyed.filter(({ modelAnswer }) => !/\n.*Xeon.*$/.test(modelAnswer));
   expect(unnamed.map(({ heading }) => heading)).toEqual([]);
 });
 

@@ -2,7 +2,7 @@
 import { element } from '../../../check/play/page/element.ts';
 import { showCharts } from '../../../report/page/live-charts.ts';
 import { type HandoutQuestion, labExplanation, labPrediction } from '../../written-answers.ts';
-import type { PageLab, PageQuestion, PageRound } from '../data.ts';
+import type { PageDiscussion, PageLab, PageQuestion, PageRound } from '../data.ts';
 import { button, type View, withMarkup } from './markup.ts';
 import { store } from './store.ts';
 import { addEarlierAnswers, answerField, siblingsInSection } from './written-fields.ts';
@@ -12,17 +12,31 @@ export function labView(lab: PageLab): View {
   const note = `A lab measures real threads, so it cannot run in a browser. Write down your predictions, and this page shows the result of a run that was recorded on ${lab.origin}. The commands measure your own machine, and need Node.js.`;
   root.querySelector('h1')?.after(element('p', { class: 'controls' }, note));
   for (const [at, place] of root.querySelectorAll('.round').entries()) addRound(lab, lab.rounds[at], place);
+  for (const [at, place] of root.querySelectorAll('.discussion').entries()) addDiscussion(lab.discussions[at], place);
   const questions = lab.rounds.flatMap((round) => [
     ...round.questions.map(({ text, part }) => labPrediction(lab.route, text, part)),
     explanationQuestion(lab, round),
   ]);
-  addEarlierAnswers(root, lab.route, questions);
+  addEarlierAnswers(root, lab.route, [...questions, ...lab.discussions.flatMap(({ questions }) => questions)]);
   return { title: lab.title, root, attached: () => drawRevealed(lab), remove: () => showCharts({}) };
 }
 
 function drawRevealed(lab: PageLab): void {
   const revealed = lab.rounds.filter((round) => isRevealed(lab, round));
-  showCharts(Object.assign({}, ...revealed.map(({ charts }) => charts)));
+  // The figures of a discussion would give the answers to predictions away.
+  const hasPredicted = revealed.length === lab.rounds.length;
+  for (const part of document.querySelectorAll<HTMLElement>('.discussion > div')) part.hidden = !hasPredicted;
+  for (const part of document.querySelectorAll<HTMLElement>('.discussion > p')) part.hidden = hasPredicted;
+  const shown = hasPredicted ? [...revealed, ...lab.discussions] : revealed;
+  showCharts(Object.assign({}, ...shown.map(({ charts }) => charts)));
+}
+
+/** @param place - the element before the list of questions. */
+function addDiscussion({ questions, html }: PageDiscussion, place: Element): void {
+  const note = element('p', { class: 'controls' }, 'The recorded results appear here after your predictions above.');
+  place.append(note, withMarkup('', html));
+  for (const [at, item] of [...(place.nextElementSibling?.children ?? [])].entries())
+    item.append(answerField(questions[at], 'Your explanation'));
 }
 
 export function labStatus(lab: PageLab): string {
@@ -47,7 +61,10 @@ function addRound(lab: PageLab, round: PageRound, place: Element): void {
   const fields = round.questions.map((question) => {
     const key = keyOf('prediction', lab, question);
     const label = `Your prediction for question ${question.number}${question.part && `, ${question.part}`}`;
-    const input: HTMLInputElement = element('input', {
+    // After a download was loaded, it may hold two texts.
+    const input: HTMLTextAreaElement = element('textarea', {
+      class: 'prediction',
+      rows: 1,
       'data-key': key,
       input: () => store.set(key, input.value),
     });

@@ -11,7 +11,6 @@ import { inlineSafe } from '../../../io/html/page-script.ts';
 import { PROJECT } from '../../../io/paths.mjs';
 import { readText } from '../../../io/user-file.ts';
 import { chartLibraries } from '../../../report/page/chart-scripts.ts';
-import type { LabResult } from '../../../results/format/schema.ts';
 import { inSuggestedOrder, isOnCorePath } from '../../core-path.ts';
 import type { FoundExercise } from '../../find.ts';
 import { isOfCourse } from '../../handed-out.ts';
@@ -27,6 +26,7 @@ import { BROWSER, bundle, quoted, type Sources } from './bundle.ts';
 import { graderScript, sourcesFor, stubFor } from './grader-script.ts';
 import { Handouts } from './handouts.ts';
 import { licences } from './licences.ts';
+import type { RecordedRuns } from './recorded-figures.ts';
 import { recordedLab } from './recorded-lab.ts';
 
 const SYLLABUS = join(PROJECT, 'labs/README.md');
@@ -43,8 +43,8 @@ file, so there is no link to copy. <strong>Run</strong> grades that file and sho
 
 export interface Course {
   readonly exercises: readonly FoundExercise[];
-  /** The recorded run of each lab in the page. */
-  readonly records: readonly LabResult[];
+  /** The recorded runs of each lab in the page. */
+  readonly records: readonly RecordedRuns[];
   readonly lessons: readonly Lesson[];
   /** Otherwise the page is an assignment, without the course's outline. */
   readonly isWhole: boolean;
@@ -133,8 +133,8 @@ async function handoutsOf(
   { exercises, records, lessons, isWhole, hasSolutions }: Course,
   sources: Sources,
 ): Promise<Pick<CourseData, 'exercises' | 'labs' | 'lessons' | 'documents'> & Pick<CoursePage, 'omitted'>> {
-  const recorded = labsWithQuestions().flatMap((lab) => records.find((record) => record.lab.name === lab) ?? []);
-  const questions = await Promise.all(recorded.map(({ lab }) => questionsOf(lab.name)));
+  const recorded = labsWithQuestions().flatMap((lab) => records.find(({ real }) => real.lab.name === lab) ?? []);
+  const questions = await Promise.all(recorded.map(({ real }) => questionsOf(real.lab.name)));
   const routes = new Map([
     ...exercises.map(({ handout, exercise }) => [handout, exercise.id] as const),
     ...questions.map(({ handout, lab }) => [handout, `lab/${lab}`] as const),

@@ -1,0 +1,124 @@
+/**
+ * The tables and charts of recorded runs that a lab's handout asks for, in a comment such as
+ * `<!-- recorded: table:costs contended/fairness flag simulated:latency/strategies -->`. These are the ids of a table of
+ * the lab's screen, of a section with one of its views, and of a section that counts outcomes.
+ */
+import { type Html, html } from '../../../io/html/html.ts';
+import { ContractError, discover } from '../../../kernel/registry.ts';
+import { Findings } from '../../../lab/conclude/findings.ts';
+import { gridsOf, tableOf } from '../../../lab/conclude/overview-tables.ts';
+import { findLab } from '../../../lab/find.ts';
+import { withOwn } from '../../../lab/plan/own-registry.ts';
+import type { ChartSpec } from '../../../report/charts/view.ts';
+import { buildViews } from '../../../report/page/build-views.ts';
+import { outcomesTable } from '../../../report/page/outcomes.ts';
+import { anchor, renderChartOrTable, renderTwin, renderView, scrolling } from '../../../report/page/section.ts';
+import { MODEL_ERROR_SENTENCE } from '../../../results/caveats/model-error.ts';
+import type { LabResult } from '../../../results/format/schema.ts';
+import { countsOutcomes } from '../../../results/values/outcomes.ts';
+import { captionWithNotes } from '../../../results/values/overview-table.ts';
+import { type SectionSummary, summarize } from '../../../results/values/summary.ts';
+import type { PageFigures } from '../data.ts';
+
+const COMMENT = /<!-- recorded: (.+?) -->/g;
+const REFERENCE = /^(simulated:)?(?:table:(.+)|([^/]+)(?:\/(.+))?)$/;
+
+export interface RecordedRuns {
+  readonly real: LabResult;
+  /** Shows what the real machine lacks, such as a second NUMA node. */
+  readonly simulated: LabResult | null;
+}
+
+interface Reference {
+  readonly text: string;
+  readonly isSimulated: boolean;
+  readonly table: string | undefined;
+  readonly section: string | undefined;
+  readonly view: string | undefined;
+}
+
+interface Figure {
+  readonly html: Html;
+  readonly charts: Readonly<Record<string, ChartSpec>>;
+}
+
+export function figureReferences(markdown: string): Reference[] {
+  const texts = [...markdown.matchAll(COMMENT)].flatMap(([, list]) => list.split(' '));
+  return texts.map((text) => {
+    const [, simulated, table, section, view] = REFERENCE.exec(text) ?? [];
+    return { text, isSimulated: simulated !== undefined, table, section, view };
+  });
+}
+
+/**
+ * @param markdown - one section of the handout.
+ * @param prefix - makes the ids of its charts unique in the page.
+ * @throws ContractError if the section refers to nothing, or to a figure that the run lacks.
+ */
+export async function recordedFigures(markdown: string, runs: RecordedRuns, prefix: string): Promise<PageFigures> {
+  const place = `In the handout of the lab ${runs.real.lab.name}, "${markdown.split('\n')[0]}"`;
+  const references = figureReferences(markdown);
+  if (references.length === 0) throw new ContractError(`${place} needs a comment <!-- recorded: IDS -->.`);
+  const parts: Html[] = [];
+  const charts: Record<string, ChartSpec> = {};
+  for (const [index, reference] of references.entries()) {
+    const record = reference.isSimulated ? runs.simulated : runs.real;
+    const figure = record && (await figureFor(reference, record, `${prefix}-${index}`));
+    if (!figure) throw new ContractError(`${place} refers to ${reference.text}, which the recorded run lacks.`);
+    if (reference.isSimulated && !references[index - 1]?.isSimulated)
+      parts.push(
+        html`<p class="controls">The results below are from the simulated machine ${record.request.machine}. ${MODEL_ERROR_SENTENCE}</p>`,
+      );
+    parts.push(figure.html);
+    Object.assign(charts, figure.charts);
+  }
+  return { html: html`${parts}`.text, charts };
+}
+
+export async function findingsIn(record: LabResult): Promise<Findings> {
+  const { subjects } = withOwn(await findLab(record.lab.name), await discover());
+  return new Findings(
+    record,
+    subjects.map(({ spec }) => spec),
+  );
+}
+
+async function figureFor({ table, section, view }: Reference, record: LabResult, id: string): Promise<Figure | null> {
+  if (table !== undefined) return tableFigure(record, table);
+  const summary = summarize(record).find((summary) => summary.section.id === section);
+  if (summary === undefined) return null;
+  return view === undefined ? outcomesFigure(record, summary) : viewFigure(record, summary, view, id);
+}
+
+async function tableFigure(record: LabResult, id: string): Promise<Figure | null> {
+  const { overview } = await findLab(record.lab.name);
+  const findings = await findingsIn(record);
+  const grid = gridsOf(findings, overview?.tables ?? []).find(({ spec }) => spec.id === id);
+  if (grid === undefined) return null;
+  const table = tableOf(findings, grid);
+  const { title, heads, rows } = table;
+  const twin = renderTwin(title, { head: ['', ...heads], rows: rows.map(({ name, values }) => [name, ...values]) });
+  return { html: html`<h3>${title}</h3>${twin}<p class="note">${captionWithNotes(table)}</p>`, charts: {} };
+}
+
+function outcomesFigure(record: LabResult, summary: SectionSummary): Figure | null {
+  if (!countsOutcomes(summary)) return null;
+  const { title } = summary.section;
+  return { html: html`<h3>${title}</h3>${scrolling(title, outcomesTable(record, summary))}`, charts: {} };
+}
+
+async function viewFigure(
+  record: LabResult,
+  summary: SectionSummary,
+  name: string,
+  id: string,
+): Promise<Figure | null> {
+  const { section } = summary;
+  const view = (await buildViews(record, summary)).find((built) => built.id === `${anchor(section.id)}-${name}`);
+  if (view === undefined) return null;
+  const title = section.title === view.title ? view.title : `${section.title}: ${view.title}`;
+  const shown = { ...view, id, title };
+  const { chart, sentence } = view.result;
+  if (chart !== null) return { html: renderView('Recorded', shown), charts: { [id]: chart } };
+  return { html: html`<h3>${title}</h3><p>${sentence}</p>${renderChartOrTable('Recorded', shown)}`, charts: {} };
+}
