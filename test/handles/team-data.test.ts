@@ -147,3 +147,19 @@ test('an error inside a result of collect() keeps its fields', async () => {
   await using loops = await team(`data:text/javascript,${source}`, { threads: 2 });
   expect(loops.collect('default', EACH).flat()).toMatchObject([{ code: 'EBAD' }, { code: 'EBAD' }]);
 });
+
+test.each([2, 1000])('a named property that a later loop adds to an array of %i numbers fails that loop', (length) => {
+  threads.setData({ rows: [[1], new Array(length).fill(2)] });
+  for (const writer of [0, 1]) {
+    threads.for('writeBefore', EACH, -1);
+    expect(() => threads.for('writeBefore', EACH, writer)).toThrow('has written to data.rows.1');
+  }
+  expect(threads.collect('echo', EACH)).toStrictEqual(Array(2).fill({ rows: [[1], new Array(length).fill(2)] }));
+});
+
+test('an array with holes and a named property is not mistaken for a changed one', () => {
+  const copy = copyOf(Object.assign(new Array(200), { 1: 7, unit: 'm' }));
+  expect(copy.restore()).toBeUndefined();
+  Object.assign(copy.value as object, { unit: 'km' });
+  expect(copy.restore()).toBe('data');
+});

@@ -29,6 +29,11 @@ export function addFieldsWithHelper(from: number, to: number, data: { items: { x
   return addFields(from, to, data);
 }
 
+/** As `addFieldsWithHelper`. */
+export function addListsWithHelper(from: number, to: number, data: { items: number[][] }): number {
+  return addLists(from, to, data);
+}
+
 /** Multiplies 3 × 3 matrices by one other. Its many writes make its source slow to analyse. */
 export function multiply(
   from: number,
@@ -83,6 +88,7 @@ export const programs: Programs = {
   'pass-over-points': () => timeLoop('addLists', copies(40_000, point), 2),
   'pass-over-objects': () => timeLoop('addFields', copies(40_000, particle), 2),
   'checked-pass-over-objects': () => timeLoop('addFieldsWithHelper', copies(40_000, particle), 2),
+  'checked-pass-over-points': () => timeLoop('addListsWithHelper', copies(40_000, point), 2),
   /** As one level of a breadth-first search. */
   'few-adjacency-lists': () => timeLoop('addLists', copies(40_000, neighbours), 10, 100),
   'loop-with-own-data': timeLoopWithOwnData,

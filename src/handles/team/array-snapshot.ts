@@ -2,6 +2,7 @@
  * Detects writes to plain arrays. Freezing them would not do: V8 reads a frozen array up to ten times as slowly, and a helper
  * outside strict mode ignores the failed write.
  */
+import { inspect } from 'node:util';
 
 /** How V8 stores the elements of an array. */
 export type ElementsKind = 'integers' | 'doubles' | 'values' | 'sparse';
@@ -62,7 +63,11 @@ const FIND_CHANGED: Readonly<Record<DenseKind, FindChanged>> = {
 /** A batch ends at this number of elements and arrays, far below V8's limits on arguments and on an array's length. */
 const BATCH_SIZE = 8192;
 
-/** Finds new named properties of arrays, such as `array[-1]`. It is slow, because JavaScript lists them only with all elements. */
+/** Up to this length, listing an array's values is faster than inspecting it. */
+const MAX_LISTED_LENGTH = 128;
+const WITHOUT_ELEMENTS = { maxArrayLength: 0, depth: 0, showHidden: false, customInspect: false };
+
+/** Finds new named properties of dense arrays, such as `array[-1]`. */
 export class NamedPropertySnapshot implements Snapshot {
   readonly #arrays: readonly CountedArray[];
 
@@ -71,10 +76,16 @@ export class NamedPropertySnapshot implements Snapshot {
   }
 
   restore(): string | undefined {
-    const changed = this.#arrays.filter(({ own, count }) => Object.values(own).length !== count);
+    const changed = this.#arrays.filter(hasNamedProperty);
     for (const { own } of changed) refill(own, own.slice());
     return changed.at(0)?.path;
   }
+}
+
+/** JavaScript lists named properties only together with all elements. `inspect` can skip those, and prints `name: value`. */
+function hasNamedProperty({ own, count }: CountedArray): boolean {
+  if (own.length <= MAX_LISTED_LENGTH) return Object.values(own).length !== count;
+  return inspect(own, WITHOUT_ELEMENTS).includes(':');
 }
 
 export function takeSnapshots(kind: ElementsKind, arrays: readonly NamedArray[]): Snapshot[] {
@@ -159,6 +170,6 @@ function concatenate(kind: DenseKind, arrays: readonly unknown[][], starts: Int3
 
 function refill(array: unknown[], original: Elements): void {
   array.length = 0;
-  for (const name of Object.keys(array)) Reflect.deleteProperty(array, name);
+  for (const name of Reflect.ownKeys(array)) Reflect.deleteProperty(array, name);
   Object.assign(array, original, { length: original.length });
 }

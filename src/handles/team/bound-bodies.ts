@@ -6,9 +6,6 @@ import { writtenArrays } from './written-arrays.ts';
 export type Body = (from: number, to: number, data: unknown, ...args: number[]) => unknown;
 export type BoundBody = (from: number, to: number) => unknown;
 
-/** A function's first check is thorough, and then one in this many. */
-const THOROUGH_CHECK_EVERY = 256;
-
 export class BoundBodies {
   readonly bodies: readonly Body[];
   readonly data: DataCopy;
@@ -16,8 +13,7 @@ export class BoundBodies {
   readonly #bind: typeof bind;
   /** By body and number of arguments. */
   readonly #bound: BoundBody[][];
-  readonly #needsCheck: boolean[] = [];
-  readonly #checkCounts: number[] = [];
+  readonly #mayWriteByBody: boolean[] = [];
 
   /** @param isLasting - whether the data may serve enough loops to repay a compilation. */
   constructor(bodies: readonly Body[], data: DataCopy, args: Float64Array, isLasting: boolean) {
@@ -35,17 +31,18 @@ export class BoundBodies {
 
   /** Whether a loop of this body must be checked for writes to the data. Small data is faster to check than a source. */
   needsCheck(body: number): boolean {
-    if (!this.data.isLarge) return true;
-    this.#needsCheck[body] ??= mayWriteData(this.bodies[body], this.data.value as object);
-    return this.#needsCheck[body];
+    return !this.data.isLarge || this.#mayWrite(body);
   }
 
   /** After a loop of this body. Throws if it has written to the data. */
   check(body: number): void {
-    const count = this.#checkCounts[body] ?? 0;
-    this.#checkCounts[body] = (count + 1) % THOROUGH_CHECK_EVERY;
     // Only a function that may write at all is worth a thorough check.
-    this.data.requireUnchanged(count === 0 && mayWriteData(this.bodies[body], Object(this.data.value)));
+    this.data.requireUnchanged(this.#mayWrite(body));
+  }
+
+  #mayWrite(body: number): boolean {
+    this.#mayWriteByBody[body] ??= mayWriteData(this.bodies[body], Object(this.data.value));
+    return this.#mayWriteByBody[body];
   }
 }
 

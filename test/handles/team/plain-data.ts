@@ -17,3 +17,7 @@ export function writeAndThrow(from: number, to: number, data: Data, writer: numb
 export function append(_: number, __: number, { rows }: Data): void {
   rows[0].push(1);
 }
+
+export function writeBefore(from: number, _: number, { rows }: Data, writer: number): void {
+  if (from === writer) rows[1][-1] = 1;
+}
