@@ -66,7 +66,7 @@ test('nested errors, cycles, inherited fields and other realms are copied', () =
 
 test.for<[what: string, call: string, item: () => unknown]>([
   ['an item', '(item) => item', unreadable],
-  ['a result', String(unreadable), () => 1],
+  ['a result', `(item) => item && (${unreadable})()`, () => 1],
 ])('%s that cannot be deserialized rejects its map and no other', async ([, call, item]) => {
   const failed = failureOf(call, [0, item()], 2);
   const next = workers.map([1, 2], moduleOf('(item) => item'));

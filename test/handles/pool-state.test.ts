@@ -146,3 +146,28 @@ test.for([
   await expect(pool().run(0, module)).rejects.toThrow(advice);
   await expect(team(module)).rejects.toThrow(advice);
 });
+
+test.for([
+  ['an object', 'const out = {}', 'out.n = n', 'out', (n: number) => ({ n })],
+  ['a typed array', 'const out = new Int32Array(1)', 'out[0] = n', 'out', (n: number) => Int32Array.of(n)],
+  ['a Buffer', 'const out = Buffer.alloc(9)', 'out[2] = n', '[out.subarray(2, 3)]', (n: number) => [Buffer.of(n)]],
+  ['a Map', 'const out = new Map()', 'out.set(0, Buffer.of(n))', 'out', (n: number) => new Map([[0, Buffer.of(n)]])],
+  ['a long array', 'const out = Array(99)', 'out.fill(n)', '{ out }', (n: number) => ({ out: Array(99).fill(n) })],
+] as const)(
+  'a map delivers %s that its function reuses as it was returned',
+  async ([, setUp, write, result, expected]) => {
+    await using workers = pool({ threads: 1 });
+    const source = `${setUp}; export function fill(n) { ${write}; return ${result}; }`;
+    const tasks = workers.module(`data:text/javascript,${encodeURIComponent(source)}`);
+    expect(await tasks.map('fill', [1, 2, 3], { chunk: 3 })).toStrictEqual([1, 2, 3].map((n) => expected(n)));
+  },
+);
+
+test("the views in a map's result keep their common buffer, and shared memory stays shared", async () => {
+  const tasks = tasksOf({ threads: 1 });
+  const [buffer, shared] = [new ArrayBuffer(4), new Int32Array(new SharedArrayBuffer(4))];
+  const items = [[new Uint8Array(buffer), new Int32Array(buffer)], [shared], []];
+  const [[bytes, words], [sharedCopy]] = (await tasks.map('echo', items, { chunk: 3 })) as Int32Array[][];
+  shared[0] = 7; // plain: the map has settled
+  expect([bytes.buffer === words.buffer, sharedCopy[0]]).toEqual([true, 7]);
+});

@@ -106,6 +106,33 @@ test("a team's write that fails rejects close()", async () => {
   expect(stdout).toBe('ENOENT\n');
 });
 
+test.for([
+  ['at close()', 'await threads.close().catch(({ cause }) => console.log(cause.code));', 0, 'ENOENT\n'],
+  [
+    'before close()',
+    'await exited; await threads.close().catch(({ cause }) => console.log(cause.code));',
+    0,
+    'ENOENT\n',
+  ],
+  ['at the end of the program', '', 1, ''],
+  ['before the end of the program', 'await exited;', 1, ''],
+] as const)("a pool's write that fails %s is an error", async ([when, end, code, stdout]) => {
+  // The first writes delay the failure until the thread is ending.
+  const tasks = `export default () => void (async () => {
+    for (let line = 0; line < 300; line++) await fs.promises.appendFile('out', 'x');
+    fs.createWriteStream('no/such/folder').write('x');
+  })();`;
+  const main = `const exited = new Promise((resolve) => process.on('worker', (worker) => worker.on('exit', resolve)));
+    const alive = setInterval(() => {}, 1000);
+    const threads = pool({ threads: 1 });
+    await threads.run(0, url);
+    ${end}
+    clearInterval(alive);`;
+  const outcome = await run(tasks, main);
+  expect(outcome, when).toMatchObject({ code, stdout });
+  expect(outcome.stdout + outcome.stderr).toContain('ENOENT');
+});
+
 const SLOW_ITEM = `export default async function (ms) {
   if (ms === undefined) {
     while (!fs.existsSync('out')) await sleep(5);

@@ -14,6 +14,18 @@ const flat = (id: number) => ({ id, name: `item ${id}`, price: id + 0.5 });
 const nested = (id: number) => ({ id, name: `item ${id}`, tags: ['new', 'red'] });
 const listOf = <T>(length: number, create: (id: number) => T): T[] => Array.from({ length }, (_, id) => create(id));
 
+export const createFlat = flat;
+export const createRows = () => listOf(100, flat);
+export const createBuffer = () => new Uint8Array(2 ** 16);
+
+async function timeResults(name: string, count: number): Promise<number> {
+  const workers = pool({ threads: 2 });
+  const [tasks, ids] = [workers.module(import.meta.url), listOf(count, (id) => id)];
+  const timeNs = await timeWarm(count, async () => assert.equal((await tasks.map(name, ids)).length, count));
+  await workers.close(); // as in timeMap
+  return timeNs;
+}
+
 async function timeMap(items: readonly unknown[]): Promise<number> {
   const workers = pool({ threads: 2 });
   const map = async (): Promise<void> => assert.equal((await workers.map(items, import.meta.url)).at(-1), 1);
@@ -38,6 +50,9 @@ export const programs: Programs = {
   'map-of-flat-objects': () => timeMap(listOf(ITEMS, flat)),
   'map-of-nested-objects': () => timeMap(listOf(ITEMS, nested)),
   'map-of-buffers': () => timeMap(listOf(100, () => new Uint8Array(2 ** 16))),
+  'map-to-flat-objects': () => timeResults('createFlat', ITEMS),
+  'map-to-rows': () => timeResults('createRows', 200),
+  'map-to-buffers': () => timeResults('createBuffer', 100),
   'map-into-array': () => timeMapInto(ArrayBuffer),
   'map-into-shared-array': () => timeMapInto(SharedArrayBuffer),
   'call-with-rows': () => timeCall(listOf(1000, flat)),

@@ -1,15 +1,11 @@
-/** The items of a map, as they are at the call. */
+/** The items of a map as they are at the call, and its results as they are when the function returns. */
 import { typeError } from '../../memory/errors.ts';
 import { typeName } from '../../memory/quoted.ts';
 import { classOf, isNumericArray, isShared, type NumericArray } from './pool-arrays.ts';
-import { isDense, isPlain, lookUpGetter } from './pool-encoding.ts';
 import { failure, uncloneableItem } from './pool-errors.ts';
 import { applyNotes } from './pool-notes.ts';
-import { type Encoding, postedFor } from './pool-values.ts';
-
-/** Of an item that is copied in JavaScript, which is several times as fast as a structured clone. */
-const MAX_FIELDS = 64;
-const NO_COPY = Symbol('no copy');
+import { NO_COPY, TreeCopier } from './pool-tree-copier.ts';
+import { type Encoding, type Posted, postedFor } from './pool-values.ts';
 
 export interface Items {
   readonly list: unknown[] | NumericArray;
@@ -29,12 +25,24 @@ export function copyOfItems(items: Iterable<unknown>, into: NumericArray | undef
 
   const rest = list.splice(first);
   try {
-    const { value, notes } = postedFor(target, rest).snapshot();
-    applyNotes(value, notes);
+    const { value, notes } = cloneFor(target, rest);
     return { list: list.concat(value), needNotes: notes !== undefined };
   } catch (cause) {
     throw failure('ERR_CROSSCORE_TASK_FAILED', uncloneableItem(rest, first) ?? 'copying the items', cause);
   }
+}
+
+/** The next item may overwrite a result, such as a scratch buffer, before its chunk is posted. Throws if it cannot be cloned. */
+export function copyOfResult(result: unknown, target: Encoding): unknown {
+  if (typeof result !== 'object' || result === null) return result;
+  const copy = new TreeCopier({ copiesTypedArrays: true }).copyItem(result);
+  return copy === NO_COPY ? cloneFor(target, result).value : copy;
+}
+
+function cloneFor(target: Encoding, value: unknown): Posted {
+  const clone = postedFor(target, value).snapshot();
+  applyNotes(clone.value, clone.notes);
+  return clone;
 }
 
 /** With `into`, shared memory is read in place, unless results would overwrite items other than their own. */
@@ -53,52 +61,4 @@ function copySmallItems(list: unknown[]): number {
     list[at] = copy;
   }
   return list.length;
-}
-
-/** Copies primitives and small trees of plain objects and dense arrays. It runs none of their getters. */
-class TreeCopier {
-  /** The objects of this item and of the one before. Items that share a part are cloned, so that it is copied only once. */
-  #seen: object[] = [];
-  #seenBefore: object[] = [];
-  #fieldsLeft = 0;
-
-  copyItem(item: unknown): unknown {
-    if (typeof item === 'object') {
-      this.#seenBefore = this.#seen;
-      this.#seen = [];
-      this.#fieldsLeft = MAX_FIELDS;
-    }
-    return this.#copy(item);
-  }
-
-  #copy(part: unknown): unknown {
-    if (typeof part === 'function' || typeof part === 'symbol') return NO_COPY;
-    if (typeof part !== 'object' || part === null) return part;
-    if (this.#seen.includes(part) || this.#seenBefore.includes(part) || !isPlain(part, MAX_FIELDS)) return NO_COPY;
-    this.#seen.push(part);
-    return Array.isArray(part) ? this.#copyElements(part) : this.#copyFields(part as Record<string, unknown>);
-  }
-
-  #copyElements(array: readonly unknown[]): unknown {
-    this.#fieldsLeft -= array.length;
-    if (this.#fieldsLeft < 0 || !isDense(array)) return NO_COPY;
-    for (let at = 0; at < array.length; at++) if (lookUpGetter.call(array, at)) return NO_COPY;
-    const copy = array.map((element) => this.#copy(element));
-    return copy.includes(NO_COPY) ? NO_COPY : copy;
-  }
-
-  #copyFields(object: Record<string, unknown>): unknown {
-    const keys = Object.keys(object);
-    this.#fieldsLeft -= keys.length;
-    if (this.#fieldsLeft < 0) return NO_COPY;
-    for (const key of keys) if (lookUpGetter.call(object, key)) return NO_COPY;
-    const copy = { ...object };
-    for (const key of keys) {
-      const field = copy[key];
-      const fieldCopy = this.#copy(field);
-      if (fieldCopy === NO_COPY) return NO_COPY;
-      if (typeof field === 'object') copy[key] = fieldCopy;
-    }
-    return copy;
-  }
 }

@@ -21,6 +21,13 @@ export function atProgramEnd(finisher: Finisher): () => void {
   };
 }
 
+/** Reports a loss that has already happened. Returns the function that undoes it. */
+export function failAtProgramEnd(error: Error): () => void {
+  return atProgramEnd(() => () => {
+    throw error;
+  });
+}
+
 function listenForExit(): void {
   process.once('exit', finishAll);
 }
