@@ -31,8 +31,11 @@ describe.for([...labs.values()].filter(({ name }) => !COUNTING.includes(name)))(
     expect(headline).toMatch(/\dx as |takes [\d.]+ ns|no clear gain/);
     expect(headline).not.toMatch(/undefined|NaN|\{|\.$/);
     expect(headline.split('. ').length).toBeLessThanOrEqual(2);
-    const { cells } = sections.find(({ id }) => id === sectionOf(record))!;
-    expect(headlineCells(overview).filter((id) => cells.includes(id))).not.toEqual([]);
+    const cited = sections.filter(({ cells }) => headlineCells(overview).some((id) => cells.includes(id)));
+    expect(cited).not.toEqual([]);
+    // The page opens with a chart, and the headline's sections may have none.
+    const charted = cited.filter(({ views }) => views.length > 0).map(({ id }) => id);
+    if (charted.length > 0) expect(charted).toContain(sectionOf(record));
     // A quick run of rwlocks measures only registers, and so not the lab's object.
     const lacksObject = lab.name === 'rwlocks' && effort === 'quick';
     expect(overview.choice !== undefined).toBe(lab.overview?.choice !== undefined && !lacksObject);

@@ -104,10 +104,10 @@ test.for<[lab: string, expectation: string, keeps: World, breaks: World]>([
 });
 
 test.for([
-  [5, 'confirmed'],
+  [0.05, 'confirmed'],
   [0, 'contradicted'],
-] as const)('counters: %i lost additions in each trial: %s', ([lost, outcome]) => {
-  const counting = (record: LabResult) => withFigures(record, () => ({ lost }));
+] as const)('counters: a lost share of %f in each trial: %s', ([lostShare, outcome]) => {
+  const counting = (record: LabResult) => withFigures(record, () => ({ lostShare }));
   expect(outcomeOf('counters', 'additions without atomics are lost', uniform, counting)).toBe(outcome);
 });
 
