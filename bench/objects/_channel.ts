@@ -44,6 +44,7 @@ export function size(words: Words): i32 {
 export default {
   ...objectFields<[], Channel>({
     create: channel,
+    source: 'src/handles/channels/channel.ts',
     args: () => [],
     variable: 'messages',
     attach: (messages, words) => channels.add(words, messages),

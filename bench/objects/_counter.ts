@@ -33,6 +33,7 @@ export function counterObject(
     ...facts,
     ...objectFields({
       create: counter,
+      source: 'src/handles/synchronizers/counter.ts',
       args: (params) => optionsOf({ threads: threadsOption(params), algorithm }),
       variable: 'total',
       algorithm,

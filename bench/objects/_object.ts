@@ -14,6 +14,8 @@ const DEFAULT_THREADS = 64;
 
 export interface ObjectCall<Args extends readonly unknown[], Handle> {
   readonly create: (...args: Args) => Handle;
+  /** The file that implements it. */
+  readonly source: string;
   /** The arguments for a benchmark case. The code that advice prints has the same ones. */
   args(params: Params): Args;
   /** The variable of that code. */
@@ -32,7 +34,7 @@ type ObjectFields = Pick<SubjectSpec, 'name' | 'family' | 'layout' | 'freeRunnin
 export function objectFields<Args extends readonly unknown[], Handle>(
   call: ObjectCall<Args, Handle>,
 ): Required<ObjectFields> & { sizeWords(): number } {
-  const { create, args, variable, algorithm = '' } = call;
+  const { create, source, args, variable, algorithm = '' } = call;
   return {
     name: `${create.name}(${algorithm})`,
     family: 'object',
@@ -42,6 +44,7 @@ export function objectFields<Args extends readonly unknown[], Handle>(
     sizeWords: () => LINE_WORDS,
     peer: {
       wraps: 'object',
+      source,
       code(params) {
         const texts = args(params).map((arg) => inspect(arg, { breakLength: Number.POSITIVE_INFINITY }));
         return `import { ${create.name} } from 'crosscore';\nconst ${variable} = ${create.name}(${texts.join(', ')});`;

@@ -76,6 +76,7 @@ export function ringObject(spec: RingSpec): RingSpec {
     ...facts,
     ...objectFields<[RingOptions?], Ring>({
       create: ring,
+      source: 'src/handles/rings/ring.ts',
       args: ({ capacitySlots, messageBytes = 4, producers, consumers }) =>
         optionsOf({
           capacity: unlessDefault(slotsFor(capacitySlots, messageBytes)),

@@ -15,6 +15,7 @@ export function arriveAndWait(words: Words, self: i32): void {
 export default {
   ...objectFields({
     create: barrier,
+    source: 'src/handles/synchronizers/barrier.ts',
     args: ({ threads }): [number] => [threads],
     variable: 'step',
     attach: (step, words) => barriers.add(words, step),

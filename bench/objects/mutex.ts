@@ -26,6 +26,7 @@ export function unlock(words: Words, self: i32): boolean {
 export default {
   ...objectFields({
     create: mutex,
+    source: 'src/handles/synchronizers/mutex.ts',
     args: (params) => optionsOf({ threads: threadLimit(params) }),
     variable: 'lock',
     count: ({ locks = 1 }) => locks,

@@ -20,6 +20,7 @@ export async function request(words: Words, self: i32, length: i32): Promise<i32
 
 export default {
   ...LOOP_FIELDS,
+  peer: { ...LOOP_FIELDS.peer, source: 'src/handles/pool/pool.ts' },
   name: 'pool()',
   title: 'The library’s pool(): a call for each thread',
   callee: 'other-thread',

@@ -26,6 +26,7 @@ export { release as readUnlock, release as writeUnlock };
 export default {
   ...objectFields({
     create: rwlock,
+    source: 'src/handles/synchronizers/rwlock.ts',
     args: (): [] => [],
     variable: 'lock',
     attach: (handle, words) => locks.add(words, handle),

@@ -19,6 +19,7 @@ export async function request(words: Words, self: i32, length: i32): Promise<i32
 
 export default {
   ...LOOP_FIELDS,
+  peer: { ...LOOP_FIELDS.peer, source: 'src/handles/team/team.ts' },
   name: 'team()',
   title: 'The library’s team(): fork and join, with work stealing',
   callee: 'other-thread',

@@ -122,6 +122,8 @@ export interface Peer {
   readonly isolation?: 'subject' | 'visit';
   /** What makes a comparison with our subjects unequal; the docs print it after the peer's name. */
   readonly differs?: string;
+  /** For an object: its implementation, relative to the package's root. Reports show it instead of the wrapper. */
+  readonly source?: string;
   /** For an object: the import and the statement that create it as `connect` does. */
   code?(params: Readonly<Record<string, number>>): string;
   /**

@@ -134,7 +134,7 @@ describe('near and far', () => {
 
   test('has a line for each strategy, and names those that speed up', async () => {
     const run = rings(2, CACHED, near);
-    expect(effectsOf(run).sentence).toMatch(/spsc-lamport is 3\.0x as fast .* 2\.0x, for spsc-cached/);
+    expect(effectsOf(run).sentence).toMatch(/spsc-lamport is 3\.0x as fast .* spsc-cached takes 2\.0x as long\.$/);
     const page = await renderPage(run, { fileName: 'run.json', sha256: '' });
     const [line] = /<b>spsc-lamport<\/b><\/th><td class="dots">.*?<\/tr>/.exec(page)!;
     const xs = (tone: string) =>

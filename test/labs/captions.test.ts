@@ -18,11 +18,10 @@ async function tablesOf(lab: string): Promise<readonly OverviewTable[]> {
 }
 
 test.for([
-  ['ringbuf', 0, 'WebAssembly; 1024 slots, backoff of 32 pauses (2.4 µs); items/s.'],
-  ['false-sharing', 0, 'WebAssembly and JavaScript; tight loop; time ÷ all threads’ additions.'],
-  ['rwlocks', 1, 'JavaScript; 90 % reads, 1 µs inside, 1 µs outside; time ÷ all threads’ acquisitions.'],
-  ['barriers', 0, 'JavaScript; tight loop; time per phase.'],
-] as const)('table %#, of %s, has its backend, workload and unit', async ([lab, at, caption]) => {
+  ['ringbuf', 0, 'The benchmark ran with 1024 slots and a backoff of 32 pauses (2.4 µs).'],
+  ['false-sharing', 0, 'The benchmark ran in a tight loop.'],
+  ['rwlocks', 1, 'The benchmark ran with 90 % reads, 1 µs of work inside the lock and 1 µs of work outside the lock.'],
+] as const)('table %#, of %s, states its workload in a sentence', async ([lab, at, caption]) => {
   expect((await tablesOf(lab))[at].caption).toBe(caption);
 });
 
@@ -65,7 +64,7 @@ test('a row ties with the fastest by its estimate, however noisy it is', () => {
 
 test('the terminal’s table of a section says that its time is divided among the threads', () => {
   const [summary] = summarize(recordedRun('false-sharing'));
-  expect(renderTable(summary, { columns: 200, colour: false })).toContain('time ÷ all threads’ additions');
+  expect(renderTable(summary, { columns: 200, colour: false })).toContain('elapsed time per addition');
 });
 
 test('a table with several benchmark loops is not called a tight loop', () => {

@@ -16,7 +16,7 @@ test.for<[string, Partial<LabResult>, 'js' | 'wasm', string, string]>([
   ['measured', { pauseNs: { js: 40, wasm: 100 }, controls: alu(1) }, 'wasm', 'pauses (3.2 µs)', 'about 300 µs'],
   ['measured in JavaScript', { pauseNs: { js: 40, wasm: 100 } }, 'js', 'pauses (1.3 µs)', 'about 120 µs'],
   ['estimated for an older file', { controls: alu(1) }, 'wasm', 'pauses (2.2 µs)', 'about 200 µs'],
-  ['unknown', { controls: alu(1) }, 'js', 'pauses;', '3,000 pauses'],
+  ['unknown', { controls: alu(1) }, 'js', 'pauses.', '3,000 pauses'],
 ])('backoffs and naps follow from a pause that is %s', ([, fields, backend, backoff, nap]) => {
   const choice = { backends: [backend] };
   const change = (record: LabResult) => upgradeRun({ ...record, ...fields });

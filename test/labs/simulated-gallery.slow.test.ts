@@ -125,7 +125,7 @@ test('the read/write ratio reports starvation, and only where a thread starves',
 test('a time per operation of many threads is not presented as a latency', () => {
   const record = runOf('xeon-4s', 'rwlocks');
   expect(renderMethod(record).text).toContain('divided by the operations of all threads together');
-  expect(timeText(record.cells)).toContain('÷ all threads’');
+  expect(timeText(record.cells)).toMatch(/^elapsed time per/);
   expect(timeText(record.cells.filter(({ threads }) => threads === 1))).toMatch(/^time per/);
   const singleReader = runOf('xeon-4s', 'counters').cells.filter(({ metric }) => metric.ops === 'reads');
   expect(singleReader).not.toEqual([]);

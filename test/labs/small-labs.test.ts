@@ -110,9 +110,9 @@ test('only a table that mixes objects with raw algorithms says which rows run We
   expect(mixed.notes.join()).toMatch(/ring\(mpmc-vyukov\).* WebAssembly/);
   expect(raw.notes.join()).not.toContain('WebAssembly');
   const ofPage = summarize(record).map((summary) => sectionCaption(record, summary));
-  expect(ofPage.join()).toMatch(/ring\(mpmc-vyukov\).* WebAssembly for atomics/);
+  expect(ofPage.join()).toMatch(/ring\(mpmc-vyukov\).* atomic operations in WebAssembly/);
   const board = scoreboardOf(record, summarize(record))!;
-  expect(boardNotes(record, board).join()).toMatch(/ring\(mpmc-vyukov\).* WebAssembly for atomics/);
+  expect(boardNotes(record, board).join()).toMatch(/ring\(mpmc-vyukov\).* atomic operations in WebAssembly/);
 });
 
 test('the screen does not compare protocols across continents, where the leader’s city decides', () => {

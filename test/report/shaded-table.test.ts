@@ -58,7 +58,7 @@ test('the page and the slide open with the declared table, and the JavaScript wo
   expect(heads.slice(-8)).toEqual(declared.rows.map(({ name }) => name));
   expect(groups).toEqual(['unfair spinning', 'FIFO', 'unfair sleeping']);
   expect(figure.match(/(?<=colspan=")\d/g)).toEqual(['3', '3', '2']);
-  expect(opening).toContain(`<b>${costs.title}</b>`);
+  expect(opening).toContain(`<b>${costs.onScreen?.title}</b>`);
   expect(figure).not.toContain('mutex()');
   expect(/id="choice".*?<\/section>/s.exec(page)![0]).toMatch(/class="board".*mutex\(\)/s);
 

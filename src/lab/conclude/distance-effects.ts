@@ -76,13 +76,13 @@ function summaryOf(measured: readonly Measured[], faster: readonly Measured[]): 
   if (worst === undefined && faster.length === 0) return 'The distance made no clear difference to any speed.';
 
   const speedups = [...Map.groupBy(faster, ({ workload }) => workload).values()].map(speedupSentence);
-  const opening = speedups.length > 0 ? speedups : ['Nothing is clearly faster when the cores are far apart.'];
-  return [...opening, ...(worst ? [slowdownSentence(worst)] : [])].join(' ');
+  return [...speedups, ...(worst ? [slowdownSentence(worst)] : [])].join(' ');
 }
 
+/** It claims no superlative, because a value whose change is not clear may show a larger one. */
 function slowdownSentence(worst: Measured): string {
   const factor = shortTimes(Number(worst.effect.slowdown));
-  return `The largest measured slowdown is ${factor}, for ${worst.name}${inWorkload(worst)}.`;
+  return `When the cores are far apart, ${worst.name} takes ${factor} as long${inWorkload(worst)}.`;
 }
 
 function inWorkload({ workload }: Measured): string {

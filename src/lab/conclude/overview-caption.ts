@@ -1,7 +1,6 @@
-/** What a table measured, in which unit and backend. The report says so in a caption, and the screen in the title. */
+/** What a table measured: its title gives the unit and the backend, and its caption in the report the workload. */
 
 import { counted } from '../../io/counted.ts';
-import { singular } from '../../io/quantity.ts';
 import type { Cell, LabResult } from '../../results/format/schema.ts';
 import { captionText, isUnpinnedAmongPinned, operationsText, timeText } from '../../results/text/caption.ts';
 import { paramText } from '../../results/text/param-text.ts';
@@ -14,22 +13,16 @@ import type { Entry } from './overview.ts';
 import type { Grid } from './overview-grid.ts';
 import { RATE } from './quantities.ts';
 
-interface UnitWording {
-  rate(entries: readonly Entry[]): string;
-  time(cells: readonly Cell[]): string;
-}
-
-const EXACT_UNITS: UnitWording = { rate: exactRate, time: timeText };
-const PLAIN_UNITS: UnitWording = { rate: plainRate, time: plainTime };
-
-export function tableCaption(record: LabResult, entries: readonly Entry[]): string {
+export function tableCaption(record: LabResult, entries: readonly Entry[]): string | undefined {
   const cells = entries.map(({ row }) => row.cell);
-  return captionText(record, cells, unitText(entries, EXACT_UNITS));
+  const hasFunctions = cells.some(({ functions = [] }) => distinctFunctions(functions).length > 1);
+  const summed = hasFunctions && 'A function’s calls are summed over the threads that run it.';
+  return [captionText(record, cells), summed].filter(Boolean).join(' ') || undefined;
 }
 
 /** Returns `Locks by workload (time per acquisition, in WebAssembly)`. Of the settings, it has only those that the user chose. */
 export function screenTitle(found: Findings, grid: Grid, title: string, entries: readonly Entry[]): string {
-  const { valuesAre = unitText(entries, PLAIN_UNITS) } = grid.spec;
+  const { valuesAre = unitText(entries) } = grid.spec;
   const cells = entries.map(({ row }) => row.cell);
   const details = [
     typeof valuesAre === 'string' ? valuesAre : valuesAre(found),
@@ -65,37 +58,23 @@ function backendDetail({ spec, columns }: Grid, cells: readonly Cell[]): string 
 }
 
 /** Other quantities, such as percentiles, are named by their columns. */
-function unitText(entries: readonly Entry[], wording: UnitWording): string {
+function unitText(entries: readonly Entry[]): string {
   const values = entries.filter(({ than, part }) => than === undefined && part.text === undefined);
   const rates = values.filter(({ figure }) => figure?.unit.endsWith('/s'));
   const times = values.filter(({ figure }) => figure?.quantity === 'cost');
   const baselines = entries.flatMap(({ than, figure }) => (than && figure?.quantity === 'speed' ? than.cell : []));
   const units = [
-    rates.length > 0 && wording.rate(rates),
-    times.length > 0 && wording.time(times.map(({ row }) => row.cell)),
+    rates.length > 0 && rateText(rates),
+    times.length > 0 && timeText(times.map(({ row }) => row.cell)),
     baselines.length > 0 && speedupText(baselines),
   ];
   return units.filter(Boolean).join(', ');
 }
 
-function exactRate(entries: readonly Entry[]): string {
-  const cells = entries.map(({ row }) => row.cell);
-  if (cells.some(({ functions = [] }) => distinctFunctions(functions).length > 1))
-    return `${operationsText(cells)}/s, summed over the threads that run the function`;
-  const rate = countsOperations(entries) ? `${operationsText(cells)}/s` : 'throughput';
-  return cells.some(sumsThreads) ? `all threads’ ${rate}` : rate;
-}
-
-function plainRate(entries: readonly Entry[]): string {
+function rateText(entries: readonly Entry[]): string {
   const cells = entries.map(({ row }) => row.cell);
   const rate = countsOperations(entries) ? `${operationsText(cells)} per second` : 'throughput';
   return cells.some(sumsThreads) ? `total ${rate}` : rate;
-}
-
-/** The inverse of several threads' throughput is less than one operation takes, so it is called elapsed time. */
-function plainTime(cells: readonly Cell[]): string {
-  const time = cells.some(sumsThreads) ? 'elapsed time' : 'time';
-  return `${time} per ${singular(operationsText(cells))}`;
 }
 
 function countsOperations(entries: readonly Entry[]): boolean {

@@ -3,7 +3,7 @@
 import { listed } from '../../io/counted.ts';
 import { superlinear } from '../../results/caveats/figure-caveats.ts';
 import { NOISY_NOTE, noisyNote } from '../../results/caveats/noisy-value.ts';
-import { objectsNote } from '../../results/text/caption.ts';
+import { objectsNote, SUMMED_NOTE } from '../../results/text/caption.ts';
 import { paramText } from '../../results/text/param-text.ts';
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import type { Findings } from './findings.ts';
@@ -13,9 +13,6 @@ import { napNote, sharesOneCpu } from './overview-scheduling.ts';
 import { isNoisy, LOWER_BOUND_NOTE } from './overview-values.ts';
 import { pickAll } from './pick.ts';
 import { COST } from './quantities.ts';
-
-/** With two threads, such a time is half of what one operation takes. The report's caption has the formula. */
-const SUMMED_NOTE = 'The elapsed time is divided by the operations of all threads together.';
 
 export interface TableNotes {
   readonly inReport: string[];
@@ -52,7 +49,14 @@ export function tableNotes(found: Findings, grid: Grid, entries: readonly Entry[
     ...parts.map((part) => part.reportNote?.(found)),
   ];
   return {
-    inReport: distinct([hasNoisyValue && noisyNote(record), ...marks, ...limits, ...meanings, ...settings]),
+    inReport: distinct([
+      sumsTimes && SUMMED_NOTE,
+      hasNoisyValue && noisyNote(record),
+      ...marks,
+      ...limits,
+      ...meanings,
+      ...settings,
+    ]),
     onScreen: distinct([
       hasNoisyValue && NOISY_NOTE,
       ...marks,

@@ -5,7 +5,7 @@ import type { OverviewTable } from '../../results/format/schema.ts';
 import { barScaleText } from '../../results/values/bar-scale.ts';
 import { barScale, captionWithNotes } from '../../results/values/overview-table.ts';
 import { type Context, drawSlide, font, HEIGHT, WIDTH } from './slide.ts';
-import { type Compared, type TableBar, tableBars } from './table-bars.ts';
+import { barKey, type Compared, type TableBar, tableBars } from './table-bars.ts';
 
 export interface TableSlide {
   readonly headline: string;
@@ -73,11 +73,13 @@ export function drawTableSlide(slide: TableSlide): Buffer {
     const headlineEnd = writeLines(context, wrap(context, slide.headline, style), MARGIN_PX - GAP_PX / 2, style);
     const causeEnd = writeLines(context, wrap(context, slide.cause, CAUSE), headlineEnd + GAP_PX / 2, CAUSE);
 
-    const notes = [captionWithNotes(slide.table), slide.origin].flatMap((text) => wrap(context, text, FOOTNOTE));
+    const notes = [`${keyOf(slide)} ${captionWithNotes(slide.table)}`, slide.origin].flatMap((text) =>
+      wrap(context, text, FOOTNOTE),
+    );
     const notesTop = HEIGHT - GAP_PX - notes.length * LINE_HEIGHT * FOOTNOTE.sizePx;
     writeLines(context, notes, notesTop, FOOTNOTE);
     const titleEnd = writeLines(context, [slide.table.title], causeEnd + GAP_PX, TITLE);
-    const top = titleEnd + HEADS_PX;
+    const top = titleEnd + (slide.shading?.groups.length ? 2 : 1) * HEADS_PX;
     if (slide.shading === undefined) {
       drawTable(context, slide, top, notesTop - GAP_PX);
       return;
@@ -87,9 +89,15 @@ export function drawTableSlide(slide: TableSlide): Buffer {
   });
 }
 
+function keyOf({ table, compared, shading }: TableSlide): string {
+  if (shading === undefined) return barKey(table, tableBars(table, compared));
+  const isOutlined = table.rows.some(({ cells }) => compared.cells.some((id) => cells.includes(id)));
+  return isOutlined ? 'A frame marks each value that the text compares.' : '';
+}
+
 /** @param top - the upper edge of the first row, above which the heads stand. */
 function drawTable(context: Context, { table, compared }: TableSlide, top: number, bottom: number): void {
-  const bars = tableBars(table, [compared]);
+  const bars = tableBars(table, compared);
   const rowPx = Math.min(MAX_ROW_PX, (bottom - top) / table.rows.length);
   const { sizePx, namesPx, ends, sparePx } = fitColumns(
     context,
@@ -123,7 +131,7 @@ function drawTable(context: Context, { table, compared }: TableSlide, top: numbe
   }
 }
 
-/** The columns are equally wide, and their groups stand beside the title. */
+/** The columns are equally wide, and their groups stand above their heads. */
 function drawShadedTable(
   context: Context,
   { table, compared }: TableSlide,
@@ -131,11 +139,10 @@ function drawShadedTable(
   top: number,
   bottom: number,
 ): void {
-  const { title, heads, rows } = table;
+  const { heads, rows } = table;
   const rowPx = Math.min(MAX_ROW_PX, (bottom - top) / rows.length);
   const style: TextStyle = { sizePx: Math.min(TITLE.sizePx, 0.6 * rowPx), colour: INK };
-  const namesPx =
-    GAP_PX + Math.max(widthOf(context, title, TITLE), ...rows.map(({ name }) => widthOf(context, name, style)));
+  const namesPx = GAP_PX + Math.max(...rows.map(({ name }) => widthOf(context, name, style)));
   const columnPx = (CONTENT_PX - namesPx) / heads.length;
   const leftOf = (column: number): number => MARGIN_PX + namesPx + column * columnPx;
   const head: TextStyle = { sizePx: 0.85 * style.sizePx, colour: INK, align: 'center' };
@@ -198,7 +205,7 @@ function drawBar(context: Context, bar: TableBar, x: number, y: number, longestP
   if (bar.share === 0) return;
   const lengthPx = Math.max(2, bar.share * longestPx);
   const heightPx = LINE_HEIGHT * sizePx;
-  context.fillStyle = bar.figure === 0 ? ACCENT : GREY;
+  context.fillStyle = bar.isCompared ? ACCENT : GREY;
   context.fillRect(x, y - heightPx / 2, lengthPx, heightPx);
   write(context, bar.label, x + lengthPx + GAP_PX / 2, y, { sizePx, colour: ACCENT, weight: 600 });
 }

@@ -6,6 +6,7 @@ import { significant } from '../../io/quantity.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import type { LabResult } from '../../results/format/schema.ts';
 import type { PartBody } from './frame.ts';
+import { resultLink } from './links.ts';
 import { renderMethod } from './method.ts';
 import { facts, folded } from './section.ts';
 import { renderTopologyDrawing } from './topology-drawing.ts';
@@ -15,10 +16,13 @@ export interface PageSource {
   readonly fileName: string;
   /** SHA-256 of its bytes, in hexadecimal. */
   readonly sha256: string;
+  /** The relative URL of crosscore's root, if the page may link to its sources. */
+  readonly sourceRoot?: string | undefined;
 }
 
 export function renderDetails(record: LabResult, source: PageSource): PartBody {
-  const content = html`<pre><code>${record.command}</code></pre>`;
+  const content = html`<pre><code>${record.command}</code></pre>
+<p>The result file ${resultLink(source.fileName)} contains every trial.</p>`;
   const manual = html`<p class="note">In crosscore’s folder, <code>docs/catalogue.md</code> has each algorithm’s properties, limitations and authors, and <code>docs/reference/method.md</code> the statistics.</p>`;
   const folds = [
     folded('Machine', renderMachine(record)),
@@ -27,13 +31,9 @@ export function renderDetails(record: LabResult, source: PageSource): PartBody {
   return { content, folds };
 }
 
-function renderOrigin(
-  { lab, runId, seriesId, startedAt, durationMs }: LabResult,
-  { fileName, sha256 }: PageSource,
-): Html {
+function renderOrigin({ lab, runId, seriesId, startedAt, durationMs }: LabResult, { sha256 }: PageSource): Html {
   const dirty = lab.dirty ? ', with uncommitted changes' : '';
   return facts([
-    ['Raw data', html`<code class="hash">${fileName}</code>`],
     ['SHA-256', html`<code class="hash">${sha256}</code>`],
     ['Run', html`<code>${runId}</code>${runId === seriesId ? '' : html`, series <code>${seriesId}</code>`}`],
     ['Started', `${moment(startedAt)}, took ${Math.round(durationMs / 1000)} s`],

@@ -15,7 +15,7 @@ import {
 } from '../../io/quantity.ts';
 import { caseWarnings } from '../../results/caveats/relevant-warnings.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { captionText, objectsNote, timeText } from '../../results/text/caption.ts';
+import { captionText, objectsNote, SUMMED_NOTE } from '../../results/text/caption.ts';
 import { intervalScope } from '../../results/text/interval-scope.ts';
 import { paramTitle, paramWords } from '../../results/text/param-text.ts';
 import { sectionScale } from '../../results/text/section-scale.ts';
@@ -25,11 +25,10 @@ import type { SectionSummary, SummaryRow, VerdictWord } from '../../results/valu
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import type { FirstMention } from './first-mention.ts';
 import { scrolling } from './section.ts';
-import { sparkSvg } from './spark-svg.ts';
 
 interface Column {
   readonly head: string;
-  readonly style: 'number' | 'word';
+  readonly style: 'number' | 'word' | 'trials';
   readonly text: (row: SummaryRow) => Content;
 }
 
@@ -49,8 +48,12 @@ export function measurementsTable(summary: SectionSummary, record: LabResult, fi
 /** Columns and axes name their units, but do not say that a time is divided among all threads' operations. */
 export function sectionCaption(record: LabResult, { section, rows }: SectionSummary): string {
   const cells = rows.map(({ cell }) => cell);
-  const caption = captionText(record, cells, cells.some(sumsThreads) ? timeText(cells) : '');
-  return [caption, objectsNote(record, cells)].filter(Boolean).join(' ');
+  const sentences = [
+    captionText(record, cells, true),
+    cells.some(sumsThreads) && SUMMED_NOTE,
+    objectsNote(record, cells),
+  ];
+  return sentences.filter(Boolean).join(' ');
 }
 
 /** What a speedup includes besides the algorithm, and why a verdict may be weaker than its interval. */
@@ -94,12 +97,16 @@ function columnsOf(summary: SectionSummary, record: LabResult): Column[] {
   const word = (head: string, text: Column['text']): Column => ({ head, style: 'word', text });
   const timeHead = `${hasMedians(summary) ? 'median ' : ''}${isWide ? '' : `${unit} `}${perOperation}`;
   const valueHead = metric.unit === 'ns' ? timeHead : unit;
+  const valueText = (value: number): string => (isWide ? duration(value) : significant(value / divisor));
+  const trials: Column = {
+    head: `each trial, ${valueHead}`,
+    style: 'trials',
+    text: ({ values }) => values.filter(Number.isFinite).map((value) => html`<span>${valueText(value)}</span> `),
+  };
   return [
     rows.some(({ cell }) => cell.backend !== backend) && word('backend', ({ cell }) => backendName(cell)),
     section.x !== null && number(paramTitle(section.x), ({ x }) => x),
-    number(valueHead, ({ median }) =>
-      median === null ? null : isWide ? duration(median) : significant(median / divisor),
-    ),
+    number(valueHead, ({ median }) => (median === null ? null : valueText(median))),
     rows.some(({ low }) => low !== null) &&
       number(
         `${CI} ${intervalScope(rows.map(({ cell }) => cell))}`,
@@ -108,7 +115,7 @@ function columnsOf(summary: SectionSummary, record: LabResult): Column[] {
     metric.unit === 'ops/s' && number(perOperation, ({ perOpNs }) => (perOpNs === null ? null : duration(perOpNs))),
     compared !== null && number(speedupHead(compared, summary), ({ ratio, verdict }) => ratioCell(ratio, verdict)),
     (compared !== null || rows.some(({ failure }) => failure !== null)) && word('verdict', verdictText),
-    !simulated && word('trials', ({ values }) => sparkSvg(values)),
+    !simulated && trials,
     rows.some((row) => caseWarnings(record, row).length > 0) && word('warnings', (row) => warningCodes(row, record)),
   ].filter((column) => column !== false);
 }

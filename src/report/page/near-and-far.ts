@@ -1,20 +1,24 @@
 /** The speeds at both distances between the CPUs, with a dot for each trial. */
-import { type Content, type Html, html } from '../../io/html/html.ts';
+import { type Content, html } from '../../io/html/html.ts';
 import { shortDuration, shortTimes } from '../../io/quantity.ts';
 import type { DistanceEffect, DistanceEffects } from '../../results/format/schema.ts';
 import { MAX_TIE_RATIO } from '../../results/values/contest.ts';
 import { dotScale, renderDotAxis, renderDots } from './dots.ts';
 import { scrolling } from './section.ts';
 
-/** @param roundTripsNs - near and far. */
-export function renderNearAndFar({ sentence, cause, values }: DistanceEffects, roundTripsNs: readonly number[]): Html {
+/** Renders nothing if there are no dots to draw. @param roundTripsNs - near and far. */
+export function renderNearAndFar(
+  { sentence, cause, values }: DistanceEffects,
+  roundTripsNs: readonly number[],
+): Content {
+  if (values.length === 0) return false;
   const [near, far] = roundTripsNs.map((ns) => shortDuration(ns));
   const workloads = [...Map.groupBy(values, ({ workload }) => workload).values()];
   const isUnclear = ({ slowdown, isClear }: DistanceEffect): boolean => isLarge(slowdown) && !isClear;
   const key = html`<figcaption>Each dot is one trial: blue when near, and orange when far. ${values.some(isUnclear) && 'A question mark means that the trials scatter too much to be sure.'}</figcaption>`;
   return html`<p><b>${sentence}</b> ${cause}</p>
 <p>The hypervisor moved the CPUs during this run. A core-to-core round trip took ${near} when they were near, and ${far} when they were far apart.</p>
-${workloads.length > 0 && html`<figure class="screen drawn near-and-far">${workloads.map(renderWorkload)}${key}</figure>`}`;
+<figure class="screen drawn near-and-far">${workloads.map(renderWorkload)}${key}</figure>`;
 }
 
 function renderWorkload(effects: readonly DistanceEffect[]): Content {

@@ -11,6 +11,7 @@ import { DOUBLING_SECTION } from '../../results/format/suite-result.ts';
 import { screenFindings } from '../../results/text/finding-text.ts';
 import { SCENARIO_LAB } from '../../results/values/function-views.ts';
 import type { FirstMention } from './first-mention.ts';
+import { sourceLink } from './links.ts';
 import { folded } from './section.ts';
 
 /** The fold below a table of the lab's one screen. */
@@ -35,14 +36,14 @@ export function renderSources(
   const scenarios = cells.flatMap(({ scenarioFile }) => scenarioFile ?? []);
   const command = repeatCommand(record, sections);
   return html`${first.key(cells.map(({ subject }) => subject))}<dl class="facts sources">
-${renderFiles('Rows', algorithms)}
-${renderFiles('Scenario', scenarios)}
+${renderFiles('Algorithms', algorithms, record)}
+${renderFiles('Benchmark', scenarios, record)}
 ${command !== null && html`<dt>Repeat</dt><dd><code>${command}</code></dd>`}
 </dl>`;
 }
 
-function renderFiles(name: string, files: readonly string[]): Content {
-  const items = [...new Set(files)].map((file) => html`<code>${file}</code> `);
+function renderFiles(name: string, files: readonly string[], { sourceRoot }: LabResult): Content {
+  const items = [...new Set(files)].map((file) => html`${sourceLink(file, sourceRoot)} `);
   return items.length > 0 && html`<dt>${name}</dt><dd>${items}</dd>`;
 }
 

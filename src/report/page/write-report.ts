@@ -12,6 +12,7 @@ import { atOneDistance, labsAtOneDistance } from '../../results/values/distances
 import { cellValues } from '../../results/values/value.ts';
 import { hasPictures, renderPng } from '../charts/picture.ts';
 import { drawTableSlide } from '../charts/table-slide.ts';
+import { sourceRootFor } from './links.ts';
 import { type PageSource, renderReport } from './page.ts';
 import { renderSummary } from './suite/summary.ts';
 import { loadView } from './view-folder.ts';
@@ -27,7 +28,8 @@ import { loadView } from './view-folder.ts';
  */
 export async function writeReport(path: string, content?: AnyRun | SuiteResult<AnyRun>): Promise<string> {
   const bytes = readResultFile(path);
-  const source = { fileName: basename(path), sha256: createHash('sha256').update(bytes).digest('hex') };
+  const sha256 = createHash('sha256').update(bytes).digest('hex');
+  const source = { fileName: basename(path), sha256, sourceRoot: sourceRootFor(path) };
   const shown = content ?? contentOf(bytes);
   const target = reportPath(path);
   if (shown.schema === SUITE_SCHEMA_NAME)

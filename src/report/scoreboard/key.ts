@@ -1,17 +1,17 @@
 /** The key below the scoreboard, on the page and on the slide. */
 
-import { counted } from '../../io/counted.ts';
+import { counted, listed } from '../../io/counted.ts';
 import { isSimulated } from '../../results/caveats/model-error.ts';
 import { noisyNote } from '../../results/caveats/noisy-value.ts';
 import type { LabResult } from '../../results/format/schema.ts';
-import { objectsNote } from '../../results/text/caption.ts';
+import { objectsNote, SUMMED_NOTE } from '../../results/text/caption.ts';
 import { sumsThreads } from '../../results/values/thread-shares.ts';
 import { whyUnranked } from '../../results/values/workloads.ts';
 import { type Scoreboard, scoresIn } from './scoreboard.ts';
 import { UNDECIDED_MARK } from './scores.ts';
 import { SHADE_LABELS } from './shades.ts';
 
-export const SHADES_TITLE = 'Time against the row’s fastest:';
+export const SHADES_TITLE = 'Slowdown against the fastest in each row:';
 
 /** Returns the label of each shade, up to the darkest that occurs. */
 export function shadeLabels({ blocks }: Scoreboard): string[] {
@@ -28,15 +28,15 @@ export function boardNotes(record: LabResult, board: Scoreboard): string[] {
     .map(({ strategy, row }) => `${strategy} ${whyUnranked(row.cell, record)}`);
   const hasGaps = blocks.some(({ rows, strategies }) => rows.some((row) => row.scores.length < strategies.length));
   const doubt = isSimulated(record)
-    ? 'Within the simulation’s error of the fastest'
-    : 'Not clearly slower than the fastest';
+    ? 'is within the simulation’s error of the fastest'
+    : 'is not clearly slower than the fastest';
   const notes = [
     ...valueNotes(record, board),
     scores.some(({ isNoisy }) => isNoisy) && noisyNote(record),
-    scores.some(({ isUndecided }) => isUndecided) && `${UNDECIDED_MARK}\u00a0${doubt}.`,
-    unranked.length > 0 && `In parentheses, not ranked: ${[...new Set(unranked)].join('; ')}.`,
-    hasGaps && 'Blank: not measured.',
-    omitted > 0 && `The sections have ${counted(omitted, 'more workload')}.`,
+    scores.some(({ isUndecided }) => isUndecided) && `${UNDECIDED_MARK}\u00a0marks a value that ${doubt}.`,
+    unranked.length > 0 && `A value in parentheses is not ranked, because ${listed([...new Set(unranked)])}.`,
+    hasGaps && 'An empty cell was not measured.',
+    omitted > 0 && `The sections below show ${counted(omitted, 'more workload')}.`,
   ];
   return notes.filter((note) => note !== false);
 }
@@ -46,6 +46,6 @@ function valueNotes(record: LabResult, { blocks, table }: Scoreboard): string[] 
   // The scoreboard has its own note on noisy values.
   if (declared) return [declared.caption ?? [], declared.notes].flat().filter((note) => note !== noisyNote(record));
   const cells = scoresIn(blocks).map(({ row }) => row.cell);
-  const throughput = cells.some(sumsThreads) ? 'A throughput is shown as time ÷ all threads’ operations.' : undefined;
+  const throughput = cells.some(sumsThreads) ? SUMMED_NOTE : undefined;
   return [throughput, objectsNote(record, cells)].filter((note) => note !== undefined);
 }

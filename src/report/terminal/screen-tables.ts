@@ -1,6 +1,12 @@
 /** The tables of a lab's default screen. They have a title that says what was measured, and at most two lines of notes. */
 import { wrapWidth } from '../../io/text-width.ts';
-import { barScale, captionWithNotes, type OverviewTable, withColumns } from '../../results/values/overview-table.ts';
+import {
+  barScale,
+  captionWithNotes,
+  type OverviewTable,
+  withColumns,
+  withScreenWords,
+} from '../../results/values/overview-table.ts';
 
 /** Notes are chosen for this width, so that every terminal shows the same facts. */
 const NOTE_COLUMNS = 80;
@@ -24,8 +30,7 @@ export function screenTables(tables: readonly OverviewTable[]): ScreenTable[] {
     const candidates = [...table.onScreen.notes, ...layoutNotes(table)];
     const notes = fittingNotes(candidates.filter((note) => !stated.has(note)));
     for (const note of notes) stated.add(note);
-    const heads = table.heads.map((head, at) => table.columns[at].screenHead ?? head);
-    return { table: { ...table, title: table.onScreen.title, heads }, notes };
+    return { table: withScreenWords(table), notes };
   });
 }
 

@@ -2,6 +2,7 @@
 import { counted, listed } from '../../io/counted.ts';
 import { percent, shortDuration, singular, twoDigits } from '../../io/quantity.ts';
 import type { LabResult, TrafficDiagram } from '../../results/format/schema.ts';
+import { operationsText } from '../../results/text/caption.ts';
 import { resemblesRun } from '../../results/values/simulated-counts.ts';
 
 export interface LegendEntry {
@@ -13,7 +14,7 @@ export interface LegendEntry {
 
 /** `item`, `acquisition` */
 export function operationName({ cells }: LabResult, diagram: TrafficDiagram): string {
-  return singular(cells.find(({ id }) => id === diagram.cell)?.metric.ops);
+  return singular(operationsText(cells.filter(({ id }) => id === diagram.cell)));
 }
 
 export function scaleText({ durationNs, lanes }: TrafficDiagram): string {
@@ -32,7 +33,7 @@ export function legend(record: LabResult, diagrams: readonly TrafficDiagram[]): 
   const lanes = diagrams.flatMap((diagram) => diagram.lanes);
   if (lanes.some(({ holds }) => holds !== undefined)) add('▬', 'holds the lock');
   else add('●', dotMeaning(record, diagrams[0]));
-  if (diagrams.some(({ episodeEndsNs }) => episodeEndsNs !== undefined)) add('╎', 'episode ends');
+  if (diagrams.some(({ episodeEndsNs }) => episodeEndsNs !== undefined)) add('╎', 'phase ends');
   if (diagrams.some(hasNodes)) add('╌', 'boundary between NUMA nodes');
   if (lanes.some(({ rounds = [] }) => rounds.length > 0)) add('1, 2', 'rounds');
   if (diagrams.some(({ messages }) => messages.some(({ invalidated }) => invalidated.length > 0)))
@@ -96,5 +97,5 @@ function phaseSentences({ lanes }: TrafficDiagram): string[] {
   const turns = holders.filter((name, nth) => name !== holders[nth - 1]);
   if (turns.length > 0) return [`The lock is held by ${turns.join(', then ')}.`];
   const numbers = lanes.flatMap(({ rounds = [] }) => rounds.map(({ round }) => round));
-  return numbers.length > 0 ? [`An episode has ${counted(Math.max(...numbers), 'round')}.`] : [];
+  return numbers.length > 0 ? [`A phase has ${counted(Math.max(...numbers), 'round')}.`] : [];
 }

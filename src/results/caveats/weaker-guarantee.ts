@@ -5,11 +5,9 @@ import { withholdsItems } from './ranking-rule.ts';
 /** The family of a replication protocol is its consistency model. */
 const STRONGEST_CONSISTENCY = 'linearizable';
 
-export const WITHHOLDS_ITEMS = 'withholds items';
-
-/** Returns a predicate such as `withholds items`, or `null` if the strategy promises as much as the others. */
+/** Returns a predicate such as `overwrites unread items`, or `null` if the strategy promises as much as the others. */
 export function weakerGuarantee(cell: Cell, record: Pick<LabResult, 'subjects'>): string | null {
-  if (withholdsItems(cell, record)) return WITHHOLDS_ITEMS;
+  if (withholdsItems(cell, record)) return 'delays items until flush()';
   const ofKind = record.subjects.filter(({ kind }) => kind === cell.kind);
   const subject = ofKind.find(({ name }) => name === cell.subject);
   if (subject?.facts.overflow === 'overwrite') return 'overwrites unread items';

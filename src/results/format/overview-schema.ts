@@ -29,7 +29,7 @@ const column = z.looseObject({
   isSimulated: z.literal(true).optional(),
   /** How the report draws its values, in a table that has no `bars`. */
   view: z.enum(['bars', 'dots']).optional(),
-  /** The terminal prints this in place of its head: `8 threads` for `8`. */
+  /** Readers see this in place of its head: `8 threads` for `8`. */
   screenHead: z.string().optional(),
   /** For waits: the typical length of a trial, which limits them. */
   trialNs: z.number().positive().optional(),
@@ -55,7 +55,7 @@ const row = z.looseObject({
 
 const table = z.looseObject({
   title: z.string(),
-  /** The backend, the workload and the unit, in one line. Since 1.9. */
+  /** The workload that its cases share. Since 1.9. */
   caption: z.string().optional(),
   /** The ids of the sections that measured its values and their baselines. Since 1.9. */
   sections: z.array(z.string()).optional(),
@@ -65,7 +65,7 @@ const table = z.looseObject({
   rows: z.array(row),
   /** What the marks mean, and where a curve ends, in whole sentences. */
   notes: z.array(z.string()),
-  /** The terminal prints this in place of the title, the caption and the notes, which come in order of importance. Since 1.14. */
+  /** The title that readers see, with the unit, and the terminal's notes in order of importance. Since 1.14. */
   onScreen: z.looseObject({ title: z.string(), notes: z.array(z.string()) }).optional(),
   bars: z.enum(['linear', 'log', 'none']),
   /** The column that the bars show. */

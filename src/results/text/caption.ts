@@ -1,4 +1,4 @@
-/** The caption of a table: the backend, the workload and the unit of its cases, in one line. */
+/** The caption of a table: the workload of its cases. Its title has the unit and the backend. */
 import { listed } from '../../io/counted.ts';
 import { singular } from '../../io/quantity.ts';
 import type { Cell, LabResult } from '../format/schema.ts';
@@ -6,18 +6,33 @@ import { commonPauseNs } from '../values/pause-time.ts';
 import { sumsThreads } from '../values/thread-shares.ts';
 import { oversubscriptionText } from './oversubscription.ts';
 import { BACKEND_NAMES } from './series-style.ts';
-import { workloadPhrases } from './workload-text.ts';
+import { isOneTightLoop, settingsInSentence } from './workload-text.ts';
 
-/** @param unit - empty if the columns name it. */
-export function captionText(record: LabResult, cells: readonly Cell[], unit: string): string {
+/**
+ * Returns `The benchmark ran in a tight loop with 64 keys.`, or nothing if the cases share no setting.
+ *
+ * @param namesBackend - for a table or a chart whose title does not.
+ */
+export function captionText(
+  record: LabResult,
+  cells: readonly Cell[],
+  namesBackend: boolean = false,
+): string | undefined {
   const params = cells.find(({ functions }) => functions)?.params ?? {};
   // A scenario without parameters has its thread counts above the columns.
   const declared = Object.keys(params).length > 1 ? params : {};
   const chosen = Object.keys(record.request.workload?.values ?? declared);
-  const phrases = workloadPhrases(cells, chosen, commonPauseNs(record, cells));
-  const workload = [...sweptThreads(record, cells, chosen), ...phrases];
-  const parts = [backendText(record, cells), workload.join(', '), unit];
-  return `${parts.filter(Boolean).join('; ')}.`;
+  const settings = [
+    ...sweptThreads(record, cells, chosen),
+    ...settingsInSentence(cells, chosen, commonPauseNs(record, cells)),
+  ];
+  const conditions = [
+    isUnpinnedAmongPinned(record, cells) && 'unpinned',
+    namesBackend && backendText(cells),
+    isOneTightLoop(cells) && 'in a tight loop',
+    settings.length > 0 && `with ${listed(settings)}`,
+  ].filter(Boolean);
+  return conditions.length > 0 ? `The benchmark ran ${conditions.join(' ')}.` : undefined;
 }
 
 /** The columns of a user's sweep name other values, so its caption says if it is oversubscribed. */
@@ -27,9 +42,11 @@ function sweptThreads(record: LabResult, cells: readonly Cell[], chosen: readonl
   return counts.size === 1 ? [...counts].filter((text) => text !== null) : [];
 }
 
-function backendText(record: LabResult, cells: readonly Cell[]): string {
-  const backends = new Set(cells.map(({ backend, simulated }) => (simulated ? 'Simulated' : BACKEND_NAMES[backend])));
-  return `${[...backends].join(' and ')}${isUnpinnedAmongPinned(record, cells) ? ', unpinned' : ''}`;
+function backendText(cells: readonly Cell[]): string {
+  const backends = new Set(
+    cells.map(({ backend, simulated }) => (simulated ? 'a simulation' : BACKEND_NAMES[backend])),
+  );
+  return `in ${listed([...backends])}`;
 }
 
 /** Returns whether none of these cases was pinned, although others of the run were. */
@@ -44,16 +61,18 @@ export function objectsNote({ subjects }: LabResult, cells: readonly Cell[]): st
   const objects = shown.filter(({ facts }) => facts.object).map(({ name }) => name);
   const hasRawAlgorithm = shown.some(({ facts }) => !facts.object && !facts.peer);
   if (objects.length === 0 || !hasRawAlgorithm) return undefined;
-  if (objects.length === 1) return `The object ${objects[0]} runs WebAssembly for atomics.`;
-  return `The objects ${listed(objects)} run WebAssembly for atomics.`;
+  if (objects.length === 1) return `${objects[0]} runs its atomic operations in WebAssembly.`;
+  return `${listed(objects)} run their atomic operations in WebAssembly.`;
 }
 
-/** The inverse of several threads' throughput is less than one operation takes, so it is no time per operation. */
+/** The inverse of several threads' throughput is less than one operation takes, so it is called elapsed time. */
 export function timeText(cells: readonly Cell[]): string {
-  const operations = operationsText(cells);
-  if (cells.some(sumsThreads)) return `time ÷ all threads’ ${operations}`;
-  return `time per ${singular(operations)}`;
+  const time = cells.some(sumsThreads) ? 'elapsed time' : 'time';
+  return `${time} per ${singular(operationsText(cells))}`;
 }
+
+/** With two threads, such a time is half of what one operation takes. */
+export const SUMMED_NOTE = 'The elapsed time is divided by the operations of all threads together.';
 
 /** Result files have the name on the left. */
 const PLAIN_OPERATIONS: ReadonlyMap<string, string> = new Map([['episodes', 'phases']]);

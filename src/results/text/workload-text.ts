@@ -1,4 +1,4 @@
-/** The workload that several cases share, in a few words for a caption. */
+/** The workload that several cases share, in a few words for its name or for a caption. */
 import { counted } from '../../io/counted.ts';
 import { shortDuration } from '../../io/quantity.ts';
 import type { Cell } from '../format/schema.ts';
@@ -32,6 +32,34 @@ const PHRASES: ReadonlyMap<string, Phrase> = new Map<string, Phrase>([
   ['slowPercent', (percent) => `${percent} % of replies are slow`],
 ]);
 
+/** After "with", these read better than the phrases that name a workload. */
+const PHRASES_IN_SENTENCE: ReadonlyMap<string, Phrase> = new Map<string, Phrase>([
+  ...PHRASES,
+  ['insideNs', (ns) => ns > 0 && `${exactDuration(ns)} of work inside the lock`],
+  ['outsideNs', (ns) => ns > 0 && `${exactDuration(ns)} of work outside the lock`],
+  ['thinkNs', (ns) => ns > 0 && `${exactDuration(ns)} of work between calls`],
+  ['pauses', (pauses, pauseNs) => `a ${backoffText(pauses, pauseNs)}`],
+  ['valueWords', (words) => `values of ${Int32Array.BYTES_PER_ELEMENT * words} bytes`],
+  ['gapUs', (us) => `a wait of ${exactDuration(1000 * us)}`],
+  ['poolMB', (megabytes) => `a pool of ${megabytes} MB`],
+  ['slowPercent', (percent) => `${percent} % slow replies`],
+]);
+
+/** Returns the phrases that name a workload. */
+export function workloadPhrases(cells: readonly Cell[], chosen: readonly string[]): string[] {
+  const phrases = sharedSettings(PHRASES, cells, chosen);
+  return isOneTightLoop(cells) ? ['tight loop', ...phrases] : phrases;
+}
+
+export function settingsInSentence(cells: readonly Cell[], chosen: readonly string[], pauseNs?: number): string[] {
+  return sharedSettings(PHRASES_IN_SENTENCE, cells, chosen, pauseNs);
+}
+
+/** Several benchmark loops are several workloads, which the columns name. */
+export function isOneTightLoop(cells: readonly Cell[]): boolean {
+  return cells.every((cell) => cell.scenario === cells[0].scenario && isTightLoop(cell));
+}
+
 /**
  * Returns a phrase for each parameter that has one value in all cases. A parameter without a unit often selects a variant
  * by its number, so it is left out unless it has a phrase or the user has set it.
@@ -39,20 +67,22 @@ const PHRASES: ReadonlyMap<string, Phrase> = new Map<string, Phrase>([
  * @param chosen - the names of `--param`.
  * @param pauseNs - the time of a pause in these cases, if it is known.
  */
-export function workloadPhrases(cells: readonly Cell[], chosen: readonly string[], pauseNs?: number): string[] {
+function sharedSettings(
+  wording: ReadonlyMap<string, Phrase>,
+  cells: readonly Cell[],
+  chosen: readonly string[],
+  pauseNs?: number,
+): string[] {
   const params: Cell['params'] = Object.assign({}, ...cells.map((cell) => cell.params));
-  const phrases = Object.entries(params).flatMap(([name, value]) => {
+  return Object.entries(params).flatMap(([name, value]) => {
     const isChosen = chosen.includes(name);
     // A tunable that the user has set applies to some rows only.
     const affected = isChosen ? cells.filter((cell) => name in cell.params) : cells;
     if (affected.some((cell) => cell.params[name] !== value)) return [];
-    const phrase = PHRASES.get(name)?.(value, pauseNs);
+    const phrase = wording.get(name)?.(value, pauseNs);
     if (phrase) return phrase;
     return isChosen || (hasUnit(name) && value !== 0) ? paramText(name, value) : [];
   });
-  // Several benchmark loops are several workloads, which the columns name.
-  const hasOneLoop = cells.every(({ scenario }) => scenario === cells[0].scenario);
-  return hasOneLoop && cells.every(isTightLoop) ? ['tight loop', ...phrases] : phrases;
 }
 
 function backoffText(pauses: number, pauseNs?: number): string {

@@ -36,7 +36,7 @@ test('--verbose keeps the counts that explain the first table', async () => {
     concludedFrom(planned, () => 1e6),
     { ...planned.request, verbose: true },
   );
-  expect(tables.map(({ title }) => title)).toContain('Sleeps');
+  expect(tables.map(({ title }) => title)).toContainEqual(expect.stringMatching(/^Sleeps /));
 });
 
 test('an interrupt before the first table does not print every section instead', async () => {

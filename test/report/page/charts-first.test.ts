@@ -55,8 +55,8 @@ test('a map of winners is an open table with a row for each workload', async () 
 });
 
 test('only a chart of times has the caption that explains them', async () => {
-  expect(await openPart('map', ['curves'])).toContain('÷');
-  expect(await openPart('map', ['handoffs'])).not.toContain('÷');
+  expect(await openPart('map', ['curves'])).toContain('elapsed time is divided');
+  expect(await openPart('map', ['handoffs'])).not.toContain('elapsed time is divided');
 });
 
 test('an algorithm has one colour in all charts, and no other algorithm has it', () => {

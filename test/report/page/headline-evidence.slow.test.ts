@@ -16,9 +16,9 @@ test.each([
   ['latency', ['cas-one-line', 'compare-and-swap on a local line']],
 ])('the slide of %s colours the two rows of the headline, whose bars have its ratio', async (lab, names) => {
   const { headline, page, table: slide } = await reportOf(lab);
-  const bars = tableBars(slide!.table, [slide!.compared]);
-  expect(slide!.table.rows.filter((_, at) => bars[at].figure === 0).map(({ name }) => name)).toEqual(names);
-  const [short, long] = bars.filter(({ figure }) => figure === 0).sort((a, b) => a.share - b.share);
+  const bars = tableBars(slide!.table, slide!.compared);
+  expect(slide!.table.rows.filter((_, at) => bars[at].isCompared).map(({ name }) => name)).toEqual(names);
+  const [short, long] = bars.filter(({ isCompared }) => isCompared).sort((a, b) => a.share - b.share);
   expect([short.label, long.label]).toEqual(['', shortTimes(long.share / short.share)]);
   expect(headline).toContain(long.label);
   expect(page).toContain(`>${long.label}</text>`);

@@ -93,7 +93,7 @@ describe('--section', () => {
     const overview = { tables: record.overview.tables.slice(-1), findings: [], ranksByTime: true };
     const run = { ...record, overview, request: { ...request, workload: { sections: ['choosing'], values: {} } } };
     const { tables } = screenOf(await findLab('locks'), run, { verbose: false, registry: await discover() });
-    expect(tables.at(-1)?.title).toBe(overview.tables[0].title);
+    expect(tables.at(-1)?.title).toBe(overview.tables[0].onScreen?.title);
   });
 
   test('suggests the nearest name', async () => {
