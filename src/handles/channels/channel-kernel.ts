@@ -3,8 +3,8 @@
  * src/handles/compiled.ts: see algorithm.ts for the reason.
  */
 import type { i32, Words } from '../../contract.ts';
-import { HALF_EMPTY, READY, ROOM } from '../control.ts';
-import { beginPush, clearMark } from '../queues/in-flight.ts';
+import { HALF_EMPTY, ROOM } from '../control.ts';
+import { beginPush, endPush } from '../queues/in-flight.ts';
 import { isAwaited } from '../waiting/event.ts';
 
 /** Whether the channel is open. In either case, call `endSend` afterwards. */
@@ -12,10 +12,9 @@ export function beginSend(control: Words, mark: i32): boolean {
   return beginPush(control, mark);
 }
 
-/** Returns whether a receiver waits. */
+/** Returns whether the send needs a follow-up: see in-flight.ts. */
 export function endSend(control: Words, mark: i32): boolean {
-  clearMark(control, mark);
-  return isAwaited(control, READY);
+  return endPush(control, mark, 0) !== 0;
 }
 
 export function isRoomAwaited(control: Words): boolean {

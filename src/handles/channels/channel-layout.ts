@@ -5,6 +5,7 @@ import { type Algorithm, type Calls, compiled } from '../algorithm.ts';
 import { CHANNEL_KERNEL } from '../compiled.ts';
 import { endpointLayout } from '../queues/endpoints.ts';
 import { lineOf } from '../queues/in-flight.ts';
+import { isSealed } from '../queues/seal.ts';
 import type { Layout, SharedData } from '../shared.ts';
 import { REASON_WORDS } from './abort-reason.ts';
 import { beginSend, endSend, isRoomAwaited } from './channel-kernel.ts';
@@ -55,7 +56,7 @@ export function recordCallsOf(
         control[record] = 0;
         return 0;
       },
-      peekRecord: () => ring.peek(words, 0),
+      peekRecord: () => (isSealed(control) ? -1 : ring.peek(words, 0)),
       releaseRecord(_, __, received) {
         ring.release(words, 0);
         control[received] = 0;

@@ -69,7 +69,7 @@ export class Receiver {
     const { ring, calls, words, control, producers } = this.parts;
     const isBusy = control[this.#recordOf(seat)] === BUSY; // plain: the owner is this thread or has ended
     // A busy owner has the lock, so this thread may peek in its place.
-    return isBusy && producers > 1 && ring.size(words) > 0 && calls.peekRecord(this.at) < 0;
+    return isBusy && producers > 1 && ring.size(words) > 0 && calls.peekRecord(this.at, this.controlAt) < 0;
   }
 
   /** Releases what the owner of a seat holds. The caller wakes all waiters. */
@@ -89,7 +89,7 @@ export class Receiver {
     const record = this.#recordOf(this.#seat);
     control[record] = BUSY; // plain: this thread's own, until it has ended
     try {
-      const payload = calls.peekRecord(this.at);
+      const payload = calls.peekRecord(this.at, this.controlAt);
       return payload < 0 ? undefined : read.call(this, payload, argument);
     } finally {
       control[record] = 0; // plain: as above
@@ -113,9 +113,9 @@ export class Receiver {
 
   #readMany(oldest: i32, max: number): unknown[] {
     const { records, calls } = this.parts;
-    const { shared, at } = this;
+    const { shared, at, controlAt } = this;
     let messages: unknown[] = [];
-    for (let payload = oldest; payload >= 0; payload = messages.length < max ? calls.peekRecord(at) : -1) {
+    for (let payload = oldest; payload >= 0; payload = messages.length < max ? calls.peekRecord(at, controlAt) : -1) {
       const form = records.formOf(payload);
       const count = records.countOf(payload, form);
       const from = shared[RECEIVED]; // plain: see RECEIVED

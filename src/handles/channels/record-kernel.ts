@@ -4,6 +4,7 @@
  */
 import { claim, commit, peek, release } from '#subject';
 import type { i32, Words } from '../../contract.ts';
+import { isSealed } from '../queues/seal.ts';
 
 /** @param record - the word of the control block that holds this thread's open claim. */
 export function claimRecord(words: Words, control: Words, record: i32, self: i32, lengthBytes: i32): i32 {
@@ -17,8 +18,8 @@ export function commitRecord(words: Words, control: Words, record: i32, self: i3
   control[record] = 0; // plain: as in claimRecord
 }
 
-export function peekRecord(words: Words): i32 {
-  return peek(words, 0);
+export function peekRecord(words: Words, control: Words): i32 {
+  return isSealed(control) ? -1 : peek(words, 0);
 }
 
 /** @param received - the word of the control block that counts the received messages of the oldest record. */
