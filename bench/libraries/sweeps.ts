@@ -32,15 +32,15 @@ function tasksFor(
   }));
 }
 
-function copies(type: Batches['type'], length: number): Task<Batch> {
+function copies(type: Batches['type'], length: number, capacity = 65_536): Task<Batch> {
   const title = `\`${type}\` of ${length.toLocaleString('en')}`;
   return {
-    name: title,
+    name: `${title} in ${capacity} slots`,
     title,
     folder: 'copies',
     step: 64,
     itemsPerResult: length,
-    input: (count): Batches => ({ type, length, count }),
+    input: (count): Batches => ({ type, length, capacity, count }),
     isCorrect: matches,
     forms: [{ title, programs: { crosscore: '`ring()`', 'ringbuf-js': 'ringbuf.js, spinning' } }],
   };
@@ -70,6 +70,11 @@ export const SWEEPS: readonly Sweep[] = [
       copies('Uint8Array', 1499),
       copies('Uint8Array', 16_384),
     ],
+  },
+  {
+    name: 'batch-sizes',
+    title: 'Batches that are only copied, in a ring of 1,024 slots',
+    tasks: [8, 32, 64, 256].map((length) => copies('Int32Array', length, 1024)),
   },
   {
     name: 'message-sizes',

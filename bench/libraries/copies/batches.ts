@@ -2,12 +2,11 @@
 export interface Batches {
   readonly type: 'Int32Array' | 'Uint8Array';
   readonly length: number;
+  /** In elements. It exceeds `length`. */
+  readonly capacity: number;
   readonly count: number;
 }
 export type Batch = Int32Array | Uint8Array;
-
-/** In elements. */
-export const CAPACITY = 65_536;
 
 export function newBatch({ type, length }: Batches): Batch {
   return new globalThis[type](length);

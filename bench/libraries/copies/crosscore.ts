@@ -1,10 +1,10 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { open, ring } from '../../../src/handles/index.ts';
-import { type Batch, type Batches, CAPACITY, newBatch, numbered } from './batches.ts';
+import { type Batch, type Batches, newBatch, numbered } from './batches.ts';
 
 export default async function stream(input: Batches, take: (batch: Batch) => void): Promise<void> {
-  const items =
-    input.type === 'Int32Array' ? ring({ capacity: CAPACITY }) : ring({ capacity: CAPACITY, type: Uint8Array });
+  const { capacity } = input;
+  const items = input.type === 'Int32Array' ? ring({ capacity }) : ring({ capacity, type: Uint8Array });
   new Worker(new URL(import.meta.url), { workerData: { items, input } });
   const batch = newBatch(input);
   for (let i = 0; i < input.count; i++) {

@@ -1,10 +1,10 @@
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { RingBuffer } from 'ringbuf.js';
 import { backOff } from '../back-off.ts';
-import { type Batch, type Batches, CAPACITY, newBatch, numbered } from './batches.ts';
+import { type Batch, type Batches, newBatch, numbered } from './batches.ts';
 
 export default async function stream(input: Batches, take: (batch: Batch) => void): Promise<void> {
-  const storage = RingBuffer.getStorageForCapacity(CAPACITY - 1, globalThis[input.type]); // it adds a slot
+  const storage = RingBuffer.getStorageForCapacity(input.capacity - 1, globalThis[input.type]); // it adds a slot
   const items = new RingBuffer(storage, globalThis[input.type]);
   new Worker(new URL(import.meta.url), { workerData: { storage, input } });
   const batch = newBatch(input);
