@@ -34,6 +34,8 @@ export interface ChannelParts {
   readonly records: Records;
   readonly producers: number;
   readonly consumers: number;
+  /** Whether the messages have declared fields. */
+  readonly hasFields: boolean;
 }
 
 /** The functions of record-kernel.ts, compiled if they can be. */

@@ -38,12 +38,15 @@ export interface Note {
 /** Added to the messages of a channel, so that few fill it. */
 export const PADDING = 1_000_000;
 
+/** A channel with a type has the one field `item`. */
+const messageOf = (queue: Channel<number>, item: number): number => (queue.type ? ({ item } as never) : PADDING + item);
+
 const put = (queue: Queue, item: number, timeoutMs?: number): boolean =>
-  'push' in queue ? queue.push(item, timeoutMs) : queue.send(PADDING + item, timeoutMs);
+  'push' in queue ? queue.push(item, timeoutMs) : queue.send(messageOf(queue, item), timeoutMs);
 const tryPut = (queue: Queue, item: number): boolean =>
-  'push' in queue ? queue.tryPush(item) : queue.trySend(PADDING + item);
+  'push' in queue ? queue.tryPush(item) : queue.trySend(messageOf(queue, item));
 const putAsync = (queue: Queue, item: number, options?: Signal): Promise<void> =>
-  'push' in queue ? queue.pushAsync(item, options) : queue.sendAsync(PADDING + item, options);
+  'push' in queue ? queue.pushAsync(item, options) : queue.sendAsync(messageOf(queue, item), options);
 const take = (queue: Queue, timeoutMs?: number): number | undefined =>
   'pop' in queue ? queue.pop(timeoutMs) : queue.receive(timeoutMs);
 const tryTake = (queue: Queue): number | undefined => ('pop' in queue ? queue.tryPop() : queue.tryReceive());
@@ -94,8 +97,8 @@ export const pushAborted = offeringAsync((context, item) =>
 
 export const close: Action<Queue> = ({ object }) => object.close();
 
-export function receive({ note }: Context<Queue>, item: number | undefined): void {
-  if (item !== undefined) note({ received: item % PADDING });
+export function receive({ note }: Context<Queue>, message: number | { item: number } | undefined): void {
+  if (message !== undefined) note({ received: typeof message === 'number' ? message % PADDING : message.item });
 }
 
 /** Takes so many items, which must come without a `close`: that would wake the consumer anyway. */
