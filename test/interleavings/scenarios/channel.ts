@@ -42,6 +42,8 @@ import {
 
 /** Messages in the smallest channel. */
 const CAPACITY = 4;
+/** The same with a declared field, whose messages are longer. */
+const CAPACITY_WITH_FIELDS = 5;
 const FULL = filled(CAPACITY);
 const DELIVERED = { verify: delivered() };
 
@@ -248,7 +250,7 @@ function channels(title: string, options: ChannelOptions, rows: Rows<Queue>): Sc
 
 export default {
   ...channels('channel', { capacity: 64 }, { ...oneToOne(CAPACITY), ...RECORD_BY_RECORD, ...ABORTS }),
-  ...channels('channel with fields', { capacity: 64, type: { item: 'i32' } }, oneToOne(CAPACITY)),
+  ...channels('channel with fields', { capacity: 128, type: { item: 'i32' } }, oneToOne(CAPACITY_WITH_FIELDS)),
   ...channels('channel with two producers', { capacity: 64, producers: 2 }, twoProducers(CAPACITY)),
   ...channels('channel with two consumers', { capacity: 512, consumers: 2 }, TWO_CONSUMERS),
   ...channels('channel with two of each', { capacity: 64, producers: 2, consumers: 2 }, TWO_OF_EACH),
