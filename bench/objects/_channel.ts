@@ -1,4 +1,4 @@
-/** `channel()` as a subject. As a ring, it sends each integer as a message. */
+/** `channel()` as a subject. Where it is polled like a ring, each integer is a message. */
 import type { i32, RingSpec, Words } from '../../src/contract.ts';
 import { type Channel, channel } from '../../src/handles/index.ts';
 import algorithm from '../../src/ringbuf/spsc-bytes.ts';
@@ -33,6 +33,22 @@ export function popMany(words: Words, self: i32, into: Words, at: i32, count: i3
   const items = count > 0 ? channels.of(words).receiveMany(count, 0) : [];
   into.set(items as i32[], at); // plain: the caller's words
   return items.length;
+}
+
+export function blockingPush(words: Words, self: i32, value: i32): void {
+  channels.of(words).send(value);
+}
+
+/** Sends one array, as a program would. Only `listen` receives it. */
+export function blockingPushMany(words: Words, self: i32, from: Words, at: i32, count: i32): void {
+  channels.of(words).send(from.slice(at, at + count)); // plain: the caller's words
+}
+
+export function listen(words: Words, onItems: (items: Words) => boolean): Promise<void> {
+  const single = new Int32Array(1);
+  return listenForMessages(words, (message) =>
+    onItems(typeof message === 'number' ? single.fill(message) : (message as Words)),
+  );
 }
 
 export function flush(words: Words, self: i32): void {} // every send is published at once
@@ -71,6 +87,9 @@ export default {
   tryPop,
   pushMany,
   popMany,
+  blockingPush,
+  blockingPushMany,
+  listen,
   flush,
   size,
 } satisfies RingSpec;

@@ -48,5 +48,5 @@ export default {
   title: 'Blocking pushMany and popMany',
   warmupFactor: 2,
   params: { capacitySlots: batches.params.capacitySlots, batch: { ...batches.params.batch, word: BATCH } },
-  refuses: (ring, params) => (ring.blockingPushMany ? batches.refuses(ring, params) : 'it has no blocking calls'),
+  refuses: (ring, params) => (ring.blockingPopMany ? batches.refuses(ring, params) : 'it has no blocking calls'),
 } satisfies ScenarioSpec<RingSpec>;

@@ -94,7 +94,7 @@ export default {
   ends: ({ producers }) => [...Array(producers).fill('producer'), 'consumer'],
   selves: ({ producers }) => [...Array(producers).keys(), 0],
   refuses: (ring, { producers }) => {
-    if (!ring.blockingPush) return 'it has no blocking calls';
+    if (!ring.blockingPop) return 'it has no blocking calls';
     if (producers < 1) return 'at least one thread must produce';
     return ring.producers === 1 && producers > 1 ? 'it supports only one producer' : null;
   },

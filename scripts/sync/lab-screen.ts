@@ -39,12 +39,12 @@ export function renderFirstTable(record: LabResult): string {
 
 /** Returns five rings of the ring lab's first table, with only their measured speeds, and its first finding. */
 export function renderRingExcerpt(record: LabResult): string {
-  const [{ table }] = screenTables([withRows(record.overview.tables[0], README_RINGS)]);
-  return withMainResult([renderOverviewTable(table, OPTIONS)], record);
+  const [{ table, notes }] = screenTables([withRows(record.overview.tables[0], README_RINGS)]);
+  return withMainResult([renderOverviewTable(table, OPTIONS), ...notes], record);
 }
 
 function withMainResult(table: readonly string[], record: LabResult): string {
   const [finding] = screenFindings(record.overview);
   const reason = wrapWidth(finding.cause ?? '', OPTIONS.columns - 2).map((line) => `  ${line}`);
-  return ['```text', ...table, '', findingText(finding), ...reason, '```'].join('\n');
+  return ['```text', ...table, '', ...wrapWidth(findingText(finding), OPTIONS.columns), ...reason, '```'].join('\n');
 }

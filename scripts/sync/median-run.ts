@@ -7,9 +7,9 @@ import { UsageError } from '../../src/cli/terminal/failure.ts';
 export const HEADLINE_LAB = 'ringbuf';
 
 /** The cases that the lab's headline compares. */
-const CACHING_CASES: readonly string[] = [
+const HEADLINE_CASES: readonly string[] = [
   'ringbuf/ring.throughput/spsc-cached/wasm/2/cores',
-  'ringbuf/ring.throughput/spsc-padded/wasm/2/cores',
+  'ringbuf/ring.throughput/spsc-lamport/wasm/2/cores',
 ];
 
 /** @throws UsageError if the gallery has no run of the README's lab. */
@@ -21,13 +21,13 @@ export function readHeadlineRuns(gallery: readonly GalleryRecord[]): Promise<Gal
 
 /** Returns the run whose headline has the median speedup, or the lower of the two middle ones. */
 export function medianRun(runs: readonly GalleryRecord[]): GalleryRecord {
-  return runs.toSorted((a, b) => cachingSpeedup(a) - cachingSpeedup(b))[Math.floor((runs.length - 1) / 2)];
+  return runs.toSorted((a, b) => headlineSpeedup(a) - headlineSpeedup(b))[Math.floor((runs.length - 1) / 2)];
 }
 
 /** @throws UsageError if the run does not state that speedup. */
-export function cachingSpeedup({ path, record }: GalleryRecord): number {
+export function headlineSpeedup({ path, record }: GalleryRecord): number {
   const figures = record.overview.findings.map(({ figure }) => figure);
-  const caching = figures.find((figure) => isDeepStrictEqual(figure?.cells, CACHING_CASES));
-  if (!caching) throw new UsageError(`${path} has no finding on caching. Record it again.`);
-  return caching.estimate;
+  const gain = figures.find((figure) => isDeepStrictEqual(figure?.cells, HEADLINE_CASES));
+  if (!gain) throw new UsageError(`${path} has no finding on the gain over the textbook ring. Record it again.`);
+  return gain.estimate;
 }

@@ -4,7 +4,7 @@ import { UsageError } from '../../src/cli/terminal/failure.ts';
 import { markdownTable } from '../../src/io/markdown-table.ts';
 import { shortTimes, significant } from '../../src/io/quantity.ts';
 import { summarize } from '../../src/results/values/summary.ts';
-import { cachingSpeedup, medianRun } from './median-run.ts';
+import { headlineSpeedup, medianRun } from './median-run.ts';
 
 /** How the table names the third-party baselines. */
 const PEERS: Readonly<Record<string, string>> = { 'post-message': '`postMessage`', 'ringbuf-js': 'ringbuf.js' };
@@ -39,7 +39,7 @@ export function renderRingTable(records: readonly GalleryRecord[]): string {
     return [...texts, shortTimes(speedups[0]), rangeOf(speedups)];
   });
   return [
-    `This is the median of ${runs.length} runs, in which the speedup from caching ranged from ${rangeOf(records.map(cachingSpeedup))}. In the table, one thread sends integers to another, in JavaScript.`,
+    `This is the median of ${runs.length} runs, in which the speedup over the textbook ring ranged from ${rangeOf(records.map(headlineSpeedup))}. In the table, one thread sends integers to another, in JavaScript.`,
     markdownTable(['crosscore', 'M/s', 'compared with', 'M/s', 'speedup', `in all ${runs.length} runs`], rows),
   ].join('\n\n');
 }

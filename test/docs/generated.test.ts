@@ -6,7 +6,7 @@ import { PROBES, renderCatalogue } from '../../scripts/sync/catalogue.ts';
 import { replaceBlock, withLabScripts } from '../../scripts/sync/generated.ts';
 import { renderRingExcerpt } from '../../scripts/sync/lab-screen.ts';
 import { renderLockCostsExcerpt } from '../../scripts/sync/lock-costs.ts';
-import { cachingSpeedup, medianRun, readHeadlineRuns } from '../../scripts/sync/median-run.ts';
+import { headlineSpeedup, medianRun, readHeadlineRuns } from '../../scripts/sync/median-run.ts';
 import { platformOf } from '../../scripts/sync/record-origin.ts';
 import { renderResults } from '../../scripts/sync/results-page.ts';
 import { renderRingTable } from '../../scripts/sync/ring-table.ts';
@@ -102,17 +102,17 @@ test('the results compare ring() with the fastest form of each peer, and have a 
 });
 
 test.each(['README.md', 'docs/results.md'])('%s shows the median run of the ring lab', (path) => {
-  const speedup = median(ringRuns.map(cachingSpeedup)).toPrecision(2);
+  const speedup = median(ringRuns.map(headlineSpeedup)).toPrecision(2);
   const text = readFileSync(join(PROJECT, path), 'utf8');
-  expect(text).toContain(`makes the padded ring ${speedup}x as fast`);
+  expect(text).toContain(`together make a ring ${speedup}x as fast`);
   expect(text).toMatch(new RegExp(`of ${ringRuns.length} runs`, 'i'));
 });
 
-test('the README shows five rings without simulated columns or a footnote', () => {
+test('the README shows five rings with their backoff, and without simulated columns', () => {
   const [table] = renderRingExcerpt(medianRun(ringRuns).record).split('\n\n');
   const lines = table.split('\n');
   expect(lines.filter((line) => line.startsWith('  spsc-'))).toHaveLength(5);
-  expect(lines.at(-1)).toContain('spsc-adaptive');
+  expect(lines.at(-1)).toContain('backs off');
   expect(table).not.toContain('*');
 });
 
@@ -124,7 +124,7 @@ test('the README shows the three costs of the locks that its text describes', as
 });
 
 test('of two middle runs, the one with the lower speedup is shown', () => {
-  const [higher, lower] = ringRuns.toSorted((a, b) => cachingSpeedup(b) - cachingSpeedup(a));
+  const [higher, lower] = ringRuns.toSorted((a, b) => headlineSpeedup(b) - headlineSpeedup(a));
   expect(medianRun([higher, lower]).path).toBe(lower.path);
 });
 

@@ -13,14 +13,6 @@ function findingAbout(words: string, lab: string, sections: string[], timing: Ti
   return `${findingText(finding)} ${findingInterval(finding, record)}`;
 }
 
-test('the locked ring’s is for its stream, not its round trip', () => {
-  const text = findingAbout('lock', 'ringbuf', ['one-at-a-time', 'lock-round-trip'], (subject, { scenario }) => {
-    if (subject !== 'mpmc-mutex') return noisy(100);
-    return scenario.spec.name === 'ping-pong' ? 800 : 30;
-  });
-  expect(text).toMatch(/3\.5x as fast.*800 ns instead of 110 ns.*CI 3\.\dx–3\.\dx.*for the stream/);
-});
-
 const sharding: Timing = (subject, { params }) => {
   if (subject !== 'striped') return noisy(10_000);
   return params.thinkNs > 0 ? 5000 : 3000;

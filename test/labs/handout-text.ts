@@ -35,12 +35,12 @@ export async function handoutRounds(lab: string): Promise<HandoutRound[]> {
   });
 }
 
-/** `4. **ticket: 3 %; futex: 85 %.**` names the parts of a question, or has them in order under other labels. */
+/** `4. **ticket: 3 %; futex: 85 %.**` names the parts of a question, or has them in order under other labels. A remark in parentheses may follow an answer. */
 function answerIn(why: string, number: number, parts: readonly (string | undefined)[], position: number): string {
   const [, bold = ''] = new RegExp(`^${number}\\. \\*\\*([^*]+)\\.\\*\\*`, 'm').exec(why) ?? [];
   const answers = inOneLine(bold).split('; ');
   const index = answerIndex(answers, parts, position);
-  return index === undefined ? '' : answers[index].split(': ').at(-1)!;
+  return index === undefined ? '' : answers[index].split(': ').at(-1)!.split(' (')[0];
 }
 
 function sentencesOf(paragraph: string): string[] {

@@ -6,8 +6,9 @@ import type { PlannedCell } from '../../src/lab/plan/plan.ts';
 import { renderPage } from '../../src/report/page/page.ts';
 import { renderTable } from '../../src/report/terminal/table.ts';
 import type { LabResult } from '../../src/results/format/schema.ts';
-import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
+import { findingText } from '../../src/results/text/finding-text.ts';
 import { summarize } from '../../src/results/values/summary.ts';
+import { concludedFrom, plannedFor } from '../lab/invented-experiments.ts';
 import { invent, recordOf, subjects } from './invented-runs.ts';
 import { takeawaysOf } from './outcomes.ts';
 
@@ -42,17 +43,30 @@ test('the page has the headline’s table, then the ladder of rings, and calls p
   expect(singles.headline).toContain('25x as fast as postMessage');
 });
 
-test.each([
-  [
-    100,
-    'Caching the other side’s index makes the padded ring 2.0x as fast. Padding alone takes 2.0x as long as the textbook ring.',
-    true,
-  ],
-  [25, 'Unexpectedly, with 2 threads, spsc-padded is 2.0x as fast as spsc-cached in WebAssembly.', false],
-])('with padding at %d ns against 50, only the expected effect gets its cause', (paddedNs, sentence, hasCause) => {
-  const { overview } = runOf(['one-at-a-time'], ({ subject }) => (subject.spec.name === 'spsc-padded' ? paddedNs : 50));
-  const findings = screenFindings(overview).filter(({ figure }) => figure.cells.join().includes('spsc-padded'));
-  expect(findings.map((finding) => [findingText(finding), 'cause' in finding])).toEqual([[sentence, hasCause]]);
+test('the headline is the gain over the textbook ring, however slow the padded ring is', () => {
+  const times: Record<string, number> = { 'spsc-cached': 10, 'spsc-padded': 200 };
+  const { headline } = runOf(['one-at-a-time'], ({ subject }) => times[subject.spec.name] ?? 20);
+  expect(headline).toMatch(/ 2\.0x as fast as the textbook ring\. Neither helps alone$/);
+});
+
+test('the column of batches names their size, and has the default capacity', () => {
+  const { heads, rows } = singles.overview.tables[1];
+  const cell = singles.cells.find(({ id }) => id === rows[0].cells[heads.indexOf('batches of 256')]);
+  expect(cell?.params).toMatchObject({ batch: 256, capacitySlots: 1024 });
+});
+
+test.for([
+  ['200', 'Byte arrays'],
+  ['0', 'Small objects'],
+  ['0,200', 'Small objects (as 0 bytes) and byte arrays'],
+])('with payloadBytes=%s, the table is about %s', async ([sizes, title]) => {
+  const planned = await plannedFor(['ringbuf', '--section', 'objects', '--param', `payloadBytes=${sizes}`]);
+  expect(concludedFrom(planned, () => 1000).overview.tables[0].onScreen?.title).toContain(title);
+});
+
+test('at a fixed load, channel() waits in an event loop', async () => {
+  const { plan } = await plannedFor(['ringbuf', '--subjects', 'channel', '--param', 'itemsPerSecond=10k']);
+  expect(plan.cells.map(({ label }) => label)).toContain('channel(), event loop');
 });
 
 test('a loss against postMessage is stated with its factor', () => {

@@ -40,7 +40,8 @@ const DECISIONS: Readonly<Record<string, RegExp>> = {
   pinning:
     /Pinning gives no clear speedup or slowdown for a round trip .* CI .* 760x as long with both threads pinned on one CPU/,
   replication: /Raft on 4 threads that share 2 CPUs/,
-  ringbuf: /spsc-lamport .* spsc-padded .* spsc-cached .* Caching the other side’s index .* 37x.* use ring\(\)/,
+  ringbuf:
+    /spsc-lamport .* spsc-padded .* spsc-cached .* backs off for .* as fast as the textbook ring.* 37x.* use ring\(\)/,
   rwlocks: /hazard is 3\.1x .* use rwlock\(\)/,
   speedup: /Speedup by length of a unit .* 2 threads compute .* busiest thread does 8\d %.* use team\(\)/,
   structures: /ring\(mpmc-vyukov\) is 2\.0x .* use ring\(\)/,

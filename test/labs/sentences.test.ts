@@ -29,31 +29,45 @@ function inEachOutcome(textOf: (time: Time) => string, cause: string, sentences:
 }
 
 describe('rings', () => {
-  const ladder = runOf('ringbuf', MACHINES['two CPUs'], ['one-at-a-time', 'lock-round-trip', 'batching']);
+  const ladder = runOf('ringbuf', MACHINES['two CPUs'], ['one-at-a-time', 'batching']);
 
-  describe('the ring under a lock is', () => {
-    const timeOf = (time: Time, { subject, scenario }: Cell) =>
-      subject === 'mpmc-mutex' && (scenario === 'ping-pong' ? 3000 : time);
-    inEachOutcome((time) => said(ladder, (cell) => timeOf(time, cell)), 'backs off from the lock', {
-      faster:
-        /is 4\.0x as fast as the textbook ring, but a request and its response take longer: 3\.0 µs instead of 1\.0 µs\./,
-      'slightly faster': /is 1\.1x as fast as the textbook ring, but a request and its response take longer/,
-      equal: /is about as fast as the textbook ring, but a request and its response take longer/,
-      slower: /takes 4\.0x as long as the textbook ring, and a request and its response take longer/,
-      'undecided, faster': /measured 1\.6x as fast .* to decide\. A request and its response take longer/,
-      'undecided, slower': /took 1\.6x as long .* to decide\. A request and its response take longer/,
+  describe('the padded and cached ring is', () => {
+    const timeOf = (time: Time, { subject }: Cell) => subject === 'spsc-cached' && time;
+    inEachOutcome((time) => said(ladder, (cell) => timeOf(time, cell)), 'only when the ring seems full or empty', {
+      faster: /together make a ring 4\.0x as fast as the textbook ring\. Neither helps alone\./,
+      'slightly faster': /together make a ring 1\.1x as fast/,
+      equal: /give the textbook ring no clear speedup/,
+      slower: /Unexpectedly, with 2 threads, spsc-lamport is 4\.0x as fast as spsc-cached/,
+      'undecided, faster': /spsc-cached measured 1\.6x as fast as spsc-lamport/,
+      'undecided, slower': /spsc-lamport measured 1\.6x as fast as spsc-cached/,
     });
   });
 
-  describe('the cached ring is', () => {
-    const timeOf = (time: Time, { subject }: Cell) => subject.startsWith('spsc-cached') && time;
-    inEachOutcome((time) => said(ladder, (cell) => timeOf(time, cell)), 'no longer moves', {
-      faster: /makes the padded ring 4\.0x as fast/,
-      'slightly faster': /makes the padded ring 1\.1x as fast/,
-      equal: /gives the padded ring no clear speedup/,
-      slower: /Unexpectedly, with 2 threads, spsc-padded is 4\.0x as fast as spsc-cached/,
-      'undecided, faster': /spsc-cached measured 1\.6x as fast as spsc-padded/,
-      'undecided, slower': /spsc-padded measured 1\.6x as fast as spsc-cached/,
+  test.for<[Time, Time, string]>([
+    [9000, 1000, 'Neither helps alone.'],
+    [9000, { noisy: 800 }, 'Neither clearly helps alone.'],
+    [9000, 500, 'Alone, padding slows it down, and caching makes it 2.0x as fast.'],
+    [500, 1000, 'Alone, padding makes it 2.0x as fast, and caching does not clearly help.'],
+  ])('with padding at %o and caching at %o: %s', ([padded, packed, remark]) => {
+    const times: Record<string, Time> = { 'spsc-cached': 250, 'spsc-padded': padded, 'spsc-cached-packed': packed };
+    expect(said(ladder, ({ subject }) => times[subject])).toContain(`4.0x as fast as the textbook ring. ${remark}`);
+  });
+
+  describe('with backoff, the cached ring is', () => {
+    const run = runOf('ringbuf', MACHINES['two CPUs'], ['one-at-a-time', 'stay-away']);
+    const timeOf = (time: Time, { subject, params }: Cell) => subject === 'spsc-cached' && params.pauses > 1 && time;
+    inEachOutcome((time) => said(run, (cell) => timeOf(time, cell)), 'few items share', {
+      faster: /With backoff, spsc-cached is 4\.0x as fast as when its threads retry at once\. A thread/,
+      'slightly faster': /With backoff, spsc-cached is 1\.1x as fast/,
+      equal: /With backoff, spsc-cached is not clearly faster/,
+      slower: /Unexpectedly, .* spsc-cached is 4\.0x as fast with 1 pause as with 32 pauses/,
+      'undecided, faster': /spsc-cached measured 1\.6x as fast with 32 pauses/,
+      'undecided, slower': /spsc-cached measured 1\.6x as fast with 1 pause/,
+    });
+
+    test('slower than the textbook ring without it', () => {
+      const text = said(run, ({ subject, params }) => subject === 'spsc-cached' && (params.pauses > 1 ? 250 : 2000));
+      expect(text).toContain('Without backoff, the textbook ring is 2.0x as fast as spsc-cached.');
     });
   });
 
@@ -77,11 +91,6 @@ describe('rings', () => {
       return { ...cell, trials };
     });
     expect(answerTo(concludedAgain({ ...run, cells }), 'load')).toContain(remark);
-  });
-
-  test('backoff explains no gain of a lock whose round trip is not longer', () => {
-    const text = said(ladder, ({ subject, scenario }) => subject === 'mpmc-mutex' && scenario !== 'ping-pong' && 250);
-    expect(text).toMatch(/is 4\.0x as fast as the textbook ring\.$/m);
   });
 
   test.for([

@@ -61,12 +61,6 @@ describe('the table of both distances', () => {
   test.for([undefined, 'central'])('keeps the note on the barrier’s divisor (unmoved: %s)', (unmoved) => {
     expect(tablesOf('batching', ['publishes', 'barriers'], unmoved).both).toMatch(/barrier.*one thread.*when far/);
   });
-
-  test('omits a note with the figures of one distance', () => {
-    const { first, both } = tablesOf('ringbuf', ['one-at-a-time', 'lock-round-trip'], 'spsc-lamport');
-    expect(first).toContain('through textbook rings');
-    expect(both).not.toContain('through textbook rings');
-  });
 });
 
 test.for([
@@ -99,7 +93,7 @@ test.for([
 ] as const)('with %s, the rings’ table and finding say whether the threads share one', ([, machine, isShared]) => {
   const { record } = inventedScreen('ringbuf', { ...machine, sections: ['one-at-a-time'] }, () => 600);
   const { tables } = record.overview;
-  const caching = screenFindings(record.overview).find(({ sentence }) => sentence.includes('Caching'))!;
+  const caching = screenFindings(record.overview).find(({ sentence }) => sentence.includes('caching'))!;
   expect(tables[0].notes.join().includes('share one CPU')).toBe(isShared);
   expect(caching.sentence.includes('share one CPU')).toBe(isShared);
 });

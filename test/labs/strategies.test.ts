@@ -3,22 +3,20 @@ import { describe, expect, test } from 'vitest';
 import { findLabs } from '../../src/lab/find.ts';
 import { settingsFor } from '../../src/lab/plan/budget.ts';
 import { costsOf } from '../../src/lab/plan/costs.ts';
-import { findingText, screenFindings } from '../../src/results/text/finding-text.ts';
+import { screenFindings } from '../../src/results/text/finding-text.ts';
 import { invent, withFigures } from './invented-runs.ts';
 import { inventedScreen, MACHINES } from './invented-screens.ts';
 
 const labs = await findLabs();
 
 describe('the ring lab', () => {
-  const sections = ['one-at-a-time', 'lock-round-trip', 'distance', 'distance-round-trip'];
-  const screenWith = (lockNs: number, unpinnedNs = 100, backends: ('js' | 'wasm')[] = ['js', 'wasm']) =>
-    inventedScreen('ringbuf', { shape: {}, sections, choice: { backends } }, (subject, { scenario, placement }) => {
+  const sections = ['one-at-a-time', 'distance', 'distance-round-trip'];
+  const screenWith = (lockNs: number, unpinnedNs = 100) =>
+    inventedScreen('ringbuf', { shape: {}, sections }, (subject, { placement }) => {
       if (placement.policy === 'none') return unpinnedNs;
-      if (subject === 'mpmc-mutex') return scenario.spec.name === 'ping-pong' ? 500 : lockNs;
+      if (subject === 'mpmc-mutex') return lockNs;
       return subject === 'spsc-cached' ? 25 : 100;
     });
-  const aboutLock = ({ record }: ReturnType<typeof screenWith>) =>
-    screenFindings(record.overview).find(({ figure }) => figure.cells[0].includes('mpmc-mutex'))!;
 
   test('adds three rows below the ladder, and keeps its headline', () => {
     const { tables, record } = screenWith(50);
@@ -28,33 +26,8 @@ describe('the ring lab', () => {
       ['mpmc-vyukov', '10 M/s'],
       ['mpmc-mutex', '20 M/s'],
     ]);
-    expect(tables[0].notes.join()).toMatch(/100 ns through textbook.*500 ns through rings under a lock/);
-    expect(record.headline).toMatch(/^Caching.* 4\.0x/);
-    expect(
-      screenFindings(record.overview)
-        .flatMap(({ figure }) => figure.cells)
-        .join(),
-    ).not.toContain('packed');
-  });
-
-  test.for([
-    [50, /2\.0x as fast/, true],
-    [300, /3\.0x as long/, false],
-    [100, /about as fast/, false],
-  ] as const)(
-    'states the outcome and the latency of a lock that takes %i ns against 100',
-    ([ns, outcome, hasCause]) => {
-      const finding = aboutLock(screenWith(ns));
-      expect(findingText(finding)).toMatch(outcome);
-      expect(finding.figure.estimate).toBeCloseTo(Math.max(ns / 100, 100 / ns));
-      expect(findingText(finding)).toMatch(/WebAssembly.*longer: 500 ns instead of 100 ns/);
-      expect(finding.figure.label, 'its interval is not the round trip’s').toMatch(/stream/);
-      expect(finding.cause !== undefined).toBe(hasCause);
-    },
-  );
-
-  test('names the backend that it measured', () => {
-    expect(findingText(aboutLock(screenWith(50, 100, ['js'])))).toMatch(/JavaScript.*longer: 500 ns/);
+    expect(tables[0].onScreen?.notes.join()).toMatch(/finds the ring full or empty backs off for/);
+    expect(record.headline).toMatch(/^Padding and caching.* 4\.0x as fast as the textbook ring/);
   });
 
   test('shows the placements only if they differ', () => {

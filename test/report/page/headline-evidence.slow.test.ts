@@ -12,7 +12,7 @@ async function reportOf(lab: string) {
 }
 
 test.each([
-  ['ringbuf', ['spsc-padded', 'spsc-cached']],
+  ['ringbuf', ['spsc-lamport', 'spsc-cached']],
   ['latency', ['cas-one-line', 'compare-and-swap on a local line']],
 ])('the slide of %s colours the two rows of the headline, whose bars have its ratio', async (lab, names) => {
   const { headline, page, table: slide } = await reportOf(lab);
