@@ -1,8 +1,10 @@
 /** Reads what `compare` is given: result files, folders and zip files of them. */
+
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { parseJson } from '../io/json.ts';
 import { decodeText } from '../io/user-file.ts';
+import { shareable } from '../report/page/shareable.ts';
 import { NATIVE_SCHEMA_NAME } from '../results/format/native-result.ts';
 import { readResults } from '../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../results/format/result-file.ts';
@@ -115,5 +117,5 @@ export function readNamed(path: string, typed: string): LoadedRun<StoredRun>[] {
 
 function loaded(path: string, bytes: Buffer, records: readonly StoredRun[]): LoadedRun<StoredRun>[] {
   const sha256 = createHash('sha256').update(bytes).digest('hex');
-  return records.map((record) => ({ path, sha256, record }));
+  return records.map((record) => ({ path, sha256, record: shareable(record) })); // older files have whole errors
 }

@@ -132,7 +132,7 @@ test('a lab that counts outcomes has a section, and a run with nothing to compar
     .replaceAll(/<[^>]*>/g, ' ')
     .replaceAll(/\s+/g, ' ');
   expect(text).toMatch(/litmus .* sb JavaScript 0,0 1 of 2 0 of [\d.]+ M to 5\.0 %/);
-  expect(text).toMatch(/Nothing to compare \(1\) \S+alone\.json/);
+  expect(text).toMatch(/Nothing to compare \(1\) alone\.json/);
 });
 
 test('without basic costs, an outlier is found by the main case, with what sets its record apart; only unusual speedups get a ring', async () => {

@@ -15,6 +15,7 @@ import type { Workspace } from '../../course/workspace.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { readText } from '../../io/user-file.ts';
 import { writePage } from '../../io/write-page.ts';
+import { publicCommand } from '../../results/format/stored-command.ts';
 import { REPORTS, toCaller } from '../terminal/caller-folder.ts';
 import { EXIT } from '../terminal/failure.ts';
 import type { Output } from '../terminal/output.ts';
@@ -74,7 +75,8 @@ export async function judgeExercise(output: Output, judged: Judged, options: Jud
   const replay = exerciseCommand(found, ...file, ...flagsOf(replayOf(options, last)));
   if (!hasPassed && last.trials > 0) output.line(`Replay:   ${replay}`);
   const play = await writePlayPage(found, judgement);
-  if (last.trials > 0) output.line(`Page:     ${toCaller(writeStagesPage(judged, judgement, replay, play))}`);
+  if (last.trials > 0)
+    output.line(`Page:     ${toCaller(writeStagesPage(judged, judgement, publicCommand(replay), play))}`);
   if (play) output.line(`Play:     ${toCaller(play)}`);
   if (!hasPassed) output.line(`Hint:     ${exerciseCommand(found, '--hint')}`);
   else if (isWhole) output.line(`Explain:  ${toCaller(handoutOf(found))}`);

@@ -1,5 +1,7 @@
 /** Writes the page and the trace of a profile. */
+
 import { basename, join } from 'node:path';
+import { publicText } from '../../io/public-text.ts';
 import { WriteFailed, writeWhole } from '../../io/write.ts';
 import { writePage } from '../../io/write-page.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
@@ -27,7 +29,7 @@ export function save(
     files.page = page;
     output.line(`Page:  ${toCaller(page)}`);
     if (timeline === null) return files;
-    writeWhole(trace, traceChunks(timeline, profile.command.join(' ')));
+    writeWhole(trace, traceChunks(timeline, publicText(profile.command.join(' '))));
     files.trace = trace;
     output.line(`Trace: ${toCaller(trace)}`);
   } catch (error) {

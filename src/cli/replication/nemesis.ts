@@ -1,4 +1,5 @@
 /** `npm run nemesis`: tests replication protocols under random faults on the simulated network. */
+
 import { join } from 'node:path';
 import { commandLine } from '../../io/command-line.ts';
 import { shellWord } from '../../io/shell-word.ts';
@@ -7,6 +8,7 @@ import { failurePage, faultLines } from '../../nemesis/page.ts';
 import { type Finding, type Search, type SearchRequest, search } from '../../nemesis/search.ts';
 import { findProtocols } from '../../replication/find.ts';
 import { SIZES } from '../../replication/mix.ts';
+import { publicCommand } from '../../results/format/stored-command.ts';
 import { type Arguments, type Flags, knownName, seedOf, wholeNumber } from '../terminal/arguments.ts';
 import { fromCaller, REPORTS, toCaller } from '../terminal/caller-folder.ts';
 import type { Command } from '../terminal/command.ts';
@@ -124,7 +126,7 @@ function report(output: Output, task: Task, found: Search, folder: string): Verd
   if (failure?.shrunk) {
     const title = `${name}${bug ? ` with the bug ${bug.name}` : ''} fails with seed ${failure.seed}`;
     page = join(writableFolder(folder), `${name}${bug ? `-${bug.name}` : ''}-${failure.seed}.html`);
-    writePage(page, failurePage(title, failure.shrunk, commandOf(failure)));
+    writePage(page, failurePage(title, failure.shrunk, publicCommand(commandOf(failure))));
     output.line(`Diagram: ${toCaller(page)}`);
   }
   output.event('protocol', {

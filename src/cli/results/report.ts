@@ -11,6 +11,7 @@ import { printable } from '../../io/text-width.ts';
 import { WriteFailed } from '../../io/write.ts';
 import { isOwnPage } from '../../io/write-page.ts';
 import { reconcluded } from '../../lab/conclude/reconclude.ts';
+import { shareable } from '../../report/page/shareable.ts';
 import { writeReport } from '../../report/page/write-report.ts';
 import { type ResultFile, readResults } from '../../results/format/read-result.ts';
 import { InvalidResult, readResultFile } from '../../results/format/result-file.ts';
@@ -52,7 +53,7 @@ async function run(args: Arguments): Promise<number> {
 /** @param headlines - gets those of the file's runs, for the index. */
 async function report(path: string, file: ResultFile, headlines?: Headlines): Promise<string> {
   const runs = await Promise.all(
-    labsAtOneDistance(file.runs).map((run) => reconcluded(run).then(withTrafficAtDistance)),
+    labsAtOneDistance(file.runs).map((run) => reconcluded(shareable(run)).then(withTrafficAtDistance)),
   );
   headlines?.set(path, new Map(runs.map(({ lab, headline }) => [lab.name, headline])));
   return writeReport(path, file.suite ? { ...file.suite, runs } : runs[0]);

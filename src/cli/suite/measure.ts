@@ -7,6 +7,7 @@ import { type MeasureOptions, measureLab, type PlannedLab, planLab } from '../..
 import type { RunProgress } from '../../lab/measure/run.ts';
 import { MIN_VISITS } from '../../lab/plan/budget.ts';
 import { durationS, measureSlowdown } from '../../lab/plan/duration.ts';
+import { shareable } from '../../report/page/shareable.ts';
 import { labsAtOneDistance, withAllTrials } from '../../results/values/distances.ts';
 import { calibratedFloor } from '../lab/calibrated-floor.ts';
 import { runProgress } from '../lab/run-progress.ts';
@@ -120,7 +121,7 @@ export async function measureLabs(
         progress: series ? withinSuite(series.progress, at, labs.length) : labProgress(output),
       });
       file.add(record);
-      output.event('result', { record });
+      output.event('result', { record: shareable(record) });
     } catch (error) {
       file.skip(lab.name, whyMissing(error as Error));
     } finally {

@@ -1,15 +1,18 @@
 /** What a suite prints before and after measuring. */
+
 import { commandLine } from '../../io/command-line.ts';
 import { counted } from '../../io/counted.ts';
 import { duration } from '../../io/quantity.ts';
 import { shellWord } from '../../io/shell-word.ts';
 import { table } from '../../io/table.ts';
 import { leadSentence, titleOf } from '../../report/page/lead.ts';
+import { shareableSuite } from '../../report/page/shareable.ts';
 import { suiteNotices, suiteWarnings } from '../../report/page/suite/notices.ts';
 import { warningText } from '../../report/page/warnings.ts';
+import type { AnyRun } from '../../results/format/schema.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
 import { BASIC_COSTS_TITLE, basicCostsIn } from '../../results/values/basic-costs.ts';
-import { printTitle, roughly } from '../lab/print.ts';
+import { printCheckpoint, printTitle, roughly } from '../lab/print.ts';
 import type { Saved } from '../lab/save.ts';
 import { toCaller } from '../terminal/caller-folder.ts';
 import type { Output } from '../terminal/output.ts';
@@ -52,7 +55,13 @@ function printBasicCosts(output: Output, { runs }: SuiteResult): void {
   for (const line of table(rows, { columns: output.columns, indent: 2, wrapLast: true })) output.line(line);
 }
 
-export function printPaths(output: Output, { result, report, notice }: Saved): void {
+export function printSuiteEvent(output: Output, whole: SuiteResult<AnyRun>, { result }: Pick<Saved, 'result'>): void {
+  const suite = shareableSuite(whole);
+  output.event('suite', { file: result ?? null, notMeasured: suite.notMeasured, suite });
+}
+
+export function printPaths(output: Output, { result, checkpoint, report, notice }: Saved): void {
+  if (checkpoint) printCheckpoint(output, checkpoint);
   if (report) output.line(`Summary:      ${toCaller(report)}`);
   if (result) output.line(`File to send: ${toCaller(result)}`);
   if (result) output.line(`Compare:      ${commandLine('compare', `${shellWord(toCaller(result))} OTHER.json`)}`);

@@ -1,6 +1,5 @@
 /** The end of a suite: its file, its pages and its exit code. */
 
-import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { writeIndex } from '../../compare/index-page/write-index.ts';
 import { ForeignFile } from '../../io/write.ts';
@@ -8,7 +7,7 @@ import { writeReport } from '../../report/page/write-report.ts';
 import type { AnyRun } from '../../results/format/schema.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
 import { exitCode } from '../lab/run.ts';
-import type { Saved } from '../lab/save.ts';
+import { type Saved, withCheckpoint } from '../lab/save.ts';
 import { EXIT } from '../terminal/failure.ts';
 import type { SuiteFile } from './suite-file.ts';
 
@@ -19,13 +18,14 @@ export async function saveSuite(file: SuiteFile): Promise<Saved> {
   const results = dirname(dirname(file.path));
   try {
     file.write();
+    saved.result = file.path;
     saved.report = await writeReport(file.path, file.content);
     writeIndex(results);
   } catch (error) {
     if (error instanceof ForeignFile) saved.notice = error.message;
     else saved.error = error as Error;
   }
-  return existsSync(file.path) ? { result: file.path, ...saved } : saved;
+  return withCheckpoint(saved, file.path);
 }
 
 /** The most serious of the labs' exit codes. */

@@ -6,6 +6,7 @@ import { shellWord } from '../../io/shell-word.ts';
 import { concluded } from '../../lab/conclude/concluded.ts';
 import { mergeRuns } from '../../lab/conclude/merge-runs.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
+import { shareable } from '../../report/page/shareable.ts';
 import type { StoredRun } from '../../results/format/schema.ts';
 import type { SuiteResult } from '../../results/format/suite-result.ts';
 import { labsAtOneDistance } from '../../results/values/distances.ts';
@@ -16,7 +17,7 @@ import { EXIT } from '../terminal/failure.ts';
 import { openFile } from '../terminal/open-file.ts';
 import type { Output } from '../terminal/output.ts';
 import { printLostRuns, runInTurns } from '../terminal/series-runner.ts';
-import { printAnswers } from './print.ts';
+import { printAnswers, printSuiteEvent } from './print.ts';
 import type { SuiteRequest } from './request.ts';
 import { exitCodeOf } from './save.ts';
 import type { SuiteOfSeries } from './turn.ts';
@@ -32,8 +33,8 @@ export async function runSeries(
   const argv = ['suite-turn', '--series', createRunId(), ...args.argv];
   const { results, lost } = await runInTurns<SuiteOfSeries>([{ argv }], request, output, signal);
   for (const { suite, saved } of results) {
-    for (const record of suite.runs) output.event('result', { record });
-    output.event('suite', { file: saved.result ?? null, notMeasured: suite.notMeasured, suite });
+    for (const record of suite.runs) output.event('result', { record: shareable(record) });
+    printSuiteEvent(output, suite, saved);
   }
   const merged =
     results.length > 0

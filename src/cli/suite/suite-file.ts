@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { updateFile, writeBeforeAnalysis } from '../../io/write.ts';
 import { createRunId } from '../../lab/measure/run-id.ts';
+import { shareableSuite } from '../../report/page/shareable.ts';
 import type { StoredRun } from '../../results/format/schema.ts';
 import { SUITE_SCHEMA_NAME, SUITE_SCHEMA_VERSION, type SuiteResult } from '../../results/format/suite-result.ts';
 
@@ -51,6 +52,6 @@ export class SuiteFile {
   }
 
   #text(): string {
-    return `${JSON.stringify(this.content)}\n`;
+    return `${JSON.stringify(shareableSuite(this.content))}\n`;
   }
 }

@@ -5,7 +5,7 @@ import type { Command } from '../terminal/command.ts';
 import { openFile } from '../terminal/open-file.ts';
 import { Output } from '../terminal/output.ts';
 import { measureLabs, prepareLabs } from './measure.ts';
-import { printAnswers, printPaths, printPlan, secondsOf } from './print.ts';
+import { printAnswers, printPaths, printPlan, printSuiteEvent, secondsOf } from './print.ts';
 import { FLAGS, readSuiteRequest } from './request.ts';
 import { exitCodeOf, saveSuite } from './save.ts';
 import { runSeries } from './series.ts';
@@ -38,7 +38,7 @@ async function run(args: Arguments): Promise<number> {
 
   const suite = file.content;
   const saved = await saveSuite(file);
-  output.event('suite', { file: saved.result ?? null, notMeasured: suite.notMeasured, suite });
+  printSuiteEvent(output, suite, saved);
   try {
     printAnswers(output, { ...suite, runs: labsAtOneDistance(suite.runs) });
   } finally {

@@ -97,6 +97,8 @@ export interface Comparison {
 
 interface Run {
   readonly path: string;
+  /** The path that a page shows. */
+  readonly file: string;
   readonly digest: string;
 }
 
@@ -141,9 +143,9 @@ export class Collection {
     const first = this.runs.get(record.runId);
     if (first) {
       this.duplicates.push({ path, first: first.path, isEqual: digest === first.digest });
-      return { csv: '', why: `The same run as ${first.path}.` };
+      return { csv: '', why: `The same run as ${first.file}.` };
     }
-    this.runs.set(record.runId, { path, digest });
+    this.runs.set(record.runId, { path, file, digest });
     if (!record.complete) this.unfinished.add(path);
     for (const { id, checks } of record.cells)
       if (!checks.invariantsHeld) this.incorrect.push({ path, cell: id, why: checks.details[0] ?? 'a check failed' });

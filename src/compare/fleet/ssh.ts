@@ -124,7 +124,7 @@ class Received {
 
   #save(line: string): void {
     const event = JSON.parse(line);
-    if (event.file === null) return; // a suite without a finished lab
+    if (event.suite?.runs.length === 0) return; // a suite without a finished lab
     const text = JSON.stringify(event.suite ?? event.record);
     const { runs, suite } = readResults(text);
     writeWhole(join(this.#folder, `${encodeURIComponent(suite?.suiteId ?? runs[0].runId)}.json`), `${text}\n`);

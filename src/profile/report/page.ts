@@ -1,6 +1,8 @@
 /** The page of a profile: the answer, where the CPUs went, and a timeline with a lane for each thread. It needs no script. */
+
 import { renderDocument } from '../../io/html/document.ts';
 import { type Content, type Html, html } from '../../io/html/html.ts';
+import { publicText } from '../../io/public-text.ts';
 import { shortDuration } from '../../io/quantity.ts';
 import { FRAME_SHEET, type Part, renderFrame } from '../../report/page/frame.ts';
 import type { CpuUse } from '../analyse/analyse.ts';
@@ -33,7 +35,7 @@ const MAX_LANES = 300;
 export function renderProfile(profile: ProgramProfile, timeline: Timeline | null, traceName: string): string {
   const { use, hang, machine } = profile;
   const answer = answerOf(profile);
-  const command = profile.command.join(' ');
+  const command = publicText(profile.command.join(' '));
   const deadlocks = hang ? deadlockTexts(hang) : [];
   const opening = html`<h1>Profile of <span class="hash">${command}</span></h1>
 ${use && html`<p class="meta">${runText(use, machine.cpus)}</p>`}
@@ -64,7 +66,7 @@ function renderHang(hang: Hang): Content {
 
 function renderSites(sites: readonly Site[]): Html {
   const lines = sites.map(
-    (site) => html`<span class="quiet" title="${site.file}">${siteText(site)}</span>  ${site.text}\n`,
+    (site) => html`<span class="quiet" title="${publicText(site.file)}">${siteText(site)}</span>  ${site.text}\n`,
   );
   return html`<pre><code>${lines}</code></pre>`;
 }

@@ -1,22 +1,59 @@
-/** Pages are shared, so they name a user's files without the folders above them. */
-import type { LabResult } from '../../results/format/schema.ts';
+/** Result files and pages are shared, so they contain no absolute path and no password. The terminal gets the full text. */
+import { publicText } from '../../io/public-text.ts';
+import type { AnyRun } from '../../results/format/schema.ts';
 import { publicCommand } from '../../results/format/stored-command.ts';
+import type { SuiteResult } from '../../results/format/suite-result.ts';
 
-/** The folders of an absolute path or a file URL that ends in a module or a JSON file. A folder's name may have single spaces. */
-const FOLDERS =
-  /(?<=^|[\s'"(])(?:file:\/\/)?(?:\/?[A-Z]:)?[\\/](?:[^\s\\/'"():]+(?: [^\s\\/'"():]+)*[\\/])+(?=[^\\/'"]*\.(?:[cm]?[jt]s|json|wasm)\b)/g;
+export function shareable<Run extends AnyRun>(record: Run): Run {
+  const { cells, notMeasured, warnings } = record;
+  const errors = [
+    ...cells.flatMap(({ error, checks }) => [...(error === undefined ? [] : [error]), ...checks.details]),
+    ...notMeasured.map(({ reason }) => reason),
+    ...warnings.map(({ message }) => message),
+  ];
+  const command = publicCommand(record.command);
+  const replacements = replacementsIn(errors);
+  if (replacements.length === 0) return { ...record, command };
+  // The conclusions quote errors too. Raw trials have no text, and are too large to copy.
+  const rest = replacedIn({ ...record, command, cells: [] }, replacements);
+  const publicCells = cells.map((cell) => ({
+    ...replacedIn({ ...cell, trials: [] }, replacements),
+    trials: cell.trials,
+  }));
+  return { ...rest, cells: publicCells };
+}
 
-/** Error messages reach the conclusions too. The raw trials have no text, and are too large to copy. */
-export function shareable({ cells, command, ...record }: LabResult): LabResult {
+export function shareableSuite<Run extends AnyRun>(suite: SuiteResult<Run>): SuiteResult<Run> {
   return {
-    ...withoutFolders(record),
-    command: publicCommand(command),
-    cells: cells.map((cell) => (cell.error === undefined ? cell : { ...cell, error: withoutFolders(cell.error) })),
+    ...suite,
+    command: publicCommand(suite.command),
+    notMeasured: suite.notMeasured.map((missing) => ({ ...missing, reason: publicText(missing.reason) })),
+    runs: suite.runs.map(shareable),
   };
 }
 
-function withoutFolders<Json>(json: Json): Json {
+type Replacement = readonly [quote: string, text: string];
+
+/** A sentence that quotes an error may drop its full stop or capitalize it. Longer errors come first. */
+function replacementsIn(errors: readonly string[]): Replacement[] {
+  return [...new Set(errors.map((error) => error.replace(/\.$/, '')))]
+    .map((quote): Replacement => [quote, publicText(quote)])
+    .filter(([quote, text]) => quote !== text)
+    .flatMap(([quote, text]): Replacement[] => [
+      [quote, text],
+      [capitalized(quote), capitalized(text)],
+    ])
+    .sort(([a], [b]) => b.length - a.length);
+}
+
+function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function replacedIn<Json>(json: Json, replacements: readonly Replacement[]): Json {
+  const replaced = (value: string): string =>
+    replacements.reduce((result, [quote, text]) => result.replaceAll(quote, () => text), value);
   return JSON.parse(JSON.stringify(json), (_key, value: unknown) =>
-    typeof value === 'string' ? value.replaceAll(FOLDERS, './') : value,
+    typeof value === 'string' ? replaced(value) : value,
   );
 }

@@ -14,6 +14,7 @@ import { hasPictures, renderPng } from '../charts/picture.ts';
 import { drawTableSlide } from '../charts/table-slide.ts';
 import { sourceRootFor } from './links.ts';
 import { type PageSource, renderReport } from './page.ts';
+import { shareableSuite } from './shareable.ts';
 import { renderSummary } from './suite/summary.ts';
 import { loadView } from './view-folder.ts';
 
@@ -33,7 +34,7 @@ export async function writeReport(path: string, content?: AnyRun | SuiteResult<A
   const shown = content ?? contentOf(bytes);
   const target = reportPath(path);
   if (shown.schema === SUITE_SCHEMA_NAME)
-    await writeSuite(path, { ...shown, runs: labsAtOneDistance(shown.runs) }, source);
+    await writeSuite(path, shareableSuite({ ...shown, runs: labsAtOneDistance(shown.runs) }), source);
   else await writeRun(target, atOneDistance(shown), source);
   return target;
 }
