@@ -10,14 +10,19 @@ export const IS_CHECKOUT = existsSync(new URL('../../tsconfig.json', import.meta
 const install = existsSync(new URL('../../node_modules/node', import.meta.url))
   ? 'npm rebuild node --ignore-scripts=false'
   : 'npm ci --include=dev';
-// A checkout needs type stripping, the package `registerHooks`.
-const [oldest, cure] = IS_CHECKOUT
-  ? ['24', `run ${install} to install it in this folder`]
-  : ['22.15', 'install a newer one for the commands (the library runs on this one)'];
-const [major, minor] = process.versions.node.split('.').map(Number);
-const [oldestMajor, oldestMinor = 0] = oldest.split('.').map(Number);
-if (major < oldestMajor || (major === oldestMajor && minor < oldestMinor)) {
-  process.stderr.write(`Expected Node.js ${oldest} or newer, found ${process.versions.node}: ${cure}.\n`);
+/**
+ * The oldest usable release of each major version. Before it, module hooks give CommonJS packages an incomplete `require`.
+ * Version 23 never got the fix, and a checkout needs at least 24.
+ */
+const OLDEST = IS_CHECKOUT ? ['24.11.1', '25.1.0'] : ['22.22.3', '24.11.1', '25.1.0'];
+const { node } = process.versions;
+const major = Number.parseInt(node, 10);
+const oldest = OLDEST.find((version) => Number.parseInt(version, 10) >= major);
+if (oldest !== undefined && node.localeCompare(oldest, 'en', { numeric: true }) < 0) {
+  const cure = IS_CHECKOUT
+    ? `run ${install} to install it in this folder`
+    : 'install a newer one for the commands (the library runs on this one)';
+  process.stderr.write(`Expected Node.js ${oldest} or newer, found ${node}: ${cure}.\n`);
   process.exit(2);
 }
 

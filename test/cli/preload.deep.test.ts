@@ -55,7 +55,7 @@ test.each(scripts)(`an old Node.js gets one sentence from npm run %s`, (name) =>
   expect(call(name, {}, '--import', OLD_NODE)).toEqual({
     status: 2,
     stdout: '',
-    stderr: expect.stringMatching(/^Expected Node\.js \d+ or newer, found 20\.20\.2: run npm rebuild node .*\.\n$/),
+    stderr: expect.stringMatching(/^Expected Node\.js [\d.]+ or newer, found 20\.20\.2: run npm rebuild node .*\.\n$/),
   });
 });
 

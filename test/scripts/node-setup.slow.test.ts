@@ -48,7 +48,8 @@ test.for([
   'without %s, a recent Node.js takes over, and an old one is told what to install',
   ([cause, download, cure]) => {
     const saying = (text: string) => ({ shown: expect.stringMatching(`${cause}.*${text}`), isInstalled: false });
-    expect(install(download, '24.0.0')).toEqual({ status: 0, ...saying('your Node.js 24.0.0') });
+    expect(install(download, '24.11.1')).toEqual({ status: 0, ...saying('your Node.js 24.11.1') });
+    expect(install(download, '24.11.0')).toEqual({ status: 1, ...saying(cure) });
     expect(install(download, '22.12.0')).toEqual({ status: 1, ...saying(cure) });
   },
 );

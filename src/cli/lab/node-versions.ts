@@ -71,9 +71,8 @@ function usableVersion(node: string): string {
   const [, version] = /^v(\d\S*)/.exec(spawnSync(node, ['--version'], options).stdout ?? '') ?? [];
   if (version === undefined)
     throw new UsageError(`Expected --node to be the path of a Node.js executable, found '${toCaller(node)}'.`);
-  if (spawnSync(node, [LAUNCHER, '--version'], options).status !== EXIT.done)
-    throw new UsageError(
-      `Node.js ${version} cannot run the labs. A checkout needs 24 or newer, and the installed package 22.15.`,
-    );
+  const { status, stderr } = spawnSync(node, [LAUNCHER, '--version'], options);
+  // The cure after the colon is for the Node.js that runs the commands.
+  if (status !== EXIT.done) throw new UsageError(`Node.js ${version} cannot run the labs. ${stderr.split(':')[0]}.`);
   return version;
 }
