@@ -9,22 +9,25 @@ import { nowMs, realTimers } from '../../src/lab/harness/real-clock.ts';
 const MAX_WAIT_MS = 500;
 const POLL_MS = 5;
 
+/** Nothing waits for an unreferenced timer, such as that of `AbortSignal.timeout`, and Node.js lists none. */
+function activeTimers(): number {
+  return process.getActiveResourcesInfo().filter((type) => type === 'Timeout').length;
+}
+
 export class LeftCallbacks {
   /** By type, the async ids of the resources that have not called back. A synchronous call of zlib or crypto leaves one too. */
   readonly #pending = new Map<string, Set<number>>();
   /** A type that calls back between the calls does not pile up: the function waits for it. */
   readonly #served = new Set<string>();
-  readonly #timers = new Map<number, NodeJS.Timeout>();
+  readonly #timersBefore = activeTimers();
   /** The type of each resource that has called back after the last call. */
   #late: string[] | undefined;
   readonly #hook = createHook({
-    init: (id, type, _, resource) => {
-      if (this.#late || this.#served.has(type)) return;
-      if (type === 'Timeout') this.#timers.set(id, resource as NodeJS.Timeout);
-      else this.#pending.set(type, (this.#pending.get(type) ?? new Set<number>()).add(id));
+    init: (id, type) => {
+      if (this.#late || this.#served.has(type) || type === 'Timeout') return;
+      this.#pending.set(type, (this.#pending.get(type) ?? new Set<number>()).add(id));
     },
     before: (id) => {
-      if (this.#timers.get(id)?.hasRef()) this.#late?.push('Timeout');
       const type = this.#forget(id);
       if (type === undefined) return;
       if (this.#late) this.#late.push(type);
@@ -37,14 +40,22 @@ export class LeftCallbacks {
     promiseResolve: (id) => this.#forget(id),
   }).enable();
 
-  /** This is an upper bound. */
+  /** This is an upper bound. Counting the timers is too slow to do after each call. */
   get size(): number {
-    return this.#timers.size + this.#sizeOf(() => true);
+    return this.#timers + this.callbacks;
   }
 
-  /** The part of `size` that may be work for the thread pool or the system. */
+  get callbacks(): number {
+    return this.#sizeOf(() => true);
+  }
+
+  /** The callbacks that may be work for the thread pool or the system. */
   get requests(): number {
     return this.#sizeOf((type) => type !== 'PROMISE');
+  }
+
+  get #timers(): number {
+    return activeTimers() - this.#timersBefore;
   }
 
   #sizeOf(isCounted: (type: string) => boolean): number {
@@ -54,13 +65,13 @@ export class LeftCallbacks {
   }
 
   #forget(id: number): string | undefined {
-    this.#timers.delete(id);
     for (const [type, ids] of this.#pending) if (ids.delete(id)) return type;
     return undefined;
   }
 
   /** Call it after the last call. It lets the event loop run, and returns how many were really left. */
   async count(): Promise<number> {
+    const timers = this.#timers;
     const late: string[] = [];
     this.#late = late;
     const deadlineMs = nowMs() + MAX_WAIT_MS;
@@ -68,9 +79,7 @@ export class LeftCallbacks {
     const running = (): number => this.#sizeOf((type) => type !== 'PROMISE' && late.includes(type));
     do await new Promise((resolve) => realTimers.setTimeout(resolve, POLL_MS));
     while (this.requests > 0 && running() === 0 && nowMs() < deadlineMs);
-    // Nothing waits for an unreferenced timer, such as that of `AbortSignal.timeout`.
-    const timers = [...this.#timers.values()].filter((timer) => timer.hasRef());
-    return late.length + running() + timers.length;
+    return late.length + running() + timers;
   }
 
   close(): void {

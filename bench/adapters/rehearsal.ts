@@ -1,11 +1,13 @@
 /** thread-function.ts for threads that time nothing: they find out whether a call does its work before it returns. */
 import { types } from 'node:util';
-import { messageOf, ROW_FAULT, TIME_CALL_ALONE } from '../../src/adapter/thrown.ts';
+import type { Connection } from '../../src/adapter/connection.ts';
+import { messageOf, ROW_FAULT, SHARING_FAULT, TIME_CALL_ALONE } from '../../src/adapter/thrown.ts';
 import type { Peer, Words } from '../../src/contract.ts';
 import { ownValue, prototypeChain } from '../../src/io/own-data.ts';
 import { nowMs } from '../../src/lab/harness/real-clock.ts';
 import { replaceFunction } from './call-loops.ts';
 import { LeftCallbacks } from './left-callbacks.ts';
+import { onLostProperty, onUnsharedAtomics } from './misused-data.ts';
 import { hasThen, toNative } from './thenables.ts';
 import { calls } from './thread-call.ts';
 import { loadCall } from './thread-function.ts';
@@ -20,10 +22,13 @@ const MAX_REQUESTS = 5000;
 const MAX_LEFT = 200_000;
 const MIN_PILE = 100;
 
-const UNCONSUMED =
-  'It returns an iterator that nothing consumes, so its work is never done. Consume it in the call: () => [...iterate()], or () => Array.fromAsync(iterate()) if it is async.';
+const UNCONSUMED = `It returns an iterator that nothing consumes, so its work is never done. Consume it in the call: () => [...iterate()], or () => Array.fromAsync(iterate()) if it is async. ${TIME_CALL_ALONE}`;
 const PILES_UP =
-  'It only starts its work, and leaves callbacks or timers that pile up. Return a promise that settles when the work is done, as in () => new Promise((resolve) => start(resolve)), and clear any timer that is no longer needed.';
+  'It only starts its work, and leaves callbacks or timers that pile up. Return a promise that settles when the work is done, as in () => new Promise((resolve) => start(resolve)), and clear any timer that is no longer needed. If the call only queues a microtask, as creating a web stream does, let that run: async () => { start(); await new Promise(process.nextTick); }.';
+
+/** What the calls have done with their data. These faults are thrown later, because the function might catch them. */
+let lostProperty: string | undefined;
+let unsharedAtomics: string | undefined;
 
 function fault(message: string): Error {
   return new Error(message, { cause: ROW_FAULT });
@@ -32,23 +37,25 @@ function fault(message: string): Error {
 async function rehearse(run: Run, shared: unknown, thread: number): Promise<unknown> {
   const { items } = calls.last;
   const left = new LeftCallbacks();
-  const isFull = (): boolean => left.requests >= MAX_REQUESTS || left.size >= MAX_LEFT;
+  const isFull = (): boolean => left.requests >= MAX_REQUESTS || left.callbacks >= MAX_LEFT;
   const endMs = nowMs() + MAX_MS;
   let [count, previous, result]: [number, unknown, unknown] = [0, undefined, undefined];
+  let size = 0;
   let isGrowing = true;
-  while (isGrowing && !isFull() && nowMs() < endMs) {
-    const [countBefore, leftBefore] = [count, left.size];
+  while (isGrowing && size < MAX_LEFT && !isFull() && nowMs() < endMs) {
+    const [countBefore, leftBefore] = [count, size];
     for (const roundEndMs = nowMs() + ROUND_MS; (count === countBefore || nowMs() < roundEndMs) && !isFull(); count++) {
       previous = result;
       result = run(shared, thread);
       if (hasThen(result)) result = await awaited(result);
       items?.(result, shared);
     }
+    size = left.size;
     // What a cache leaves for each call falls as it fills.
-    const keepsPace = 2 * (left.size - leftBefore) * count > left.size * (count - countBefore);
+    const keepsPace = 2 * (size - leftBefore) * count > size * (count - countBefore);
     isGrowing = count < 2 || keepsPace;
   }
-  const isPiling = isGrowing && left.size >= MIN_PILE;
+  const isPiling = isGrowing && size >= MIN_PILE;
   if (isPiling && (await left.count()) >= MIN_PILE) throw fault(PILES_UP);
   left.close();
   // A function may advance one iterator in all its calls, and return it.
@@ -74,9 +81,24 @@ function isUnconsumed(result: unknown): boolean {
 }
 
 async function attach(words: Words, connection: unknown): Promise<void> {
-  await loadCall(words, connection);
+  const { shared: data, kinds, differences } = connection as Connection;
+  // The user's file may keep the functions of `Atomics` when it is loaded.
+  onUnsharedAtomics(data, (message) => {
+    unsharedAtomics = message;
+  });
+  // A frozen part could not be observed.
+  await loadCall(words, { ...(connection as Connection), kinds: kinds && { ...kinds, frozen: [] } });
+  onLostProperty(differences?.losses ?? [], (message) => {
+    lostProperty ??= message;
+  });
   const { run } = calls.last;
-  replaceFunction((shared, thread) => rehearse(run, shared, thread));
+  replaceFunction(async (shared, thread) => {
+    const result = await rehearse(run, shared, thread).finally(() => {
+      if (lostProperty) throw fault(lostProperty); // it is the cause of any other error
+    });
+    if (unsharedAtomics) throw new Error(unsharedAtomics, { cause: SHARING_FAULT });
+    return result;
+  });
 }
 
 /** What a measured thread needs of the descriptor. */

@@ -9,7 +9,7 @@ import {
   type Methods,
   type OpenOptions,
 } from './adapter.ts';
-import type { Kinds } from './copies.ts';
+import type { Differences, Kinds } from './copies.ts';
 import { load } from './load.ts';
 import type { AssignedPort } from './ports.ts';
 import type { Prepared } from './prepare.ts';
@@ -32,6 +32,7 @@ export interface Connection extends AdapterSource {
   /** The message ports that were taken out of `shared`. */
   readonly ports?: readonly AssignedPort[];
   readonly kinds?: Kinds | undefined;
+  readonly differences?: Differences | undefined;
 }
 
 export function adapterNamed(exports: unknown, { exportName }: AdapterSource): Adapter {

@@ -1,6 +1,6 @@
 /** A thread gets a structured clone of what `setup` returns. This restores what the clone loses, or says what it cannot restore. */
 import { types } from 'node:util';
-import { collectionEntries, functionSource, ownEntries, ownValue, prototypeChain } from '../io/own-data.ts';
+import { collectionEntries, ownEntries, ownValue, prototypeChain } from '../io/own-data.ts';
 import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 
 /** Parts of the data. They stay its parts if both are cloned together. */
@@ -12,18 +12,26 @@ export interface Kinds {
 /** The objects in a value, each with the expression that reaches it. */
 export type Parts = ReadonlyMap<object, string>;
 
-export interface Difference {
-  /** A sentence about the first part that differs. */
-  readonly text: string;
-  /** The copy behaves differently without an error. One that only lacks methods throws if they are called. */
-  readonly isSilent: boolean;
+/** Properties that the copies of some parts lack. That matters only if a call reads one. */
+export interface Loss {
+  readonly parts: object[];
+  /** The expression that reaches the first of the parts. */
+  readonly path: string;
+  /** The keys as strings, because symbols cannot be cloned. */
+  readonly keys: readonly string[];
+  /** The class that the parts have lost with these properties. */
+  readonly className?: string;
+}
+
+/** How the copy differs after `restoreKinds`. */
+export interface Differences {
+  /** A sentence about a part whose copy cannot stand in for it. */
+  readonly fault?: string;
+  readonly losses: readonly Loss[];
 }
 
 export const CREATE_IN_THREAD =
   'Create it in a variable of the module instead, which each thread has for itself: const data = create(); threads: [() => use(data)].';
-
-/** The language calls these methods by itself, and falls back on others if they are missing. */
-const IMPLICIT_METHODS: readonly PropertyKey[] = ['toString', 'valueOf', 'toJSON', Symbol.toPrimitive];
 
 /** The library's objects have these, and each thread opens them. */
 const LIBRARY_FIELDS = ['id', 'kind', 'layout', 'words'];
@@ -40,7 +48,7 @@ export function partsOf(data: unknown): Parts {
       for (const element of [...collectionEntries(part)].flat()) add(element, `${path}[…]`);
     else if (!ArrayBuffer.isView(part) && !types.isNativeError(part))
       for (const [key, value] of ownEntries(part))
-        add(value, Array.isArray(part) ? `${path}[${key}]` : `${path}.${key}`);
+        if (typeof value === 'object') add(value, /^\d+$/.test(key) ? `${path}[${key}]` : `${path}.${key}`);
   }
   return parts;
 }
@@ -58,51 +66,60 @@ export function restoreKinds({ buffers, frozen }: Kinds): void {
   for (const part of frozen) Object.freeze(part);
 }
 
-/** Returns how the copy differs after `restoreKinds`. @param source - that of the user's files. */
-export function differenceOf(parts: Parts, source: string): Difference | undefined {
+/** @param source - that of the user's files. */
+export function differencesOf(parts: Parts, source: string): Differences {
   // An instance with shared memory can come from nowhere else, so its threads open it themselves, with all its parts.
   const opened: string[] = [];
-  const seen = new Set<unknown>([Object.prototype, Array.prototype, Buffer.prototype]);
-  let first: Difference | undefined;
+  const classes = new Map<unknown, Loss | undefined>(
+    [Object, Array, Buffer].map((type) => [type.prototype, undefined]),
+  );
+  const losses: Loss[] = [];
   for (const [part, path] of parts) {
     if (opened.some((owner) => path.startsWith(owner))) continue;
     const prototype = Object.getPrototypeOf(part);
     if (prototype === null)
-      return { text: `${path} has a null prototype, but a thread’s copy is a plain object.`, isSilent: true };
+      return { fault: `${path} has a null prototype, but a thread’s copy is a plain object.`, losses };
     const getter = prototype === Object.prototype && Object.keys(part).find((key) => isAccessor(part, key));
-    if (getter)
-      return { text: `${path}.${getter} is a getter, but a thread’s copy has only its value.`, isSilent: true };
-    if (seen.has(prototype)) continue;
-    seen.add(prototype);
-    const isCollection = types.isMap(part) || types.isSet(part);
-    if (!isCollection && sharedRanges(part, types.isProxy).length > 0) {
-      opened.push(`${path}.`);
-      continue;
+    if (getter) return { fault: `${path}.${getter} is a getter, but a thread’s copy has only its value.`, losses };
+    if (!classes.has(prototype)) {
+      const isCollection = types.isMap(part) || types.isSet(part);
+      if (!isCollection && sharedRanges(part, types.isProxy).length > 0) {
+        opened.push(`${path}.`);
+        classes.set(prototype, undefined);
+        continue;
+      }
+      const lost = lostPrototypes(part);
+      const [className] = lost.map(nameOfClass);
+      if (lost.some((owner) => source.includes(`instanceof ${nameOfClass(owner)}`)))
+        return { fault: `${path} is an instance of ${className}, but a thread’s copy is not.`, losses };
+      const keys = lost.flatMap(Reflect.ownKeys).map(String);
+      const loss = keys.some((key) => key !== 'constructor') ? { parts: [], path, keys, className } : undefined;
+      classes.set(prototype, loss);
+      if (loss) losses.push(loss);
     }
-    const difference = lostClass(part, path, source);
-    if (difference?.isSilent) return difference;
-    first ??= difference;
+    classes.get(prototype)?.parts.push(part);
+    const keys = unclonedKeys(part).map(String);
+    if (keys.length > 0) losses.push({ parts: [part], path, keys });
   }
-  return first;
+  return { losses };
 }
 
-function lostClass(instance: object, path: string, source: string): Difference | undefined {
+function lostPrototypes(instance: object): object[] {
   const kept = keptPrototypes(instance);
-  if (kept === undefined) return undefined;
-  const lost = prototypeChain(instance).filter((one) => one !== instance && !kept.includes(one));
-  const members = lost.flatMap((owner) =>
-    Reflect.ownKeys(owner).flatMap((key) => (key === 'constructor' ? [] : { owner, key })),
+  return kept ? prototypeChain(instance).filter((owner) => owner !== instance && !kept.includes(owner)) : [];
+}
+
+function nameOfClass(prototype: object): string {
+  return String(ownValue(ownValue(prototype, 'constructor'), 'name') || 'another prototype');
+}
+
+/** Returns the own keys that a clone may lack. Listing those of an array would take too long. */
+function unclonedKeys(part: object): PropertyKey[] {
+  if (Array.isArray(part) || ArrayBuffer.isView(part)) return [];
+  const dropsAll = [types.isNativeError, types.isMap, types.isSet, types.isDate, types.isRegExp].some((is) => is(part));
+  return Reflect.ownKeys(part).filter(
+    (key) => dropsAll || typeof key === 'symbol' || !Object.prototype.propertyIsEnumerable.call(part, key),
   );
-  const names = lost.map((owner) => String(ownValue(ownValue(owner, 'constructor'), 'name') || 'its prototype'));
-  const isTested = names.some((name) => source.includes(`instanceof ${name}`));
-  if (members.length === 0 && !isTested) return undefined;
-  const isUsedSilently = ({ owner, key }: { owner: object; key: PropertyKey }): boolean =>
-    IMPLICIT_METHODS.includes(key) ||
-    (functionSource(ownValue(owner, key)) === '' && typeof key === 'string' && source.includes(`.${key}`));
-  return {
-    text: `${path} is an instance of ${names[0]}, but a thread’s copy has lost that class and its methods.`,
-    isSilent: isTested || members.some(isUsedSilently),
-  };
 }
 
 /** `undefined`: it has a port, which is transferred instead. */

@@ -7,7 +7,7 @@ import { runningTime } from '../machine/threads/running-time.ts';
 import type { CreateOptions } from './adapter.ts';
 import { conditionFlags } from './conditions.ts';
 import type { AdapterSource } from './connection.ts';
-import type { Difference, Kinds } from './copies.ts';
+import type { Differences, Kinds } from './copies.ts';
 import type { PortPlace } from './ports.ts';
 import type { SetupOptions } from './scenario.ts';
 import { startThread } from './start-thread.ts';
@@ -18,7 +18,7 @@ export interface Created {
   readonly ports: readonly PortPlace[];
   /** Only a scenario has these two. */
   readonly kinds?: Kinds;
-  readonly difference?: Difference | undefined;
+  readonly differences?: Differences;
 }
 
 export interface Request {

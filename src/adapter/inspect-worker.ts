@@ -6,7 +6,7 @@ import { STDERR, writeOutputDirectly } from '../handles/threads/output.ts';
 import { sharedRanges } from '../machine/memory/shared-ranges.ts';
 import { adapterIn } from './adapter.ts';
 import { asyncMethods } from './async-methods.ts';
-import { memoryUseOf } from './captured-memory.ts';
+import { capturedMemory } from './captured-memory.ts';
 import { withPlace } from './error-place.ts';
 import { load } from './load.ts';
 import { type Scenario, scenariosIn } from './scenario.ts';
@@ -41,7 +41,7 @@ async function inspect(exports: unknown): Promise<Inspected | string[] | { share
   for (const scenario of found.scenarios) {
     const { threads = [] } = byName.get(scenario.name) as Scenario;
     // Data that defeats it, such as a very long linked list, must not end the run.
-    scenarios.push({ ...scenario, memoryUse: await memoryUseOf(threads, prepared).catch(() => undefined) });
+    scenarios.push({ ...scenario, captured: await capturedMemory(threads, prepared).catch(() => []) });
   }
   return { scenarios };
 }

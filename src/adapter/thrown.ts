@@ -4,6 +4,9 @@ import { inspect, types } from 'node:util';
 /** The `cause` of an error whose message says why a row cannot be measured truthfully. */
 export const ROW_FAULT = 'crosscore.row-fault';
 
+/** The same for a fault that matters only with several threads. */
+export const SHARING_FAULT = 'crosscore.sharing-fault';
+
 export const TIME_CALL_ALONE = 'To time the call alone, return its result in an array: () => [build()].';
 
 /** Returns the value's message or, if it has none, a description of the value. */
@@ -25,7 +28,7 @@ export function thrownText(thrown: unknown): string {
 export function asPlainError(thrown: unknown): Error {
   const { stack, code, cause } = Object(thrown);
   return Object.assign(
-    new Error(messageOf(thrown), cause === ROW_FAULT ? { cause } : {}),
+    new Error(messageOf(thrown), cause === ROW_FAULT || cause === SHARING_FAULT ? { cause } : {}),
     typeof stack === 'string' && { stack },
     typeof code === 'string' && { code },
   );

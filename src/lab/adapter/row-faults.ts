@@ -1,7 +1,7 @@
 /** Finds out before a run why a user's row cannot be measured truthfully. Each message shows the form that works. */
 import { join } from 'node:path';
 import { CREATE_IN_THREAD } from '../../adapter/copies.ts';
-import { ROW_FAULT } from '../../adapter/thrown.ts';
+import { ROW_FAULT, SHARING_FAULT } from '../../adapter/thrown.ts';
 import type { Params } from '../../contract.ts';
 import { listed } from '../../io/counted.ts';
 import { PROJECT } from '../../io/paths.mjs';
@@ -12,7 +12,7 @@ import type { OpenedRow, ScenarioRow } from './subjects.ts';
 const REHEARSAL = join(PROJECT, 'bench/adapters/rehearsal.ts');
 
 const SHARE_IN_SETUP =
-  'Create shared memory in setup(), and take it from the first argument: { setup: () => new Int32Array(new SharedArrayBuffer(4)), threads: [(words) => Atomics.add(words, 0, 1)] }. Memory that is meant to be private belongs in a variable of the module, without a SharedArrayBuffer.';
+  'Create shared memory in setup(), and take it from the first argument: { setup: () => new Int32Array(new SharedArrayBuffer(4)), threads: [(words) => Atomics.add(words, 0, 1)] }. If each thread is meant to have its own, let its first call create it: let words; threads: [() => use(words ??= create())].';
 
 /** Returns why a row's `after` fails with these parameters. It asks the model checker, which a lab may not import. */
 export type AfterCheck = (
@@ -31,12 +31,16 @@ export function withFaults(row: OpenedRow, loop: FoundScenario, checkAfter: Afte
 async function faultOf(row: OpenedRow, loop: FoundScenario, cases: readonly Params[]): Promise<string | undefined> {
   const hook = row.shape.ignoredKeys.find(({ changesCalls }) => changesCalls);
   if (hook) return `The lab does not call its ${hook.key}. ${hook.remedy}`;
-  if (row.difference?.isSilent) return `${row.difference.text} ${CREATE_IN_THREAD}`;
+  if (row.copyFault) return `${row.copyFault} ${CREATE_IN_THREAD}`;
   const [smallest] = cases.toSorted((a, b) => a.threads - b.threads);
-  const { fault, startsWorkers } = await rehearse(row.subject, loop, smallest);
+  const { error, startsWorkers } = await rehearse(row.subject, loop, smallest);
+  if (error?.cause === ROW_FAULT) return error.message;
+  if (cases.every(({ threads }) => threads === 1)) return undefined;
+  if (error?.cause === SHARING_FAULT) return `${error.message} ${SHARE_IN_SETUP}`;
+  const { captured = [] } = row.shape;
   // A thread may share its memory with its own workers.
-  const isParallel = cases.some(({ threads }) => threads > 1) && !startsWorkers;
-  return fault ?? (isParallel ? unsharedMemory(row) : undefined);
+  if (captured.length === 0 || startsWorkers) return undefined;
+  return `Its threads share nothing through ${listed(captured)}, because each thread loads the module and has its own. ${SHARE_IN_SETUP}`;
 }
 
 /** The run itself reports a case that throws or hangs, because the rehearsal makes its calls slower. */
@@ -44,7 +48,7 @@ async function rehearse(
   subject: FoundSubject,
   scenario: FoundScenario,
   params: Params,
-): Promise<{ fault?: string; startsWorkers?: boolean }> {
+): Promise<{ error?: Error | undefined; startsWorkers?: boolean }> {
   const cpus = Array<null>(params.threads).fill(null);
   let open: OpenCell | undefined;
   try {
@@ -54,16 +58,6 @@ async function rehearse(
     return { startsWorkers: open.footprint.hasChildren };
   } catch (error) {
     await open?.close();
-    const cause = (error as Error).cause as Error | undefined;
-    return cause?.cause === ROW_FAULT ? { fault: cause.message } : {};
+    return { error: (error as Error).cause as Error | undefined };
   }
-}
-
-function unsharedMemory({ shape, subject, hasPrivateArray }: OpenedRow): string | undefined {
-  const { captured = [], needsSharedData = false } = shape.memoryUse ?? {};
-  if (captured.length > 0)
-    return `Its threads share nothing through ${listed(captured)}, because each thread loads the module and has its own. ${SHARE_IN_SETUP}`;
-  if (needsSharedData && hasPrivateArray && !subject.sharesMemory)
-    return `It uses Atomics, but setup() returns no SharedArrayBuffer, so each thread has its own copy. ${SHARE_IN_SETUP}`;
-  return undefined;
 }

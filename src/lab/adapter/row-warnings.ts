@@ -26,6 +26,7 @@ export function rowWarnings(rows: readonly OpenedRow[], cells: readonly Cell[], 
   const parallel = rows.filter(({ name }) => casesOfRow(name, cells).some(({ threads }) => threads > 1));
   return [
     ...parallel.flatMap((row) => ownWorkers(row, cells)),
+    ...rows.flatMap((row) => lostMethods(row, cells)),
     ...unequalFunctions(rows),
     ...emptyResults(functions),
     ...unequalBatches(rows, cells),
@@ -50,13 +51,11 @@ export function ignoredKeys(rows: readonly OpenedRow[]): Warning[] {
   });
 }
 
-/** A call of a lost method throws, so the value of a row that has one is true. */
-export function lostMethods(rows: readonly OpenedRow[]): Warning[] {
-  return rows.flatMap(({ name, difference }) =>
-    difference?.isSilent === false
-      ? warning('lost-methods', `In ${name}, ${difference.text}`, CREATE_IN_THREAD, { subject: name })
-      : [],
-  );
+/** A row fails if its rehearsal uses a lost method, so the value of this one is true. */
+function lostMethods({ name, lostClass }: OpenedRow, cells: readonly Cell[]): Warning[] {
+  if (lostClass === undefined || casesOfRow(name, cells).length === 0) return [];
+  const message = `In ${name}, ${lostClass}, but a thread’s copy has lost that class and its methods.`;
+  return warning('lost-methods', message, CREATE_IN_THREAD, { subject: name });
 }
 
 function ownWorkers({ name }: OpenedRow, cells: readonly Cell[]): Warning[] {

@@ -1,7 +1,7 @@
 /** The finding that answers each section's question: the lab's takeaway, else a finding about its cases, else one that needs no particular algorithm. */
 
 import { singular } from '../../io/quantity.ts';
-import { canWin } from '../../results/caveats/ranking-rule.ts';
+import { isRankable } from '../../results/caveats/ranking-rule.ts';
 import { crowdedId } from '../../results/format/crowded-section.ts';
 import type { Figure, Finding, TableFinding } from '../../results/format/schema.ts';
 import { sweptLabel } from '../../results/text/cell-name.ts';
@@ -97,7 +97,7 @@ function genericFinding(found: Findings, { id, x, y, label }: SectionSpec): Find
 
 /** Calls a case the fastest only if it clearly beats the next one. */
 function fastestCase(found: Findings, id: string): TakeawaySpec {
-  const [row, next] = pickAll(found, { section: id, where: ({ cell }) => canWin(cell, found.record) });
+  const [row, next] = pickAll(found, { section: id, where: ({ cell }) => isRankable(cell, found.record) });
   const [section] = found.record.sections.filter((one) => one.id === id);
   return {
     figures: () =>

@@ -36,11 +36,6 @@ export function isRankable(cell: Cell, record: LabResult): boolean {
   return exclusionOf(cell, record) === null;
 }
 
-/** Returns whether a case may be ranked among all others of its run, and not only among the unawaited ones. */
-export function canWin(cell: Cell, record: LabResult): boolean {
-  return isRankable(cell, record);
-}
-
 /** A case that also stands in a modelled section does not depend on the effect. */
 function unmodelledEffect(cell: UnmodelledCell, record: LabResult): string | undefined {
   const { id, simulated, placement } = cell;

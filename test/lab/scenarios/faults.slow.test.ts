@@ -15,7 +15,10 @@ const HEAD = `import assert from 'node:assert/strict';
   function* numbers() { yield 1; }
   async function* later() { yield 1; }
   class Point { x = 1; get norm() { return 1; } }
-  class Plain { x = 1; move() {} }
+  class Plain { x = 1; move() {} toString() {} get length() {} }
+  class Totals { static words = shared(); }
+  class Counts extends Map { get(key) { return super.get(key) ?? 0; } }
+  const add = (array) => Atomics.add(array, 0, 1);
   const words = shared(), own = new Int32Array(1), bare = Object.create(null), iterator = (function* () { for (;;) yield; })();
   const lock = mutex(), timers = new Map(), batch = [];
   let state, calls = 0;
@@ -56,11 +59,14 @@ const KINDS: [string, RegExp, string[], string[]][] = [
       '() => void Promise.resolve().then(() => {})',
       "async () => void fs.promises.stat('.')",
       '() => crypto.randomBytes(8, () => {})',
+      '() => new ReadableStream()',
     ],
     [
       '() => new Promise((resolve) => crypto.randomBytes(8, resolve))',
       '() => clearTimeout(setTimeout(() => {}, 60_000))',
       '() => crypto.randomBytes(8)',
+      'async () => { new ReadableStream(); await new Promise(process.nextTick); }',
+      '() => { clearTimeout(timers.get(++calls % 2000)); timers.set(calls % 2000, setTimeout(() => {}, 60_000)); }',
       '() => timers.set(++calls % 2000, timers.get(calls % 2000) ?? setTimeout(() => {}, 60_000)).size',
       "() => batch.push(fs.promises.stat('.')) === 500 && Promise.all(batch.splice(0))",
     ],
@@ -68,10 +74,15 @@ const KINDS: [string, RegExp, string[], string[]][] = [
   [
     'memory that is not shared',
     /Create shared memory in setup/,
-    ['() => words[0]++', '() => lock.run(() => 1)', '(count) => Atomics.add(count, 0, 1), () => new Int32Array(1)'],
+    [
+      '() => words[0]++',
+      '() => add(Totals.words)',
+      '() => lock.run(() => 1)',
+      '(count) => Atomics.add(count, 0, 1), () => new Int32Array(1)',
+    ],
     [
       '(count) => Atomics.add(count, 0, 1), shared',
-      '() => Atomics.add(own, 0, 1), () => new Uint8Array(8)',
+      '(bytes) => add(own) + bytes[0], () => new Uint8Array(8)',
       '() => Atomics.add((state ??= shared()), 0, 1), () => new Uint8Array(8)',
       "() => { state ??= new Worker('', { eval: true, workerData: words }); return words[0]++; }",
     ],
@@ -82,9 +93,19 @@ const KINDS: [string, RegExp, string[], string[]][] = [
     [
       'Object.keys, () => new Map([[1, [Object.create(null)]]])',
       '(data) => data.size, () => ({ get size() { return 1; } })',
-      '(point) => point.norm, () => new Point()',
+      '(point) => point.norm, () => Object.freeze(new Point())',
+      '(point) => point.move(), () => new Plain()',
+      '(points) => String(points[1]), () => [new Plain(), new Plain()]',
+      '(counts) => counts.get(1), () => new Counts()',
+      "(error) => error.code, () => Object.assign(new Error(), { code: 'E' })",
+      "(data) => data[Symbol.for('id')], () => ({ [Symbol.for('id')]: 1 })",
     ],
-    ['() => Object.keys(bare)', '(point) => point.x, () => new Plain()', '(own) => own.run(() => 1), () => mutex()'],
+    [
+      '() => Object.keys(bare)',
+      '(points) => points.length + points[0].x, () => [new Plain()]',
+      '(error) => error.message, () => new Error()',
+      '(own) => own.run(() => 1), () => mutex()',
+    ],
   ],
   [
     'a violated check',

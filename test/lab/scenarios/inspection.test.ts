@@ -56,7 +56,7 @@ test('only the rows that reach shared memory through a variable have captured it
       export const reads = row(() => words[0]);`,
   });
   const { scenarios } = (await findRunnable(join(folder, 'rows.js'))) as FoundScenarios;
-  expect(Object.fromEntries(scenarios.map(({ name, memoryUse }) => [name, memoryUse?.captured]))).toEqual({
+  expect(Object.fromEntries(scenarios.map(({ name, captured }) => [name, captured]))).toEqual({
     direct: ['words'],
     indirect: ['words'],
     imported: ['lock'],

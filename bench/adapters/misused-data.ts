@@ -1,0 +1,38 @@
+/** Observes whether a function treats its copy of the data as the original. That slows the calls, so no timed thread may use it. */
+import { types } from 'node:util';
+import { CREATE_IN_THREAD, type Loss, partsOf } from '../../src/adapter/copies.ts';
+import { sharedRanges } from '../../src/machine/memory/shared-ranges.ts';
+
+type Report = (message: string) => void;
+
+/** A lookup reaches the new prototype only if the copy itself lacks the property. */
+export function onLostProperty(losses: readonly Loss[], report: Report): void {
+  for (const { parts, path, keys, className } of losses) {
+    const original = className ? `is an instance of ${className}` : 'has a property that is not cloned';
+    const get = (target: object, key: PropertyKey, receiver: unknown): unknown => {
+      if (keys.includes(String(key)))
+        report(`${path} ${original}, but a thread’s copy has lost its ${String(key)}. ${CREATE_IN_THREAD}`);
+      return Reflect.get(target, key, receiver);
+    };
+    const prototype = new Proxy(Object.create(Object.getPrototypeOf(parts[0])), { get });
+    for (const part of parts) Object.setPrototypeOf(part, prototype);
+  }
+}
+
+/** Beside shared memory, an array that is not shared was made so on purpose. */
+export function onUnsharedAtomics(shared: unknown, report: Report): void {
+  if (sharedRanges(shared).length > 0) return;
+  const parts = [...partsOf(shared).keys()];
+  const buffers = new Set(parts.map((part) => (types.isTypedArray(part) ? part.buffer : part)));
+  const atomics = globalThis.Atomics;
+  for (const name of Object.getOwnPropertyNames(atomics)) {
+    const apply = (operation: () => unknown, self: unknown, args: unknown[]): unknown => {
+      if (types.isTypedArray(args[0]) && buffers.has(args[0].buffer))
+        report(
+          'It uses Atomics on its data, but setup() returns no SharedArrayBuffer, so each thread has its own copy.',
+        );
+      return Reflect.apply(operation, self, args);
+    };
+    Reflect.set(atomics, name, new Proxy(Reflect.get(atomics, name), { apply }));
+  }
+}
